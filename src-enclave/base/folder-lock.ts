@@ -33,7 +33,7 @@ const bootToleranceSeconds = 300;
 
 export type FolderLock = {
   readonly wasAbandoned: boolean;
-  /** Releases the lock. It never throws, and is safe to call twice or while the process exits. */
+  /** Releases the lock. It is synchronous, and safe to call twice or while the process exits. */
   release(): void;
 };
 

@@ -1,11 +1,11 @@
-// What the app starts a process of a study office for, besides following its study, and what that answers.
+// The requests that the app sends to the study office's helper process, which creates a study or runs its server, and the replies.
 
 import { z } from 'zod';
 import { failureSchema } from '../results/run-record.ts';
 import { studyDraftSchema, studyFormSchema } from './study-form.ts';
 
 export const officeWorkSchema = z.discriminatedUnion('kind', [
-  /** Without a folder nothing is written. */
+  /** Creates a study from the form. If `folder` is null, it only returns the draft and writes nothing. */
   z.object({
     kind: z.literal('make'),
     form: studyFormSchema,
@@ -13,7 +13,7 @@ export const officeWorkSchema = z.discriminatedUnion('kind', [
     storeRoot: z.string(),
     runsRoot: z.string(),
   }),
-  /** Until it is told to stop. */
+  /** Runs the study's server until a `stop` request arrives. */
   z.object({ kind: z.literal('serve'), folder: z.string(), storeRoot: z.string() }),
   z.object({ kind: z.literal('stop') }),
 ]);
@@ -26,5 +26,5 @@ export const officeDoneSchema = z.discriminatedUnion('kind', [
 ]);
 export type OfficeDone = z.infer<typeof officeDoneSchema>;
 
-/** In the folder of a study. */
+/** The names of the subfolders in a study's folder. */
 export const officeFolders = { send: 'send', results: 'results', server: 'server' } as const;

@@ -1,5 +1,5 @@
-// What a study office and the server of its study say to each other, inside the same channel as hospitals: how the study stands,
-// the adapters of its rounds, and orders. Names, counts and verdicts; never a hospital's own adapter.
+// The messages between a study office and its study's server: the study's status, the adapters of its rounds, and orders. They use the same
+// kind of channel as the hospitals, and carry names, counts and verdicts, but never an individual hospital's adapter.
 
 import { z } from 'zod';
 import { failureCodes } from '../../base/failure.ts';
@@ -11,23 +11,23 @@ const count = z.int().nonnegative();
 const round = z.int().positive();
 const time = z.iso.datetime();
 const hospital = z.string().min(1).max(128);
-/** Why an order was not carried out; an older server does not say it. */
+/** The failure code of a refused order. It defaults to `option-invalid`, because older servers send none. */
 const refusalFailure = z.enum(failureCodes).catch('option-invalid');
 
-/** What an office can ask of a study that runs. The terms stay as they were agreed to. */
+/** The orders that the study office can give to a running study. None of them changes the agreed terms. */
 export const officeOrderSchema = z.discriminatedUnion('kind', [
-  /** Nobody waits for it until it is there again. */
+  /** Excuses a hospital: the study does not wait for it until it reconnects. */
   z.strictObject({ kind: z.literal('without'), hospital }),
-  /** The open round waits until then for who is missing, whatever the terms say. */
+  /** Makes the current round wait for missing hospitals until this time, overriding the deadline in the terms. */
   z.strictObject({ kind: z.literal('wait'), until: time }),
-  /** What is under way is finished; nothing new begins. */
+  /** Pauses the study. Work in progress is finished, but nothing new starts. */
   z.strictObject({ kind: z.literal('pause') }),
   z.strictObject({ kind: z.literal('resume') }),
-  /** The last complete round is the result. */
+  /** Ends the study, with the last completed round as its result. */
   z.strictObject({ kind: z.literal('end') }),
-  /** For a new computer, or a hospital that comes back: earlier invitations are void. */
+  /** Frees a hospital's place for a new computer or for rejoining. Its earlier invitations become invalid. */
   z.strictObject({ kind: z.literal('free'), hospital }),
-  /** A newer policy, signed by the office; hospitals get it from the server. */
+  /** Installs a newer attestation policy, signed by the study office. Hospitals receive it from the server. */
   z.strictObject({ kind: z.literal('policy'), renewal: z.string().min(2).max(2_000_000) }),
 ]);
 export type OfficeOrder = z.infer<typeof officeOrderSchema>;
@@ -38,11 +38,11 @@ export const officeRoundSchema = z.object({
   round,
   adapterHash: z.string(),
   hospitals: count,
-  /** The examples of these hospitals, or 0 if the server does not know their number. */
+  /** The total number of examples of the contributing hospitals, or 0 if the server does not know it. */
   examples: count,
   loss: z.number(),
   completedAt: time,
-  /** False where the server keeps the model to itself. */
+  /** False if the server keeps the model and does not release the adapter. */
   hasAdapter: z.boolean(),
   contributions: z.array(contributionSchema),
 });
@@ -50,9 +50,9 @@ export type OfficeRound = z.infer<typeof officeRoundSchema>;
 
 const officeHospitalSchema = z.object({
   hospital: z.string(),
-  /** `invited`: nobody has used its invitation yet. `excused`: nobody waits for it until it is there again. */
+  /** `invited`: the hospital's invitation has not been used yet. `excused`: the study does not wait for it until it reconnects. */
   state: z.enum(['invited', 'excused', 'left', 'away', 'connected']),
-  /** The open round waits for it. */
+  /** True if the current round is waiting for this hospital. */
   isAwaited: z.boolean(),
   validates: z.literal(true).optional(),
   lastHeard: time.nullable(),
@@ -62,7 +62,7 @@ export type OfficeHospital = z.infer<typeof officeHospitalSchema>;
 
 const officeRefusalSchema = z.object({
   at: time,
-  /** Null: before it had said who it is. */
+  /** Null if the peer was refused before it identified itself. */
   hospital: z.string().nullable(),
   round: count,
   code: z.string(),
@@ -74,22 +74,22 @@ export const officeViewSchema = z.object({
   study: z.string(),
   state: z.enum(['waiting', 'running', 'paused', 'finished']),
   sentence: z.string(),
-  /** The one that is open; one more than `rounds` at the end. */
+  /** The current round. After the last round it is `rounds` + 1. */
   round,
   rounds: count,
   waitingSince: time,
   deadline: time.nullable(),
   minimum: z.int().positive(),
-  /** It is given if the study has too few hospitals to continue. */
+  /** Present if the study has too few hospitals to continue. */
   shortage: shortageSchema.optional(),
   policy: z.object({ version: count, validUntil: z.string() }).nullable(),
-  /** Why the server cannot save, since when; null: it can. */
+  /** Why the server cannot save its state, and since when. Null if it can. */
   trouble: z.object({ code: z.string(), since: time }).nullable(),
   hospitals: z.array(officeHospitalSchema),
   completed: z.array(officeRoundSchema),
-  /** The newest first. */
+  /** The server's recent refusals, newest first. */
   refusals: z.array(officeRefusalSchema),
-  /** Where the terms have any. */
+  /** Present if the terms include counts. */
   counts: z.array(countViewSchema).optional(),
 });
 export type OfficeView = z.infer<typeof officeViewSchema>;
@@ -103,25 +103,25 @@ export type OfficeQuestion = z.infer<typeof officeQuestionSchema>;
 
 export const officeAnswerSchema = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('view'), view: officeViewSchema }),
-  /** With its tensors. */
+  /** The adapter of a round. Its tensors are attached to the message. */
   z.object({ kind: z.literal('adapter'), round }),
   z.object({ kind: z.literal('refused'), code: refusalFailure, reason: z.string() }),
 ]);
 export type OfficeAnswer = z.infer<typeof officeAnswerSchema>;
 
-/** What the office shows of itself in the handshake: its key, and the study. */
+/** The study office's claim in the handshake, which identifies its key and its study. */
 export const officeClaimSchema = z.strictObject({
   schema: z.literal(1),
   study: z.string().max(63),
   isOffice: z.literal(true),
-  /** Public key and signature over the report data. */
+  /** The study office's public key and its signature over the report data, in base64. */
   device: z.base64().max(128),
 });
 
-/** What its process can be started for: an order, or what needs no server. */
+/** A task for the study office's process: an order to the server, or something that needs no server. */
 export const officeTaskSchema = z.discriminatedUnion('kind', [
   ...officeOrderSchema.options,
-  /** A new invitation, with the server and the policy of the last ones. */
+  /** Issues a new invitation with the same server address and policy as the previous ones. */
   z.strictObject({
     kind: z.literal('invite'),
     hospital,
@@ -131,10 +131,10 @@ export const officeTaskSchema = z.discriminatedUnion('kind', [
 ]);
 export type OfficeTask = z.infer<typeof officeTaskSchema>;
 
-/** Among its results, once it has ended. */
+/** The file names of the reports, which are written to the study's results once it has ended. */
 export const reportFiles = { en: 'report.html', de: 'report-de.html' } as const;
 
-/** What an office knows of its study without asking. */
+/** What the study office knows about its study without contacting the server. */
 export const officeStudySchema = z.object({
   study: z.string(),
   title: z.string(),
@@ -144,9 +144,9 @@ export const officeStudySchema = z.object({
   mayAddHospitals: z.boolean(),
   terms: termsSchema,
   server: z.string(),
-  /** The app can be its server: that proves nothing, and has neither a certificate nor pad books. */
+  /** True if the app can run the study's server itself. Such a server is not attested, and has no TLS certificate or pad books. */
   canServe: z.boolean(),
-  /** What hospitals compare with their invitation, 64 hexadecimal digits. */
+  /** The study office's public key as 64 hexadecimal digits. Hospitals compare it with the key in their invitation. */
   officeKey: z.string(),
 });
 export type OfficeStudy = z.infer<typeof officeStudySchema>;
@@ -158,7 +158,7 @@ export const officeNewsSchema = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('saved'), round, folder: z.string() }),
   z.object({ kind: z.literal('reported'), file: z.string() }),
   z.object({ kind: z.literal('carried-out'), order: z.string() }),
-  /** An order that could not be carried out. */
+  /** Reports an order that could not be carried out. */
   z.object({ kind: z.literal('refused'), code: refusalFailure, reason: z.string() }),
   z.object({ kind: z.literal('offline'), code: z.string(), message: z.string(), retryInMs: z.number() }),
 ]);

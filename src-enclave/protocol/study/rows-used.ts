@@ -1,5 +1,5 @@
-// What a study really did with a hospital's rows, by that hospital's own events: the server's word on a round does not reach one that
-// was away when the round ended, and the terms do not say how often a server that plans the steps will ask.
+// Works out from a hospital's own events how a study actually used its rows. The server's round reports do not reach a hospital that was
+// away when the round ended, and the terms do not say how many steps a server that plans them will request.
 
 import type { HospitalEvent } from './hospital-events.ts';
 import type { StudyTerms } from './study.ts';
@@ -7,13 +7,13 @@ import type { StudyTerms } from './study.ts';
 type Step = Extract<HospitalEvent, { kind: 'step' }>;
 
 export type RowsUsed = {
-  /** Whose models have learned from the rows. */
+  /** The rounds whose models learned from the rows. */
   readonly rounds: readonly number[];
-  /** How often a row was read, on average; null where noise decides that, or an earlier release did not write it down. */
+  /** The mean number of times that a row was read. Null if DP-SGD sampled the rows, or if an earlier release did not record it. */
   readonly passes: number | null;
 };
 
-/** Of steps that are asked again, the last answer counts. */
+/** Returns the step events. If a step was requested more than once, only the last one counts. */
 function stepsOf(events: readonly HospitalEvent[]): readonly Step[] {
   const steps = events.filter((event) => event.kind === 'step');
   return [...new Map(steps.map((step) => [`${step.round} ${step.step}`, step])).values()];
@@ -30,7 +30,7 @@ export function isLinearRound(
   return round === 1 && steps?.linear !== undefined && (rounds > 1 || steps.linear.isFinal === true);
 }
 
-/** Of gradients that left, whether or not they came in time. */
+/** Returns the passes over the rows in all gradients that were sent, even those that arrived late. Null if any step did not record it. */
 export function passesIn(events: readonly HospitalEvent[], round?: number): number | null {
   const steps = stepsOf(events).filter((step) => round === undefined || step.round === round);
   return steps.some(({ passes }) => passes === undefined)
@@ -43,7 +43,7 @@ export function rowsUsed(
   events: readonly HospitalEvent[],
   hasNoise: boolean,
 ): RowsUsed {
-  /** By round: what was sent, less what came too late. */
+  /** The number of contributions sent in each round, minus those that arrived too late. */
   const counted = new Map<number, number>();
   for (const { round } of steps === undefined ? [] : stepsOf(events)) counted.set(round, (counted.get(round) ?? 0) + 1);
   let last = Infinity;
@@ -53,7 +53,7 @@ export function rowsUsed(
     if (event.kind === 'warning' && event.code === 'late' && event.round !== undefined)
       counted.set(event.round, (counted.get(event.round) ?? 0) - 1);
   }
-  // The server of a split study learns from what it has while this hospital is away.
+  // The server of a split study keeps training on this hospital's hidden states while the hospital is away.
   if (recipe.split !== undefined)
     for (let round = Math.min(...counted.keys()); round < Math.max(...counted.keys()); round++) counted.set(round, 1);
   const rounds = [...counted].flatMap(([round, count]) => (count > 0 && round <= last ? [round] : []));

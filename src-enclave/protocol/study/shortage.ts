@@ -1,5 +1,5 @@
-// A study that has fewer hospitals than its terms need, so that no deadline lets it continue. The server, the office and the hospitals
-// describe it with the same sentences.
+// Describes a study that has fewer hospitals than its terms require, so that it cannot continue even after a deadline. The server, the
+// study office and the hospitals all use these sentences.
 
 import { z } from 'zod';
 import { sentence, sentences, type Sentence } from '../words/sentence.ts';
@@ -10,9 +10,9 @@ export const shortageSchema = z.object({
   minimum: z.int().positive(),
   /** The number of hospitals that are still taking part. */
   available: z.int().nonnegative(),
-  /** These hospitals have left for good. Both lists may be cut short. */
+  /** The hospitals that have left permanently. This list and `away` may be truncated. */
   left: names,
-  /** These hospitals missed a deadline, never joined or were excused by the office. They can come back. */
+  /** The hospitals that missed a deadline, never joined or were excused by the study office. They can come back. */
   away: names,
 });
 export type Shortage = z.infer<typeof shortageSchema>;

@@ -1,4 +1,4 @@
-// A new study as the app's form has it: what is wrong with it, field by field, and the flags of `cloister study` that it stands for.
+// The app's form for a new study: its schema, the validation of each field, and its translation into the flags of `cloister study`.
 
 import { z } from 'zod';
 import { LabelSpelling } from '../datasets/label-spelling.ts';
@@ -20,29 +20,29 @@ export const studyFormSchema = z.strictObject({
   /** The simulation that supplies every setting that the form has no field for. */
   like: runIdSchema.nullable(),
   task: taskSchema,
-  /** Rows that are empty do not count. */
+  /** The labels and their descriptions. Empty rows are ignored. */
   labels: z.array(z.strictObject({ name: line, meaning: line })).max(1000),
   model: z.string().regex(/^[A-Za-z0-9][A-Za-z0-9._-]{0,99}$/),
-  /** Null: of a model that comes with Cloister. */
+  /** The model's licence. Null for a model that ships with Cloister. */
   licence: line.nullable(),
   adapter: adapterKindSchema,
-  /** Null: texts are read whole. */
+  /** The token limit for texts. Null reads them in full. */
   maxTokens: z.int().min(8).nullable(),
-  /** As they were typed, with commas or in lines. */
+  /** The hospital names as typed, separated by commas, semicolons or line breaks. */
   hospitals: z.string().max(100_000),
-  /** The same of those that train nothing. */
+  /** The names of the hospitals that only validate the model, in the same format. */
   validators: z.string().max(100_000),
   feasibility: z.boolean(),
-  /** What the office gets of the test rows. */
+  /** Which test results the study office receives. */
   results: z.enum(['none', 'pooled', 'by-hospital']),
   compareAlone: z.boolean(),
   together: z.enum(['steps', 'rounds']),
   hasMasks: z.boolean(),
   epsilon: hidingEpsilonSchema.nullable(),
-  /** Who runs the server: this computer, somebody's that proves nothing, or one that proves itself. */
+  /** Where the server runs: on this computer, elsewhere without attestation (`simulated`), or elsewhere with attestation. */
   serving: z.enum(['here', 'simulated', 'attested']),
   server: z.string().max(300),
-  /** The text of the policy that a server is judged by which proves itself. */
+  /** The text of the attestation policy that an attested server is checked against. */
   policy: z.string().max(1_000_000).nullable(),
 });
 export type StudyForm = z.infer<typeof studyFormSchema>;
@@ -67,7 +67,7 @@ const problemCodes = [
   'noPolicy',
 ] as const;
 
-/** `what`: the label or name at fault. */
+/** A validation problem in one field of the form. `what` is the label or name at fault. */
 const formProblemSchema = z.object({
   field: studyFormSchema.keyof().exclude(['like']),
   code: z.enum(problemCodes),
@@ -75,7 +75,7 @@ const formProblemSchema = z.object({
 });
 export type FormProblem = z.infer<typeof formProblemSchema>;
 
-/** What would be made of a form; or what only this computer can find wrong with it. */
+/** The terms that a form would produce, or a problem that can only be detected on this computer. */
 export const studyDraftSchema = z.union([
   /** `differences` is present if the study is based on a simulation. */
   z.object({ terms: termsSchema, differences: z.array(likeTopicSchema).optional() }),
@@ -89,7 +89,7 @@ const typedNames = (typed: string): readonly string[] =>
     .map((name) => name.trim())
     .filter((name) => name !== '');
 
-/** As they are called in the study: “St. Anna” is st-anna. */
+/** Converts typed hospital names to their ids in the study: “St. Anna” becomes st-anna. */
 export const namesInStudy = (typed: string): readonly string[] =>
   typedNames(typed).map((name) => slugOf(name.replaceAll('ß', 'ss')));
 
@@ -100,7 +100,7 @@ export const labelsOfForm = ({ task, labels }: StudyForm): StudyForm['labels'] =
 
 type Found = readonly [FormProblem['field'], FormProblem['code'], found: boolean | string | undefined];
 
-/** The first of each field, in the order of the form. */
+/** Returns the first problem of each field, in the order of the form. */
 export function problemsOfForm(form: StudyForm): readonly FormProblem[] {
   const { task, hasMasks, serving } = form;
   const labels = labelsOfForm(form);
@@ -142,7 +142,7 @@ export function problemsOfForm(form: StudyForm): readonly FormProblem[] {
   return found.filter(({ field }, at) => found.findIndex((other) => other.field === field) === at);
 }
 
-/** Without labels and their meanings, which may have the commas and semicolons that flags are divided by. */
+/** Converts the form to flags. Labels and their meanings are left out, because they may contain the flags' separators. */
 export function flagsOfForm(form: StudyForm): Readonly<Record<string, string | true>> {
   const { task, model, licence, adapter, maxTokens, together, epsilon, results } = form;
   const validators = namesInStudy(form.validators).join(',');

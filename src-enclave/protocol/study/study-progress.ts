@@ -1,5 +1,6 @@
-// What a hospital's process has told, as where the study stands: for its page in the app and for `cloister status`. Pure. Events of
-// earlier processes tell of rounds alone: that a server was verified an hour ago says nothing of a connection now.
+// Reduces a hospital's events to the study's current status, for its page in the app and for `cloister status`. The functions are pure.
+// Events from earlier processes affect only the history, since a server that was verified an hour ago says nothing about the current
+// connection.
 
 import { withConfusion } from '../results/case-figures.ts';
 import type { TimedEvent } from './hospital-events.ts';
@@ -32,7 +33,7 @@ export function noProgress(nowMs: number): StudyProgress {
   };
 }
 
-/** A process was started, or has ended: nothing is connected. */
+/** Resets the connection state when a study process has just started or ended. */
 export function unlinked(progress: StudyProgress, nowMs: number, phase: 'idle' | 'preparing'): StudyProgress {
   const isRefused = progress.link.state === 'refused' && phase === 'idle';
   const isFinished = progress.phase === 'finished';
@@ -77,7 +78,7 @@ function startOf(progress: StudyProgress, round: number): number | null {
   return progress.rounds.find((row) => row.round === round)?.startedAtMs ?? null;
 }
 
-/** What stays true: rounds and results. */
+/** Applies the lasting effects of an event, such as rounds and results. */
 function withHistory(progress: StudyProgress, { event, atMs }: TimedEvent): StudyProgress {
   const time = atMs === 0 ? null : atMs;
   switch (event.kind) {
@@ -130,7 +131,7 @@ function withHistory(progress: StudyProgress, { event, atMs }: TimedEvent): Stud
   }
 }
 
-/** What is true now. */
+/** Applies a live event to the current state, such as the connection and the phase. */
 function withPresent(progress: StudyProgress, { event, atMs }: TimedEvent): StudyProgress {
   const enter = (phase: StudyProgress['phase']): StudyProgress =>
     progress.phase === phase ? progress : { ...progress, phase, phaseSinceMs: atMs };
@@ -144,7 +145,7 @@ function withPresent(progress: StudyProgress, { event, atMs }: TimedEvent): Stud
   });
   switch (event.kind) {
     case 'connecting':
-      // While it is offline it tries again and again: that is one time offline.
+      // Reconnection attempts belong to the same offline period.
       return progress.link.state === 'offline' ? progress : { ...progress, link: link({ state: 'checking' }) };
     case 'verified':
       return {

@@ -1,5 +1,5 @@
-// A study as the app shows it: what its invitation says, what was agreed here, and how its rounds go. Terms, counts, metrics
-// and verdicts only: no secret of the invitation, no path, no record text.
+// The app's view of a study at a hospital: what its invitation says, what the hospital agreed to, and the progress of its rounds. It holds
+// only terms, counts, metrics and verdicts, never an invitation's secrets, a path or record text.
 
 import { z } from 'zod';
 import { parseHostPort } from '../../base/host-port.ts';
@@ -15,7 +15,7 @@ import { countViewSchema } from './counts.ts';
 const count = z.int().nonnegative();
 const timeMs = z.number();
 
-/** Made of the study, the place and the terms; also the name of its folder. */
+/** A study's id at a hospital, derived from the study, the hospital's place in it and the terms. It is also the folder name. */
 export const studyIdSchema = z.string().regex(/^[a-z0-9][a-z0-9-]{0,149}$/);
 
 const columnSchema = z.string().max(300).nullable();
@@ -28,46 +28,46 @@ export const columnChoiceSchema = z.strictObject({
 });
 export type ColumnChoice = z.infer<typeof columnChoiceSchema>;
 
-/** Labels of the study by what this hospital's data has in their place; those that are spelt alike need no entry. */
+/** Maps the label values in this hospital's data to the study's labels. Labels that are spelt alike need no entry. */
 export const labelMapSchema = z.record(z.string().max(300), z.string().max(300));
 export type LabelMap = z.infer<typeof labelMapSchema>;
 
-/** The labels of a column, where they can be told: a column of texts has none that can. */
+/** The label values of a column that may be shown, and the number of `others`. A column of free text has none that may be shown. */
 export const columnLabelsSchema = z.object({ labels: z.array(z.string()), others: z.int().nonnegative() });
 export type ColumnLabels = z.infer<typeof columnLabelsSchema>;
 
-/** What a policy asks of a server, for whoever reads the terms. */
+/** A summary of what an attestation policy requires of a server, for the reader of the terms. */
 const policySummarySchema = z.object({
   name: z.string(),
   version: count,
   validUntil: z.string(),
   allowsSimulated: z.boolean(),
-  /** How many programs it approves; 0: it names none. */
+  /** The number of software measurements that the policy accepts. 0 means that it names none. */
   measurements: count,
-  /** How many chips it names; 0: any. */
+  /** The number of chips that the policy names. 0 means that any chip is accepted. */
   chips: count,
 });
 export type PolicySummary = z.infer<typeof policySummarySchema>;
 
-/** Which software the policy in force accepts on the server. */
+/** The server software that the current attestation policy accepts. */
 const studySoftwareSchema = z.object({
-  /** `isOwn`: this computer has the same files. */
+  /** The accepted releases. `isOwn` is true if this computer runs the same files. */
   releases: z.array(z.object({ version: z.string(), digest: z.string(), isOwn: z.boolean() })),
   hasUnnamed: z.boolean(),
   isSimulated: z.boolean(),
-  /** What an approval names. */
+  /** The digest that identifies this software in an approval. */
   digest: z.string(),
-  /** False: it is other software than this hospital has approved. */
+  /** False if this differs from the software that the hospital has approved. */
   isApproved: z.boolean(),
 });
 export type StudySoftware = z.infer<typeof studySoftwareSchema>;
 
-/** A registered dataset, and the study among the records under which it may be used. */
+/** A registered dataset, and the study record under which it may be used. */
 export const studyDatasetSchema = z.strictObject({ dataset: datasetNameSchema, study: recordIdSchema });
 
 /**
- * Computes the frozen layers for a study's process and sees masked numbers only. Null: a process that is started beside it;
- * else HOST:PORT, where `cloister accelerator` listens.
+ * The accelerator that computes the frozen layers for a study's process, seeing only values under one-time pads. `address` is the HOST:PORT
+ * where `cloister accelerator` listens, or null to start a local accelerator process.
  */
 export const studyAcceleratorSchema = z.strictObject({
   address: z
@@ -81,34 +81,34 @@ export type StudyAccelerator = z.infer<typeof studyAcceleratorSchema>;
 export const studyRecordSchema = z.object({
   id: studyIdSchema,
   terms: termsSchema,
-  /** This hospital trains nothing, and tests the result. */
+  /** True if this hospital does not train and only tests the final model. */
   validates: z.literal(true).optional(),
   hospital: z.string(),
   server: z.string(),
-  /** Public key of the study office, 64 hexadecimal digits. */
+  /** The study office's public key, as 64 hexadecimal digits. */
   officeKey: z.string(),
   termsHash: z.string(),
   invitedUntil: z.string(),
-  /** Null where it cannot be read: the check of the server says why. */
+  /** Null if the policy cannot be read. The server check then reports why. */
   policy: policySummarySchema.nullable(),
-  /** Left out on Flower, and where the policy cannot be read. */
+  /** Absent for a study on Flower, and if the policy cannot be read. */
   software: studySoftwareSchema.optional(),
   agreement: z
     .object({
       atMs: timeMs,
-      /** What the rows are of; both null: the embedded sample. */
+      /** The source of the rows: a registered dataset or a file. If both are null, it is the built-in sample. */
       registered: studyDatasetSchema.nullable(),
       fileName: z.string().nullable(),
       trainRows: count,
       testRows: count,
       padBook: z.string().nullable(),
       accelerator: studyAcceleratorSchema.nullable(),
-      /** This hospital hides its people at least so well; null: as the terms ask. */
+      /** The hospital's own upper limit on ε. Null if it follows the terms. */
       epsilon: z.number().nullable(),
       isPaused: z.boolean(),
     })
     .nullable(),
-  /** ε of the noise that hides this hospital's people, as the terms or the hospital ask for it; null: there is none. */
+  /** The ε that applies to this hospital, from the terms or from its own choice. Null without differential privacy. */
   hidingEpsilon: z.number().nullable(),
   leftAtMs: timeMs.nullable(),
 });
@@ -116,13 +116,13 @@ export type StudyRecord = z.infer<typeof studyRecordSchema>;
 
 const studyRoundSchema = z.object({
   round: z.int().positive(),
-  /** Examples that this hospital contributed; null: it did not. */
+  /** The number of examples that this hospital contributed. Null if it did not contribute. */
   examples: count.nullable(),
   ownLoss: z.number().nullable(),
-  /** Of the shared adapter: how many hospitals are in it; null until it is combined. */
+  /** The number of hospitals that contributed to the shared adapter. Null until the round is aggregated. */
   hospitals: count.nullable(),
   loss: z.number().nullable(),
-  /** On this hospital's held-out rows. */
+  /** The metrics of the hospital's own adapter and of the shared adapter on this hospital's held-out rows. */
   own: metricsSchema.nullable(),
   shared: metricsSchema.nullable(),
   startedAtMs: timeMs.nullable(),
@@ -130,18 +130,18 @@ const studyRoundSchema = z.object({
 });
 export type StudyRound = z.infer<typeof studyRoundSchema>;
 
-/** closed: no process, or it has not connected. refused: see `refusal`. */
+/** The connection to the server. `closed`: no process is running, or it has not connected yet. `refused`: see `refusal`. */
 const studyLinkSchema = z.object({
   state: z.enum(['closed', 'checking', 'open', 'offline', 'refused']),
   sinceMs: timeMs,
-  /** Of an `offline` link. */
+  /** Why the connection is `offline`. Null in other states. */
   failure: failureSchema.nullable(),
   retryAtMs: timeMs.nullable(),
 });
 
 const refusalSchema = z.object({
   atMs: timeMs,
-  /** Of the verifier or the policy. */
+  /** The error code from the attestation verifier or the policy. */
   code: z.string(),
   checks: serverProofSchema.shape.checks,
 });
@@ -150,20 +150,20 @@ const studyProgressSchema = z.object({
   link: studyLinkSchema,
   proof: serverProofSchema.extend({ atMs: timeMs }).nullable(),
   refusal: refusalSchema.nullable(),
-  /** 0 before the first is announced. */
+  /** The current round. It is 0 until the first round is announced. */
   round: count,
   step: count,
   steps: count,
-  /** In a split study, while its hidden states are computed or sent; else null. */
+  /** The progress while this hospital's hidden states are computed or sent in a split study. Null otherwise. */
   states: statesSchema.nullable(),
   deadlineMs: timeMs.nullable(),
-  /** For whom the server says that this hospital waits. */
+  /** The hospitals that this one is waiting for, according to the server. */
   waiting: waitNoteSchema.nullable().default(null),
   phase: z.enum([
     'idle',
     'preparing',
     'training',
-    // Of split studies.
+    // The next three phases occur only in split studies.
     'computing-states',
     'sending-states',
     'server-training',
@@ -174,19 +174,19 @@ const studyProgressSchema = z.object({
   phaseSinceMs: timeMs,
   lastReportMs: timeMs,
   rounds: z.array(studyRoundSchema),
-  /** Of the final adapter, on this hospital's test rows. */
+  /** The final adapter's metrics on this hospital's test set. */
   test: metricsSchema.nullable(),
-  /** Of the same rows; null without labels. */
+  /** The confusion matrix on the same test set. Null for tasks without labels. */
   confusion: confusionSchema.nullable(),
-  /** The same beside what this hospital reaches alone; null until a person has asked for it. */
+  /** The comparison of the final adapter with a local-only model. Null until the user requests it. */
   compared: z
     .object({ together: metricsSchema, alone: metricsSchema, hiding: wantedPrivacySchema.optional() })
     .nullable(),
-  /** Of that training alone, while it goes on. */
+  /** The progress of the local-only training, while it runs. */
   aloneStep: z.object({ step: count, steps: count }).nullable(),
-  /** Of the counts that this hospital adds to: what the server said last. */
+  /** The server's latest report on each count that this hospital contributes to. */
   counts: z.array(countViewSchema),
-  /** When the server had it that this hospital has left. */
+  /** When the server confirmed that this hospital has left. */
   leftToldAtMs: timeMs.nullable(),
   warnings: z.array(z.object({ code: z.string(), atMs: timeMs })).max(20),
 });
@@ -198,26 +198,26 @@ export type StudyState = z.infer<typeof studyStateSchema>;
 export const studyViewSchema = studyRecordSchema.extend({
   state: studyStateSchema,
   progress: studyProgressSchema,
-  /** Sealed bytes through the relay, over all starts; null: an older version did not write them down. */
+  /** The encrypted bytes through the relay, summed over all process starts. `bytesIn` is null if an older version did not record it. */
   bytesOut: count,
   bytesIn: count.nullable(),
-  /** Its process is there, or on its way. */
+  /** True if the study's process is running or starting. */
   isRunning: z.boolean(),
-  /** That process only finds out what this hospital reaches alone. */
+  /** True if the process is only training the local-only model for comparison. */
   isComparing: z.boolean(),
   processId: z.int().nullable(),
   failure: failureSchema.nullable(),
 });
 export type StudyView = z.infer<typeof studyViewSchema>;
 
-/** What the model that a study's server keeps has said to a question so far. It is kept nowhere. */
+/** The reply so far of a server-held model to a query. It is not stored. */
 export const studyAnswerSchema = z.object({
-  /** Tokens of the question that were read; absent where it was read whole. */
+  /** The number of tokens that the query was truncated to. Absent if it was read in full. */
   cutAt: z.int().optional(),
   text: z.string(),
-  /** How likely each answer is; null until then, and where the model writes. */
+  /** The probability of each label. Null until it arrives, and for a generative model. */
   classes: z.array(z.object({ label: z.string(), share: z.number() })).nullable(),
-  /** Other hospitals that were being answered when it was asked. */
+  /** The number of other hospitals that the server was answering when the query was sent. */
   others: count,
 });
 export type StudyAnswer = z.infer<typeof studyAnswerSchema>;

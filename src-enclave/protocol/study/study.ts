@@ -1,5 +1,5 @@
-// What hospitals agree on before anything is trained: the terms of a study, and the invitation that brings them. Terms are
-// data, never code; a hospital approves the hash of all of them, so whatever changes has to be approved again.
+// The terms of a study, which hospitals agree to before anything is trained, and the invitation that delivers them. Terms are data, never
+// code. A hospital approves the hash of the complete terms, so any change needs a new approval.
 
 import { z } from 'zod';
 import { aggregationSchema, aggregationProblem, isSecure } from '../wire/aggregation-rule.ts';
@@ -25,73 +25,76 @@ export const studyFiles = {
   initialAdapter: 'initial-adapter.safetensors',
   officeKey: 'office-key.pem',
   secret: 'study-secret',
-  /** Where the server is, and what it is judged by: what the last invitation was made with. */
+  /** The server address and the attestation policy that the latest invitation was created with. */
   server: 'server-address',
   policy: 'policy.json',
 } as const;
 
-/** A clock may be so far from the server's before it is named as a cause. */
+/** The maximum clock difference from the server. A larger one is reported as the possible cause of a failure. */
 export const clockToleranceMs = 60_000;
 
-/** How every hospital trains: the same meaning and names as the options of a run. */
+/** The training settings for every hospital. Their names and meanings are the same as for the options of a run. */
 const recipeSchema = z.strictObject({
   task: taskSchema,
-  /** Order of the classes; empty where the task has none. */
+  /** The labels in class order. Empty if the task has none. */
   labels: z.array(line).max(1000),
   ...readingFields,
   maxTokens: readingFields.maxTokens.min(8),
   ...recipeFields,
-  /** The earlier adapter that the study begins from: its name and the beginning of its hash. */
+  /** The earlier adapter that the study starts from: its name and the beginning of its hash. */
   from: line.optional(),
-  /** As an option of a run. Absent in studies whose model has nothing else to read. */
+  /** True if the encoder uses mean pooling, as with a run's `readsMean`. Absent if the setting makes no difference for the model. */
   readsMean: z.literal(true).optional(),
   /** All participants use this pooling, whichever files their copy of the model has. If it is absent, they use the default pooling. */
   pooling: sentencePoolingSchema.optional(),
-  /** Who has few rows takes fewer of them at a time than `batch`. Absent in studies without. */
+  /** True if a hospital with few rows uses a batch size below `batch`. */
   hasSmallerBatches: z.literal(true).optional(),
-  /** Rows of the base that are trained themselves. Absent in studies without, as `split` is. */
+  /** The SPF settings, if some rows of the base model's weights are trained directly. */
   sparse: sparseSchema.optional(),
-  /** Each hospital hides the people in its data at least so well; of a split model, the server does. Absent: none has to. */
+  /** The differential privacy that each hospital must at least provide; in a split study the server provides it. Absent if not required. */
   privacy: wantedPrivacySchema.optional(),
-  /** With `privacy`, the same for all. Absent: it follows from `batch` and the people of each. */
+  /** With `privacy`: the DP-SGD schedule for all hospitals. If absent, each derives its own from `batch` and its number of people. */
   dpSgd: dpScheduleSchema.optional(),
   /** With `privacy`: the labels whose `meanings` the initial head was computed from. Absent if it starts from random values. */
   describedLabels: z.array(line).min(1).max(1000).optional(),
-  /** Lower layers that stay as they are: each hospital computes them once for each text. Absent in studies without. */
+  /** The number of frozen lower layers, whose output each hospital computes once per text. Absent if there are none. */
   keptLayers: z.int().min(1).max(1000).optional(),
-  /** The model is cut: hospitals send hidden states, the server trains the layers behind the cut. */
+  /** Present if the model is split: hospitals send hidden states, and the server trains the layers above the cut. */
   split: splitSchema.optional(),
-  /** Of a split study: the server fits the head on all hidden states before its first step. */
+  /** True if the server of a split study fits the head on all hidden states before its first step. */
   headFirst: z.literal(true).optional(),
 });
 export type StudyRecipe = z.infer<typeof recipeSchema>;
 
-/** Words that were in no text keep their values, so that the adapter says which were in some. */
+/** True if the recipe trains the token embeddings. Only tokens that occur in the texts change, so the adapter reveals which ones do. */
 export const trainsWords = ({ adapter, targets }: Pick<StudyRecipe, 'adapter' | 'targets'>): boolean =>
   adapter === 'lora' && targets !== 'all' && targets.includes('embeddings');
 
-/** Of a hospital in one step of the head: who has more takes turns through them, and so reads no more than this before it answers. */
+/**
+ * The maximum number of a hospital's rows in one head-only step. A hospital with more rows cycles through them, which limits how much it
+ * must read before it replies.
+ */
 export const mostHeadRows = 256;
 
 const stepsSchema = z.strictObject({
-  /** The fewest rows behind a gradient that leaves a hospital, where it has as many. */
+  /** The minimum number of rows in a gradient that leaves a hospital, provided that the hospital has that many. */
   leastRows: z.int().min(1).max(1024),
-  /** How long the first step waits for hospitals that have not joined; left out: as any other step. */
+  /** How long the first step waits for hospitals that have not joined. If absent, it waits as long as any other step. */
   startSeconds: z.number().positive().max(31_536_000).optional(),
-  /** Over the rows of every hospital, in all rounds together. */
+  /** The number of passes over every hospital's rows, in total over all rounds. */
   passes: z.int().min(1).max(1_000_000),
-  /** What follows from the number of rows that all hospitals have, with these numbers where there are plenty (training/recipe.ts). */
+  /** The hyperparameters that are adapted to the total number of rows; the stated values apply to large datasets (training/recipe.ts). */
   fitted: z.array(trainingNumberSchema),
   /**
-   * Times that all may begin again more gently when nothing is learned: hospitals tell how many rows have each label for it. Absent: they
-   * go on as they began.
+   * How often training may restart with lower learning rates when it learns nothing. Hospitals disclose their label counts for this
+   * purpose. If absent, training never restarts.
    */
   restarts: z.int().min(1).max(10).optional(),
-  /** Absent: the head is trained with the adapter from the first step on. To weigh labels it needs `restarts`, for their counts. */
+  /** The head-only steps. If absent, the head is trained with the adapter from the start. Label weights need the counts from `restarts`. */
   head: headStepsSchema.optional(),
-  /** The linear stage. It takes the place of the steps in `head`, which are taken only if it has to be abandoned. */
+  /** The linear stage. It replaces the steps in `head`, which run only if it has to be abandoned. */
   linear: linearTermsSchema.optional(),
-  /** Learning rates of tensors that do not have the recipe's `learningRate`. */
+  /** The learning rates of the tensors that do not use the recipe's `learningRate`. */
   rates: z.record(line, z.number().positive()),
 });
 
@@ -102,39 +105,41 @@ export const termsSchema = z
     title: line,
     office: line,
     purpose: z.string().trim().min(1).max(4000),
-    /** What labels mean, so that all hospitals give them alike. Absent where the office has said it of none. */
+    /** A description of each label, so that all hospitals apply it the same way. Absent if the study office gave none. */
     meanings: z.record(line, line).optional(),
     isSimulated: z.boolean(),
     model: z.strictObject({
-      // A name may be a path; Windows would connect to open one that begins so, and say who asks.
+      // A name may be a path, so UNC paths are rejected: to open one, Windows would connect to another computer and identify the user.
       name: line.refine((name) => !/^[\\/]{2}/.test(name), 'must not lie on another computer'),
       sha256: hash,
       licence: line,
     }),
     recipe: recipeSchema,
-    /** Names of the places that can be taken, each once. */
+    /** The names of the hospitals that can take part. Each name can be claimed once. */
     hospitals: z.array(nameInStudySchema).min(1).max(10_000),
-    /** The study office can invite others as well. Absent in studies that are closed to them. */
+    /** True if the study office may invite further hospitals. Absent in closed studies. */
     mayAddHospitals: z.literal(true).optional(),
-    /** The server admits only hospitals whose machine proves what it runs, by the policy's `hospitals`. */
+    /** True if the server admits only hospitals that pass attestation against the policy's `hospitals` section. */
     attestsHospitals: z.literal(true).optional(),
-    /** Hospitals train together step by step. Absent: each by itself, and they meet at the end of a round. */
+    /** Present for synchronous training (FedSGD). If absent, the hospitals train in rounds (FedAvg). */
     steps: stepsSchema.optional(),
-    /** What hospitals count and add up. Absent: nothing. */
+    /** The counts that the hospitals add up. If absent, there are none. */
     counts: countTermsSchema.optional(),
-    /** A round that ends at its deadline needs at least so many contributions. */
+    /** The minimum number of contributions for a round to end at its deadline. */
     minimumHospitals: z.int().positive(),
     rounds: z.int().min(1).max(1000),
-    /** Time for a round from its announcement, or for a step; null: it ends when all have contributed. */
+    /** The time allowed for a round from its announcement, or for a step. If null, it ends only when all hospitals have contributed. */
     deadlineSeconds: z.number().positive().max(31_536_000).nullable(),
-    /** `fedavg` where the mean is taken as it is. */
+    /** The aggregation rule. `fedavg` is the plain weighted mean. */
     aggregation: aggregationSchema,
     channel: z.enum(['keystream', 'pad']),
-    /** It runs on a Flower SuperLink, which proves nothing about itself. `app`: SHA-256 of the bundle that its server runs. */
+    /**
+     * Present if the study runs on a Flower SuperLink, which is not attested. `app` is the SHA-256 of the app bundle that its server runs.
+     */
     flower: z.strictObject({ app: hash }).optional(),
-    /** Of the adapter that round 1 starts from, as `adapterHash` gives it. */
+    /** The `adapterHash` of the adapter that round 1 starts from. */
     initialAdapter: hash,
-    /** Bytes of an adapter on the wire, for whoever reads the terms. */
+    /** The size of an adapter on the wire, for the reader of the terms. */
     adapterBytes: z.int().positive(),
   })
   .refine((terms) => new Set(terms.hospitals).size === terms.hospitals.length, 'hospitals must be named once')
@@ -191,39 +196,42 @@ export type StudyTerms = z.infer<typeof termsSchema>;
 const invitationBodySchema = z.strictObject({
   schema: z.literal(1),
   terms: termsSchema,
-  /** ws:// or wss:// with host and port; of a SuperLink https://, or http:// on this computer. */
+  /** The server's address: ws:// or wss:// with host and port. A Flower SuperLink uses https://, or http:// on this computer. */
   server: z
     .string()
     .regex(/^(?:wss?|https):\/\/[^/\s@]+\/?$|^http:\/\/(?:127\.0\.0\.1|localhost|\[::1\])(?::\d+)?\/?$/)
     .max(300)
     .refine((address) => URL.canParse(address)),
   hospital: nameInStudySchema,
-  /** It trains nothing, and tests the result. */
+  /** True if the invited hospital does not train and only tests the final model. */
   validates: z.literal(true).optional(),
-  /** A place that is freed is closed to all invitations that were made before. */
+  /** When the invitation was issued. Freeing a hospital's place invalidates all invitations that were issued before. */
   issuedAt: z.iso.datetime(),
   expiresAt: z.iso.datetime(),
   nonce: base64Of(16),
-  /** Only who has it shares a key with the server. */
+  /** The secret that a hospital needs in order to establish a shared key with the server. */
   enrolmentSecret: base64Of(32),
-  /** All hospitals of a study have it, and its server does not: where that learns sums only, their keys are known by it. */
+  /**
+   * A secret that all of a study's hospitals have and its server does not. It authenticates their keys in secure aggregation of rounds and
+   * of counts.
+   */
   peersSecret: base64Of(32).optional(),
-  /** In its place, where they train in steps. */
+  /** The credentials that replace `peersSecret` for secure aggregation in synchronous training. */
   membership: membershipSchema.optional(),
-  /** The attestation policy as a file: the text that both sides hash. */
+  /** The text of the attestation policy file, exactly as both sides hash it. */
   policy: z.string().min(2).max(1_000_000),
-  /** PEM certificates of who signed a SuperLink's; left out: who this computer knows. */
+  /** The PEM certificates of the authority that signed a SuperLink's certificate. If absent, this computer's trust store is used. */
   authority: z.string().max(100_000).optional(),
 });
 export type InvitationBody = z.infer<typeof invitationBodySchema>;
 
 export const invitationFileSchema = z.strictObject({
   invitation: invitationBodySchema,
-  /** Ed25519 by the study office over the canonical JSON of the invitation. */
+  /** The study office's Ed25519 signature of the invitation's canonical JSON. */
   signature: z.strictObject({ key: base64Of(32), value: base64Of(64) }),
 });
 
-/** What a hospital shows of itself in the handshake, besides its device key: which place it takes. */
+/** A hospital's claim in the handshake: its device key, and which place in the study it takes. */
 export const claimSchema = z.strictObject({
   schema: z.literal(1),
   study: nameInStudySchema,
@@ -232,16 +240,16 @@ export const claimSchema = z.strictObject({
   expiresAt: z.iso.datetime(),
   nonce: base64Of(16),
   validates: z.literal(true).optional(),
-  /** Public key and signature over the report data, 96 bytes. */
+  /** The device's public key and its signature over the report data, 96 bytes in total. */
   device: base64Of(96),
-  /** Drawn at the start of its process: two that live at once are two computers. Left out by earlier versions. */
+  /** A random id chosen when the process starts. Two ids that are live at once indicate two computers. Earlier versions omit it. */
   process: base64Of(16).optional(),
-  /** Of its machine, where the terms ask for it: a message of evidence, as a server's. */
+  /** The attestation evidence of the hospital's machine if the terms require it, in the same format as a server's. */
   machine: z.string().optional(),
 });
 export type HospitalClaim = z.infer<typeof claimSchema>;
 
-/** How far a hospital's training is, for whoever waits. Counts only. */
+/** A hospital's training progress, for those who are waiting for it. It holds only counts. */
 export const progressNoteSchema = z.strictObject({
   round: z.int().positive(),
   step: z.int().nonnegative(),
@@ -249,19 +257,19 @@ export const progressNoteSchema = z.strictObject({
 });
 export type ProgressNote = z.infer<typeof progressNoteSchema>;
 
-/** What a server tells the hospitals that wait. No `hospitals`: the wait is over. */
+/** The server's notice of which hospitals it is waiting for. An empty `hospitals` list means that the wait is over. */
 export const waitNoteSchema = z.object({
   hospitals: z.array(nameInStudySchema).max(5),
-  /** How many more are waited for. */
+  /** The number of further hospitals that are awaited but not listed. */
   others: z.int().nonnegative(),
   sinceMs: z.int().nonnegative().max(8e15),
   deadlineMs: z.number().nonnegative().max(8e15).nullable(),
-  /** It is given if the study has too few hospitals to continue. */
+  /** Present if the study has too few hospitals to continue. */
   shortage: shortageSchema.optional(),
-  /** These hospitals have left the study. Each connection is told of them once. */
+  /** The hospitals that have left the study. Each connection is notified of them once. */
   left: shortageSchema.shape.left.optional(),
 });
 export type WaitNote = z.infer<typeof waitNoteSchema>;
 
-/** Of a server of Cloister, as hospitals reach it. */
+/** True if the text has the form of a Cloister server's address: ws:// or wss:// and a host. */
 export const isServerAddress = (text: string): boolean => /^wss?:\/\/[^/\s@]+\/?$/.test(text);

@@ -1,4 +1,5 @@
-// What the sums of a study do not hide, for its terms, and what a hospital must know about its own place in them before it trains.
+// Builds the cautions in a study's terms about what secure aggregation does not protect, and the warnings that a hospital gets about its
+// own part in the sums before it trains.
 
 import type { WantedPrivacy } from '../dp/dp-plan.ts';
 import { specOf } from '../tasks/index.ts';
@@ -19,7 +20,10 @@ const trainsIn = ({ counts }: StudyTerms, { validates }: Reader): boolean => !va
 const hasTrainingSums = ({ aggregation, steps, hospitals }: StudyTerms): boolean =>
   hospitals.length > 1 && (isSecure(aggregation) || steps?.linear !== undefined);
 
-/** @param privacy The hospital's own ε if it has one, otherwise that of the terms. */
+/**
+ * Returns the cautions about a study's sums.
+ * @param privacy The hospital's own ε if it has one, otherwise that of the terms.
+ */
 export function sumCautions(terms: StudyTerms, privacy: WantedPrivacy | undefined, reader: Reader): Sentence[] {
   const { counts, steps, recipe } = terms;
   const trains = trainsIn(terms, reader);
@@ -46,7 +50,7 @@ export function sumCautions(terms: StudyTerms, privacy: WantedPrivacy | undefine
   ]);
 }
 
-/** Returns the caution for a hospital with an ε of its own, or false if the terms say it already or count nothing. */
+/** Returns the caution that a hospital's own ε does not cover the counts, or false if the terms already say so or have no counts. */
 export const countsOutsideOwnEpsilon = ({ counts, recipe }: StudyTerms): Sentence | false =>
   counts !== undefined && recipe.privacy === undefined && sentence('contributors.ownEpsilon');
 
@@ -59,7 +63,7 @@ type Place = Reader & {
 
 type HospitalWarning = { readonly code: 'hospital-too-small' | 'counts-outside-epsilon'; readonly says: Sentence };
 
-/** Returns what a hospital is warned of before training, on the command line and in the app. */
+/** Returns the warnings that a hospital sees before training, on the command line and in the app. */
 export function hospitalWarnings(terms: StudyTerms, place: Place): HospitalWarning[] {
   const { hospital, trainRows, testRows, hasOwnEpsilon } = place;
   const trains = trainsIn(terms, place);

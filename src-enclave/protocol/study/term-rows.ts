@@ -1,4 +1,4 @@
-// The terms of a study as a person reads them before they approve: one list of rows, which the terminal and the app both draw.
+// Turns a study's terms into the list of rows that a user reads before approving them. The terminal and the app display the same list.
 
 import { minTermPeople, type LinearTerms } from '../wire/linear-sums.ts';
 import { rightOfHundred, type WantedPrivacy } from '../dp/dp-plan.ts';
@@ -17,15 +17,15 @@ import { minContributors } from './contributors.ts';
 import { countsAlone, countTopics, namedFor } from './count-terms.ts';
 import { sumCautions } from './sum-cautions.ts';
 
-/** `terms.topics.<topic>` is its heading. */
+/** One row of the terms. Its heading is the catalogue entry `terms.topics.<topic>`. */
 export type TermRow = { readonly topic: keyof Catalogue['terms']['topics']; readonly says: Argument };
 
-/** A row that says nothing (false, undefined) is left out. */
+/** Candidate rows. A row whose content is false or undefined is left out. */
 type Rows = readonly (readonly [TermRow['topic'], Argument])[];
 
 type Reader = Partial<Pick<InvitationBody, 'hospital' | 'validates'>>;
 
-/** What is left of the terms for whoever trains nothing. */
+/** The topics that also apply to a hospital that only validates. */
 const ofValidators: ReadonlySet<TermRow['topic']> = new Set([
   'purpose',
   'hospitals',
@@ -36,7 +36,10 @@ const ofValidators: ReadonlySet<TermRow['topic']> = new Set([
   'channel',
 ]);
 
-/** @param privacy What this hospital goes by, where it has asked for more than the terms do. */
+/**
+ * Returns the rows of the terms.
+ * @param privacy This hospital's privacy setting, if it is stricter than that of the terms.
+ */
 export function termRows(terms: StudyTerms, privacy = terms.recipe.privacy, reader: Reader = {}): readonly TermRow[] {
   const { hospitals, model, recipe, flower, aggregation } = terms;
   const { split } = recipe;
@@ -127,7 +130,7 @@ function ofCounts(terms: StudyTerms, { hospital, validates }: Reader): Rows {
   ];
 }
 
-/** In the order of the labels. */
+/** Returns the labels that have a description, with those descriptions, in label order. */
 export function labelMeanings({ recipe, meanings = {} }: StudyTerms): readonly { label: string; meaning: string }[] {
   const said = new Map(Object.entries(meanings));
   return recipe.labels.flatMap((label) => {
@@ -159,7 +162,7 @@ function training({ recipe, rounds, steps }: StudyTerms): Rows {
           }),
     ],
     ['adapter', optionClauses('adapter', recipe)],
-    // How many rows are in a step is said with the passes.
+    // The batch size is left out here, because it is stated together with the passes.
     ['training', optionClauses('training', { ...recipe, batch: null, frozenLayers: recipe.keptLayers })],
   ];
 }
@@ -181,7 +184,9 @@ function linearCautions({ steps, aggregation }: StudyTerms): Rows {
   ];
 }
 
-/** What the server may make of the passes that are planned: training/recipe.ts, federation/step-course.ts and shares.ts. */
+/**
+ * Describes how far the server may exceed the planned passes (see training/recipe.ts, federation/step-course.ts and federation/shares.ts).
+ */
 function morePasses(
   { task }: StudyRecipe,
   { passes, fitted, restarts = 0 }: NonNullable<StudyTerms['steps']>,
@@ -189,7 +194,7 @@ function morePasses(
 ): Sentence {
   const isOpen = fitted.includes('epochs');
   const planned = isOpen ? Math.max(passes, specOf(task).defaults.mostEpochs) : passes;
-  // A restart repeats the first round at most; an open last round is twice as long at most.
+  // A restart repeats at most the first round, and an open-ended last round at most doubles in length.
   const most = Math.ceil((planned * (rounds + restarts + (isOpen && rounds > 1 ? 1 : 0))) / rounds);
   return sentences(most > passes && sentence('terms.mostPasses', { most }), sentence('terms.ownPasses'));
 }
@@ -238,7 +243,7 @@ function ofSplit(terms: StudyTerms, split: NonNullable<StudyTerms['recipe']['spl
   ];
 }
 
-/** As far as the terms know it. */
+/** Returns the settings for estimating the cost of differential privacy, as far as the terms determine them. */
 export function noisyStudy({ steps, recipe, hospitals }: StudyTerms): Omit<NoisyRun, 'epsilon'> {
   const { task, labels, adapter, split } = recipe;
   const noise = split ? 'once' : steps ? 'shares' : 'each';

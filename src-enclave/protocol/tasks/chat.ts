@@ -1,4 +1,5 @@
-// A conversation, of which a decoder learns every turn of the assistant. Its text is all before the last answer (data/conversation.ts).
+// The chat task: a decoder learns every assistant turn of a conversation. A row's text is everything before the last response (see
+// data/conversation.ts).
 
 import { generation } from './generation.ts';
 import type { TaskSpec } from './spec.ts';
@@ -7,7 +8,7 @@ export const chat: TaskSpec = {
   ...generation,
   input: 'conversation',
   usualColumns: { text: 'conversation', answer: 'completion' },
-  // A split model's server is told one answer of each text.
+  // Split training is not supported, because its server receives only one response per text.
   lacks: [...generation.lacks, 'split'],
   summary: 'the answers in a conversation (messages, ShareGPT, Alpaca)',
   words: {

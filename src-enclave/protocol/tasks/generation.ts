@@ -1,4 +1,4 @@
-// A question, and the completion that a decoder learns to write.
+// The text generation task: a decoder learns to write the completion of a prompt.
 
 import type { TaskSpec } from './spec.ts';
 
@@ -13,9 +13,9 @@ export const generation: TaskSpec = {
   },
   columns: ['text', 'answer'],
   window: null,
-  // Long completions teach with every token.
+  // Every token of a long completion provides a training signal, so small batches and few steps are enough.
   defaults: { batch: 8, learningRate: 1e-3, enoughSteps: 60, mostEpochs: 8 },
-  // No model that writes comes with the program for a trial; the rest needs labels.
+  // Test runs are not supported because no generative model ships with Cloister. The other features need labels.
   lacks: ['trial', 'labelling', 'head-first', 'folds', 'restarts', 'label-counts', 'published-classifier'],
   summary: 'the answer to a question, in words',
   words: {

@@ -1,5 +1,5 @@
-// The table of tasks. Every list of tasks comes from it, and all that the rest of the program asks about one: lint refuses a
-// comparison of a task with its name anywhere else.
+// The table of tasks, and the predicates through which the rest of the program asks about a task. Every list of tasks is derived from it,
+// and a lint rule forbids comparing a task with its name anywhere else.
 
 import { Failure } from '../../base/failure.ts';
 import { chat } from './chat.ts';
@@ -10,7 +10,7 @@ import { spans } from './spans/index.ts';
 import type { Feature, TaskSpec } from './spec.ts';
 import { multiLabel } from './multi-label/index.ts';
 
-/** Plain data: `--help` lists them, and loads no zod. */
+/** The task names. They are plain data so that `--help` can list them without loading zod. */
 export const taskNames = [
   'classification',
   'pair',
@@ -36,28 +36,28 @@ const specs: Readonly<Record<Task, TaskSpec>> = {
 
 export const specOf = (task: Task): TaskSpec => specs[task];
 
-/** For a sentence. */
+/** The task names as a phrase for messages: "a, b or c". */
 export const taskList = taskNames.join(', ').replace(/, (?!.*,)/, ' or ');
 
 export const hasPair = (task: Task): boolean => specs[task].columns.includes('pair');
 
-/** A column says what is to be learned; else the text itself does. */
+/** True if the task's target comes from a column. Otherwise the text itself is the target. */
 export const hasTarget = (task: Task): boolean =>
   specs[task].columns.some((role) => role === 'label' || role === 'answer');
 
-/** Its target is text that a decoder writes; that of all others is made of labels. */
+/** True if the task is generative, so that its target is text. The targets of all other tasks consist of labels. */
 export const writes = (task: Task): boolean => specs[task].target.kind === 'text';
 
-/** Its target counts characters of the text: readers must leave them as they are. */
+/** True if the target holds character offsets into the text, so file readers must not alter the text. */
 export const hasOffsets = (task: Task): boolean => specs[task].target.offsets !== undefined;
 
-/** A row has any number of labels, which may stand in several columns or in a second table. */
+/** True if a row can have any number of labels, which may come from several columns or from a second table. */
 export const hasLabelSets = (task: Task): boolean => specs[task].target.kind === 'labels';
 
 export const supports = (task: Task, feature: Feature): boolean =>
   !specs[task].lacks.includes(feature) && (feature !== 'system-prompt' || writes(task));
 
-/** The features that a person can ask for. The others are left out by themselves. */
+/** The error messages for unsupported features that a user can request. Other unsupported features are skipped automatically. */
 const refusals = {
   split: (task) => `A split model cannot learn the task ${task}. Let the hospitals train it themselves.`,
   'system-prompt': (task) => `--system does not go with the task ${task}. Leave it out.`,
@@ -65,7 +65,7 @@ const refusals = {
   mistakes: (task) => `Mistakes can be read of models whose answers are right or wrong, not for the task ${task}.`,
 } satisfies Partial<Record<Feature, (task: Task) => string>>;
 
-/** @throws Failure option-invalid. */
+/** Checks that a task supports a feature. @throws Failure option-invalid. */
 export function expectSupport(task: Task, feature: keyof typeof refusals): void {
   if (!supports(task, feature)) throw new Failure('option-invalid', refusals[feature](task));
 }

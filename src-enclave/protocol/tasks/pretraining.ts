@@ -1,4 +1,4 @@
-// Continued pre-training: plain text without labels, of which a decoder learns every token.
+// The continued pre-training task: a decoder learns every token of plain, unlabelled text.
 
 import { generation } from './generation.ts';
 import type { TaskSpec } from './spec.ts';
@@ -6,13 +6,13 @@ import type { TaskSpec } from './spec.ts';
 export const pretraining: TaskSpec = {
   ...generation,
   input: 'text',
-  // The text is its own target: no row lacks one.
+  // The text is its own target, so a constant placeholder marks every row as having one.
   target: { ...generation.target, read: () => '-', numbered: () => ({ label: null, answer: null }) },
   columns: ['text'],
   usualColumns: { text: 'text' },
   window: 1024,
   defaults: { ...generation.defaults, mostEpochs: 3 },
-  // A split model's server would be sent every token.
+  // Split training is not supported, because the server would receive every token as a target.
   lacks: [...generation.lacks, 'split', 'system-prompt'],
   summary: 'the language of the texts themselves, without labels',
   words: {

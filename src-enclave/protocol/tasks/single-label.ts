@@ -1,4 +1,4 @@
-// One class for a text, for two texts, or for a question with its context.
+// The single-label tasks, which assign one class to a text, to a pair of texts, or to a question with its context.
 
 import { labelOf } from '../datasets/label-spelling.ts';
 import type { TaskSpec } from './spec.ts';
@@ -13,7 +13,7 @@ export const classification: TaskSpec = {
   input: 'text',
   target: {
     kind: 'class',
-    // Tools for annotation export one choice as a list of one.
+    // Annotation tools export a single choice as a list with one item.
     read: (cell) => {
       const [only = '', ...more] = jsonList(cell) ?? [cell];
       return labelOf(more.length === 0 ? only : cell);

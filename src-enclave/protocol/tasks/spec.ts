@@ -1,46 +1,48 @@
-// What a task is, as plain data: a shape of input, a target, its defaults, what it cannot do, and its words. The code that encodes,
-// trains and judges for it stands in src-enclave/tasks. docs/changing.md says how to add one.
+// The specification of a task: its input shape, target, defaults, unsupported features and display texts. The code that encodes, trains and
+// evaluates each task is in src-enclave/tasks, and docs/changing.md explains how to add one.
 
 import type { ResultLanguage } from '../words/result-numbers.ts';
 import type { Edit } from './spans/offsets.ts';
 
-/** By the flag that names it. */
+/** The role of a column, named after the flag that selects it. */
 export type ColumnRole = 'text' | 'pair' | 'label' | 'answer';
 
-/** One of several labels of a text, by its number among the task's labels. */
+/** One of a text's several labels, as an index into the task's labels. A span also has offsets. */
 export type Annotation = { readonly label: number; readonly start?: number; readonly end?: number };
 
-/** What is to be learned of one row. */
+/** The training target of one row. */
 export type RowTarget = {
-  /** The number of its class; null where it has not exactly one. */
+  /** The index of the row's class. Null unless the task has exactly one class per row. */
   readonly label: number | null;
-  /** The completion; null where none is written. */
+  /** The completion to generate. Null if the row has none. */
   readonly answer: string | null;
   readonly annotations?: readonly Annotation[];
 };
 
-/** How a cell becomes a target. Between the two it is an outcome: one string, as the rows of a dataset store it. */
+/** Converts a table cell to a target. The intermediate form is the "outcome", the single string that a dataset's rows store. */
 export type TargetSpec = {
   readonly kind: 'class' | 'labels' | 'text' | 'spans';
-  /** Blank where the row has none. */
+  /** Converts a cell to an outcome, which is empty if the row has no target. */
   readonly read: (cell: string) => string;
   readonly labelsIn: (outcome: string) => readonly string[];
   readonly renamed: (outcome: string, rename: (label: string) => string) => string;
   readonly numbered: (outcome: string, numberOf: (label: string) => number) => RowTarget;
-  /** Of a target that points into its text, which is then read as it is written. */
+  /** Present if the target holds offsets into the text, which must then be read unaltered. */
   readonly offsets?: {
-    /** In the place of `read`. `wrong` is a sentence without a subject; `remarks` are codes of notes. */
+    /**
+     * Replaces `read`, and validates the cell against its text. `wrong` is an error message without a subject; `remarks` are note codes.
+     */
     readonly checked: (
       cell: string,
       text: string,
     ) => { readonly outcome: string; readonly remarks: readonly string[] } | { readonly wrong: string };
-    /** The text with the outcome marked in it. */
+    /** Returns the text with the outcome marked up in it. */
     readonly shown: (outcome: string, text: string) => string;
     readonly moved: (outcome: string, edits: readonly Edit[]) => string;
   };
 };
 
-/** What not every task can do. */
+/** The features that not every task supports. */
 export type Feature =
   | 'trial'
   | 'labelling'
@@ -54,37 +56,37 @@ export type Feature =
   | 'system-prompt';
 
 type TaskWords = {
-  /** In reports. */
+  /** The task's name in reports. */
   readonly name: string;
-  /** An answer to "What should be learned?" */
+  /** The task's entry in the choice "What should be learned?" */
   readonly choice: string;
-  /** For colleagues; `labels` are listed with "or". */
+  /** Says what the model learned, on the page for colleagues. `labels` is a list joined with "or". */
   readonly learned: (labels: string) => string;
   readonly use: string;
 };
 
 export type TaskSpec = {
-  /** `pair`: two texts, of which the longer is cut first. `context`: a question, and a text that alone is cut. */
+  /** The input shape. For `pair`, the longer of the two texts is truncated first. For `context`, only the context is truncated. */
   readonly input: 'text' | 'question' | 'conversation' | 'pair' | 'context';
   readonly target: TargetSpec;
   readonly columns: readonly ColumnRole[];
-  /** Where nobody names them. */
+  /** The default column names, used if the user gives none. */
   readonly usualColumns?: Readonly<Partial<Record<ColumnRole, string>>>;
-  /** Tokens of a window; null where a text is always one sequence. */
+  /** The window size in tokens. Null if a text is always read as one sequence. */
   readonly window: number | null;
   readonly defaults: {
-    /** Rows in a step where there are plenty; the rate is for batches of this size. */
+    /** The batch size for a large dataset. The learning rate assumes this batch size. */
     readonly batch: number;
     readonly learningRate: number;
-    /** Fewer leave an adapter near its start, however many rows were in each. */
+    /** The minimum number of steps. With fewer, an adapter stays close to its initial values whatever the batch size. */
     readonly enoughSteps: number;
-    /** That few rows are worth: with more, a model learns them by heart. */
+    /** The maximum number of epochs for a small dataset. With more, the model memorises the rows. */
     readonly mostEpochs: number;
-    /** Left out: LoRA acts on the query and the value. */
+    /** The default LoRA targets. If absent, they are the query and value projections. */
     readonly targets?: 'all';
   };
   readonly lacks: readonly Feature[];
-  /** For the terminal. */
+  /** A one-line description for the terminal. */
   readonly summary: string;
   readonly words: Readonly<Record<ResultLanguage, TaskWords>>;
 };

@@ -1,4 +1,4 @@
-// An aggregation rule in words: for the terms of a study and the record of a run.
+// Describes an aggregation rule in words, for a study's terms and a run's record.
 
 import { clauses, sentence, type Sentence } from '../words/sentence.ts';
 import type { Aggregation } from './aggregation-rule.ts';
@@ -16,7 +16,7 @@ export function aggregationClauses(aggregation: Aggregation, together: 'steps' |
     secure,
   } = aggregation === 'fedavg' ? ({ rule: 'mean' } as const) : aggregation;
   const isInSteps = together === 'steps';
-  // Under masks no single gradient is seen, so none is clipped.
+  // With secure aggregation the server sees no individual gradient, so it cannot clip any.
   const clipped = isInSteps ? !secure && 'clipSteps' : secure ? 'ownClip' : 'clip';
   return clauses(
     isInSteps ? sentence('aggregation.steps') : sentence(`aggregation.rules.${rule}`, { hostile }),

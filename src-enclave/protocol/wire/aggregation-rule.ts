@@ -1,48 +1,48 @@
-// How the contributions of a round become the next shared adapter, and what hospitals do for it while they train: a part of
-// the terms of a study and of the plan of a run. Data only; the arithmetic is in `aggregation`.
+// The aggregation rule in a study's terms or a run's plan: how a round's contributions become the next shared adapter, and what the
+// hospitals do for it during training. This file defines, validates and parses rules; the arithmetic is in src-enclave/aggregation.
 
 import { z } from 'zod';
 import { refuse } from '../options/option-values.ts';
 
-/** Rules that weigh by examples: what a hospital sends counts as much as it has rows. */
+/** The averaging rules, which weight each hospital's contribution by its number of rows. */
 const meanRules = ['mean', 'lora-product'] as const;
-/** Byzantine-robust rules: they leave values or whole contributions out. */
+/** The Byzantine-robust rules, which discard individual values or whole contributions. */
 const robustRules = ['median', 'trimmed-mean', 'krum', 'multi-krum', 'bulyan'] as const;
 const serverKinds = ['fedavgm', 'fedadagrad', 'fedyogi', 'fedadam'] as const;
 
 export const aggregationRuleSchema = z.strictObject({
   rule: z.enum([...meanRules, ...robustRules]),
-  /** How many of the hospitals may be hostile. For trimmed-mean, krum, multi-krum and bulyan. */
+  /** The number of malicious hospitals to tolerate. It applies to trimmed-mean, krum, multi-krum and bulyan. */
   hostile: z.int().min(1).max(2500).optional(),
-  /** A hospital moves the shared adapter at most so many times as far as is usual for as many rows. Absent: as far as it will. */
+  /** Clips a hospital's update to this multiple of the typical update norm for its number of rows. If absent, nothing is clipped. */
   clip: z.number().min(1).max(1e6).optional(),
-  /** A hospital counts for at most so many rows, whatever it says that it has. Absent: for all of them. */
+  /** Caps a hospital's weight at this number of rows, whatever number it reports. If absent, there is no cap. */
   mostRows: z.int().min(1).max(1e12).optional(),
-  /** An optimiser takes the combined change for a gradient. Absent: the combination is the next adapter. */
+  /** A server optimiser that treats the aggregated update as a gradient. If absent, the aggregate itself is the next adapter. */
   server: z.strictObject({ kind: z.enum(serverKinds), rate: z.number().positive().max(100) }).optional(),
-  /** FedProx: how strongly hospitals are held near the shared adapter. */
+  /** The FedProx coefficient, which sets how strongly hospitals are pulled towards the shared adapter. */
   proximal: z.number().positive().max(1e4).optional(),
-  /** Which factor of LoRA hospitals train: B alone (FFA-LoRA), or B and A in turn (RoLoRA). Absent: both. */
+  /** The LoRA factor that hospitals train: only B (FFA-LoRA), or B and A alternately (RoLoRA). If absent, they train both. */
   factors: z.enum(['b', 'in-turn']).optional(),
-  /** Hospitals adjust their losses by their mix of labels, and tell it. */
+  /** True if hospitals adjust their losses for their label distribution, which they must then disclose. */
   adjustsLosses: z.literal(true).optional(),
-  /** Secure aggregation: the server learns the sum of what hospitals have, and no part of it. */
+  /** True for secure aggregation: the server learns only the sum of the hospitals' contributions, and no individual one. */
   secure: z.literal(true).optional(),
 });
 export type AggregationRule = z.infer<typeof aggregationRuleSchema>;
 
-/** `fedavg`: the plain mean, as studies and runs have it that were begun before there was a choice. */
+/** An aggregation rule, or `fedavg` for the plain weighted mean that studies and runs used before the rule was configurable. */
 export const aggregationSchema = z.union([z.literal('fedavg'), aggregationRuleSchema]);
 export type Aggregation = z.infer<typeof aggregationSchema>;
 
-/** The server learns sums only. */
+/** True if the rule uses secure aggregation, so that the server learns only sums. */
 export const isSecure = (aggregation: Aggregation): aggregation is AggregationRule & { readonly secure: true } =>
   aggregation !== 'fedavg' && aggregation.secure === true;
 
-/** Honest hospitals stay within 1.2 times what is usual, and within twice where their batches are of other sizes. */
+/** Honest hospitals stay within 1.2 times the typical update norm, or within twice that norm if their batch sizes differ. */
 const defaultClip = 2;
 
-/** What is so many times beyond the clip comes from no honest training, and does not count at all. */
+/** An update that exceeds the clipping bound by more than this factor cannot come from honest training, and is discarded. */
 export const hopeless = 2.5;
 
 export const defaultAggregation: AggregationRule = { rule: 'mean', clip: defaultClip };
@@ -64,7 +64,7 @@ function fewestContributions({ rule, hostile = 1 }: Pick<AggregationRule, 'rule'
   }
 }
 
-/** In a sum that hides its parts. */
+/** The minimum number of hospitals for secure aggregation. With two, each could subtract its own part from the sum. */
 export const fewestInSum = 3;
 
 type AggregationSetting = {
@@ -76,7 +76,7 @@ type AggregationSetting = {
   readonly isSplit: boolean;
 };
 
-/** Why it does not go with the rest, as a sentence without a subject; null where it does. */
+/** Returns why the rule conflicts with the other settings, as a message without a subject, or null if it does not. */
 export function aggregationProblem(aggregation: Aggregation, setting: AggregationSetting): string | null {
   if (aggregation === 'fedavg') return null;
   const { rule, factors, adjustsLosses, secure } = aggregation;
@@ -101,12 +101,12 @@ export function aggregationProblem(aggregation: Aggregation, setting: Aggregatio
     : null;
 }
 
-/** Whether it means rounds where nobody chose. Of these, `secure` alone goes with steps as well. */
+/** True if the rule implies training in rounds when no mode was chosen. Of these rules, only plain `secure` also works in steps. */
 export function needsRounds({ rule, clip: _clip, mostRows: _mostRows, ...rest }: AggregationRule): boolean {
   return rule !== 'mean' || Object.keys(rest).length > 0;
 }
 
-/** What the number after a name says, and what it is where none is given. */
+/** The names that `--aggregate` accepts, each with the default for the number after its colon. Null means that it takes no number. */
 const named = {
   mean: null,
   fedavg: null,
@@ -157,7 +157,7 @@ function partOf(name: Name, number: number): Partial<AggregationRule> {
   }
 }
 
-/** As a person writes it, without what everybody has who chooses nothing. */
+/** Formats a rule in the syntax of `--aggregate`, leaving out the default clipping. */
 export function aggregationNames(aggregation: Aggregation): string {
   if (aggregation === 'fedavg') return 'mean';
   const { rule, hostile, clip, mostRows, server, proximal, factors, adjustsLosses, secure } = aggregation;
@@ -174,8 +174,8 @@ export function aggregationNames(aggregation: Aggregation): string {
 }
 
 /**
- * What a person writes: names with commas between them, each with a number after a colon where it takes one, such as
- * `median,fedadam:0.01`. Issues are sentences without a subject, as those of options are.
+ * Parses `--aggregate`: comma-separated names, each with an optional number after a colon if it takes one, such as `median,fedadam:0.01`.
+ * Error messages have no subject, like those of other options.
  */
 export const aggregationText = z.string().transform((text, context): AggregationRule => {
   let [parsed, isClipped]: [Partial<AggregationRule>, boolean] = [{}, true];

@@ -1,5 +1,5 @@
-// What a hospital and the server say to add up counts, on the same connection as the training. A frame of it begins with four bytes that
-// no other frame can begin with, so that the server tells them apart without reading either.
+// The messages with which hospitals and the server add up counts, on the same connection as the training. Their frames start with four
+// bytes that no other frame can start with, so the server can route a frame without parsing it.
 
 import { z } from 'zod';
 import type { NamedTensors } from '../../base/named-tensors.ts';
@@ -12,9 +12,15 @@ const topic = z.enum(countTopics);
 const attempt = z.int().positive();
 
 export const countMessageSchema = z.discriminatedUnion('kind', [
-  /** Hospital → server, after every reconnection. `none`: it adds nothing. `own`: also by its name, if it is asked. */
+  /**
+   * Hospital → server, after every reconnection. `none`: it contributes nothing. `masked`: it contributes by secure aggregation. `own`: it
+   * will also send its counts under its name if asked.
+   */
   z.strictObject({ kind: z.literal('offer'), topic, gives: z.enum(['none', 'masked', 'own']) }),
-  /** `named`: the hospitals that allow figures by name, if the terms have those and hide small counts. */
+  /**
+   * Server → hospital: a request of the secure aggregation protocol. `named` lists the hospitals that allow results under their name, if
+   * the terms provide for those and suppress small counts.
+   */
   z.strictObject({
     kind: z.literal('question'),
     topic,
@@ -22,16 +28,16 @@ export const countMessageSchema = z.discriminatedUnion('kind', [
     question: sumQuestionSchema,
     named: z.array(nameInStudySchema).max(10_000).optional(),
   }),
-  /** With its masked integers, where those were asked for. */
+  /** Hospital → server: the reply to a request, with the masked integers attached if they were requested. */
   z.strictObject({ kind: z.literal('answer'), topic, attempt, answer: sumAnswerSchema }),
-  /** Server → hospital. `own`: it is to send its counts as they are. Nothing follows `over`. */
+  /** Server → hospital: the state of the count. `own` asks the hospital to send its counts unmasked. No message follows `over`. */
   z.strictObject({ kind: z.literal('state'), view: countViewSchema, next: z.enum(['wait', 'own', 'over']) }),
-  /** With its counts. */
+  /** Hospital → server: the hospital's own counts, attached unmasked. */
   z.strictObject({ kind: z.literal('own'), topic }),
-  /** Of a validator; answered when the study has its result. */
+  /** Validator → server: requests the final model. The server replies with `model` once the study has a result. */
   z.strictObject({ kind: z.literal('model-wanted') }),
   z.strictObject({ kind: z.literal('model'), round: z.int().positive() }),
-  /** Of a validator, and back once it is on disk. */
+  /** Validator → server: it leaves the study. The server echoes the message once that is on disk. */
   z.strictObject({ kind: z.literal('leave') }),
 ]);
 export type CountMessage = z.infer<typeof countMessageSchema>;
@@ -40,7 +46,7 @@ const mark = [0xff, 0xff, 0xff, 0xff];
 
 export const isCountFrame = (frame: Uint8Array): boolean => mark.every((byte, at) => frame[at] === byte);
 
-/** Returns the tensor frame behind the mark, or null for any other frame. */
+/** Returns the tensor frame that follows the four-byte marker, or null for any other frame. */
 export const countFrameBody = (frame: Uint8Array): Uint8Array | null =>
   isCountFrame(frame) ? frame.subarray(mark.length) : null;
 
@@ -52,7 +58,7 @@ export function encodeCountFrame(message: CountMessage, tensors: NamedTensors | 
   return frame;
 }
 
-/** Null for bytes that are no such message. */
+/** Decodes a count frame. Returns null if the bytes are not a valid count message. */
 export function decodeCountFrame(
   frame: Uint8Array,
 ): { readonly message: CountMessage; readonly tensors: NamedTensors | null } | null {

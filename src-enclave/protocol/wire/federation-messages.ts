@@ -1,5 +1,5 @@
-// What coordinator and participant say to each other. Data only: names, counts, hashes and adapter values; never code,
-// never records. Both sides parse what they receive, every time.
+// The messages between the coordinator and its participants. They carry only names, counts, hashes and adapter values, never code or
+// records. Both sides validate every message that they receive.
 
 import { z } from 'zod';
 
@@ -11,19 +11,19 @@ import { decodeTensorFrame, encodeTensorFrame, FrameError } from './tensor-frame
 
 const participantSchema = z.string().min(1).max(128);
 const roundSchema = z.int().positive().max(1e6);
-/** No server can make one row of a batch all that counts. */
+/** The allowed range of label weights. It stops a server from making a single row dominate a batch's gradient. */
 export const labelWeightRange = [1 / 8, 16] as const;
 export const maxLabelOffset = 4;
 const stepSchema = z.int().positive().max(1e9);
-/** At most 1e12, so that the sum over all participants is exact. */
+/** A number of examples. It is at most 1e12, so that the sum over all participants is exact. */
 const examplesSchema = z.int().positive().max(1e12);
-/** Rows with each label, where hospitals adjust their losses by it. */
+/** The number of rows with each label, sent if hospitals adjust their losses for the label distribution. */
 const labelsSchema = z
   .array(examplesSchema.or(z.literal(0)))
   .max(1000)
   .optional();
 const hashSchema = z.string().regex(/^[0-9a-f]{64}$/);
-/** Who sends, and the hash of the terms that it approved. The names are those of format 1. */
+/** The sender, and the hash of the terms that it approved. The field names are those of wire format 1. */
 const senderShape = { participant: participantSchema, planHash: hashSchema };
 export type Sender = { readonly participant: string; readonly planHash: string };
 
@@ -31,7 +31,7 @@ export function senderOf({ id, termsHash }: { readonly id: string; readonly term
   return { participant: id, planHash: termsHash };
 }
 
-/** Bounded, so that the weighted mean is finite. */
+/** A loss. It is bounded so that the weighted mean stays finite. */
 const lossSchema = z.number().min(-1e30).max(1e30);
 
 export const refusalCodeSchema = z.enum([
@@ -48,9 +48,8 @@ export type RefusalCode = z.infer<typeof refusalCodeSchema>;
 
 export const federationMessageSchema = z.discriminatedUnion('kind', [
   /**
-   * Participant → coordinator, at the start and after every reconnection. `rows`: how many
-   * it trains on, where hospitals train step by step, and `labels`: how many of them have each label, where the plan asks for it.
-   * Under masks, `member` in place of both.
+   * Participant → coordinator, at the start and after every reconnection. In synchronous training, `rows` is its number of training rows
+   * and, if the plan requires them, `labels` are its label counts. With secure aggregation, `member` replaces both.
    */
   z.strictObject({
     kind: z.literal('join'),
@@ -62,8 +61,8 @@ export const federationMessageSchema = z.discriminatedUnion('kind', [
     linear: memberSchema.optional(),
   }),
   /**
-   * Coordinator → participant: add your part to this sum of the linear stage. The tensors that are named in `repeated` are those of the
-   * last such question on this connection; the others travel along.
+   * Coordinator → participant: requests its part of a sum of the linear stage. The tensors named in `repeated` are reused from the previous
+   * such request on this connection, and the others are attached.
    */
   z.strictObject({
     kind: z.literal('linear-question'),
@@ -76,11 +75,13 @@ export const federationMessageSchema = z.discriminatedUnion('kind', [
     query: linearQuerySchema,
     repeated: z.array(z.string()),
   }),
-  /** Participant → coordinator, with its masked integers. Without them, it declines because the sum could reveal a hospital's part. */
+  /**
+   * Participant → coordinator, with its masked integers attached. Without them, it declines because the sum could reveal a hospital's part.
+   */
   z.strictObject({ kind: z.literal('linear-answer'), ...senderShape, sum: hashSchema }),
   /**
-   * Coordinator → participant: train now, from the adapter that travels along. Without tensors: from the adapter of
-   * the `publish` just before on this connection. `deadline` is ISO 8601 UTC; null waits for every participant.
+   * Coordinator → participant: train this round, starting from the attached adapter or, if none is attached, from that of the preceding
+   * `publish` on this connection. `deadline` is ISO 8601 UTC, or null to wait for every participant.
    */
   z.strictObject({
     kind: z.literal('announce'),
@@ -90,10 +91,10 @@ export const federationMessageSchema = z.discriminatedUnion('kind', [
     adapterHash: hashSchema,
     quorum: z.int().positive(),
     deadline: z.iso.datetime().nullable(),
-    /** Of all who contributed to the round before. */
+    /** The total label counts of the previous round's contributors. */
     labels: labelsSchema,
   }),
-  /** Participant → coordinator, with the adapter after training (values, not differences). `loss`: mean of training. */
+  /** Participant → coordinator, with the trained adapter attached (its values, not the update). `loss` is the mean training loss. */
   z.strictObject({
     kind: z.literal('contribute'),
     round: roundSchema,
@@ -102,20 +103,23 @@ export const federationMessageSchema = z.discriminatedUnion('kind', [
     loss: lossSchema,
     labels: labelsSchema,
   }),
-  /** Participant → coordinator, where the server learns sums only: it has trained, and can be asked for its part of the sum. */
+  /** Participant → coordinator, with secure aggregation: it has finished training and can be asked for its part of the sum. */
   z.strictObject({
     kind: z.literal('trained'),
     round: roundSchema,
     ...senderShape,
   }),
-  /** Coordinator → participant, to add up what all have. After an `attempt` that was given up, the next is from the first question on. */
+  /**
+   * Coordinator → participant: a request of the secure aggregation protocol. After an abandoned `attempt`, the next starts from the first
+   * request.
+   */
   z.strictObject({
     kind: z.literal('sum-question'),
     round: roundSchema,
     attempt: roundSchema,
     question: sumQuestionSchema,
   }),
-  /** Participant → coordinator, where it has masked integers, with these. */
+  /** Participant → coordinator: the reply to a `sum-question`, with masked integers attached if it has any. */
   z.strictObject({
     kind: z.literal('sum-answer'),
     round: roundSchema,
@@ -124,8 +128,8 @@ export const federationMessageSchema = z.discriminatedUnion('kind', [
     answer: sumAnswerSchema,
   }),
   /**
-   * Coordinator → participant, where hospitals train step by step: answer with the gradient of your batch number `part`, counted
-   * from 0 over all passes, at the values that travel along in halves. `step` counts from 1 to `steps` within the round.
+   * Coordinator → participant, in synchronous training: requests the gradient of batch number `part` (counted from 0 over all passes) at
+   * the attached float16 parameters. `step` counts from 1 to `steps` within the round.
    */
   z.strictObject({
     kind: z.literal('step'),
@@ -133,29 +137,29 @@ export const federationMessageSchema = z.discriminatedUnion('kind', [
     rounds: roundSchema,
     step: stepSchema,
     steps: stepSchema,
-    /** In earlier rounds, and in later ones as far as is known; for whoever watches. */
+    /** The numbers of steps in earlier rounds and, as far as known, in later rounds. They are only for displaying progress. */
     before: z.int().nonnegative(),
     ahead: z.int().nonnegative(),
     planHash: hashSchema,
     part: z.int().nonnegative(),
     batch: z.int().positive().max(1e6),
-    /** Of the learning rates of the plan; for whoever watches. */
+    /** The current fraction of the plan's learning rates. It is only for display. */
     rate: z.number().min(0).max(1),
-    /** Where the terms have the head fitted first: what a row weighs by its label, and whether this is a step of the head alone. */
+    /** If the terms fit the head first: the weight of a row with each label, and whether this step trains only the head. */
     labelWeights: z.array(z.number().min(labelWeightRange[0]).max(labelWeightRange[1])).max(1000).optional(),
     isHeadOnly: z.literal(true).optional(),
-    /** After a linear stage: what the loss adds to the logit of each label. */
+    /** After a linear stage: the offset that the loss adds to each label's logit. */
     labelOffsets: z.array(z.number().min(-maxLabelOffset).max(maxLabelOffset)).max(1000).optional(),
-    /** The step after which all began again more gently, because nothing had been learned; absent where they did not. */
+    /** The step after which training restarted with lower learning rates because nothing was learned. Absent without a restart. */
     begunAfter: stepSchema.optional(),
-    /** Under masks. `part` then counts the steps of all rounds, and `batch` the rows of all hospitals. */
+    /** Present with secure aggregation. `part` then counts the steps of all rounds, and `batch` the rows of all hospitals. */
     sum: stepSumSchema.optional(),
     quorum: z.int().positive(),
     deadline: z.iso.datetime().nullable(),
   }),
   /**
-   * Participant → coordinator, with the mean gradient of `examples` rows (of their answers' tokens where text is written). `loss` is
-   * their mean. Values travel in halves.
+   * Participant → coordinator, with the mean gradient of `examples` rows attached in float16. For text generation the mean is over the
+   * tokens of their responses. `loss` is the corresponding mean loss.
    */
   z.strictObject({
     kind: z.literal('gradient'),
@@ -166,23 +170,23 @@ export const federationMessageSchema = z.discriminatedUnion('kind', [
     loss: lossSchema,
   }),
   /**
-   * Participant → coordinator, with its masked integers for the sum of this name. Without them: under noise, it has answered a step of this
-   * number already.
+   * Participant → coordinator, with its masked integers for the sum identified by `sum`. It attaches none if it uses DP-SGD and has already
+   * answered a step with this number.
    */
   z.strictObject({ kind: z.literal('masked-gradient'), ...senderShape, sum: hashSchema }),
-  /** Coordinator → participant, before the `publish` of a round of steps: what was counted from it in this round. */
+  /** Coordinator → participant, before `publish` in synchronous training: what was counted from this participant in the round. */
   z.strictObject({ kind: z.literal('counted'), round: roundSchema, examples: examplesSchema, loss: lossSchema }),
-  /** Coordinator → participant: the round is complete, with its adapter. `hospitals`: how many contributed. */
+  /** Coordinator → participant: the round is complete, and its adapter is attached. `hospitals` is the number of contributors. */
   z.strictObject({
     kind: z.literal('publish'),
     round: roundSchema,
     adapterHash: hashSchema,
     hospitals: z.int().positive(),
-    /** 0: nobody told. */
+    /** The total number of examples, or 0 if the hospitals did not disclose it. */
     examples: z.int().nonnegative(),
     loss: lossSchema,
   }),
-  /** Coordinator → participant: the last message was not taken; `reason` is a sentence for a person. */
+  /** Coordinator → participant: its last message was rejected. `reason` is a sentence for the user. */
   z.strictObject({
     kind: z.literal('refuse'),
     round: roundSchema,
@@ -190,24 +194,24 @@ export const federationMessageSchema = z.discriminatedUnion('kind', [
     code: refusalCodeSchema,
     reason: z.string().min(1).max(1000),
   }),
-  /** Coordinator → participant, after the last `publish`. */
+  /** Coordinator → participant, after the last `publish`: training is finished. */
   z.strictObject({ kind: z.literal('finished'), rounds: roundSchema }),
-  /** Participant → coordinator: nothing more comes from here, and what the open round has of it is not used. */
+  /** Participant → coordinator: it leaves the study, and its contribution to the current round must not be used. */
   z.strictObject({ kind: z.literal('leave'), ...senderShape }),
   /**
-   * Participant → coordinator, once it is told that the run is finished, and back: everything that was said before has been answered,
-   * the refusal of its last contribution too.
+   * Participant → coordinator, after `finished`. The coordinator echoes it to confirm that all earlier messages have been answered,
+   * including any refusal of the last contribution.
    */
   z.strictObject({ kind: z.literal('farewell'), ...senderShape }),
-  /** Coordinator → participant: what the study office has changed. `until` is ISO 8601 UTC. */
+  /** Coordinator → participant: reports a change that the study office made. `until` is ISO 8601 UTC. */
   z.strictObject({
     kind: z.literal('notice'),
     what: z.enum(['paused', 'resumed', 'deadline', 'ended']),
     until: z.iso.datetime().nullable(),
   }),
-  /** Coordinator → participant: it has left, durably. */
+  /** Coordinator → participant: confirms that the participant's departure has been durably recorded. */
   z.strictObject({ kind: z.literal('left') }),
-  /** Coordinator → participant: others have left, so that fewer remain than the plan asks for. Nothing more is combined. */
+  /** Coordinator → participant: so many hospitals have left that fewer remain than the plan requires. Nothing more is aggregated. */
   z.strictObject({
     kind: z.literal('too-few'),
     round: roundSchema,
@@ -217,7 +221,7 @@ export const federationMessageSchema = z.discriminatedUnion('kind', [
 ]);
 export type FederationMessage = z.infer<typeof federationMessageSchema>;
 
-/** Peers that speak suite 1 of the channel know nothing of these. */
+/** The message kinds that peers using suite 1 of the channel do not understand. */
 export const laterMessages: ReadonlySet<FederationMessage['kind']> = new Set(['farewell', 'notice']);
 export type FederationFrame = { readonly message: FederationMessage; readonly tensors: NamedTensors | null };
 
@@ -244,18 +248,21 @@ const tensorRule: Record<FederationMessage['kind'], 'required' | 'optional' | 'n
   'too-few': 'none',
 };
 
-/** As mixed precision has it: the optimiser keeps all digits of what it adds up, a single step needs eleven of them. */
+/**
+ * The messages whose tensors are sent as float16. As in mixed-precision training, the optimiser accumulates in full precision, while a
+ * single step needs only 11 significant bits.
+ */
 const travelsInHalves: ReadonlySet<FederationMessage['kind']> = new Set(['step', 'gradient']);
 
 /**
- * The bytes of one message; their length is what travels. Throws FrameError when the message or its tensors break the
- * protocol: the caller's mistake, found before it is sent.
+ * Encodes a message as the exact bytes that are sent.
+ * @throws FrameError if the message or its tensors violate the protocol, which is a bug in the caller that is caught before sending.
  */
 export function encodeFrame(message: FederationMessage, tensors: NamedTensors | null): Uint8Array {
   return encodeTensorFrame(...checked(message, tensors), travelsInHalves.has(message.kind));
 }
 
-/** Throws FrameError, and nothing else, for bytes that are no message of this protocol. Values may be non-finite. */
+/** Decodes a frame, whose values may be non-finite. Throws only FrameError, if the bytes are not a valid message of this protocol. */
 export function decodeFrame(bytes: Uint8Array): FederationFrame {
   const frame = decodeTensorFrame(bytes);
   const [message, tensors] = checked(frame.message, frame.tensors);

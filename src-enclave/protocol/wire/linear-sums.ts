@@ -3,39 +3,39 @@
 
 import { z } from 'zod';
 
-/** A term enters the vocabulary only if at least this many people have it outside the identifiers of their texts. */
+/** A term enters the vocabulary only if it occurs in the texts of at least this many people, not counting redacted identifiers. */
 export const minTermPeople = 5;
 
-/** The linear models: the encoder's head, NB-weighted words, NB-weighted character n-grams, and plain TF-IDF of words. */
+/** The linear models: the encoder's head, naive-Bayes-weighted words, naive-Bayes-weighted character n-grams, and plain TF-IDF of words. */
 export const linearParts = ['head', 'words', 'chars', 'baseline'] as const;
 export type LinearPart = (typeof linearParts)[number];
 
 const kinds = z.array(z.enum(['words', 'chars'])).max(2);
-/** With two classes, the models have one logit, which speaks for this class. Null otherwise. */
+/** With two classes the models have a single logit, and this is the index of the class that it scores. Null otherwise. */
 const positive = z.int().min(0).max(1).nullable();
-/** Training rows are scored out of fold by these parts. Null: validation rows are scored by an adapter and its word head. */
+/** The linear models that score the training rows out of fold. If null, an adapter and its word head score the validation rows. */
 const scoredBy = z.array(z.enum(linearParts)).max(linearParts.length).nullable();
 
 export const linearQuerySchema = z.discriminatedUnion('kind', [
-  /** Rows, people, windows and labels, and the mean and spread of the encoder's vectors. */
+  /** Sums the numbers of rows, people, windows and labels, and the statistics for the mean and spread of the encoder's vectors. */
   z.strictObject({ kind: z.literal('counts') }),
-  /** For each bucket of disguised terms, the people who have them. */
+  /** Counts the people in each bucket of disguised terms. Terms are disguised by a permutation whose key the server does not have. */
   z.strictObject({ kind: z.literal('buckets'), kinds }),
-  /** The same for each disguised term in the given buckets. */
+  /** Counts the people who have each disguised term in the given buckets. */
   z.strictObject({ kind: z.literal('terms'), kinds }),
-  /** The hashes behind the given disguised terms, which are those of the vocabulary. */
+  /** Reveals the hashes behind the given disguised terms, which are those chosen for the vocabulary. */
   z.strictObject({ kind: z.literal('reveal'), kinds }),
-  /** For each term of the vocabulary, the rows that have it by fold and label. */
+  /** Counts the rows that contain each term of the vocabulary, by fold and label. */
   z.strictObject({ kind: z.literal('ratios'), kinds, positive }),
-  /** The loss and the gradient of each part, for the model of all rows and for the model of each fold. */
+  /** Sums the loss and gradient of each linear model, both for the fit on all rows and for the fit of each fold. */
   z.strictObject({
     kind: z.literal('gradient'),
     positive,
     parts: z.array(z.enum(linearParts)).max(linearParts.length),
   }),
-  /** The loss of blends of held-out logits, and its gradient by their coefficients. */
+  /** Sums the loss of blends of held-out logits, and its gradient with respect to the blend coefficients. */
   z.strictObject({ kind: z.literal('blend'), positive, scoredBy }),
-  /** Histograms of the blended logits, by label. */
+  /** Sums the histograms of the blended logits for each label. */
   z.strictObject({ kind: z.literal('histogram'), positive, scoredBy }),
 ]);
 export type LinearQuery = z.infer<typeof linearQuerySchema>;
@@ -45,13 +45,13 @@ export function isAboutWords(query: LinearQuery): boolean {
   return 'kinds' in query || (parts ?? []).some((part) => part !== 'head');
 }
 
-/** The part of a study's terms, or of a run's plan, that asks for the linear stage. */
+/** The settings of the linear stage in a study's terms or a run's plan. */
 export const linearTermsSchema = z.strictObject({
-  /** False: only the head is fitted, and no sum is about words. */
+  /** If false, only the head is fitted and no sum concerns words. */
   words: z.boolean(),
-  /** The linear model is the result, and no steps follow it. */
+  /** True if the linear model is the final result, and no training steps follow. */
   isFinal: z.literal(true).optional(),
-  /** No query and no answer is larger. */
+  /** The maximum size of a query or a reply. */
   maxBytes: z
     .int()
     .positive()

@@ -1,37 +1,38 @@
-// What is said beside a step where the server learns only the sum of all gradients. The arithmetic is in `secagg/step-*`.
+// The data that accompanies a synchronous training step under secure aggregation, where the server learns only the sum of all gradients.
+// The arithmetic is in `secagg/step-*`.
 
 import { z } from 'zod';
 import { base64Of } from './secure-sum.ts';
 
-/** Rows of all hospitals behind one sum, on average. */
+/** The minimum average number of rows, over all hospitals, in one sum. */
 export const fewestRowsInSum = 16;
 
-/** Of an invitation; the server has none of it (channel/membership.ts). */
+/** A hospital's credentials from its invitation, none of which the server has (see channel/membership.ts). */
 export const membershipSchema = z.strictObject({
-  /** A secret of all hospitals. */
+  /** A secret that all hospitals share. */
   shared: base64Of(32),
-  /** This hospital's Ed25519 key, the public one of the office, and the office's word that the first is this hospital's. */
+  /** This hospital's private Ed25519 key (`own`), the study office's public key, and the office's certificate of the hospital's key. */
   own: base64Of(32),
   office: base64Of(32),
   certificate: base64Of(64),
 });
 export type Membership = z.infer<typeof membershipSchema>;
 
-/** What a hospital brings to each connection. */
+/** What a hospital presents on each connection in order to take part in secure aggregation. */
 export const memberSchema = z.strictObject({
-  /** X25519, new for the connection. */
+  /** An X25519 public key that is generated for this connection. */
   key: base64Of(32),
-  /** Its number of rows, sealed for the other hospitals. */
+  /** The hospital's number of rows, encrypted for the other hospitals. */
   box: base64Of(20),
-  /** That both are this hospital's. */
+  /** The hospital's signature and certificate, which prove that `key` and `box` are its own. */
   proof: base64Of(160),
 });
 export type Member = z.infer<typeof memberSchema>;
 
 export const stepSumSchema = z.strictObject({
-  /** Whose parts make the sum, in the order of their names. */
+  /** The hospitals that contribute to the sum, sorted by name. */
   members: z.array(memberSchema.extend({ id: z.string().min(1).max(128) })).max(10_000),
-  /** Before the first step: rows are added up, in all and by label, and no gradients. */
+  /** True for the sum before the first step, which adds up row counts (in total and by label) instead of gradients. */
   isCount: z.literal(true).optional(),
 });
 export type StepSum = z.infer<typeof stepSumSchema>;

@@ -1,56 +1,63 @@
-// What a server asks of hospitals, one thing after the other, to learn the sum of what they have and nothing else, and what they answer.
-// The arithmetic is in `secagg`.
+// The requests and replies of the secure aggregation protocol, through which the server learns the sum of the hospitals' values and nothing
+// else. The requests are listed in protocol order, and the arithmetic is in src-enclave/secagg.
 
 import { z } from 'zod';
 
 const idSchema = z.string().min(1).max(128);
-/** So many bytes as text. */
+/** Returns a schema for base64 text that encodes exactly this number of bytes. */
 export const base64Of = (bytes: number) =>
   z.base64().refine((text) => (text.length / 4) * 3 - (text.match(/=+$/)?.[0].length ?? 0) === bytes);
 const idsSchema = z.array(idSchema).max(10_000);
 
 const publicKeysSchema = z.strictObject({
-  /** X25519: what others seal shares for it with. */
+  /** The X25519 public key that other hospitals use to encrypt shares for this one. */
   seal: base64Of(32),
-  /** X25519: what its masks with neighbours follow from. */
+  /** The X25519 public key from which the pairwise masks with its neighbours are derived. */
   mask: base64Of(32),
-  /** Of the seed of its own mask: whoever puts the seed together sees whether it is the right one. */
+  /** A commitment to the seed of the hospital's self-mask, so that whoever reconstructs the seed can verify it. */
   own: base64Of(32),
-  /** That a hospital of the study has made them, for this sum: its server could not. */
+  /**
+   * A MAC under the hospitals' shared secret, which the server lacks. It shows that a hospital of the study made these keys for this sum.
+   */
   proof: base64Of(32),
 });
 export type PublicKeys = z.infer<typeof publicKeysSchema>;
 
-/** Two shares with their numbers, sealed. */
+/** The size of two indexed secret shares after encryption. */
 const boxBytes = 120;
-/** A share of 32 bytes with its number. */
+/** The size of one share of a 32-byte secret, with its index. */
 export const shareBytes = 52;
 
 export const sumQuestionSchema = z.discriminatedUnion('kind', [
-  /** New keys, for this attempt alone. */
+  /** Requests fresh keys, which are used for this attempt only. */
   z.strictObject({ kind: z.literal('keys') }),
-  /** Shares of its secrets for each of these, itself included, in this order. */
+  /** Requests shares of the hospital's secrets for each of `neighbours`, in that order. The list includes the hospital itself. */
   z.strictObject({
     kind: z.literal('shares'),
-    /** All who have given keys, in the order that says whose neighbour each is. */
+    /** All hospitals that have sent keys, in the ring order that determines their neighbours. */
     ring: idsSchema,
     neighbours: z.array(z.strictObject({ id: idSchema, keys: publicKeysSchema })).max(10_000),
   }),
-  /** What it has, masked. */
+  /** Requests the hospital's masked contribution. */
   z.strictObject({
     kind: z.literal('masked'),
-    /** Who of the ring has shared nothing, and takes no part. */
+    /** The hospitals in the ring that sent no shares and so do not take part. */
     absent: idsSchema,
-    /** It counts for at most so many rows. */
+    /** The maximum number of rows that a contribution is weighted by. */
     mostRows: z.int().min(1).max(1e12),
-    /** The shares that neighbours have sealed for it. */
+    /** The shares that the hospital's neighbours have encrypted for it. */
     boxes: z.array(z.strictObject({ from: idSchema, box: base64Of(boxBytes) })).max(10_000),
-    /** How far a hospital usually moves the adapter, for the root of one row: it cuts its own change back by it. Null: unknown. */
+    /**
+     * The typical update norm divided by the square root of the row count, from which the hospital clips its own update. Null if unknown.
+     */
     usual: z.number().positive().nullable(),
   }),
-  /** Its word that the sum is that of `counted`. `proof`: that each of them has sent its part, and was told what this one was. */
+  /**
+   * Asks the hospital to confirm that the sum consists of `counted`. `proof` is an aggregate MAC which shows that each of them sent its
+   * part and received the same parameters as this hospital.
+   */
   z.strictObject({ kind: z.literal('agree'), counted: idsSchema, proof: base64Of(32) }),
-  /** Shares that take the masks off that sum. `proof`: the word of those who have `agreed`. */
+  /** Requests the shares that unmask the sum. `proof` is the aggregate MAC of the confirmations from the hospitals in `agreed`. */
   z.strictObject({ kind: z.literal('open'), counted: idsSchema, agreed: idsSchema, proof: base64Of(32) }),
 ]);
 export type SumQuestion = z.infer<typeof sumQuestionSchema>;
@@ -61,14 +68,14 @@ export const sumAnswerSchema = z.discriminatedUnion('kind', [
     kind: z.literal('shares'),
     boxes: z.array(z.strictObject({ to: idSchema, box: base64Of(boxBytes) })).max(10_000),
   }),
-  /** With the masked integers as a tensor. */
+  /** The masked integers are attached as a tensor. */
   z.strictObject({ kind: z.literal('masked'), proof: base64Of(32) }),
   z.strictObject({ kind: z.literal('agree'), proof: base64Of(32) }),
   z.strictObject({
     kind: z.literal('open'),
     shares: z.array(z.strictObject({ of: idSchema, share: base64Of(shareBytes) })).max(10_000),
   }),
-  /** It knows nothing of this attempt any more: its folder was lost or set back. */
+  /** The hospital has no record of this attempt, because its folder was lost or restored to an earlier state. */
   z.strictObject({ kind: z.literal('forgotten') }),
 ]);
 export type SumAnswer = z.infer<typeof sumAnswerSchema>;

@@ -1,6 +1,6 @@
-// What hospital and server say to each other when a model is split: the hidden states behind the cut go up once, sealed in parts
-// (storage/sealed-records.ts) that travel as they are; trained adapters come down. Both directions are frames
-// (tensor-frame.ts), except for the parts.
+// The messages between a hospital and the server of a split study. The hospital uploads its hidden states at the cut once, as encrypted
+// parts (storage/sealed-records.ts), and receives trained adapters. The parts are sent as they are stored; all other messages are tensor
+// frames (tensor-frame.ts).
 
 import { z } from 'zod';
 import type { NamedTensors } from '../../base/named-tensors.ts';
@@ -10,7 +10,7 @@ import { decodeTensorFrame, encodeTensorFrame, FrameError } from './tensor-frame
 const hash = z.string().regex(/^[0-9a-f]{64}$/);
 const round = z.int().positive().max(1e6);
 
-/** What the later layers need of a text besides its hidden states; never its words. */
+/** What the server's layers need to know about a text besides its hidden states. It never includes the input's tokens. */
 export const cutTextSchema = z
   .strictObject({
     tokens: z
@@ -18,15 +18,15 @@ export const cutTextSchema = z
       .positive()
       .max(1 << 20),
     label: z.int().min(-1),
-    /** The tokens of the answer, which end the text; none for classification. */
+    /** The token ids of the target response, which ends the text. Empty for classification. */
     answer: z.array(z.int().nonnegative()),
-    /** Where it may have several. */
+    /** The label indices, for a multi-label task. */
     labels: z.array(z.int().nonnegative()).max(1000).optional(),
-    /** Of spans: the tag of each token, −1 where it has none. */
+    /** For entity recognition: the tag of each token, or −1 if it has none. */
     tags: z.array(z.int().min(-1)).optional(),
-    /** Of a text in several windows: the tokens of each. */
+    /** The number of tokens in each window, if the text spans several windows. */
     windows: z.array(z.int().positive()).min(2).optional(),
-    /** Under DP-SGD: texts of one sender with the same number are one person's. */
+    /** With DP-SGD: texts from one sender that have the same number belong to the same person. */
     person: z.int().nonnegative().optional(),
   })
   .refine(({ tokens, windows = [tokens] }) => windows.reduce((sum, length) => sum + length, 0) === tokens)
@@ -36,26 +36,26 @@ export type CutText = z.infer<typeof cutTextSchema>;
 
 const most = 64;
 
-/** An offer with this key, which is all zeros, opens nothing. It makes the server delete the hospital's hidden states. */
+/** An all-zero key that decrypts nothing. An offer with this key makes the server delete the hospital's hidden states. */
 export const noStatesKey = `${'A'.repeat(43)}=`;
 
 export const splitMessageSchema = z.discriminatedUnion('kind', [
-  /** Hospital → server: what it has. The server keeps the key in memory alone. */
+  /** Hospital → server: lists the hospital's parts. The server keeps the key in memory only. */
   z.strictObject({
     kind: z.literal('offer'),
     planHash: hash,
-    /** Opens this hospital's parts; 32 bytes. */
+    /** The 32-byte key that decrypts this hospital's parts. */
     key: z.base64().length(44),
-    /** Names of the parts, which are keyed hashes of their bytes, in order. */
+    /** The names of the parts, in order. Each name is a keyed hash of the part's bytes. */
     parts: z.array(hash).min(1).max(60_000),
   }),
-  /** Server → hospital: these parts are not there yet, by their place in the offer. */
+  /** Server → hospital: requests the parts that are still missing, by their index in the offer. */
   z.strictObject({ kind: z.literal('want'), parts: z.array(z.int().nonnegative()).max(60_000) }),
-  /** Hospital → server: delete what came from here, and train with it no more. */
+  /** Hospital → server: delete this hospital's hidden states and stop training on them. */
   z.strictObject({ kind: z.literal('withdraw') }),
-  /** Server → hospital: nothing of this hospital is there any more. */
+  /** Server → hospital: confirms that this hospital's hidden states have been deleted. */
   z.strictObject({ kind: z.literal('withdrawn') }),
-  /** Server → hospital: an optimiser step of the later layers. */
+  /** Server → hospital: reports an optimiser step on the server's layers. */
   z.strictObject({
     kind: z.literal('step'),
     round,
@@ -67,11 +67,11 @@ export const splitMessageSchema = z.discriminatedUnion('kind', [
     tokens: z.int().nonnegative(),
     seconds: z.number().nonnegative(),
   }),
-  /** Server → hospital: the training cannot go on; a sentence for a person. */
+  /** Server → hospital: training cannot continue. `reason` is a sentence for the user. */
   z.strictObject({ kind: z.literal('failed'), reason: z.string().min(1).max(1000) }),
   /**
-   * Server → hospital: a round is complete; with the adapter, unless the server keeps the model. After the last one the study is
-   * finished. `evaluation` is on the held-out rows of all hospitals, where they sent any.
+   * Server → hospital: a round is complete, and its adapter is attached unless the server keeps the model. The study is finished after the
+   * last round. `evaluation` covers the held-out rows of all hospitals, if they sent any.
    */
   z.strictObject({
     kind: z.literal('result'),
@@ -82,13 +82,13 @@ export const splitMessageSchema = z.discriminatedUnion('kind', [
     loss: z.number(),
     evaluation: z.strictObject(metricsWithConfusion).nullable(),
   }),
-  /** Hospital → server that keeps the model, with `hidden` [tokens, width]: what it makes of whole texts. */
+  /** Hospital → server, if it keeps the model: requests predictions for whole texts. The tensor `hidden` [tokens, width] is attached. */
   z.strictObject({ kind: z.literal('predict'), texts: z.array(cutTextSchema).min(1).max(most) }),
-  /** Server → hospital that has just asked: so many others are being answered too, and answers take turns. */
+  /** Server → hospital, after a query: the number of other hospitals whose queries are being answered in turn with this one. */
   z.strictObject({ kind: z.literal('busy'), others: z.int().positive() }),
-  /** Server → hospital, with `logits` and `rowLosses`: the answer to a `predict`. */
+  /** Server → hospital: the reply to `predict`, with the tensors `logits` and `rowLosses` attached. */
   z.strictObject({ kind: z.literal('predicted') }),
-  /** Hospital → server that keeps the model, with `hidden` of padded prompts: how these go on. */
+  /** Hospital → server, if it keeps the model: starts generation. The tensor `hidden` of the padded prompts is attached. */
   z.strictObject({
     kind: z.literal('write'),
     prompts: z.array(z.int().positive().max(8192)).min(1).max(most),
@@ -99,22 +99,22 @@ export const splitMessageSchema = z.discriminatedUnion('kind', [
     sampling: z.strictObject({ temperature: z.number().min(0), topP: z.number().positive().max(1) }),
     seed: z.int().nonnegative(),
   }),
-  /** Hospital → server, with `hidden` of the tokens that were chosen last. */
+  /** Hospital → server: continues generation, with the tensor `hidden` of the latest generated tokens attached. */
   z.strictObject({ kind: z.literal('go-on') }),
-  /** Server → hospital: the next token of each, null for one that has ended; null when all have. */
+  /** Server → hospital: the next token of each sequence, or null for one that has ended. `tokens` is null once all have ended. */
   z.strictObject({ kind: z.literal('next'), tokens: z.array(z.int().nonnegative().nullable()).max(most).nullable() }),
 ]);
 export type SplitMessage = z.infer<typeof splitMessageSchema>;
 export type SplitQuestion = Extract<SplitMessage, { kind: 'predict' | 'write' | 'go-on' }>;
 
-/** A result may have them. */
+/** The messages that must have tensors. A `result` may have them, and all others must not. */
 const withTensors: ReadonlySet<SplitMessage['kind']> = new Set(['predict', 'predicted', 'write', 'go-on']);
 
 export function encodeSplitMessage(message: SplitMessage, tensors: NamedTensors | null = null): Uint8Array {
   return encodeTensorFrame(message, tensors);
 }
 
-/** @throws FrameError for bytes that are no message of this protocol. */
+/** Decodes a message of a split study. @throws FrameError if the bytes are not a valid message of this protocol. */
 export function decodeSplitMessage(bytes: Uint8Array): {
   readonly message: SplitMessage;
   readonly tensors: NamedTensors | null;

@@ -1,7 +1,7 @@
-// One message on the wire: u32 little-endian header length, JSON header (message, tensor names and shapes), then the
-// values, little-endian, in the order of the header: float32, or halves of that size under a power of two for each tensor.
-// A frame is exactly as long as its header says.
-// Frames come from other machines: every size is checked against the bytes that are there before anything is allocated.
+// The wire format of one message: a u32 header length, a JSON header (the message, and the tensor names and shapes), then the values in
+// header order, all little-endian. Values are float32, or float16 with a power-of-two scale for each tensor, and a frame must be exactly as
+// long as its header implies. Frames come from other machines, so every size is checked against the received bytes before anything is
+// allocated.
 
 import { z } from 'zod';
 
@@ -18,7 +18,7 @@ type FrameErrorCode =
   | 'tensors-unexpected'
   | 'payload-length';
 
-/** Bytes that are no frame of this protocol. The message says which rule is broken and repeats nothing of the bytes. */
+/** Thrown for bytes that are not a valid frame. The message names the violated rule and never quotes the bytes. */
 export class FrameError extends Error {
   override readonly name = 'FrameError';
   readonly code: FrameErrorCode;
@@ -39,7 +39,7 @@ const tensorListSchema = z
     z.strictObject({
       name: z.string().min(1).max(512),
       shape: z.array(z.int().nonnegative()).max(largestRank),
-      /** The values are float16, to be multiplied by 2 to this power. */
+      /** If present, the values are float16 and must be multiplied by 2 to this power. */
       exponent: z.int().min(-200).max(200).optional(),
     }),
   )
@@ -50,17 +50,17 @@ const headerSchema = z.strictObject({ message: z.unknown(), tensors: tensorListS
 const lengthBytes = 4;
 const valueBytes = 4;
 const halfBytes = 2;
-/** The largest value of a tensor in halves lies just below 2 to this power: half precision ends at 65,504. */
+/** A float16 tensor is scaled so that its largest value is just below 2 to this power, because half precision ends at 65,504. */
 const largestHalfExponent = 15;
 
-/** What no frame with these tensors is longer than, whatever its message. */
+/** Returns an upper bound on the length of a frame with these tensors, whatever its message. */
 export function mostFrameBytes(tensors: NamedTensors): number {
   return [...tensors.values()].reduce((sum, { values }) => sum + values.byteLength, lengthBytes + largestHeaderBytes);
 }
 
 /**
- * `message` must be JSON-safe. The result shares no memory with the tensors; its length is what travels. With `inHalves`
- * values keep 11 significant bits, down to a thirty-millionth of the largest of their tensor.
+ * Encodes a JSON-safe message and its tensors as the exact bytes that are sent. The result shares no memory with the tensors. With
+ * `inHalves`, values keep 11 significant bits, down to about a thirty-millionth of their tensor's largest value.
  */
 export function encodeTensorFrame(message: unknown, tensors: NamedTensors | null, inHalves = false): Uint8Array {
   if (inHalves && tensors !== null) return encodeHalves(message, tensors);
@@ -90,13 +90,13 @@ function encodeHalves(message: unknown, tensors: NamedTensors): Uint8Array {
   return frameOf(message, described, payloads);
 }
 
-/** The largest absolute value lies just below 2 to this power; as 0 where there is none, or none that is finite. */
+/** Returns the smallest e for which all absolute values are below 2^e. Returns 0 if all values are zero or any is not finite. */
 function exponentOf(values: Float32Array): number {
   let largest = 0;
   for (const value of values) largest = Math.max(largest, Math.abs(value));
   if (largest === 0 || !Number.isFinite(largest)) return 0;
   let exponent = Math.ceil(Math.log2(largest));
-  // The logarithm may be off by a rounding.
+  // The logarithm may be off because of rounding.
   while (2 ** exponent <= largest) exponent++;
   return exponent;
 }
@@ -118,7 +118,7 @@ function frameOf(
   frame.set(header, lengthBytes);
   let offset = lengthBytes + header.length;
   for (const values of payloads) {
-    // Every platform the engine runs on is little-endian, so the bytes in memory are the bytes on the wire.
+    // Every supported platform is little-endian, so the bytes in memory can be copied to the wire unchanged.
     frame.set(new Uint8Array(values.buffer, values.byteOffset, values.byteLength), offset);
     offset += values.byteLength;
   }
@@ -145,7 +145,7 @@ export function readFrameHeader(bytes: Uint8Array): { readonly message: unknown;
   return { message, hasTensors: tensors !== null };
 }
 
-/** The values are new arrays; they may hold NaN and infinities. Throws FrameError and nothing else. */
+/** Decodes a frame into new arrays, which may contain NaN and infinities. Throws FrameError and nothing else. */
 export function decodeTensorFrame(bytes: Uint8Array): {
   readonly message: unknown;
   readonly tensors: NamedTensors | null;
@@ -174,7 +174,7 @@ function readTensors(described: NonNullable<Header['tensors']>, payload: Uint8Ar
     (sum, { exponent }, index) => sum + (counts[index] ?? 0) * (exponent === undefined ? valueBytes : halfBytes),
     0,
   );
-  // An overflow to infinity or a rounded product is no safe integer, or not the length that is there.
+  // This also rejects a shape whose product overflows or is rounded: it is not a safe integer, or does not match the payload.
   if (!counts.every(Number.isSafeInteger) || payloadBytes !== payload.length)
     throw new FrameError('payload-length', `${payload.length} bytes of values do not fit the sizes in the header`);
   const tensors = new Map<string, NamedTensor>();

@@ -1,5 +1,5 @@
-// The figures of a classifier by name, and what is said of a rare finding, in the words that the terminal, the report, the page for
-// colleagues and the app share.
+// Formats a classifier's metrics, including those of a rare positive label, for the terminal, the report, the page for colleagues and the
+// app.
 
 import { measureOf, rareFinding } from '../results/case-figures.ts';
 import { areTooFewToTell, intervalOf } from '../results/certainty.ts';
@@ -12,12 +12,12 @@ import { wordsOf } from './sentence.ts';
 
 export const caseWords = wordsOf('cases');
 
-/** 95.0% right; F1 71.4% */
+/** Formats a score with its measure, such as "F1 71.4%". */
 export function sayScore(measure: Measure, score: number, language: ResultLanguage): string {
   return caseWords[language].score[measure]({ score: resultNumbers(language).percent(score) });
 }
 
-/** 9 of 12 found, 3 false alarms */
+/** Formats the true and false positives, such as "9 of 12 found, 3 false alarms". */
 export function sayCases(
   { found, cases, falseAlarms }: Pick<CaseFigures, 'found' | 'cases' | 'falseAlarms'>,
   language: ResultLanguage,
@@ -25,12 +25,12 @@ export function sayCases(
   return caseWords[language].short({ found, cases, count: falseAlarms });
 }
 
-/** Figures that are of cross-validation say so. */
+/** Appends a note to formatted metrics if they come from cross-validation. */
 export function withFolds(figures: string, { folds }: Pick<Metrics, 'folds'>, language: ResultLanguage): string {
   return folds === undefined ? figures : `${figures}, ${caseWords[language].folded}`;
 }
 
-/** How good a classifier is, where there is little room; null for a model that writes. */
+/** Returns a compact summary of a classifier's quality, or null for a generative model. */
 export function sayBriefly(metrics: Metrics | null | undefined, language: ResultLanguage): string | null {
   if (metrics?.microF1 !== undefined)
     return withFolds(sayScore('microF1', metrics.microF1, language), metrics, language);
@@ -61,7 +61,7 @@ function bothF1({ microF1 = 0, macroF1 = 0, examples }: Metrics, language: Resul
   ];
 }
 
-/** What stands in large type instead of accuracy, wherever the commonest label would give that. Null: accuracy may stand. */
+/** Returns the headline figures to show instead of accuracy when that would be misleading or unavailable. Null if accuracy can be shown. */
 export function largeFigures(metrics: Metrics | null, language: ResultLanguage): readonly LargeFigure[] | null {
   if (metrics?.microF1 !== undefined) return bothF1(metrics, language);
   if (metrics?.accuracy === undefined) return metrics && writtenFigures(metrics, language);
@@ -99,13 +99,13 @@ export type FigureRow = {
   readonly name: string;
   readonly meaning: string;
   readonly value: string;
-  /** Empty where none is computed. */
+  /** The confidence interval. Empty if none is computed. */
   readonly interval: string;
-  /** Of the word-count model; null without one. */
+  /** The word-count baseline's value. Null if there is no baseline. */
   readonly words: string | null;
 };
 
-/** All figures of a finding, a row each; none without two labels. */
+/** Returns one table row for each binary classification metric. The list is empty unless the task has two labels. */
 export function figureRows({ finding, auroc, baseline }: Metrics, language: ResultLanguage): readonly FigureRow[] {
   if (finding === undefined) return [];
   const { percent, interval } = resultNumbers(language);
@@ -141,14 +141,14 @@ export type FindingCurve = {
   readonly title: string;
   readonly xLabel: string;
   readonly yLabel: string;
-  /** At 0 to 100. */
+  /** The y values at x = 0% to 100%. */
   readonly values: readonly number[];
   readonly chance: readonly number[];
-  /** What the model's threshold gives; null where it raises no alarm. */
+  /** The y value at the model's threshold. Null if it is undefined, as the PPV is when nothing is predicted positive. */
   readonly atThreshold: number | null;
 };
 
-/** Both curves as they are drawn; none in runs of older versions. */
+/** Returns the ROC and precision-recall curves, ready to plot. The list is empty for runs from older versions. */
 export function curvesOf(finding: CaseFigures, language: ResultLanguage): readonly FindingCurve[] {
   const { curves, cases, others } = finding;
   if (curves === undefined) return [];

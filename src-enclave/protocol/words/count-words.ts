@@ -1,4 +1,4 @@
-// What came of adding up the counts of hospitals, as sentences and a table: the terminal, the app and the report draw the same.
+// Describes the hospitals' summed counts in sentences and tables, for the terminal, the app and the report.
 
 import { costSentence, rareLabelNote, sizeSentence } from '../dp/noise-costs.ts';
 import { fewCases, measureOf, rareFinding } from '../results/case-figures.ts';
@@ -16,7 +16,7 @@ import { inWords, wordsOf } from './sentence.ts';
 const words = wordsOf('counts');
 const mostNamed = 5;
 
-/** The first cell of a row is its heading. */
+/** A table of formatted text. The first cell of each row is its heading. */
 export type WordedTable = { readonly head: readonly string[]; readonly rows: readonly (readonly string[])[] };
 
 export type WordedCount = {
@@ -26,7 +26,7 @@ export type WordedCount = {
   readonly notes: readonly string[];
 };
 
-/** Where it stands, without figures. */
+/** Returns a sentence on the status of a count, without any figures. */
 export function sayStanding({ topic, state, awaited, training }: CountView, language: ResultLanguage): string {
   const say = words[language];
   if (training === 'called-off') return say.calledOff;
@@ -88,7 +88,7 @@ function ofFeasibility(
 
 type Column = keyof (typeof words)['en']['columns'];
 
-/** Null where these figures do not have it. */
+/** Formats each metric as a table cell, which is null if the figures do not include that metric. */
 function cellsOf(figures: Figures, language: ResultLanguage) {
   const { percent, interval, perplexity } = resultNumbers(language);
   const { number } = formatIn(language);
@@ -159,7 +159,7 @@ function ofFigures(
       .map(({ hospital, pooled: own }) => ({ name: say.contenders.at({ hospital }), figures: own.model })),
   ]
     .map(({ name, figures }) => ({ name, rows: figures.examples, cells: cellsOf(figures, language) }))
-    // Thresholds that change nothing are no news.
+    // Leave out the row for per-hospital thresholds if they do not change any result.
     .filter(
       ({ name, cells }, _, [model]) =>
         name !== say.contenders.tuned ||
@@ -204,7 +204,7 @@ export function describeCount(count: CountView, terms: StudyTerms, language: Res
   return { title, headline, table: null, notes: given([until]) };
 }
 
-/** For the report: of each label, and how well the probabilities hold. */
+/** Returns the report's detail tables: the results for each label, and the calibration. */
 export function detailTables({ byLabel, calibration = [] }: Figures, language: ResultLanguage): readonly WordedTable[] {
   const { columns } = words[language];
   const { count, percent } = resultNumbers(language);

@@ -1,5 +1,5 @@
-// What a run found, in the words that the app, the report and the terminal share: one sentence, and one on how sure it is or what to
-// do about it. Never stronger than the numbers; nothing is claimed about patients or care.
+// Words the verdict on a run for the app, the report and the terminal: a headline sentence, then details on its uncertainty or on what to
+// do. The wording never claims more than the numbers show, and claims nothing about patients or care.
 
 import { sayScore } from './case-words.ts';
 import { areTooFewToTell, intervalOf } from '../results/certainty.ts';
@@ -14,9 +14,9 @@ export { resultLanguages, resultNumbers, shareWithRows, type ResultLanguage } fr
 
 type Said = { readonly sentence: string; readonly detail: string };
 type Values = Readonly<Record<string, string>>;
-/** Whose training alone stands beside the shared model: the mean of those of a simulation, or this hospital's. */
+/** The local-only result that the federated model is compared with: the mean over a simulation's hospitals, or this hospital's own. */
 type Whose = 'each' | 'own';
-/** Rows that a run kept from training, or any that somebody chose: whether the model was trained on these, nobody knows. */
+/** The rows that were evaluated: held out by the run, or chosen by the user, in which case the model may have been trained on them. */
 type Rows = 'heldOut' | 'chosen';
 type Words = typeof texts.en;
 
@@ -41,16 +41,16 @@ function comparisonValues({ measure, together, alone, difference }: Comparison, 
   };
 }
 
-/** From this share on, what was not read may well be why a model is poor. */
+/** If at least this fraction of the text was truncated, truncation is a likely cause of a poor result. */
 const muchUnread = 0.05;
 
-/** Null where nothing was found yet. @param whose Training alone, where the finding has one beside the shared model. */
+/** Returns the verdict as a headline and a detail, or null if there is no result yet. It takes the same arguments as `findingLines`. */
 export function sayFinding(...given: Parameters<typeof findingLines>): Said | null {
   const [sentence, ...rest] = findingLines(...given);
   return sentence === undefined ? null : { sentence, detail: rest.join(' ') };
 }
 
-/** The same, a line for each subject; the first is the headline. */
+/** Returns the verdict with one line per subject. The first line is the headline. */
 export function findingLines(
   finding: Finding,
   language: ResultLanguage,
@@ -66,7 +66,7 @@ export function findingLines(
   const isBeaten = baseline !== undefined && verdictOnBaseline(baseline.paired, baseline.examples) === 'worse';
   const missesMost = finding.cases !== undefined && 2 * finding.cases.found < finding.cases.cases;
   const isSuspect = unread !== undefined && unread >= muchUnread && (isVain || isBeaten || missesMost);
-  // Less than is written would be said as none.
+  // Show at least 0.1%, because a smaller fraction would be displayed as zero.
   const share = percent(Math.max(0.001, unread ?? 0));
   const [sentence = '', ...details] = sayAnswers(finding, said, language, rows);
   const { advice, besideNoise } = texts[language];
@@ -74,7 +74,7 @@ export function findingLines(
   return [
     sentence,
     ...(isSuspect ? [words.suspect({ share })] : []),
-    // With such a suspect, more rows are not the advice.
+    // If truncation is the likely cause, drop the general advice to train on more rows.
     ...details
       .map((detail, index) => `${index === 0 ? noise : ''}${isSuspect ? detail.replace(advice, '') : detail}`.trim())
       .filter((detail) => detail !== ''),
@@ -85,7 +85,10 @@ export function findingLines(
   ];
 }
 
-/** Cases found and false alarms, or the one label that all rows got, stand for how many rows were right; answers for a perplexity. */
+/**
+ * Chooses the headline and details. True and false positives, multi-label scores or a constant prediction replace accuracy, and the scores
+ * of generated text replace perplexity.
+ */
 function sayAnswers(finding: Finding, said: Said, language: ResultLanguage, rows: Rows): readonly string[] {
   const words = verdictWords[language];
   const { kind, cases, written, labelled } = finding;
@@ -172,7 +175,7 @@ function onRows(rows: Rows, words: Words, say: (heldOut: string) => Said): Said 
   return { ...said, detail: `${said.detail}${words.chosen}` };
 }
 
-/** Of a model that writes. */
+/** Words the perplexity verdict of a generative model. */
 function sayWritten(
   finding: Extract<Finding, { readonly perplexity: number }>,
   language: ResultLanguage,
@@ -197,7 +200,7 @@ function sayWritten(
   const verdict = kind === 'perplexity' && alone !== null ? 'perplexityTogether' : kind;
   const said = onRows(rows, words, (heldOut) => saidAs(verdict, { ...values, heldOut }, language));
   if (before === null) return { ...said, detail: `${few}${said.detail}` };
-  // Where there are many rows, only some are tried on the untrained model too.
+  // With many rows, the untrained model is evaluated on only a subset of them.
   const untrained = perplexity(before.untrained);
   const improved =
     before.trained === finding.perplexity
@@ -206,7 +209,7 @@ function sayWritten(
   return { ...said, detail: `${few}${improved}${said.detail}` };
 }
 
-/** What to change where a model learned nothing. */
+/** Returns advice on what to change when a model has learned nothing. */
 export function learningAdvice(language: ResultLanguage, { unread = 0 }: Pick<Finding, 'unread'> = {}): string {
   if (unread < muchUnread) return texts[language].advice;
   return verdictWords[language].suspect({ share: resultNumbers(language).percent(unread) });

@@ -1,5 +1,5 @@
-// Names of the virtual hospitals: trees, as ids say nothing to people. Real hospitals are never named after trees, so a
-// name of this list always means: simulated.
+// Gives virtual hospitals the names of trees, which are easier to read than ids. Real hospitals are never given these names, so one of them
+// always indicates a simulation.
 
 const trees = [
   'Ash',
@@ -16,13 +16,13 @@ const trees = [
   'Willow',
 ] as const;
 
-/** 1 for `hospital-1`; null for an id of another form. */
+/** Returns the number in an id such as `hospital-1`, or null for an id of another form. */
 export function hospitalNumber(id: string): number | null {
   const digits = /^hospital-([1-9]\d{0,5})$/.exec(id)?.[1];
   return digits === undefined ? null : Number(digits);
 }
 
-/** `hospital-2` is Birch; from the thirteenth on, and in other forms, what `numbered` makes of it. */
+/** Returns a display name: `hospital-2` is Birch. Beyond the twelfth it uses `numbered`, and other ids are returned unchanged. */
 export function hospitalName(id: string, numbered: (number: number) => string): string {
   const number = hospitalNumber(id);
   if (number === null) return id;

@@ -1,12 +1,12 @@
-// What is said of a model that gives a text several labels, or marks them in it: micro-F1, the table by label, and which labels the
-// rows cannot judge. For the terminal, the report, the page for colleagues and the app.
+// Words the results of multi-label and entity recognition models: micro-F1, the per-label table, and the labels that are too rare to judge.
+// The terminal, the report, the page for colleagues and the app all use it.
 
 import type { LabelFigures, Metrics } from '../results/metrics.ts';
 import { formatIn } from './number-format.ts';
 import { resultNumbers, type ResultLanguage } from './result-numbers.ts';
 import { wordsOf } from './sentence.ts';
 
-/** With fewer cases, the F1 of a label is mostly chance. */
+/** With fewer positives than this, a label's F1 score is mostly chance. */
 const fewestCases = 10;
 const mostNamed = 8;
 
@@ -18,7 +18,10 @@ const commonestFirst = ({ byLabel = [] }: Metrics): readonly LabelFigures[] =>
 const named = (labels: readonly LabelFigures[]): string =>
   [...labels.slice(0, mostNamed).map(({ label }) => label), ...(labels.length > mostNamed ? ['…'] : [])].join(', ');
 
-/** The headline, and how sure it is. @param doubt What speaks against taking it as it is. */
+/**
+ * Returns the headline and a detail on its uncertainty.
+ * @param doubt Why the result is doubtful: too few rows, or no better than the baseline. Null if it is not.
+ */
 export function sayLabelled(metrics: Metrics, doubt: 'few' | 'guessing' | null, language: ResultLanguage) {
   const { microF1 = 0, microRecall = 0, microPrecision = 0, microF1Interval, commonest, examples } = metrics;
   const { percent, wholePercent, interval, testRows } = resultNumbers(language);
@@ -36,7 +39,7 @@ export function sayLabelled(metrics: Metrics, doubt: 'few' | 'guessing' | null, 
   };
 }
 
-/** What micro-F1 hides: weak labels, and spans that were nearly right. */
+/** Describes what micro-F1 does not show: rare or missed labels, and spans that were nearly right. */
 export function sayWeakLabels(metrics: Metrics, language: ResultLanguage): readonly string[] {
   const { count, percent } = resultNumbers(language);
   const words = labelWords[language];
@@ -55,13 +58,13 @@ export function sayWeakLabels(metrics: Metrics, language: ResultLanguage): reado
 
 export type LabelTable = {
   readonly title: string;
-  /** Null where no label is marked. */
+  /** The explanation of the asterisk on rare labels. Null if no label has one. */
   readonly help: string | null;
   readonly heads: readonly string[];
   readonly rows: readonly (readonly string[])[];
 };
 
-/** The commonest label first. Null where the metrics have no figures by label. */
+/** Returns the per-label table, most common label first. Null if the metrics have no per-label results. */
 export function labelTable(metrics: Metrics | null, language: ResultLanguage): LabelTable | null {
   if (metrics?.byLabel === undefined) return null;
   const { count, percent, number } = formatIn(language);

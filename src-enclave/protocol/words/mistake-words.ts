@@ -1,5 +1,5 @@
-// Where a model is wrong and whether it may be believed when it is sure, as sentences that the app, the report and the page for
-// colleagues share. Counts of test rows only.
+// Describes which labels a model confuses and how well its confident predictions are calibrated, for the app, the report and the page for
+// colleagues. It uses only counts of test rows.
 
 import { areTooFewToTell, intervalOf, sureFrom } from '../results/certainty.ts';
 import { resultNumbers, type ResultLanguage } from './result-numbers.ts';
@@ -13,7 +13,7 @@ type Mix = {
   readonly of: number;
 };
 
-/** Most rows first. */
+/** Returns the off-diagonal entries of a confusion matrix, most frequent first. */
 export function mixesOf({ labels, counts }: Confusion): readonly Mix[] {
   return counts
     .flatMap((row, truth) => {
@@ -34,7 +34,7 @@ export function sayMix({ truth, said, rows, of }: Mix, language: ResultLanguage)
 
 type Calibration = 'few' | 'honest' | 'too-sure' | 'too-shy';
 
-/** Whether the model is right as often as it is sure. Null in runs of older versions, and where text is generated. */
+/** Judges whether the confident predictions are as accurate as their confidence. Null for older runs and for generative models. */
 function calibrationOf({ sure }: Pick<Metrics, 'sure'>): Calibration | null {
   if (sure === undefined) return null;
   if (areTooFewToTell(sure.examples)) return 'few';

@@ -1,4 +1,4 @@
-// What reading a hospital's data came upon: a code with its arguments, whose words stand in en/notes.ts and de/notes.ts.
+// The notes that arise from reading a hospital's data. A note is a code with arguments, and its text is in en/notes.ts and de/notes.ts.
 
 import { z } from 'zod';
 import { formatIn } from './number-format.ts';
@@ -7,15 +7,15 @@ import { wordsFor } from './sentence.ts';
 
 export const toldNoteSchema = z.object({
   code: z.string(),
-  /** Names of files, columns and answers, and counts; never a text. */
+  /** The arguments are counts and the names of files, columns and labels, never record text. */
   args: z.record(z.string(), z.union([z.string(), z.number()])).default({}),
 });
 export type ToldNote = Readonly<z.infer<typeof toldNoteSchema>>;
-/** `message` is for a terminal. */
+/** A note with a preformatted English `message` for the terminal. */
 export const dataNoteSchema = toldNoteSchema.extend({ message: z.string() });
 export type DataNote = Readonly<z.infer<typeof dataNoteSchema>>;
 
-/** Null for a code of a newer Cloister. */
+/** Returns a note's text, or null for an unknown code from a newer version of Cloister. */
 export function noteInWords({ code, args }: ToldNote, language: ResultLanguage): string | null {
   const named = (ids: string | number = ''): string =>
     formatIn(language).list(
@@ -27,7 +27,7 @@ export function noteInWords({ code, args }: ToldNote, language: ResultLanguage):
   return wordsFor(`notes.${code}`, { ...args, ...written }, language);
 }
 
-/** @param more What a terminal says beside the words that all have: a place in the file, or a flag. */
+/** Creates a note. @param more Extra text for the terminal only, such as a position in the file or a flag. */
 export function noteOf<const Code extends string>(code: Code, args: ToldNote['args'] = {}, more = '') {
   return { code, message: `${noteInWords({ code, args }, 'en') ?? code} ${more}`.trim(), args };
 }

@@ -1,57 +1,61 @@
-// Numbers, sizes and times as a person reads them, in the person's language, by Intl: for the app, the report and the page for
-// colleagues. Texts take these as arguments. Units are the international symbols (s, min, h), which no language translates.
+// Formats numbers, sizes and times in the user's language with Intl, for the app, the report and the page for colleagues. Messages take the
+// results as arguments. Durations use the international symbols (s, min, h), which need no translation.
 
 export type Format = {
-  /** 0.713 → 71.3% */
+  /** Formats a fraction as a percentage: 0.713 → 71.3%. */
   readonly percent: (share: number, digits?: number) => string;
-  /** 18149 → 18,149 */
+  /** Formats a whole number: 18149 → 18,149. */
   readonly count: (value: number) => string;
   readonly number: (value: number, digits?: number) => string;
-  /** A setting: 0.0005, 0.667 */
+  /** Formats a number with at most three significant digits, such as 0.0005 or 0.667. */
   readonly significant: (value: number) => string;
-  /** 7.41, and 1,504: from a hundred on nobody needs digits behind the point. */
+  /** Formats a perplexity with two decimals (7.41), or with none from 100 upwards (1,504). */
   readonly perplexity: (value: number) => string;
-  /** 13_400_000 → 13.4 MB; below 10 kB every byte: 1,204 bytes. */
+  /** Formats a size: 13_400_000 → 13.4 MB. Sizes below 10 kB are exact, such as 1,204 bytes. */
   readonly bytes: (size: number) => string;
-  /** Every byte, for hover and evidence. */
+  /** Formats the exact number of bytes, for tooltips and evidence. */
   readonly fullBytes: (size: number) => string;
-  /** A difference of percentages with its sign: 6.2 → +6.2 */
+  /** Formats a difference in percentage points with its sign: 6.2 → +6.2. */
   readonly points: (value: number) => string;
-  /** ε with two digits. */
+  /** Formats ε with two significant digits, or as a whole number from 100 upwards. */
   readonly epsilon: (value: number) => string;
-  /** 21 s, 9 min, 1 h 52 min. */
+  /** Formats a duration, such as 21 s, 9 min or 1 h 52 min. */
   readonly duration: (ms: number) => string;
-  /** The same where tenths count: 4.3 s, 1 min 36 s, 1 h 52 min. */
+  /** Formats a duration more precisely, such as 4.3 s, 1 min 36 s or 1 h 52 min. */
   readonly preciseDuration: (ms: number) => string;
-  /** 95–110 */
+  /** Formats a range, such as 95–110. */
   readonly range: (from: number, to: number) => string;
-  /** 14:30:03, or 14:30 without seconds. */
+  /** Formats a time as 14:30:03, or as 14:30 without seconds. */
   readonly time: (moment: Date | number, hasSeconds?: boolean) => string;
-  /** 14 Jan 2026 */
+  /** Formats a date, such as 14 Jan 2026. */
   readonly dateOf: (moment: Date | number) => string;
-  /** 14 January 2026, on paper. */
+  /** Formats a date for printed pages, such as 14 January 2026. */
   readonly longDateOf: (moment: Date | number) => string;
-  /** 14 Jan 2026, 14:30 */
+  /** Formats a date and time, such as 14 Jan 2026, 14:30. */
   readonly dateTime: (moment: Date | number) => string;
-  /** The first eight and the last four digits: b41c 77e0 … 0d92 */
+  /** Abbreviates a hash to its first eight and last four digits: b41c 77e0 … 0d92. */
   readonly hash: (hex: string) => string;
-  /** a, b and c */
+  /** Joins items as "a, b and c". */
   readonly list: (items: readonly string[]) => string;
 };
 
 const noBreakSpace = '\u00a0';
 const minus = '\u2212';
-/** What is no number, such as a broken metric. */
+/** The placeholder for a value that is not a finite number, such as a broken metric. */
 const missing = '–';
 const byteUnits = ['kilobyte', 'megabyte', 'gigabyte', 'terabyte', 'petabyte'] as const;
 
-/** What Intl makes takes milliseconds: not before it is first used. */
+/** Creates a value lazily on first use, because constructing an Intl formatter takes milliseconds. */
 function once<Made>(make: () => Made): () => Made {
   let made: { readonly value: Made } | null = null;
   return () => (made ??= { value: make() }).value;
 }
 
-/** @param tag Of a language that Intl knows. @param timeZone for tests and for evidence in UTC; the computer's own else. */
+/**
+ * Creates the formatters for a language.
+ * @param tag A language tag that Intl knows.
+ * @param timeZone A time zone for tests and for evidence in UTC. The default is the computer's own.
+ */
 export function createFormat(tag: string, timeZone?: string): Format {
   const zone = timeZone === undefined ? {} : { timeZone };
   const numbers = (options: Intl.NumberFormatOptions): ((value: number) => string) => {
@@ -81,14 +85,14 @@ export function createFormat(tag: string, timeZone?: string): Format {
   const minutes = once(() => new Intl.DateTimeFormat(tag, clock));
   const seconds = once(() => new Intl.DateTimeFormat(tag, { ...clock, second: '2-digit' }));
   const day = once(() => new Intl.DateTimeFormat(tag, { day: 'numeric', month: 'short', year: 'numeric', ...zone }));
-  // English clinics outside the United States read the day first.
+  // English uses the British order, because clinics outside the United States read the day first.
   const longDay = once(() => new Intl.DateTimeFormat(tag === 'en' ? 'en-GB' : tag, { dateStyle: 'long', ...zone }));
   const conjunction = once(() => new Intl.ListFormat(tag, { style: 'long', type: 'conjunction' }));
   const withUnit = (value: number, unit: string): string => `${whole(value)}${noBreakSpace}${unit}`;
 
   const dateOf = (moment: Date | number): string => {
     if (!tag.startsWith('en')) return day().format(moment);
-    // The month is a word, so nobody can misread it.
+    // The month is written as a word, so the order of day and month cannot be misread.
     const parts = new Map(
       day()
         .formatToParts(moment)
@@ -129,7 +133,7 @@ export function createFormat(tag: string, timeZone?: string): Format {
     bytes: (size) => {
       if (size < 10_000) return plainBytes(size);
       let power = Math.min(Math.floor(Math.log10(size) / 3), byteUnits.length);
-      // 999,960 bytes would round to 1,000 kB.
+      // Move to the next unit if rounding reaches it: 999,960 bytes would otherwise be shown as 1,000 kB.
       if (Math.round((size / 1000 ** power) * 10) >= 10_000 && power < byteUnits.length) power += 1;
       return (unitBytes[power - 1] ?? plainBytes)(size / 1000 ** power);
     },
@@ -154,7 +158,7 @@ export function createFormat(tag: string, timeZone?: string): Format {
 
 const made = new Map<string, Format>();
 
-/** The format of a language, made once. */
+/** Returns the cached formatters for a language. */
 export function formatIn(tag: string): Format {
   const format = made.get(tag) ?? createFormat(tag);
   made.set(tag, format);

@@ -1,4 +1,4 @@
-// What came of a file of new texts, in the sentences that the terminal and the app share.
+// Summarises the predictions for a file of new texts, in sentences that the terminal and the app share.
 
 import type { Catalogue } from './en/index.ts';
 import { formatIn } from './number-format.ts';
@@ -9,7 +9,7 @@ import { inWords, sentence } from './sentence.ts';
 type Name = keyof Catalogue['predicted'];
 type Said = {
   readonly done: string;
-  /** What makes answers missing or doubtful. */
+  /** The reasons why predictions are missing or unreliable. */
   readonly cautions: readonly string[];
   readonly remarks: readonly string[];
 };

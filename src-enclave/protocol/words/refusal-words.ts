@@ -1,12 +1,12 @@
-// Why a coordinator refused what a hospital sent: one sentence for each code, which the hospital, its study office and their screens
-// share.
+// Words the reason why the coordinator refused a hospital's message. There is one sentence per code, which the hospital and the study
+// office both show.
 
 import type { RefusalCode } from '../wire/federation-messages.ts';
 import type { OfficeRefusal } from '../study/office.ts';
 import type { ResultLanguage } from './result-numbers.ts';
 import { inWords, sentence, wordsFor } from './sentence.ts';
 
-/** A newer server may refuse for reasons that are unknown here: those are said as it said them. */
+/** Returns the sentence for a refusal. For an unknown code from a newer server, it returns the server's own wording. */
 export function sayRefusal(
   { code, round, reason }: Pick<OfficeRefusal, 'code' | 'round' | 'reason'>,
   language: ResultLanguage,

@@ -1,4 +1,4 @@
-// Numbers of a result as sentences have them, in the languages of the app.
+// Formats the numbers of a result for use in sentences, in each of the app's languages.
 
 import type { Difference, Interval, MeasuredShare } from '../results/certainty.ts';
 import { intervalOf } from '../results/certainty.ts';
@@ -10,19 +10,19 @@ export type ResultLanguage = (typeof resultLanguages)[number];
 
 type ResultNumbers = {
   readonly count: (value: number) => string;
-  /** 0.713 → 71.3% */
+  /** Formats a fraction as a percentage: 0.713 → 71.3%. */
   readonly percent: (share: number) => string;
-  /** 0.9 → 90% */
+  /** Formats a fraction as a whole percentage: 0.9 → 90%. */
   readonly wholePercent: (share: number) => string;
-  /** In whole percent, rounded away from the middle: 93–97%. */
+  /** Formats an interval in whole percentages, rounded outwards: 93–97%. */
   readonly interval: (interval: Interval) => string;
-  /** 1 test row, 600 test rows. */
+  /** Formats a number of test rows: "1 test row" or "600 test rows". */
   readonly testRows: (rows: number) => string;
-  /** 570 of 600. */
+  /** Formats the number of correct predictions, such as "570 of 600". */
   readonly rightOf: (measured: MeasuredShare) => string;
-  /** Difference of two shares with its sign, in points: +6.2 */
+  /** Formats the difference of two proportions in percentage points, with its sign: +6.2. */
   readonly points: (difference: number) => string;
-  /** −1.2 to +3.4 */
+  /** Formats the interval of a difference in percentage points, such as "−1.2 to +3.4". */
   readonly pointsBetween: (difference: Difference) => string;
   readonly perplexity: (value: number) => string;
 };
@@ -38,7 +38,7 @@ function numbersOf(language: ResultLanguage): ResultNumbers {
     count,
     percent: (share) => percent(share),
     wholePercent,
-    // A hair beyond a whole percent is rounding of the computation, not of the interval.
+    // The tolerance stops a floating-point error from widening the interval by a whole percentage point.
     interval: ({ low, high }) =>
       `${count(Math.floor(low * 100 + 1e-9))}–${wholePercent(Math.ceil(high * 100 - 1e-9) / 100)}`,
     testRows: (rows) => testRows({ count: rows }),
@@ -57,7 +57,7 @@ export function resultNumbers(language: ResultLanguage): ResultNumbers {
   return made;
 }
 
-/** How accuracy is written where there is little room: never without the rows that it rests on. 95.0% of 600 (93–97%) */
+/** Formats an accuracy compactly, always with its number of rows and its interval: 95.0% of 600 (93–97%). */
 export function shareWithRows(measured: MeasuredShare, language: ResultLanguage): string {
   const { percent, count, interval } = resultNumbers(language);
   return `${percent(measured.share)} ${small[language].of} ${count(measured.examples)} (${interval(intervalOf(measured))})`;

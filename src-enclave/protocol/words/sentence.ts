@@ -1,5 +1,6 @@
-// Code gives a sentence as `{ code, args }`; the catalogue (en/, de/) has its words. The syntax is i18next's, as in the app's own texts:
-// `{{name}}`, `{{name, format}}` with a format of this file, and keys that end in `_one` and `_other`, chosen by the argument `count`.
+// Renders translatable messages. Code builds a message as `{ code, args }`, and the catalogues in en/ and de/ hold its text. The syntax is
+// i18next's, as in the app's own texts: `{{name}}`, `{{name, format}}` with a format from this file, and plural keys ending in `_one` and
+// `_other`, which the argument `count` selects.
 
 import { de } from './de/index.ts';
 import { en, type Catalogue } from './en/index.ts';
@@ -11,15 +12,15 @@ type Codes<Part> = {
 }[keyof Part & string];
 export type Code = Codes<Catalogue>;
 
-/** A list has commas between its items unless a format joins them. What is false or null is left out. */
+/** An argument of a message. A list is joined with commas unless a format says otherwise, and false or null items are left out. */
 export type Argument = string | number | false | null | undefined | Sentence | readonly Argument[];
 export type Sentence = { readonly code: Code; readonly args?: Readonly<Record<string, Argument>> };
 
 export const sentence = (code: Code, args: Sentence['args'] = {}): Sentence => ({ code, args });
 
-/** Joined by semicolons. */
+/** Joins parts with semicolons. */
 export const clauses = (...parts: readonly Argument[]): Sentence => sentence('values.clauses', { parts });
-/** Joined by full stops. */
+/** Joins parts with full stops. */
 export const sentences = (...parts: readonly Argument[]): Sentence => sentence('values.sentences', { parts });
 
 type Tree = { readonly [key: string]: string | Tree };
@@ -42,7 +43,10 @@ function at(code: string, language: Language): string | null {
   return typeof found === 'string' ? found : null;
 }
 
-/** For a code that is made of data, as those of notes and checks are; null where the catalogue has none, as for a newer version's. */
+/**
+ * Renders a code that is built from data, such as that of a note or a check. Returns null if the catalogue lacks the code, as it may for
+ * one from a newer version.
+ */
 export function wordsFor(code: string, args: Sentence['args'] = {}, language: Language = 'en'): string | null {
   const words = at(code, language) ?? at(`${code}_${args['count'] === 1 ? 'one' : 'other'}`, language);
   return (
@@ -52,7 +56,7 @@ export function wordsFor(code: string, args: Sentence['args'] = {}, language: La
   );
 }
 
-/** Arguments are never read as syntax: a person's text stays text. */
+/** Renders a message or an argument as text. Arguments are never parsed as templates, so user-supplied text stays literal. */
 export function inWords(said: Argument, language: Language = 'en', style = ''): string {
   const format = formatIn(language);
   if (typeof said === 'string') return said;
@@ -88,7 +92,10 @@ function worded(tree: Tree, path: string, language: Language): unknown {
   return Object.fromEntries(entries);
 }
 
-/** A part of the catalogue that is `as const`, by language: a sentence with arguments is a function of them, which the compiler checks. */
+/**
+ * Returns a section of the catalogue in each language, in which a message with placeholders is a function of its arguments. The section
+ * must be declared `as const` so that the compiler can check those arguments.
+ */
 export function wordsOf<Part extends keyof Catalogue>(part: Part): Readonly<Record<Language, Worded<Catalogue[Part]>>> {
   const trees: Readonly<Record<Language, Readonly<Record<keyof Catalogue, Tree>>>> = catalogues;
   // oxlint-disable-next-line typescript/no-unsafe-type-assertion

@@ -1,4 +1,4 @@
-// Which software the server of a study may run, as the terminal and the app say it.
+// Describes the software that a study's server may run, for the terminal and the app.
 
 import type { StudySoftware } from '../study/study-record.ts';
 import type { ResultLanguage } from './result-numbers.ts';

@@ -1,5 +1,5 @@
-// Sentences of a verdict that finding-words.ts puts together: of a rare finding, of a model that gives one label to all, and what stands
-// behind any result: the baseline, cross-validation, a threshold that was moved, text that was not read.
+// The sentences from which finding-words.ts assembles a verdict. They cover a rare positive label, a model that predicts one label for
+// every row, the baseline, cross-validation, a moved threshold and truncated text.
 
 import { sayScore } from './case-words.ts';
 import { areTooFewToTell, isClear } from '../results/certainty.ts';
@@ -23,7 +23,7 @@ export function sayFound({ label, cases, others, found, falseAlarms }: CaseFigur
   });
 }
 
-/** None without a case. */
+/** Describes the expected sensitivity and PPV on similar rows. The list is empty if there were no positives. */
 export function sayExpected({ sensitivity, ppv }: CaseFigures, language: ResultLanguage): readonly string[] {
   const { interval } = resultNumbers(language);
   const { expect, expectBoth } = verdictWords[language];

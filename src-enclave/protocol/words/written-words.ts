@@ -1,4 +1,4 @@
-// What a model's written answers are worth, in the words that the app, the report and the terminal share.
+// Describes the quality of a model's generated text, for the app, the report and the terminal.
 
 import type { Metrics } from '../results/metrics.ts';
 import type { UnsupportedCounts, WrittenScores } from '../results/written.ts';
@@ -7,7 +7,10 @@ import { wordsOf } from './sentence.ts';
 
 export const writtenWords = wordsOf('written');
 
-/** The headline first; none where no answers were written. @param alone ROUGE-1 of a model that was trained alone. */
+/**
+ * Returns the lines of the result, headline first, or none if nothing was generated.
+ * @param alone The ROUGE-1 score of the local-only model.
+ */
 export function writtenLines(metrics: Metrics, alone: number | null, language: ResultLanguage): readonly string[] {
   const { answers, rouge1, untrained, unsupported, unsupportedInWanted, json } = metrics;
   if (answers === undefined || rouge1 === undefined) return [];
@@ -31,7 +34,7 @@ export function writtenLines(metrics: Metrics, alone: number | null, language: R
   return json === undefined ? lines : [...lines, words.json({ valid: percent(json.valid), f1: percent(json.f1) })];
 }
 
-/** What stands in large type; null where no answers were written. */
+/** Returns the headline figures, or null if nothing was generated. */
 export function writtenFigures(metrics: Metrics, language: ResultLanguage) {
   const { answers, rouge1, untrained, unsupported, unsupportedInWanted } = metrics;
   if (answers === undefined || rouge1 === undefined) return null;
@@ -54,7 +57,7 @@ export function writtenFigures(metrics: Metrics, language: ResultLanguage) {
 
 export type WrittenRow = Readonly<Record<keyof typeof writtenWords.en.columns, string>>;
 
-/** The rows of a table; a cell is empty where nothing was measured. */
+/** Returns the rows of the metrics table. A cell is empty if that value was not measured. */
 export function writtenRows(metrics: Metrics, language: ResultLanguage): readonly WrittenRow[] {
   const { count, percent } = resultNumbers(language);
   const { figures, field: ofField } = writtenWords[language];

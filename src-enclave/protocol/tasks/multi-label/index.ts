@@ -1,10 +1,11 @@
-// Any number of labels for a text, also none: diagnosis codes, findings. An outcome is the JSON of its labels, sorted.
+// The multi-label classification task: a text has any number of labels, including none, such as diagnosis codes or findings. A row's stored
+// outcome is the sorted JSON array of its labels.
 
 import { classification } from '../single-label.ts';
 import type { TaskSpec } from '../spec.ts';
 import { jsonList, labelsInCell } from './label-lists.ts';
 
-/** By code unit: the same on every machine. */
+/** Serialises a set of labels. They are sorted by code unit, so the result is the same on every machine. */
 export const outcomeOf = (labels: Iterable<string>): string =>
   JSON.stringify([...new Set(labels)].toSorted((a, b) => (a < b ? -1 : 1)));
 
@@ -23,7 +24,7 @@ export const multiLabel: TaskSpec = {
       annotations: labelsIn(outcome).map((label) => ({ label: numberOf(label) })),
     }),
   },
-  // All of these reckon with one label for each row.
+  // These features all assume exactly one label per row.
   lacks: ['restarts', 'label-counts', 'published-classifier', 'mistakes'],
   summary: 'the labels of a text, any number of them (codes, findings)',
   words: {

@@ -1,13 +1,13 @@
-// Several labels in one cell, as programs and people write them, and whether the cells of a column are such lists.
+// Parses table cells that hold several labels, in the formats that programs and people use, and detects columns of such lists.
 
 import { labelOf } from '../../datasets/label-spelling.ts';
 
-/** What an entry of a list calls its label, where it is an object. */
+/** The property names under which a list entry that is an object may hold its label. */
 const labelKeys = ['code', 'label', 'name', 'value', 'text', 'id'];
-/** These part labels wherever they stand; a comma may be within one. */
+/** These characters always separate labels, whereas a comma may be part of a label. */
 const separators = /[;|\n]/;
 const commas = /[,，、]/;
-/** I10 E11.9, 4019 25000 */
+/** Matches a space-separated list of codes, such as "I10 E11.9" or "4019 25000". */
 const codes = /^[A-Z]{0,2}\d[\w.-]*(?: +[A-Z]{0,2}\d[\w.-]*)+$/;
 
 function entryText(entry: unknown): string {
@@ -17,7 +17,7 @@ function entryText(entry: unknown): string {
   return key === undefined ? JSON.stringify(entry) : entryText(Reflect.get(entry, key));
 }
 
-/** The entries of a JSON list; null for any other cell. */
+/** Returns the entries of a cell that holds a JSON array, or null for any other cell. */
 export function jsonList(cell: string): readonly string[] | null {
   if (!cell.startsWith('[')) return null;
   try {
@@ -28,14 +28,14 @@ export function jsonList(cell: string): readonly string[] | null {
   }
 }
 
-/** Also as pandas and NumPy save a list, ['A', 'B'] and ['A' 'B'], and PostgreSQL an array, {A,"B, C"}. */
+/** Parses a list in JSON, pandas (['A', 'B']), NumPy (['A' 'B']) or PostgreSQL ({A,"B, C"}) format. Returns null for any other cell. */
 function bracketedList(cell: string): readonly string[] | null {
   if (!/^(?:\[[^[\]]*\]|\{[^{}]*\})$/.test(cell)) return jsonList(cell);
   const entries = cell.slice(1, -1).matchAll(/'([^']*)'|"([^"]*)"|([^\s,;][^,;]*)/g);
   return jsonList(cell) ?? Array.from(entries, ([, single, double, bare]) => single ?? double ?? bare ?? '');
 }
 
-/** In the order of the cell. */
+/** Returns the labels in a cell, in their original order. */
 export function labelsInCell(written: string, partsAtCommas: boolean): readonly string[] {
   const cell = written.trim();
   const pieces =
@@ -45,18 +45,18 @@ export function labelsInCell(written: string, partsAtCommas: boolean): readonly 
   return all.map(labelOf).filter((label) => label !== '');
 }
 
-/** Whether commas part the labels of these cells: they do where nothing else does. */
+/** True if commas separate the labels in these cells, which is assumed if the cells contain commas but no other separator. */
 export function partAtCommas(cells: readonly string[]): boolean {
   const plain = cells.map((cell) => cell.trim()).filter((cell) => bracketedList(cell) === null);
   return plain.some((cell) => commas.test(cell)) && !plain.some((cell) => separators.test(cell));
 }
 
-/** Longer ones are sentences. */
+/** The maximum length of a label. Anything longer is taken to be a sentence. */
 const longestLabel = 80;
 
 /**
- * Whether the different cells of a column are lists of labels. "Diabetes, type 1" and "Diabetes, type 2" are two classes: in a list,
- * much of what stands behind a separator in one cell stands first in another.
+ * True if the distinct cells of a column are lists of labels. "Diabetes, type 1" and "Diabetes, type 2" are two classes rather than lists:
+ * in real lists, many items that follow a separator in one cell come first in another.
  */
 export function areLists(cells: readonly string[]): boolean {
   if (cells.every((cell) => /^-?\d+(?:[.,]\d+)?$/.test(cell.trim()))) return false;
@@ -70,6 +70,6 @@ export function areLists(cells: readonly string[]): boolean {
   const alone = new Set(lists.flatMap((list) => (list.length === 1 ? list : [])));
   const isParted = cells.some((cell) => separators.test(cell));
   if (!isParted) return 3 * again >= later.length;
-  // Semicolons are rare in the name of a class.
+  // Semicolons rarely occur in a class name, so less evidence is needed.
   return again > 0 || lists.some(([first = '', ...more]) => more.length > 1 || (more.length > 0 && alone.has(first)));
 }

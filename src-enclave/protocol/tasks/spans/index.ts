@@ -1,4 +1,5 @@
-// Stretches of a text, each with a label: named entity recognition. An outcome is the JSON of its spans, in UTF-16 units.
+// The named entity recognition task: the model finds labelled spans in a text. A row's stored outcome is the JSON array of its spans, with
+// offsets in UTF-16 code units.
 
 import type { TaskSpec } from '../spec.ts';
 import { markedUp, movedSpans, type Span } from './offsets.ts';
@@ -35,7 +36,7 @@ export const spans: TaskSpec = {
   },
   columns: ['text', 'label'],
   window: 128,
-  // Every word teaches, so a few texts make a batch.
+  // Every word provides a training signal, so a few texts are enough for a batch.
   defaults: { batch: 4, learningRate: 3e-3, enoughSteps: 400, mostEpochs: 16, targets: 'all' },
   lacks: ['labelling', 'head-first', 'folds', 'restarts', 'label-counts', 'published-classifier', 'mistakes'],
   summary: 'stretches of a text, each with a label (named entities)',

@@ -1,14 +1,15 @@
-// Offsets into a text. In here they count UTF-16 units, as strings do; files and other programs count code points, as Python does.
+// Maps text offsets through edits. Offsets here are in UTF-16 code units, like JavaScript strings, whereas files and other programs count
+// code points, like Python.
 
 import type { Stretch } from './words.ts';
 
 export type Span = Stretch & { readonly label: string };
 export type FoundSpan = Span & { readonly probability: number };
 
-/** A stretch of a text that gave way to `length` other units. Edits are in order and do not overlap. */
+/** A range of a text that was replaced by `length` code units. Edits in a list are in order and do not overlap. */
 export type Edit = Stretch & { readonly length: number };
 
-/** Where a stretch lies after the edits. One that begins or ends within an edit takes in all that stands there now. */
+/** Returns the position of a range after the edits. A range that starts or ends inside an edit grows to cover the whole replacement. */
 export function moved({ start, end }: Stretch, edits: readonly Edit[]): Stretch {
   let [from, to, shift] = [start, end, 0];
   for (const edit of edits) {
@@ -21,7 +22,7 @@ export function moved({ start, end }: Stretch, edits: readonly Edit[]): Stretch 
   return { start: from, end: to };
 }
 
-/** The same of spans in order. What two of them share of an edit goes to the first. */
+/** Applies `moved` to ordered spans. If two spans would share a replacement, the first one gets it. */
 export function movedSpans<Some extends Stretch>(spans: readonly Some[], edits: readonly Edit[]): readonly Some[] {
   let taken = 0;
   return spans.flatMap((span) => {
@@ -32,7 +33,7 @@ export function movedSpans<Some extends Stretch>(spans: readonly Some[], edits: 
   });
 }
 
-/** The edits that lead back. */
+/** Returns the inverse edits, which map offsets back to the original text. */
 export function undone(edits: readonly Edit[]): readonly Edit[] {
   let shift = 0;
   return edits.map(({ start, end, length }) => {
@@ -42,14 +43,14 @@ export function undone(edits: readonly Edit[]): readonly Edit[] {
   });
 }
 
-/** Edits that make one unit of each match. */
+/** Returns the edits that shrink each match of `pattern` to a single unit. */
 export const countedAsOne = (text: string, pattern: RegExp): readonly Edit[] =>
   Array.from(text.matchAll(pattern), ({ 0: found, index }) => ({ start: index, end: index + found.length, length: 1 }));
 
-/** From UTF-16 units to code points. */
+/** Returns the edits that convert UTF-16 offsets to code point offsets. */
 export const toCodePoints = (text: string): readonly Edit[] => countedAsOne(text, /[\u{10000}-\u{10FFFF}]/gu);
 
-/** The text in the parts that spans, in order, cut it into. */
+/** Splits a text into the ordered spans and the text between them. */
 export function spanParts<Some extends Stretch>(
   text: string,
   spans: readonly Some[],
@@ -66,7 +67,7 @@ export function spanParts<Some extends Stretch>(
   return [...parts, { text: text.slice(read), span: null }].filter((part) => part.text !== '');
 }
 
-/** For a terminal: "No sign of [asthma](Disease)." */
+/** Marks up the spans of a text for the terminal: "No sign of [asthma](Disease)." */
 export const markedUp = (text: string, spans: readonly Span[]): string =>
   spanParts(text, spans)
     .map((part) => (part.span === null ? part.text : `[${part.text}](${part.span.label})`))

@@ -1,8 +1,9 @@
-// A cell of spans, checked against its text. It is a JSON list of {start, end, label}, or as a tool writes it: Label Studio's
-// {start, end, labels}, doccano's {start_offset, end_offset, label}, doccano's and spaCy's [start, end, label].
+// Parses a cell of span annotations and validates it against its text. The cell is a JSON list of {start, end, label}, of Label Studio's
+// {start, end, labels}, of doccano's {start_offset, end_offset, label}, or of doccano's and spaCy's [start, end, label].
 //
-// Tools count differently: BRAT, Prodigy and Label Studio code points, doccano (its issue 2290) and older Label Studios (its issue 1347) UTF-16
-// units, and whatever read a file in Python's text mode counts CR LF as one. The counting under which all spans fit is taken.
+// Tools count offsets differently. BRAT, Prodigy and Label Studio count code points; doccano (its issue 2290) and older versions of Label
+// Studio (its issue 1347) count UTF-16 units; and a file read in Python's text mode has CR LF as one character. The convention under which
+// all spans fit is used.
 
 import { labelOf } from '../../datasets/label-spelling.ts';
 import { countedAsOne, moved, toCodePoints, undone, type Edit, type Span } from './offsets.ts';
@@ -12,7 +13,7 @@ type Written = Span & { readonly text: unknown };
 
 const isOffset = (value: unknown): value is number => Number.isSafeInteger(value);
 
-/** One for each label of an entry; none where it is no span. */
+/** Returns one span for each label of a list entry, or none if the entry is not a span. */
 function entrySpans(entry: unknown): readonly Written[] {
   const get = (...names: string[]): unknown =>
     names.map((name) => Reflect.get(Object(entry), name)).find((value) => value !== undefined);
@@ -24,24 +25,24 @@ function entrySpans(entry: unknown): readonly Written[] {
     .flatMap((label) => (label === '' ? [] : [{ start, end, label, text: get('text') }]));
 }
 
-/** Null for a cell that is no list of spans. */
+/** Parses the spans of a cell as written. Returns null if the cell is not a list of spans. */
 export function writtenSpans(cell: string): readonly Written[] | null {
   try {
     const list: unknown = JSON.parse(cell);
     const entries = Array.isArray(list) ? list.map(entrySpans) : [[]];
     return entries.every(({ length }) => length > 0) ? entries.flat() : null;
   } catch {
-    // The cause would quote the cell.
+    // The parse error is discarded, because its message would quote the cell.
     return null;
   }
 }
 
 export type Remark = 'spans-overlap' | 'spans-within-words';
 
-/** `wrong` is a sentence without a subject, and quotes nothing. */
+/** The validated spans, or an error. `wrong` is a message that continues a sentence about the row, and never quotes its text. */
 type Checked = { readonly spans: readonly Span[]; readonly remarks: readonly Remark[] } | { readonly wrong: string };
 
-/** Label Studio writes a line break of a quote as \n, BRAT as a space. */
+/** Normalises quoted text for comparison. Label Studio writes a line break in a quote as a backslash and an n, and BRAT as a space. */
 const bare = (words: string): string => words.replaceAll(/\\n|\s/g, '').normalize('NFC');
 
 const countings = (text: string): readonly (readonly Edit[])[] => [
@@ -51,7 +52,7 @@ const countings = (text: string): readonly (readonly Edit[])[] => [
   undone(countedAsOne(text, /\r\n/g)),
 ];
 
-/** The spans in UTF-16 units, in order, each of whole words and none within another. */
+/** Validates a cell's spans and returns them in order, in UTF-16 units, widened to whole words and without overlaps. */
 export function checkedSpans(cell: string, text: string): Checked {
   const written = writtenSpans(cell);
   if (written === null)
@@ -64,7 +65,7 @@ export function checkedSpans(cell: string, text: string): Checked {
     typeof span.text !== 'string' || bare(span.text) === bare(text.slice(span.start, span.end));
   const fits = (span: Written): boolean => isQuoted(span) && starts.has(span.start) && ends.has(span.end);
   const hasQuotes = written.every((span) => typeof span.text === 'string');
-  // Quotes tell whether a byte order mark was counted.
+  // If every span quotes its text, also try offsets that counted a byte order mark.
   const counted = (hasQuotes ? [0, 1] : [0]).flatMap((mark) =>
     countings(text).map((edits) =>
       written.map((span) => ({ ...span, ...moved({ start: span.start - mark, end: span.end - mark }, edits) })),

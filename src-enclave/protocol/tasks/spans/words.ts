@@ -1,7 +1,7 @@
-// The words of a text, as BERT's basic tokenizer has them: runs of letters and digits, and each other sign and each Chinese or
-// Japanese character by itself. A span begins and ends with a word. docs/adapter-format.md has the same in Python.
+// Splits a text into words as BERT's basic tokenizer does: runs of letters and digits, with every other symbol and every Chinese or
+// Japanese character as a word of its own. Spans start and end at word boundaries. docs/adapter-format.md has the same rule in Python.
 
-/** In UTF-16 units; `end` is behind the last one. */
+/** A range of a text in UTF-16 code units. `end` is exclusive. */
 export type Stretch = { readonly start: number; readonly end: number };
 
 const wordPattern = /(?:(?![\u3040-\u30FF\u3400-\u9FFF])[\p{L}\p{M}\p{N}])+|[^\s\p{Cc}\p{Cf}]/gu;

@@ -1,4 +1,4 @@
-// How what hospitals send becomes one (protocol/wire/aggregation-clauses.ts).
+// The English descriptions of the aggregation rules (see protocol/wire/aggregation-clauses.ts).
 
 export const aggregation = {
   steps:

@@ -1,5 +1,5 @@
-// Who contributes to the sums of a study: cautions for its terms and warnings for a hospital (protocol/study/sum-cautions.ts), and the
-// status of a study that has too few hospitals (protocol/study/shortage.ts).
+// The English messages about who contributes to a study's sums: cautions in its terms and warnings for a hospital
+// (protocol/study/sum-cautions.ts), and the status of a study with too few hospitals (protocol/study/shortage.ts).
 
 export const contributors = {
   office:

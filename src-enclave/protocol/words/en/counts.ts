@@ -1,4 +1,5 @@
-// Counts that hospitals add up: in the terms (protocol/study/term-rows.ts), and what came of them (../count-words.ts).
+// The English messages about the counts that hospitals add up, in the terms (protocol/study/term-rows.ts) and in the results
+// (../count-words.ts).
 
 export const counts = {
   terms: {

@@ -1,4 +1,4 @@
-// The menus, which the native menu bar and the title bar both draw, and what the system shows and not the window.
+// The English text of the menus, which the native menu bar and the title bar share, and of native dialogs and notifications.
 
 const menu = {
   label: 'Menus',

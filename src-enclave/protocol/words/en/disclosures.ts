@@ -1,4 +1,5 @@
-// What a hospital sends in a study, and who can read it (protocol/study/disclosures.ts). A content is a clause that follows a heading.
+// The English descriptions of what a hospital sends in a study and who can read it (see protocol/study/disclosures.ts). Each description of
+// content is a clause that follows a heading.
 
 export const disclosures = {
   presence: 'throughout: your hospital’s name, whether it is connected, and protocol messages without patient data',

@@ -1,4 +1,4 @@
-// The figures of a result: of classes, labels and written text, and of a file that was predicted.
+// The English text for result metrics (single-label, multi-label and generated text), and for the summary of `predict`.
 
 export const numbers = {
   of: 'of',
@@ -122,7 +122,7 @@ export const predicted = {
   alike: 'In words and length, the texts are like those that it was trained on.',
 } as const;
 
-/** The table that `predict` writes. */
+/** The column headings and notes of the table that `predict` writes. */
 export const table = {
   row: 'row',
   id: 'id',

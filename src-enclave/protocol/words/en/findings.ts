@@ -1,4 +1,5 @@
-// What a run found (finding-words.ts, verdict-words.ts). Never stronger than the numbers; nothing is claimed about patients or care.
+// The English verdicts on a run (see ../finding-words.ts and ../verdict-words.ts). They must never claim more than the numbers show, or
+// claim anything about patients or care.
 
 const ofPerplexity =
   'Lower is better: how many tokens it hesitates between, on average. No interval is computed for it.';
@@ -103,7 +104,7 @@ export const verdict = {
     'Suspect this first: {{share}} of the text was cut off and not read. Train again with a higher limit on the length of texts, or none.',
 } as const;
 
-/** What a run warns of, by its code. */
+/** The warnings of a run, by code. */
 export const remarks = {
   'steps-few': 'Over all rounds, hospitals take too few steps to learn much. More rounds help.',
   'rounds-shortened': 'There were fewer rounds than planned, so that it would not take longer.',

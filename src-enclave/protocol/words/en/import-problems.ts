@@ -1,7 +1,7 @@
-// What can be wrong with an import, and with a row of it.
+// The English messages for problems with an import or with one of its rows.
 
 export const importProblems = {
-  /** Why a row could not be read. */
+  /** The reasons why a row could not be read. */
   rows: {
     ragged:
       'the number of fields differs from the header. Look for a separator or a line break in a text without quotes.',

@@ -1,4 +1,4 @@
-// The sentences that more than one surface says (terminal, app, report), in English. sentence.ts has the syntax.
+// The English message catalogue for text that the terminal, the app and the report share. ../sentence.ts describes the syntax.
 
 import { aggregation } from './aggregation.ts';
 import { noise } from './noise.ts';

@@ -1,4 +1,4 @@
-// How a study relates to the run that it is based on.
+// The English messages on how a study differs from the run that it is based on.
 
 export const like = {
   same: 'The study has the same task, labels, model and training settings as the run.',

@@ -1,4 +1,4 @@
-// Lines of the check-up on this computer that the app and the terminal both say.
+// The English messages of the checks of this computer, which the app and the terminal share.
 
 export const machineChecks = {
   engine: {

@@ -1,6 +1,6 @@
-// Lines of the check-up on the network: proxy, server, TLS, clock, confinement. Under each verdict stand its causes,
-// by the names of `checkCauses`; what is to be done stands under `fix` by the same names. {{host}} is the server, {{code}}
-// what the system or TLS calls the fault, {{status}} a number of HTTP.
+// The English messages of the network checks: proxy, server, TLS, clock and confinement. Each verdict has a message for each of its causes
+// in `checkCauses`, and `fix` has the remedies under the same keys. {{host}} is the server, {{code}} is the system's or TLS's error code,
+// and {{status}} is an HTTP status.
 
 const unasked = {
   'no-server': 'This hospital has joined no study, so no server is contacted.',

@@ -1,4 +1,4 @@
-// What the noise of DP-SGD costs (protocol/dp/noise-costs.ts).
+// The English messages on the accuracy that DP-SGD costs (see protocol/dp/noise-costs.ts).
 
 export const noise = {
   cost: 'With {{people}} people, expect about {{points}} points less accuracy than without noise, as on public data of this kind.',

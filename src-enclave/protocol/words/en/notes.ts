@@ -1,4 +1,4 @@
-// What reading a hospital's data came upon, by the code of the note (note-words.ts).
+// The English text of the notes that arise from reading a hospital's data, by note code (see ../note-words.ts).
 
 export const notes = {
   'hidden-sheets_one': 'The sheet {{sheets}} is hidden and is not read.',

@@ -1,4 +1,4 @@
-// What report and terms call the recorded options of protocol/options/table.ts.
+// The English names that reports and terms use for the recorded options of protocol/options/table.ts.
 
 export const options = {
   from: 'Begins from',

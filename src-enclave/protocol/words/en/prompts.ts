@@ -1,4 +1,4 @@
-// What the app and the terminal both ask a steward, and answer.
+// The English prompts and confirmations for a data steward, which the app and the terminal share.
 
 export const prompts = {
   licence: 'Licence or source, if any',

@@ -1,4 +1,4 @@
-// The recovery sheet of the stored data.
+// The English text of the vault's recovery sheet.
 
 export const recovery = {
   title: 'Recovery sheet',

@@ -1,4 +1,4 @@
-// Why a coordinator refused what a hospital sent.
+// The English reasons why the coordinator refused a hospital's message.
 
 export const refusals = {
   late: 'It came too late: round {{round}} went on without it.',

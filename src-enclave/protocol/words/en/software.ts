@@ -1,4 +1,4 @@
-// Which software the server of a study may run.
+// The English descriptions of the software that a study's server may run.
 
 export const software = {
   own: 'Cloister {{version}} ({{digest}}): the release on this computer.',

@@ -1,4 +1,4 @@
-// The kinds of files that rows are read from, and the encodings of text.
+// The English names of the source formats and text encodings.
 
 export const sourceKinds = {
   csv: 'Table (CSV)',

@@ -1,4 +1,5 @@
-// The terms of a study (protocol/study/term-rows.ts). A topic has at most nine letters: the terminal's column is that wide.
+// The English text of a study's terms (see protocol/study/term-rows.ts). A topic heading has at most nine letters, which is the width of
+// the terminal's column.
 
 export const terms = {
   topics: {
