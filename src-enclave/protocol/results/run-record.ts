@@ -75,7 +75,7 @@ export const runSummarySchema = z.object({
   /** The total working time across all restarts. Null until it is known. */
   seconds: z.number().nullable(),
   finishedAtMs: timeMs.nullable(),
-  /** Null until the run is prepared. */
+  /** The base model's name. Null until the run is prepared. */
   model: z.string().nullable(),
   dataset: z.string().nullable(),
   /** The dataset's total number of rows. Null until the run is prepared, and in runs from older versions. */

@@ -50,8 +50,8 @@ export function isolatesBySubtraction(left: readonly string[], right: readonly s
 }
 
 /**
- * Returns the share of the noise's variance that `hospital` adds to a sum of `members`. Only the members that the terms name are relied
- * on: their shares make the whole noise without any one of them, so a hospital that was invited later cannot dilute it.
+ * Returns the share of the noise's variance that `hospital` adds to a sum of `members`. Only the members that the terms name are relied on:
+ * their shares add up to the full noise even if any one of them is missing, so a hospital that was invited later cannot dilute it.
  */
 export function noiseShare(
   terms: { readonly hospitals: readonly string[] },

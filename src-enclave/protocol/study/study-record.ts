@@ -32,7 +32,7 @@ export type ColumnChoice = z.infer<typeof columnChoiceSchema>;
 export const labelMapSchema = z.record(z.string().max(300), z.string().max(300));
 export type LabelMap = z.infer<typeof labelMapSchema>;
 
-/** The label values of a column that may be shown, and the number of `others`. A column of free text has none that may be shown. */
+/** The values of a label column that are offered for mapping to the study's labels. `others` counts the rest, such as free text. */
 export const columnLabelsSchema = z.object({ labels: z.array(z.string()), others: z.int().nonnegative() });
 export type ColumnLabels = z.infer<typeof columnLabelsSchema>;
 
