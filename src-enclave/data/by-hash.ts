@@ -1,5 +1,6 @@
-// Splits and partitions for DP-SGD: where a person goes follows from the seed and that person alone. Shuffling would let one person
-// fewer move many others, and the accountants compare two trainings that differ in one. Sizes are right on average only.
+// Splits and partitions the data for DP-SGD. A person's assignment is a hash of the seed and that person alone, because the privacy
+// accountants compare two datasets that differ in one person, and with shuffling the removal of one person would move many others. The
+// parts have the requested sizes only on average.
 
 import { createHash } from 'node:crypto';
 import { expectDefined } from '../base/expect.ts';
@@ -12,11 +13,13 @@ type Row = RowTexts & { readonly person?: string | undefined };
 
 const maximumDraws = 2000;
 
-/** Where nothing says whose a row is, its texts stand for the person, or its number where they are not held. */
+/**
+ * Identifies the person that a row belongs to. Without a person ID the row's texts are used, or its row number if the texts are not loaded.
+ */
 const keyOf = ({ person, first, second, row }: Row): string =>
   JSON.stringify(person ?? (first === '' ? row : [first, second]));
 
-/** From 0 to below 1. */
+/** Hashes the row's person to a number in [0, 1). */
 function placeOf(row: Row, salt: string): number {
   return (
     createHash('sha256')
@@ -27,7 +30,7 @@ function placeOf(row: Row, salt: string): number {
   );
 }
 
-/** Indices into `rows` by part, ascending. */
+/** Returns the indices of the training, validation and test rows, each in ascending order. */
 export function splitByHash(
   rows: readonly Row[],
   { train, validation }: { readonly train: number; readonly validation: number },
@@ -44,14 +47,18 @@ export function splitByHash(
 
 type Dealing = {
   readonly hospitals: number;
-  /** Of the Dirichlet distribution by which each label is shared out, as in partition.ts; null: evenly. */
+  /**
+   * The concentration of the Dirichlet distribution that divides each label among the hospitals, as in `partition.ts`. Null for a uniform
+   * partition.
+   */
   readonly alpha: number | null;
   readonly seed: number;
 };
 
 /**
- * Indices into `rows` by hospital, ascending; all rows of a person go where the label of the first one sends them. Drawn again while
- * a hospital has nobody. @throws Failure too-many-hospitals.
+ * Returns each hospital's row indices in ascending order. All rows of a person go to one hospital, which is chosen by the label of that
+ * person's first row. The partition is drawn again until no hospital is empty.
+ * @throws Failure too-many-hospitals.
  */
 export function partitionByHash(
   rows: readonly (Row & { readonly label: number | null })[],

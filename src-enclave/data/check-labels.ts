@@ -1,4 +1,4 @@
-// Whether the labels of a file are those that are known, and what to do where they are not.
+// Checks that a file's labels can be learned and match the expected ones, and explains how to fix the file if they do not.
 
 import { Failure } from '../base/failure.ts';
 import type { TargetSpec } from '../protocol/tasks/spec.ts';
@@ -7,15 +7,18 @@ import { areLists } from '../protocol/tasks/multi-label/label-lists.ts';
 import type { Parts } from './split.ts';
 import type { RowOptions } from './task-rows.ts';
 
-/** `study`: given where the labels are those of a study. */
+/** What the labels are checked for. `study` is set if the expected labels come from a study. */
 type Purpose = Pick<RowOptions, 'path' | 'task'> & { readonly isForEvaluation?: boolean; readonly study?: object };
 type Outcome = { readonly row: number; readonly outcome: string };
 
 const maximumLabels = 1000;
-/** So many that occur once on average are measurements, numbers or texts, and nothing that could be learned. */
+/**
+ * If there are more distinct labels than this and each occurs less than twice on average, the column holds measurements, IDs or free text
+ * rather than classes.
+ */
 const fewestUnique = 20;
 
-// By code unit: the same on every machine.
+// Sorts by UTF-16 code unit, so that the order is the same on every machine.
 export function distinctLabels(raws: readonly Outcome[], target: TargetSpec): string[] {
   return [...new Set(raws.flatMap(({ outcome }) => target.labelsIn(outcome)))].sort((left, right) =>
     left < right ? -1 : 1,

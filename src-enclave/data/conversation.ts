@@ -1,11 +1,11 @@
-// A conversation as one plain text, each turn behind a line that names its role. So it is stored, masked, shown and compared like
-// any other text, and becomes messages again only where a chat template writes it down.
+// Represents a conversation as one plain text, in which each turn follows a line that names its role. It can then be stored, redacted,
+// shown and compared like any other text, and is parsed into messages again only to apply a chat template.
 
 export type Role = 'system' | 'user' | 'assistant';
 export type Message = {
   readonly role: Role;
   readonly content: string;
-  /** An assistant's turn that is read and not learned: `weight: 0` of OpenAI's format. */
+  /** Marks an assistant turn that serves as context and is not trained on (`weight: 0` in OpenAI's format). */
   readonly isContext?: true;
 };
 
@@ -13,7 +13,7 @@ const roleLine = /(?:^|\n)⟦(system|user|assistant)(, not learned)?⟧(?:\n|$)/
 
 export const isConversation = (text: string): boolean => text.startsWith('⟦') && text.search(roleLine) === 0;
 
-/** Such a content would be read back as several turns. */
+/** True if a message contains a role line, in which case it would be parsed back as several turns. */
 export const holdsRoleLine = (content: string): boolean => content.search(roleLine) !== -1;
 
 export function conversationText(messages: readonly Message[]): string {
@@ -22,7 +22,7 @@ export function conversationText(messages: readonly Message[]): string {
     .join('\n');
 }
 
-/** A text that does not begin with a role is one turn of the user. */
+/** Parses a conversation into messages. A text that does not begin with a role line is a single user turn. */
 export function messagesIn(text: string): readonly Message[] {
   if (!isConversation(text)) return [{ role: 'user', content: text }];
   const lines = [...text.matchAll(roleLine)];
@@ -35,7 +35,7 @@ export function messagesIn(text: string): readonly Message[] {
 
 type Span = { readonly start: number; readonly end: number };
 
-/** The parts of spans that lie within turns: whoever masks them leaves who said what as it is. */
+/** Clips spans to the contents of the turns, so that redacting them leaves the role lines intact. */
 export function withinTurns<T extends Span>(text: string, spans: readonly T[]): readonly T[] {
   if (!isConversation(text)) return spans;
   const lines = [...text.matchAll(roleLine)];

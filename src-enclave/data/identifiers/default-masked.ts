@@ -1,5 +1,5 @@
-// A text as it is shown and learned from where nobody has decided otherwise: everything that is found in it is masked. And as a
-// model is asked with it: masked as the texts of its training were.
+// Redacts a single text. By default every identifier that is found is redacted; a text for inference is redacted in the same way as the
+// model's training data.
 
 import type { Masking } from '../../protocol/datasets/masking.ts';
 import { findIdentifiers } from './find-identifiers.ts';
@@ -9,7 +9,11 @@ export function defaultMasked(text: string): string {
   return maskedAs({ style: 'words' }, text);
 }
 
-/** @param masking Of an adapter (`sidecar.masking`) or a run (`plan.data.masking`); without one the text stays as it is. */
+/**
+ * Redacts a text with the given settings.
+ * @param masking The redaction settings of an adapter (`sidecar.masking`) or a run (`plan.data.masking`). Without them the text is returned
+ * unchanged.
+ */
 export function maskedAs(masking: Masking | null | undefined, text: string): string {
   return masking === null || masking === undefined ? text : editedAs(masking, text).text;
 }

@@ -1,6 +1,6 @@
-// The identifiers check: all detectors over one text, overlaps settled. Pure and deterministic: same text, same options, same
-// findings. It keeps nothing of the text and never throws because of it. It finds what its rules know and is no statement of
-// compliance; what it misses is measured and shown (docs/identifiers.md).
+// The identifier check: runs all detectors on one text and resolves overlapping findings. It is deterministic for a given text and options,
+// retains nothing of the text, and never throws because of its content. It finds only what its rules cover and is no guarantee of
+// compliance; docs/identifiers.md reports the measured misses.
 
 import { expectFraction } from '../../base/expect.ts';
 import { withinTurns } from '../conversation.ts';
@@ -29,13 +29,13 @@ import { settleOverlaps } from './settle-overlaps.ts';
 import { subjectOf, type Detector } from './subject.ts';
 
 export type FindOptions = {
-  /** Only these classes; all of them by default. */
+  /** The classes to report. Defaults to all of them. */
   readonly classes?: ReadonlySet<IdentifierClass>;
-  /** Findings below this are dropped. Default 0.5. */
+  /** Findings with a lower confidence are dropped. Defaults to 0.5. */
   readonly minimumConfidence?: number;
-  /** The current year: of people of 90 and more the year of birth is an identifier. */
+  /** The current year. It is needed because the year of birth is an identifier for people aged 90 or more. */
   readonly year?: number;
-  /** The hospital's own, from `compileSitePattern`. */
+  /** The hospital's own patterns, from `compileSitePattern`. */
   readonly sitePatterns?: readonly SitePattern[];
 };
 
@@ -61,8 +61,9 @@ const detectors: readonly Detector[] = [
 ];
 
 /**
- * Findings in order, none overlapping, each inside the text, none empty. Throws RangeError for a minimum confidence outside
- * [0, 1]. Example: `findIdentifiers('Seen on 3 May 2024')` gives one finding of class `date`.
+ * Returns the identifiers in a text, in order. The findings are non-empty, lie within the text and do not overlap. For example,
+ * `findIdentifiers('Seen on 3 May 2024')` returns one finding of class `date`.
+ * @throws RangeError if the minimum confidence is outside [0, 1].
  */
 export function findIdentifiers(given: string, options: FindOptions = {}): readonly Finding[] {
   const minimumConfidence = expectFraction(options.minimumConfidence ?? 0.5, 'minimumConfidence');

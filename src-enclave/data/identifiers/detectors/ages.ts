@@ -1,4 +1,4 @@
-// Ages above 89, in figures and in words: these and only these are identifiers. A span is the age with its unit.
+// Detects ages above 89, written in digits or in words. Lower ages are not identifiers. A finding covers the age and its unit.
 
 import { inList, isEponymBit } from '../tagger/lexicon.ts';
 import { matchAtNumbers, matchesOf, withNumbers, type Detector } from '../subject.ts';
@@ -11,7 +11,7 @@ const unitPattern = new RegExp(
 );
 const bareAge = new RegExp(String.raw`${figure}(?:\s?(?:years?|yrs?|ans|años|Jahren?|岁))?(?![\d+%]|[.,]\d)`, 'yu');
 const lone = new RegExp(String.raw`${figure}(?!\d)`, 'yu');
-/** A given name, a surname or a word that no list has, and no ordinary one: "Glucose, 97". */
+/** True for a given name, a surname or a word that is in no list. False for an ordinary word, as in "Glucose, 97". */
 const isName = (word: string): boolean => {
   const listed = listsOf({ key: word.toLowerCase() });
   return (
@@ -24,7 +24,7 @@ const diedAt =
   /(?<!\p{L})(?:(?:died|deceased|passed away|death) at|lived to(?: be)?|(?:ver)?(?:starb(?:en)?|storben)(?: \p{L}+)? mit|gestorben mit|(?:décédée?|morte?) à|(?:murió|falleció|fallecid[oa]) (?:a los|con)) $/iu;
 const ageless =
   /(?:^|[^\p{L}])(?:for|over|than|last|past|within|every|about|to|durant|depuis|plus de|über|seit|unter|hace|durante|más de|desde hace)\s$/iu;
-/** Some of these is in every text with such an age. */
+/** A cheap pre-filter: `spelled` is run only on texts that contain one of these fragments. */
 const spelledHints = [
   'inety',
   'undred',
@@ -49,7 +49,7 @@ export const findAges: Detector = (whole, add) => {
   matchAtNumbers(subject, 2, unitPattern, ({ 0: found }, start) => {
     const before = text.slice(Math.max(0, start - 12), start);
     const isPlain = /(?:ans|años?|Jahren?)$/u.test(found);
-    // Spanish "106 y 44" is an "and".
+    // In Spanish, the "y" of "106 y 44" means "and", not "years".
     if (subject.language === 4 && found.endsWith('y')) return;
     if (isPlain && ageless.test(before) && !/(?:âgée?|de)\s$/u.test(before)) return;
     if (!/[><≥≤]\s?$/u.test(before)) put(start, start + found.length);
@@ -58,7 +58,8 @@ export const findAges: Detector = (whole, add) => {
     const before = text.slice(Math.max(0, start - 32), start);
     if (ageWord.test(before) || diedAt.test(before)) put(start, start + found.length);
   });
-  // "Stan (96)", "Wilhelmine, 97, wants", "Ellis, 96 years,", "95 y 97 años": told by the name before it, or by the age behind it.
+  // A bare number is an age if it follows a name ("Stan (96)", "Wilhelmine, 97, wants", "Ellis, 96 years,") or is joined to another age
+  // ("95 y 97 años").
   matchAtNumbers(subject, 2, lone, ({ 0: found }, start) => {
     const name = /(\p{Lu}[\p{L}’'-]+)(?: \(|, )$/u.exec(text.slice(Math.max(0, start - 26), start))?.[1];
     const isJoined = /^ (?:y|et|und|and|&) \d{2,3} (?:años|ans|Jahre|years)/u.test(text.slice(start + 2, start + 20));

@@ -1,21 +1,28 @@
-// What stands before a date: where one can begin, and how far back it reaches, to the beginning of a stay and the day of the week.
+// Examines the text before a date: whether a date can start there, and whether the finding extends back over a weekday or the start of a
+// date range such as a hospital stay.
 
 import { isDay, weekdayBefore } from './months.ts';
 
-/** Not within a word or a number; behind an abbreviation ("geb.03.04.1950") and behind another date it is one. */
+/**
+ * A lookbehind for the start of a date. A date cannot start inside a word or a number, but it can directly follow an abbreviation
+ * ("geb.03.04.1950") or another date.
+ */
 export const open = String.raw`(?<![A-Za-zÀ-ÖØ-öø-ɏ\d]|\d[.,/])`;
 
-/** The beginning of a stay: a day, or a day and a month, joined to the date behind it. */
+/** Matches the start of a date range: a day, or a day and a month, followed by a dash or a word such as "until". */
 const beginning =
   /(?<![\p{L}\d]|\d[.,/])(\d{1,2})(?:([./-])(\d{1,2})(?:\2(?:\d{4}|\d{2}))?)?\.?\s?(?:[-–—]|(?<=\.)\/|(?:bis(?: zum)?|to|until|till|au|al?|auf den|und|u\.|and|y|et)\s)\s?$/u;
 
-/** What stands before a date as the beginning of a stay; empty where nothing does: "75 et 3/4" is none. */
+/**
+ * Returns the start of a date range at the end of `before`, or an empty string if there is none. In "75 et 3/4", for example, 75 is not a
+ * day.
+ */
 export function stayBefore(before: string): string {
   const [begun = '', first, , second] = beginning.exec(before) ?? [];
   return isDay(Number(first)) && (second === undefined || isDay(Number(second))) ? begun : '';
 }
 
-/** From where the date reaches, with its day of the week and the beginning of a stay; null where it is a part of a code. */
+/** Returns the start of a date, extended back over the start of its range and its weekday. Null if the date is part of a code. */
 export function reachBack(text: string, start: number): number | null {
   const before = text.slice(Math.max(0, start - 24), start);
   const begun = stayBefore(before);

@@ -1,5 +1,4 @@
-// Whether a date is one of birth, and what its year tells: of people of 90 and more the year of birth may not stay either
-// (45 CFR 164.514(b)(2)(i)(C)).
+// Recognises dates of birth. For people aged 90 or more, even the year of birth must be redacted (45 CFR 164.514(b)(2)(i)(C)).
 
 import { matchAtNumbers, type Detector } from '../subject.ts';
 
@@ -9,7 +8,7 @@ const birthWord =
 export const isBirth = (text: string, start: number): boolean =>
   birthWord.test(text.slice(Math.max(0, start - 24), start));
 
-/** Of a date with a year in it. Two figures are the last year that they can be. */
+/** True if the year in `date` is at least 90 years ago. A two-digit year is read as the most recent year that ends in those digits. */
 export function isOldAge(date: string, thisYear: number): boolean {
   const long = /(?<!\d)(?:1[89]|20)\d{2}(?!\d)/u.exec(date);
   if (long !== null) return thisYear - Number(long[0]) >= 90;
@@ -21,7 +20,7 @@ export function isOldAge(date: string, thisYear: number): boolean {
 
 const yearAlone = /(?<![\p{L}\d./-])(?:18|19)\d{2}(?![\p{L}\d]|[./-]\d)/uy;
 
-/** "born 1928". */
+/** Returns a detector for a bare year of birth that is at least 90 years before `year`, such as "born 1928". */
 export function birthYearsIn(year: number): Detector {
   return (subject, add) =>
     matchAtNumbers(subject, 4, yearAlone, ({ 0: found }, start) => {

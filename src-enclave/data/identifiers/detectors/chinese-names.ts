@@ -1,5 +1,5 @@
-// Chinese names: one of the common surnames and one or two characters, where a label, a role or a form of address says that
-// a person is meant. Without such a word nothing is taken: most pairs of characters are words.
+// Detects Chinese names: a common surname and one or two more characters, next to a field label, a role or a form of address. Nothing is
+// reported without such a cue, because most pairs of characters are ordinary words.
 
 import { matchesOf, type Detector } from '../subject.ts';
 

@@ -1,4 +1,4 @@
-// Chinese addresses, towns and hospitals. Provinces are no findings; what lies below one is.
+// Detects Chinese addresses, towns and hospitals. A province alone is not an identifier, but any smaller unit is.
 
 import { chineseTownPattern } from '../gazetteer/chinese-towns.ts';
 import { matchesOf, type Detector } from '../subject.ts';

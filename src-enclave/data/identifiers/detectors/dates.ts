@@ -1,7 +1,8 @@
-// Dates in figures: all elements but the year. A year alone is none; a month with a year, a day with a month, and a full date
-// are. What tells a date from a blood pressure, a laboratory value or a fraction is what stands around it, so the forms are
-// written out here. Stays are written with or without blanks ("05.10.-09.10.2015"): each end is a date, and so is a day before
-// one. The date of birth of somebody who is 90 or older tells the age by its year: it is a finding of that class.
+// Detects numeric dates and runs the other date detectors. A full date, a month with a year and a day with a month are identifiers; a year
+// alone is not. Only the context distinguishes a date from a blood pressure, a laboratory value or a fraction, so each format has its own
+// rule.
+// Both ends of a range are dates, with or without spaces ("05.10.-09.10.2015"), and so is a bare day that starts a range. The date of birth
+// of someone aged 90 or more is reported as an age, because its year reveals the age.
 
 import { matchAtNumbers, matchesOf, withNumbers, type Detector, type NumberStart, type Subject } from '../subject.ts';
 import type { Finding } from '../identifier-class.ts';
@@ -16,7 +17,7 @@ import { findScannedDates } from './scanned-dates.ts';
 const time = String.raw`(?:(?:[T ,/]|, )(?:at |à |um |a las )?\d{1,2}(?::|h)\d{2}(?::\d{2}(?:\.\d+)?)?(?:\s?[AaPp]\.?[Mm]\.?)?(?:Z|[+-]\d{2}:?\d{2})?)?`;
 const shut = String.raw`(?!\d|[.,]\d|\/\d(?!\d?[:h]\d)|-\d{1,6}(?![\d./]))`;
 const fullDate = new RegExp(
-  // Behind four figures a comma ends the date, blank or not: "09/12/1941,4 allée".
+  // After a four-digit year, a comma ends the date even if no space follows: "09/12/1941,4 allée".
   String.raw`${open}(\d{1,4})([./-]|\. | / |[-‐–]) ?(\d{1,2})\2 ?(\d{4}|\d{2}(?!:\d|h\d| Uhr))(?:(?<=\d{4})(?=,)|${shut})${time}`,
   'yu',
 );
@@ -27,12 +28,12 @@ const romanDate = new RegExp(
 );
 const month = '(?:0?[1-9]|1[0-2])';
 const monthYear = /(?<![\d./-])(0?[1-9]|1[0-2])[/.-]((?:19|20)\d{2})(?![\d/]|[.,-]\d)/uy;
-/** "04-06/2020", "11/2019-03/2020". */
+/** Matches a range of months with a four-digit year, such as "04-06/2020" or "11/2019-03/2020". */
 const monthsOfYear = new RegExp(
   String.raw`(?<![\d./-])${month}(?:\/(?:19|20)\d{2})? ?[-–+] ?${month}\/(?:19|20)\d{2}(?![\d/]|[.,-]\d)`,
   'uy',
 );
-/** "11/18", "3-5/21", "10/19-2/20". */
+/** Matches a month or a range of months with a two-digit year, such as "11/18", "3-5/21" or "10/19-2/20". */
 const shortMonthYear = new RegExp(
   String.raw`(?<![\p{L}\d./-]|\d,)(?:${month}(?:\/\d{2})? ?[-–] ?)?${month}\/\d{2}(?![\p{L}\d/%]|[.,-]\d)`,
   'uy',
@@ -41,7 +42,7 @@ const romanMonth = /(?<![\p{L}\d./-])(?:I{1,3}|IV|VI{0,3}|IX|XI{0,2}|X)[/.](?:19
 const yearMonth = /(?<![\d./-])((?:19|20)\d{2})[/-](0[1-9]|1[0-2])(?![\d/]|[.,-]\d)/uy;
 const compactDate =
   /(?<![A-Za-zÀ-ÖØ-öø-ɏ\d.])(?:19|20)\d{2}(?:0[1-9]|1[0-2])(?:0[1-9]|[12]\d|3[01])(?:[T ]?(?:[01]\d|2[0-3])[0-5]\d(?:[0-5]\d)?)?(?![\p{L}\d])/uy;
-/** "Date seen: 081225". */
+/** Matches a six-digit date without separators, as in "Date seen: 081225". */
 const shortDate = /(\d{2})(\d{2})(\d{2})(?!\d|[.,]\d)/uy;
 const hanDigit = '[〇零一二三四五六七八九十两]';
 const chinese = new RegExp(
@@ -73,7 +74,7 @@ const addNumeric = (subject: Subject, year: number, add: Parameters<Detector>[1]
     if (!isIso && isLongYear && (last < 1800 || last > 2200)) return;
     const before = text.slice(Math.max(0, start - 12), start);
     if (/(?:EC|v|version|Version|Apgar|APGAR)\s?$/u.test(before)) return;
-    // Units in the morning, at noon and in the evening: "Insulin 12-8-10".
+    // "Insulin 12-8-10" gives the morning, noon and evening doses, not a date.
     if (separator === '-' && !isLongYear && /(?:insulin[ae]?|rapid|humalog|lantus|apidra|fiasp)\s$/iu.test(before))
       return;
     const confidence = isIso || isLongYear ? 0.97 : separator === '.' || separator === '-' ? 0.6 : 0.8;
@@ -81,7 +82,7 @@ const addNumeric = (subject: Subject, year: number, add: Parameters<Detector>[1]
   });
   matchAtNumbers(dated, 3, romanDate, ({ 0: found }, start) => {
     const end = start + found.length;
-    // "20 X 15 cm" is a size.
+    // "20 X 15 cm" is a size, not a date with a Roman month.
     if (!/ x \d\d$/iu.test(found) && !/^ ?[cm]m/u.test(text.slice(end, end + 3))) put(start, end, 0.9, 'numeric date');
   });
   matchAtNumbers(dated, 3, monthsOfYear, ({ 0: found }, start) =>
@@ -129,11 +130,16 @@ const addChinese: Detector = ({ text, hasHan }, add) => {
   }
 };
 
-/** Which part of the month, the week or the night is meant: "mid-March", "Anfang 3/2014", "la noche del 7 de octubre". */
+/**
+ * Matches a qualifier before a date that names a part of the month, week or day: "mid-March", "Anfang 3/2014", "la noche del 7 de octubre".
+ */
 const partOf =
   /(?<!\p{L})(?:early|mid|late|end|(?:start|beginning|middle|end|night|week|wk|(?:first|second|third|last) (?:days|week|half)) of(?: the)?|w\/[bce]|(?:week|wk) (?:commencing|beginning)|anfang|mitte|ende|nacht (?:vom|zum|auf den)|mi|début|fin|courant|(?:dans la )?nuit du|(?:principios|primeros|comienzos|mediados|mitad|finales|fines)(?: de)?|noche del)[\s-]$/iu;
 
-/** @param year The current one: it tells who is 90 or older. */
+/**
+ * Returns the detector for all kinds of dates.
+ * @param year The current year, which determines who is aged 90 or more.
+ */
 export function datesIn(year: number): Detector {
   return (subject, add) => {
     const { text } = subject;

@@ -1,4 +1,5 @@
-// Days and years in words, as they are dictated: "the fifteenth", "am fünfzehnten", "le quinze", "dos mil veinticinco".
+// Patterns for days and years that are spelled out, as in dictated notes: "the fifteenth", "am fünfzehnten", "le quinze", "dos mil
+// veinticinco".
 
 const english =
   '(?:(?:twenty|thirty)[ -])?(?:first|second|third|fourth|fifth|sixth|seventh|eighth|ninth)|tenth|eleventh|twelfth|(?:thir|four|fif|six|seven|eigh|nine)teenth|twentieth|thirtieth';
@@ -18,7 +19,10 @@ export const yearInWords = [
   String.raw`(?:deux mille|mille neuf cent|(?:de )?(?:dos mil|mil novecientos))(?: (?:(?:${tens})[a-z-]*|${french}|${spanish}|y|et)(?!\p{L})){0,3}`,
 ].join('|');
 
-/** Those that hardly count anything else: a day by itself is looked for at these words. Some begin a longer one: "vingt-six". */
+/**
+ * The number words that trigger the search for a day without a month. They are those that rarely count anything else. Some are the first
+ * part of a longer number, such as "vingt-six".
+ */
 export const dictatedDays: ReadonlySet<string> = new Set(
   [
     'fourth fifth sixth seventh eighth ninth tenth eleventh twelfth thirteenth fourteenth fifteenth sixteenth seventeenth eighteenth nineteenth twentieth twenty thirtieth thirty',

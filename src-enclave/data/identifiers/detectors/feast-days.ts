@@ -1,5 +1,5 @@
-// Days that have a name in place of a number: "Christmas Day", "1. Weihnachtstag", "lundi de Pâques 2019", "Nochebuena". A feast
-// without a day or a year ("before Christmas") is none.
+// Detects dates that are given as a holiday: "Christmas Day", "1. Weihnachtstag", "lundi de Pâques 2019", "Nochebuena". A holiday without a
+// specific day or a year ("before Christmas") is not reported.
 
 import { matchesOf, type Detector } from '../subject.ts';
 import { feastWords } from './months.ts';

@@ -1,5 +1,5 @@
-// Fields of a form: behind "Surname:" stands a name and behind "Localidad:" a place, whatever words they are. Addresses are
-// ./streets.ts, numbers ./labelled-codes.ts.
+// Detects the values of form fields by their labels: the words after "Surname:" are a name and those after "Localidad:" a place, even if no
+// word list has them. Addresses are handled in ./streets.ts and ID numbers in ./labelled-codes.ts.
 
 import { isDrug, isTermNoun } from '../gazetteer/medical-words.ts';
 import { isRegion } from '../gazetteer/regions.ts';
@@ -12,16 +12,16 @@ import { listsOf } from './tagged.ts';
 
 type Field = {
   readonly class: IdentifierClass;
-  /** Read backwards from the colon. */
+  /** Matches the field's label as a lookbehind from the colon. */
   readonly label: RegExp;
   readonly value: RegExp;
   readonly isValue: (value: string) => boolean;
 };
 
 const labelled = (source: string): RegExp => new RegExp(String.raw`(?<=(?<!\p{L})(?:${source})(?:\(s\))? ?)`, 'iuy');
-/** Not "Drug name:". */
+/** Requires the label to start a line or a field, which excludes "Drug name:". */
 const first = String.raw`(?<=^|[\n\t.,;|/] *|  )`;
-/** The field ends, or the next label begins. */
+/** A lookahead for the end of the field or the start of the next label. */
 const ends = String.raw`(?= ?(?:[.,;|()\n\t]|$)|  | N\.?[º°]| [\p{L}.-]+(?: \p{Ll}+){0,3} ?:)`;
 const words = new RegExp(
   String.raw`(?:${particles} )*${nameWord}(?:,? (?:${particles} )*${nameWord}){0,5}${ends}`,
@@ -45,7 +45,7 @@ const fields: readonly Field[] = [
     isValue: isName,
   },
   {
-    // A department may stand there too.
+    // These labels can also be followed by a department, so the value is checked against the name lists.
     class: 'name',
     label: labelled('médic[oa](?: responsable)?|facultativ[oa]|remitido por|médecin(?: traitant)?|paciente'),
     value: new RegExp(String.raw`${nameWord}(?: (?:${particles} )*${nameWord}){1,4}${ends}`, 'uy'),
@@ -75,7 +75,7 @@ const fields: readonly Field[] = [
     isValue: () => true,
   },
   {
-    // With a slip of the pen it is a date all the same: "23/010/1990".
+    // A mistyped value in a date field, such as "23/010/1990", still counts as a date.
     class: 'date',
     label: labelled(String.raw`dob|date of \p{L}+|\p{L}*datum|date d(?:e |['’])\p{L}+|fecha(?: de \p{L}+)?`),
     value: /\d{1,4}[./-]{1,2}\d{1,3}[./-]{0,2}\d{2,5}(?!\d)/uy,

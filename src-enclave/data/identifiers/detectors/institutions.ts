@@ -1,5 +1,6 @@
-// Hospitals, practices, homes and universities by name, whole: a word that says what it is, and the words that say which one. Spanish
-// and French have that word first, English last, German anywhere. "Pain Clinic" and "Klinik für Urologie" name none.
+// Detects the full names of hospitals, practices, care homes and universities: a word for the kind of institution plus the words that
+// identify it. The kind comes first in Spanish and French, last in English and anywhere in German. Generic names such as "Pain Clinic" and
+// "Klinik für Urologie" are not reported.
 
 import { isEponym, wordSet } from '../gazetteer/medical-words.ts';
 import { isProvince } from '../gazetteer/regions.ts';
@@ -18,20 +19,20 @@ const people = inList.given | inList.family;
 const things = inList.ordinary | inList.noun | inList.drug | isTermBit;
 
 const saints = wordSet('st saint sainte sankt san sant santa santo mt mount virgen señora notre-dame');
-/** Ordinary words that institutions are called by. */
+/** Ordinary words that often occur in the names of institutions. */
 const landmarks = wordSet(`
 street road avenue park valley hill hills lake lakes lakeside river riverside bay coast coastal harbor harbour grove ridge springs county
 royal memorial mercy methodist presbyterian baptist lutheran adventist jewish sacred holy
 `);
-/** What a clinic is for, where people or towns are called so too. */
+/** Words for a clinic's speciality that are also names of people or towns. */
 const services = wordSet(
   'hand heart foot falls day walk well child baby long low fast bone back head ear eye skin sleep burn burns wound ward service unit easter christmas',
 );
-/** Of a university or a hospital: "UCSF", "MGH", "UPMC". Not a ward, a test or a finding. */
+/** Matches the acronym of a university or a hospital ("UCSF", "MGH", "UPMC"), but not those of wards, tests or diagnoses. */
 const initials =
   /^(?!UTI|URT?I|USS|UCI|UGI|UVB|UNK|OSH|TSH|PTH|LDH|FSH|ACTH|[BP]PH|SAH|ICH|SDH|LVH|PAH|PMH|NIH)(?:U[A-Z]{2,4}|[A-Z]{1,3}(?:[A-Z]H|MC|YU))$/u;
 
-/** Whether the word tells one institution from another. */
+/** True if the word is a proper name that can distinguish one institution from another. */
 function isProper(written: string): boolean {
   const key = written.toLowerCase().replace(/['’]s$|\.$/u, '');
   if (saints.has(key) || landmarks.has(key) || isProvince(key) || initials.test(written)) return true;
@@ -41,18 +42,24 @@ function isProper(written: string): boolean {
   return (listed & (towns | people)) !== 0 && ((listed & inList.ordinary) === 0 || key.includes('-'));
 }
 
-/** Also a word that no list has. */
+/** Like `isProper`, but also accepts a capitalised word that is in no list. */
 const canBeProper = (written: string): boolean =>
   isProper(written) || (/^\p{Lu}\p{Ll}{3}/u.test(written) && listsOf({ key: written.toLowerCase() }) === 0);
 
 const notStreet = `(?!(?:${[...streetWords].map((word) => word.charAt(0).toUpperCase() + word.slice(1)).join('|')})(?!\\p{L}))`;
 const adjective = String.raw`(?:universitari[oa]?|universitaire|hospitalier|g[eé]n[eé]ral|r[eé]gional|cl[ií]nico|médico|privée?|de (?:salud|santé|retraite))`;
-/** "Virgen del Camino" holds a word for a street; "La Paz Paseo de la Castellana" ends before one. */
+/**
+ * Matches the name after a Spanish or French word for an institution. It ends before a street ("La Paz Paseo de la Castellana"), unless the
+ * street word follows a particle ("Virgen del Camino").
+ */
 const romanceName = new RegExp(
   String.raw`(?: ${adjective})*(?: (?:(?:${particles} ){1,2}|[dl]['’]|${notStreet})["'“«]?(?:(?<! el )\d{1,2} de \p{L}+|${shortened}|${nameWord})["”»]?){1,9}`,
   'uy',
 );
-/** With any name behind them these are one institution; the others with a proper one only, as they mean other things too. */
+/**
+ * Words that denote a specific institution when any name follows. Those in `romanceOthers` have other meanings too, and so need a proper
+ * name.
+ */
 const romanceSure = wordSet(
   'hospital hôpital chu chr chru ehpad policlínica polyclinique sanatorio universidad universitat université facultad faculté fundación fundació fondation instituto',
 );
@@ -67,7 +74,7 @@ function romance({ text, language }: Subject, key: string, [start, end]: Span): 
   romanceName.lastIndex = end;
   const name = romanceName.exec(text)?.[0];
   if (name === undefined || /^ de (?:Día$|[Jj]our$|M(?:me|lle|adame|onsieur)?(?!\p{L}))/u.test(name)) return null;
-  // "Examen clinique de Leroy", "à la Clinique du Parc".
+  // "à la Clinique du Parc" names an institution, but "Examen clinique de Leroy" does not.
   if (
     key === 'clinique' &&
     /(?<!\p{L})la $/iu.test(text.slice(Math.max(0, start - 4), start)) &&
@@ -75,7 +82,7 @@ function romance({ text, language }: Subject, key: string, [start, end]: Span): 
   )
     return [start, end + name.length];
   if (/(?:examen|historia|tableau) $/iu.test(text.slice(Math.max(0, start - 9), start))) return null;
-  // "Hospital Course".
+  // In English, "Hospital" also starts headings such as "Hospital Course".
   const isEnglish = key === 'hospital' && language !== 4 && !/^ (?:Universitari|Clínic|San|Virgen|de )/u.test(name);
   const isNamed =
     (isSure && !isEnglish) || ofCare.test(name) || (!isEnglish && name.split(/[ "“«'’]/u).some(canBeProper));
@@ -99,7 +106,7 @@ function german({ text, words }: Subject, index: number, word: Word): Span | nul
   germanFront.lastIndex = word.start;
   let start = word.start - (germanFront.exec(text)?.[1]?.length ?? 0);
   const before = words[index - 1];
-  // "Helios Klinikum", "Marienhospital", "Robert-Bosch-Krankenhaus".
+  // The identifying name can precede the word or be compounded with it: "Helios Klinikum", "Marienhospital", "Robert-Bosch-Krankenhaus".
   const isCalled = (written: string): boolean =>
     canBeProper(written) && (listsOf({ key: written.toLowerCase() }) & inList.noun) === 0;
   const hasBrand =
@@ -123,7 +130,7 @@ function german({ text, words }: Subject, index: number, word: Word): Span | nul
       /["„»]|St\.|Sankt|Bad |Barmherzig|Heilig|^ (?:Nord|Süd|Ost|West|Mitte)$/u.test(name) ||
       (isPlain && (listed & inList.town) !== 0) ||
       ((listed & towns) !== 0 && (listed & things) === 0) ||
-      // "Klinikum Musterstadt", "Klinik am Stadtpark".
+      // Typical endings of place names also count: "Klinikum Musterstadt", "Klinik am Stadtpark".
       /(?:stadt|dorf|hausen|burg|berg|heim|feld|bach|tal|wald|park|see|hof|brunn|kirchen|landes)$/u.test(last) ||
       (isPlain && count === 0 && isCalled(last));
     if (name === '' || !isPart) break;
@@ -132,7 +139,7 @@ function german({ text, words }: Subject, index: number, word: Word): Span | nul
   return isNamed ? [start, end] : null;
 }
 
-/** With any name before them these are one institution; the others with a proper one only. */
+/** Matches the kinds that denote a specific institution after any name. The other `englishKinds` need a proper name. */
 const englishSure =
   /(?:Hospital|Hosp|Infirmary|Hospice|Med(?:ical|\.)? (?:Cent(?:er|re)|Ctr)|Health System|(?:Nursing|Care) Home)$/u;
 const englishKinds = wordSet(
@@ -148,7 +155,10 @@ const goesOn = (text: string, word: Word, next: Word): boolean =>
   (text.slice(word.end, next.start) === '. ' && /^(?:st|mt|med|gen|univ)$/u.test(word.key));
 const townBehind = new RegExp(String.raw`(?: (?:of|in|at))? (${nameWord}(?: ${nameWord})?)`, 'uy');
 
-/** "Elm Street Clinic", "Children's Hospital of Atlanta", "our Denver clinic". @param last The word before its kind. */
+/**
+ * Finds an English name such as "Elm Street Clinic", "Children's Hospital of Atlanta" or "our Denver clinic".
+ * @param last The index of the word before the one for the kind of institution.
+ */
 function english({ text, words }: Subject, last: number, [kindStart, kindEnd]: Span): Span | null {
   if (/^ (?:[Dd]ay|[Cc]ourse|[Ss]tay|Medicine)/u.test(text.slice(kindEnd, kindEnd + 9))) return null;
   let first = last + 1;
@@ -162,7 +172,7 @@ function english({ text, words }: Subject, last: number, [kindStart, kindEnd]: S
     )
       break;
   }
-  // "Attended Mercy Clinic".
+  // Skips leading words that are not part of the name, such as the verb in "Attended Mercy Clinic".
   while (first <= last && (noName.has(words[first]?.key ?? '') || /\p{Ll}{3}ed$/u.test(words[first]?.text ?? '')))
     first++;
   const start = first > last ? kindStart : (words[first]?.start ?? 0);
@@ -181,7 +191,7 @@ const beforePlace = wordSet('at to from the our visited attended seen');
 const caredFor =
   /(?<=(?<!\p{L})(?:at|@|(?:admitted|admission|transferred|transfer|presented|referred|taken|brought|discharged) (?:to|from)|visited|attended)(?: the| our)? )/uy;
 
-/** "Seen at Johns Hopkins", "admitted to St. Luke's": whatever it is, it is called so. */
+/** Finds a place of care that is named without a word such as "hospital": "Seen at Johns Hopkins", "admitted to St. Luke's". */
 function placeOfCare({ text, words }: Subject, first: number, word: Word): Span | null {
   if (!beforePlace.has(word.before)) return null;
   caredFor.lastIndex = word.start;
@@ -194,7 +204,7 @@ function placeOfCare({ text, words }: Subject, first: number, word: Word): Span 
     names.push((last = next).text);
   }
   const end = last.start + last.text.length;
-  // "At Poppy's party".
+  // A single possessive, as in "At Poppy's party", does not name an institution.
   if (end > last.end && !saints.has(word.key) && names.length === 1) return null;
   const isHealth =
     names.length > 1 &&
@@ -207,11 +217,14 @@ function placeOfCare({ text, words }: Subject, first: number, word: Word): Span 
     : null;
 }
 
-/** As letterheads have it: "ST. SWITHIN'S HOSPITAL", "HOSPITAL PROVINCIAL DE TERUEL"; not "HOSPITAL COURSE". */
+/**
+ * Matches names in capitals, as in letterheads: "ST. SWITHIN'S HOSPITAL", "HOSPITAL PROVINCIAL DE TERUEL". It does not match "HOSPITAL
+ * COURSE".
+ */
 const inCapitals =
   /(?<!\p{L})(?:(?:HÔPITAL|CLINIQUE|CLÍNICA|KLINIKUM|KRANKENHAUS|CENTRE HOSPITALIER|HOSPITAL(?= [\p{Lu} ]*(?:DE|DEL|SAN|SANTA|LA|UNIVERSITARIO) ))(?:[ -]\p{Lu}[\p{Lu}'’-]*){1,6}|(?:ST\. ?)?(?:\p{Lu}[\p{Lu}'’-]+ ){1,3}(?:HOSPITAL|INFIRMARY|HOSPICE))(?!\p{L})/gu;
 
-/** "BRIEF HOSPITAL" names none. */
+/** True for a word that does not identify an institution. A match of only such words, like "BRIEF HOSPITAL", is ignored. */
 const isOrdinary = (key: string): boolean =>
   key.length < 3 ||
   hospitalWords.has(key) ||

@@ -1,27 +1,27 @@
-// Codes behind a word that says what they are: "MRN 00412", "Fallnummer: A-2231", "Fall-Nr.3059173301", "住院号：0034567". The words are
-// ./labels.ts.
+// Detects ID numbers by the label before them: "MRN 00412", "Fallnummer: A-2231", "Fall-Nr.3059173301", "住院号：0034567". The labels are
+// listed in ./labels.ts.
 
 import type { IdentifierClass } from '../identifier-class.ts';
 import { matchAtNumbers, type Detector, type Subject } from '../subject.ts';
 import { labelBefore, labelBeforeLong } from './labels.ts';
 
 const codeToken = /(?<![A-Za-zÀ-ÖØ-öø-ɏ\d])[A-Za-zÀ-ÖØ-öø-ɏ\d]+(?:[-/._][A-Za-zÀ-ÖØ-öø-ɏ\d]+)*/uy;
-/** Publication, trial and gene registers: codes of works and genes, not of people. */
+/** Matches IDs from registers of publications, clinical trials and genes, which do not identify people. */
 export const publicCode = /^(?:NCT|PMC|PMID|ISRCTN|DRKS|rs|NM_|NP_|ENS|OMIM|GSE|chr|CD\d{1,3}$|IL-|HLA)/u;
 export const measured = /^\s?(?:%|mg|µg|mcg|ml|mL|mmol|[npµm]?g\/|kg|cm|mm|bpm|years?|yrs?|patients|cases)/u;
 
 export const findLabelledCodes: Detector = (subject, add) => {
   matchAtNumbers(subject, 3, codeToken, ({ 0: found }, from) => {
-    // "Dossier PV 339417": letters by themselves are a part of the code before figures.
+    // A separate group of capitals before the digits is part of the code, as in "Dossier PV 339417".
     const isPrefix = /^(?!ID$|NO$|NR$)[A-Z]{1,5}$/u.test(found) && labelBeforeLong(subject, from) !== null;
     if (!isPrefix && !/\d/.test(found)) return;
     const end = extendedEnd(subject, from + found.length);
-    // The label may be written onto its number: "Aufn.-Nr.3059173", "nhc-3059173".
+    // The label may be attached to its number: "Aufn.-Nr.3059173", "nhc-3059173".
     const joined = /^\p{L}[\p{L}./-]*(?=\d{3}|(?<=\.)\d)/u.exec(found)?.[0].length ?? 0;
     for (const start of joined === 0 ? [from] : /^N[or]\./iu.test(found) ? [from + joined] : [from, from + joined]) {
       const identifierClass = classOf(subject, start, end);
       if (identifierClass === null || publicCode.test(found)) continue;
-      // A lot of a few figures is one of a drug, not of an implant.
+      // A short lot number belongs to a drug rather than an implant, and is not reported.
       const lot = /(?<!\p{L})(?:lot|lote|charge)[.:]? $/iu.exec(subject.text.slice(Math.max(0, start - 8), start));
       if (measured.test(subject.text.slice(end, end + 10)) || (lot !== null && end - start < 7)) return;
       const detector = `${identifierClass} by label`;
@@ -37,11 +37,14 @@ function classOf(subject: Subject, start: number, end: number): IdentifierClass 
   return labelBeforeLong(subject, start) ?? (isBehindAbbreviation(subject.text, start, end) ? 'other-code' : null);
 }
 
-/** What a laboratory counts in hundreds of thousands. */
+/** Matches abbreviations that are followed by long numbers other than personal IDs, mostly laboratory counts. */
 const counts =
   /^(?:PLT|PLAQ|THR|[WR]BC|B?-?HCG|AFP|CP?K|[DR]NA|A[DR]N|PCR|H[BCI]V|VI?[HL][BC]?|C[MV]V?|EBV|BKV|CFU|UFC|KBE|CEA|PMID|O?MIM)$/u;
 
-/** Every hospital has abbreviations of its own: behind one and a colon, a long number that is not round and has no unit counts nothing. */
+/**
+ * True for a long number after an unknown abbreviation and a colon, unless the number is round or has a unit. Every hospital has its own
+ * abbreviations for IDs, so they cannot all be listed.
+ */
 function isBehindAbbreviation(text: string, start: number, end: number): boolean {
   const label = /(?<![\p{L}\d])(\p{Lu}[\p{Lu}.-]{1,7}) ?[:#]\s{0,3}$/u.exec(
     text.slice(Math.max(0, start - 14), start),
@@ -51,7 +54,7 @@ function isBehindAbbreviation(text: string, start: number, end: number): boolean
   return !/^ ?(?:[/x×*]|\p{L}{1,8}\/|[IU]{1,2}(?!\p{L})|copi|Kopien|cells)/u.test(text.slice(end, end + 12));
 }
 
-/** A labelled number may go on in groups: "NHS no. 943 476 5919". */
+/** Returns the end of a labelled number, including any further groups of digits: "NHS no. 943 476 5919". */
 function extendedEnd(subject: Subject, end: number): number {
   const groups =
     /^(?:[ -](?!\d{1,2}[./]\d{1,2}[./])(?:[A-Z]{0,2}\d{1,12}(?:[/.-]\d{1,12}){0,2}[A-Z]{0,2}(?![\p{L}\d]|[.,]\d)|[A-Z]{1,2}(?= ?\d)))+/u.exec(

@@ -1,13 +1,13 @@
-// Words that stand before a number and say what it is, in English, French, German, Spanish and Chinese. Read backwards from the
-// number, so that a text without numbers costs nothing. All words are lower case.
+// Recognises the labels that say what kind of number follows, in English, French, German, Spanish and Chinese. Labels are matched backwards
+// from a number, so a text without numbers costs nothing. All labels are listed in lower case.
 
 import type { IdentifierClass } from '../identifier-class.ts';
 import type { Subject } from '../subject.ts';
 
 type LabelSet = {
-  /** Names a number by itself. */
+  /** Labels that identify a number on their own. */
   readonly strong: readonly string[];
-  /** Names a number only with "no.", "id", "#" or a colon behind it. */
+  /** Labels that identify a number only if "no.", "id", "#" or a colon follows them. */
   readonly weak?: readonly string[];
 };
 
@@ -81,7 +81,7 @@ const labelSets: Readonly<Partial<Record<IdentifierClass, LabelSet>>> = {
 
 type Label = { readonly word: string; readonly class: IdentifierClass; readonly isStrong: boolean };
 
-/** By last character, the longest first: "license plate" is asked before "plate". */
+/** The labels, indexed by their last character and sorted longest first, so that "license plate" is tried before "plate". */
 const labelsByLastCharacter = new Map<string, Label[]>();
 for (const identifierClass of Object.keys(labelSets).filter((key): key is keyof typeof labelSets => key in labelSets)) {
   const set = labelSets[identifierClass];
@@ -100,7 +100,10 @@ const reach = 48;
 const isLetter = (character: string | undefined): boolean =>
   character !== undefined && /[^\P{L}º]|\p{N}/u.test(character);
 
-/** The class that the words before `offset` announce, or null. Several rules ask about one number: it is worked out once. */
+/**
+ * Returns the identifier class of the label before `offset`, or null if there is no label. The result is cached, because several rules
+ * examine the same number.
+ */
 export function labelBefore({ text, labels }: Subject, offset: number): IdentifierClass | null {
   const known = labels.get(offset);
   if (known !== undefined) return known;
@@ -109,7 +112,7 @@ export function labelBefore({ text, labels }: Subject, offset: number): Identifi
   return label;
 }
 
-/** The last words of all labels, and what may stand between a label and its number. */
+/** The words that can directly precede a labelled number: the last word of each label, and fillers such as "no" or "is". */
 const endings = new Set([
   ...[...labelsByLastCharacter.values()].flat().map(({ word }) => /\p{L}*$/u.exec(word)?.[0] ?? ''),
   ...'no nos nr num number id ids code nummer numéro numero número núm n is was are est ist lautet war'.split(' '),
@@ -118,7 +121,7 @@ const lastWord = /(?<=([^\P{L}º]{1,40})[\s:：#.=°º"'“„«（([\-*_]{0,40}
 const isEnding = (word: string): boolean =>
   endings.has(word) || /(?:nummer|number|code|nr|id|[\u4e00-\u9fff])$/u.test(word);
 
-/** The same, where a weak label needs no "no." or colon: before a number so long that it counts nothing. */
+/** Like `labelBefore`, but accepts a weak label without "no." or a colon. It is meant for numbers that are too long to be counts. */
 export const labelBeforeLong = (subject: Subject, offset: number): IdentifierClass | null =>
   labelBefore(subject, offset) ?? readLabel(subject.text, offset, true);
 
@@ -159,7 +162,7 @@ function find(text: string, hasNumberWord: boolean): IdentifierClass | null {
   return french(text);
 }
 
-/** Whatever it numbers: "SOAT N.º", "Einsatznummer", "collar number". */
+/** Matches a generic label for a number of any kind: "SOAT N.º", "Einsatznummer", "collar number". */
 const anyNumber =
   /(?<=(?:\p{L}{3}nummer|\p{L}{2}[.,]?[\s-]{0,2}(?:nr\.?|n\.?[º°]|número|numéro)|\p{L}-nr\.?|\p{L}{3} (?:no\.|number)|\p{L}{3}(?<!gene)[ -]id|(?:code|código|número|numéro|n[º°]) (?:del? |d['’])(?:la |l['’])?\p{L}+)[:\s]*)/uy;
 const endsWithAnyNumber = (before: string): boolean => {
@@ -167,7 +170,7 @@ const endsWithAnyNumber = (before: string): boolean => {
   return anyNumber.test(before);
 };
 
-/** French puts the number first: "n° de dossier 123", "numéro de série 123". */
+/** Recognises French labels, in which the word for "number" comes first: "n° de dossier 123", "numéro de série 123". */
 function french(text: string): IdentifierClass | null {
   const match = /(?:n°|numéro|numero|no)\s?(?:de\s|d['’])?(?:la\s|l['’])?(\p{L}+)$/u.exec(text);
   const word = match?.[1];

@@ -1,5 +1,5 @@
-// The day of a month by itself: "Thurs 6th", "on the 3rd", "am 18.", "le 5", "el 28", "the fifteenth". What stands on both sides tells it
-// from a count.
+// Detects a day of the month without a month: "Thurs 6th", "on the 3rd", "am 18.", "le 5", "el 28", "the fifteenth". The text on both sides
+// distinguishes it from a count.
 
 import { dictatedDays } from './dictated.ts';
 import { isDay, weekdayBefore } from './months.ts';
@@ -17,30 +17,36 @@ const german =
 
 const onDay = /(?<!\p{L})(?:(?:on|since|until|till|by) the|le|el)\s$/iu;
 
-/** Behind an ordinal that counts something a noun follows: "the 3rd toe". */
+/** Matches what can follow an ordinal that is a date. An ordinal that counts something is followed by a noun instead: "the 3rd toe". */
 const ends = /^(?:\s*$|\s*[\n,;:!?)]|\.(?:\s|$)|\s(?:and(?! \d)|with|at|in|by|if|when|or|inst(?:ant)?)(?!\p{L}))/u;
 const endsRomance =
   /^(?:\s*$|\s*[\n,;)]|\.(?:\s|$)|\s(?:du mois|de este mes|del mes|en|à|au|a las|con|avec|chez|y|et|o|ou|si|inclus|s['’]il|quand|cuando|por(?! ciento)|par|pour|para)(?!\p{L}))/u;
 const endsGerman =
   /^(?:\s*$|\s*[\n,;)(]|\s(?:d\. ?[MJ]|um|in|nach|ins|zur|zum|ging|kam|wurde|und(?! \d)|wieder|entlassen|bei)(?!\p{L}))/u;
 
-/** "Am 3. d. M.", "the 5th inst.", "le 15 courant", "el 18 del cte.": of this month or the last one, whatever stands before. */
+/**
+ * Matches a reference to the current or a neighbouring month, which makes the number a date regardless of what precedes it: "Am 3. d. M.",
+ * "the 5th inst.", "le 15 courant", "el 18 del cte.".
+ */
 const ofMonth =
   /^\s?(?:d\. ?[MJ]|[dv]s?\. ?M(?:ts|onats)?|dieses Monats|inst(?:ant)?|ult(?:imo)?|prox(?:imo)?|courant|cr?t|écoulé|d[eu]s? (?:mois|même mois|Monats)|dernier|(?:del?|de este) (?:mes|mismo mes|actual|pasado)|(?:del )?(?:corriente|cte|ppdo))(?!\p{L})/u;
 
-/** "Bis zum 16. verständigt" ends with a verb, "am 2. postop. Tag" counts. */
+/** Matches a German verb after a date, as in "Bis zum 16. verständigt". It excludes counts such as "am 2. postop. Tag". */
 const verb = /^ \p{Ll}+(?:[,;]|$| \p{Ll}|\.(?! (?:Tag|Woche|Monat|Zyklus)))/u;
 
-/** "Vendredi 4", "Fr. 4.", "vie 4": behind a short day of the week. */
+/** Matches an abbreviated weekday or a word such as "demain" before a day: "Fr. 4.", "vie 4". */
 const shortWeekday =
   /(?<!\p{L})(?:lun|mar|merc?|jeu|ven[dt]?|sam|dim|mi[eé]|jue|vier?|s[áa]b|dom|demain|mañana|hoy|heute|morgen|gestern|Mo|Di|Mi|Do|Fr|Sa|So)\.?,? $/u;
 
-/** "Labor am 24. Telefon 555" ends a sentence; "am 14. Tag" counts. Nothing in a body is counted past twelve. */
+/**
+ * True if the dot after a day also ends the sentence, as in "Labor am 24. Telefon 555", and false for a count such as "am 14. Tag". The
+ * number must exceed twelve, because smaller ordinals can count body parts.
+ */
 const isSentenceEnd = (found: string, behind: string): boolean =>
   Number.parseInt(found, 10) > 12 && /^ (?:\p{Lu}|\d)/u.test(behind) && !countedInTime.test(behind);
 const countedInTime = /^ \p{L}*(?:tage?s?|woche|ssw|monate?s?|jahre?s?|zyklus|sitzung|gabe)(?!\p{L})/iu;
 
-/** "On the 3rd", "Mon 3rd", and by itself "discharged 24th", which is no percentile. */
+/** True if an English ordinal is a day: "on the 3rd", "Mon 3rd", or a bare "discharged 24th" unless the context suggests a percentile. */
 const isEnglishDay = (found: string, before: string, behind: string): boolean =>
   weekday.test(before) ||
   ((onThe.test(before) || next.test(before)) && ends.test(behind)) ||
@@ -49,17 +55,17 @@ const isEnglishDay = (found: string, before: string, behind: string): boolean =>
     (/^(?:$|[\].,;:)\n]|\s(?:\d|or\s\d))/u.test(behind) || (/(?<!\p{L})the\s$/iu.test(before) && ends.test(behind))) &&
     !/(?:height|weight|length|\b[wh]t|ofc|bmi|head|cent|grow\p{L}+)(?!\p{L})[^.\n]*$/iu.test(before));
 
-/** "Am 18.", "le 5." */
+/** True if a number with a dot is a day: "am 18.", "le 5." */
 const isDottedDay = (found: string, before: string, behind: string): boolean =>
   (german.test(before) && (endsGerman.test(behind) || verb.test(behind) || isSentenceEnd(found, behind))) ||
   (romance.test(before) && /^(?:\s|$)/u.test(behind));
 
-/** "Du 28 au 29", "vom 5. bis 19. verreist": a stay of days. */
+/** Matches a range of days: "du 28 au 29", "vom 5. bis 19. verreist". */
 const stay =
   /\d{1,2}\.? (?:au|al|auf den|bis(?: zum)?) \d{1,2}\.?(?!\d|[.,:/]\d|\s?(?:%|m[gl]|cm|kg|h|Uhr|ans|años|jours|días|Tage|comp|cp|sem|Woche|°)|\s\p{L}*(?:tage?s?|woche|ssw)(?!\p{L}))/iuy;
 const stayWord = /(?<!\p{L})(?:du|del|vom)\s$/iu;
 
-/** "In der KW 32", "12. KW", "2019-W03". */
+/** Matches a calendar week: "in der KW 32", "12. KW", "2019-W03". */
 const week = /(?:19|20)\d{2}-?W\d{2}(?!\d)|\d{1,2}\. ?KW(?!\p{L})|(?<=KW ?)\d{1,2}(?:\/(?:20)?\d{2})?(?!\d)/uy;
 
 export const findLoneDays: Detector = (whole, add) => {

@@ -1,5 +1,5 @@
-// Names with no title, label or relative before them, told by where they stand: before an age ("Wiremu Tahana, 66."), and alone at the
-// end of a letter, where whoever wrote it signs.
+// Detects names that have no title, label or word for a relative before them, by their position: before an age ("Wiremu Tahana, 66.") or a
+// date of birth, or as the signature at the end of a letter.
 
 import { isTermNoun } from '../gazetteer/medical-words.ts';
 import { inLanguage, inList, isCompoundBit, isEponymBit, isSpelledBit, isTermBit } from '../tagger/lexicon.ts';
@@ -7,32 +7,32 @@ import type { Detector, Word } from '../subject.ts';
 import { posts, titles } from './people-words.ts';
 import { listsOf } from './tagged.ts';
 
-/** Most words stand behind another: no pattern needs to be tried on them. */
+/** True if the word directly follows another word. Most words do, so this cheap test avoids running the patterns on them. */
 const isWithin = (text: string, start: number): boolean =>
   text[start - 1] === ' ' && /[\p{L},'’-]/u.test(text.charAt(start - 2));
 
-/** Of a text, a line, a sentence or an item of a list: "3. ", "Bed 4 ". */
+/** Matches the start of a text, a line, a sentence or a list item ("3. ", "Bed 4 "). */
 const begins =
   /(?:^|[\n|•–]|[.:;!?)]|(?:^|\n)\s*-|\d[.)]|(?:^|\n)\s*(?:[Bb]ed|[Rr]oom|Zi\.?|Zimmer|Bett|Ch\.?|[Cc]hambre|[Ll]it|[Cc]ama|Hab\.?) \d{1,3}[a-z]?:?)\s{0,3}$/u;
 const ageBehind =
   /^(?:, \p{Lu}\.)?(?:, (?:aged? )?| \()(?:1[01]\d|[1-9]?\d)(?:\s?(?:years?(?: old)?|yrs?|y\/?o|[Jj]ahren?|J\.|ans|años|a\.|[MF]))?(?=[);:]|[,.](?!\d)|$)/u;
-/** "HOLLOWAY, RAYMOND J   07/19/1950", "PEEL, Gwendoline, 22/10/1939". */
+/** Matches a date of birth after a name: "HOLLOWAY, RAYMOND J   07/19/1950", "PEEL, Gwendoline, 22/10/1939". */
 const birthBehind = /^[,;]?\s{0,6}[(*]?\d{1,4}[./-]\d{1,2}[./-]\d{2,4}(?!\d)/u;
-/** With what the person is: "Bérengère", "Rodrigue Valcourt, psychologue". */
+/** Matches the rest of the text after a signature, which may include the signer's role: "Bérengère", "Rodrigue Valcourt, psychologue". */
 const signed = /^(?:, ?[\p{L}. -]{2,30})?\.?\s*$/u;
 const mostWords = 4;
 
 const people = inList.given | inList.family;
 const things = inList.ordinary | inList.noun | inList.drug | isTermBit;
 
-/** "geb. 04.05.1961", "(* 4.5.61)", "née le 4 mai", "DOB: 5/4/61". */
+/** Matches the start of a labelled date of birth: "geb. 04.05.1961", "(* 4.5.61)", "née le 4 mai", "DOB: 5/4/61". */
 const bornBehind =
   /,? {0,3}\(?(?:\* ?|(?:geb(?:oren)?|Geb(?:\.-?[Dd]at(?:um)?|urtsdatum)|born|D\.?[Oo]\.?B|née?|nacid[oa])[.:]{0,2} ?(?:(?:am|on|le|el):? )?)\d/uy;
-/** Whom a letter is about, before the name. */
+/** Matches words that introduce the subject of a letter and are not part of the name. */
 const roles =
   /^(?:patient(?:e|en|in)?|pat|paciente|kind|sohn|tochter|betr|betreff|betrifft|re|objet|concerne|name|nom|nombre)$/u;
 
-/** "Fischer, Hedwig, geb. 04.05.1961": what stands before a day of birth is a name, also where its words are ordinary ones. */
+/** Detects a name before a labelled date of birth, even if the name is also an ordinary word: "Fischer, Hedwig, geb. 04.05.1961". */
 export const findNamesBeforeBirth: Detector = ({ text, words, language }, add) => {
   for (const [last, word] of words.entries()) {
     bornBehind.lastIndex = word.end;
@@ -45,7 +45,7 @@ export const findNamesBeforeBirth: Detector = ({ text, words, language }, add) =
       const [one, next] = [words[first], name[0]];
       if (!isPart(one) || !/^(?:,|\.)? $/u.test(text.slice(one.end, next?.start))) break;
       if (text[one.end] === '.' && (!one.isInitial || (one.key === 'm' && language === 3))) break;
-      // Two words are a name; more must be known as names.
+      // The last two words are accepted as they are. An earlier word is rejected if the lists have it as a common word and not as a name.
       if (name.length > 1 && (listsOf(one) & people) === 0 && (listsOf(one) & things) !== 0) break;
       name.unshift(one);
     }
@@ -62,11 +62,14 @@ export const findNamesBeforeBirth: Detector = ({ text, words, language }, add) =
 
 export const findLoneNames: Detector = ({ text, words, language }, add) => {
   const listed = (word: Word): number => inLanguage(listsOf(word), language);
-  /** A given name, or a word that nothing else is called. */
+  /** True for a given name, or for a word that has no other known meaning. */
   const canBeName = (word: Word): boolean =>
     (listed(word) & things) === 0 &&
     ((listed(word) & inList.given) !== 0 || (listed(word) & (isEponymBit | isSpelledBit)) === 0);
-  /** "Denzel Orchard, E wing": a surname may be any word; in German, one that is put together. */
+  /**
+   * True if an unambiguous given name marks the next word as a surname, as in "Denzel Orchard, E wing". The surname can be an ordinary
+   * word, except in German, where it can be a compound but not a listed word.
+   */
   const isToldByGiven = (given: Word, next: Word | undefined): boolean =>
     next !== undefined &&
     !given.isUpper &&
@@ -74,7 +77,10 @@ export const findLoneNames: Detector = ({ text, words, language }, add) => {
     (listed(given) & inList.given) !== 0 &&
     (listed(given) & (things | isEponymBit)) === 0 &&
     (listed(next) & (isTermBit | inList.drug | (language === 2 ? things : 0))) === 0;
-  /** The last word of a name as lists have it, its surname first; `first` where none of the words is surely a given name. */
+  /**
+   * Returns the index of the last word of a name in list form, with the surname first. Returns `first` if none of the words is clearly a
+   * given name.
+   */
   const endOfEntry = (first: number): number => {
     let last = first;
     while (last - first < mostWords && /^,? $/u.test(text.slice(words[last]?.end, words[last + 1]?.start))) last++;
@@ -113,18 +119,18 @@ export const findLoneNames: Detector = ({ text, words, language }, add) => {
     if (isTold)
       add({ class: 'name', start: word.start, end, confidence: 0.6, detector: 'given name and another word' });
     if (!isBeforeAge && !isSigned) continue;
-    // "Waldarbeiter Henryk Drechsler": a word that German puts together says what somebody is, unless it stands alone.
+    // A German compound before other words is an occupation rather than a name: "Waldarbeiter Henryk Drechsler".
     const isRole = (one: Word): boolean => one === word && last > first && listed(one) === isCompoundBit;
     const chain = words
       .slice(first, last + 1)
       .filter(
         (one) => !titles.has(one.key) && !(one.isUpper && (posts.has(one.key) || one.key.length < 3)) && !isRole(one),
       );
-    // An abbreviation is no name: "MRI", "ST".
+    // Abbreviations such as "MRI" and "ST" are not names.
     const [from, to] = [chain[0]?.start ?? 0, chain.at(-1)?.end ?? 0];
     const isName = (one: Word): boolean =>
       one.isInitial || (canBeName(one) && (isBeforeAge || (!one.isUpper && listed(one) !== isCompoundBit)));
-    // "Unity Ferris, 94": one word that is surely a name is enough beside an ordinary one.
+    // One unambiguous name is enough beside an ordinary word: "Unity Ferris, 94".
     const isPerson =
       isBeforeAge &&
       language !== 2 &&

@@ -1,5 +1,5 @@
-// Dates with a month in words ("3 de octubre de 2025", "March 12th") or a day of the week and its number ("jeudi 12"). The names are
-// the platform's (./months.ts).
+// Detects dates with a month name ("3 de octubre de 2025", "March 12th") or with a weekday and a day number ("jeudi 12"). The names are
+// listed in ./months.ts.
 
 import type { Detector, Subject } from '../subject.ts';
 import { isBirth, isOldAge } from './births.ts';
@@ -23,10 +23,10 @@ const yearAfter = new RegExp(
   'u',
 );
 const yearBefore = /(?<![\d.,])(?:19|20)\d{2}[\s,-]{1,2}$/u;
-/** "August last year", "août dernier". */
+/** Matches a relative year after a month: "August last year", "août dernier". */
 const yearCounted =
   /^ (?:(?:of )?(?:last|this|next) year|(?:letzten|dieses|vorigen) Jahres|dernier|prochain|pasado|próximo)(?!\p{L})/u;
-/** "Aug/Sept 2014", "Jan.-März", "févr. ou mars". */
+/** Matches the separator between two months: "Aug/Sept 2014", "Jan.-März", "févr. ou mars". */
 const joint = String.raw`(?:\s?[-–/]\s?|\s(?:or|to|oder|bis|ou|à|au|o|a)\s)`;
 const monthBehind = new RegExp(String.raw`^\.?${joint}(\p{L}{3,})`, 'u');
 const monthInFront = new RegExp(String.raw`(\p{L}{3,})\.?${joint}$`, 'u');
@@ -34,7 +34,9 @@ const inMonth =
   /(?:^|[^\p{L}])(?:in|since|before|after|vor|nach|last|next|this|the|early|late|mid|end|start|until|by|of|en|depuis|début|fin|im|seit|ende|anfang|mitte|letzten|bis|ab|desde|hasta|finales de|principios de|mediados de|este|evtl\.|wohl|perhaps|maybe|probably|review|recall|due|kontrolle|contrôle|revisión|control|rdv|cita)[\s-]$|\?\s$/iu;
 const withinMonth =
   /(?<!\p{L})(?:in|since|early|mid|late|(?:end|start|beginning|middle) of|im|seit|ende|anfang|mitte)[\s-]$/iu;
-/** French and Spanish write months as other words: here one is told by what stands before it. */
+/**
+ * Matches words that introduce a month in French or Spanish. These languages do not capitalise months, so the preceding word is the cue.
+ */
 const romanceMonth =
   /(?:^|[^\p{L}])(?:en|dès|depuis|début|fin|mi|courant|puis|avant|après|pour|jusqu['’]en|fin de|desde|hasta|para|antes de|después de|(?:finales|principios|primeros|mediados)(?: de)?|(?:lunes|martes|miércoles|jueves|viernes|sábado|domingo|mes|semana|quincena) de|(?:mois|semaine|quinzaine) (?:de|d['’]))[\s-]$/iu;
 
@@ -58,7 +60,7 @@ function addMonth(
   const isLower = word === word.toLowerCase();
   const day = dayBefore.exec(text.slice(Math.max(0, start - 40), start));
   const dayLength = day?.[0].length ?? 0;
-  // "Dec 22-Jan 3": that day belongs to the month before.
+  // In "Dec 22-Jan 3", the day before "Jan" belongs to the previous month.
   const isTaken =
     /\s?[-–]\s?$/u.test(day?.[0] ?? '') &&
     isMonth(/(\p{L}{3,})\.? $/u.exec(text.slice(Math.max(0, start - dayLength - 12), start - dayLength))?.[1]);
@@ -72,7 +74,7 @@ function addMonth(
     start -= weekdayBefore.exec(text.slice(Math.max(0, start - 16), start))?.[0].length ?? 0;
   }
   const yearFollowing = yearAfter.exec(text.slice(end, end + 32));
-  // Without a day, two digits behind a blank are rather a dose: "May 12 mg"; "Sept. 57" is a year.
+  // Without a day, two digits after a space are more likely a dose ("May 12 mg"). A number above 31 without a unit is a year ("Sept. 57").
   const isYear =
     hasDay ||
     hasDayAfter ||
@@ -89,7 +91,7 @@ function addMonth(
     isMonth(monthBehind.exec(following)?.[1]) ||
     monthNames.has(/^\.?[-–/](\p{L}{3,})/u.exec(following)?.[1]?.toLowerCase() ?? '') ||
     isMonth(monthInFront.exec(before)?.[1]);
-  // "Depuis sept ans" counts, and "en sept." is a month.
+  // "sept" means seven in "depuis sept ans", but September in "en sept.".
   const isClosed = /^(?:[.,;:)\n]|$)/u.test(following);
   const isRomance =
     (language === 0 || language > 2) && ((word.length > 3 && word !== 'sept') || isClosed) && romanceMonth.test(before);
@@ -102,7 +104,7 @@ function addMonth(
     !((hasDay || (hasDayAfter && (language === 4 || word !== 'ago'))) && isMonth(word))
   )
     return;
-  // "Mayo 1" is a score, but in Spanish; OCT is a picture of a retina.
+  // Outside Spanish, "Mayo 1" is a clinical score. "OCT" is a retinal scan.
   if ((word === 'Mayo' && language !== 4 && !hasYear) || (word === 'OCT' && !hasYear)) return;
   if (hasDay || hasDayAfter || hasYear || isJoined) {
     const clock = /^,?\s(?:at\s|à\s|um\s|a las\s)?\d{1,2}(?::|h)\d{2}(?:\s?[AaPp]\.?[Mm]\.?)?/u.exec(
@@ -127,10 +129,10 @@ function addMonth(
     add({ class: 'date', start, end, confidence: 0.55, detector: 'month' });
 }
 
-/** "Jan", "April" and "June" are people, too. */
+/** True for month words that have another meaning when capitalised, such as the given name "Jan". */
 const isAlsoName = (word: string): boolean => /^(?:jan|apr|jun|mar|mars|mai|ago)$/iu.test(word);
 
-/** Not "may or may not". */
+/** True for a month name other than lower-case "may" and "march", which are usually verbs ("may or may not"). */
 const isMonth = (word = ''): boolean => monthNames.has(word.toLowerCase()) && !/^(?:may|march)$/u.test(word);
 
 function daysIn(text: string): boolean {
@@ -140,7 +142,7 @@ function daysIn(text: string): boolean {
 const dayNumber =
   /^(?: (?:next|prochain|dernier|próximo|pasado))?,?\s(?:(?:the|le|den|dem|der|día)\s)?(\d{1,2})(?:st|nd|rd|th|er|\.)?(?![\p{L}\d%]|[.,:/]\d|\s?(?:Uhr|h|heures|horas|o'clock|a\.?m|p\.?m|mg|ml|de|am|à|mal|fois|veces|times|Jahre|ans|años|years)(?!\p{L}))/u;
 
-/** "jeudi 12", "Thursday the 20th". */
+/** Reports a weekday that is followed by a day number: "jeudi 12", "Thursday the 20th". */
 function addWeekday(
   { text }: Subject,
   { text: word, start }: Subject['keywords'][number],

@@ -1,5 +1,5 @@
-// Names of people behind a title ("Dr.", "Frau") or a label ("Patient:"): there every word with a capital is a name, an eponym or an
-// ordinary word too. What has neither before it is told by ./tagged.ts. Chinese names are found by surname and context.
+// Detects people's names by rules, chiefly after a title ("Dr.", "Frau") or a label ("Patient:"), where even an eponym or an ordinary word
+// counts as a name. Names without such cues are left to the tagger (./tagged.ts). Chinese names are found by surname and context.
 
 import { isDrug, isTermNoun } from '../gazetteer/medical-words.ts';
 import { monthNames } from './months.ts';
@@ -17,13 +17,18 @@ const titleLike = /^(?:med|habil|phil|rer|nat|univ|dent|psych)$/u;
 const label =
   /(?:^|[^\p{L}])(?:patient(?:in|e)?(?:[ ]?name)?|pat|pt|name(?: of patient)?|full name|last name|first name|surname|given name|maiden name|versicherter?|mother|father|next of kin|emergency contact|guardian|attending(?: physician)?|physician|provider|referring (?:physician|doctor|provider)|gp|pcp|surgeon|author|nurse|witness|cc|nom(?: du patient)?|nom de naissance|prénom|médecin(?: traitant)?|mère|père|nachname|vorname|familienname|geburtsname|hausarzt|hausärztin|arzt|ärztin|oberarzt|ansprechpartner|angehörige|paciente|nombre(?: y apellidos)?|apellidos(?: y nombre)?|médico(?: responsable)?|enfermera|firmado|fdo|herr ?\/ ?frau|m\.? ?\/ ?mme|sr\.? ?\/ ?sra|mr ?\/ ?mrs)\.?\s?(?:\([^)]{1,12}\))?\s?[:：]\s{0,3}$|(?:^|[^\p{L}])(?:signed(?: electronically)? by|dictated by|reviewed by|seen by|referred by|accompanied by|reported by|authored by|gezeichnet|gez\.|signé(?: par)?|adressée? par|née|geb\.|geborene)\s$/iu;
 const labelEndings = new Set('by par née geb gez geborene signé adressé adressée'.split(' '));
-/** "Aïssata DIALLO épouse CARPENTIER": one more surname. */
+/** Words that introduce a married name: "Aïssata DIALLO épouse CARPENTIER". */
 const married = new Set(['épouse', 'ép', 'veuve', 'vve', 'divorcée']);
 const marriedName = /\p{Lu}[\p{L}'’-]+,? (?:ép\.|vve\.|\p{L}{3,}) $/u;
-/** Bounds what is read again for each word of a chain: a text of capitals only must not take quadratic time. */
+/**
+ * The maximum number of words in a chain. It bounds how much is re-read for each word, so that a text of only capitalised words does not
+ * take quadratic time.
+ */
 const longestChain = 16;
 
-/** Words that follow each other with a space, a particle, or the dot of an initial or a title between. */
+/**
+ * Groups capitalised words into chains. Neighbours in a chain are separated by a space, a particle, or the dot of an initial or a title.
+ */
 function chainsOf({ text, words }: Subject): Word[][] {
   const chains: Word[][] = [];
   let chain: Word[] = [];
@@ -39,7 +44,7 @@ function chainsOf({ text, words }: Subject): Word[][] {
   return chains;
 }
 
-/** "K.", "Chr." */
+/** True for an initial or an abbreviated given name: "K.", "Chr." */
 const isShortened = (word: Word): boolean => word.isInitial || /^(?:Chr?|Th|Ph)$/u.test(word.text);
 
 function joins(text: string, previous: Word, word: Word): boolean {
@@ -58,7 +63,7 @@ function joins(text: string, previous: Word, word: Word): boolean {
 const isGiven = (word: Word): boolean => (listsOf(word) & inList.given) !== 0;
 const isFamily = (word: Word): boolean => (listsOf(word) & inList.family) !== 0;
 const isCommon = (word: Word): boolean => (listsOf(word) & (inList.ordinary | inList.noun)) !== 0;
-/** A word that no rule but a title or a label may take for a part of a name. */
+/** True for a medical noun, a drug or a single letter. Only a title or a label can make such a word part of a name. */
 const isTerm = (word: Word): boolean => isTermNoun(word.key) || isDrug(word.key) || word.key.length < 2;
 
 export const findNames: Detector = (subject, add) => {
@@ -88,7 +93,7 @@ function readChain(subject: Subject, chain: readonly Word[], add: Parameters<Det
     } else if (index === 0 && (isAddressed(text, word) || (isLabelled(text, word) && canBeNamed(word)))) {
       const last = titledEnd(subject, chain, 0);
       if (last >= 0) put(0, last, 0.92, 'name by label');
-      // Never backwards: the loop must end.
+      // The index must never move backwards, or the loop would not end.
       index = Math.max(index, last);
     } else if (index === 0 && isLabelled(text, word) && turned(text, word.start) > 0) {
       add({
@@ -110,7 +115,7 @@ function readChain(subject: Subject, chain: readonly Word[], add: Parameters<Det
       index++;
     } else if (isOfFamily(subject, word)) {
       let last = index;
-      // No further than the name: "son père Mehdi de Villeurbanne".
+      // Only adjacent surnames extend the name, so it excludes the town in "son père Mehdi de Villeurbanne".
       while (isFamilyBehind(chain[last], chain[last + 1])) last++;
       put(index, last, 0.8, 'name of a relative');
       index = Math.max(index, last);
@@ -118,7 +123,10 @@ function readChain(subject: Subject, chain: readonly Word[], add: Parameters<Det
   }
 }
 
-/** How long a surname before a comma and a given name is, whatever words it has: "CABALLO BLANCO, Delbert"; 0: there is none. */
+/**
+ * Returns the length of a name in the form "surname, given name", or 0 if there is none. The surname can consist of any capitalised words:
+ * "CABALLO BLANCO, Delbert".
+ */
 function turned(text: string, start: number): number {
   const [found = '', given = ''] =
     /^(?:\p{Lu}[\p{L}'’-]* ){0,2}\p{Lu}[\p{L}'’-]*, (\p{Lu}[\p{L}-]+)/u.exec(text.slice(start, start + 80)) ?? [];
@@ -131,11 +139,12 @@ const isFamilyBehind = (word: Word | undefined, next: Word | undefined): boolean
 const classBefore =
   /(?:hepatitis|vitamine?|typ[eo]?|groupe?|gruppe|grupo|klasse|class[e]?|clase|stadi\p{L}+|grad[eo]?) $/iu;
 
-/** "N. Trägenapp": an initial before a surname or a word that no list has. */
+/** True for an initial followed by a surname or by a word that is in no list: "N. Trägenapp". */
 function isInitialled({ text, language }: Subject, word: Word, next: Word | undefined): boolean {
   if (!word.isInitial || next === undefined || next.isUpper || next.key.length < 4) return false;
   const before = text.slice(Math.max(0, word.start - 12), word.start);
-  // "Typ I. Nachexzision", "Hepatitis B. Leberzirrhose", "19 J. Rechtes OSG", "Lunge o.B. Grippeimpfung": the end of a sentence.
+  // In these cases the letter ends a sentence and is not an initial: "Typ I. Nachexzision", "Hepatitis B. Leberzirrhose", "19 J. Rechtes
+  // OSG", "Lunge o.B. Grippeimpfung".
   if (
     /^[ivx]$/u.test(word.key) ||
     classBefore.test(before) ||
@@ -144,7 +153,7 @@ function isInitialled({ text, language }: Subject, word: Word, next: Word | unde
   )
     return false;
   const listed = inLanguage(listsOf(next), language) & ~isCompoundBit;
-  // Alone in its line or column it signs, whatever else the surname means: "J. Sommer".
+  // A name alone on its line or in its column is a signature, even if the surname is also an ordinary word: "J. Sommer".
   const signs =
     isFamily(next) && /(?:\n|\t|  )$/u.test(before) && /^(?:\n|\t|  |$)/u.test(text.slice(next.end, next.end + 2));
   return text.slice(word.end, next.start) === '. ' && (signs || (listed & ~inList.family) === 0);
@@ -152,23 +161,26 @@ function isInitialled({ text, language }: Subject, word: Word, next: Word | unde
 
 const surely = /^ (?:van (?:der?|den)|von der|vom|ten|ter|de la|de las|de los) $/iu;
 
-/** "Curtis Boateng", "Annemieke de Groot": a given name and a surname, or a word that no list has; not "Graham Steell", who is a murmur. */
+/**
+ * True for a given name followed by a surname or an unlisted word: "Curtis Boateng", "Annemieke de Groot". False for eponyms such as the
+ * "Graham Steell" murmur.
+ */
 function isFullName({ text, language }: Subject, word: Word, next: Word | undefined): boolean {
   if (next === undefined || next.isInitial || word.isUpper || next.isUpper) return false;
   const first = listsOf(word);
   if (first !== 0 && (first & inList.given) === 0) return false;
-  // "Am zweiten April von der Leiter gestürzt".
+  // After a day, "April" is the month: "Am zweiten April von der Leiter gestürzt".
   if (monthNames.has(word.key) && /(?:\d\.?|te[nr]) $/u.test(text.slice(Math.max(0, word.start - 4), word.start)))
     return false;
   const hasParticle = next.start > word.end + 2 && particle.test(text.slice(word.end, next.start));
   if (!hasParticle && next.start !== word.end + 1) return false;
   const second = inLanguage(listsOf(next), language);
   const isKnownTerm = ((first | second) & (isEponymBit | isTermBit | inList.drug | inList.noun)) !== 0;
-  // Behind a particle even a word that German puts together is a surname: "Adelheid von Hodenberg".
+  // After a particle, even a German compound is a surname: "Adelheid von Hodenberg".
   const isUnlisted = second === 0 || (hasParticle && second === isCompoundBit);
-  // "Aurora van der Meer": so no thing is called.
+  // These particles are a strong sign of a personal name: "Aurora van der Meer".
   if (hasParticle && first !== 0 && surely.test(text.slice(word.end, next.start))) return !isTerm(next);
-  // "Ptolémée Hargous, facteur d'orgues": two words that no list has, and what the person is.
+  // Two unlisted words before a comma are taken as a name followed by a description: "Ptolémée Hargous, facteur d'orgues".
   if (language !== 2 && (first | second) === 0 && word.key.length > 3 && next.key.length > 3 && text[next.end] === ',')
     return true;
   return (
@@ -177,8 +189,9 @@ function isFullName({ text, language }: Subject, word: Word, next: Word | undefi
 }
 
 /**
- * "A man with heart failure, Jack Turner, who", "seen with Frank G. today": inside a sentence only German gives ordinary words a capital, so that
- * a given name before a surname or an initial is a person whatever else the words mean.
+ * True for a given name and a surname or initial in the middle of a sentence: "A man with heart failure, Jack Turner, who", "seen with
+ * Frank G. today". Only German capitalises ordinary words there, so in other languages they are a name even if the words have other
+ * meanings.
  */
 function isCapitalisedAsName({ text, language }: Subject, word: Word, next: Word | undefined): boolean {
   if (language === 2 || next?.start !== word.end + 1 || word.isUpper || next.isUpper || word.key.length < 3)
@@ -189,24 +202,27 @@ function isCapitalisedAsName({ text, language }: Subject, word: Word, next: Word
   return /\p{L}, $/u.test(before) && behind.startsWith(',') && isFamily(next) && !isTermNoun(next.key);
 }
 
-/** Whoever is called a relative and by a given name, or by a word that no list has. */
+/** True for a given name or an unlisted word that follows a word for a relative. */
 function isOfFamily(subject: Subject, word: Word): boolean {
   const { text, language } = subject;
   const isSmall = smallOnes.has(word.before);
   if ((!isSmall && !relatives.has(word.before)) || word.isUpper || word.isInitial || isTerm(word)) return false;
   if (isShapedLikeTerm(subject, word, listsOf(word))) return false;
-  // Not behind a full stop: "Er ist Betreuer. Sie wohnt dort."
+  // No full stop may come between the two words: "Er ist Betreuer. Sie wohnt dort."
   if (!/\p{L}[,:]? $/u.test(text.slice(Math.max(0, word.start - 3), word.start))) return false;
   if (isSmall) return isGiven(word) && !isCommon(word);
-  // "Son épouse, Mme [name]": the name is masked already.
+  // A title is not the name. In "Son épouse, Mme [name]", the name has been redacted already.
   if (titles.has(word.key)) return false;
   return isGiven(word) || (inLanguage(listsOf(word), language) & ~inList.ordinary) === 0;
 }
 
-/** What stands behind the first word of a name that is greeted. */
+/** Matches the rest of a greeting after the first word of the name. */
 const endsGreeting = /^(?: \p{Lu}[\p{L}'’-]+){0,2} ?[,:;!\n]/u;
 
-/** "MS." and "PD." end sentences about diseases, "Fr" is a gauge, "24,000 Mr" a mass: a title is written as one. */
+/**
+ * True if the word at `index` is used as a title. Many titles are ambiguous: "MS." and "PD." can be diseases at the end of a sentence, "Fr"
+ * is a catheter gauge, and "24,000 Mr" is a molecular mass.
+ */
 function isTitleAt({ text, language }: Subject, chain: readonly Word[], index: number): boolean {
   const [word, next] = [chain[index], chain[index + 1]];
   if (word === undefined || next === undefined) return false;
@@ -214,31 +230,32 @@ function isTitleAt({ text, language }: Subject, chain: readonly Word[], index: n
   if (/[\d-]\s?$/u.test(text.slice(Math.max(0, word.start - 2), word.start))) return false;
   const hasDot = text[word.end] === '.';
   if (word.key === 'm') {
-    // "M. Ebrard", not "Sexe M. Elle".
+    // "M." is a title in "M. Ebrard", but not in "Sexe M. Elle".
     const isUnlisted = language === 3 && next.key.length > 4 && (listsOf(next) & ~inList.ordinary) === 0;
     return hasDot && !next.isInitial && (isGiven(next) || isFamily(next) || isUnlisted) && text[word.end + 1] === ' ';
   }
   if (word.isUpper && posts.has(word.key) && !next.isUpper && next.start === word.end + 1)
     return !isCommon(next) && !isTerm(next) && (isGiven(next) || isFamily(next) || listsOf(next) === 0);
-  // "D. Emilio Ratón": don.
+  // In Spanish, "D." stands for "don": "D. Emilio Ratón".
   if (word.key === 'd' && language === 4)
     return hasDot && text[word.end + 1] === ' ' && isGiven(next) && !isCommon(next);
   if (!titles.has(word.key)) return false;
-  // "Frau J. malt wieder": what is left of a name that somebody shortened.
+  // A surname that was shortened to its initial still counts: "Frau J. malt wieder".
   if (next.isInitial && !/^\.?\s\p{Lu}/u.test(text.slice(next.end, next.end + 3)))
     return /^(?:frau|herrn?|mme|mlle|mrs?|sra?)$/u.test(word.key) && !word.isUpper && text[next.end] === '.';
   if (word.isUpper) {
     if (word.key === 'pd' || word.key === 'oa') return next.key === 'dr';
-    // "DR A BHATTACHARYA": the surname tells whether it is one.
+    // In capitals ("DR A BHATTACHARYA"), the word is a title only if a plausible name follows.
     const named = next.isInitial ? chain[index + 2] : next;
     if (named?.isUpper !== true || (hasDot && word.key === 'ms')) return false;
     const isUnlisted = word.key !== 'ms' && named.key.length > 4 && inLanguage(listsOf(named), language) === 0;
     return isFamily(named) || isGiven(named) || isUnlisted;
   }
   if (/^(?:fr|hr|pr|sr|sra)$/u.test(word.key)) return hasDot && (!isCommon(next) || isFamily(next));
-  // "Miss" and "Doctor" are also words of headings.
+  // Longer titles such as "Miss" and "Doctor" also occur as ordinary words in headings.
   if (word.text.length > 3 && !/^(?:prof|frau|herrn?|dres)$/u.test(word.key)) {
-    // "Dear Doctor Winter, thank you": whoever is greeted has a name, whatever word it is. So has "Madame" before a word of no dictionary.
+    // In a greeting, even an ordinary word is a name: "Dear Doctor Winter, thank you". The same holds after "Madame" for a word that is not
+    // in the spelling dictionaries.
     const isPerson =
       next.start === word.end + 1 &&
       ((/^(?:madame|monsieur|mademoiselle)$/u.test(word.key) && (listsOf(next) & isSpelledBit) === 0) ||
@@ -248,7 +265,10 @@ function isTitleAt({ text, language }: Subject, chain: readonly Word[], index: n
   return !(hasDot && isCommon(next) && !isFamily(next) && !isGiven(next) && word.key === 'ms');
 }
 
-/** A label announces a name, or an institution: that begins with an ordinary word or is an abbreviation. */
+/**
+ * True if the word after a label can begin a person's name. A label can also introduce an institution, which begins with an ordinary word
+ * or is an abbreviation.
+ */
 function canBeNamed(word: Word): boolean {
   if (isGiven(word) || isFamily(word)) return !isCommon(word);
   return !isCommon(word) && !isTerm(word) && !(word.isUpper && word.key.length < 7);
@@ -261,7 +281,7 @@ function isLabelled(text: string, { start, before }: Word): boolean {
   return announced && label.test(text.slice(Math.max(0, start - 40), start));
 }
 
-/** "Reciba, estimada señora Prado, un saludo": a title without a capital. */
+/** True if the word follows a greeting and a lower-case title: "Reciba, estimada señora Prado, un saludo". */
 function isAddressed(text: string, word: Word): boolean {
   if (!titles.has(word.before) || titles.has(word.key) || isTerm(word)) return false;
   const [, greeting = ''] = /(\p{L}+) \p{L}+ $/u.exec(text.slice(Math.max(0, word.start - 30), word.start)) ?? [];
@@ -281,17 +301,21 @@ const academic = /^(?:dr|dres|prof|med|pd|oa)$/u;
 
 const capitalParticles = new Set('le la de du des van von der den el al ben bin da di dos mac st'.split(' '));
 
-/** Behind a title the first word is a name whatever it is; later ones unless they are ordinary words. */
+/**
+ * Returns the index of the last word of a name that follows a title. The first word always counts; later ones count unless they are
+ * ordinary words or medical nouns.
+ */
 function titledEnd({ text, language }: Subject, chain: readonly Word[], first: number): number {
   let last = first - 1;
   for (let index = first; index < Math.min(chain.length, first + 5); index++) {
     const word = chain[index];
     if (word === undefined || titles.has(word.key)) break;
     if (capitalParticles.has(word.key) && index + 1 < chain.length) continue;
-    // Behind a particle stands a name: "Anna von Hohenberg".
+    // A word after a particle is part of the name: "Anna von Hohenberg".
     const hasParticle = index > first && word.start - (chain[index - 1]?.end ?? word.start) > 2;
-    // "Professeur Ayodélé Finance": German alone has a capital for things too.
-    // There it is the surname where the name ends with it, and everywhere behind initials: "Dr. Peter Licht,", "Prof. H.-J. Kranich".
+    // After a given name, an ordinary word is a surname: "Professeur Ayodélé Finance". German capitalises all nouns, so there the name must
+    // visibly end with that word: "Dr. Peter Licht,". After an academic title and initials, the word is a surname in every language: "Prof.
+    // H.-J. Kranich".
     const endsName = language !== 2 || /^(?:[,;)\n\t]|  |$)/u.test(text.slice(word.end, word.end + 2));
     const isBehindInitials =
       first > 0 && academic.test(chain[first - 1]?.key ?? '') && chain.slice(first, index).every(isShortened);

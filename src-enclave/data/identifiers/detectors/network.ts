@@ -1,4 +1,5 @@
-// E-mail and web addresses (linkify-it), IP addresses, and pictures of a person: embedded images and image file names.
+// Detects e-mail and web addresses (with linkify-it), IP addresses, and possible photographs of a person: embedded images and image file
+// names.
 
 import { LinkifyIt } from 'linkify-it';
 
@@ -8,7 +9,7 @@ const links = new LinkifyIt({ fuzzyLink: false, fuzzyEmail: true, fuzzyIP: false
 const looseUrl =
   /(?<![\p{L}\d@./-])(?:www\.[\p{L}\d-]+(?:\.[\p{L}\d-]+)+|(?:[a-z\d-]{2,}\.){1,4}(?:com|org|net|edu|gov|info|io|eu|uk|de|fr|cn|ch|at|be|ca|us|nhs)(?:\/[^\s<>"'，。；）)]*)?)(?:\/[^\s<>"'，。；）)]*)?(?![\p{Ll}@])/gu;
 
-/** With accents too (RFC 6531). */
+/** Latin letters and digits, including the accented letters that RFC 6531 allows in e-mail addresses. */
 const latin = String.raw`\p{Script=Latin}\d`;
 const plainMail = new RegExp(
   String.raw`(?<![${latin}._%+-])[${latin}][${latin}._%+'-]{0,63}@[${latin}][${latin}-]{0,62}(?:\.[${latin}-]{2,63}){1,6}`,
@@ -19,7 +20,7 @@ export const findAddresses: Detector = ({ addresses }, add) => {
   for (const { text, start: offset } of addresses) {
     const put = (name: 'email' | 'url', start: number, end: number, confidence: number): void =>
       add({ class: name, start: offset + start, end: offset + end, confidence, detector: detectorOf[name] });
-    // linkify wants a blank or a sign of its own list before an address; "邮箱：" is none.
+    // linkify-it needs a space or one of its own delimiters before an address, so it would miss one after "邮箱：".
     if (text.includes('@'))
       for (const { 0: found, index } of matchesOf(plainMail, text)) put('email', index, index + found.length, 0.98);
     if (text.includes('@') || text.includes('//'))

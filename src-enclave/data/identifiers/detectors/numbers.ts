@@ -1,5 +1,5 @@
-// Numbers that carry their own proof (a check digit, a rigid form); those behind a label are ./labelled-codes.ts.
-// National numbers of several countries are checked by ../national-numbers.ts, the rest by ./checksums.ts.
+// Detects ID numbers by their check digit or fixed format; numbers that are recognised by a label are handled in ./labelled-codes.ts.
+// National numbers of several countries are validated by ../national-numbers.ts, and the others by ./checksums.ts.
 
 import type { IdentifierClass } from '../identifier-class.ts';
 import { isNational } from '../national-numbers.ts';
@@ -12,12 +12,15 @@ type NumberRule = {
   readonly name: string;
   readonly class: IdentifierClass;
   readonly pattern: RegExp;
-  /** Of the number without separators. */
+  /** Validates the number, which is passed without separators. */
   readonly isValid: (compact: string) => boolean;
   readonly confidence: number;
-  /** The fewest that it has; a zone with fewer is not looked at. */
+  /** The minimum number of digits. Candidates with fewer are skipped. */
   readonly digits?: number;
-  /** With a label of its class before it, even a number that fails its check is taken; without one, this is needed. */
+  /**
+   * If true, the number must be written with separators, unless a label of its class precedes it. A labelled number is accepted even if it
+   * fails `isValid`.
+   */
   readonly needsSeparators?: boolean;
 };
 
@@ -62,7 +65,7 @@ const rules: readonly NumberRule[] = [
     confidence: 0.97,
   },
   {
-    // In its groups it is one without its check digits as well: a wrong figure is still somebody's number.
+    // A NIR in its usual digit groups is accepted without validation, because a mistyped number still points to a person.
     name: 'fr-nir in groups',
     digits: 13,
     class: 'national-id',
@@ -252,7 +255,7 @@ const rules: readonly NumberRule[] = [
   },
 ];
 
-/** All at once: most numbers have none of the forms, and need not be asked about each. */
+/** All patterns combined, as a pre-filter. Most numbers match none of them and need not be tested against each rule. */
 const anyForm = new RegExp(rules.map((rule) => rule.pattern.source).join('|'), 'yu');
 
 export const findFormedNumbers: Detector = ({ numbers, ...rest }, add) => {
@@ -279,19 +282,25 @@ export const findFormedNumbers: Detector = ({ numbers, ...rest }, add) => {
     });
 };
 
-/** A code by its form: capitals and five digits or more ("RX4471902", "GJ-4471990"), where nothing says what it is. */
+/** Matches an unlabelled code of capitals and at least five digits: "RX4471902", "GJ-4471990". */
 const bareCode =
   /(?<![\p{L}\d./-])(?=[A-Z\d-]*\d[A-Z\d-]*\d[A-Z\d-]*\d[A-Z\d-]*\d[A-Z\d/-]*\d)[A-Z]{1,4}-?\d[\dA-Z-]{1,18}(?:\/\d{2,6})?(?![\p{L}\d]|[./]\d)/uy;
 
-/** Capitals and figures mixed, seven signs or more: "2241X07QF". Not a variant of a gene ("G20210A"). */
+/** Matches a mix of at least seven capitals and digits, such as "2241X07QF", but not a gene variant such as "G20210A". */
 const mixedCode =
   /(?<![\p{L}\d./-])(?![ACGT]\d+[ACGT](?![A-Z\d]))(?=[A-Z\d]*\d[A-Z\d]*\d[A-Z\d]*\d[A-Z\d]*\d)(?=\d*[A-Z]+\d)(?=[A-Z\d]*\d[A-Z]+)[A-Z\d]{7,20}(?![\p{L}\d]|[./-]\d)/uy;
 
-/** Numbers of files: the year of a laboratory or a court, and a running number ("25H08812", "B25.10882", "447/2025", "END/2025/3318"). */
+/**
+ * Matches the case numbers of laboratories and courts, typically a year and a serial number: "25H08812", "B25.10882", "447/2025",
+ * "END/2025/3318".
+ */
 const fileNumber =
   /(?<![\p{L}\d./-]|\d[ ,])(?:\d{2}[A-Z]{1,2}-?\d{4,8}|[A-Z]{1,2}\d{2}\.\d{4,6}|[A-Z]{2,5}\/20\d{2}\/\d{3,6}|(?:1[3-9]|[2-9]\d|\d{3,6})\/20\d{2}(?:-[A-Z])?|20\d{2}\/\d{3,6}|\d{4,6}\/[12]\d|\d{1,4}-\d{2,4}-\d{3,8}|\d{1,4}-\d{7,12})(?![\p{L}\d]|[./-]\d)/uy;
 
-/** Doctors' numbers of Latin America: "MN 118402". Elsewhere these letters are a state. */
+/**
+ * Matches the prefix of a Latin American doctor's registration number: "MN 118402". It is used only for Spanish texts, because elsewhere
+ * these letters can be a state.
+ */
 const registered = /(?<!\p{L})(?:MN|MP|RM|CMP)[.:]? $/u;
 
 export const findBareCodes: Detector = (subject, add) => {

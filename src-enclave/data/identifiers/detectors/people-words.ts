@@ -1,8 +1,8 @@
-// Words that stand before a name and say who is called so, in English, German, French and Spanish. All lower case.
+// Lists of words that introduce a person's name in English, German, French and Spanish. All are in lower case.
 
 const setOf = (words: string): ReadonlySet<string> => new Set(words.split(/\s+/u).filter((word) => word !== ''));
 
-/** What people are addressed by: whatever follows with a capital is a name, unless it is a term. */
+/** Titles and forms of address. A capitalised word after one is a name, unless it is a medical term. */
 export const titles = setOf(`
 dr drs dra dre dres dresse mr mrs ms miss mx prof professor doctor sir dame rev reverend mme mlle melle monsieur madame mademoiselle docteur
 professeur herr herrn frau hr fr pd priv-doz pr née nurse schwester pfleger kollege kollegin oberarzt oa sr sra srta señor señora don
@@ -10,12 +10,15 @@ doña smt shri sgt cpl capt lieutenant sergeant constable inspector coach pastor
 hebamme oberschwester primar primaria lic licda dipl mag
 `);
 
-/** Abbreviations of a post, in capitals: "PC Hodgkins", "IDE Corentin". */
+/** Abbreviated job titles, which count only when written in capitals: "PC Hodgkins", "IDE Corentin". */
 export const posts = setOf(
   'pc dc ds di hca rn rgn rmn sho fy1 fy2 amhp ide as ash msp pfk mfa ota tcae ats dpcca ot pt slt np pa md do phd bsc bds',
 );
 
-/** "Her son Tom", "die Tochter Heike", "sa compagne Edwige", "su nuera Macarena", "physio Ella", "le bébé Léandre". */
+/**
+ * Words for relatives, friends and carers: "her son Tom", "die Tochter Heike", "sa compagne Edwige", "su nuera Macarena", "physio Ella",
+ * "le bébé Léandre".
+ */
 export const relatives = setOf(`
 son daughter wife husband partner mother mum mom mummy father dad daddy sister brother niece nephew grandson granddaughter grandmother
 grandfather nan nana gran granny grandad grandpa grandma aunt auntie uncle cousin neighbour neighbor friend mate carer girlfriend
@@ -32,10 +35,10 @@ yerno suegra suegro abuela abuelo yaya tía tío prima primo pareja bebé niña 
 enfermera enfermero matrona fisioterapeuta maestra auxiliar compañera compañero
 `);
 
-/** "Der kleine Piet": where the next word is a given name. */
+/** Adjectives that introduce a child's given name: "der kleine Piet". */
 export const smallOnes = setOf('little young kleine kleiner kleinen petit petite pequeña pequeño');
 
-/** "Dear Hugh": whoever is greeted has a name. */
+/** Greetings that are followed by a name: "Dear Hugh". */
 export const greetings = setOf(
   'dear liebe lieber geehrte geehrter cher chère querida querido estimada estimado apreciada apreciado distinguida distinguido hola hallo hi bonjour',
 );

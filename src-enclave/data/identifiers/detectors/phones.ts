@@ -1,6 +1,6 @@
-// Telephone and fax numbers. A pattern for each country proposes, libphonenumber decides; behind a word such as "Tel." or
-// "Fax" a number of possible length is taken even when its prefix is not in use. A fax number is a telephone number with
-// the word before it.
+// Detects telephone and fax numbers. Patterns for each country find candidates, and libphonenumber validates them. After a label such as
+// "Tel." or "Fax", any number of plausible length is accepted, even if its prefix is not in use. Only the label distinguishes a fax number
+// from a telephone number.
 
 import { parsePhoneNumberFromString, type CountryCode } from 'libphonenumber-js/max';
 
@@ -10,11 +10,11 @@ type PhoneForm = {
   readonly countries: readonly CountryCode[];
   readonly pattern: RegExp;
   readonly confidence: number;
-  /** The fewest that it has: the library is slow and not asked about less. */
+  /** The minimum number of digits. Shorter candidates are not passed to libphonenumber, which is slow. */
   readonly digits: number;
 };
 
-/** Not within a word or a number; behind an abbreviation ("Tel.0171-5550199") it is one. */
+/** A number cannot start inside a word or another number, but it can directly follow an abbreviation ("Tel.0171-5550199"). */
 const before = String.raw`(?<![A-Za-zÀ-ÖØ-öø-ɏ\d/+\-]|\d[., ])`;
 const after = String.raw`(?![A-Za-zÀ-ÖØ-öø-ɏ\d]|[.,/-]\d)`;
 const form = (countries: readonly CountryCode[], digits: number, source: string, confidence: number): PhoneForm => ({
@@ -51,14 +51,14 @@ const labelled = new RegExp(
   'yu',
 );
 
-/** The last figures of a number that is known: "ext. 5521", "Fax -1499". */
+/** Matches an extension, which gives only the last digits of a number: "ext. 5521", "Fax -1499". */
 const endings =
   /(?<=(?<!\p{L})(?:(?:ext|extn|extension|extensión|durchwahl|dw|apparat|app|poste)\.?\s?(?:no\.?|nr\.?)?[:\s]\s?-?|(?:(?:tele)?fax|tel|telefon|tél)[.:]?\s{0,2}-))\d{2,5}(?![\p{L}\d]|[.,/-]\d)/iuy;
 
-/** Groups as only telephone numbers have them, in countries that have no form of their own here: "33 5550 1284". */
+/** Matches a digit grouping that is typical of telephone numbers, for countries that have no entry in `forms`: "33 5550 1284". */
 const grouped = new RegExp(String.raw`${before}\d{2,3} \d{3,4} \d{4}${after}`, 'yu');
 
-/** It begins with a figure, a plus or a bracket, and is no word with figures in it. */
+/** A pre-filter for candidates that begin with a digit, a plus sign or a bracket and are not words with digits in them. */
 const canBePhone = ({ run, next, digits }: NumberStart): boolean =>
   digits > 1 && (run > 0 ? next < 0x41 || next === 0xa0 || next > 0x2000 : true);
 
@@ -83,7 +83,7 @@ export const findPhones: Detector = (whole, add) => {
     matchAtNumbers(subject, digits, pattern, (match, start) => {
       const text = match[0].trimEnd();
       const end = start + text.length;
-      // The library is the slow part: not asked twice about one number.
+      // libphonenumber is slow, so numbers that have already been found are skipped.
       if (found.some((other) => other.start <= start && end <= other.end)) return;
       const isValid =
         countries.length === 0

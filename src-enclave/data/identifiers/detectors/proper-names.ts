@@ -1,12 +1,12 @@
-// Pieces of patterns for names of several words: of people, institutions, streets and towns.
+// Regular expression fragments for multi-word names of people, institutions, streets and towns.
 
-/** Where a letter's head or foot goes on with something else: a department, a way to reach somebody, the next label. */
+/** Matches what ends a name in a letterhead or footer: a department, contact details or the next label. */
 const other = String.raw`(?:Servicio|Servei|Unidad|Sección|Departamento|Dpto|Service|Unité|Pôle|Department|Dept|Abteilung|Station|Klinik für|E-?[Mm]ail|Mail|Correo|Courriel|T[eé]l(?:[eé]fonos?|efon|ephone|éphone|fs?)?|Tfno|Tlf|Phone|Fax|Apartado|Dirección|N[º°]\p{L}*)(?!\p{L})|[\p{L}-]{1,30}\.? ?:|[\p{L}\d.-]{1,40}@|C\/`;
 
-/** A word with a capital that can be a part of a name. */
+/** Matches a capitalised word that can be part of a name. */
 export const nameWord = String.raw`(?=\p{Lu})(?!${other})\p{Lu}[\p{L}'’-]{0,40}(?![\p{L}\d])`;
 
-/** Shortened within a name; the dot ends no sentence. */
+/** Matches an abbreviation within a name, whose dot does not end the sentence. */
 export const shortened = String.raw`(?:St[aeo]?|Ss?ta|Mt|Hl|Dra?|Prof|Univ|Gral|Ntra|Sra|Hnos|Pdte|Nn?al|Med|Gen|Ev|Kath|Städt)\.`;
 
 export const particles =

@@ -1,5 +1,5 @@
-// Dates that scanning or haste spoilt: letters for figures ("l2/04/1957", "Ju1y"), blanks within ("1 8.09. 2025"), or none around
-// ("Seen14/07/2025", "30Jun2025", "am3.3.mit").
+// Detects dates that were damaged by OCR or hasty typing: confused letters and digits ("l2/04/1957", "Ju1y"), stray spaces ("1 8.09. 2025")
+// or missing spaces ("Seen14/07/2025", "30Jun2025", "am3.3.mit").
 
 import { matchAtNumbers, withNumbers, type Detector } from '../subject.ts';
 import { isDayAndMonth, monthNames } from './months.ts';
@@ -9,13 +9,16 @@ const spoiltDate = new RegExp(
   String.raw`(${figure} ?${figure}?) ?([./-]) ?(${figure} ?${figure}?) ?\2 ?(${figure} ?${figure} ?${figure} ?${figure})(?![\p{L}\d])`,
   'uy',
 );
-/** Behind a word: a whole date, or a day and a month before another word. */
+/**
+ * Matches a date that is attached to the preceding word: either a full date, or a day and a month that run into the next word or follow a
+ * German weekday.
+ */
 const joinedDate =
   /\p{L}+\p{Ll}\.?((\d{1,2})([./-])(\d{1,2})(?:\3(?:\d{4}|\d{2})(?!\d)|(?<=\.\d{1,2})\.(?=\p{Ll})|(?<=(?:Mo|Di|Mi|Do|Fr|Sa|So)\d+\.\d+)\.(?!\d)))/uy;
-/** "30Jun2025", "3mars", "Jan2026". */
+/** Matches a month name that is attached to its day or year: "30Jun2025", "3mars", "Jan2026". */
 const joinedMonth =
   /(?:\p{L}*\p{Ll}(?=\d))?((\d{0,2})\.?(\p{L}{3,10})\.?((?:19|20)\d{2}|(?<=\d\.?\p{L}+\.?)\d{2})?)(?![\p{L}\d])/uy;
-/** A month with a one or a nought in it, perhaps between its day and its year. */
+/** Matches a month name in which a letter was misread as 1 or 0, with an optional day and year. */
 const spoiltMonth = /(?:\d{1,2}(?:st|nd|rd|th|\.)?)?(\p{L}*[01]\p{L}+|\p{L}+1)(?:,? ?(?:19|20)\d{2})?(?![\p{L}\d])/uy;
 
 const toFigures = (text: string): number =>

@@ -1,4 +1,4 @@
-// Streets with their house, by form: "12 Sycamore Close", "Lindenstr. 14a", "27 bis, rue des Lilas", "C/ San Juan 15, 3º B".
+// Detects street addresses by their format: "12 Sycamore Close", "Lindenstr. 14a", "27 bis, rue des Lilas", "C/ San Juan 15, 3º B".
 
 import { isNameOfTerms } from '../gazetteer/named-terms.ts';
 import { inList, isTermBit } from '../tagger/lexicon.ts';
@@ -15,7 +15,7 @@ const englishStreet = new RegExp(
   String.raw`(?<![\p{L}\d.,/-])\d{1,5}[A-Za-z]? (?:[NSEW]\.? )?(?:${cap} |\d{1,3}(?:st|nd|rd|th) ){1,4}(?:${englishTypes}|${englishTypes.toUpperCase()})(?![\p{L}])\.?(?:,? (?:Apt|Apartment|Unit|Suite|Flat|#)\.? ?\w{1,5})?`,
   'yu',
 );
-/** Before an English street: "Flat 4, 88 Harehills Lane". */
+/** Matches a flat number before an English street: "Flat 4, 88 Harehills Lane". */
 const flat = /(?:Flat|Apt|Apartment|Unit|Room|Suite)\.? ?[\w/]{1,5},? $/u;
 
 const germanTypes =
@@ -31,25 +31,33 @@ const streetWord = String.raw`(?:${shortened}|(?=\p{Lu}\p{L}|\p{Lu}['’])${name
 const notLiving = '(?!(?:Wohnhaft|Wohnt|Lebt|Anschrift|Adresse|Address|Lives|Habite|Vive|Reside|Domicilio) )';
 const streetName = String.raw`(?<![\p{L}\d])${notLiving}${cap}(?: (?:${small}|[iy] )?${cap}){0,3}`;
 const house = String.raw`(?:(?:[Nn](?:\.? ?[º°]|o|úm(?:ero)?)\.? ?)?\d{1,4}(?!\d|[./]\d)(?: ?(?:bis|ter)|[A-Za-z](?!\p{L})| [A-Z](?![\p{L}-]))?|[Ss]\/[Nn])`;
-/** French and Spanish streets begin with their kind. Sticky: read where such a word stands. */
+/**
+ * Matches a French or Spanish street, which begins with the street type. The pattern is sticky and is applied where such a word was found.
+ */
 const kindFirst = new RegExp(
   String.raw`(?:[Cc]\/\.?|[Ll]ieu-dit|\p{L}+\.?) ?(?:${small})?(?:[AO] (?=\p{Lu}))?${streetWord}(?:(?:[ -]|(?<=\.))(?:${small}|(?:y|et|i|à|au|aux|en|sur|sous) )?${streetWord}){0,5}(?:,? ?${house})?`,
   'yu',
 );
-/** Without capitals, its house tells a street: "calle almendros 14", "12 rue des lilas". Not "en la calle hace 3 días". */
+/**
+ * The words of a street name in lower case, which counts only with a house number: "calle almendros 14", "12 rue des lilas". The excluded
+ * words rule out "en la calle hace 3 días".
+ */
 const smallWords = String.raw`(?: (?!(?:hace|desde|durante|con|por|a|en|y|unos|unas|tras|que|depuis|pendant|avec|et|à|vers|il)(?!\p{L}))[\p{L}'’-]+\.?){1,5}`;
 const inLowerCase = new RegExp(
   String.raw`(?:[Cc]alle|[Aa]venida|[Aa]vda?\.?|Av\.|[Pp]laza|[Pp]aseo|[Cc]\/)${smallWords}?,? ${house}(?= ?[,.;)\n]| [\d\p{Lu}]|$)|(?<=\d,? )(?:rue|avenue|boulevard|impasse|allée|chemin)${smallWords}?(?=[,.;)\n]| \d{5}| à |$)`,
   'yu',
 );
-/** "Hermanos Falcó, s/n": a house without a number. */
+/** Matches a Spanish address without a house number: "Hermanos Falcó, s/n". */
 const withoutNumber = new RegExp(String.raw`(?<=(${streetName},? ))s\/n(?!\p{L})`, 'gu');
 const beforePostcode = new RegExp(
   String.raw`(?<=(${streetName},? (?:${house})(?:[ ,/-]{1,3}\d{1,3}\.? ?[ºª°o]? ?\p{Lu}?){0,2})([ ,.·|–-]{1,3}|,? ?\n))`,
   'yu',
 );
 
-/** Whatever has a house and stands before a postcode with its town is a street: "Irunlarrea, 3 31008 Pamplona". */
+/**
+ * Finds the street before a postcode and town. Any name with a house number counts there: "Irunlarrea, 3 31008 Pamplona". Null if there is
+ * none.
+ */
 export function streetBeforePostcode(
   text: string,
   postcode: number,
@@ -58,56 +66,59 @@ export function streetBeforePostcode(
   const [, street, gap = ''] = beforePostcode.exec(text) ?? [];
   return street === undefined ? null : { start: postcode - gap.length - street.length, end: postcode - gap.length };
 }
-/** Colombia's streets have numbers: "carrera 76 # 33-12". */
+/** Matches a numbered street as used in Colombia: "carrera 76 # 33-12". */
 const numberedStreet =
   /(?:carrera|calle|cra|cll|kr|avenida|transversal|diagonal)\.? \d{1,3}[a-z]? ?(?:#|n[º°.o]{1,2}|n[úu]mero) ?\d{1,3}[a-z]?(?: ?- ?\d{1,3})?/iuy;
 const houseNumber = /(?<![\p{L}\d])\d{1,4}(?: ?bis| ?ter)?,? $/u;
 
-/** What follows a street in an address: "Toowoomba QLD 4350", "29900 Concarneau", "Ilkley". */
+/** Matches the town after a street: "Toowoomba QLD 4350", "29900 Concarneau", "Ilkley". */
 const townBehind = new RegExp(
   String.raw`,\s?(?:\d{4,5} )?(${cap}(?:[ -](?:(?:${small}|am |an der |im |sur |en |on |upon )?)${cap}){0,3})(?![\p{L}\d])(?: [A-Z]{2,3}(?![\p{L}\d]))?(?:,? \d{4,5}(?!\d|[./]\d))?|,\s?\d{5}(?!\d|[./]\d)`,
   'yu',
 );
-/** "Flat 2b, Canada House". */
+/** Matches a flat in a named building: "Flat 2b, Canada House". */
 const flatInHouse = new RegExp(
   String.raw`(?<=((?<!\p{L})(?:Flat|Apt|Apartment|Unit)\.? ))\d{1,4}[A-Za-z]?, ${cap}(?: ${cap}){0,3}`,
   'yu',
 );
 
-/** "Elflein 1181, piso 2": a street without its kind, told by the floor behind it. */
+/** Matches a street without a street type, recognised by the floor that follows: "Elflein 1181, piso 2". */
 const beforeFloor = new RegExp(
   String.raw`(?<=((?<![\p{L}\d])${cap}(?: ${cap}){0,2} ))\d{1,5}, ?(?:piso|depto\.?|dpto\.?|planta|PB)(?: \d{1,2}\p{L}?)?`,
   'yu',
 );
 
-/** "8 Cornmarket, Louth": a street without its kind, told by the town behind it. */
+/** Matches a house number and a street without a street type, recognised by the town that follows: "8 Cornmarket, Louth". */
 const beforeTown = new RegExp(
   String.raw`(?<=(?:^|[,:;·|\n]|(?<!\p{L})(?:at|of))\s?)\d{1,4}[A-Za-z]? ${cap}(?: (?:(?:y|yr|na|an|the|of|on) )?${cap}){0,3}(?=, \p{Lu})`,
   'yu',
 );
 
-/** "Neuer Wall 3, 21682 Stade", "Gran Vía 58, Bilbao": a street without its kind before its house, told by the town behind it. */
+/**
+ * Matches a street without a street type and then its house number, recognised by the town that follows: "Neuer Wall 3, 21682 Stade", "Gran
+ * Vía 58, Bilbao".
+ */
 const houseBeforeTown = new RegExp(
   String.raw`(?=\d{1,4} ?[a-h]?(?:[/–-]\d{1,3}){0,3}, ?(?:\d{4,5} )?\p{Lu})(?<=((?:(?<=(?:^|[,:;·|(\n]|(?<!\p{L})(?:de|en|in|at|à))\s?)|(?<=\s\s))${notLiving}${cap}(?:[ -](?:${small})?${cap}){0,3},? ))\d{1,4} ?[a-h]?(?:[/–-]\d{1,3}){0,3}`,
   'yu',
 );
-/** What has a number too, and is no street. */
+/** Matches things other than streets that are followed by a number, such as scores, wards and beds. */
 const numberedThing =
   /^(?:score|échelle|escala|índice|indice|test|skala|index) |(?:^|[ -])(?:station|ward|bett|bed|zimmer|room|raum|tag|day|jour|día|grad|grade|typ|type|stadium|stage|stade|fall|case|seite|page|nr|haus|klasse|class|phase|saal|salle|sala|cama|lit|chambre|habitación|box|pavillon|unit|unité|unidad|level|ebene|bay|block)$/u;
 
-/** "She was struck on Station Road", "in der Bahnhofstraße": a street without a number, behind where something is. */
+/** Matches a street without a house number after a preposition or an article: "She was struck on Station Road", "in der Bahnhofstraße". */
 const onStreet = new RegExp(
   String.raw`(?<=(?<!\p{L})(?:on|in|at|along|off|of) )${cap}(?: ${cap})? (?:Lane|Road|Street|Avenue|Close|Terrace|Crescent|Drive|Gardens)(?!\p{L})|(?<=(?:der|die) )\p{Lu}[\p{L}-]{3,}(?:straße|strasse|gasse|allee)(?!\p{L})`,
   'gu',
 );
 
-/** "The Old Bakehouse, Mill Lane, Ludlow": a street without a number, between commas. */
+/** Matches a street without a house number between commas: "The Old Bakehouse, Mill Lane, Ludlow". */
 const unnumbered = new RegExp(
   String.raw`(?<=^|[,|(:\n]\s?|\. )(?:${cap}(?: ${cap}){0,2}, )?${cap}(?: ${cap})? (?:Lane|Road|Street|Avenue|Close|Terrace|Crescent|Drive|Gardens)(?=,|\n|$)`,
   'gmu',
 );
 
-/** Behind "Address:" the whole address stands, whatever its form: to the end of the line or the sentence, or to what comes next. */
+/** Labels such as "Address:". What follows is an address in any format, up to the end of the line or sentence or the next label. */
 const addressWords = new Set('address adresse anschrift domicilio dirección'.split(' '));
 const labelledAddress =
   /^(?:\s?:\s{0,3}|\s(?=\d))(?=[^\n]{0,60}\d)[\p{Lu}\d][^\n;|]{4,100}?(?=\s\s|\n|[;|]|(?<!(?<!\p{L})(?:St[aeo]?|Av(?:da)?|Ctra|Dra?|Gral|Col|bât|esc|No|Nr|[Ss]tr|\p{Lu}))\.\s|\.?$|[,.]?\s(?:[Tt][eé]l|[Pp]hone|[Tt]fno|[Mm]obile|[Ff]ax|[Ee]-?[Mm]ail|DOB|[Gg]eb|NHS))/u;
@@ -146,7 +157,7 @@ export const findStreets: Detector = (subject, add) => {
     put(start - before.length, start + found.length, 'calle'),
   );
   matchAtNumbers(houses, 1, germanStreet, ({ 0: found, 1: before = '' }, start) => {
-    // "Im März 21".
+    // "Im März 21" is a date, not a street.
     if (!monthNames.has(before.slice(3).trim().toLowerCase()))
       put(start - before.length, start + found.length, 'Straße');
   });
@@ -154,7 +165,8 @@ export const findStreets: Detector = (subject, add) => {
     for (const pattern of [unnumbered, onStreet])
       for (const { 0: found, index: start } of matchesOf(pattern, text)) put(start, start + found.length, 'street');
   for (const { text: word, start } of subject.keywords) {
-    // "AV OD 10/10" is an eye's acuity, "Passage IDE 8h" a nurse's visit, "en place. Hallucinations" two sentences.
+    // These are not streets: "AV OD 10/10" is a visual acuity, "Passage IDE 8h" is a nurse's visit, and "en place. Hallucinations" spans
+    // two sentences.
     if (
       !streetWords.has(word.toLowerCase()) ||
       /(?<!\p{L})(?:en place|[Aa]u cours|[Ee]n cours) $/u.test(text.slice(Math.max(0, start - 4), start + 6)) ||
@@ -166,7 +178,7 @@ export const findStreets: Detector = (subject, add) => {
     const street = streetAt(text, start);
     if (street === undefined) continue;
     const number = houseNumber.exec(text.slice(Math.max(0, start - 12), start))?.[0] ?? '';
-    // Without a number or an article, "place" and "route" are English words.
+    // Without a number or an article, "place" and "route" are ordinary English words.
     if (
       number !== '' ||
       (/^(?:rue|calle|avda|avenida|ctra|carretera|travesía|paraje|urb|passeig|plaça|muelle|barrio|urbanización|résidence|lieu|hameau|lotissement|jirón|rúa|carrer|colonia)\.?[ -]| (?:de|du|des|del|d['’])/iu.test(
@@ -188,11 +200,16 @@ function streetAt(text: string, start: number): string | undefined {
   return numbered ?? ((plain.length > named.length ? plain : named) || undefined);
 }
 
-/** "BMI 38, Epworth 17", "CDD 1b, Hansen-Stock IIa": scores in a row. */
+/**
+ * Matches a value after a supposed town. With `gradeAtEnd`, it rules out lists of scores: "BMI 38, Epworth 17", "CDD 1b, Hansen-Stock IIa".
+ */
 const valueBehind = /^ \d{1,3}(?!\d)/u;
 const gradeAtEnd = / [IVX]+[a-c]?$/u;
 
-/** One word alone must not be one of another kind ("Kalium 4, Natrium 138"), unless a postcode follows: "Dorf 23, 6870 Bezau". */
+/**
+ * True if the name can be a street. A single word must not be an ordinary word, a drug or a medical term ("Kalium 4, Natrium 138"), unless
+ * a postcode follows ("Dorf 23, 6870 Bezau").
+ */
 function isStreetName(name: string, hasPostcode: boolean): boolean {
   const key = name.toLowerCase();
   if (numberedThing.test(key) || (!hasPostcode && isNameOfTerms(key))) return false;
@@ -203,7 +220,10 @@ function isStreetName(name: string, hasPostcode: boolean): boolean {
   );
 }
 
-/** A town is in a list, or at least no ordinary word and nobody's given name. */
+/**
+ * Returns the length of the town that follows a street, or 0 if there is none. The town must be listed, have a postcode, or at least not be
+ * an ordinary word, a drug or a given name. With `isSure` it must be listed and be neither an ordinary word nor a score.
+ */
 function townLength(text: string, from: number, isSure = false): number {
   townBehind.lastIndex = from;
   const [found, town] = townBehind.exec(text) ?? [];

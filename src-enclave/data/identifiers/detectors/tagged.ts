@@ -1,5 +1,5 @@
-// Names and towns as the tagger tells them. What was surely a name once in a text is one wherever it stands again, unless a
-// medical noun follows it; words that belong together become one finding.
+// Turns the tagger's scores into findings of names and towns. A word that is confidently tagged once needs a much lower score elsewhere in
+// the same text, unless it is used there as a medical term. Adjacent words of one name are merged into one finding.
 
 import type { Detector, Subject, Word } from '../subject.ts';
 import { isAbbreviatedTerm } from '../gazetteer/medical-words.ts';
@@ -17,10 +17,13 @@ const tagger = (): Tagger => (shipped ??= Tagger.shipped());
 
 export const listsOf = (word: Pick<Word, 'key'>): number => tagger().listsOf(word.key);
 
-/** Whether a town is called so, lower case; it may have several words. */
+/** True if the lower-case name, which may have several words, is a town. With `isSmall`, villages count too. */
 export const isTown = (name: string, isSmall: boolean): boolean => tagger().isTown(name, isSmall);
 
-/** A logit from which a word is surely what it was taken for, and one that is enough where it was surely that elsewhere. */
+/**
+ * Logit thresholds. A tag is confident from `sure` upwards, and `enoughAgain` suffices for a word that has a confident tag elsewhere in the
+ * text.
+ */
 const [sure, enoughAgain] = [1.5, -2.5];
 const sureAtBeginning = 2;
 
@@ -34,12 +37,12 @@ export const findTagged: Detector = (subject, add) => {
     const tag = tags[index] ?? noTag;
     const first = subject.words[index];
     if (tag === noTag || first === undefined) continue;
-    // "M. Da Silva": no initial, but a title.
+    // In French, the "M." of "M. Da Silva" is a title, not an initial.
     if (first.key === 'm' && subject.language === 3 && tags[index + 1] === tag) continue;
     let last = index;
     while (tags[last + 1] === tag && belongsTo(subject, last)) last++;
     const end = subject.words[last]?.end ?? first.end;
-    // "F" and "M" are more often a sex than a person, and "Los Angeles B" is a grade.
+    // Skips likely false positives. For example, a lone "F" or "M" is usually the patient's sex, and "Los Angeles B" is a grade.
     if (
       (last === index && first.isInitial) ||
       abbreviated.test(subject.text.slice(first.start, end)) ||
@@ -53,7 +56,7 @@ export const findTagged: Detector = (subject, add) => {
       index = last;
       continue;
     }
-    // "Alan Y., 66": what is left of a surname.
+    // Includes a surname that was shortened to its initial: "Alan Y., 66".
     const initial =
       tag === nameTag && last === index ? /^ \p{Lu}\.(?=[,;]|$)/u.exec(subject.text.slice(end, end + 4)) : null;
     const best = Math.max(...scored.slice(index, last + 1).map((word) => (tag === nameTag ? word.name : word.place)));
@@ -80,11 +83,14 @@ export const findTagged: Detector = (subject, add) => {
   }
 };
 
-/** No name ends so: "Mitosen", "Perikard". */
+/** Matches medical word endings that names do not have: "Mitosen", "Perikard". */
 const medicalWord =
   /(?:(?:mit|nekr|fibr|skler|sten|thromb|arthr|kokk|zirrh)osen?|itis|itiden|ektomien?|skopien?|plasien?|pathien?|ämien?|zyten|kard|kreas|(?:art|förm)ig(?:e[mnrs]?)?)$/u;
 
-/** "Lavage propre.", "Mitosen selten.": a word that no list has as a name may have its capital from the sentence that it begins. */
+/**
+ * True for a dictionary or medical word that is not listed as a name and may be capitalised only because it begins a sentence: "Lavage
+ * propre.", "Mitosen selten."
+ */
 function isCapitalOnly({ text }: Subject, word: Word): boolean {
   const listed = listsOf(word);
   const isWord = (listed & (isSpelledBit | inList.noun | isTermBit | inList.drug)) !== 0 || medicalWord.test(word.key);
@@ -92,11 +98,14 @@ function isCapitalOnly({ text }: Subject, word: Word): boolean {
   return isWord && (listed & (inList.given | inList.family)) === 0 && /(?:^|[.!?:]|\n)\s*$/u.test(before);
 }
 
-/** No town ends so: "Innenknöchel". */
+/** Matches German words for body parts, whose endings towns do not have: "Innenknöchel". */
 const bodyPart =
   /\p{L}(?:knöchel|gelenk|knochen|muskel|sehne|schenkel|arterie|vene|nerv|schleimhaut|finger|zehe|wirbel|rippe|drüse|kammer|vorhof|klappe)[ns]?$/u;
 
-/** "am Stadtwald", "eines Böllers", "der 16-jährige Schüler": German writes every noun like a name. */
+/**
+ * True if an article or an age shows that a German word is a common noun, which is capitalised like a name: "am Stadtwald", "eines
+ * Böllers", "der 16-jährige Schüler".
+ */
 function isNounBehindArticle(text: string, word: Word, tag: Tag): boolean {
   const before = text.slice(Math.max(0, word.start - 12), word.start);
   const listed = listsOf(word);
@@ -107,7 +116,10 @@ function isNounBehindArticle(text: string, word: Word, tag: Tag): boolean {
   return /(?<!\p{L})eine[nms] $/u.test(before) || (isNoun && /(?:(?<!\p{L})eine?|jährige[nmr]?) $/u.test(before));
 }
 
-/** What follows a title or another name: "Frau Salber" makes "Salber Tropfen gegeben" a person's. */
+/**
+ * Returns the words that follow a title or another name somewhere in the text. Given "Frau Salber", the word also names a person in "Salber
+ * Tropfen gegeben".
+ */
 const peopleIn = (subject: Subject, tags: readonly Tag[]): ReadonlySet<string> =>
   new Set(
     subject.words
@@ -122,17 +134,17 @@ const peopleIn = (subject: Subject, tags: readonly Tag[]): ReadonlySet<string> =
       .map((word) => word.key),
   );
 
-/** Whether a grade stands behind the name of a town: "Los Angeles B". */
+/** True if a grade follows the name of a town, as in "Los Angeles B". */
 export const isGrade = (text: string, end: number): boolean =>
   /^ (?:(?:Grad|[Gg]rade|[Gg]rado|[Ss]tade) [A-D](?!\p{L})|[A-D](?![\p{L}.'’-]))/u.test(text.slice(end, end + 9));
 
-/** A pressure, a degree or a stage: "T.A. 18/11", "Ruth Ellery, M.D.", "Graf Ib". */
+/** Matches clinical abbreviations, degrees and stages that look like initials: "T.A. 18/11", "Ruth Ellery, M.D.", "Graf Ib". */
 const abbreviated = /^(?:[TP]\.A|B\.P|R\.R|M\.D|T\.A\.C|R\.[MT]\.[NU]|E\.[CEM]\.G|P\.A\.A\.F|[IVX]+[a-d])$/u;
 
-/** Of a birthday or a postcode: "D.O.B. 03/09/1952", "F.N.: 19/07/1958", "C.P. 37160". */
+/** Matches labels for a date of birth or a postcode that look like initials: "D.O.B. 03/09/1952", "F.N.: 19/07/1958", "C.P. 37160". */
 const labelInInitials = /^(?:D\.O\.B|F\.N\.?:? *\d{1,2}[/.-]\d{1,2}[/.-]|C\.P\.?:? *\d{5})/u;
 
-/** Behind a town: "Duluth, MN". */
+/** Matches a state code after a town: "Duluth, MN". */
 const state = /^, (?!II|IV)[A-Z]{2}(?![\p{L}\d])/u;
 
 function taggedAgain(subject: Subject, scored: readonly Scored[]): Tag[] {
@@ -176,10 +188,10 @@ function taggedAgain(subject: Subject, scored: readonly Scored[]): Tag[] {
     if (word === undefined) return tag;
     const next = words[index + 1];
     const isBeforeName = tags[index + 1] === nameTag && next !== undefined && next.start - word.end < 3;
-    // "SOARES DA COSTA" holds small words; "Le docteur" begins with one.
+    // A particle counts inside a name ("SOARES DA COSTA"), but not as an ordinary article ("Le docteur").
     if (small.has(word.key)) {
       const isWithin = isBeforeName && (tag === nameTag || tags[index - 1] === nameTag);
-      // "Baptiste Nguyen Van": with a capital behind a name, it may be one.
+      // A capitalised particle after a name may itself be the last name: "Baptiste Nguyen Van".
       const isLast = !word.isInitial && tags[index - 1] === nameTag && (scored[index]?.name ?? 0) >= sure;
       return isWithin || isLast ? nameTag : noTag;
     }
@@ -188,16 +200,16 @@ function taggedAgain(subject: Subject, scored: readonly Scored[]): Tag[] {
 }
 
 /**
- * Logits that are enough beside a name: of a given name before it; behind it of the last word, of one before another, and of one that
- * is no other word.
+ * The logit thresholds for a word next to a name. In order, they apply to a given name before it, a last word after it, a word after it
+ * that is followed by one more, and a word after it that has no other meaning.
  */
 const [enoughBefore, enoughLast, enoughWithin, enoughForSurname] = [-2, -0.5, -1.5, -3];
 
 const [german, spanish] = [2, 4];
-/** What stands behind the last word of a name, or one more of its words: "Samuel David Hincapié Londoño." */
+/** Matches the end of a name, optionally after one more capitalised word: "Samuel David Hincapié Londoño." */
 const endsName = /^( \p{Lu}[\p{L}'’-]+)?(?:[.,;)\n]| \(|$)/u;
 
-/** The words before and behind a name that belong to it: "Thi Mai Hoang", "Samuel David Hincapié Londoño". */
+/** Extends tagged names over the adjacent words that belong to them: "Thi Mai Hoang", "Samuel David Hincapié Londoño". */
 function completeNames({ text, words, language }: Subject, scored: readonly Scored[], tags: Tag[]): void {
   const isBeside = (index: number, other: number): boolean => {
     if (tags[index] !== noTag || tags[other] !== nameTag) return false;
@@ -209,7 +221,7 @@ function completeNames({ text, words, language }: Subject, scored: readonly Scor
   };
   for (const [index, word] of words.entries()) {
     if (index === 0 || !isBeside(index, index - 1)) continue;
-    // "Marie Petit Bilan": a second surname is Spanish.
+    // A two-word name is complete ("Marie Petit Bilan"), except in Spanish, which has second surnames.
     const isWhole =
       language !== spanish && tags[index - 2] === nameTag && words[index - 2]?.key === words[index - 1]?.before;
     const behind = endsName.exec(text.slice(word.end, word.end + 40));
@@ -225,13 +237,16 @@ function completeNames({ text, words, language }: Subject, scored: readonly Scor
   }
 }
 
-/** "SMITH, JOHN": a known surname before a comma and a name. */
+/** True for a listed surname before a comma and another name: "SMITH, JOHN". */
 function isSurnameBefore(word: Word, next: Word | undefined): boolean {
   const isListed = (listsOf(word) & (inList.family | inList.ordinary | inList.noun)) === inList.family;
   return isListed && next !== undefined && next.start - word.end === 2 && next.isUpper === word.isUpper;
 }
 
-/** Figures of grades, titles, days of the week, what wards abbreviate, and diseases that look like names. */
+/**
+ * Matches words that the tagger must not report: Roman numerals, titles, weekdays, clinical abbreviations and diseases that look like
+ * names.
+ */
 const never =
   /^(?:[IVX]{2,4}[a-c]?|Rev|Mag|MUDr|Dra?|Drs|Mrs?|Ms|Miss|Prof|Herrn?|Frau|Hr|Mme|Mlle|Monsieur|Madame|Sra?|Srta|Dña|Atte|Tfno|Jg|MN|MP|RM|Réf|Reha|MoCA|Ank|Cannabis|Cath|Koro|Mts|Vista|Dat|Eco|EAP|Hép|Krea|Nadir|UCI|Urin|Hämophilie|Kaverne|Lig|Vena|Lumbago|Manie|Melaena|Rheuma|Scharlach|Struma|Urtikaria|Easter|Christmas|(?:Mon|Tues?|Wed|Thu(?:rs)?|Fri|Sat)(?:-(?:Tues?|Wed|Thu(?:rs)?|Fri|Sat|Sun))?)$/u;
 export const isTitle = (word: string): boolean => never.test(word);
@@ -241,11 +256,11 @@ const small = new Set(
   ),
 );
 
-/** Whether the word behind belongs to the same name: "José de la Cruz", "SMITH, John", "J. Reuter". */
+/** True if the word after `index` belongs to the same name: "José de la Cruz", "SMITH, John", "J. Reuter". */
 function belongsTo({ text, words }: Subject, index: number): boolean {
   const [word, next] = [words[index], words[index + 1]];
   if (word === undefined || next === undefined || next.start - word.end > 12) return false;
-  // "J. Reuter", not "Thank you for seeing Jan. Jan is well."
+  // A dot continues a name only after an initial or a short abbreviation: "J. Reuter".
   if (text[word.end] === '.' && word.text.length > 3) return false;
   return /^(?:[ \u00a0]|, ?|\. ?|\.-|\.?ª | (?:von|van|de|du|des|der|den|da|do|dos|di|del|la|le|las|los|zu|ten|ter|bin|bint|ibn|al|el|ap|i|y|e|und|of|upon|am|an der|im|bei|sur|sous|en|lès|les|d['’])(?: (?:la|las|los|der|den|le))?[ ]?)$/u.test(
     text.slice(word.end, next.start),
@@ -254,7 +269,7 @@ function belongsTo({ text, words }: Subject, index: number): boolean {
 
 const leading = /(?<!\p{L})(?:von|van|van der|van den|van de|ter|ten|ap|ab|bin|ibn|d['’])[ ]?$/u;
 
-/** With the small word that the name begins with: "von Trott". */
+/** Moves the start of a name back over a leading particle: "von Trott". */
 function startOf(text: string, start: number): number {
   return start - (leading.exec(text.slice(Math.max(0, start - 8), start))?.[0].length ?? 0);
 }
