@@ -1,8 +1,8 @@
-// The vocabulary of the identifiers check: the 18 classes of 45 CFR 164.514(b)(2)(i), letters A to R, and what a finding is.
-// Ages above 89 belong to letter C; they are a class of their own here because they are generalised in another way.
-// A finding never holds the matched text: it may be counted and shown as offsets, and nothing else of it may be kept.
+// Defines the findings of the identifier check and their classes, which follow the 18 categories (A to R) of HIPAA Safe Harbor, 45 CFR
+// 164.514(b)(2)(i). Ages above 89 belong to category C but have their own class, because they are generalised differently from dates.
+// A finding never contains the matched text. It may be counted and shown as offsets, and nothing else about it may be stored.
 
-/** Goes into every report. Raise it whenever a detector or a gazetteer changes what is found. */
+/** The version recorded in every report. Increase it whenever a change to a detector or a gazetteer changes what is found. */
 export const identifierCheckVersion = '3.0.0';
 
 export const identifierClasses = [
@@ -29,7 +29,7 @@ export const identifierClasses = [
 
 export type IdentifierClass = (typeof identifierClasses)[number];
 
-/** The letter of 45 CFR 164.514(b)(2)(i) that a class stands for. */
+/** The category letter in 45 CFR 164.514(b)(2)(i) for each class. */
 export const safeHarborLetters: Readonly<Record<IdentifierClass, string>> = {
   name: 'A',
   place: 'B',
@@ -54,10 +54,10 @@ export const safeHarborLetters: Readonly<Record<IdentifierClass, string>> = {
 
 export type Finding = {
   readonly class: IdentifierClass;
-  /** Offsets in UTF-16 units, the end exclusive. */
+  /** `start` and `end` are offsets in UTF-16 code units; `end` is exclusive. */
   readonly start: number;
   readonly end: number;
-  /** How sure the detector is, in (0, 1]; not a probability. */
+  /** The detector's confidence, in (0, 1]. It is not a probability. */
   readonly confidence: number;
   readonly detector: string;
 };

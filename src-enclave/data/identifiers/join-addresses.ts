@@ -1,5 +1,5 @@
-// Makes a place whole: the article before a town ("Las Palmas"), the flat before a house ("2/3, 118 Crow Road"),
-// what tells the door behind a street ("bloque 7, 2º C", "km 4", "London N22"), and the postcode, town and province that go with it.
+// Extends findings of places to the whole address: the article before a town ("Las Palmas"), the flat before a house number ("2/3, 118 Crow
+// Road"), details after a street ("bloque 7, 2º C", "km 4", "London N22"), and the postcode, town and province.
 
 import { nameWord, particles } from './detectors/proper-names.ts';
 import { listsOf } from './detectors/tagged.ts';
@@ -8,12 +8,12 @@ import type { Finding } from './identifier-class.ts';
 import { inList } from './tagger/lexicon.ts';
 
 const article = /(?<!\p{L})(?:(?:L[eao]s?|El|(?<=[\d,.] )A) |(?<![\d.,])\d{5}(?:[,.]? |-| - )(?:L[eao]s? |El |A )?)$/u;
-/** "La clínica", "Le CHU": an article of the sentence. */
+/** Matches places whose preceding article belongs to the sentence rather than the name: "La clínica", "Le CHU". */
 const afterSentenceArticle =
   /^(?:(?:CH[UR]?|Hospital|Hôpital|Clini\p{L}+|Clíni\p{L}+|Centre|Centro|Résidence|Residencia)(?!\p{L})|\p{Ll})/u;
-/** Before a number: "2/3, 118 Crow Road", "BP 40, 97351 Matoury". */
+/** Matches a flat or a post box before a house number or a postcode: "2/3, 118 Crow Road", "BP 40, 97351 Matoury". */
 const flatBefore = /(?<=(?:^|[\n,.:;(]|\s\s)\s{0,3})(?:\d{1,3}(?:\/\d{1,3}){1,2}|(?:BP|CS) \d{1,5}), $/u;
-/** Before a street's name with its town: "31a Upper Tollington Park, London". */
+/** Matches a house number before a street name and its town: "31a Upper Tollington Park, London". */
 const houseBefore =
   /(?<=(?:^|[\n,:;(]|\s\s|c\/o|at)\s{0,3})\d{1,4}[a-z]? (?:(?:Upper|Lower|Great|Little|Old|New|North|South|East|West) )?$/u;
 
@@ -22,7 +22,10 @@ const doorWords =
 const door = String.raw`(?:${doorWords})\.? ?(?:n\.?[º°] ?)?(?:\d{1,4}(?:[.,]\d{1,3})?(?:[.-]?[A-Z](?!\p{L})|[ºª])?|[A-Z](?!\p{L}))(?![\p{L}\d%])`;
 const floor = String.raw`\d{1,2}\.? ?(?:[ºª°]|er|e|ème|st|nd|rd|th|\.)(?: (?:[A-Z](?!\p{L})|(?:izq|dcha|izda|dch)(?!\p{L})\.?|piso|planta|étage|floor|Stock|OG|links|rechts))+`;
 const doorBehind = new RegExp(`^(?:,? (?:${door}|${floor}|s/n(?!\\p{L})))+`, 'u');
-/** Behind a street any short number or letter tells the door, unless a sentence goes on with it: "5-7, 2º dcha", "87. 9F". */
+/**
+ * With `figures`, matches door details. After a street, any short number or letter counts as one unless a sentence continues from it: "5-7,
+ * 2º dcha", "87. 9F".
+ */
 const side = String.raw`(?:[Ii]zq(?:da|uierda)?|[Ii]z(?:da)?|[Dd]cha?|[Dd]erecha|[Dd]er|[Bb]ajo|[Pp]iso|sn|[Ss]\/[Nn](?:\.?º)?)(?![\p{L}\d])`;
 const figures = String.raw`(?:(?:[Nn](?:\.? ?[º°]|o)\.?|P) ?)?\d{1,4}(?!\d|[./:]\d{1,2}[./]|:\d)(?:\.? ?[ºª°]|\.?o(?!\p{Ll}{2}))?\p{L}?(?![\p{L}\d%])`;
 const doorOfStreet = new RegExp(
@@ -36,16 +39,16 @@ const townBehind = new RegExp(
   'u',
 );
 
-/** "London N22", "Dublin 8", "Paris 15e", "Wien 9". */
+/** Matches a city district: "London N22", "Dublin 8", "Paris 15e", "Wien 9". */
 const district =
   / (?:(?<=London )(?:[NEW]|NW|S[EW]|[EW]C)\d{1,2}[A-Z]?|(?<=(?:Dublin|Wien) )\d{1,2}W?|(?<=(?:Paris|Lyon|Marseille) )\d{1,2} ?(?:er?|ème))(?=\s*(?:[,.;)\n]|$))/uy;
-/** "Main Street / Skibbereen / Co. Cork": a line or a part between a street and what ends the address. */
+/** Matches an address line between the street and the end of the address, such as the town in "Main Street / Skibbereen / Co. Cork". */
 const between = /^(?:,? ?\n|, )\p{Lu}[\p{L}'’-]+(?:[ -]\p{L}[\p{L}'’-]+){0,2}(?:,? ?\n|, ?| )$/u;
 const streets = new Set(['address by label', 'street', 'Straße', 'rue', 'calle', 'flat', 'house before a town']);
 const addressEnds = new Set(['county', 'postcode', 'zip code', 'postcode and town']);
 const [longestBefore, longestBehind] = [16, 90];
 
-/** @param findings In order, none overlapping; so are those that it gives. */
+/** Extends and merges the findings of places. Both the input and the result are in order and do not overlap. */
 export function joinAddresses(text: string, findings: readonly Finding[]): readonly Finding[] {
   const joined: Finding[] = [];
   for (const [index, finding] of findings.entries()) {
@@ -78,7 +81,7 @@ function lengthBehind(text: string, { end, detector }: Finding, to: number): num
   district.lastIndex = end;
   const isStreet = streets.has(detector);
   const doors = isStreet && detector !== 'street' && detector !== 'Straße' ? doorOfStreet : doorBehind;
-  // What follows a part tells whether it is one.
+  // Looks slightly past the limit, because the text after a part decides whether it belongs to the address.
   const behind = text.slice(end, to === end + longestBehind ? to + 12 : to);
   let length = (district.exec(text)?.[0] ?? doors.exec(behind)?.[0] ?? '').length;
   let isAddress = isStreet || addressEnds.has(detector);
@@ -92,7 +95,10 @@ function lengthBehind(text: string, { end, detector }: Finding, to: number): num
   return end + length > to ? 0 : length;
 }
 
-/** A town or a region in an address; behind a town alone, the region that it lies in: "Houston, Texas". A country stays. */
+/**
+ * Returns the length of the town or region that continues an address, or 0. After a town alone, only its region counts: "Houston, Texas". A
+ * country is never included.
+ */
 function townLength(behind: string, isAddress: boolean): number {
   const [found = '', name = ''] = townBehind.exec(behind) ?? [];
   const key = name.toLowerCase().replace(/^(?:a|la|el) /u, '');

@@ -1,5 +1,5 @@
-// Makes one name of what was found of it in parts: the initials before a surname ("K. Bhardwaj") and the small words between
-// two parts ("Adelaida de Nava") say who somebody is as well.
+// Merges the parts of a name into one finding. Initials before a surname ("K. Bhardwaj") and particles between two parts ("Adelaida de
+// Nava") are included, because they also help to identify a person.
 
 import type { Finding } from './identifier-class.ts';
 
@@ -7,13 +7,13 @@ const initials = /(?<![\p{L}\p{N}.])(?:\p{Lu}h?\.[ -]?){1,3}$/u;
 const farthest = 12;
 const smallWords =
   /^ (?:(?:von|van|vom|de|du|des|del|der|den|da|di|do|dos|du|ten|ter|zu|zum|bin|bint|ibn|al|el|la|le|af|av|ap|ní|mac|san|y|e|i) ){1,3}$|^ d['’]$|^-$/iu;
-/** "Fergal Mac an Bhaird", not "Brief von Klein an Weber". */
+/** Matches "an" inside an Irish name ("Fergal Mac an Bhaird"), but not the German preposition ("Brief von Klein an Weber"). */
 const irish = /(?<!\p{L})(?:Mac|Mag|Nic|Mhic) an $/u;
 
-/** "Beddoes, F.", "John D." and 'Clovis "Tee-Boy"'. */
+/** Matches an initial or a nickname after a name: "Beddoes, F.", "John D.", 'Clovis "Tee-Boy"'. */
 const behind = /^(?:, ?\p{Lu}\.(?=[\s,;:)]|$)| \p{Lu}\.(?=[,;)?]| \p{Ll})| ["“„«]\p{Lu}[\p{L}'’ -]{1,20}["”“»])/u;
 
-/** @param findings In order, none overlapping; so are those that it gives. */
+/** Extends and merges the findings of names. Both the input and the result are in order and do not overlap. */
 export function joinNames(text: string, findings: readonly Finding[]): readonly Finding[] {
   const joined: Finding[] = [];
   for (const [index, finding] of findings.entries()) {
@@ -24,7 +24,7 @@ export function joinNames(text: string, findings: readonly Finding[]): readonly 
       gap.length < farthest &&
       (gap === ' ' || smallWords.test(gap) || irish.test(text.slice(Math.max(0, last.end - 5), finding.start)));
     if (finding.class !== 'name') {
-      // "Adelaida de Nava": the small words are no part of the place.
+      // If the last part was found as a place ("Adelaida de Nava"), the particles go to the name.
       if (isNext && gap !== ' ' && finding.class === 'place')
         joined[joined.length - 1] = { ...last, end: finding.start };
       joined.push(finding);

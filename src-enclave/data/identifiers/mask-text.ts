@@ -1,5 +1,5 @@
-// Writes a text with its findings masked or generalised. A mask names the class, and tells nothing of the length of what it hides.
-// Masking what is masked changes nothing.
+// Redacts or generalises the findings in a text. A placeholder names the identifier's class; in the `words` style it does not reveal the
+// length of what it replaces, whereas the `padded` style preserves that length. Existing placeholders are left unchanged.
 
 import type { MaskAction, MaskStyle } from '../../protocol/datasets/masking.ts';
 import type { Edit } from '../../protocol/tasks/spans/offsets.ts';
@@ -7,7 +7,10 @@ import { identifierClasses, type Finding, type IdentifierClass } from './identif
 
 type MaskPolicy = Readonly<Record<string, MaskAction>>;
 
-/** Dates and ages generalised, everything else masked: what Safe Harbor leaves. A class that a policy does not name is masked. */
+/**
+ * Generalises dates and ages and redacts everything else, which leaves what HIPAA Safe Harbor allows. A class that a policy does not list
+ * is redacted.
+ */
 export const defaultMaskPolicy: MaskPolicy = { date: 'generalise', age: 'generalise' };
 
 type DecidedFinding = Finding & { readonly action?: MaskAction };
@@ -15,7 +18,7 @@ type DecidedFinding = Finding & { readonly action?: MaskAction };
 const wordOf = (name: IdentifierClass): string =>
   name === 'other-code' ? 'CODE' : name.toUpperCase().replace('-', ' ');
 
-/** What this file writes in brackets, in either style. */
+/** Matches the bracketed placeholders of both styles. */
 export const maskPattern = new RegExp(
   String.raw`\[(?:(?:${identifierClasses.map(wordOf).join('|')})(?: \d{2,4}\+?)?|[a-z-]*_+(?:\d{2,4}_)?|\d{2,4}_|)\]`,
   'gu',
@@ -23,8 +26,8 @@ export const maskPattern = new RegExp(
 const isMask = new RegExp(String.raw`^(?:_|90\+_*|${maskPattern.source})$`, 'u');
 
 /**
- * What stands between the findings and what stands for each, in turns: part `2 * n + 1` is finding `n`. Throws RangeError when
- * findings overlap, are out of order or lie outside the text: they belong to another text then.
+ * Returns the unchanged text and the replacements in alternation: part `2 * n + 1` replaces finding `n`.
+ * @throws RangeError if the findings overlap, are out of order or lie outside the text, which means that they belong to another text.
  */
 export function maskedParts(
   text: string,
@@ -48,12 +51,12 @@ export function maskedParts(
   return parts;
 }
 
-/** Equals `text` outside the findings. Throws as `maskedParts`. */
+/** Returns the redacted text, which is unchanged outside the findings. Throws like `maskedParts`. */
 export const maskText = (...given: Parameters<typeof maskedParts>): string => maskedParts(...given).join('');
 
 export type Masked = { readonly text: string; readonly edits: readonly Edit[] };
 
-/** The same, with what was changed: for offsets that count the text's characters. */
+/** Like `maskText`, but also returns the edits, so that character offsets into the text can be adjusted. */
 export function maskWithEdits(...given: Parameters<typeof maskedParts>): Masked {
   const [[text, findings], parts] = [given, maskedParts(...given)];
   const edits = findings.flatMap(({ start, end }, index) => {
@@ -74,14 +77,17 @@ const masks: Readonly<Record<MaskStyle, (found: string, name: IdentifierClass, i
   },
 };
 
-/** The year as it is written: four digits anywhere, else two digits at the end behind a separator. */
+/** Returns the year of a date as written: four digits anywhere, or else two digits at the end after a separator. Empty if there is none. */
 function yearOf(date: string): string {
   const long = /(?<!\d)(?:1[89]|2[01])\d{2}(?!\d)|^(?:19|20)\d{2}(?=\d{4})/u.exec(date);
   if (long !== null) return long[0];
   return /(?:\d[./-]\s?|['’])(\d{2})$/u.exec(date)?.[1] ?? '';
 }
 
-/** `[`, a word, underscores, a year, `_]`: exactly `length` units; the word goes first when room is short, then the year. */
+/**
+ * Builds a placeholder of exactly `length` code units from `[`, the word, underscores, the year and `_]`. If space is short, the word is
+ * cut first and then the year is dropped.
+ */
 function padded(word: string, year: string, length: number): string {
   if (length === 1) return '_';
   const room = length - 2;

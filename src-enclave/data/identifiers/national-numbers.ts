@@ -1,5 +1,5 @@
-// National numbers whose check digits stdnum knows. Each comes from a file of its own: the package's front door loads those of
-// ninety countries, which took a sixth of the start of every process that reads data.
+// Validates national ID numbers with stdnum. Each validator is imported from its own file, because the package's entry point loads ninety
+// countries, which took a sixth of the start-up time of every process that reads data.
 
 import * as nationalRegister from 'stdnum/lib/cjs/be/nn.js';
 import * as insurance from 'stdnum/lib/cjs/ca/sin.js';

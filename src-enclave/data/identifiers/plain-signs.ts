@@ -1,5 +1,5 @@
-// A text as the eye reads it, for the detectors: without signs that are not seen (soft hyphens, joiners, marks of direction), with
-// one kind of blank, hyphen, apostrophe and line end, with accents on their letters, and with ligatures and wide figures spelt out.
+// Normalises a text for the detectors. It removes invisible characters (soft hyphens, joiners, direction marks), unifies spaces, hyphens,
+// apostrophes and line endings, composes accents, and expands ligatures and full-width characters.
 
 import type { Finding } from './identifier-class.ts';
 import { maskPattern } from './mask-text.ts';
@@ -8,7 +8,7 @@ const unseen = String.raw`\u00ad\u200b-\u200f\u202a-\u202e\u2060-\u2069\ufeff`;
 const blanks = String.raw`\u00a0\u2000-\u200a\u202f\u205f`;
 const hyphens = String.raw`\u2010-\u2013\u2212`;
 const apostrophes = String.raw`\u00b4\u02bc\u2018`;
-/** What Unicode's NFKC spells out: ligatures, and the wide figures, letters and `-./@` of East Asian keyboards. */
+/** The characters to normalise with NFKC: ligatures, and the full-width digits, letters and `-./@` of East Asian keyboards. */
 const wide = String.raw`\ufb00-\ufb06\uff0d-\uff19\uff20-\uff3a\uff41-\uff5a`;
 const odd = new RegExp(String.raw`[\u0300-\u036f]+|[\r${unseen}${blanks}${hyphens}${apostrophes}${wide}]`, 'g');
 const [isUnseen, isBlank, isHyphen, isApostrophe] = [
@@ -20,7 +20,7 @@ const [isUnseen, isBlank, isHyphen, isApostrophe] = [
 
 function plainOf(sign: string, text: string, index: number): string {
   if (sign === '\r') return text[index + 1] === '\n' ? '' : '\n';
-  // A dash joins figures as a hyphen does; between words it parts them.
+  // An en dash between digits acts as a hyphen. Between words it is a separator and is kept.
   if (sign === '–') return /\d–\d/u.test(text.slice(index - 1, index + 2)) ? '-' : sign;
   if (isUnseen.test(sign)) return '';
   return isBlank.test(sign) ? ' ' : isHyphen.test(sign) ? '-' : isApostrophe.test(sign) ? "'" : sign.normalize('NFKC');
@@ -28,16 +28,16 @@ function plainOf(sign: string, text: string, index: number): string {
 
 type PlainText = {
   readonly text: string;
-  /** What was found in `text`, at its places in the text that was given. */
+  /** Maps findings in the normalised `text` back to offsets in the original text. */
   readonly inGiven: (findings: readonly Finding[]) => readonly Finding[];
 };
 
 export function plainText(given: string): PlainText {
-  // The words of a mask are no label and no name.
+  // Blanks out existing placeholders, so that their words are not taken for labels or names.
   const source = given.includes(']')
     ? given.replaceAll(maskPattern, (mask) => `[${'_'.repeat(mask.length - 2)}]`)
     : given;
-  /** Behind each change of length: the offset here, and in the text that was given. */
+  /** For each change of length, the offsets just after it in the normalised and the original text. */
   const shifts: (readonly [number, number])[] = [];
   let [text, read] = ['', 0];
   odd.lastIndex = 0;
@@ -59,7 +59,7 @@ function shifted(findings: readonly Finding[], shifts: readonly (readonly [numbe
   const origin = (offset: number): number => {
     while ((shifts[next]?.[0] ?? Infinity) <= offset) next++;
     const [at, from] = shifts[next - 1] ?? [0, 0];
-    // Inside a ligature.
+    // Clamps an offset that falls inside an expanded ligature.
     return Math.min(from + offset - at, shifts[next]?.[1] ?? Infinity);
   };
   return findings.flatMap((finding) => {

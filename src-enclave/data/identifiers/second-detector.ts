@@ -1,5 +1,5 @@
-// A language model as second detector: what it says of words, as findings. The lists take out again what they know to be a disease, a
-// drug or an ordinary word: models for names take many an eponym for a person.
+// Adds the word labels of a language model to the findings of the rules. Names and places from a published model are dropped if the word
+// lists know them as a disease, a drug or an ordinary word, because such models often mistake eponyms for people.
 
 import { withinTurns } from '../conversation.ts';
 import type { Finding, IdentifierClass } from './identifier-class.ts';
@@ -8,12 +8,15 @@ import { listsOf } from './detectors/tagged.ts';
 import { settleOverlaps } from './settle-overlaps.ts';
 import { isRegion } from './gazetteer/regions.ts';
 
-/** Words of a text with the labels that the model gave, such as B-PER; in order. */
+/** The words of a text, in order, with the labels that the model predicted, such as B-PER. */
 type WordLabels = readonly {
   readonly start: number;
   readonly end: number;
   readonly label: string;
-  /** By a model that was taught what to mask: all that it marks counts, whatever the lists and the name of its label say. */
+  /**
+   * True if the model was trained on what to redact. Everything that it marks then counts, regardless of the word lists and of the label's
+   * name.
+   */
   readonly isTaught?: boolean;
 }[];
 
@@ -22,7 +25,7 @@ export type SecondDetector = {
   readonly close: () => Promise<void>;
 };
 
-/** Of the names that published models have for their labels, CoNLL-2003's and those of de-identification (i2b2) among them. */
+/** Maps the label names of published models to identifier classes, including those of CoNLL-2003 and of the i2b2 de-identification task. */
 const classes: readonly (readonly [RegExp, IdentifierClass])[] = [
   [/PER|PATIENT|STAFF|DOCTOR|NAME|HCW/u, 'name'],
   [/LOC|GPE|HOSP|CITY|STREET|ADDRESS|ZIP|PATORG/u, 'place'],
@@ -32,7 +35,7 @@ const classes: readonly (readonly [RegExp, IdentifierClass])[] = [
   [/(?:^|-)(?:ID|IDNUM|MEDICALRECORD)$/u, 'other-code'],
 ];
 
-/** What hospitals call their own labels: in English, German, Spanish (MEDDOCAN) and French. */
+/** Maps the label names that hospitals use for their own models, in English, German, Spanish (MEDDOCAN) and French. */
 const taughtClasses: typeof classes = [
   [/MAIL|CORREO|COURRIEL/u, 'email'],
   [/PHON|TELEF/u, 'phone'],
@@ -53,7 +56,7 @@ function classOf(label: string, isTaught: boolean): IdentifierClass | undefined 
   return (isTaught ? taughtClasses : classes).find(([pattern]) => pattern.test(name.toUpperCase()))?.[1];
 }
 
-/** Of a label that a model was taught. */
+/** True if the label of a hospital's own model corresponds to an identifier class. */
 export const namesIdentifiers = (label: string): boolean => classOf(label, true) !== undefined;
 
 export function withLabels(text: string, found: readonly Finding[], labels: WordLabels): readonly Finding[] {
@@ -70,7 +73,7 @@ export function withLabels(text: string, found: readonly Finding[], labels: Word
     else more.push({ class: identifierClass, start, end, confidence: 0.4, detector: 'language model' });
   }
   const added = more.filter((finding) => /\p{L}{2}|\d/u.test(text.slice(finding.start, finding.end)));
-  // Below every rule: a model only adds.
+  // The model's findings have a lower confidence than any rule's, so they only add to what the rules found.
   return added.length === 0 ? found : withinTurns(text, settleOverlaps(text, [...found, ...added]));
 }
 

@@ -1,5 +1,5 @@
-// Where detectors disagree about a stretch, the surest keeps it whole; what the others covered beside it stays covered, so
-// that settling never uncovers a character. What was masked before is no candidate again.
+// Resolves overlapping findings. The most confident one is kept whole and the others keep their remaining parts, so no letter or digit that
+// was covered is exposed. Existing placeholders are excluded from all findings.
 
 import type { Finding } from './identifier-class.ts';
 import { maskPattern } from './mask-text.ts';
@@ -61,7 +61,7 @@ function freePieces(candidate: Span, taken: readonly Span[]): Span[] {
   return pieces;
 }
 
-/** A piece that was cut loses the blanks and signs at its cut ends; one without a letter or digit is nothing. */
+/** Trims spaces and punctuation from the cut ends of a piece. Null if no letter or digit remains. */
 function trim(text: string, finding: Finding, isCutBefore: boolean, isCutAfter: boolean): Finding | null {
   if (!isCutBefore && !isCutAfter) return finding;
   let { start, end } = finding;

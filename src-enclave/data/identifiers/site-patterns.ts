@@ -1,6 +1,5 @@
-// A hospital's own patterns. They run on RE2 (re2js), which is linear in the text whatever the pattern says: no back-references,
-// no look-around, nothing that could run for minutes on one line. A pattern is refused when it is too long, too large when
-// compiled, or matches the empty text.
+// Compiles a hospital's own identifier patterns. They run on RE2 (re2js), which has no back-references or look-around and takes linear time
+// for any pattern. A pattern is refused if it is too long, compiles to too large a program, or matches the empty text.
 
 import { RE2JS } from 're2js';
 
@@ -8,9 +7,9 @@ import { Failure } from '../../base/failure.ts';
 import type { Finding, IdentifierClass } from './identifier-class.ts';
 
 type SitePatternSource = {
-  /** Shown in reports; never a value of a patient. */
+  /** The pattern's name. It is shown in reports, so it must not contain patient data. */
   readonly name: string;
-  /** In RE2's syntax: `NGH-\d{7}`. */
+  /** The pattern in RE2 syntax, such as `NGH-\d{7}`. */
   readonly pattern: string;
   readonly class: IdentifierClass;
 };
@@ -21,7 +20,7 @@ const longestPattern = 500;
 const largestProgram = 2000;
 const mostFindings = 100_000;
 
-/** Throws Failure `option-invalid` with the reason in words. */
+/** @throws Failure option-invalid, with a message that says why the pattern is refused. */
 export function compileSitePattern(source: SitePatternSource): SitePattern {
   const refused = (reason: string, cause?: unknown): Failure =>
     new Failure('option-invalid', `The pattern "${source.name}" ${reason}`, { cause });

@@ -1,6 +1,6 @@
-// Reads a text once, character by character, and notes the few places where an identifier can begin: words with a capital,
-// months and streets, numbers, and stretches that look like an address. Detectors look there and nowhere else, so that plain
-// text costs little. Linear in the text.
+// Scans a text in linear time and indexes the few positions where an identifier can begin: capitalised words, keywords such as months and
+// street types, numbers, and possible e-mail or web addresses. Detectors mostly look only at these positions, so ordinary text is cheap to
+// check.
 
 import { allUnits } from './all-units.ts';
 import { dictatedDays } from './detectors/dictated.ts';
@@ -9,47 +9,47 @@ import type { Finding, IdentifierClass } from './identifier-class.ts';
 
 export type Subject = {
   readonly text: string;
-  /** Words that begin with a capital, in order. */
+  /** The capitalised words, in order. */
   readonly words: readonly Word[];
-  /** Months, days in words, days of the week, kinds of French streets and of hospitals, whatever their case. */
+  /** The keywords, in any case: months, weekdays, holidays, spelled-out days, French and Spanish street types, and words for hospitals. */
   readonly keywords: readonly Stretch[];
   readonly numbers: readonly NumberStart[];
-  /** Stretches without blanks in which an `@`, a colon or a dot joins what stands beside it. */
+  /** Possible e-mail, web or IP addresses: runs of text without spaces that have an `@`, a colon or a dot inside. */
   readonly addresses: readonly Stretch[];
   readonly hasHan: boolean;
-  /** Told by its small words: 1 English, 2 German, 3 French, 4 Spanish; 0 by none. */
+  /** The language, guessed from function words: 1 English, 2 German, 3 French, 4 Spanish, or 0 if unknown. */
   readonly language: 0 | 1 | 2 | 3 | 4;
-  /** What the words before an offset say of it, as far as it was asked; kept by ./detectors/labels.ts. */
+  /** A cache of the label before each offset that has been examined. It is maintained by ./detectors/labels.ts. */
   readonly labels: Map<number, IdentifierClass | null>;
 };
 
-/** A detector adds what it found; overlaps are settled afterwards. */
+/** A detector reports its findings through `add`. Overlaps are resolved afterwards. */
 export type Detector = (subject: Subject, add: (finding: Finding) => void) => void;
 
 type Stretch = { readonly text: string; readonly start: number };
 
 export type Word = Stretch & {
-  /** Lower case, without a possessive. */
+  /** The word in lower case, without a possessive 's. */
   readonly key: string;
-  /** Before a possessive 's. */
+  /** The end offset, excluding a possessive 's. */
   readonly end: number;
   readonly isInitial: boolean;
   readonly isUpper: boolean;
-  /** The word before, lower case, with one to three blanks, commas, dots or colons between; else ''. */
+  /** The previous word in lower case, if only one to three spaces, commas, dots or colons separate the two. Otherwise empty. */
   readonly before: string;
 };
 
 export type NumberStart = {
   readonly start: number;
-  /** How many may belong to the number or code that begins here: no fewer than do. */
+  /** An upper bound on the number of digits in the number or code that starts here. */
   digits: number;
-  /** Figures in a row from here on; 0 where it begins with another sign. */
+  /** The number of consecutive digits at `start`; 0 if another character comes first. */
   readonly run: number;
-  /** The unit behind them. */
+  /** The UTF-16 code unit after those digits. */
   readonly next: number;
 };
 
-/** French and Spanish ones: the word comes first, and often without a capital. */
+/** French and Spanish street types. They precede the street's name and are often not capitalised. */
 export const streetWords: ReadonlySet<string> = new Set(
   'rue avenue av boulevard bd place chemin allée impasse quai route cours square passage résidence lotissement faubourg venelle ruelle sentier calle avda avenida plaza pza paseo camino carretera ctra ronda travesía urbanización barrio carrera callejón jirón rúa carrer avinguda ronda glorieta cuesta pasaje colonia rambla hameau lieu domaine esplanade montée traverse chaussée sente sentier digue drève parvis bourg jr psje cité clos cour quartier muelle urb paraje rua carr pº bulevar passeig plaça travesera travessera'.split(
     ' ',
@@ -71,7 +71,7 @@ const keywords = new Set([
 
 const [letter, capital, accent, digit, blank, han, sign] = [1, 2, 4, 8, 16, 32, 64];
 
-/** What each UTF-16 unit is; surrogates are nothing. */
+/** The character class bits of each UTF-16 code unit. Surrogates have none. */
 const kinds = new Uint8Array(65_536);
 for (const [pattern, kind] of [
   [/\p{L}+/gu, letter],
@@ -85,11 +85,14 @@ for (const [pattern, kind] of [
   for (const { 0: found, index } of allUnits.matchAll(pattern))
     for (let unit = index; unit < index + found.length; unit++) kinds[unit] = (kinds[unit] ?? 0) | kind;
 
-/** 0 outside the text: an index of NaN would make every later look slow. */
+/** Returns 0 outside the text. Indexing `kinds` with NaN there would make every later lookup slow. */
 const kindAt = (text: string, index: number): number =>
   index >= 0 && index < text.length ? (kinds[text.charCodeAt(index)] ?? 0) : 0;
 
-/** For the words that are looked for: all others are left by one look at a number. 1: a keyword; 2 to 16: of a language. */
+/**
+ * Flags indexed by a word's hash, so that one lookup rejects most words. Bit value 1 marks a keyword; 2, 4, 8 and 16 mark the function
+ * words of the four languages.
+ */
 const hashes = new Uint8Array(65_536);
 const hashStep = (hash: number, unit: number): number => (hash * 31 + (unit | 32)) & 0xffff;
 const mark = (word: string, bit: number): void => {
@@ -114,7 +117,7 @@ function wordsOf(text: string): Pick<Subject, 'words' | 'keywords' | 'language'>
   const words: Word[] = [];
   const found: Stretch[] = [];
   let [previousStart, previousEnd] = [0, 0];
-  /** Of the word with a capital that is being read, which may go on behind an apostrophe or a hyphen. */
+  /** The capitalised word being read, which may continue after an apostrophe or a hyphen. */
   let [wordStart, wordEnd, before] = [-1, -1, ''];
   const close = (): void => {
     if (wordStart >= 0 && !isNumberSign(text, wordStart)) words.push(wordAt(text, wordStart, wordEnd, before));
@@ -154,11 +157,11 @@ function mostVotes(votes: readonly number[]): Subject['language'] {
   return most === 0 ? 0 : (numbers[votes.indexOf(most)] ?? 0);
 }
 
-/** "Nº", "N.º", "NºCol". */
+/** True for the number sign in "Nº", "N.º" or "NºCol". */
 const isNumberSign = (text: string, start: number): boolean =>
   text[start] === 'N' && /^\.?[º°]/u.test(text.slice(start + 1, start + 3));
 
-/** An apostrophe or a hyphen. */
+/** True for an apostrophe or a hyphen. */
 const isJoint = (unit: number): boolean => unit === 0x27 || unit === 0x2019 || unit === 0x2d;
 
 function canBegin(text: string, start: number): boolean {
@@ -166,7 +169,7 @@ function canBegin(text: string, start: number): boolean {
   return previous !== '@' && previous !== '_' && (kindAt(text, start - 1) & digit) === 0;
 }
 
-/** Whether one to three blanks, commas, dots or colons are all that stands between. */
+/** True if the gap consists of at most three spaces, commas, dots or colons. */
 function isBeside(text: string, from: number, to: number): boolean {
   if (to - from > 3 || from === 0) return false;
   for (let index = from; index < to; index++)
@@ -190,14 +193,17 @@ function wordAt(text: string, start: number, end: number, before: string): Word 
   };
 }
 
-/** A word in capitals up to this long may be a part of a number: "GB29 NWBK 6016", "HD AB 123". */
+/** The maximum length of an upper-case word that can be part of a number: "GB29 NWBK 6016", "HD AB 123". */
 const longestPart = 6;
 
 function stretchesOf(text: string): Pick<Subject, 'numbers' | 'addresses' | 'hasHan'> {
   const numbers: NumberStart[] = [];
   const addresses: Stretch[] = [];
   let hasHan = false;
-  /** Numbers from `run` on may belong together; until the run ends they hold how many digits were read before them. */
+  /**
+   * The entries of `numbers` from index `run` onwards may form one number. Until that run ends, their `digits` holds the count of digits
+   * before them.
+   */
   let [run, digits] = [0, 0];
   let [numberStart, digitsBefore, hasLetter, hasLower] = [0, 0, false, false];
   let [addressStart, isAddress] = [0, false];
@@ -262,13 +268,13 @@ function numberAt(text: string, start: number, digits: number): NumberStart {
   return { start, digits, run: end - start, next: end < text.length ? text.charCodeAt(end) : 0 };
 }
 
-/** With the numbers that may be meant: a look at each costs less than trying patterns on it. */
+/** Returns the subject with only the numbers that pass the filter, which is cheaper than trying patterns on all of them. */
 export const withNumbers = (subject: Subject, isMeant: (number: NumberStart) => boolean): Subject => ({
   ...subject,
   numbers: subject.numbers.filter(isMeant),
 });
 
-/** Every match of a sticky pattern where a number can begin that has at least so many digits. */
+/** Tries a sticky pattern at the start of each number that has at least `fewestDigits` digits, and calls `visit` for each match. */
 export function matchAtNumbers(
   { text, numbers }: Subject,
   fewestDigits: number,
@@ -286,7 +292,7 @@ export function matchAtNumbers(
   }
 }
 
-/** What `matchAll` gives, without the copy of the pattern that it makes each time. The pattern is global. */
+/** Returns all matches like `matchAll`, but without copying the pattern on every call. The pattern must be global. */
 export function matchesOf(pattern: RegExp, text: string): readonly RegExpExecArray[] {
   pattern.lastIndex = 0;
   let match = pattern.exec(text);

@@ -1,6 +1,6 @@
-// Which rows are kept and on which side of the split each one stands: repeats are kept once, a person stands on one side, and
-// where that is asked for so do rows that nearly say the same. Counts the pairs that stand on two sides all the same. Millions of
-// rows are known by their numbers in typed arrays only.
+// Decides which rows to keep and assigns them to the training, validation and test sets. Duplicates are kept once. In a split by ratio, all
+// rows of a person go to one set, and optionally so do near-duplicates; pairs that still end up in different sets are counted. To handle
+// millions of rows, it works only on row numbers in typed arrays.
 
 import type { Random } from '../../base/random.ts';
 import type { FixedSplit } from '../split.ts';
@@ -9,12 +9,12 @@ import { RowSorter } from './row-sorter.ts';
 import { signatureBins } from './text-signatures.ts';
 
 export const parts = ['train', 'validation', 'test'] as const;
-/** Of each row: 0 to 2 for a part, or `leftOut`. */
+/** The value in `place` for a row that is not kept. Other rows have their index into `parts`, 0 to 2. */
 export const leftOut = 255;
 
 export type Arrangement = {
   readonly place: Uint8Array;
-  /** How many different ones stand in each part and in all; null where no row names a person. */
+  /** The number of distinct people in each part and overall. Null if no row has a person ID. */
   readonly people: { readonly byPart: readonly number[]; readonly all: number } | null;
   readonly repeated: number;
   readonly dropped: number;
@@ -27,15 +27,15 @@ type ArrangeOptions = {
   readonly split:
     | { readonly kind: 'ratio'; readonly shares: readonly [number, number, number]; readonly random: Random }
     | FixedSplit;
-  /** Number in the source of each row of the index; for a split file. */
+  /** The source row number of each indexed row, used to apply a split file. */
   readonly sourceRows: ArrayLike<number>;
   readonly keepsTogether: boolean;
-  /** Each side gets the same share of every label; not for answers that are texts. */
+  /** Whether each label is split in the same proportions. This applies only to class labels. */
   readonly isStratified: boolean;
 };
 
 const nearBins = 7;
-/** In one bucket of alike rows each is compared with so many before it. */
+/** The maximum number of earlier rows that each row is compared with in a bucket of similar rows. */
 const mostCompared = 20;
 
 export function arrangeRows(index: RowIndex, options: ArrangeOptions): Arrangement {
@@ -96,7 +96,7 @@ function rowsWhere(place: Uint8Array, isWanted: (row: number) => boolean): Uint3
   return rows.subarray(0, count);
 }
 
-/** Same words and same answer: the first is kept. */
+/** Drops rows with the same text and label as an earlier row, and returns their number. */
 function dropRepeats(index: RowIndex, order: Uint32Array, place: Uint8Array): number {
   let repeated = 0;
   let labels = new Set<number>();
@@ -129,8 +129,8 @@ function forNeighbours(
 }
 
 /**
- * Rows that nearly say the same, found where two neighbouring bins of their signatures agree; those that say exactly the same are
- * no near pair. `isKnown`: other bins agree too, so that the pair came before.
+ * Calls `found` for pairs of near-duplicate rows, excluding exact duplicates. Candidates are rows whose signatures agree in a band of two
+ * adjacent bins. `isKnown` is true if the pair also agrees in an earlier band, and so has come up before.
  */
 function forNearPairs(
   index: RowIndex,
@@ -206,7 +206,7 @@ function placeByFile(split: FixedSplit, sourceRows: ArrayLike<number>, place: Ui
     if (place[row] !== leftOut) place[row] = partOf.get(sourceRows[row] ?? -1) ?? leftOut;
 }
 
-/** Whole groups, label by label, each to the part that is furthest behind its share; large groups first. */
+/** Assigns whole groups, largest first, each to the part that is furthest below its share of the group's label. */
 function placeByShare(
   index: RowIndex,
   groups: Groups,
@@ -215,7 +215,7 @@ function placeByShare(
   isStratified: boolean,
   { shares, random }: Extract<ArrangeOptions['split'], { kind: 'ratio' }>,
 ): void {
-  // The label of its first row stands for a group.
+  // A group takes the label of its first row.
   const labelOf = (group: number): number => (isStratified ? (index.label[group] ?? -1) : -1);
   const sizes = new Uint32Array(index.length);
   const totals = new Map<number, number>();
@@ -229,7 +229,7 @@ function placeByShare(
   shuffle(order, random);
   const given = new Map<number, number[]>();
   const rows = [...totals.values()].reduce((sum, count) => sum + count, 0);
-  /** Of all labels: where two parts are as far behind in one, the emptier gets the group, so that no part stays empty. */
+  /** The rows assigned to each part over all labels. They break ties in favour of the emptier part, so that no part stays empty. */
   const overall = [0, 0, 0];
   const lacking = (part: number): number => (shares[part] ?? 0) * rows - (overall[part] ?? 0);
   for (const group of sorter.sort(order, (one) => 0xffffffff - (sizes[one] ?? 0))) {
@@ -252,7 +252,7 @@ function placeByShare(
     if (place[row] !== leftOut) place[row] = place[groups.of(row)] ?? leftOut;
 }
 
-/** In place (Fisher-Yates). */
+/** Shuffles in place (Fisher-Yates). */
 function shuffle(rows: Uint32Array, random: Random): void {
   for (let last = rows.length - 1; last > 0; last--) {
     const other = random.integer(last + 1);
@@ -262,7 +262,7 @@ function shuffle(rows: Uint32Array, random: Random): void {
   }
 }
 
-/** Rows that stand together (disjoint sets, path halving), named by the first of them. */
+/** Groups of rows that must stay in the same part (union-find with path halving). A group is identified by its first row. */
 class Groups {
   readonly #parent: Uint32Array;
 

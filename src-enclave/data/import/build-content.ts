@@ -1,5 +1,6 @@
-// From staged rows and a steward's decisions to the content of a dataset: repeats and dropped rows left out, identifiers masked
-// at their old offsets, every row on its side of the split. Two passes over the staged rows, none over the source.
+// Builds a dataset's content from the staged rows and the data steward's decisions. It omits duplicates and dropped rows, redacts
+// identifiers at the offsets found earlier, and assigns each row to its part of the split. This takes two passes over the staged rows and
+// does not read the source again.
 
 import { canonicalJson } from '../../base/digest.ts';
 import { createRandom } from '../../base/random.ts';
@@ -33,7 +34,10 @@ type PlanOptions = {
   readonly onProgress?: ((rows: number) => void) | undefined;
 };
 
-/** Where each staged row goes. @throws Failure option-invalid, data-missing, data-invalid for a split file. */
+/**
+ * Decides for each staged row whether it is kept and in which part.
+ * @throws Failure option-invalid, data-missing or data-invalid if the split file cannot be used.
+ */
 export async function planContent(options: PlanOptions): Promise<ContentPlan> {
   const { staged, decisions, split, signal, onProgress } = options;
   const index = new RowIndex(options.rows);
@@ -53,7 +57,7 @@ export async function planContent(options: PlanOptions): Promise<ContentPlan> {
     index.add({
       signature: signatureOf(row.first, row.second),
       person: row.person,
-      // Other targets than classes are only asked whether they are the same.
+      // Targets other than classes are only compared for equality, so a hash is enough.
       label: isStratified ? labelOf(row.outcome) : textHash(row.outcome),
       isDropped: decisions.isDropped(row, singly),
     });
@@ -134,7 +138,7 @@ export async function writeContent(options: WriteOptions): Promise<WrittenConten
   });
 }
 
-/** The rows of a version on their way into the store, counted for its card. */
+/** Writes the rows of a dataset version to the content store and collects the statistics for its dataset card. */
 export class ContentWriter {
   readonly #lines: SealedLines;
   readonly #task: Task;
@@ -148,7 +152,7 @@ export class ContentWriter {
     this.#labels = new Map(labels.map((label) => [label, 0]));
   }
 
-  /** @param labels That the card names even where no row has them. */
+  /** @param labels Labels to list on the dataset card even if no row has them. */
   static async create(content: ContentStore, task: Task, labels: readonly string[] = []): Promise<ContentWriter> {
     return new ContentWriter(new SealedLines(await content.create()), task, labels);
   }
@@ -163,13 +167,13 @@ export class ContentWriter {
     this.#years = { from: Math.min(this.#years?.from ?? year, year), to: Math.max(this.#years?.to ?? year, year) };
   }
 
-  /** All that `addAll` adds, or nothing. */
+  /** Runs `addAll` and finishes the content. If anything fails, all rows written so far are discarded. */
   async whole(
     addAll: () => Promise<{ readonly people: number; readonly lengths: DatasetStatistics['lengths'] }>,
   ): Promise<WrittenContent> {
     try {
       const { people, lengths } = await addAll();
-      // By code unit: the same on every machine.
+      // Sorts by UTF-16 code unit, so that the order is the same on every machine.
       const names = [...this.#labels.keys()].toSorted((a, b) => (a < b ? -1 : 1));
       return {
         sealed: await this.#lines.finish(),

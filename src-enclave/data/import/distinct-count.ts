@@ -1,7 +1,7 @@
-// Counts different numbers among millions, exactly, in eight to sixteen bytes for each different one.
+// Counts the distinct values among millions of numbers exactly, using about eight to sixteen bytes for each distinct value.
 
 export class DistinctCount {
-  /** The first `#length`; sorted and each once up to the last settling. */
+  /** Only the first `#length` entries are in use. Those added before the last `#settle` are sorted and unique. */
   #numbers = new Float64Array(1024);
   #length = 0;
 

@@ -1,5 +1,6 @@
-// What becomes of each finding: as it was decided for it alone, else for its class, else masked. And the findings themselves for
-// a steward who looks at them one by one: the only place where words of a row are given out in clear.
+// Applies the data steward's decisions to findings. A decision on a single finding overrides the one for its class, and a finding with
+// neither is redacted. It also lists findings for individual review, which is the only place where the import shows a detected identifier
+// unredacted before a decision is made.
 
 import { throwIfCancelled } from '../../base/failure.ts';
 import type { DatasetRow, SinglyDecided } from '../../protocol/datasets/dataset.ts';
@@ -22,15 +23,15 @@ const longestFound = 200;
 export class FindingDecisions {
   readonly #classes: Answer['decisions'];
   readonly #singly: Answer['findings'];
-  /** Rows with a finding that was decided by itself: only theirs are named, which takes a hash of the text. */
+  /** The rows that have an individually decided finding. Finding IDs need a hash of the text, so they are computed only for these rows. */
   readonly #rows: ReadonlySet<string>;
   readonly #secret: Uint8Array;
   readonly #left: LeftWords;
   #maskedAgain = 0;
 
   /**
-   * @param secret The vault's subkey 'findings': without it nobody can try texts against an id.
-   * @param left What a steward saw in masked texts: masked wherever it stands.
+   * @param secret The vault's 'findings' subkey. Without it, nobody can test guessed texts against a finding ID.
+   * @param left Identifiers that the steward noticed in redacted texts. They are redacted wherever they occur.
    */
   constructor(
     answer: Pick<Answer, 'decisions' | 'findings'> | undefined,
@@ -44,7 +45,7 @@ export class FindingDecisions {
     this.#secret = secret;
   }
 
-  /** Whether the row is left out. What was decided for single findings is counted into `singly`. */
+  /** True if a finding in the row causes it to be dropped. Also adds the row's individual decisions to the counts in `singly`. */
   isDropped(row: StagedRow, singly: SinglyDecided): boolean {
     let isDropped = false;
     for (const field of fields.keys()) {
@@ -58,7 +59,7 @@ export class FindingDecisions {
     return isDropped;
   }
 
-  /** How many findings of each class were decided by themselves; of another text than they were seen in, none is. */
+  /** Counts the individually decided findings of each class. A decision does not count if the text has changed since it was made. */
   async singlyByClass(staged: Staged, signal?: AbortSignal): Promise<Readonly<Record<string, number>>> {
     const counts: Record<string, number> = {};
     const last = Math.max(-1, ...[...this.#rows].map(Number));
@@ -91,7 +92,7 @@ export class FindingDecisions {
     return maskText(text, this.#decided(row, field, text));
   }
 
-  /** A text as it is kept, and where it goes on behind each mask: there, and in the text that was read. */
+  /** Returns a field's text as it will be stored. `resumes` gives the offset after each finding, in that text and in the original. */
   shown(row: StagedRow, field: number): { readonly text: string; readonly resumes: [number, number][] } {
     const text = textOf(row, field);
     const findings = this.#decided(row, field, text);
@@ -116,7 +117,7 @@ export class FindingDecisions {
     return [...decided, ...again].toSorted((left, right) => left.start - right.start);
   }
 
-  /** How often what a steward saw was masked, in the rows that were masked so far. */
+  /** The number of times that an identifier noticed by the steward has been redacted so far. */
   get maskedAgain(): number {
     return this.#maskedAgain;
   }
@@ -125,7 +126,7 @@ export class FindingDecisions {
     return textHash(this.#secret, row, field);
   }
 
-  /** By the place of the finding; null where none of the row was decided by itself. */
+  /** Returns the individual decisions for a field, in the order of its findings. Null if the row has none. */
   #singlyOf(row: StagedRow, field: number): readonly (Decision | undefined)[] | null {
     if (!this.#rows.has(String(row.row))) return null;
     return this.#idsOf(row, field).map((id) => this.#singly[id]);
@@ -138,7 +139,9 @@ export class FindingDecisions {
     return found.map(([, start, end]) => `${row.row}.${field}.${start}-${end}.${text}`);
   }
 
-  /** The next findings of a class, each in clear, with every other around it masked. */
+  /**
+   * Returns the next page of findings, optionally of one class. Each is shown unredacted, with all other findings in its context redacted.
+   */
   async page(staged: Staged, { class: wanted, after, most }: FindingsRequest, signal?: AbortSignal) {
     const findings: FindingsPage['findings'] = [];
     const firstRow = after === null ? 0 : Number(after.slice(0, after.indexOf('.')));
@@ -146,7 +149,7 @@ export class FindingDecisions {
     for await (const row of readStaging(staged.path, staged.key)) {
       throwIfCancelled(signal);
       if (row.row < firstRow) continue;
-      // What was shown last is gone when the texts changed: the next row is the next one then.
+      // If the texts have changed, the ID in `after` no longer exists, and the page starts at the next row.
       isPast ||= row.row > firstRow;
       for (const [field, name] of fields.entries()) {
         const ids = this.#idsOf(row, field);
@@ -172,7 +175,10 @@ export class FindingDecisions {
   }
 }
 
-/** A row with a dropped finding is not kept at all: where it is shown, it is masked. */
+/**
+ * Converts a decision to a redaction action. A 'drop' removes the whole row from the dataset, and is redacted wherever the row is still
+ * shown.
+ */
 function actionOf(decision: Decision | undefined): MaskAction {
   return decision === undefined || decision === 'drop' ? 'mask' : decision;
 }

@@ -1,5 +1,5 @@
-// What a steward found left in masked texts: named by its place in a staged row, looked up there, and searched for in every text.
-// The words are held in memory while they are needed, and written nowhere.
+// Redacts identifiers that the detectors missed and a data steward noticed in redacted texts. Each is recorded by its position in a staged
+// row, looked up there, and then searched for in every text. The words are held in memory only while needed and are never written out.
 
 import type { Finding } from '../identifiers/identifier-class.ts';
 import { readStaging, textOf, textHash, type Staged } from './staging.ts';
@@ -13,7 +13,7 @@ export class LeftWords {
   constructor(words: readonly string[]) {
     const written = [...new Set(words.flatMap((word) => [word, word.toUpperCase()]))]
       .filter((word) => word.length > 1)
-      // The longest first: "Anna Berg" before "Anna".
+      // The longest words come first, so that "Anna Berg" matches before "Anna".
       .sort((left, right) => right.length - left.length);
     this.#pattern =
       written.length === 0
@@ -22,7 +22,8 @@ export class LeftWords {
   }
 
   /**
-   * @param ids `answers.identifiers.sample.left`. Those of other texts name nothing.
+   * Looks up the marked words in the staged rows.
+   * @param ids The IDs from `answers.identifiers.sample.left`. Those whose text has changed since are ignored.
    * @throws Failure dataset-damaged, dataset-missing.
    */
   static async of(staged: Staged, ids: readonly string[], secret: Uint8Array): Promise<LeftWords> {
@@ -43,7 +44,7 @@ export class LeftWords {
     return new LeftWords(words);
   }
 
-  /** Where they stand in a text, apart from what is found there already. */
+  /** Returns the occurrences of the words in a text, except for the parts that `found` already covers. */
   in(text: string, found: readonly Finding[]): readonly Finding[] {
     if (this.#pattern === null) return [];
     const more: Finding[] = [];

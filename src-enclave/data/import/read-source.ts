@@ -1,5 +1,5 @@
-// The one pass over a source: maps its columns, leaves out everything else, looks for identifiers, and stages what is left.
-// What it tells is counts.
+// The import's single pass over a source. It maps the chosen columns, discards everything else, detects identifiers and stages the
+// remaining rows. It reports only counts and summary statistics.
 
 import { createSecretKey } from 'node:crypto';
 import { franc } from 'franc-min';
@@ -34,7 +34,7 @@ type ReadSourceOptions = {
   readonly fields: ImportAnswer<'fields'>;
   readonly minimise: ImportAnswer<'minimise'>;
   readonly sitePatterns: ImportAnswer<'identifiers'>['sitePatterns'];
-  /** A chosen language model; null: the rules alone. */
+  /** The language model chosen as a second detector. Null to use the rules alone. */
   readonly secondDetector: SecondDetector | null;
   readonly personSecret: Uint8Array;
   readonly stagingPath: string;
@@ -43,7 +43,7 @@ type ReadSourceOptions = {
   readonly signal?: AbortSignal | undefined;
 };
 
-/** The field of labels that come from a second table; no column has this name. */
+/** The field name for labels joined from a second table. No real column has this name. */
 const joinedLabels = '\0labels';
 const mostLabels = 1000;
 const longestGroup = 60;
@@ -62,7 +62,10 @@ export function readOptionsOf(source: ImportAnswer<'source'>): ReadOptions {
   };
 }
 
-/** @throws Failure of reading (data-invalid, cancelled …), option-invalid for a site pattern, disk-full. */
+/**
+ * Reads the source into the encrypted staging file and returns its statistics.
+ * @throws Failure from reading (data-invalid, cancelled …), option-invalid for a site pattern, disk-full.
+ */
 export async function readSource(options: ReadSourceOptions): Promise<ReadingFacts> {
   const lines = await SealedLines.create(options.stagingPath, options.stagingKey);
   try {
@@ -177,7 +180,7 @@ function identifierCheck(patterns: ReadSourceOptions['sitePatterns']): (text: st
   return (text) => findIdentifiers(text, { sitePatterns });
 }
 
-/** The year of a date as it is written anywhere; nothing more of it is kept. */
+/** Extracts the year from a date in any format; the rest of the date is not kept. Null if no year is found. */
 function yearOf(date: string | null): number | null {
   const found = /(?<!\d)(1[89]|20|21)\d{2}(?!\d)|^(?:19|20)\d{2}(?=\d{4}$)/.exec(date ?? '');
   return found === null ? null : Number(found[0]);
@@ -196,7 +199,7 @@ class ReadingTally {
   #labels: Map<string, number> | null = new Map();
   readonly #people: DistinctCount | null;
   #years: { from: number; to: number } | null = null;
-  /** How many texts have so many characters, in steps of 16; the last step holds all longer ones. */
+  /** A histogram of text lengths in bins of 16 characters. The last bin also holds all longer texts. */
   readonly #lengths = new Uint32Array(65_536);
   #longest = 0;
 
@@ -238,7 +241,7 @@ class ReadingTally {
     if (this.#labels.size > mostLabels) this.#labels = null;
   }
 
-  /** The first hundred texts, then every hundredth. */
+  /** Detects the language of the first hundred texts, and then of every hundredth, up to `sampledLanguages` texts. */
   #sampleLanguage(text: string): void {
     if (this.#sampled >= sampledLanguages || (this.#rows > 100 && this.#rows % 100 !== 0)) return;
     this.#sampled++;

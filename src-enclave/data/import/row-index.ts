@@ -1,34 +1,37 @@
-// What must be known of every row at once to find repeats and to split: 38 bytes a row. No text.
+// An in-memory index of all rows, for finding duplicates and splitting. It takes 38 bytes a row and holds no text.
 
 import { Failure } from '../../base/failure.ts';
 import { signatureBins, type Signature } from './text-signatures.ts';
 
-/** Of one import; memory is bounded by it. */
+/** The maximum number of rows in one import, which bounds the memory used. */
 const mostRows = 5_000_000;
 
 type IndexedRow = {
   readonly signature: Signature;
-  /** Hexadecimal digits of the person's hash; null: none. */
+  /** The hash of the person's ID in hexadecimal. Null if the row has none. */
   readonly person: string | null;
   readonly label: number;
-  /** Left out for what was found in it. */
+  /** True if the row is dropped because of a finding in it. */
   readonly isDropped: boolean;
 };
 
 export class RowIndex {
-  /** Of the rows that were added. */
+  /** The number of rows added so far. */
   length = 0;
   readonly high: Uint32Array;
   readonly low: Uint32Array;
   readonly bins: Uint16Array;
   readonly hasBins: Uint8Array;
-  /** 64 bits of the person's hash; both 0: none. */
+  /** With `personLow`, 64 bits of the person's hash. Both are 0 if the row has no person. */
   readonly personHigh: Uint32Array;
   readonly personLow: Uint32Array;
   readonly label: Int32Array;
   readonly dropped: Uint8Array;
 
-  /** For at most so many rows. @throws Failure data-invalid beyond five million. */
+  /**
+   * @param rows The capacity of the index.
+   * @throws Failure data-invalid for more than five million rows.
+   */
   constructor(rows: number) {
     if (rows > mostRows)
       throw new Failure('data-invalid', 'The source has more than 5,000,000 usable rows. Import it in parts.');

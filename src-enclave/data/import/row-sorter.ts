@@ -1,11 +1,12 @@
-// Puts rows in order by what typed arrays know of them. A comparing function would take boxed numbers and a minute for millions of
-// rows; here the engine sorts words of 64 bits, a key above and a place below: eight bytes a row, kept for the next sorting.
+// Sorts row numbers by keys held in typed arrays. A comparator would box the numbers and take a minute for millions of rows, so each key
+// and position are packed into a 64-bit word (the key in the upper half) and sorted natively. The buffer takes eight bytes a row and is
+// reused.
 
 type KeyOf = (row: number) => number;
 
 export class RowSorter {
   readonly #pairs: BigUint64Array;
-  /** The same memory in halves; every platform that Cloister runs on has the lower one first. */
+  /** A view of `#pairs` as 32-bit halves. The lower half comes first, because every supported platform is little-endian. */
   readonly #halves: Uint32Array;
 
   constructor(mostRows: number) {
@@ -13,7 +14,7 @@ export class RowSorter {
     this.#halves = new Uint32Array(this.#pairs.buffer);
   }
 
-  /** Sorts `rows` in place by keys of 32 bits without sign, the first one deciding; equal rows stay in their order. */
+  /** Sorts `rows` in place by unsigned 32-bit keys, the first key being the most significant. The sort is stable. */
   sort(rows: Uint32Array, ...keys: readonly KeyOf[]): Uint32Array {
     const halves = this.#halves;
     for (const keyOf of keys.toReversed()) {

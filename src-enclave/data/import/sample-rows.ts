@@ -1,5 +1,5 @@
-// The first rows of a source as they would reach training, for a steward who asks to see them before anything is read: only the
-// columns that are used, identifiers masked. Never kept.
+// Previews the first rows of a source, with identifiers redacted, for a data steward who asks to see them before the import reads the whole
+// file. The preview is never stored.
 
 import type { ColumnUse } from '../../protocol/datasets/dataset.ts';
 import type { FirstRows } from '../../protocol/datasets/import-view.ts';
@@ -12,7 +12,10 @@ type SampleRow = { readonly first: string; readonly second: string | null; reado
 const mostRows = 3;
 const longestText = 2000;
 
-/** @throws Failure as reading the source does. */
+/**
+ * Returns the first rows with only the columns used for training.
+ * @throws Failure if the source cannot be read.
+ */
 export async function sampleRows(
   path: string,
   options: ReadOptions,
@@ -29,12 +32,15 @@ export async function sampleRows(
 
 const longestCell = 120;
 
-/** All columns. @throws Failure as reading the source does. */
+/**
+ * Returns the first rows with all columns, each cell redacted and shortened.
+ * @throws Failure if the source cannot be read.
+ */
 export async function firstRows(path: string, options: ReadOptions): Promise<FirstRows> {
   const records = await readFirst(path, options, mostRows);
   const columns = [...new Set(records.flatMap(({ fields }) => [...fields.keys()]))];
   const shown = (value: string): string => {
-    // A cut could go through a name: it is made after masking.
+    // The cell is shortened after redaction, because a name that is cut in half might not be detected.
     const text = masked(value).replaceAll(/\s+/g, ' ');
     return text.length > longestCell ? `${text.slice(0, longestCell)}…` : text;
   };

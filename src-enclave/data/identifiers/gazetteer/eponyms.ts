@@ -1,7 +1,7 @@
-// Names that signs, operations, instruments, diseases, stains and scales of all specialties bear, lower case. Written by hand. Read by
-// ./named-terms.ts, which takes a name alone for a term only beside the words that show it.
+// A hand-written list of medical eponyms in lower case: the names in signs, operations, instruments, diseases, stains and scales of all
+// specialities. It is used by ./named-terms.ts. A single name counts as a term only if the surrounding words show that it is one.
 
-/** Two or more people after whom one thing is called: a term wherever they stand. */
+/** Eponyms that join two or more names. They count as terms in any context. */
 export const jointEponyms = `
 van-gieson
 aarskog-scott abol-enein addison-biermer adler-scheinker adrogué-madias amreich-richter amsler-krumeich andersen-tawil anderson-hynes

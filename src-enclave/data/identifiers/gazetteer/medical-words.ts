@@ -1,10 +1,10 @@
-// Words that keep a medical term from being taken for a person or a town: names of diseases, signs, scores and drugs that
-// are people's names, and the nouns that follow such a name. Written by hand; extended by what false positives showed.
+// Word lists that keep medical terms from being mistaken for people or towns: diseases, signs, scores and drugs that are also personal
+// names, and the nouns that follow such names. The lists are hand-written and were extended from observed false positives.
 
-/** Of a text with a blank or a line break between them. */
+/** Splits a whitespace-separated text into a set of words. */
 export const wordSet = (text: string): ReadonlySet<string> => new Set(text.trim().split(/\s+/u));
 
-/** A capitalised name before one of these is a term: "Wilson disease", "Glasgow score", "Marburg virus", "Foley catheter". */
+/** Nouns that mark a preceding capitalised name as a term: "Wilson disease", "Glasgow score", "Marburg virus", "Foley catheter". */
 export const termNouns = wordSet(`
 disease diseases syndrome syndromes sign signs test tests score scores scale index classification criteria grade stage
 staging phenomenon palsy chorea anemia anaemia lymphoma lymphomas sarcoma tumor tumour cell cells body bodies disorder
@@ -160,7 +160,10 @@ antabuse fosamax boniva actonel evista forteo prolia chanel ibuprofen paracetamo
 const drugEnding =
   /(?:mab|nib|pril|olol|statin|azole|cillin|mycin|vir|sartan|dipine|gliptin|gliflozin|parin|triptan|caine|zepam|zolam|oxacin|cycline|thiazide|semide|tidine|prazole|setron|glutide|formin|platin|taxel|rubicin|dronate|profen|coxib|barbital|dol|phylline)$/u;
 
-/** Examinations, operations, scores and findings that lists take for names. What people are called too, such as ROSE, is left out. */
+/**
+ * Acronyms of examinations, operations, scores and diagnoses that the word lists mistake for names. Those that are also common names, such
+ * as ROSE, are left out.
+ */
 const abbreviatedTerms = wordSet(`
 EBUS TAPP TEPP TEP TAVI TAVR EVAR TEVAR EMR ESD EUS ERCP CPRE MRCP CPRM PAAF FNAC PCNL ESWL TURP TURB TURBT RTUP RTUV CABG PTCA PTCRA
 STEMI NSTEMI SCACEST SCASEST HELLP TIPS RIRS LISL HIFU VATS RATS POEM PEG PEJ BAL LBA MIBG DEXA DXA SPECT BRAF KRAS NRAS EGFR

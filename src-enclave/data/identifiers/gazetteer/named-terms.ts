@@ -1,12 +1,12 @@
-// Names that stand in medical terms beside the eponyms of ./medical-words.ts, and words that are no name though lists of names have
-// them. Written by hand. The tagger learned without them: they are looked up only where it found a name or a town.
+// Hand-written lists of eponyms in addition to those in ./medical-words.ts, and of words that the name lists contain although they are not
+// names. The tagger was trained without them; they are only used to reject a name or a town that has been found.
 
 import { furtherEponyms, jointEponyms } from './eponyms.ts';
 import { isEponym, wordSet } from './medical-words.ts';
 
 const phrasesOf = (text: string): readonly string[] => text.trim().split(/\|\s*/u);
 
-/** Terms of several words, lower case, with a blank for each hyphen and apostrophe. */
+/** Multi-word terms in lower case, with hyphens and apostrophes replaced by spaces. */
 const phrases = phrasesOf(`${jointEponyms.trim().replaceAll(/\s+/gu, '|').replaceAll('-', ' ')}|
 campbell de morgan|wolff parkinson white|lown ganong levine|argyll robertson|holmes adie|gilles de la tourette|guillain barré|
 guillain barre|charcot marie tooth|brown séquard|brown sequard|dandy walker|arnold chiari|tolosa hunt|parry romberg|klippel feil|
@@ -33,7 +33,7 @@ corset de boston|corsé de boston|sydney protocol|sydney system|milan system|mil
 salmonella newport|salmonella heidelberg|salmonella london|salmonella panama|coxsackie virus
 `);
 
-/** Called as people or towns are: a term only where the words beside it show it. */
+/** Eponyms that read like a person's full name or a town. They count as terms only if the surrounding words show it. */
 const likePeopleAndTowns = new Set(
   phrasesOf(`
 charles bonnet|neville barnes|haig ferguson|marcus gunn|foster kennedy|pierre robin|miller fisher|graham steell|ivor lewis|tirone david|
@@ -44,7 +44,7 @@ los angeles|los ángeles|ann arbor|stevens johnson|may thurner|smith petersen|wo
 
 const names = wordSet(`${furtherEponyms} ${jointEponyms.replaceAll('-', ' ')}`);
 
-/** Plants, insurers, greetings, parts of the body in German's genitive, and verbs that begin Spanish notes. */
+/** Words that look like names but are not: plants, insurers, greetings, German body parts, brands and verbs that begin Spanish notes. */
 const noNames = wordSet(`
 johanniskraut baldrian kamille melisse ringelblume weißdorn weissdorn mariendistel ginkgo ginseng rosmarin salbei thymian lavendel
 passionsblume teufelskralle brennnessel brennessel sägepalme rosskastanie mistel iscador arnika arnica calendula echinacea valeriana
@@ -58,17 +58,17 @@ const phrasesByWord = new Map<string, string[]>();
 for (const phrase of phrases)
   for (const word of phrase.split(' ')) phrasesByWord.set(word, [...(phrasesByWord.get(word) ?? []), phrase]);
 
-/** Whether a term is called as a person or town of several words is: "Marcus Gunn". */
+/** True for an eponym that reads like a person's full name or a multi-word town: "Marcus Gunn". */
 export const isCalledLikeOne = (name: string): boolean =>
   likePeopleAndTowns.has(name.toLowerCase().replaceAll('-', ' '));
 
-/** Whether terms bear the name: "Blumgart", "Salter-Harris", "Charles Bonnet". Lower case, as all here. */
+/** True if the name is used in medical terms: "Blumgart", "Salter-Harris", "Charles Bonnet". It must be passed in lower case. */
 export const isNameOfTerms = (name: string): boolean =>
   isCalledLikeOne(name) || name.split(/[ -]/u).every((word) => isEponym(word) || names.has(word));
 
 export const isNoName = (word: string): boolean => noNames.has(word);
 
-/** Whether what stands there is part of a term of several words: "Campbell" of "Campbell de Morgan". */
+/** True if the span is part of a multi-word term, as "Campbell" is in "Campbell de Morgan". */
 export function isInTermPhrase(text: string, start: number, end: number): boolean {
   const [first = ''] = text.slice(start, end).toLowerCase().split(/[ -]/u);
   return (phrasesByWord.get(first) ?? []).some((phrase) => {

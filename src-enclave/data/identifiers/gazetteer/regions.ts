@@ -1,5 +1,5 @@
-// Countries, states and regions: no place smaller than a state, and so no identifier. Countries are the platform's (CLDR, by Intl);
-// what lies between them and a district is written by hand.
+// Countries, states and large regions. They are not identifiers, because only places smaller than a state are. Country names come from
+// `Intl` (CLDR); states and regions are listed by hand.
 
 const byHand =
   'Alabama|Alaska|Arizona|Arkansas|California|Colorado|Connecticut|Delaware|Florida|Georgia|Hawaii|Idaho|Illinois|Indiana|Iowa|Kansas|Kentucky|Louisiana|Maine|Maryland|Massachusetts|Michigan|Minnesota|Mississippi|Missouri|Montana|Nebraska|Nevada|New Hampshire|New Jersey|New Mexico|New York State|North Carolina|North Dakota|Ohio|Oklahoma|Oregon|Pennsylvania|Rhode Island|South Carolina|South Dakota|Tennessee|Texas|Utah|Vermont|Virginia|Washington State|West Virginia|Wisconsin|Wyoming|England|Scotland|Wales|Northern Ireland|Ireland|Britain|Great Britain|UK|U.K|USA|U.S.A|America|Europe|Africa|Asia|Ontario|Quebec|Québec|Alberta|Manitoba|Bayern|Baden-Württemberg|Hessen|Sachsen|Sachsen-Anhalt|Thüringen|Niedersachsen|Nordrhein-Westfalen|Rheinland-Pfalz|Saarland|Schleswig-Holstein|Brandenburg|Mecklenburg-Vorpommern|Bavaria|Saxony|Tirol|Steiermark|Kärnten|Burgenland|Vorarlberg|Bretagne|Normandie|Alsace|Aquitaine|Occitanie|Provence|Bourgogne|Auvergne|Lorraine|Picardie|Limousin|Andalucía|Cataluña|Catalunya|Galicia|Asturias|Cantabria|Euskadi|País Vasco|Navarra|La Rioja|Aragón|Extremadura|Castilla|Castilla y León|Castilla-La Mancha|Canarias|Baleares|Comunidad Valenciana|Europa|Afrika|Asien|Amerika|África|América|Afrique|Amérique|Asie|Kurdistan|Tschetschenien|Kosovo|Soviet Union|Sowjetunion|Yugoslavia|Jugoslawien|Yougoslavie';
@@ -10,7 +10,7 @@ const countries = ['en', 'de', 'fr', 'es'].flatMap((language) => {
   return letters.flatMap((first) => letters.map((second) => names.of(first + second) ?? ''));
 });
 
-/** Not regions but towns, and listed as either. */
+/** Names that are both a country and a town. They are treated as towns. */
 const towns = new Set([
   'singapore',
   'singapur',
@@ -28,20 +28,23 @@ const regions: ReadonlySet<string> = new Set(
     .filter((name) => name !== '' && !towns.has(name)),
 );
 
-/** Lower case. */
+/** True if the lower-case name is a country, a state or a large region. */
 export const isRegion = (name: string): boolean => regions.has(name);
 
-/** Spain's provinces and autonomous cities are smaller than a state, and many are ordinary words that lists of towns leave out. */
+/**
+ * Spain's provinces and autonomous cities, which are smaller than a state and so are identifiers. Many are also ordinary words, which the
+ * town lists omit.
+ */
 const provinces: ReadonlySet<string> = new Set(
   'álava albacete alicante almería ávila badajoz barcelona bizkaia burgos cáceres cádiz castellón ceuta córdoba coruña cuenca gipuzkoa girona gerona granada guadalajara guipúzcoa huelva huesca jaén león lleida lérida lugo madrid málaga melilla murcia ourense orense palencia pontevedra salamanca segovia sevilla soria tarragona tenerife teruel toledo valencia valladolid vizcaya zamora zaragoza'
     .split(' ')
     .flatMap((name) => [name, name.normalize('NFD').replaceAll(/\p{M}/gu, '')]),
 );
 
-/** Lower case. */
+/** True if the lower-case name is a Spanish province or autonomous city. */
 export const isProvince = (name: string): boolean => provinces.has(name);
 
 const countryNames: ReadonlySet<string> = new Set([...countries, 'UK', 'USA'].map((name) => name.toLowerCase()));
 
-/** Lower case. */
+/** True if the lower-case name is a country. */
 export const isCountry = (name: string): boolean => countryNames.has(name);

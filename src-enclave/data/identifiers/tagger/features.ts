@@ -1,6 +1,6 @@
-// What the tagger looks at: a word with a capital by itself (its letters, its form, the lists it stands in) and in its place (the
-// words and signs around it, what the word before was taken for). Each is a number, hashed into the table of weights. Training
-// and finding use this one file, so that they see the same.
+// The tagger's features for a capitalised word: those of the word itself (its letters, shape and word lists) and those of its context (the
+// surrounding words and punctuation, and the previous word's tag). Each feature is hashed to an index in the weight table. Training and
+// inference share this file, so that they use identical features.
 
 import type { Word } from '../subject.ts';
 import { termNouns } from '../gazetteer/medical-words.ts';
@@ -21,7 +21,7 @@ const placeOf = (hash: number): number => (hash ^ (hash >>> 16)) & (tableSize - 
 
 const seed = (kind: number): number => Math.imul(kind + 1, 0x9e3779b1);
 
-/** 0 no language that was told. */
+/** The language as in `Subject`; 0 means unknown. */
 export type LanguageNumber = 0 | 1 | 2 | 3 | 4;
 
 export function shapeOf(word: Word): number {
@@ -32,10 +32,10 @@ export function shapeOf(word: Word): number {
   return hasJoint ? 6 : 7;
 }
 
-/** The lists that are looked at together; that a dictionary has a word counts by itself. */
+/** The mask of the list bits that are combined into one feature. The spelling dictionary's bit is only a feature on its own. */
 const together = isSpelledBit - 1;
 
-/** What a word says by itself: the same wherever it stands in texts of a language. */
+/** Returns the context-free features of a word, which are the same at every occurrence in a given language. */
 export function wordFeatures(word: Word, all: number, language: LanguageNumber): readonly number[] {
   const listed = all & together;
   const shape = shapeOf(word);
@@ -68,16 +68,16 @@ export function wordFeatures(word: Word, all: number, language: LanguageNumber):
   return features.map(placeOf);
 }
 
-/** A word with a capital beside another. */
+/** A neighbouring capitalised word. */
 export type Beside = { readonly listed: number; readonly shape: number; readonly tag: Tag };
 
-/** Of nouns that make a name before them a term: "Wilson disease", "maladie de Crohn". */
+/** The hashes of nouns that mark a nearby name as a medical term: "Wilson disease", "maladie de Crohn". */
 const terms = new Set([...termNouns].map((word) => hashUnits(word, 0, word.length)));
 const termOf = (neighbour: Neighbour | null): number => (neighbour !== null && terms.has(neighbour.hash) ? 1 : 0);
 
 export const contextSize = 48;
 
-/** Writes the features of a word's place into `into`, and tells how many. */
+/** Writes the word's context features into `into` and returns their number. */
 export function contextFeatures(
   text: string,
   word: Word,

@@ -1,19 +1,20 @@
-// Which lists a word stands in: given names, surnames, towns, ordinary words, German nouns, drugs, dictionaries. Kept as Bloom filters, a
-// fifth of the lists' size: a word of a list is always known, another is taken for one of a list once in a thousand times.
+// Looks up which word lists contain a word: given names, surnames, towns, ordinary words, German nouns, drugs and spelling dictionaries.
+// The lists are stored as Bloom filters at a fifth of their size, so there are no false negatives and about one false positive in a
+// thousand lookups.
 
 import { readFileSync } from 'node:fs';
 
 import { assetPath } from '../../../base/assets.ts';
 import { isDrug, isEponym, isTermNoun } from '../gazetteer/medical-words.ts';
 
-/** In the order of their bits in a word's lists. */
+/** The names of the lists, in the order of their bits in a word's mask. */
 export const lists = ['given', 'family', 'town', 'village', 'ordinary', 'noun', 'drug'] as const;
 export type ListName = (typeof lists)[number];
 export const inList = { given: 1, family: 2, town: 4, village: 8, ordinary: 16, noun: 32, drug: 64 } as const;
 export const [isEponymBit, isTermBit] = [128, 256];
-/** In no list, but put together from two that are nouns or ordinary words: "Fliesenleger". */
+/** Set for a word that is in no list but is a compound of two nouns or ordinary words: "Fliesenleger". */
 export const isCompoundBit = 512;
-/** In lower case in a spelling dictionary of English, French or Spanish. */
+/** Set for a word that an English, French or Spanish spelling dictionary has in lower case. */
 export const isSpelledBit = 1024;
 
 const [givenList, familyList] = [lists.indexOf('given'), lists.indexOf('family')];
@@ -27,18 +28,21 @@ const withoutAccents = (word: string): string =>
     .replaceAll(/\p{M}/gu, '')
     .replaceAll(/[ßøłđæœı]/gu, (letter) => plainLetters[letter] ?? letter);
 
-/** What the lists say of a word in a text: only German puts nouns together ("Rosamund" is none). */
+/** Clears the compound bit unless the text is German. In other languages, a word such as "Rosamund" is not a compound. */
 export const inLanguage = (listed: number, language: number): number =>
   language === german ? listed : listed & ~isCompoundBit;
 const german = 2;
 
-/** Each cut is tried: a text without blanks must not take quadratic time. */
+/**
+ * The maximum length of a word that is tested as a compound. Every split is tried, so a text without spaces would otherwise take quadratic
+ * time.
+ */
 const longestCompound = 60;
 
 const probes = 10;
 const bitsPerWord = 15;
 
-/** Two hashes of a word in a list, from which all its places follow. */
+/** Returns the two hashes of a word in a list, from which all its Bloom filter positions are derived. */
 function hashOf(word: string, list: number): readonly [number, number] {
   let [first, second] = [Math.imul(list + 1, 0x9e3779b1), Math.imul(list + 7, 0x85ebca77)];
   for (let index = 0; index < word.length; index++) {
@@ -79,7 +83,7 @@ export class Lexicon {
   readonly #filter: Uint8Array;
   readonly #dictionary: Uint8Array;
 
-  /** Two filters, as their words come under different licences. */
+  /** The lists and the dictionaries are separate filters, because their words have different licences. */
   constructor(filter: Uint8Array, dictionary: Uint8Array) {
     this.#filter = filter;
     this.#dictionary = dictionary;
@@ -87,12 +91,18 @@ export class Lexicon {
 
   readonly #has = (word: string, list: number): boolean => has(this.#filter, word, list);
 
-  /** Also of several words, lower case. @param isSmall Villages too. */
+  /**
+   * True if the lower-case name, which may have several words, is a town.
+   * @param isSmall Whether villages count too.
+   */
   isTown(name: string, isSmall: boolean): boolean {
     return this.#has(name, townList) || (isSmall && this.#has(name, villageList));
   }
 
-  /** The lists of a word, lower case, as bits; of one with a hyphen or an apostrophe, what its parts say together. */
+  /**
+   * Returns the bit mask of the lists that contain a lower-case word. An unlisted word with a hyphen or an apostrophe gets the union of its
+   * parts' masks.
+   */
   listsOf(word: string): number {
     let found = 0;
     for (let list = 0; list < lists.length; list++) if (this.#has(word, list)) found |= 1 << list;
@@ -101,7 +111,7 @@ export class Lexicon {
     if (isEponym(word)) found |= isEponymBit;
     if (isTermNoun(word)) found |= isTermBit;
     if (isDrug(word)) found |= inList.drug;
-    // "Paulines Geburtstag".
+    // The German genitive of a given name, as in "Paulines Geburtstag".
     if (found === 0 && word.endsWith('s') && this.#has(word.slice(0, -1), givenList)) found = inList.given;
     if (found !== 0) return found;
     if (!/[-']/.test(word)) return this.#isCompound(word) ? isCompoundBit : 0;
@@ -109,7 +119,9 @@ export class Lexicon {
     return parts.reduce((all, part) => all | this.listsOf(part), 0);
   }
 
-  /** Whether people are called so, where only one way of writing the name is known: "Josée" as "Josee". */
+  /**
+   * Looks a word up in the given-name and surname lists only. It is used for the unaccented form of a name, such as "Josee" for "Josée".
+   */
   #namesOf(word: string): number {
     return (this.#has(word, givenList) ? inList.given : 0) | (this.#has(word, familyList) ? inList.family : 0);
   }

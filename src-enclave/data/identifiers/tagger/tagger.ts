@@ -1,5 +1,5 @@
-// Tells names and towns from other words with a capital: a linear model over ./features.ts, trained on made-up sentences
-// (build/identifiers/train-tagger.ts). A second look takes for a name what was surely one elsewhere in the same text.
+// Classifies capitalised words as names, places or neither. It is a linear model over the features in ./features.ts, trained on synthetic
+// sentences (build/identifiers/train-tagger.ts). Its scores become findings in ../detectors/tagged.ts.
 
 import { readFileSync } from 'node:fs';
 
@@ -20,7 +20,7 @@ import {
 } from './features.ts';
 import { inLanguage, inList, Lexicon } from './lexicon.ts';
 
-/** How sure it is that a word is a name, and that it is a place: logits against "neither". */
+/** A word's tag, and its logits for "name" and "place" relative to "neither". */
 export type Scored = { readonly tag: Tag; readonly name: number; readonly place: number };
 
 type Known = { readonly listed: number; readonly shape: number; readonly name: number; readonly place: number };
@@ -30,11 +30,11 @@ export const weightStep = 1 / 24;
 export class Tagger {
   readonly #weights: Int8Array;
   readonly #lexicon: Pick<Lexicon, 'listsOf' | 'isTown'>;
-  /** By language. */
+  /** A cache of each word's context-free scores, with one map for each language. */
   readonly #known: Map<string, Known>[] = [];
   readonly #features = new Int32Array(contextSize);
 
-  /** @param weights Of names, then of places; `tableSize` each. */
+  /** @param weights The weights for names followed by those for places, `tableSize` of each. */
   constructor(weights: Int8Array, lexicon: Pick<Lexicon, 'listsOf' | 'isTown'>) {
     if (weights.length !== 2 * tableSize)
       throw new RangeError(`weights must be ${2 * tableSize}, got ${weights.length}`);
@@ -87,7 +87,7 @@ export class Tagger {
     return listed;
   }
 
-  /** What is the same wherever the word stands, worked out once. */
+  /** Returns the cached context-free scores of a word. */
   #wordOf(word: Word, language: LanguageNumber): Known {
     const words = (this.#known[language] ??= new Map<string, Known>());
     const before = words.get(word.text);
@@ -105,12 +105,15 @@ export class Tagger {
   }
 }
 
-/** Words of patients must not fill the memory, nor stay in it for long. */
+/**
+ * The maximum size of each cache. The cached words come from patient records, so they should neither fill the memory nor stay in it for
+ * long.
+ */
 const mostKnown = 20_000;
 
 /**
- * From which logit a word is taken for a name or a place, by what the lists say of it. Chosen on letters that it had not learned from:
- * there hardly a name was below, and few other words above.
+ * The logit thresholds above which a word is tagged as a name or a place, depending on the lists that contain it. They were chosen on
+ * letters outside the training data, where hardly any name scored lower and few other words scored higher.
  */
 const leastForTowns = -3.2 / weightStep;
 const leastForNames = -1 / weightStep;

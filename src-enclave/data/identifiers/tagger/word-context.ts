@@ -1,12 +1,12 @@
-// What stands beside a word: the two words before it and behind it, whatever their case, and the signs between. Read from the
-// text where it is needed, as numbers: most words of a text are never asked about.
+// Reads the context of a word for the tagger: the neighbouring words, in any case, and the punctuation in between. Neighbours are read on
+// demand and returned as hashes, because most words of a text are never needed.
 
 import { allUnits } from '../all-units.ts';
 
 export type Neighbour = {
-  /** Of the word in lower case; 0 at the end of the text or behind more than a few signs. */
+  /** The hash of the word in lower case. It is 0 at either end of the text, or if more than a few separators come first. */
   readonly hash: number;
-  /** The sign between that says most: 0 a blank. */
+  /** The strength of the strongest separator between the two words, as ranked by `strengths`. */
   readonly sign: number;
   readonly start: number;
   readonly end: number;
@@ -15,7 +15,7 @@ export type Neighbour = {
 
 export const kinds = { none: 0, lower: 1, capital: 2, upper: 3, digits: 4 } as const;
 
-/** What a UTF-16 unit is in a word: 0 no part of one, 1 a lower letter, 2 a capital, 3 a digit. */
+/** The class of each UTF-16 code unit: 0 not part of a word, 1 a lower-case letter, 2 a capital, 3 a digit. */
 const unitKinds = new Uint8Array(65_536);
 const lowerUnits = Uint16Array.from({ length: 65_536 }, (_, unit) => unit);
 for (const [pattern, kind] of [
@@ -31,7 +31,7 @@ for (const { 0: character, index } of allUnits.matchAll(/\p{Changes_When_Lowerca
 
 const farthest = 4;
 
-/** Signs that part words more than a blank does, the strongest first. */
+/** How strongly each ASCII character separates words, from a space (the weakest) to a line break (the strongest). */
 const strengths = new Uint8Array(128);
 for (const [index, sign] of Array.from(' ,-/·&"\'«»();:.?!*#|\t\n').entries())
   strengths[sign.charCodeAt(0)] = index + 1;

@@ -1,5 +1,5 @@
-// Groups of words of like meaning in the four languages: "daughter" stands in that of "Tochter", "fille" and "hija". Kept as a table of
-// hashes, which no word can be read out of.
+// Clusters of words with similar meanings across English, German, French and Spanish: "daughter" shares a group with "Tochter", "fille" and
+// "hija". The table stores only hashes, not the words themselves.
 
 import { readFileSync } from 'node:fs';
 
@@ -9,10 +9,13 @@ import { hashUnits } from './word-context.ts';
 export const groupCount = 384;
 
 const slots = 1 << 15;
-/** Of each slot, the upper half of the word's hash and its group, from 1 on. */
+/** Each slot holds the upper 16 bits of the word's hash and its group number, counted from 1. */
 const unitsPerSlot = 2;
 
-/** @param words Lower case, fewer than the table has slots. */
+/**
+ * Builds the hash table.
+ * @param words Lower-case words with their groups. There must be fewer words than slots.
+ */
 export function packGroups(words: readonly (readonly [string, number])[]): Uint8Array {
   const table = new Uint16Array(slots * unitsPerSlot);
   for (const [word, group] of words) {
@@ -27,7 +30,7 @@ export function packGroups(words: readonly (readonly [string, number])[]): Uint8
 
 let shipped: Uint16Array | null = null;
 
-/** By the hash of a word in lower case; 0 for one that is in no group. */
+/** Returns the group for the hash of a lower-case word, or 0 if the word is in no group. */
 export function groupOf(hash: number): number {
   const table = (shipped ??= readTable());
   let slot = hash & (slots - 1);
