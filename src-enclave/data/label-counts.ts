@@ -1,4 +1,4 @@
-// Which of the labels of rows with several are learned, and what is said of the rest and of the rare ones.
+// For multi-label data, restricts the rows to the labels that are to be learned, and produces notes on omitted and rare labels.
 
 import { multiLabel, outcomeOf } from '../protocol/tasks/multi-label/index.ts';
 import { noteOf, type DataNote } from '../protocol/words/note-words.ts';
@@ -7,7 +7,10 @@ import type { Raw } from './task-rows.ts';
 const { labelsIn } = multiLabel.target;
 const fewest = 10;
 
-/** With the labels that are asked for alone. As they are where no row has any of those: that is for `checkLabels` to refuse. */
+/**
+ * Removes the labels that are not in `asked` from every row. If no row has any of the requested labels, the rows are returned unchanged for
+ * `checkLabels` to reject.
+ */
 export function amongLabels(
   read: { readonly raws: readonly Raw[]; readonly notes: readonly DataNote[] },
   asked: readonly string[],
@@ -31,7 +34,7 @@ export async function rareLabels(train: readonly Raw[], labels: readonly string[
     for (const label of labelsIn(outcome)) counts.set(label, (counts.get(label) ?? 0) + 1);
   const rare = labels.filter((label) => (counts.get(label) ?? 0) < fewest);
   if (rare.length === 0) return [];
-  // It loads what finds names, which takes as long as all else that reads rows.
+  // Imported lazily because it loads the identifier detectors, which takes as long as loading all the other code that reads rows.
   const { tellable } = await import('./readers/tellable.ts');
   return [noteOf('labels-rare', { count: rare.length, all: labels.length, fewest, labels: tellable(rare) })];
 }

@@ -1,5 +1,5 @@
-// The records of a source whose texts have several labels each, however those are kept: as a list in a cell, in a column for each
-// label, in several columns of codes, or in a second table that an id joins. They all become one list, in the place of the label.
+// Reads the records of a multi-label source. The labels may be a list in one cell, one column for each label, several columns of codes, or
+// a second table joined by an ID. In every case they become a single list in the label field.
 
 import { basename } from 'node:path';
 import { Failure } from '../base/failure.ts';
@@ -13,16 +13,16 @@ import type { NumberedRecord, ReadControls, ReadOptions } from './readers/source
 
 export type LabelTable = {
   readonly path: string;
-  /** The column that both have, or OURS=THEIRS. */
+  /** The join column: one name that both tables share, or OURS=THEIRS. */
   readonly id: string;
 };
 
 export type LabelSource = {
-  /** The field that the list is given as. */
+  /** The name of the field that receives the list. */
   readonly name: string;
-  /** Each a column, several with commas between, or a pattern with `*`. */
+  /** The label columns. Each entry is a column name, a comma-separated list of names, or a pattern with `*`. */
   readonly columns: readonly string[];
-  /** Where the columns are, if not beside the texts. */
+  /** The second table that holds the columns. Absent if they are in the same table as the texts. */
   readonly table?: LabelTable | undefined;
 };
 
@@ -30,7 +30,10 @@ const sampledRows = 5000;
 const yes = /^(?:1(?:[.,]0+)?|x|✓|y|yes|t|true|checked|pos|positive?|present|j|ja|wahr|positiv|vorhanden|oui|s[ií])$/i;
 const no = /^(?:0(?:[.,]0+)?|-|n|no|f|false|unchecked|neg|negative?|absent|nein|falsch|negativ|non)$/i;
 
-/** @throws Failure option-invalid. */
+/**
+ * Resolves a name, a comma-separated list or a pattern to column names.
+ * @throws Failure option-invalid.
+ */
 async function columnsMeant(path: string, names: readonly string[], asked: string): Promise<readonly string[]> {
   const exact = findColumn(names, asked);
   if (exact !== undefined) return [exact];
@@ -46,7 +49,10 @@ async function columnsMeant(path: string, names: readonly string[], asked: strin
   );
 }
 
-/** How the labels of a record are read, as its source's first rows show. @param others Columns that are no labels. */
+/**
+ * Returns a function that extracts a record's labels. The format of each label column is inferred from the first rows of the source.
+ * @param others Columns that do not hold labels.
+ */
 async function labelReader(
   path: string,
   options: ReadOptions,
@@ -60,7 +66,7 @@ async function labelReader(
     for (const [name, cell] of fields) {
       const cells = samples.get(name) ?? [];
       samples.set(name, cells);
-      // What is that long is no list of labels.
+      // A cell of 2,000 characters or more is not a list of labels.
       if (cell.trim() !== '' && cell.length < 2000) cells.push(cell.trim());
     }
     if (row >= sampledRows) break;
@@ -73,7 +79,7 @@ async function labelReader(
     const cells = samples.get(column) ?? [];
     const ticks = cells.filter((cell) => yes.test(cell) || no.test(cell)).length;
     const isTicked = chosen.length > 1 ? 2 * ticks > cells.length : ticks > 0 && ticks === cells.length;
-    // Beside other columns of codes, each holds one.
+    // If there are several columns of codes, commas are not treated as separators.
     const hasCommas = chosen.length === 1 && partAtCommas(cells);
     if (hasCommas) notes.push(noteOf('labels-commas', { column }));
     return { column, cells, isTicked, hasCommas };
@@ -112,14 +118,14 @@ async function labelsById(
     byId.set(idIn(record, id), labels);
     labels.push(...labelsOf(record));
   }
-  // Rows without an id belong to no text, also not to one without an id.
+  // Label rows without an ID must not match any text, not even one without an ID.
   if (byId.delete('')) byId.set('\0', []);
   return byId;
 }
 
 /**
- * As `readRecords`, with the list of each record's labels as the field `source.name`.
- * @param notes Are added to.
+ * Like `readRecords`, but adds each record's list of labels as the field `source.name`.
+ * @param notes Receives any notes about the data.
  * @throws Failure option-invalid, data-invalid, and those of `readRecords`.
  */
 export async function* readLabelSets(

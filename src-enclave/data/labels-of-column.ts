@@ -1,5 +1,5 @@
-// The labels that a file's rows have, for a person who says which is which. Whoever takes a column of letters for the labels is
-// told how many there are, and not what they say.
+// Lists the labels in a file's column, so that a user can map them to a study's labels. If the user picks a column of clinical letters by
+// mistake, its values are only counted and not shown.
 
 import { LabelSpelling } from '../protocol/datasets/label-spelling.ts';
 import type { StudyRecipe } from '../protocol/study/study.ts';
@@ -9,10 +9,14 @@ import { distinctLabels } from './check-labels.ts';
 import { isTellable } from './readers/tellable.ts';
 import { readRows } from './task-rows.ts';
 
-/** Nobody maps more by hand. */
+/** The maximum number of distinct labels that are listed, since nobody maps more by hand. */
 const mostLabels = 100;
 
-/** Of the rows that would be learned from. @param known Those of the study, which may be long. @throws Failure as reading them does. */
+/**
+ * Returns the labels of the rows that would be used for training, and the number of those that are not shown.
+ * @param known The study's labels, which are shown even if they are long.
+ * @throws Failure if the rows cannot be read.
+ */
 export async function labelsOfColumn(
   path: string,
   { task, labels: known }: Pick<StudyRecipe, 'task' | 'labels'>,

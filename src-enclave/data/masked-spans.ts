@@ -1,4 +1,5 @@
-// Spans whose words were masked teach a model the mask, not the words: who trains one to find identifiers has to keep them.
+// Adds a note if annotated spans contain redaction placeholders. A model would then learn the placeholder instead of the words, so a model
+// that should find identifiers must be trained on unredacted text.
 
 import { noteOf } from '../protocol/words/note-words.ts';
 import type { TaskDataset } from './task-data.ts';

@@ -1,5 +1,5 @@
-// Divides training examples among virtual hospitals: IID, or non-IID (skewed by label) as in Hsu et al., arXiv 1909.06335.
-// Pure: labels in, indices out, randomness injected. Every example goes to exactly one hospital.
+// Divides training examples among virtual hospitals, either IID or non-IID (skewed by label, as in Hsu et al., arXiv 1909.06335). The
+// functions are pure: they take labels and a random generator and return indices. Every example goes to exactly one hospital.
 
 import { groupBy } from '../base/group-by.ts';
 import { expectDefined, expectPositiveInteger } from '../base/expect.ts';
@@ -10,8 +10,9 @@ import type { RowTarget } from '../protocol/tasks/spec.ts';
 const maximumDraws = 2000;
 
 /**
- * Stratified: sizes differ by at most one, and so do the counts of each label. `labels[i]` is null for generation.
- * Returns indices into `labels` by hospital, ascending. Throws Failure `too-many-hospitals`.
+ * Returns a stratified partition, as ascending indices into `labels` for each hospital. The hospitals' sizes differ by at most one, and so
+ * do their counts of each label. `labels[i]` is null for text generation.
+ * @throws Failure too-many-hospitals.
  */
 export function partitionIid(labels: readonly (number | null)[], hospitals: number, random: Random): number[][] {
   expectEnough(labels.length, hospitals, 1);
@@ -22,8 +23,9 @@ export function partitionIid(labels: readonly (number | null)[], hospitals: numb
 }
 
 /**
- * Label-skewed: of each label, hospital k gets the share that a symmetric Dirichlet(alpha) gives it. Drawn again until
- * every hospital has `minimum` examples. Throws Failure `too-many-hospitals` when that cannot be.
+ * Returns a label-skewed partition, in which each label is divided among the hospitals by a draw from a symmetric Dirichlet(alpha)
+ * distribution. The draw is repeated until every hospital has at least `minimum` examples.
+ * @throws Failure too-many-hospitals if no such partition is found.
  */
 export function partitionDirichlet(
   labels: readonly (number | null)[],
@@ -60,7 +62,7 @@ export function partitionDirichlet(
 export const labelsOfRow = ({ label, annotations = [] }: RowTarget): readonly number[] =>
   label === null ? [...new Set(annotations.map((one) => one.label))] : [label];
 
-/** What rows are dealt by: the label of each, of several the rarest; null where it has none. */
+/** Returns the label by which each row is partitioned: its rarest one if it has several, or null if it has none. */
 export function rarestLabels(rows: readonly RowTarget[]): readonly (number | null)[] {
   const all = rows.map(labelsOfRow);
   const counts: number[] = [];
@@ -68,7 +70,7 @@ export function rarestLabels(rows: readonly RowTarget[]): readonly (number | nul
   return all.map((labels) => labels.toSorted((a, b) => (counts[a] ?? 0) - (counts[b] ?? 0))[0] ?? null);
 }
 
-/** Indices by label, in the order of the labels; null is a label of its own, first. */
+/** Groups the indices by label, in ascending order of labels. Null counts as a label of its own and comes first. */
 export function groupByLabel(labels: readonly (number | null)[]): (readonly number[])[] {
   const groups = groupBy([...labels.keys()], (index) => labels[index] ?? -1);
   return [...groups].sort(([left], [right]) => left - right).map(([, group]) => group);

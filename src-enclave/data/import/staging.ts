@@ -1,5 +1,6 @@
-// The rows of a source as they wait for the steward's decisions: only the columns that are used, the person as a keyed hash,
-// the date as a year, and where identifiers were found. Sealed, and read as often as needed; the source is read once.
+// The staging file, which holds a source's rows until the data steward has decided how to import them. It keeps only the columns in use,
+// the person ID as a keyed hash, the year of the date, and the positions of identifiers. The file is encrypted and can be read repeatedly,
+// so the source is read only once.
 
 import { createHmac } from 'node:crypto';
 import { z } from 'zod';
@@ -8,12 +9,12 @@ import { createSealed, readSealed, type SealedWriter } from '../../storage/seale
 import { identifierClasses, type Finding } from '../identifiers/identifier-class.ts';
 
 const classSchema = z.enum(identifierClasses);
-/** Class, start, end, detector. */
+/** A packed finding: its class, start, end and detector. */
 const findingSchema = z.tuple([classSchema, z.int(), z.int(), z.string()]);
 const findingsSchema = z.array(findingSchema);
 
 const stagedRowSchema = z.strictObject({
-  /** Number of the row in the source, counted from 0. */
+  /** The row's number in the source, counted from 0. */
   row: z.int().nonnegative(),
   first: z.string(),
   second: z.string().nullable(),
@@ -22,7 +23,7 @@ const stagedRowSchema = z.strictObject({
   stored: z.string().optional(),
   year: z.int().nullable(),
   group: z.string().nullable(),
-  /** Of first, second and outcome. */
+  /** The findings in `first`, `second` and `outcome`. */
   findings: z.tuple([findingsSchema, findingsSchema, findingsSchema]),
 });
 export type StagedRow = z.infer<typeof stagedRowSchema>;
@@ -30,7 +31,10 @@ export type StagedRow = z.infer<typeof stagedRowSchema>;
 export const textOf = ({ first, second, outcome }: StagedRow, field: number): string =>
   [first, second ?? '', outcome][field] ?? '';
 
-/** Names a text without telling it: the vault's subkey 'findings' is the secret, so that nobody can try texts against it. */
+/**
+ * Returns a keyed hash that identifies a field's text without revealing it. The key is the vault's 'findings' subkey, without which nobody
+ * can test guessed texts against the hash.
+ */
 export const textHash = (secret: Uint8Array, row: StagedRow, field: number): string =>
   createHmac('sha256', secret).update(textOf(row, field)).digest('hex').slice(0, 12);
 
@@ -88,12 +92,15 @@ export class SealedLines {
   }
 }
 
-/** @throws Failure dataset-damaged, dataset-missing. */
+/**
+ * Reads the staged rows in order.
+ * @throws Failure dataset-damaged, dataset-missing.
+ */
 export async function* readStaging(path: string, key: Uint8Array): AsyncGenerator<StagedRow, void, undefined> {
   for await (const line of linesOf(readSealed(path, key))) yield stagedRowSchema.parse(parseJsonBytes(line));
 }
 
-/** Pieces of bytes as lines, without their ends. */
+/** Splits a stream of byte chunks into lines, without their line feeds. */
 export async function* linesOf(pieces: AsyncIterable<Uint8Array>): AsyncGenerator<Buffer, void, undefined> {
   let rest: Buffer[] = [];
   for await (const piece of pieces) {

@@ -1,5 +1,5 @@
-// What Cloister would answer: which column is the text, which the answer, which names the person. From names, types and how
-// different the values of a sample are; a person decides.
+// Suggests default answers for an import: which columns hold the text, the label and the person ID. The suggestions are based on column
+// names, types and the number of distinct values in a sample; the user makes the final choice.
 
 import { identifierClasses } from '../identifiers/identifier-class.ts';
 import { isLineColumn } from '../readers/column-names.ts';
@@ -13,17 +13,17 @@ type Column = SourceFacts['columns'][number];
 const names = {
   person:
     /^(person|patient|subject|participant|pat|proband|case|record)[_ .-]?(id|key|nr|no|number|identifier|source_value)$|^(person|patient|subject|mrn)[^.]*$|^pid$/i,
-  /** Where it comes again, it may be a person's. */
+  /** A generic ID column. If its values repeat, it may identify a person. */
   number: /^(id|key|nr|no|number|identifier)$/i,
-  /** What kind of text it is: an answer where there is no better one. */
+  /** A column for the kind of text. It is used as the label if there is no better one. */
   kind: /^(type|category|kind|note_title|note_class.*|section)$/i,
   date: /date|datum|time|day$|_at$|issued|authored|effective/i,
-  /** Says how old a person is, not of when the text is. */
+  /** A date of birth, which gives a person's age rather than the date of the text. */
   birth: /birth|\bborn\b|^dob$|geburt|^geb[._ -]*(dat|am|$)|naissance|nacimiento/i,
   sex: /^(sex|gender|geschl(echt)?|sexe|sexo|genre|g[ée]nero|p[łl]e[ćc]|性别)\.?$/i,
   group:
     /^(race|ethnicity|ward|site|department|clinic|language|age_?group|station|abteilung|service|servicio|unidad|oddzia[łl]|科室)$/i,
-  /** Of somebody, and of a year: few values, and nothing to learn. */
+  /** Columns such as a person's name or a year, which may have few distinct values but are useless as labels. */
   noAnswer:
     /^((pat|patient|person|doctor|physician|provider|user)[_ .-]*)?(sur|nach|vor|first|last|family|given|full|middle|user)?[_ -]?name$|^(nom|pr[ée]nom|nombre|apellidos?|nazwisko|imi[ęe]|姓名|arzt|physician|doctor|m[ée]decin|m[ée]dico|lekarz|year|jahr|ann[ée]e|a[ñn]o|rok|yob)$|^redcap_|^(repeat inst(rument|ance)|event name)$|_complete$|^complete\?/i,
   firstOfTwo: /^(first|text_?a|text_?1|sentence_?1|question_?1|premise|left)$/i,
@@ -37,11 +37,11 @@ const names = {
   text: /^(text|note|note_text|report|letter|content|body|narrative|conclusion|finding|findings|medical_abstract|transcription|abstract)$/i,
 } as const;
 
-/** By its whole name, or the last part of one such as `report.text`. */
+/** True if the pattern matches the column's whole name, or the last part of a dotted name such as `report.text`. */
 const isNamed = (pattern: RegExp, { name }: Column): boolean =>
   pattern.test(name) || pattern.test(/\.([\p{L}_][\p{L}\d_]*)$/u.exec(name)?.[1] ?? name);
 
-/** Columns by use, and the task they are for. Empty where nothing fits. */
+/** Suggests the task and the use of each column. A use for which no column fits is left out. */
 function suggestFields({ columns, rowsSampled }: SourceFacts): {
   readonly task: Task;
   readonly columns: Readonly<Record<string, ColumnUse>>;
@@ -65,7 +65,7 @@ function suggestFields({ columns, rowsSampled }: SourceFacts): {
   const isLabel = (column: Column): boolean =>
     column.distinct >= 2 &&
     column.distinct <= Math.max(20, rowsSampled / 20) &&
-    // What hardly comes twice names a row.
+    // A column whose values hardly ever repeat is a row ID.
     (column.filled < 5 || column.distinct <= column.filled * 0.7) &&
     column.averageCharacters <= 80 &&
     column.type !== 'date' &&
@@ -123,7 +123,7 @@ function suggestFields({ columns, rowsSampled }: SourceFacts): {
         labels.find(({ type }) => type === 'boolean') ??
         labels[0] ??
         filled.find((column) => free(column) && isListed(column)) ??
-        // A ward or a sex is the answer where nothing else can be.
+        // A ward or sex column becomes the label only if no other column fits.
         groups[0] ??
         possible[0],
     );
@@ -153,7 +153,7 @@ function suggestFields({ columns, rowsSampled }: SourceFacts): {
   return { task, columns: Object.fromEntries(taken) };
 }
 
-/** Of a date its year is kept, of an age that it is 90 or more; everything else goes. */
+/** The default decisions: dates are reduced to their year, ages to "90+", and all other identifiers are redacted. */
 const usualDecisions = Object.fromEntries(
   identifierClasses.map((name) => [
     name,
@@ -193,7 +193,7 @@ export function suggestAnswers(source: SourceFacts, fileName: string): ImportAns
   };
 }
 
-/** A key that many rows share is a person's; one that only two values have is a label. */
+/** True if a column has so few distinct values that it holds labels rather than person IDs. */
 function isLabelled(column: Column, rowsSampled: number): boolean {
   return rowsSampled > 40 && column.distinct <= 3;
 }

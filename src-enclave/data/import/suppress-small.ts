@@ -1,8 +1,9 @@
-// Counts that may be told: none under ten, and none that can be reckoned from the others and their total.
+// Small-cell suppression for published counts. It hides counts from one to nine, and hides a second count where a single hidden one could
+// be derived from the others and their total.
 
 import { smallestCell } from '../../protocol/datasets/dataset.ts';
 
-/** Null for a count that is not told. Where only one would be, the next smallest is not told either. */
+/** Replaces suppressed counts with null. If only one count is too small, the next smallest non-zero count is suppressed too. */
 export function suppressSmall(counts: readonly number[]): readonly (number | null)[] {
   const told: (number | null)[] = counts.map((count) => (count > 0 && count < smallestCell ? null : count));
   if (told.filter((count) => count === null).length !== 1) return told;

@@ -1,5 +1,5 @@
-// A random sample of the rows as they will be kept, for a steward who reads whether something was left. The same rows for the same
-// reading of the source, so that a sample can be read in parts.
+// Draws a random sample of the rows as they will be stored, so that a data steward can check for missed identifiers. The same reading of
+// the source always gives the same sample, which can therefore be fetched page by page.
 
 import { createRandom } from '../../base/random.ts';
 import { throwIfCancelled } from '../../base/failure.ts';
@@ -10,7 +10,10 @@ import { readStaging, type Staged } from './staging.ts';
 const fields = ['first', 'second', 'outcome'] as const;
 const longestText = 20_000;
 
-/** @param of `facts.sample`. */
+/**
+ * Returns one page of the sample.
+ * @param of The value of `facts.sample`, which seeds the sample and gives the number of rows.
+ */
 export async function sampleTexts(
   staged: Staged,
   decisions: FindingDecisions,
@@ -29,7 +32,7 @@ export async function sampleTexts(
       if (number === undefined) continue;
       for (const [field, name] of fields.entries()) {
         const { text, resumes } = decisions.shown(row, field);
-        // Answers are names of classes, but where they are free text.
+        // A short outcome is taken to be a class label and is not shown. A long one is free text.
         if (text !== '' && (name !== 'outcome' || text.length > 60))
           texts.push({
             number,
@@ -45,7 +48,7 @@ export async function sampleTexts(
   return { texts: texts.toSorted((left, right) => left.number - right.number), size: of.texts };
 }
 
-/** The first so many places of the sample: distinct, in the order in which they are read. */
+/** Returns the positions of the first `count` sampled rows, without repeats, in the order in which the steward sees them. */
 function sampledPlaces({ of, texts }: { readonly of: string; readonly texts: number }, count: number): number[] {
   const random = createRandom(Number.parseInt(of.slice(0, 12), 16), 'text-sample');
   const places = new Set<number>();

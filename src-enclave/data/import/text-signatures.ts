@@ -1,16 +1,16 @@
-// Which texts say the same, and which nearly the same, in 24 bytes a row. The same: equal words in equal order, whatever their
-// case, accents' form and punctuation. Nearly the same: one-permutation MinHash over runs of three words (Li, Owen, Zhang,
-// NIPS 2012) in eight bins, seven of which agree; texts of fewer than 24 words are only compared exactly. The hashes are quick and
-// no cryptography: whoever writes texts that pass for others could as well leave them out.
+// Computes a 24-byte signature for each row, to find duplicates and near-duplicates. Duplicates have the same words in the same order,
+// ignoring case, Unicode normalisation and punctuation. Near-duplicates agree in seven of eight bins of a one-permutation MinHash over word
+// trigrams (Li, Owen, Zhang, NIPS 2012); texts of fewer than 24 words are only compared exactly.
+// The hashes are fast and not cryptographic. Anyone who could craft colliding texts could just as well leave them out of the file.
 
 export const signatureBins = 8;
 const fewestWords = 24;
 
 export type Signature = {
-  /** 64 bits of a hash over the words. */
+  /** With `low`, a 64-bit hash of the words. */
   readonly high: number;
   readonly low: number;
-  /** 16 bits of each minimum. Null: too short. */
+  /** The low 16 bits of each bin's minimum. Null if the text is too short. */
   readonly bins: Uint16Array | null;
 };
 
@@ -33,14 +33,14 @@ export function signatureOf(first: string, second: string | null): Signature {
   return { high, low, bins: words.length < fewestWords ? null : Uint16Array.from(minima) };
 }
 
-/** 32 bits (FNV-1a); another odd factor gives another hash. */
+/** Computes a 32-bit FNV-1a hash. A different odd `factor` gives a different hash function. */
 export function textHash(word: string, factor = 0x01000193): number {
   let hash = 0x811c9dc5;
   for (let index = 0; index < word.length; index++) hash = Math.imul(hash ^ word.charCodeAt(index), factor);
   return hash;
 }
 
-/** The end of MurmurHash3, so that every bit counts. */
+/** The MurmurHash3 finaliser, which makes every input bit affect the result. */
 function mixed(value: number): number {
   let hash = value ^ (value >>> 16);
   hash = Math.imul(hash, 0x85ebca6b);

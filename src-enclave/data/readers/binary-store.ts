@@ -1,4 +1,4 @@
-// The `Binary` resources of a FHIR export, until the documents that refer to them are read.
+// Holds the `Binary` resources of a FHIR export until the documents that refer to them are read.
 
 import type { Attachment } from './fhir-resource.ts';
 import { TextStore } from './text-store.ts';

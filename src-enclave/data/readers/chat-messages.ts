@@ -1,6 +1,6 @@
-// Instruction data, in the forms that trainers read: `messages` (OpenAI, TRL), `conversations` (ShareGPT), `prompt` and `completion`
-// as lists of messages (TRL, "Dataset formats"), and `instruction`, `input`, `output` (Alpaca), with LLaMA-Factory's `system` and
-// `history`. All become the same columns.
+// Converts the common formats of instruction data to one set of columns: `messages` (OpenAI, TRL), `conversations` (ShareGPT), `prompt` and
+// `completion` as lists of messages (TRL, "Dataset formats"), and `instruction`, `input` and `output` (Alpaca) with LLaMA-Factory's
+// `system` and `history`.
 
 import { conversationText, holdsRoleLine, type Message, type Role } from '../conversation.ts';
 import { isObject, listOf, member, parseJson, textAt } from './json-value.ts';
@@ -18,12 +18,12 @@ const roles: ReadonlyMap<string, Role> = new Map([
 ]);
 const toolRoles = new Set(['tool', 'function', 'function_call', 'observation', 'ipython']);
 
-/** Members that hold lists of messages. */
+/** The names of the row members that can hold lists of messages. */
 export const listsOfMessages = ['messages', 'conversations', 'conversation', 'prompt', 'completion'];
 const madeColumns = new Set([...listsOfMessages, 'system']);
 const sources = new Set([...madeColumns, 'instruction', 'input', 'output', 'history']);
 
-/** Whether a column of the file is needed for those that are wanted. */
+/** True if a column of the file is needed to derive one of the wanted chat columns. */
 export const isSourceOfChat = (column: string, wanted: readonly string[]): boolean =>
   sources.has(column) && wanted.some((name) => madeColumns.has(name));
 
@@ -32,19 +32,20 @@ export const mayHoldChat = (fields: ReadonlyMap<string, string>): boolean =>
 
 type Chat = {
   /**
-   * `conversation`: all turns before the last answer (../conversation.ts). `completion`: that answer. Of lists also `messages` (JSON of
-   * role and content), `system`, and `prompt`: the turns as one question.
+   * The derived columns. `conversation` holds all turns before the last assistant response (see ../conversation.ts), and `completion` holds
+   * that response. Rows with lists of messages also get `messages` (roles and contents as JSON), `system`, and `prompt` (the turns
+   * flattened into one text).
    */
   readonly fields: ReadonlyMap<string, string>;
-  /** Members of the row that were read as messages. */
+  /** The row members that were read as messages. */
   readonly from: readonly string[];
-  /** It has more than `prompt` says. */
+  /** True if the conversation has more than one message before the response, so that `prompt` does not represent it fully. */
   readonly isFlattened: boolean;
 };
 
 /**
- * The conversation of a row; null where it has none. A string says what is wrong with it, to whoever asks for its columns: the others
- * of the row can be read without.
+ * Returns the conversation in a row, or null if it has none. A malformed conversation gives an error message instead, but only if the row
+ * has `messages` or a chat column was requested; otherwise the row's other columns can still be read.
  */
 export function chatOf(row: object, { options, log }: Pick<ReadContext, 'options' | 'log'>): Chat | string | null {
   const asked = options.named ?? options.columns ?? [];
@@ -55,7 +56,7 @@ export function chatOf(row: object, { options, log }: Pick<ReadContext, 'options
   return chat;
 }
 
-/** The row's own columns stay, but for `conversation`. */
+/** Adds the derived columns to a row. Existing columns are kept, except that `conversation` is replaced. */
 export function addChat(fields: Map<string, string>, chat: Chat): Map<string, string> {
   for (const [name, text] of chat.fields) if (name === 'conversation' || !fields.has(name)) fields.set(name, text);
   return fields;
@@ -95,7 +96,7 @@ function read(row: object, isToAnswer: boolean): Chat | string | null {
   return { fields, from, isFlattened: asked.length > 1 };
 }
 
-/** A table has a list as JSON in a cell. */
+/** Returns a row member, parsing it first if it is a table cell that holds a list of messages as JSON. */
 function listAt(row: object, name: string): unknown {
   const value = member(row, name);
   if (typeof value !== 'string' || !/^\s*\[\s*\{/.test(value)) return value;
@@ -142,7 +143,7 @@ function messageOf(entry: unknown): Message | string {
   return { role, content, ...(role === 'assistant' && member(entry, 'weight') === 0 && { isContext: true }) };
 }
 
-// Plain text, or parts of which each is text.
+// Accepts a string or a list of text parts. Returns null for any other content.
 function contentOf(content: unknown): string | null {
   if (typeof content === 'string') return content;
   if (!Array.isArray(content)) return null;

@@ -1,12 +1,12 @@
-// Which columns of a sample look like identifiers: each value is checked behind the name of its column, so that a bare number
-// under "phone" or "mrn" is known for what it is. Keeps classes and counts, never a value.
+// Finds the columns of a sample that look like identifiers. Each value is checked with its column name as a label, so that a bare number
+// under "phone" or "mrn" is recognised. Only classes and counts are kept, never a value.
 
 import { findIdentifiers } from '../identifiers/find-identifiers.ts';
 import type { IdentifierClass } from '../identifiers/identifier-class.ts';
 
 const mostRows = 60;
 const longestValue = 2000;
-/** A class that fewer of the values hold is not what the column is about. */
+/** The minimum share of a column's values that must contain a class for the column to be reported. */
 const leastShare = 0.2;
 
 export class ColumnIdentifiers {
@@ -28,7 +28,7 @@ export class ColumnIdentifiers {
     }
   }
 
-  /** The class that most values of the column hold, and in what share of them. */
+  /** Returns the column's most frequent identifier class and the share of values that contain it. Null if no class reaches `leastShare`. */
   of(name: string): { readonly class: IdentifierClass; readonly share: number } | null {
     const [most] = [...(this.#found.get(name) ?? [])].toSorted(([, a], [, b]) => b - a);
     if (most === undefined) return null;

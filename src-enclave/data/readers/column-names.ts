@@ -1,21 +1,21 @@
-// The names of a table's columns: as they stand there, with names of their own for those that have none or share one; and how a
-// name that a person typed is found among them.
+// Names a table's columns, generating names for those that are unnamed or duplicated, and finds the column that a user means by a typed
+// name.
 
 import type { SourceNote } from './source-types.ts';
 import { noteOf } from '../../protocol/words/note-words.ts';
 
-/** Alike for tables that have the same columns: a program may write them in another order. */
+/** Returns a key that is equal for tables with the same columns, in whatever order they were written. */
 export const columnsKey = (columns: readonly string[]): string => JSON.stringify(columns.toSorted());
 
 export const numberedColumn = (index: number): string => `column ${index + 1}`;
 
 type NamedColumns = {
   readonly names: readonly string[];
-  /** Of columns that got their name here. */
+  /** The number of columns that received a generated name. */
   readonly renamed: number;
 };
 
-/** `column 3` for the third column without a name, `text (2)` for the second that is called text. */
+/** Makes the column names unique. An unnamed third column becomes `column 3`, and a second column called text becomes `text (2)`. */
 export function nameColumns(cells: readonly string[]): NamedColumns {
   const taken = new Set<string>();
   let renamed = 0;
@@ -41,8 +41,8 @@ export const renamedNote = (renamed: number): SourceNote =>
   );
 
 /**
- * The column that is meant by `asked`: the one of that name, else the only one whose name differs in nothing but case, spaces,
- * signs between words and width of letters. Undefined when there is none, or several.
+ * Returns the column named `asked`, or else the only one whose name differs just in case, spaces, separators or character width. Undefined
+ * if there is no such column, or more than one.
  */
 export function findColumn(names: Iterable<string>, asked: string): string | undefined {
   const all = [...names];
@@ -57,7 +57,7 @@ const plain = (name: string): string =>
     .toLowerCase()
     .replaceAll(/[\s_.-]+/g, '');
 
-/** By its name: it may number the pieces of a text. */
+/** True if the name suggests that the column numbers the lines or parts of a text. */
 export const isLineColumn = (name: string): boolean =>
   /^(?:note|text|doc|report|result|blob|comment)?(?:line|seq|sequence|part|segment|chunk|zeilen?|lfd|ligne|l[ií]nea)(?:no|nr|num|nbr|number|nummer|index|seq)?$/.test(
     plain(name),

@@ -1,5 +1,5 @@
-// What the columns of a sample look like: how often filled, of which type, how different, how long. Tells counts,
-// never values.
+// Computes statistics for the columns of a sample: how many cells are filled, their type, the number of distinct values and the average
+// length. It reports counts only, never values.
 
 import { areLists, labelsInCell, partAtCommas } from '../../protocol/tasks/multi-label/label-lists.ts';
 import { writtenSpans } from '../../protocol/tasks/spans/span-cell.ts';
@@ -15,7 +15,7 @@ type Seen = {
   hasSpans: boolean;
   characters: number;
   readonly hashes: Set<number>;
-  /** The first cells, which may be lists of labels. */
+  /** The first cells, kept to test whether they are lists of labels. */
   readonly cells: string[];
 };
 
@@ -64,7 +64,10 @@ export class ColumnStats {
   }
 }
 
-/** Lists in which few entries come again are words or measurements, and those with offsets are spans. */
+/**
+ * Returns the number of distinct labels if the column holds lists of labels. Lists whose entries rarely repeat are words or measurements
+ * instead, and lists with offsets are spans.
+ */
 function listedIn(seen: Seen): Pick<SourceColumn, 'listed'> {
   const { cells, characters, filled } = seen;
   const isShort = characters < 300 * filled && !cells.some((cell) => /"start|\[\s*\[/.test(cell));
@@ -75,7 +78,7 @@ function listedIn(seen: Seen): Pick<SourceColumn, 'listed'> {
   return 2 * listed <= all.length ? { listed } : {};
 }
 
-// A column of numbers has few exceptions ("n/a"); a column of texts may hold many numbers.
+// A type needs 95% of the cells, because a numeric column has few exceptions ("n/a") while a text column may hold many numbers.
 function typeOf({ filled, numbers, dates, booleans: truths, lists }: Seen): ColumnType {
   if (filled === 0) return 'empty';
   const most = filled * 0.95;
@@ -85,7 +88,7 @@ function typeOf({ filled, numbers, dates, booleans: truths, lists }: Seen): Colu
   return numbers >= most ? 'number' : 'text';
 }
 
-/** FNV-1a over 32 bits: enough to tell how many different values a sample has. */
+/** Computes a 32-bit FNV-1a hash, which is enough to count the distinct values in a sample. */
 function hashOf(value: string): number {
   let hash = 0x811c9dc5;
   for (let index = 0; index < value.length; index++) hash = Math.imul(hash ^ value.charCodeAt(index), 0x01000193);

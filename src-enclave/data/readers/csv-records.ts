@@ -1,5 +1,5 @@
-// Records of delimited text as `csv-parse` gives them, in batches. What a record is about, and whether its quote signs enclose
-// fields at all, is decided by the callers (table-form.ts, quote-guard.ts).
+// Parses delimited text into batches of records with `csv-parse`. The callers decide what a record means and whether quotes enclose fields
+// at all (table-form.ts, quote-guard.ts).
 
 import { CsvError, parse } from 'csv-parse';
 
@@ -9,9 +9,9 @@ import type { TableRecord } from './header.ts';
 
 export type CsvForm = {
   readonly delimiter: string;
-  /** A quote sign at the beginning of a field encloses it. False: it is a letter like any other, as databases write. */
+  /** True if a quote at the start of a field encloses it. If false, quotes are ordinary characters, as in many database exports. */
   readonly isQuoted: boolean;
-  /** A space follows each delimiter, also where a quote sign comes next. */
+  /** True if a space follows each delimiter, even before an opening quote. */
   readonly isPadded: boolean;
 };
 
@@ -20,8 +20,8 @@ const pieceLength = 65_536;
 const recordTooLong = `the row is longer than ${formatBytes(maximumLineBytes)}. A quote that is never closed may be the reason. The file was closed.`;
 
 /**
- * Records of `chunks`, those of one chunk together; lines without anything are none. `name` is for messages.
- * Throws Failure `data-invalid` with the line.
+ * Yields the records of `chunks` in batches, skipping empty lines. `name` is the file name for messages.
+ * @throws Failure data-invalid, with the line number.
  */
 export async function* parseRecords(
   chunks: AsyncIterable<string>,
@@ -30,7 +30,7 @@ export async function* parseRecords(
 ): AsyncGenerator<readonly TableRecord[], void, undefined> {
   let batch: TableRecord[] = [];
   let lastLine = 0;
-  // Records are taken in the parser's own callback: its object stream would cost a turn of the event loop for each.
+  // Records are collected in the parser's callback, because its object stream would cost one turn of the event loop for each.
   const parser = parse({
     delimiter,
     quote: isQuoted ? '"' : null,
@@ -52,13 +52,13 @@ export async function* parseRecords(
     lastLine = taken.at(-1)?.line ?? lastLine;
     return taken;
   };
-  // What is thrown reaches the callbacks below; without a listener it would end the process.
+  // Errors also reach the callbacks below. Without a listener, the 'error' event would end the process.
   parser.on('error', () => {});
   parser.resume();
   try {
     let failed: Error | null = null;
     for await (const chunk of chunks)
-      // The parser takes its time over lines that are no rows: they are told after a few.
+      // The parser is slow on malformed lines, so it is fed small pieces and the caller can reject the file after the first few.
       for (let at = 0; at < chunk.length && failed === null; at += pieceLength) {
         failed = await new Promise((resolve) => {
           parser.write(chunk.slice(at, at + pieceLength), (error) => resolve(error ?? null));
@@ -78,7 +78,7 @@ export async function* parseRecords(
   }
 }
 
-// The library's error holds the record: it is not passed on as a cause.
+// The library's error contains the record's data, so it is not attached as a cause.
 function describe({ code }: CsvError, name: string, line: number): Error {
   switch (code) {
     case 'CSV_QUOTE_NOT_CLOSED':

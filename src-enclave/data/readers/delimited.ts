@@ -1,4 +1,4 @@
-// The rows of delimited text, under the bounds of an import.
+// Reads the rows of a delimited text file, such as CSV or TSV, within the size limits of an import.
 
 import { formatCount } from './source-failure.ts';
 import { parseRecords } from './csv-records.ts';
@@ -21,7 +21,10 @@ const quoteOverRows = 'a quote is opened and takes in the lines after it, which 
 const cutShort = 'the file ends in the middle of this row. Was it exported and copied as a whole?';
 const wrongWith = { open: quoteOpen, rows: quoteOverRows, cut: cutShort } as const;
 
-/** Throws Failure `data-invalid` for what is wrong with the file as a whole; bad rows go to the log. */
+/**
+ * Yields the file's rows. Bad rows are reported to the log.
+ * @throws Failure data-invalid if the file as a whole is unreadable.
+ */
 export async function* readDelimited(file: SourceFile, form: DelimitedForm, context: ReadContext): Records {
   const { log, sampleBytes } = context;
   const watch = { hasNul: false, isEnded: true };
@@ -66,7 +69,7 @@ function readTable(
   return asUsual(readText(file, encoding, context, watch), writing, file.name);
 }
 
-/** Looks through the whole file: one quote sign far down can tell what the others are. */
+/** True if quotes enclose fields in this file. It scans the whole file, because a single quote near the end can decide the question. */
 async function hasEnclosedFields(file: SourceFile, form: DelimitedForm, context: ReadContext): Promise<boolean> {
   const guard = new QuoteGuard(shapeOf(form));
   const quiet = { ...context, progress: context.progress.unseen(), log: new RowLog('skip') };

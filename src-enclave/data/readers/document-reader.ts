@@ -1,5 +1,5 @@
-// Letters as people keep them, in a thread of their own (document-worker.ts) that is stopped when one takes too long or too much:
-// Word, OpenDocument, RTF, and PDFs that hold text.
+// Extracts the text of Word, OpenDocument, RTF and PDF documents in a worker thread (document-worker.ts), which is terminated if a document
+// takes too much time or memory.
 
 import { Worker } from 'node:worker_threads';
 
@@ -13,18 +13,24 @@ export type DocumentAnswer = Shown | { readonly wrong: string };
 
 export const maximumDocumentBytes = 64_000_000;
 const maximumMemoryMb = 512;
-/** What is unpacked lies outside the thread's own heap, and is seen in the memory of the process alone. */
+/**
+ * The maximum growth of the process's memory for one document. Decompressed data lies outside the worker's heap, so the heap limit does not
+ * cover it.
+ */
 const maximumGrowthBytes = 400_000_000;
-/** A document may take so long; longer where the computer was busy with other things, but never beyond the last bound. */
+/**
+ * The time limits for one document. It is stopped after `longestMs` once the process has used more than `longestAtWorkMs` of CPU time,
+ * which allows for a busy computer, and after `longestBusyMs` in any case.
+ */
 const [longestMs, longestBusyMs, longestAtWorkMs] = [20_000, 120_000, 10_000];
 const lookEveryMs = 50;
 
 const workerFile = ownModule(import.meta.url, './document-worker.ts', 'document-worker');
 
-/** Of a document by its first bytes; null for what is none. */
+/** Identifies a document's format from its first bytes. Null if it is none of the supported formats. */
 export function documentKind(head: Uint8Array): DocumentKind | null {
   const start = Buffer.from(head.subarray(0, 1024)).toString('latin1');
-  // Some programs write a few bytes of their own in front.
+  // Some programs write a few bytes of their own before the PDF header.
   if (start.includes('%PDF-')) return 'pdf';
   if (/^(?:\xEF\xBB\xBF)?\s{0,20}\{\\rtf/.test(start)) return 'rtf';
   return start.startsWith('PK\u0003\u0004') ? 'office' : null;
@@ -36,7 +42,7 @@ function startWorker(): Worker {
     execArgv: [...sourceOptions],
     resourceLimits: { maxOldGenerationSizeMb: maximumMemoryMb },
   });
-  // Out of memory, or a fault of a library: the thread ends, which is seen where it is waited for.
+  // An error (out of memory, or a library fault) ends the worker, and `#ask` handles the resulting 'exit' event.
   worker.on('error', () => {});
   return worker;
 }
@@ -44,7 +50,9 @@ function startWorker(): Worker {
 type Begun = {
   readonly atMs: number;
   readonly cpu: NodeJS.CpuUsage;
-  /** The least that the process held since then: what a thread before this one held is given back late. */
+  /**
+   * The lowest resident memory seen since the start. It is the baseline because the memory of a previous worker is released with a delay.
+   */
   leastBytes: number;
 };
 
@@ -64,7 +72,7 @@ function tooMuch(begun: Begun): TooMuch | null {
 export class DocumentReader {
   #worker: Worker | null = null;
 
-  /** One after another. What is wrong is a sentence that names `name`, and quotes nothing. */
+  /** Reads one document; calls must not overlap. An error is returned as a sentence that names the file and quotes none of its content. */
   async read(request: DocumentRequest): Promise<DocumentAnswer> {
     const { name, bytes } = request;
     if (bytes.length > maximumDocumentBytes)
@@ -72,7 +80,7 @@ export class DocumentReader {
         wrong: `${name} is ${formatBytes(bytes.length)} large; the limit for a letter is ${formatBytes(maximumDocumentBytes)}.`,
       };
     const answer = await this.#ask(request);
-    // Memory may have been taken by something else in this process: then the second time is another.
+    // Something else in this process may have caused the memory growth, so the document is tried once more.
     const last = answer === 'memory' ? await this.#ask(request) : answer;
     return typeof last === 'string'
       ? { wrong: `${name} takes more time or memory than any letter. It was closed. Open it and save it again.` }

@@ -1,5 +1,5 @@
-// The thread that opens letters written with office programs, and PDFs. It has its own bound on memory and may be stopped at any
-// time: what it is given comes from anywhere. It holds no file open and no connection.
+// The worker thread that parses office documents and PDFs. Its input is untrusted, so it has its own memory limit and may be terminated at
+// any time. It holds no open files or connections.
 
 import { extname } from 'node:path';
 import { parentPort } from 'node:worker_threads';
@@ -10,10 +10,10 @@ import type { DocumentAnswer, DocumentRequest } from './document-reader.ts';
 import type { Shown } from './documents/page.ts';
 import { damagedDocument } from './xml.ts';
 
-/** Of letters within letters. */
+/** The maximum nesting depth of embedded documents. */
 const deepestLetter = 3;
 
-/** Each reader is loaded for the first letter that needs it. */
+/** Extracts a document's text. Each format's reader is loaded when it is first needed. */
 async function textOf(
   request: DocumentRequest,
   allowance = { bytes: maximumDocumentBytes },
@@ -40,7 +40,7 @@ async function textOf(
 parentPort?.on('message', (request: DocumentRequest) => {
   textOf(request).then(
     (shown) => parentPort?.postMessage(shown satisfies DocumentAnswer),
-    // Other errors may quote what the document holds.
+    // Only a Failure's message is passed on, because other errors may quote the document's content.
     (error: unknown) =>
       parentPort?.postMessage({
         wrong: error instanceof Failure ? error.message : damagedDocument(request.name).message,

@@ -1,4 +1,4 @@
-// What the readers of annotations count.
+// Adds a count to a note in the row log, unless it is zero. The readers of annotation formats share this helper.
 
 import type { RowLog } from '../row-log.ts';
 import type { SourceNoteCode } from '../source-types.ts';

@@ -1,5 +1,5 @@
-// BRAT's standoff format (brat.nlplab.org/standoff.html): beside NAME.txt lies NAME.ann, with a line such as
-// "T1<tab>Disease 12 18<tab>asthma" for each span. The parts of a span with gaps are joined by ";", and their words by a space.
+// Reads BRAT's standoff format (brat.nlplab.org/standoff.html). Each NAME.txt has a NAME.ann beside it, with a line such as "T1<tab>Disease
+// 12 18<tab>asthma" for each span. In a discontinuous span, ";" separates the parts' offsets and a space separates their words.
 
 import type { RowLog } from '../row-log.ts';
 import { noteAnnotations } from './annotation-notes.ts';
@@ -7,12 +7,14 @@ import { noteAnnotations } from './annotation-notes.ts';
 export const isStandoff = (path: string): boolean => /\.ann$/i.test(path);
 export const standoffOf = (letter: string): string => letter.replace(/\.txt$/i, '.ann');
 
-/** The cell of spans, each with the words that it quotes; or the number of a line that is no annotation. */
+/**
+ * Returns the spans as a JSON cell, with the text that each quotes. If a line is not a valid annotation, returns its line number instead.
+ */
 export function spansOfStandoff(standoff: string, log: RowLog): string | number {
   const spans: object[] = [];
   for (const [index, line] of standoff.split(/\r\n?|\n/).entries()) {
     if (line.trim() === '') continue;
-    // Relations, events, attributes, modifiers, normalisations, equivalences and notes.
+    // Relations, events, attributes, modifiers, normalisations, equivalences and notes are skipped and counted.
     if (/^(?:[REAMN#]\S*|\*)\s/.test(line)) {
       noteAnnotations(log, 'annotations-left-out');
       continue;

@@ -1,6 +1,6 @@
-// The columns of CoNLL-2002 and 2003 (Tjong Kim Sang and De Meulder 2003): a token on each line with its tag last, an empty line
-// behind each sentence, and -DOCSTART- before each document. A sentence becomes a row: `text` (its tokens, joined by spaces),
-// `spans`, and `document` where the file has them. Tags are read as conlleval reads them, in IOB1, IOB2, IOBES or BILOU.
+// Reads the CoNLL-2002 and 2003 format (Tjong Kim Sang and De Meulder 2003): one token per line with its tag in the last column, an empty
+// line after each sentence, and -DOCSTART- before each document. Each sentence becomes a row with `text` (its tokens joined by spaces),
+// `spans`, and `document` if the file marks documents. Tags in IOB1, IOB2, IOBES or BILOU are interpreted as conlleval does.
 
 import { splitLines } from '../text-lines.ts';
 import { readText, type ReadContext, type Records } from '../read-context.ts';
@@ -9,14 +9,14 @@ import type { Encoding } from '../source-types.ts';
 
 export const conllNames = /\.(?:conll\d*|iob2?|bio)$/;
 const tagPattern = /^(?:O|([BIESLU])(?:[-_](.+))?)$/;
-/** Of tags that are only B and I. */
+/** The label for tags that have no entity type, such as a bare B or I. */
 const unnamed = 'entity';
 
 type Token = { readonly word: string; readonly prefix: string; readonly label: string };
 
 const isDocumentStart = (line: string): boolean => line.startsWith('-DOCSTART-');
 
-/** Null for a line that is none. */
+/** Parses a line as a token and its tag. Null if it is not one. */
 function tokenOf(line: string): Token | null {
   const cells = line.trim().split(line.includes('\t') ? /\s*\t\s*/ : / +/);
   const tag = cells.length < 2 ? null : tagPattern.exec(cells.at(-1) ?? '');
@@ -25,7 +25,7 @@ function tokenOf(line: string): Token | null {
 
 const isComment = (line: string): boolean => line.startsWith('#') && tokenOf(line) === null;
 
-/** Whether a text begins with tagged sentences. A table of two columns has no empty lines between its rows. */
+/** True if the text begins with tagged sentences. The empty lines between sentences distinguish it from a table of two columns. */
 export function isConll(head: string): boolean {
   const lines = head
     .trim()
@@ -39,7 +39,7 @@ export function isConll(head: string): boolean {
   );
 }
 
-/** Offsets count code points. */
+/** Builds a sentence's `text` and `spans` fields. Offsets count code points. */
 function fieldsOf(tokens: readonly Token[]): [string, string][] {
   const spans: { start: number; end: number; label: string }[] = [];
   let [start, isOpen] = [0, false];

@@ -1,11 +1,12 @@
-// A task of Label Studio's JSON export as a plain row (labelstud.io/guide/task_format): its `data`, and a column for each control
-// of the labelling interface, by its `from_name`. Skipped annotations (`was_cancelled`), drafts and a model's predictions are no labels.
+// Converts a task from Label Studio's JSON export (labelstud.io/guide/task_format) to a plain row: its `data`, plus a column for each
+// control of the labelling interface, named by its `from_name`. Skipped annotations (`was_cancelled`), drafts and model predictions are not
+// used as labels.
 
 import { isObject, listOf, member, textAt } from '../json-value.ts';
 import type { RowLog } from '../row-log.ts';
 import { noteAnnotations } from './annotation-notes.ts';
 
-/** Before version 1.0 they were called completions. */
+/** Before Label Studio 1.0, annotations were called completions. */
 const annotationsOf = (task: object): unknown => member(task, 'annotations') ?? member(task, 'completions');
 const resultsOf = (annotation: unknown): readonly unknown[] => listOf(member(annotation, 'result'));
 
@@ -14,13 +15,15 @@ export const isLabelStudioTask = (row: object): boolean =>
   Array.isArray(annotationsOf(row)) &&
   listOf(annotationsOf(row)).every((annotation) => Array.isArray(member(annotation, 'result')));
 
-/** The controls that mark spans in this task. */
+/** Returns the names of the controls that mark spans in this task. */
 export const spanControlsOf = (task: object): readonly string[] =>
   listOf(annotationsOf(task))
     .flatMap(resultsOf)
     .flatMap((result) => (textAt(result, 'type') === 'labels' ? [textAt(result, 'from_name')] : []));
 
-/** What a control says of the whole text; null for what it says of a region, and for other controls. */
+/**
+ * Returns the values that a control assigns to the whole text. Null if the result applies to a region or comes from an unsupported control.
+ */
 function answersOf(result: unknown): readonly unknown[] | null {
   const [type, value] = [textAt(result, 'type'), member(result, 'value')];
   if (member(value, 'start') !== undefined) return null;
@@ -30,8 +33,8 @@ function answersOf(result: unknown): readonly unknown[] | null {
 }
 
 /**
- * Null for a task that nobody annotated.
- * @param spanControls Of the whole export: a text in which nothing was marked has no result that would name them.
+ * Converts a task to a row, using its ground-truth annotation or else the latest one. Null if nobody annotated the task.
+ * @param spanControls The span controls of the whole export. A text with nothing marked has no result that would name them.
  */
 export function labelStudioRow(task: object, spanControls: ReadonlySet<string>, log: RowLog): object | null {
   const changed = (annotation: unknown): number => Date.parse(textAt(annotation, 'updated_at')) || 0;

@@ -1,4 +1,4 @@
-// The JSON exports of annotation tools as plain rows, without what was rejected there. doccano's rows are plain already.
+// Converts the JSON exports of annotation tools to plain rows, leaving out what the annotators rejected. doccano's rows need no conversion.
 
 import type { ReadContext } from '../read-context.ts';
 import { RowLog } from '../row-log.ts';
@@ -8,10 +8,13 @@ import { isProdigyTask, prodigyRow } from './prodigy.ts';
 
 type Objects = AsyncIterable<{ readonly line: number; readonly value: object }>;
 
-/** @param read Gives the objects of the file, each time it is called. Those of no such tool pass as they are. */
+/**
+ * Yields the file's objects as rows. Objects that do not come from a known tool are passed through unchanged.
+ * @param read Reads the file's objects from the start on every call.
+ */
 export async function* annotatedObjects(read: (context: ReadContext) => Objects, context: ReadContext): Objects {
   const { log, options, progress } = context;
-  // Who asks for Prodigy's answer itself learns from yes and no.
+  // If the user selects Prodigy's `answer` column, accept and reject are the labels, so rejected tasks must be kept.
   const learnsAnswer = (options.named ?? options.columns ?? []).includes('answer');
   let spanControls: ReadonlySet<string> | null = null;
   for await (const { line, value } of read(context)) {

@@ -1,5 +1,5 @@
-// The words of a letter in HL7 CDA Release 2, as hospitals send them to each other (ELGA, C-CDA): titles and narratives of its
-// sections, or the document that an unstructured one holds. What is coded beside them, and the people in its head, are none of its text.
+// Extracts the text of an HL7 CDA Release 2 document, as exchanged between hospitals (ELGA, C-CDA): the titles and narratives of its
+// sections, or the file embedded in an unstructured document. Coded entries and the people listed in the header are not part of the text.
 
 import { gunzipSync, inflateRawSync, inflateSync } from 'node:zlib';
 
@@ -13,7 +13,7 @@ import { isRtf, textOfRtf } from './rtf-text.ts';
 
 export const isCda = (xml: string): boolean => /<(?:[\w-]+:)?ClinicalDocument[\s>]/.test(xml.slice(0, 20_000));
 
-/** Of an unstructured document. `bytes` are null where it is kept elsewhere, or packed in a way that is not known. */
+/** The file embedded in an unstructured document. `bytes` is null if the file is stored elsewhere or cannot be decompressed. */
 type Embedded = { readonly type: string; readonly bytes: Buffer | null };
 
 export function textOfCda(xml: string): Shown | Embedded {
@@ -32,7 +32,8 @@ export function textOfCda(xml: string): Shown | Embedded {
     if (end === xml.length) remarks.add('text-cut');
     part.lastIndex = end;
     if (body === 'nonXMLBody' && name === 'text') return embeddedIn(tag, content);
-    // A section must say in words what it codes (1.2.3); an attached file is said nowhere.
+    // A section's narrative must state what its entries encode (1.2.3), so an entry is a loss only if there is no narrative or it has an
+    // attachment.
     if (name === 'entry' && (!hasNarrative || /representation=["']B64/.test(content)))
       remarks.add(/mediaType=["']image/.test(content) ? 'pictures' : 'parts-left-out');
     if (name !== 'title' && name !== 'text') continue;
@@ -45,7 +46,7 @@ export function textOfCda(xml: string): Shown | Embedded {
   return { text: texts.join('\n'), remarks };
 }
 
-/** The next `mark` that is not within CDATA; the length where there is none. */
+/** Returns the offset of the next `mark` outside CDATA, or the length of `xml` if there is none. */
 function endOf(xml: string, mark: string, from: number): number {
   const next = new RegExp(`${mark}|<!\\[CDATA\\[[^]*?(?:\\]\\]>|$)`, 'g');
   next.lastIndex = from;
@@ -60,7 +61,7 @@ const textIn = (content: string): string =>
     .join('');
 
 function narrativeOf(tag: string, content: string): Shown {
-  // Against the standard, but systems that keep their letters so pass them on so.
+  // Base64 or RTF in a narrative violates the standard, but systems that store their letters that way also export them that way.
   const plain = /["']B64["']/.test(tag)
     ? Buffer.from(content, 'base64')
     : content.includes('{\\rtf')
@@ -70,7 +71,7 @@ function narrativeOf(tag: string, content: string): Shown {
   return textOfHtml(typeof plain === 'string' ? content : plain.toString(), 'cda');
 }
 
-/** By the names of the data type ED. */
+/** The decompressors, by the compression codes of the HL7 data type ED. */
 const unpackers: Readonly<Record<string, typeof gunzipSync>> = { DF: inflateRawSync, GZ: gunzipSync, ZL: inflateSync };
 
 function embeddedIn(tag: string, content: string): Embedded {
@@ -82,7 +83,7 @@ function embeddedIn(tag: string, content: string): Embedded {
   const bytes = Buffer.from(data, 'base64');
   const compression = attributes.get('compression');
   if (compression === undefined) return { type, bytes };
-  // Writers mean either by "deflate".
+  // Producers use "deflate" for both raw and zlib-wrapped data, so zlib is tried as a fallback.
   for (const unpack of [unpackers[compression], inflateSync])
     try {
       if (unpack !== undefined) return { type, bytes: unpack(bytes, { maxOutputLength: maximumLineBytes }) };

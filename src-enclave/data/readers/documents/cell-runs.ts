@@ -1,4 +1,4 @@
-// The text of a workbook's cell whose runs are formatted one by one (ECMA-376 part 1, 18.4.4; spans in OpenDocument).
+// Assembles the text of a workbook cell from individually formatted runs (ECMA-376 part 1, 18.4.4; spans in OpenDocument).
 
 import { plainLook } from './page.ts';
 import type { Look } from './page.ts';
@@ -12,7 +12,7 @@ export class CellRuns {
   look = plainLook;
   #runs: { text: string; readonly look: Look }[] = [];
 
-  /** Takes an element within a text of Excel. */
+  /** Handles an opening element within Excel rich text. */
   open(name: string, attributes: Attributes): void {
     if (name === 'r') this.look = plainLook;
     if (name !== 'rFont' && name !== 'vertAlign' && name !== 'strike') return;
@@ -28,7 +28,10 @@ export class CellRuns {
     else this.#runs.push({ text, look: this.look });
   }
 
-  /** And begins the next. One with struck words comes as HTML, so that shown-text.ts leaves them out and counts it. */
+  /**
+   * Returns the cell's text and resets for the next cell. Text with struck-out words is returned as HTML, so that ../shown-text.ts omits
+   * them and counts the omission.
+   */
   take(): string {
     const runs = this.#runs;
     [this.#runs, this.look] = [[], plainLook];

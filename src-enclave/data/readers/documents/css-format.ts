@@ -1,5 +1,6 @@
-// What CSS does to the meaning of a text: it hides, strikes out, raises, and chooses a font of signs. Selectors of elements, classes
-// and ids are understood, also within one another; a rule that hides by another selector, or that adds words, is remarked.
+// Interprets the CSS that changes the meaning of a text: hiding, strikethrough, superscripts and subscripts, and symbol fonts. Element,
+// class and ID selectors are supported, including nested ones. A rule that hides content with any other selector, or that adds text, causes
+// a remark.
 
 import type { Remark } from './page.ts';
 import { shiftBy } from './raised-text.ts';
@@ -7,7 +8,7 @@ import type { Shift } from './raised-text.ts';
 import { symbolFontOf } from './symbol-fonts.ts';
 import type { SymbolFont } from './symbol-fonts.ts';
 
-/** What is not said is inherited, or as the element has it. */
+/** An absent property is inherited or takes the element's default. */
 export type CssFormat = {
   font?: SymbolFont | null;
   shift?: Shift | null;
@@ -54,7 +55,7 @@ export function formatOfCss(declarations: string): CssFormat {
       case 'vertical-align':
         format.shift = value === 'super' ? 'up' : value === 'sub' ? 'down' : shiftOf(value);
         break;
-      // Word says so what it has raised by hand.
+      // Word uses this property for text that was raised manually.
       case 'mso-text-raise':
         format.shift = shiftOf(value);
         break;
@@ -74,11 +75,11 @@ export function formatOfCss(declarations: string): CssFormat {
 const shiftOf = (distance: string): Shift | null =>
   shiftBy(Number.parseFloat(distance) * (/e[mx]$/.test(distance) ? 10 : distance.endsWith('%') ? 0.1 : 1));
 
-/** An element as selectors name it: `p`, `.note`, `#hint`. */
+/** The names by which selectors can match an element: `p`, `.note`, `#hint`. */
 export type Names = readonly string[];
 type Rule = { readonly path: readonly Names[]; readonly format: CssFormat; readonly weight: number };
 
-/** Comparisons of selectors with elements. Beyond them a file could choose how long it takes. */
+/** The maximum number of comparisons between selectors and elements. Without a limit, a crafted file could take arbitrarily long. */
 const mostSteps = 20_000_000;
 
 export class StyleSheet {
@@ -92,7 +93,7 @@ export class StyleSheet {
 
   add(css: string, remarks: Set<Remark>): void {
     const heads: string[] = [];
-    /** Of the blocks around, those that are not for every screen: print, fonts, pages. */
+    /** The number of enclosing at-rules that do not apply to every screen, such as those for print, fonts or pages. */
     let others = 0;
     const isOther = (head: string): boolean => head.startsWith('@') && !/^@media (?:only )?(?:screen|all)$/.test(head);
     const pieces = css.replaceAll(/\/\*[^]*?(?:\*\/|$)|<!--|-->/g, '').split(/([{}])/);
@@ -113,7 +114,10 @@ export class StyleSheet {
     }
   }
 
-  /** @param outer The elements around it, from the outermost. */
+  /**
+   * Returns the combined format of the rules that match an element.
+   * @param outer The element's ancestors, outermost first.
+   */
   formatOf(names: Names, outer: readonly { readonly names: Names }[], remarks: Set<Remark>): CssFormat {
     if (this.#steps > mostSteps) {
       remarks.add('parts-left-out');

@@ -1,4 +1,5 @@
-// The text of a document by what its bytes are, wherever it lies: in a folder, attached to a FHIR resource, within CDA or within Word.
+// Detects a document's format from its bytes and extracts its text. The document may be a file in a folder, a FHIR attachment, or embedded
+// in CDA or Word.
 
 import { isUtf8 } from 'node:buffer';
 
@@ -16,19 +17,19 @@ import { shownOfMarkup } from './marked-up-text.ts';
 import type { Shown } from './page.ts';
 
 type Document = {
-  /** For messages. */
+  /** The name to use in messages. */
   readonly name: string;
   readonly bytes: Buffer;
-  /** A media type, with its charset if any, or the ending of the file's name. */
+  /** A media type, with its charset if any, or the file name's extension. */
   readonly type: string;
-  /** Of a text that does not say its own; else it is found out. */
+  /** The encoding for a text that does not declare one. If absent, it is guessed. */
   readonly encoding?: Encoding | undefined;
-  /** A text file is given with the markup that it holds. */
+  /** If true, a plain text file is returned as it is, including any markup. */
   readonly isVerbatim?: boolean | undefined;
 };
 type Unread = { readonly kind: RowErrorKind; readonly wrong: string };
 
-/** Reads Word, OpenDocument, RTF and PDF. */
+/** Extracts the text of a Word, OpenDocument, RTF or PDF document. */
 type Open = (request: DocumentRequest) => Promise<DocumentAnswer>;
 
 const notRead = (type: string): Shown => ({
@@ -74,7 +75,10 @@ export async function textOfDocument(document: Document, open: Open, isWithinCda
   return shownOfMarkup(text) ?? { text, remarks: new Set() };
 }
 
-/** What is said of an encoding is often wrong, and UTF-8 is hardly ever chance. */
+/**
+ * Decodes a text document. Valid UTF-8 usually overrides the declared encoding, because declarations are often wrong and bytes are rarely
+ * valid UTF-8 by chance.
+ */
 function decoded({ bytes, type, encoding }: Document): string | Unread {
   const head = /htm|xml/.test(type) ? bytes.toString('latin1', 0, 2048) : '';
   const told = /charset="?([\w-]+)/.exec(type)?.[1];
@@ -96,18 +100,21 @@ function decoded({ bytes, type, encoding }: Document): string | Unread {
   );
 }
 
-/** Null where the bytes are not in that encoding, undefined where the label is none (WHATWG Encoding). */
+/**
+ * Decodes bytes with a WHATWG Encoding label. Returns null if the bytes are invalid in that encoding, and undefined if the label is
+ * unknown.
+ */
 function decodedAs(bytes: Buffer, label: string): string | null | undefined {
   try {
     const decoder = new TextDecoder(label, { fatal: true });
-    // Some versions of Node take it for Latin-1.
+    // Some versions of Node decode windows-1252 as Latin-1.
     return decoder.encoding === 'windows-1252' ? decodeWhole(bytes, 'windows-1252') : decoder.decode(bytes);
   } catch (error) {
     return error instanceof RangeError ? undefined : null;
   }
 }
 
-/** The page in a web archive (MHTML, RFC 2557), as programs insert it into Word. */
+/** Extracts the HTML page from a web archive (MHTML, RFC 2557), which programs embed in Word files. Null if it has none. */
 function pageOfArchive(archive: string): Pick<Document, 'type' | 'bytes'> | null {
   const boundary = /boundary="?([^"\r\n;]+)/i.exec(archive.slice(0, 2000))?.[1];
   for (const part of boundary === undefined ? [archive] : archive.split(`--${boundary}`)) {

@@ -1,5 +1,5 @@
-// Tells the tags of HTML from what only looks like one. People write "Troponin <LOD" and "left<right" into texts that a program
-// then puts <br> into; a browser would swallow all up to the next ">". Time is linear in the text, whatever it holds.
+// Distinguishes HTML tags from text that only looks like one. Clinical texts contain "Troponin <LOD" or "left<right" alongside generated
+// <br> tags, and a browser would swallow everything up to the next ">". It runs in linear time on any input.
 
 const words = (list: string): ReadonlySet<string> => new Set(list.split(' '));
 
@@ -22,18 +22,18 @@ const flags = words(
 export const isHtmlTag = (name: string): boolean => blockTags.has(name) || voidTags.has(name) || otherTags.has(name);
 
 export type Tag = {
-  /** In lower case, as the names of its attributes. Their values are as written. */
+  /** The tag name. It and the attribute names are in lower case; attribute values are as written. */
   readonly name: string;
   readonly attributes: ReadonlyMap<string, string>;
   readonly kind: 'open' | 'close' | 'empty';
-  /** The place after it. */
+  /** The offset just after the tag. */
   readonly end: number;
 };
 
 const none: ReadonlyMap<string, string> = new Map();
 const mostAttributes = 64;
 
-/** Gives the tag that begins at a "<" of `markup`; null where that is a less-than sign. */
+/** Returns a function that parses the tag at a "<" in `markup`. That function returns null if the "<" is a less-than sign. */
 export function tagReader(markup: string): (at: number) => Tag | null {
   const start = /<(\/?)([a-z][\w:.-]{0,60})(?=[\s/>])/iy;
   const next = /\s*(?:(\/?>)|([^\s<>=/]+|\/)(?:\s*=\s*(?:"([^"]*)"|'([^']*)'|([^\s<>]*)))?)/y;
@@ -61,7 +61,7 @@ export function tagReader(markup: string): (at: number) => Tag | null {
       }
       const key = (found[2] ?? '').toLowerCase();
       const quoted = found[3] ?? found[4];
-      // "p<a with n=12, q>1" has a value too, but none in quotes.
+      // An unquoted value is weaker evidence of a tag, because plain text such as "p<a with n=12, q>1" has one too.
       hasValue ||= quoted !== undefined || (found[5] !== undefined && !hasWord && isHtmlTag(name));
       hasWord ||= (quoted ?? found[5]) === undefined && !flags.has(key) && !/^(?:\/$|data-)/.test(key);
       (attributes ??= new Map()).set(key, quoted ?? found[5] ?? '');

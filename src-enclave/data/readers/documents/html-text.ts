@@ -1,5 +1,5 @@
-// The words of HTML as a browser shows them (WHATWG HTML, "Rendering"), for letters, cells and narratives; also of the narrative
-// block of HL7 CDA, which is HTML by other names. Goes over the markup once; no script runs and nothing is fetched.
+// Extracts the text that a browser would show for HTML (WHATWG HTML, "Rendering") in letters, cells and narratives. It also reads the HL7
+// CDA narrative block, which is HTML with other element names. It makes one pass over the markup, runs no scripts and fetches nothing.
 
 import { decodeHTML, decodeHTMLAttribute } from 'entities/decode';
 
@@ -13,19 +13,19 @@ import { Page, checkBox, plainLook } from './page.ts';
 import type { Look, Shown } from './page.ts';
 import { symbolFontOf } from './symbol-fonts.ts';
 
-/** `xml`: of a kind that is not known, in which each element stands on a line of its own. */
+/** `xml` stands for XML of an unknown kind, in which each element is put on its own line. */
 type Dialect = 'html' | 'cda' | 'xml';
 
 type Element = {
   readonly name: string;
   readonly names: Names;
-  /** The depth of the nearest element of its name around it. */
+  /** The depth of the nearest ancestor with the same name, or -1. */
   readonly namesake: number;
   readonly attributes: Tag['attributes'];
   readonly format: CssFormat;
   readonly look: Look;
   page: Page;
-  /** Of a list, the number of its last item; else how many elements it has held. */
+  /** For a list, the number of its latest item. For a MathML element, the number of its children so far. */
   count: number;
   end: (() => void) | null;
 };
@@ -35,13 +35,13 @@ const cdaNames: ReadonlyMap<string, string> = new Map(
 );
 const presets: ReadonlyMap<string, CssFormat> = new Map([
   ...all<CssFormat>('del s strike', { isStruck: true }),
-  // Outside these a line break is kept: texts with a few tags in them have their own.
+  // These elements collapse line breaks. Elsewhere they are kept, because plain text with a few tags relies on them.
   ...all<CssFormat>('body p li td th h1 h2 h3 h4 h5 h6', { keepsLines: false }),
   ...all<CssFormat>('pre textarea', { keepsLines: true }),
   ['sup', { shift: 'up' }],
   ['sub', { shift: 'down' }],
 ]);
-/** An element ends the nearest open one of the first names, unless one of the second names is nearer. */
+/** Implied end tags. Opening an element closes the nearest open element in `ended`, unless one in `bounds` is nearer. */
 const implied = new Map<string, readonly [ended: readonly string[], bounds: readonly string[]]>([
   ...[...blockTags]
     .filter((name) => name !== 'br' && name !== 'textarea')
@@ -55,7 +55,7 @@ const implied = new Map<string, readonly [ended: readonly string[], bounds: read
 const unshown = new Set(['script', 'style', 'template', 'datalist', 'xml']);
 const maximumDepth = 256;
 
-/** As a browser decodes them, also without a semicolon, but for words that merely begin like one: "signs&parameters". */
+/** Decodes entities as a browser does, even without a semicolon, except in words that merely begin like one: "signs&parameters". */
 export const decodeEntities = (text: string): string =>
   text.includes('&')
     ? decodeHTML(text.replaceAll(/&(?=(?:para|not|sect|reg|cent|macr|eth)[a-z]+\b(?!;))/g, '&amp;'))
@@ -97,7 +97,7 @@ class HtmlReader {
     const { page } = this.#root;
     const tagAt = tagReader(markup);
     const declaration = /<(?:!\[?[a-z]|\?[a-z])[^<>]*>/iy;
-    /** Where `mark` stands, and the place after it. */
+    /** Returns the start and end offsets of the next match of `mark`. */
     const until = (mark: RegExp, from: number): readonly [number, number] => {
       mark.lastIndex = from;
       const found = mark.exec(markup);
@@ -159,7 +159,7 @@ class HtmlReader {
     }
     const rule = implied.get(name);
     if (rule !== undefined && this.#depthOf(rule[0]) > this.#depthOf(rule[1])) this.#closeFrom(this.#depthOf(rule[0]));
-    // Tags that nobody closed, such as a <font> in every line.
+    // Limits the nesting caused by unclosed tags, such as a <font> on every line.
     if (this.#open.length === maximumDepth) this.#closeFrom(maximumDepth - 1);
     const outer = this.#inner;
     const element = this.#elementOf(name, tag.attributes, outer);
@@ -177,7 +177,7 @@ class HtmlReader {
     }
   }
 
-  /** Of the nearest open element of one of these names; -1 where there is none. */
+  /** Returns the depth of the nearest open element with one of these names, or -1 if there is none. */
   #depthOf(names: readonly string[]): number {
     return names.reduce((depth, name) => Math.max(depth, this.#depths.get(name) ?? -1), -1);
   }
@@ -195,14 +195,14 @@ class HtmlReader {
     if (!this.#sheet.isEmpty) Object.assign(own, this.#sheet.formatOf(names, this.#open, outer.page.remarks));
     const style = attributes.get('style');
     if (style !== undefined) Object.assign(own, formatOfCss(decodeHTMLAttribute(style)));
-    // MathML says by their order which part is raised.
+    // In MathML, the second child is the superscript or subscript.
     if ((outer.name === 'msup' || outer.name === 'msub') && outer.count++ > 0)
       own.shift = outer.name === 'msup' ? 'up' : 'down';
     const isCell = name === 'td' || name === 'th' || name === 'tr';
     const around = outer.format;
     const format: Required<CssFormat> = {
       font: own.font === undefined ? (around.font ?? null) : own.font,
-      // Style sheets set <sup> on the baseline, and raise it in another way.
+      // Some style sheets put <sup> on the baseline and raise it by other means, so the element's default still applies.
       shift: (isCell || blockTags.has(name) ? null : own.shift) ?? presets.get(name)?.shift ?? outer.look.shift,
       isGone: around.isGone === true || own.isGone === true,
       isStruck: around.isStruck === true || own.isStruck === true,
@@ -245,7 +245,7 @@ class HtmlReader {
         return;
       case 'footnote':
         return divert((text) => page.aside(text));
-      // Phonetic guides, and the source of a formula.
+      // Phonetic guides and a formula's source code are dropped.
       case 'rt':
       case 'rp':
       case 'annotation':

@@ -1,6 +1,7 @@
-// What stands before the items of a list. Letters refer to numbers ("see 2."), and a box or a minus is a finding; a dot says nothing.
+// Produces the labels of list items. Numbers are kept because letters refer to them ("see 2."), and so are meaningful markers such as a
+// check box or a plus sign. Plain bullets are dropped.
 
-/** As HTML and OpenDocument name them: 1, a, A, i, I. Any other is counted in figures. */
+/** Formats an item number in a numbering style as named by HTML and OpenDocument: 1, a, A, i or I. Any other style uses digits. */
 export function numberAs(format: string, number: number): string {
   if (!/^[ai]$/i.test(format) || number < 1 || number > 780) return String(number);
   const lower = /a/i.test(format)
@@ -28,7 +29,9 @@ function roman(number: number): string {
   return value === 0 ? '' : figure + roman(number - value);
 }
 
-/** Empty for a mere bullet. Word's second bullet is the letter o. */
+/**
+ * Returns the label, or an empty string for a plain bullet. The letter "o" counts as one, because Word uses it as its second-level bullet.
+ */
 export function tellingLabel(label: string): string {
   const text = label.trim();
   return text !== 'o' && /[\p{L}\p{N}☐☑☒✓✔✗✘+↑↓]/u.test(text) ? text : '';

@@ -1,4 +1,4 @@
-// Texts that a database or a program keeps as RTF or HTML, in a cell or in a field, without saying so.
+// Detects and converts RTF or HTML that a database or program has stored in a cell or field without declaring it.
 
 import { decodeHTMLStrict } from 'entities/decode';
 
@@ -6,12 +6,12 @@ import { textOfHtml } from './html-text.ts';
 import type { Shown } from './page.ts';
 import { isRtf, textOfRtf } from './rtf-text.ts';
 
-/** What nobody writes by chance. */
+/** Matches tags that are unlikely to occur in plain text by chance. */
 const tags =
   /<(?:[bh]r ?\/?|p|li|su[bp])>|<(?:br|p|div|span|font|img|input|table)\s+[\w-]+=|<\/(?:[abipsu]|em|li|t[dhr]|div|span|font|strong|strike|del|ins|su[bp]|pre|[ou]l|small|label|select|table|body|html|h[1-6])>/i;
 const entity = /&(?:#\d{1,7}|#x[\da-f]{1,6}|[a-z][a-z\d]{1,31});/i;
 
-/** Null for a text that is neither. */
+/** Converts RTF or HTML to plain text. Null if the text is neither. */
 export function shownOfMarkup(text: string): Shown | null {
   const shown = readMarkup(text);
   return shown === null ? null : { text: shown.text, remarks: new Set(['marked-up', ...shown.remarks]) };
@@ -23,6 +23,6 @@ function readMarkup(text: string): Shown | null {
   if (!text.includes('&') || !entity.test(text)) return null;
   const decoded = decodeHTMLStrict(text).replaceAll('\u00A0', ' ');
   if (decoded === text) return null;
-  // Some exports escape the markup once more.
+  // Some exports escape the markup a second time.
   return tags.test(decoded) ? textOfHtml(decoded) : { text: decoded, remarks: new Set() };
 }

@@ -1,5 +1,5 @@
-// What the styles of an OpenDocument letter add to its text (ISO/IEC 26300, OpenDocument 1.3 part 3, 16 and 20). Those with a name
-// are in styles.xml; what was formatted by hand is a style too, at the head of content.xml.
+// Reads the styles of an OpenDocument text that affect its content (ISO/IEC 26300, OpenDocument 1.3 part 3, 16 and 20). Named styles are in
+// styles.xml; direct formatting is stored as automatic styles at the start of content.xml.
 
 import { numberAs, tellingLabel } from './list-labels.ts';
 import type { Look } from './page.ts';
@@ -9,7 +9,7 @@ import type { SymbolFont } from './symbol-fonts.ts';
 import { attribute, elementsBy, readElement } from './xml-parts.ts';
 import type { Attributes } from './xml-parts.ts';
 
-/** What is not said is inherited. */
+/** An absent property is inherited. */
 export type Format = {
   parent?: string;
   font?: SymbolFont | null;
@@ -29,7 +29,7 @@ export const lookOf = ({ font = null, shift = null, isUnseen = false, isStruck =
 const deepestStyle = 20;
 
 export class OdtStyles {
-  /** Whether headers or footers hold words. */
+  /** True if a header or footer contains text. */
   readonly hasPageHeads: boolean;
   readonly #file: string;
   readonly #named: Readonly<Record<'style' | 'list', (name: string) => string>>;
@@ -45,7 +45,7 @@ export class OdtStyles {
     this.hasPageHeads = masters !== -1 && />\s*[^<\s]/.test(xml.slice(masters));
   }
 
-  /** Takes an element of a style's definition. */
+  /** Handles an element of a style definition. */
   readonly take = (name: string, attributes: Attributes): void => {
     const said = (key: string): string | undefined => attribute(attributes, key);
     if (name === 'style') {
@@ -66,7 +66,7 @@ export class OdtStyles {
     else if (name === 'text-properties') takeProperties(this.#format, said);
   };
 
-  /** `outer` with what a style, and those above it, say. */
+  /** Returns `outer` overlaid with the named style and its ancestors. */
   over(outer: Format, name: string | undefined, depth = 0): Format {
     if (name === undefined || depth > deepestStyle) return outer;
     if (!this.#formats.has(name)) {
@@ -77,7 +77,10 @@ export class OdtStyles {
     return { ...this.over(outer, own.parent, depth + 1), ...own };
   }
 
-  /** @param counts Of the item and those around it, from the outermost. */
+  /**
+   * Returns the label of a list item.
+   * @param counts The item's number at each level, outermost first.
+   */
   labelOf(list: string, counts: readonly number[]): string {
     const levels = this.levelsOf(list);
     const level = levels[counts.length - 1];
@@ -102,7 +105,7 @@ export class OdtStyles {
 }
 
 function takeProperties(format: Format, said: (key: string) => string | undefined): void {
-  // A font that is declared twice gets a number: Symbol1. "Wingdings 2" is another font.
+  // A font that is declared twice gets a digit appended (Symbol1), which is removed. "Wingdings 2" is a different font and keeps its digit.
   const font = said('font-family') ?? said('font-name')?.replace(/(?<=[a-z]| \d)\d$/, '');
   if (font !== undefined) format.font = symbolFontOf(font);
   const position = said('text-position');

@@ -1,4 +1,4 @@
-// The content of an OpenDocument letter as the page shows it (OpenDocument 1.3 part 3). Form fields that came from Word are
+// Extracts the visible text of an OpenDocument text file (OpenDocument 1.3 part 3). Form fields that were converted from Word appear as
 // LibreOffice's `field:fieldmark`.
 
 import type { XmlHandler } from '../xml.ts';
@@ -13,14 +13,14 @@ import { attribute } from './xml-parts.ts';
 import type { Attributes } from './xml-parts.ts';
 import { XmlScopes } from './xml-scopes.ts';
 
-/** What an element's content is written with. An element that changes it gets a copy. */
+/** The state that applies to an element's content. An element that changes it gets its own copy. */
 type Scope = {
   readonly page: Page;
   readonly format: Format;
   readonly isHidden: boolean;
   readonly holds: 'blocks' | 'words' | 'styles' | 'controls' | 'nothing';
   readonly list: { readonly style: string; readonly depth: number; readonly counts: number[] };
-  /** A field anywhere in a paragraph may hide all of it. */
+  /** Shared by the whole paragraph, because a field anywhere in it can hide all of it. */
   readonly paragraph: { isHidden: boolean };
 };
 
@@ -34,9 +34,9 @@ const remarks: ReadonlyMap<string, Remark> = new Map([
 
 export class OdtText implements XmlHandler {
   readonly #styles: OdtStyles;
-  /** What the controls of forms show, by their id: they are defined before the text. */
+  /** The text that each form control shows, by its ID. Controls are defined before the text that uses them. */
   readonly #controls = new Map<string, string>();
-  /** The numbers that lists have come to, by their id and by their style. */
+  /** The current item numbers of each list, by list ID and by style. */
   readonly #counts = new Map<string, number[]>();
   #control = '';
   #field: Field | null = null;
@@ -60,7 +60,7 @@ export class OdtText implements XmlHandler {
     let end: (() => void) | undefined;
     if (outer.holds === 'styles') this.#styles.take(name, attributes);
     else if (outer.holds === 'controls') this.#takeControl(name, attributes);
-    // `text:title` is a field; `svg:title` describes a picture.
+    // `text:title` is a visible field, whereas `svg:title` only describes a picture.
     else if (silent.has(name) && !(name === 'title' && outer.holds === 'words'))
       this.#scopes.enter({ holds: 'nothing' });
     else if (outer.holds !== 'nothing') end = this.#openContent(name, attributes);
@@ -80,7 +80,7 @@ export class OdtText implements XmlHandler {
     return isHidden ? { ...lookOf(format), isHidden } : lookOf(format);
   }
 
-  /** Gives what is to be done at the element's end. */
+  /** Handles an opening content element, and returns the action to run when it closes, if any. */
   #openContent(name: string, attributes: Attributes): (() => void) | undefined {
     const { page, format, isHidden } = this.#scopes.inner;
     const said = (key: string): string | undefined => attribute(attributes, key);

@@ -1,5 +1,5 @@
-// The words of a letter written with Word (ECMA-376) or an OpenDocument program (ISO/IEC 26300), from the parts of its archive.
-// Fields are what they last showed; no macro runs, and nothing that is linked is fetched.
+// Extracts the text of a Word (ECMA-376) or OpenDocument (ISO/IEC 26300) file from the parts of its archive. Fields keep the value that
+// they last showed. No macros run and no linked content is fetched.
 
 import { posix } from 'node:path';
 
@@ -14,10 +14,13 @@ import { WordText } from './word-text.ts';
 import { XmlParts, attribute } from './xml-parts.ts';
 import type { Allowance } from './xml-parts.ts';
 
-/** Reads a document within this one, by its name there; null where it cannot. */
+/** Reads an embedded document, given its part name and bytes. Returns null if it cannot be read. */
 type ReadInserted = (part: string, bytes: Buffer) => Promise<Shown | null>;
 
-/** `bytes` are those of a .docx or .odt file. Throws Failure `data-invalid`. */
+/**
+ * Extracts the text from the bytes of a .docx or .odt file.
+ * @throws Failure data-invalid.
+ */
 export async function textOfOffice(
   name: string,
   bytes: Buffer,
@@ -64,7 +67,10 @@ async function readWord(
       if (/:t[\s>]/.test(xmlOf(part))) page.remarks.add('page-heads');
 }
 
-/** Report programs put their HTML or RTF into a letterhead as it is, and Word converts it on opening (17.17.2.1). */
+/**
+ * Returns the embedded parts (`altChunk`, 17.17.2.1) by relationship ID. Report generators insert their HTML or RTF into a letterhead this
+ * way, and Word converts it on opening.
+ */
 async function insertedParts(body: string, parts: XmlParts): Promise<ReadonlyMap<string, string>> {
   const found = new Map<string, string>();
   await parts.read(`word/_rels/${posix.basename(body)}.rels`, {

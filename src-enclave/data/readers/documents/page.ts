@@ -1,36 +1,39 @@
-// What the readers of documents write on, so that all formats say the same thing in the same way: a line for a paragraph or a row,
-// a tab between cells, text boxes and footnotes on lines of their own, raised figures as raised figures.
+// The output buffer shared by all document readers, so that every format gives the same plain-text layout. Each paragraph or table row is a
+// line, tabs separate cells, text boxes and footnotes get their own lines, and superscript digits stay superscripts.
 
 import { raisedText } from './raised-text.ts';
 import type { Shift } from './raised-text.ts';
 import { inFont } from './symbol-fonts.ts';
 import type { SymbolFont } from './symbol-fonts.ts';
 
-/** What a document holds and its text does not, or that it was one. Each is told, with the number of texts (remark-notes.ts). */
+/**
+ * A warning that the extracted text lacks part of the document, or that it was converted from markup. Each is reported with the number of
+ * affected texts (../shown-text.ts).
+ */
 export type Remark =
   'hidden-text' | 'unknown-signs' | 'parts-left-out' | 'pictures' | 'page-heads' | 'text-cut' | 'marked-up';
 export type Shown = { readonly text: string; readonly remarks: ReadonlySet<Remark> };
 
-/** Of all formatting, what changes the meaning. Hidden is also what is deleted or struck out. */
+/** The formatting that changes a text's meaning. `isHidden` also covers deleted and struck-out text. */
 export type Look = { readonly font: SymbolFont | null; readonly shift: Shift | null; readonly isHidden: boolean };
 export const plainLook: Look = { font: null, shift: null, isHidden: false };
 
 export const checkBox = (isChecked: boolean): string => (isChecked ? '☒' : '☐');
 
-/** Control characters and the private use area: their meaning is in a font only. */
+/** Matches control characters, the replacement character, and the private use area, whose meaning depends on a font. */
 // oxlint-disable-next-line no-control-regex
 const unknownSigns = /[\0-\x08\x0E-\x1F\x7F-\x9F\uE000-\uF8FF\uFFFD]/g;
 
-/** The text of a part is gone over once for each part around it. */
+/** The maximum nesting depth of parts. It is limited because a part's text is processed again for each enclosing part. */
 const deepestPart = 8;
 
 export class Page {
   remarks = new Set<Remark>();
   #depth = 0;
   readonly #pieces: string[] = [];
-  /** Waiting for the end of the line that they are anchored in. */
+  /** Text boxes and footnotes that wait for the end of the line in which they are anchored. */
   #asides: string[] = [];
-  // What stands before the next word. The end of a cell takes back that of its last paragraph, but not that of a row.
+  // The separators to write before the next word. Ending a cell cancels the pending end of its last paragraph, but not the end of a row.
   #rowEnds = 0;
   #lineEnds = 0;
   #tabs = 0;
@@ -39,7 +42,7 @@ export class Page {
   #shifted = '';
   #shift: Shift = 'up';
 
-  /** A page for a text box, a footnote or the like, whose text is then put onto this one. */
+  /** Returns a nested page for a text box, a footnote or the like, whose text the caller then adds to this page. */
   part(): Page {
     const part = new Page();
     part.remarks = this.remarks;
@@ -47,7 +50,7 @@ export class Page {
     return part;
   }
 
-  /** Grows with whatever is written. */
+  /** A counter that grows with what is written, for detecting whether anything was added. */
   get size(): number {
     return this.#pieces.length + this.#asides.length + this.#shifted.length;
   }
@@ -62,32 +65,35 @@ export class Page {
     if (shift !== this.#shift) this.#settle();
     if (shift === null) this.#put(shown);
     else {
-      // One exponent may come in several runs.
+      // One exponent may be split across several runs, so shifted text is buffered.
       this.#shift = shift;
       this.#shifted += shown;
     }
     this.#isAfterSpace = shown.endsWith(' ');
   }
 
-  /** As HTML and OpenDocument write: any white space is one space, and none at the start of a line. */
+  /**
+   * Writes text with the white space rules of HTML and OpenDocument: each run of it becomes one space, and is dropped at the start of a
+   * line.
+   */
   flow(text: string, look: Look = plainLook): void {
     const spaced = text.replaceAll(/[ \t\r\n\f]{2,}|[\t\r\n\f]/g, ' ');
     this.write(this.#isAfterSpace && spaced.startsWith(' ') ? spaced.slice(1) : spaced, look);
   }
 
-  /** The number or box before an item of a list; it comes with the first word. */
+  /** Sets a list item's number or check box, which is written together with the next word. */
   label(text: string): void {
     this.#settle();
     this.#label = text === '' ? '' : `${text} `;
   }
 
-  /** Two of them leave an empty line. */
+  /** Ends the line. Two calls in a row leave an empty line. */
   endLine(): void {
     this.#stop();
     if (this.#tabs === 0) this.#lineEnds++;
   }
 
-  /** What follows begins a line, unless it begins a cell. */
+  /** Makes the following text start a new line, unless it starts a cell. */
   block(): void {
     this.#stop();
     if (this.#tabs + this.#rowEnds + this.#lineEnds === 0) this.#lineEnds = 1;
@@ -100,7 +106,7 @@ export class Page {
     this.#tabs++;
   }
 
-  /** At the start of a row and at its end. */
+  /** Marks the start or the end of a table row. */
   row(): void {
     this.#stop();
     this.#rowEnds = Math.max(1, this.#rowEnds + this.#lineEnds);
@@ -111,7 +117,7 @@ export class Page {
     if (text !== '') this.#asides.push(text);
   }
 
-  /** Gives a function that takes back the words from here on. */
+  /** Returns a function that removes everything written after this point. */
   mark(): () => void {
     this.#settle();
     const before = [this.#pieces.length, this.#rowEnds, this.#lineEnds, this.#tabs] as const;

@@ -1,27 +1,31 @@
-// Where the letters and shapes of a PDF's page are, from the operators that draw it (ISO 32000-1, 8.4 and 9.4), as PDF.js hands
-// them out. PDF.js has a text of its own, but that knows neither fonts nor colours nor lines: a struck-out dose is in it like any other.
+// Computes the positions of the characters and shapes on a PDF page from its drawing operators (ISO 32000-1, 8.4 and 9.4), as listed by
+// PDF.js. The text extraction of PDF.js is not used because it ignores fonts, colours and lines, and so would return a struck-out dose like
+// any other.
 
 export type Box = { readonly left: number; readonly bottom: number; readonly right: number; readonly top: number };
 type Matrix = readonly [number, number, number, number, number, number];
 
-/** `x` goes along its line and `y` across; for upright text they are those of the page. */
+/** A drawn character. `x` runs along its line and `y` across it; for upright text these are page coordinates. */
 export type Letter = {
   readonly text: string;
   readonly x: number;
   readonly y: number;
   readonly width: number;
   readonly size: number;
-  /** Of its line, in degrees. */
+  /** The angle of its line, in degrees. */
   readonly angle: number;
-  /** Null where it has none that could be told: outlines, patterns. */
+  /** The fill colour. Null if it cannot be determined, as for outlines and patterns. */
   readonly colour: string | null;
   readonly isInvisible: boolean;
   readonly isOff: boolean;
-  /** How many shapes were drawn before it. */
+  /** The number of shapes that were drawn before it. */
   readonly shapes: number;
 };
 
-/** `colour` is that of a filled one; `isOpaque` says that it is a rectangle behind which nothing is seen. */
+/**
+ * A drawn shape. `colour` is its fill colour, or null if it is not filled. `isOpaque` is true for a rectangle that hides everything behind
+ * it.
+ */
 export type Shape = Box & {
   readonly isStroked: boolean;
   readonly outline: 'rectangle' | 'round' | 'other';
@@ -36,7 +40,7 @@ export type Glyph = {
   readonly isSpace: boolean;
   readonly vmetric?: readonly number[] | null;
 };
-/** `scale` makes ems of the widths of its glyphs, and `heightScale` the height of its letters of its size. */
+/** `scale` converts glyph widths to ems, and `heightScale` converts the font size to the height of its characters. */
 export type Font = {
   readonly scale: number;
   readonly heightScale: number;
@@ -53,9 +57,9 @@ type Surroundings = {
 
 const identity: Matrix = [1, 0, 0, 1, 0, 0];
 const everywhere: Box = { left: -Infinity, bottom: -Infinity, right: Infinity, top: Infinity };
-/** Of a rectangle in PDF.js' list of a path: a move, up to four lines, and its closing. */
+/** The maximum length of a rectangle in the path array of PDF.js: a move, up to four lines and a close. */
 const longestRectangle = 16;
-/** A circle, or a box with round corners, takes four curves. */
+/** A longer path array counts as round. A circle or a box with rounded corners needs four curves. */
 const shortestRing = 30;
 
 const times = ([a, b, c, d, e, f]: Matrix, [g, h, i, j, k, l]: Matrix): Matrix => [
@@ -86,7 +90,7 @@ const within = (one: Box, other: Box): Box => ({
   top: Math.min(one.top, other.top),
 });
 
-/** Whether a path goes along the four sides of its box, and nowhere else. */
+/** True if the path follows exactly the four sides of its bounding box. */
 function isRectangle(path: ArrayLike<number> | null | undefined, box: ArrayLike<number>): boolean {
   if (path === null || path === undefined || path.length < 12 || path.length > longestRectangle) return false;
   const corners = new Set<number>();
@@ -103,7 +107,7 @@ const firstState = {
   clip: everywhere,
   colour: '#000000' as string | null,
   alpha: 1,
-  /** By a blend mode, a soft mask, a group, or a clip that is no rectangle. */
+  /** True if a blend mode, a soft mask, a group or a non-rectangular clip may let the background show through. */
   isSeenThrough: false,
   font: null as Font | null,
   size: 0,
@@ -115,7 +119,7 @@ const firstState = {
   mode: 0,
 };
 
-// The arguments are as PDF.js' own canvas takes them; it publishes no types for them.
+// The operands are those that the canvas renderer of PDF.js takes, for which it publishes no types.
 // oxlint-disable-next-line typescript/no-explicit-any
 type Operands = any;
 
@@ -125,7 +129,7 @@ export class Drawing {
   readonly #around: Surroundings;
   readonly #names: ReadonlyMap<number, string>;
   readonly #saved: (typeof firstState)[] = [];
-  /** For each marked content and group around, whether it is not drawn on the page. */
+  /** For each enclosing marked-content section or group, whether it is left undrawn. */
   readonly #off: boolean[] = [];
   #state = { ...firstState };
   #line = identity;
@@ -258,7 +262,7 @@ export class Drawing {
     if (font === null) return;
     const { view } = this.#around;
     const [a, b, c, d, e, f] = times(matrix, this.#place);
-    // What a step of one in the direction of writing is on the page.
+    // The vector on the page for one unit in the writing direction.
     const [stepX, stepY] = font.isVertical ? [-c, -d] : [a * stretch, b * stretch];
     const turn = size < 0 ? -1 : 1;
     const length = Math.hypot(stepX, stepY) * turn || 1;

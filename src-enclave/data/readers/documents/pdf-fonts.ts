@@ -1,5 +1,5 @@
-// What the glyphs of a PDF's fonts say. For a font of signs some programs write down which sign it is, and others which letter was
-// typed for it: m for µ.
+// Maps the glyphs of a PDF's fonts to text. For symbol fonts, some programs record the symbol itself and others the letter that was typed
+// for it, such as m for µ.
 
 import { z } from 'zod';
 
@@ -17,12 +17,15 @@ const fontSchema = z.object({
   isType3Font: z.boolean().nullish(),
 });
 
-/** @param loaded A font of PDF.js. Null where it could not load it, and draws nothing of it. */
+/**
+ * Converts a PDF.js font. Returns null if PDF.js could not load the font, in which case it draws nothing in it.
+ * @param loaded The font object from PDF.js.
+ */
 export function fontOf(loaded: unknown): Font | null {
   const font = fontSchema.safeParse(loaded).data;
   if (font === undefined) return null;
   const { name, fontMatrix, bbox, vertical, isType3Font } = font;
-  // A subset of a font has six letters before its name (9.6.4).
+  // A font subset has a six-letter prefix before its name (9.6.4).
   const family = name?.replace(/^[A-Z]{6}\+/, '') ?? '';
   const symbols = symbolFontOf(family);
   const ofSymbols = ({ unicode, originalCharCode }: Glyph): string => {
@@ -30,7 +33,7 @@ export function fontOf(loaded: unknown): Font | null {
       symbols !== 'symbol' || unicode.charCodeAt(0) === originalCharCode || /[a-z\uF020-\uF0FF]/i.test(unicode);
     return symbols !== null && isTyped ? inFont(unicode, symbols) : unicode;
   };
-  // A font that is drawn by the file itself may be of any size.
+  // A Type 3 font defines its own glyphs, which can have any scale.
   const height = Math.abs(((bbox?.[3] ?? 0) - (bbox?.[1] ?? 0)) * (fontMatrix?.[3] ?? 0));
   return {
     scale: fontMatrix?.[0] ?? 0.001,
@@ -40,7 +43,7 @@ export function fontOf(loaded: unknown): Font | null {
   };
 }
 
-/** Codes in hexadecimal, each with the width of its glyph in OpenSymbol, as in the PDFs of LibreOffice 7.4. */
+/** Hexadecimal character codes with the widths of their OpenSymbol glyphs, as found in PDFs from LibreOffice 7.4. */
 const standIns = [
   [
     'symbol',
@@ -58,7 +61,10 @@ const standIns = [
   ],
 ] as const;
 
-/** LibreOffice draws both Symbol and Wingdings with this font where it lacks them. Which was meant shows in the width alone. */
+/**
+ * Maps an OpenSymbol glyph. LibreOffice substitutes this font for both Symbol and Wingdings, and only the glyph's width shows which was
+ * meant.
+ */
 function ofOpenSymbol({ unicode, width }: Glyph): string {
   const code = unicode.charCodeAt(0);
   if (code > 0xff && code >> 8 !== 0xf0) return unicode;

@@ -1,12 +1,12 @@
-// The letters of a PDF's page as lines of words, in the order in which they were drawn. Spaces, raised figures and the label that an
-// answer belongs to are told by where things stand.
+// Groups the characters of a PDF page into lines of text, in drawing order. Spaces, superscripts and the label that a form value belongs to
+// are inferred from positions.
 
 import type { Letter } from './pdf-drawing.ts';
 import type { Answer } from './pdf-visible.ts';
 import { raisedText } from './raised-text.ts';
 import type { Shift } from './raised-text.ts';
 
-/** Letters of one size, side by side on one baseline. */
+/** Adjacent characters of one size on one baseline. */
 type Run = {
   text: string;
   readonly left: number;
@@ -15,12 +15,15 @@ type Run = {
   readonly size: number;
   readonly isApart: boolean;
 };
-/** `y` and `size` are those of its largest letters. */
+/** A line of runs. `y` and `size` are those of its largest characters. */
 type Line = { readonly runs: Run[]; readonly angle: number; y: number; size: number };
 
-/** In ems. Kerning and tracking stay below it, the narrowest spaces of justified text above. */
+/**
+ * The minimum gap that counts as a space, in ems. Kerning and tracking stay below it, and the narrowest spaces of justified text are above
+ * it.
+ */
 const leastSpace = 0.13;
-/** Of those that a line is compared with. */
+/** The maximum number of earlier lines that a line is compared with. */
 const mostLines = 500;
 const rightToLeft = /[\u0590-\u06FF\u0750-\u077F\uFB1D-\uFDFF\uFE70-\uFEFC]/;
 
@@ -64,8 +67,8 @@ export function linesOf(letters: readonly Letter[], answers: readonly Answer[]):
 }
 
 /**
- * Programs that fill a form draw it first and the answers later. Moves a line into the earlier one in whose gap, or behind whose
- * colon, it stands. Other lines of the same height stay apart: they may be of another column.
+ * Merges a line into an earlier one if it sits in a gap or after a colon there, and returns whether it did. Programs that fill in a form
+ * draw the form first and the values later. Other lines at the same height stay separate, because they may belong to another column.
  */
 function fillsBlank(line: Line, earlier: readonly Line[]): boolean {
   const [first, last] = [line.runs[0], line.runs.at(-1)];
@@ -90,7 +93,7 @@ function fillsBlank(line: Line, earlier: readonly Line[]): boolean {
   return false;
 }
 
-/** Printer drivers make bold letters by drawing them twice. */
+/** True if the character repeats one at almost the same position, which is how printer drivers simulate bold. */
 const isDrawnAgain = ({ text, x, y, width, size }: Letter, drawn: readonly Letter[]): boolean =>
   drawn.some((one) => one.text === text && Math.abs(one.x - x) < width / 4 && Math.abs(one.y - y) < size / 10);
 
@@ -103,7 +106,7 @@ function textOf(runs: readonly Run[]): string {
     const shift: Shift | null =
       (follows && last === null ? shiftBeside(run, before) : null) ??
       (after?.isApart === false && after.size > run.size ? shiftBeside(run, after) : null) ??
-      // A lowered figure and then a raised one, as in SO₄²⁻.
+      // A subscript may be followed directly by a superscript, as in SO₄²⁻.
       (follows && last !== null && run.size === before?.size ? shiftBeside(run, runs[index - 2]) : null);
     if (index > 0 && run.isApart) text += ' ';
     text += shift === null ? run.text : raisedText(run.text, shift, text);
@@ -112,7 +115,10 @@ function textOf(runs: readonly Run[]): string {
   return text;
 }
 
-/** Of a run that touches `base`. One that is no smaller must be well above it. */
+/**
+ * Returns whether a run that touches `base` is a superscript or a subscript, or null if it is neither. A run that is not smaller than
+ * `base` needs a larger offset.
+ */
 function shiftBeside(run: Run, base: Run | undefined): Shift | null {
   if (base === undefined || run.size > base.size * 1.04 || run.size < base.size * 0.4) return null;
   const rise = (run.y - base.y) / base.size;
@@ -121,7 +127,7 @@ function shiftBeside(run: Run, base: Run | undefined): Shift | null {
   return rise < (isSmaller ? -0.05 : -0.2) && (isSmaller || /^\d{1,2}$/.test(run.text)) ? 'down' : null;
 }
 
-/** Into the nearest line beside it, else as a line of its own below the nearest one above it. */
+/** Inserts a form value into the nearest line at the same height, or else as a new line below the nearest line above it. */
 function place({ text, left, right, top, bottom }: Answer, lines: Line[]): void {
   const upright = lines.filter(({ angle }) => angle === 0);
   const distance = ({ runs, y }: Line): number =>
@@ -156,7 +162,10 @@ function place({ text, left, right, top, bottom }: Answer, lines: Line[]): void 
 
 const reversed = (text: string): string => (text.match(/\P{M}\p{M}*/gu) ?? []).reverse().join('');
 
-/** Hebrew and Arabic are drawn from the left like all else. Figures and Latin words among them keep their order. */
+/**
+ * Restores the reading order of Hebrew and Arabic, which are drawn from left to right like all other text. Numbers and Latin words keep
+ * their order.
+ */
 function inReadingOrder(runs: readonly Run[]): string {
   const sorted = runs.toSorted((one, other) => one.left - other.left);
   const seen = sorted
