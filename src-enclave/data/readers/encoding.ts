@@ -1,5 +1,6 @@
-// Bytes to text in the encodings that hospital exports come in. Bytes that are no text in the chosen one are a failure that names
-// the line: a wrong guess must not turn letters into others unseen. A slip among good letters is replaced, and reported.
+// Decodes bytes in the encodings that hospital exports use. A file that is not in the chosen Unicode encoding causes a failure that names
+// the line, so that a wrong guess does not silently corrupt the text. Isolated invalid bytes, and those that a legacy code page cannot
+// decode, are replaced and reported.
 
 import { isUtf8 } from 'node:buffer';
 import { getDecoder } from 'iconv-lite';
@@ -8,17 +9,17 @@ import { encodingNames, type Encoding } from '../../protocol/datasets/source-kin
 import { guessCodePage, iconvNames, trimUtf8, wholeUtf8 } from './guess-encoding.ts';
 import { formatCount, invalid } from './source-failure.ts';
 
-/** Told of bytes that stand for no letter: how many, and the line of the first. */
+/** Called with the number of undecodable characters and the line of the first. */
 type OnWrong = (count: number, line: number) => void;
 
-// Of 0x80 to 0x9F; the five that Windows-1252 leaves open stay what they are in Latin-1.
+// The Windows-1252 characters for 0x80 to 0x9F. The five unassigned codes keep their Latin-1 meaning.
 const windowsLetters =
   '\u20AC\u0081\u201A\u0192\u201E\u2026\u2020\u2021\u02C6\u2030\u0160\u2039\u0152\u008D\u017D\u008F' +
   '\u0090\u2018\u2019\u201C\u201D\u2022\u2013\u2014\u02DC\u2122\u0161\u203A\u0153\u009D\u017E\u0178';
 
 /**
- * Text of `chunks`, without the byte order mark. `name` is for messages.
- * Throws Failure `data-invalid` with the line that is not in `encoding`.
+ * Decodes `chunks` and removes any byte order mark. `name` is the file name for messages.
+ * @throws Failure data-invalid, with the line that is not valid in `encoding`.
  */
 export async function* decodeText(
   chunks: AsyncIterable<Buffer>,
@@ -42,7 +43,7 @@ export async function* decodeText(
   }
 }
 
-/** A small text as a whole. Null when the bytes are not in the encoding. */
+/** Decodes a small text in one piece. Null if the bytes are not valid in the encoding. */
 export function decodeWhole(bytes: Buffer, encoding: Encoding): string | null {
   if (encoding === 'windows-1252' || encoding === 'latin-1') return decodeLatin(bytes, encoding);
   const isUnicode = encoding.startsWith('utf-');
@@ -54,7 +55,7 @@ export function decodeWhole(bytes: Buffer, encoding: Encoding): string | null {
   }
 }
 
-/** For looking only: letters that are cut at the end, or wrong, become replacement signs. */
+/** Decodes the start of a file for inspection only. Truncated or invalid characters become U+FFFD. */
 export function decodeHead(head: Buffer, encoding: Encoding): string {
   if (encoding === 'latin-1' || encoding === 'windows-1252') return decodeLatin(head, encoding);
   if (encoding.startsWith('utf-')) return new TextDecoder(encoding === 'utf-8-bom' ? 'utf-8' : encoding).decode(head);
@@ -87,7 +88,7 @@ async function* decodeUtf8(
       const count = text.split('\uFFFD').length - 1;
       wrong += count;
       const line = lines + lineOfFault(whole);
-      // Good letters beyond ASCII are hardly ever chance. Without them the file is in another encoding.
+      // Valid multi-byte sequences rarely occur by chance. If there are too few of them, the file is in another encoding.
       if (letterBytes < wrong) throw notUtf8(name, line, whole);
       onWrong(count, line);
     }

@@ -1,5 +1,5 @@
-// The text of an attachment: in the resource itself, in a Binary of the export, or in a file of the chosen folder.
-// Nothing is fetched from anywhere, and no reference reaches out of the folder.
+// Extracts the text of a FHIR attachment, which may be inline, in a Binary resource of the export, or in a file in the chosen folder.
+// Nothing is fetched over the network, and no reference can reach outside that folder.
 
 import { realpath } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -17,20 +17,20 @@ import { isInside, openSourceFile, readRange } from './source-file.ts';
 
 type AttachmentText =
   | ({ readonly kind: 'text' } & Shown)
-  /** Not text (an image, a scan), or empty. */
+  /** The attachment is empty or is not text, such as an image or a scan. */
   | { readonly kind: 'other' }
-  /** Kept on another computer. */
+  /** The attachment is stored outside the export. */
   | { readonly kind: 'outside' }
   | { readonly kind: 'wrong'; readonly message: string };
 
 export type AttachmentPlaces = {
-  /** The real path of the chosen folder; null when only a file was chosen. */
+  /** The real path of the chosen folder. Null if only a file was chosen. */
   readonly root: string | null;
   readonly binaries: BinaryStore;
   readonly documents: DocumentReader;
 };
 
-/** Formats from the one that is read as it stands to those that are made for looking at. */
+/** The supported content types, ordered from plain text to formats made for display. */
 const formats = [
   /^text\/plain/,
   /^$/,
@@ -39,17 +39,20 @@ const formats = [
   /^(?:text|application)\/(?:x-)?(?:rtf|richtext)/,
   /officedocument|opendocument/,
   /^application\/pdf/,
-  // Servers say so of RTF and CDA too.
+  // Servers also use these types for RTF and CDA.
   /^application\/(?:msword|octet-stream)|^text\//,
 ];
 
-/** Smaller is plainer. */
+/** Returns the rank of the attachment's content type in `formats`. Lower means closer to plain text. */
 export function plainness({ contentType }: Attachment): number {
   const place = formats.findIndex((format) => format.test(contentType));
   return place === -1 ? formats.length : place;
 }
 
-/** `line` is for the message. Throws Failure `data-invalid` for a reference out of the folder. */
+/**
+ * Returns the text of an attachment. `line` is used in error messages.
+ * @throws Failure data-invalid if the reference points outside the folder.
+ */
 export async function textOfAttachment(
   attachment: Attachment,
   places: AttachmentPlaces,
@@ -69,7 +72,7 @@ export async function textOfAttachment(
   return await readAttachedFile(places.root, path, attachment.contentType, places, line);
 }
 
-// A relative path of plain names, or null. What a server's or Windows' path would reach is refused on every system.
+// Returns the URL as a safe relative path, or null. Absolute paths, "..", and Windows drives and backslashes are refused on every platform.
 function safePath(url: string): string | null {
   let path: string;
   try {

@@ -1,16 +1,16 @@
-// What is taken from a FHIR resource, R4 or R5: its own words, whom it is about, when, and what kind it is.
-// Shapes are not trusted: what is not as FHIR has it counts as not being there.
+// Extracts the free text, patient, date and type from a FHIR R4 or R5 resource. The input's shape is not trusted: anything that does not
+// conform to FHIR is treated as absent.
 
 import { textOfHtml } from './documents/html-text.ts';
 import type { Shown } from './documents/page.ts';
 import { listOf, member, textAt } from './json-value.ts';
 
 export type Attachment = { readonly contentType: string; readonly data: string | null; readonly url: string };
-/** A text is as it was written, or a narrative that has been read. */
+/** A raw string from the resource, or a narrative that has been converted from HTML. */
 type Text = string | Shown;
 type ResourceText = { readonly texts: readonly Text[]; readonly attachments: readonly Attachment[] };
 
-// Named in messages; another name could be anything, and is counted as "other".
+// The resource types that messages may name. Any other value could contain arbitrary data and is counted as "other".
 const knownTypes = new Set(
   (
     'AllergyIntolerance,Binary,CarePlan,CareTeam,Claim,ClinicalImpression,Communication,Composition,Condition,Consent,Coverage,Device,' +
@@ -23,7 +23,10 @@ const knownTypes = new Set(
 export const typeOf = (resource: unknown): string => textAt(resource, 'resourceType');
 export const shownType = (resource: unknown): string => (knownTypes.has(typeOf(resource)) ? typeOf(resource) : 'other');
 
-/** The words that a person wrote; generated narrative only where the resource is a document or has nothing else. */
+/**
+ * Returns the text and attachments that a person wrote. The generated narrative is used only for the sections of a Composition, or for a
+ * document or report that has nothing else.
+ */
 export function textOfResource(resource: object): ResourceText {
   const type = typeOf(resource);
   const notes = listOf(member(resource, 'note')).map((note) => textAt(note, 'text'));
@@ -64,7 +67,7 @@ export function textOfResource(resource: object): ResourceText {
   }
 }
 
-/** The id in a reference to a resource of `type`, wherever that is kept; empty when it is none. */
+/** Returns the ID in a relative, absolute or URN reference to a resource of `type`. Empty if it is no such reference. */
 export function idInReference(reference: string, type: string): string {
   const found = /(?:^|\/)([A-Za-z]{1,40})\/([A-Za-z0-9\-.]{1,64})(?:\/_history\/[A-Za-z0-9\-.]{1,64})?$/.exec(
     reference,
@@ -80,7 +83,7 @@ export function personOf(resource: object): string {
   return idInReference(reference, 'Patient');
 }
 
-/** R4 has the encounter of a document within an object, R5 in a list. */
+/** Returns the ID of the resource's encounter. A document's `context` is an object in R4 and a list in R5. */
 export function encounterOf(resource: object): string {
   const context = member(resource, 'context');
   const candidates = [
@@ -111,7 +114,7 @@ export function dateOf(resource: object): string {
   return textAt(resource, 'effectivePeriod', 'start') || textAt(resource, 'period', 'start');
 }
 
-/** What a CodeableConcept, or a list of them, says: its text, else the first display, else the first code. */
+/** Returns the wording of a CodeableConcept or a list of them: its text, or else the first display name, or else the first code. */
 export function conceptOf(concept: unknown): string {
   for (const one of listOf(concept)) {
     const codings = listOf(member(one, 'coding'));

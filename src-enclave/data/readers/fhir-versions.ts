@@ -1,5 +1,5 @@
-// Which resources of a FHIR export hold: the newest version of each, nothing that was entered in error, nothing that the server has
-// deleted since (the `deleted` files of Bulk Data are Bundles of such requests).
+// Decides which resources of a FHIR export are current. It keeps the newest version of each, and leaves out those that were entered in
+// error or have since been deleted on the server. The `deleted` files of Bulk Data are Bundles of DELETE requests.
 
 import { personOf, typeOf } from './fhir-resource.ts';
 import { listOf, member, textAt } from './json-value.ts';
@@ -8,7 +8,10 @@ import type { RowLog } from './row-log.ts';
 
 export type ReasonToLeaveOut = 'entered-in-error' | 'older-versions' | 'deleted';
 
-/** `Patient/p9` of each deletion that a Bundle asks for; null for other resources, and for Bundles that ask for more. */
+/**
+ * Returns the references, such as `Patient/p9`, that a Bundle deletes. Null for other resources, and for Bundles with any other kind of
+ * entry.
+ */
 export function deletedBy(resource: unknown): readonly string[] | null {
   if (typeOf(resource) !== 'Bundle') return null;
   const entries = listOf(member(resource, 'entry'));
@@ -23,16 +26,16 @@ export function isEnteredInError(resource: object): boolean {
 
 const referenceIn = (url: string): string => /(?:^|\/)([A-Za-z]+\/[A-Za-z0-9\-.]+)$/.exec(url)?.[1] ?? '';
 
-// What servers write first. A line that begins otherwise is parsed.
+// Matches the usual start of a resource as servers write it. Any other line has to be parsed in full.
 const beginning =
   /^\s*\{\s*"resourceType"\s*:\s*"([A-Za-z]+)"\s*,\s*"id"\s*:\s*"([^"\\]+)"\s*,\s*"meta"\s*:\s*(\{[^{}]*)/;
 
 export class ResourceVersions {
   readonly #log: RowLog;
   readonly #deleted = new Set<string>();
-  /** Of each resource that was seen, how new its newest version is. */
+  /** The recency of each resource when it was first seen. Null after `forgetSingle`. */
   #newest: Map<string, number> | null = new Map();
-  /** The same of those that are there more than once. */
+  /** The recency of the newest version of each resource that occurs more than once. */
   readonly #repeated = new Map<string, number>();
   readonly #given = new Set<string>();
 
@@ -40,7 +43,10 @@ export class ResourceVersions {
     this.#log = log;
   }
 
-  /** Whether the line has to be parsed to know which resource it is. */
+  /**
+   * Records a resource's version from the start of its line. Returns true if that failed, so that the line must be parsed and passed to
+   * `seeParsed`.
+   */
   see(line: string): boolean {
     const [, type = '', id = '', meta = ''] = beginning.exec(line.slice(0, 2000)) ?? [];
     const updated = /"lastUpdated"\s*:\s*"([^"]+)"/.exec(meta)?.[1] ?? '';
@@ -57,12 +63,12 @@ export class ResourceVersions {
     this.#deleted.add(reference);
   }
 
-  /** After all were seen. */
+  /** Frees the entries of resources that occur only once. Call it after all resources have been seen. */
   forgetSingle(): void {
     this.#newest = null;
   }
 
-  /** Null for a resource that is to be read. */
+  /** Returns why a resource is skipped, or null if it should be read. */
   reasonToLeaveOut(resource: object): ReasonToLeaveOut | null {
     if (isEnteredInError(resource)) return 'entered-in-error';
     const reference = `${typeOf(resource)}/${textAt(resource, 'id')}`;
@@ -85,7 +91,7 @@ export class ResourceVersions {
 const newnessOf = (resource: object): number =>
   newness(textAt(resource, 'meta', 'lastUpdated'), textAt(resource, 'meta', 'versionId'));
 
-/** Milliseconds, and within one the number of the version. */
+/** Returns a sortable recency: the update time in milliseconds, with the version number as a fraction to break ties. */
 function newness(updated: string, version: string): number {
   const time = Date.parse(updated);
   const number = /^\d{1,9}$/.test(version) ? Number(version) : 0;

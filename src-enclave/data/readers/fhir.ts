@@ -1,5 +1,5 @@
-// FHIR Bulk Data NDJSON: a file, or a folder of them. One record for each resource that holds words, with facts about
-// its patient from the same export. Two passes: the first keeps patients, conditions and text binaries by id.
+// Reads FHIR Bulk Data NDJSON from a file or a folder. Each resource that contains free text becomes a record, joined with facts about its
+// patient from the same export. The first of two passes indexes patients, conditions and binaries by ID.
 
 import { Failure } from '../../base/failure.ts';
 import { BinaryStore } from './binary-store.ts';
@@ -20,7 +20,7 @@ import type { SourceFile } from './source-file.ts';
 
 export type FhirSource = {
   readonly files: readonly { readonly file: SourceFile; readonly form: JsonForm }[];
-  /** The chosen folder; null when a file was chosen. */
+  /** The chosen folder. Null if a single file was chosen. */
   readonly root: string | null;
 };
 
@@ -38,7 +38,7 @@ export const bundleRefused = (name: string): Failure =>
     `${name} holds a FHIR Bundle without resources, or one among other lines. Save each Bundle as a file of its own, or export with $export: NDJSON files with one resource on each line.`,
   );
 
-/** Of a Bundle, each resource is within an entry. */
+/** Yields a file's resources, unwrapping the entries if the file is a Bundle. */
 async function* resourcesIn(
   { file, form }: FhirSource['files'][number],
   context: ReadContext,
@@ -50,7 +50,10 @@ async function* resourcesIn(
   }
 }
 
-/** Throws Failure `data-invalid`, or `data-empty` when no resource holds words. Bad lines go to the log. */
+/**
+ * Yields the export's records. Bad lines are reported to the log.
+ * @throws Failure data-invalid, or data-empty if no resource contains text.
+ */
 export async function* readFhir(source: FhirSource, context: ReadContext): Records {
   const binaries = new BinaryStore();
   const documents = new DocumentReader();
@@ -106,7 +109,7 @@ async function* readWords(
   throw withoutWords(counts);
 }
 
-// Without a log of its own every bad line would be counted in both passes.
+// The first pass. It uses a separate log, because bad lines would otherwise be counted in both passes.
 async function indexOf(source: FhirSource, binaries: BinaryStore, context: ReadContext): Promise<FhirIndex> {
   const index: FhirIndex = {
     patients: new JoinIndex('Patient'),
@@ -115,7 +118,7 @@ async function indexOf(source: FhirSource, binaries: BinaryStore, context: ReadC
     versions: new ResourceVersions(context.log),
   };
   const quiet: ReadContext = { ...context, log: new RowLog('skip', Number.POSITIVE_INFINITY) };
-  // Most lines need not be parsed: their first letters say what they are, and which version.
+  // Most lines need not be parsed, because their start gives their type and version.
   let isUnseen = false;
   const isWanted = (text: string): boolean =>
     (isUnseen = index.versions.see(text)) || /"resourceType"\s*:\s*"(?:Patient|Condition|Binary|Bundle)"/.test(text);
@@ -143,7 +146,7 @@ async function indexOf(source: FhirSource, binaries: BinaryStore, context: ReadC
   return index;
 }
 
-// Null when the row went to the log.
+// Returns a resource's text, or null if the resource was rejected and logged.
 async function wordsOf(
   resource: object,
   places: AttachmentPlaces,
@@ -153,7 +156,8 @@ async function wordsOf(
 ): Promise<string | null> {
   const { texts, attachments } = textOfResource(resource);
   const forms: Shown[] = [];
-  // The attachments are one document in several formats: the plainest that can be read is enough. Several of that format are its parts.
+  // Attachments are taken to be one document in several formats, so only the plainest readable format is used. Several attachments in that
+  // format are its parts.
   let format: number | null = null;
   let wrong: string | null = null;
   let [others, outside] = [0, 0];
@@ -178,7 +182,7 @@ async function wordsOf(
     log.note('outside-references', outside, 'Files in the folder of the export are read too.');
   const own = texts.map((text) => (typeof text === 'string' ? (shownOfMarkup(text) ?? { text, remarks: [] }) : text));
   for (const remark of new Set([...own, ...forms].flatMap(({ remarks }) => [...remarks]))) log.note(remark);
-  // A report's conclusion stands in its printed form too.
+  // Skips text that the attachment already contains, such as a report's conclusion.
   const words = [...own.map(({ text }) => text).filter((text) => !form.includes(text.trim())), form];
   return words.filter((text) => text.trim() !== '').join('\n\n');
 }

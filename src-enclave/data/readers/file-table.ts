@@ -1,4 +1,5 @@
-// A table that says something of the files beside it: one of its columns names them, the others hold the answer, the person, the date.
+// A metadata table for the documents in a folder. One column names the files, and the others give the label, the person or the date for
+// each.
 
 import { basename } from 'node:path';
 
@@ -6,7 +7,9 @@ import { maximumJoinRows } from './limits.ts';
 import type { Records } from './read-context.ts';
 import { formatCount, invalid } from './source-failure.ts';
 
-/** Names are compared without their ending, and without their folder where no other has the same file. */
+/**
+ * Returns a function that normalises file names for comparison. It drops the extension, and also the folder if the base names are unique.
+ */
 function comparing(files: readonly string[]): (name: string) => string {
   const whole = (name: string): string =>
     name
@@ -22,7 +25,7 @@ function comparing(files: readonly string[]): (name: string) => string {
 const own = new Set(['file', 'folder', 'text']);
 
 export class FileTable {
-  /** Of the table's rows that name a file, how many there are. */
+  /** The number of rows that name one of the files. */
   readonly matches: number;
   readonly #rows: ReadonlyMap<string, ReadonlyMap<string, string>>;
   readonly #plain: (name: string) => string;
@@ -33,7 +36,10 @@ export class FileTable {
     this.matches = rows.size;
   }
 
-  /** Null when no column of the table names the files. Throws Failure `data-invalid` when two rows say different things of a file. */
+  /**
+   * Reads the table. Returns null if no column names the files.
+   * @throws Failure data-invalid if two rows name the same file, or if the table has too many rows.
+   */
   static async read(records: Records, files: readonly string[], name: string): Promise<FileTable | null> {
     const plain = comparing(files);
     const known = new Set(files.map(plain));

@@ -1,4 +1,4 @@
-// Files that are no data this program reads, told by their first bytes, each with what to do instead.
+// Recognises unsupported file formats by their first bytes, and tells the user what to do instead.
 
 import { invalid } from './source-failure.ts';
 import type { SourceFile } from './source-file.ts';
@@ -24,7 +24,7 @@ const signatures: readonly (readonly [string, string])[] = [
   ['$FL2', statistics('SPSS')],
   ['$FL3', statistics('SPSS')],
   ['<stata_dta>', statistics('Stata')],
-  // Until version 12: which of them, and the order of its bytes.
+  // Stata files up to version 12 begin with a format version and the byte order.
   ...['q', 'r', 's'].flatMap((version): readonly (readonly [string, string])[] =>
     ['\x01', '\x02'].map((order) => [`${version}${order}\x01\0`, statistics('Stata')]),
   ),
@@ -52,7 +52,7 @@ const signatures: readonly (readonly [string, string])[] = [
   ['\x1F\x8B', packed('doubly packed gzip')],
 ];
 
-/** What is told by more than its first letters. */
+/** Formats that need a pattern rather than a fixed prefix. */
 const patterns: readonly (readonly [RegExp, string])[] = [
   [/^From \S+ [^\n]*\d{4}\r?\n[\w-]+:/, mails],
   [
@@ -69,7 +69,10 @@ const patterns: readonly (readonly [RegExp, string])[] = [
   ],
 ];
 
-/** `head` is unpacked. Throws Failure `data-invalid`. */
+/**
+ * Rejects a file in an unsupported format. `head` is the start of the file after decompression.
+ * @throws Failure data-invalid.
+ */
 export async function refuseForeign(file: SourceFile, head: Buffer): Promise<void> {
   const start = head.subarray(0, 512).toString('latin1');
   if (/^(?:~\$|\.~lock)/.test(file.name))
@@ -97,7 +100,7 @@ export async function refuseForeign(file: SourceFile, head: Buffer): Promise<voi
 
 const isZip = (start: string): boolean => start.startsWith('PK\x03\x04') || start.startsWith('PK\x05\x06');
 
-/** The file format of Office before 2007, which newer ones use to hide what a password protects. */
+/** Describes a file in the Office format from before 2007, which later versions also use for password-protected files. */
 function describeOld(name: string): string {
   if (/\.doc$/i.test(name))
     return 'is a Word document of the old kind. Save it as .docx into the folder of the letters.';
@@ -106,7 +109,10 @@ function describeOld(name: string): string {
   return 'is protected by a password, or of an old kind. Save it as .xlsx or .docx without a password.';
 }
 
-/** Throws Failure `data-invalid` for a damaged archive. */
+/**
+ * True for an Excel or OpenDocument workbook.
+ * @throws Failure data-invalid for a damaged archive.
+ */
 export async function isWorkbook(file: SourceFile, head: Buffer): Promise<boolean> {
   if (file.isGzip || !isZip(head.subarray(0, 4).toString('latin1'))) return false;
   const zip = await ZipPackage.open(file.name, file.path);
@@ -133,11 +139,11 @@ async function describeZip(file: SourceFile): Promise<string> {
   return `${file.name} ${packed('zip')}`;
 }
 
-/** Its first bytes are a version and a day. */
+/** True for a .dbf file that begins with a dBase version byte and a date. */
 const isDbase = (name: string, [version = 0, , month = 0, day = 0]: Buffer): boolean =>
   /\.dbf$/i.test(name) && (version < 0x20 || version > 0x7e) && month <= 12 && day <= 31;
 
-// UTF-16 has zeros in every other byte; a stray NUL in a table is a bad row.
+// True if the file has many NUL bytes. UTF-16 text is exempt, and a stray NUL in a table only makes that row invalid.
 function isBinary(head: Buffer): boolean {
   const sample = head.subarray(0, 65_536);
   if ((sample[0] === 0xff && sample[1] === 0xfe) || (sample[0] === 0xfe && sample[1] === 0xff)) return false;

@@ -1,5 +1,5 @@
-// In which encoding a file is that does not say so. UTF-8 shows by itself; of the old code pages the likeliest is taken, by what its
-// letters would be inside words. That is a guess: it is said, and whoever reads the file can choose another.
+// Guesses the encoding of a file that does not declare one. UTF-8 is recognised by its validity; among legacy code pages, the one that
+// gives the most plausible letters within words is chosen. Such a guess is reported, and the user can override it.
 
 import { isUtf8 } from 'node:buffer';
 import { detect } from 'chardet';
@@ -9,7 +9,7 @@ import type { Encoding } from '../../protocol/datasets/source-kinds.ts';
 
 type EncodingGuess = { readonly encoding: Encoding; readonly isSure: boolean };
 
-/** From the first bytes and pieces of the rest: a mark, else what the bytes can be. */
+/** Guesses the encoding from the start of a file and samples of the rest. A byte order mark decides if there is one. */
 export function guessEncoding(head: Uint8Array, others: readonly Uint8Array[] = []): EncodingGuess {
   if (head[0] === 0xef && head[1] === 0xbb && head[2] === 0xbf) return { encoding: 'utf-8-bom', isSure: true };
   if (head[0] === 0xff && head[1] === 0xfe) return { encoding: 'utf-16le', isSure: true };
@@ -21,7 +21,7 @@ export function guessEncoding(head: Uint8Array, others: readonly Uint8Array[] = 
   return { encoding: guessCodePage(pieces), isSure: false };
 }
 
-// Without a mark, Latin text in UTF-16 has a zero in every other byte.
+// Without a byte order mark, Latin text in UTF-16 is recognised by a zero in every other byte.
 function guessUtf16(head: Uint8Array): Encoding | null {
   const sample = head.subarray(0, 4096);
   if (sample.length < 4) return null;
@@ -33,7 +33,10 @@ function guessUtf16(head: Uint8Array): Encoding | null {
   return even > many && odd === 0 ? 'utf-16be' : null;
 }
 
-/** A letter of UTF-8 hardly ever comes about by chance, so that other bytes among such letters are slips. */
+/**
+ * True if valid multi-byte characters are at least as frequent as invalid bytes. They rarely occur by chance, so the invalid bytes are then
+ * isolated errors.
+ */
 function isMostlyUtf8(pieces: readonly Uint8Array[]): boolean {
   let [letters, wrong] = [0, 0];
   for (const piece of pieces) {
@@ -55,10 +58,13 @@ const byDetector: ReadonlyMap<string, Encoding> = new Map([
   ['ISO-8859-7', 'windows-1253'],
 ]);
 
-/** Letters of European languages, by the encodings that are made for them: of one text, nearly all are of one. */
+/**
+ * The non-ASCII letters of Western European languages; `central` has those of Central Europe. Nearly all such letters in a text belong to
+ * one entry.
+ */
 const western = [
   'äöüßé',
-  // French, also beside German as in Switzerland.
+  // French, plus the German umlauts that occur with it in Switzerland.
   'éèêëàâçîïôùûœæäöü',
   'áéíóúñü',
   'àèéìíòóùú',
@@ -76,14 +82,14 @@ const candidates: readonly (readonly [Encoding, readonly string[]])[] = [
 ];
 const mostBytes = 100_000;
 
-/** Of bytes that are no UTF-8. */
+/** Guesses the legacy code page of bytes that are not UTF-8. */
 export function guessCodePage(pieces: readonly Uint8Array[]): Encoding {
   const bytes = Buffer.concat(pieces.map(aroundLetters)).subarray(0, mostBytes);
   const runs = bytes.toString('latin1').match(/[\u0080-\u00FF]+/g) ?? [];
   const length = runs.reduce((sum, run) => sum + run.length, 0);
-  // Words of which every letter is beyond ASCII: Chinese, Japanese, Korean, Cyrillic, Greek.
+  // Long runs of non-ASCII bytes indicate Chinese, Japanese, Korean, Cyrillic or Greek.
   if (length >= 2 * runs.length) {
-    // In pairs of such bytes GB18030 writes; Korean does too, which the product does not cover.
+    // GB18030 uses pairs of such bytes. So does Korean, which Cloister does not cover.
     const isInPairs = runs.filter((run) => run.length % 2 === 0).length >= runs.length * 0.95;
     const found = byDetector.get(detect(bytes) ?? '');
     const detected = isAlphabet(runs.join(''))
@@ -98,17 +104,23 @@ export function guessCodePage(pieces: readonly Uint8Array[]): Encoding {
   const [best] = candidates
     .map(([encoding, letters]) => ({ encoding, share: fittingShare(bytes, encoding, letters) }))
     .toSorted((left, right) => right.share - left.share);
-  // Windows' own is by far the most frequent: another one has to fit clearly better.
+  // Windows-1252 is by far the most common, so another code page has to fit clearly better.
   const usual = fittingShare(bytes, 'windows-1252', western);
   return best !== undefined && best.share > usual + 0.1 ? best.encoding : latinOf(bytes);
 }
 
-/** Cyrillic and Greek small letters are the last 32 bytes; of Chinese in GB18030 they are a quarter. */
+/**
+ * True if the bytes look like Cyrillic or Greek, whose lower-case letters are the top 32 byte values. Only a quarter of the bytes of
+ * Chinese in GB18030 fall there.
+ */
 const isAlphabet = (letters: string): boolean =>
   !/[\u0080-\u00A7\u00A9-\u00B7\u00B9-\u00BF]/.test(letters) &&
   letters.replaceAll(/[^\u00E0-\u00FF]/g, '').length > letters.length * 0.6;
 
-/** Of the signs beyond ASCII, how many stand where they may: small letters anywhere, capitals not after small ones, others around words. */
+/**
+ * Returns the share of non-ASCII characters in a plausible position: lower-case letters anywhere, capitals not after lower case, and
+ * punctuation or symbols outside words.
+ */
 function fittingShare(bytes: Buffer, encoding: Encoding, languages: readonly string[]): number {
   const text = decode(bytes, iconvNames[encoding] ?? encoding);
   return Math.max(...languages.map((letters) => shareWithin(text, letters)));
@@ -127,7 +139,7 @@ function shareWithin(text: string, letters: string): number {
   return all === 0 ? 0 : fitting / all;
 }
 
-/** What iconv-lite calls those that it has another name for. */
+/** The iconv-lite names of encodings, where they differ from ours. */
 export const iconvNames: Readonly<Partial<Record<Encoding, string>>> = {
   macintosh: 'macroman',
   ibm850: 'cp850',
@@ -135,7 +147,7 @@ export const iconvNames: Readonly<Partial<Record<Encoding, string>>> = {
   'shift-jis': 'shiftjis',
 };
 
-// Bytes that Windows-1252 leaves open are control characters of Latin-1.
+// The bytes that are unassigned in Windows-1252 and are control characters in Latin-1.
 const openInWindows = new Set([0x81, 0x8d, 0x8f, 0x90, 0x9d]);
 
 function latinOf(bytes: Uint8Array): Encoding {
@@ -147,20 +159,20 @@ function latinOf(bytes: Uint8Array): Encoding {
   return hasWindowsLetter ? 'windows-1252' : 'latin-1';
 }
 
-/** The lines that hold a byte beyond ASCII: the others say nothing. */
+/** Keeps only the lines with a non-ASCII byte, since the others reveal nothing about the encoding. */
 function aroundLetters(piece: Uint8Array): Buffer {
   const lines = Buffer.from(piece).toString('latin1').split('\n');
   return Buffer.from(lines.filter((line) => /[\u0080-\u00FF]/.test(line)).join('\n'), 'latin1');
 }
 
-/** A piece may begin and end within a letter. */
+/** Removes incomplete UTF-8 characters from both ends of a sample. */
 export function trimUtf8(bytes: Uint8Array): Uint8Array {
   let start = 0;
   while (start < 3 && start < bytes.length && isContinuation(bytes[start])) start++;
   return bytes.subarray(start, wholeUtf8(bytes, start));
 }
 
-/** Up to where `bytes` hold whole letters. */
+/** Returns the offset just after the last complete UTF-8 character. */
 export function wholeUtf8(bytes: Uint8Array, start = 0): number {
   for (let back = 1; back <= 3 && bytes.length - back >= start; back++) {
     const byte = bytes[bytes.length - back] ?? 0;

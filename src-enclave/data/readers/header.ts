@@ -1,15 +1,15 @@
-// Which record of a table holds the names of its columns, if any. People put titles above them and leave names out; databases
-// write none at all.
+// Finds the header row of a table, if it has one. People put titles above the header and leave some columns unnamed, and database exports
+// may have no header at all.
 
 import { findColumn } from './column-names.ts';
 
-/** `line` counts from 1 and is where the record ends; in a workbook, the number of the row. */
+/** One raw record. `line` is the line on which it ends, counted from 1, or the row number in a workbook. */
 export type TableRecord = {
   readonly cells: readonly string[];
   readonly line: number;
-  /** In the places of cells that show something else: the whole number that they store. */
+  /** The integer that a cell stores, for those cells that display something else. */
   readonly stored?: readonly (string | undefined)[];
-  /** By a filter, or by hand. */
+  /** True if the row is hidden, by a filter or manually. */
   readonly isHidden?: boolean;
 };
 
@@ -22,14 +22,14 @@ export const looksLikeDate = (text: string): boolean => isDate.test(text);
 const isValue = (cell: string): boolean => isNumber.test(cell) || isDate.test(cell);
 
 type Found = {
-  /** Of the record with the names, or without them of the first row. */
+  /** The index of the header, or of the first data row if there is no header. */
   readonly index: number;
   readonly hasHeader: boolean;
 };
 
 const mostTitles = 30;
 
-/** The record that holds all these names, among those where titles are looked for; -1 where none does. */
+/** Returns the index of the first record that contains all these names, or -1. Only the first `mostTitles` records are searched. */
 export const headerNaming = (records: readonly TableRecord[], named: readonly string[]): number =>
   records.slice(0, mostTitles).findIndex(({ cells }) => {
     const names = cells.map((cell) => cell.trim());
@@ -37,8 +37,9 @@ export const headerNaming = (records: readonly TableRecord[], named: readonly st
   });
 
 /**
- * @param named Names that a person typed: where a record holds them all, it is the header.
- * @param given What a person says about the first row; null: to be found out.
+ * Locates the header among a table's first records.
+ * @param named Column names that the user typed. A record that contains them all is the header.
+ * @param given Whether the user says that the table has a header. Null to detect it.
  */
 export function findHeader(
   records: readonly TableRecord[],
@@ -64,22 +65,25 @@ export function findHeader(
   return { index: 0, hasHeader: given ?? looksLikeHeader(rows[0] ?? [], rows.slice(1)) };
 }
 
-/** A line of merged cells over the names: "Patient, , , Findings, " above "Number, Born, Sex, Report, Date". */
+/**
+ * True if `cells` is a row of merged group headings above the header, such as "Patient, , , Findings, " above "Number, Born, Sex, Report,
+ * Date".
+ */
 function areGroups(cells: readonly string[], names: readonly string[]): boolean {
   const areNames = names.every((name) => /^\D{1,40}$/.test(name)) && new Set(names).size === names.length;
-  // What is merged over both lines shows in both.
+  // A cell that is merged across both rows has the same text in each.
   const areMerged = cells.some((cell, index) => cell !== '' && cell === names[index]) && cells.includes('');
   if (areNames && areMerged) return true;
   const gaps = cells.slice(0, names.length).filter((cell) => cell === '').length;
   return cells.some((cell) => cell !== '') && gaps > 1 && gaps >= names.length * 0.4 && areNames;
 }
 
-/** How many cells there are up to the last one that holds something. */
+/** Returns the number of cells up to the last non-empty one. */
 export function extent(cells: readonly string[]): number {
   return cells.findLastIndex((cell) => cell.trim() !== '') + 1;
 }
 
-/** That of most rows. */
+/** Returns the most common `extent` of the rows. */
 function usualExtent(rows: readonly (readonly string[])[]): number {
   const counts = new Map<number, number>();
   for (const cells of rows) counts.set(extent(cells), (counts.get(extent(cells)) ?? 0) + 1);
@@ -89,16 +93,19 @@ function usualExtent(rows: readonly (readonly string[])[]): number {
   return most?.[0] ?? 0;
 }
 
-/** Names are short, no numbers and no dates. Empty and repeated ones are a header's own fault. */
+/** True if the cells look like column names, which are short and are not numbers or dates. Empty and repeated names are tolerated. */
 function looksLikeHeader(cells: readonly string[], following: readonly (readonly string[])[]): boolean {
   const isName = (cell: string): boolean => cell.length <= 120 && !isValue(cell);
   if (!cells.every(isName) && cells.filter(isName).length <= cells.length * 0.9) return false;
-  // A sentence, beside a word that comes again in its column, is a row.
+  // A row is data if it contains a sentence and also a value that recurs in its column.
   const isSentence = cells.some((cell) => cell.split(/\s+/).length >= 5);
   return !(isSentence && cells.some((cell, index) => cell !== '' && following.some((row) => row[index] === cell)));
 }
 
-/** Whether `cells` name the columns of the rows below: unlike these, they are short words, not values. */
+/**
+ * True if `cells` look like names for the rows below: they are short words, whereas some column below holds numbers, dates or much longer
+ * text.
+ */
 function isNamesOf(cells: readonly string[], following: readonly (readonly string[])[]): boolean {
   if (following.length === 0 || !cells.every((cell) => cell.length <= 60 && !isValue(cell))) return false;
   return cells.some((cell, index) => {

@@ -1,4 +1,4 @@
-// What a chosen path is, file or folder, and which files of it will be read.
+// Determines what kind of source a chosen file or folder is, and which of its files will be read.
 
 import { stat } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
@@ -34,11 +34,11 @@ import { noteOf } from '../../protocol/words/note-words.ts';
 type IdentifiedSource = {
   readonly kind: SourceKind;
   readonly name: string;
-  /** The file, or for OMOP the notes, that tells encoding and delimiter; null for texts and FHIR folders. */
+  /** The file that determines the encoding and delimiter; for OMOP, the note table. Null for folders of documents or FHIR files. */
   readonly leading: ProbedFile | null;
-  /** Of the files that records come from. */
+  /** The total size of the files that the records come from. */
   readonly recordBytes: number;
-  /** Of all that will be read, twice where it is read twice. */
+  /** The total number of bytes that will be read, counting a file twice if it is read twice. */
   readonly totalBytes: number;
   readonly confidence: 'high' | 'medium' | 'low';
   readonly notes: readonly SourceNote[];
@@ -47,11 +47,11 @@ type IdentifiedSource = {
 
 const sizeOf = (files: readonly SourceFile[]): number => files.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0);
 
-/** Throws Failure `data-missing`, `no-permission`, `data-empty` or `data-invalid`. */
+/** @throws Failure data-missing, no-permission, data-empty, data-invalid. */
 export async function identifySource(path: string, options: ReadOptions): Promise<IdentifiedSource> {
   if (path === '' || path.includes('\0'))
     throw new Failure('data-missing', 'No file was chosen. Choose a file or a folder.');
-  // The samples that come with the program are made up.
+  // The bundled samples are synthetic, so any process may read them.
   if (dirname(path) !== assetPath('samples')) expectMayReadRows();
   const real = await realPathOf(path);
   const found = await stat(real).catch((error: unknown) => {
@@ -126,7 +126,7 @@ function kindsOf({ files }: FolderListing): SourceKind[] {
   const isFhir = files.some(isFhirFile);
   const letters = files.filter((path) => isLetter(path) && tableOf(path) === null).length;
   const tables = isOmop || isFhir ? 0 : files.filter(isTable).length;
-  // One letter beside tables says what they are; one table beside letters, what these are.
+  // The majority decides: a document among tables is a description of them, and a table among documents is their metadata.
   const kinds: [SourceKind, boolean][] = [
     ['omop', isOmop],
     ['fhir-ndjson', isFhir],
@@ -172,7 +172,7 @@ async function openFhir({ root, files }: FolderListing, options: ReadOptions, no
   let isOther = false;
   for (const path of files.filter(isFhirFile)) {
     const file = await openSourceFile(join(root, path));
-    // Bulk exports have files without a line for kinds that are not there.
+    // Bulk exports contain empty files for resource types that have no resources.
     if (file.sizeBytes === 0) continue;
     const { form } = await probeFile(file.path, { encoding: options.encoding });
     if (form.kind === 'fhir-ndjson') opened.push({ file, form });
@@ -230,7 +230,7 @@ async function openLetters({ root, files }: FolderListing, options: ReadOptions,
 async function openTables(listing: FolderListing, options: ReadOptions, notes: SourceNote[]): Promise<Opened> {
   const { parts, notes: found } = await openParts(listing, options);
   notes.push(...found);
-  // A Bundle for each patient.
+  // Some FHIR exports consist of one Bundle file for each patient.
   const fhir = parts.flatMap(({ file, form }) => (form.kind === 'fhir-ndjson' ? [{ file, form }] : []));
   if (fhir.length === parts.length) return ofFhir({ files: fhir, root: listing.root });
   const bytes = sizeOf(parts.map(({ file }) => file));

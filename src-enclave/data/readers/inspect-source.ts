@@ -1,5 +1,5 @@
-// Looks at what a steward chose before anything is imported: kind, encoding, columns, about how many rows, how sure.
-// Reads the beginning of each file only; the report holds names and counts, never a value.
+// Inspects the source that a data steward chose before anything is imported: its kind, encoding, columns, estimated number of rows, and the
+// confidence of these guesses. It reads only the start of each file, and its report contains names and counts, never a value.
 
 import { ColumnIdentifiers } from './column-identifiers.ts';
 import { ColumnStats } from './column-stats.ts';
@@ -13,8 +13,8 @@ import type { ReadOptions, SourceReport } from './source-types.ts';
 const sampleBytes = 1_000_000;
 
 /**
- * Throws Failure `data-missing`, `no-permission`, `data-empty` or `data-invalid`: each says what is wrong with the
- * source as a whole. Bad rows of the sample are left to the reading.
+ * Returns the report on a source. Bad rows in the sample do not cause a failure here; they are handled when the source is read.
+ * @throws Failure data-missing, no-permission, data-empty or data-invalid if the source as a whole is unusable.
  */
 export async function inspectSource(
   path: string,

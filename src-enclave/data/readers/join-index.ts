@@ -1,4 +1,4 @@
-// Small facts by identifier, for joining tables: each distinct fact is kept once, so that a million people fit.
+// An in-memory index of short values by ID, for joining tables. Each distinct value is stored once, so that a million people fit in memory.
 
 import { formatCount, invalid } from './source-failure.ts';
 import { maximumJoinRows } from './limits.ts';
@@ -10,7 +10,7 @@ export class JoinIndex {
   readonly #byId = new Map<string, number | number[]>();
   #rows = 0;
 
-  /** `what` is for messages: PERSON, Patient. */
+  /** @param what The name of the table or resource type for messages, such as PERSON or Patient. */
   constructor(what: string) {
     this.#what = what;
   }
@@ -19,7 +19,10 @@ export class JoinIndex {
     return this.#byId.has(id);
   }
 
-  /** Adds to what is known of `id`. Throws Failure `data-invalid` beyond the bound. */
+  /**
+   * Adds a value for `id`.
+   * @throws Failure data-invalid after more than `maximumJoinRows` rows.
+   */
   add(id: string, fact: string): void {
     if (++this.#rows > maximumJoinRows)
       throw invalid(
@@ -34,7 +37,7 @@ export class JoinIndex {
     } else if (!known.includes(number) && known.length < 200) known.push(number);
   }
 
-  /** In the order they were added, each once. */
+  /** Returns the distinct values for `id`, in the order in which they were added. */
   of(id: string): readonly string[] {
     const known = this.#byId.get(id);
     if (known === undefined) return [];

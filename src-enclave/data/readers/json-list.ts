@@ -1,5 +1,5 @@
-// The objects of a JSON list, or of objects written over many lines one after another, each as its own text: a list of any length
-// is read in the memory of its largest object. What the text of an object holds is for the parser.
+// Splits a JSON array, or a sequence of multi-line objects, into the texts of its entries without parsing them. An array of any length
+// therefore needs only as much memory as its largest entry.
 
 import { maximumLineBytes } from './limits.ts';
 import { lineTooLong } from './source-failure.ts';
@@ -9,7 +9,10 @@ export type JsonText = { readonly line: number; readonly text: string };
 const isSpace = (code: number): boolean => code === 0x20 || (code >= 0x09 && code <= 0x0d) || code === 0xfeff;
 const [quote, backslash, comma, open, close, openList, closeList] = [0x22, 0x5c, 0x2c, 0x7b, 0x7d, 0x5b, 0x5d];
 
-/** `line` is where the object begins. A last one that does not end is given as it is. Throws Failure `data-invalid` for one over the limit. */
+/**
+ * Yields each entry with the line on which it begins. An unfinished last entry is yielded as it is.
+ * @throws Failure data-invalid if an entry exceeds the size limit.
+ */
 export async function* splitJsonList(chunks: AsyncIterable<string>): AsyncGenerator<JsonText, void, undefined> {
   let text = '';
   let [line, start, startLine, depth] = [1, -1, 1, 0];
@@ -36,7 +39,7 @@ export async function* splitJsonList(chunks: AsyncIterable<string>): AsyncGenera
       } else if (code === quote) isQuoted = true;
       else if (code === open || code === openList) depth++;
       else if (code === close || code === closeList) depth--;
-      // A word or a number ends before the next sign between values.
+      // A bare literal or number ends just before the next separator.
       const isWord = depth === 0 && code !== close && code !== closeList && !isQuoted;
       if (depth > 0 || isQuoted || isEscaped || (isWord && !isEndOfWord(text, at + 1))) continue;
       yield { line: startLine, text: text.slice(start, at + 1) };

@@ -1,5 +1,5 @@
-// JSON: one object a line, or a list of objects; plain, as prompt and completion, or as chat messages. Numbers and booleans become
-// text; an object within one gives columns such as `report.text`; a list stays JSON, for the tasks that read lists.
+// Reads rows from JSON Lines or a JSON array of objects, which may be plain, prompt and completion, or chat messages. Numbers and booleans
+// become text, a nested object gives columns such as `report.text`, and an array stays JSON for the tasks that read lists.
 
 import { annotatedObjects } from './annotations/tool-exports.ts';
 import { addChat, chatOf } from './chat-messages.ts';
@@ -26,9 +26,9 @@ const tornJson = 'the file, or the line, ends in the middle of an object. Was it
 
 export type JsonForm = {
   readonly encoding: Encoding;
-  /** A list, or objects over many lines; else one object a line. */
+  /** True for an array or for multi-line objects; false for one object per line. */
   readonly isList: boolean;
-  /** The list is a member of one object that holds all, under this name. */
+  /** The path of the array, if it is a member of one enclosing object. */
   readonly under?: string | null;
 };
 
@@ -43,7 +43,7 @@ export async function* readJsonObjects(
   for await (const { line, text } of texts) {
     if (text.trim() === '' || !isWanted(text)) continue;
     const parsed = parseJson(text);
-    // The end of a sample may lie within an object.
+    // A sample may end in the middle of an object.
     if (parsed.kind !== 'value' && isList && Number.isFinite(context.sampleBytes)) return;
     if (parsed.kind !== 'value') {
       const isTorn = parsed.kind === 'not-json' && /^\s*\{/.test(text) && !/\}\s*$/.test(text);
@@ -63,7 +63,7 @@ export async function* readJsonTable(file: SourceFile, form: JsonForm, context: 
 
 type Refused = { readonly kind: RowErrorKind; readonly message: string };
 
-/** Shared with Parquet, whose rows are objects too. */
+/** Flattens an object into fields, or returns why it is refused. The Parquet reader uses this too, since its rows are objects. */
 export function fieldsOfObject(value: object, context: ReadContext): Map<string, string> | Refused {
   const chat = chatOf(value, context);
   if (typeof chat === 'string') return { kind: 'messages', message: chat };

@@ -1,22 +1,26 @@
-// Rows that stand in a list within one object, as servers answer and databases export: {"total": 2, "data": {"reports": [{…}, {…}]}}.
+// Finds rows in an array that is nested in one object, as in API responses and database exports: {"total": 2, "data": {"reports": [{…},
+// {…}]}}.
 
 import { listsOfMessages } from './chat-messages.ts';
 
 type Place = { readonly path: string; readonly depth: number };
 
-/** Goes over the text of one object, and knows where it is: strings are passed over, whatever they hold. */
+/** Scans the text of one object character by character and tracks the current path. Brackets inside strings are ignored. */
 class ObjectScanner {
   depth = 0;
   lines = 0;
-  /** Of the members that are open, by depth. */
+  /** The name of the open member at each depth. */
   readonly #names: string[] = [];
-  /** Where the outermost list is, whose members are none of the object; 0 outside. */
+  /** The depth of the outermost open array, or 0 outside any array. Names inside an array are not part of the path. */
   #listDepth = 0;
   #isQuoted = false;
   #isEscaped = false;
   #isValue = false;
 
-  /** The member whose value is a list that begins at `at`; null elsewhere. Names are kept to 200 letters. */
+  /**
+   * Consumes the character at `at`. If it opens an array that is a member's value, returns that member's path, and otherwise null. Names
+   * are cut to 200 characters.
+   */
   next(text: string, at: number): Place | null {
     const sign = text[at] ?? '';
     if (sign === '\n') this.lines++;
@@ -48,8 +52,8 @@ class ObjectScanner {
 }
 
 /**
- * The paths, such as `data.reports`, under which lists of objects stand, where the text is one object and nothing else; null for
- * other texts. `isCut`: the text is the beginning of a longer one.
+ * Returns the paths, such as `data.reports`, that hold arrays of objects. Null unless the text is exactly one object.
+ * @param isCut Whether the text is only the start of a longer one.
  */
 export function listsWithin(text: string, isCut: boolean): readonly string[] | null {
   const scanner = new ObjectScanner();
@@ -68,7 +72,10 @@ export function listsWithin(text: string, isCut: boolean): readonly string[] | n
   return isCut ? lists : null;
 }
 
-/** The list under `path`, behind as many line ends as stand before it, and what follows it up to the end of the object. */
+/**
+ * Yields the text of the array at `path`. It is preceded by as many line breaks as come before it in the file, so that line numbers stay
+ * correct.
+ */
 export async function* listUnder(chunks: AsyncIterable<string>, path: string): AsyncGenerator<string, void, undefined> {
   const scanner = new ObjectScanner();
   let [isWithin, hasEnded, depth] = [false, false, 0];
@@ -83,7 +90,7 @@ export async function* listUnder(chunks: AsyncIterable<string>, path: string): A
       } else if (isWithin && scanner.depth === depth) [hasEnded, end] = [true, at + 1];
     }
     if (start !== -1) yield chunk.slice(start, end);
-    // What follows is read and not passed on, so that the file is known to be whole.
+    // The rest is read but not yielded, to verify that the file is complete.
     isWithin &&= !hasEnded;
   }
 }

@@ -1,11 +1,11 @@
-// JSON of strangers: bounded depth before it is parsed, and looked into without trusting its shape.
+// Parses and inspects untrusted JSON. The nesting depth is checked before parsing, and the accessors make no assumptions about the shape.
 
 import { maximumJsonDepth } from './limits.ts';
 
 type ParsedJson =
   { readonly kind: 'value'; readonly value: unknown } | { readonly kind: 'not-json' } | { readonly kind: 'too-deep' };
 
-/** Whole numbers that a float64 may round, such as ids of 64 bits, as texts. */
+/** Quotes integers of 16 or more digits, such as 64-bit IDs, which a float64 might round. */
 const withDigitsKept = (text: string): string =>
   /[:,[]\s*-?\d{16}/.test(text)
     ? text.replaceAll(
@@ -20,12 +20,15 @@ export function parseJson(text: string): ParsedJson {
     return { kind: 'value', value: JSON.parse(withDigitsKept(text)) };
   } catch {
     const repaired = withoutNan(text);
-    // The cause would quote the text.
+    // The parser's error is dropped, because it would quote the text.
     return repaired === text ? { kind: 'not-json' } : parseJson(repaired);
   }
 }
 
-/** Python writes numbers that are none as words, which JSON does not have (`json.dumps` with `allow_nan`, its default): empty cells. */
+/**
+ * Replaces NaN and Infinity with null, which becomes an empty cell. They are not valid JSON, but Python's `json.dumps` writes them by
+ * default (`allow_nan`).
+ */
 const withoutNan = (text: string): string =>
   /NaN|Infinity/.test(text)
     ? text.replaceAll(/"(?:[^"\\]|\\.)*"|-?\b(?:NaN|Infinity)\b/g, (found) => (found.startsWith('"') ? found : 'null'))
@@ -35,7 +38,7 @@ export function isObject(value: unknown): value is object {
   return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
-/** The member at `path`, or undefined where there is none on the way. */
+/** Returns the member at `path`, or undefined if any step is missing. */
 export function member(value: unknown, ...path: readonly string[]): unknown {
   let at = value;
   for (const name of path) {
@@ -50,13 +53,13 @@ export function listOf(value: unknown): readonly unknown[] {
   return value === undefined || value === null ? [] : [value];
 }
 
-/** The text at `path`; empty when there is none. */
+/** Returns the string at `path`, or an empty string if there is none. */
 export function textAt(value: unknown, ...path: readonly string[]): string {
   const found = member(value, ...path);
   return typeof found === 'string' ? found : '';
 }
 
-// Most lines have fewer brackets than the bound: then nothing is looked through letter by letter.
+// Most lines have fewer opening brackets than the limit, and skip the character-by-character scan.
 function isTooDeep(text: string): boolean {
   if (!hasMoreThan(text, '[', '{', maximumJsonDepth)) return false;
   let depth = 0;

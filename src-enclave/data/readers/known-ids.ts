@@ -1,4 +1,4 @@
-// Finds identifiers that come twice, as far as memory allows.
+// Detects duplicate record IDs, up to a limit on how many are kept in memory.
 
 import { maximumKnownIds } from './limits.ts';
 import type { RowLog } from './row-log.ts';
@@ -11,7 +11,7 @@ export class KnownIds {
     this.#log = log;
   }
 
-  /** Whether `id` was there before. Past the bound the log has a note and the answer is no. */
+  /** True if `id` has been seen before. Once the limit is reached, new IDs are no longer remembered and a note is logged. */
   isRepeated(id: string): boolean {
     if (id === '') return false;
     if (this.#seen.has(id)) return true;

@@ -1,6 +1,6 @@
-// A folder of letters, each a record of its own: `file` (its place in the folder), `folder` where there are any below, `text`, and
-// what a table in the folder says of the file; `spans` where BRAT's annotations lie beside the letters. Letters are texts, web pages,
-// HL7 CDA, Word, OpenDocument and RTF documents, and PDFs.
+// Reads a folder of clinical documents: plain text, HTML, HL7 CDA, Word, OpenDocument, RTF or PDF. Each becomes a record with `file` (its
+// relative path), `folder` if there are subfolders, `text`, any columns from a metadata table in the folder, and `spans` if there are BRAT
+// annotations.
 
 import { basename, extname, join } from 'node:path';
 
@@ -21,14 +21,14 @@ import { damagedDocument } from './xml.ts';
 const letterNames = /\.(?:txt|text|x?html?|xml|docx|odt|rtf|pdf)$/i;
 export const isLetter = (path: string): boolean => letterNames.test(path);
 
-/** Of the XML files of a folder only letters in HL7 CDA: programs keep their settings in others. */
+/** Removes the XML files that are not HL7 CDA documents, such as a program's settings. */
 export async function withoutOtherXml(root: string, files: readonly string[]): Promise<readonly string[]> {
   const kept: string[] = [];
   for (const path of files) {
     if (/\.xml$/i.test(path)) {
       const file = await openSourceFile(join(root, path));
       const head = await readRange(file, 0, Math.min(file.sizeBytes, 20_000));
-      // Of UTF-16 too.
+      // Removing NUL bytes makes this test work for UTF-16 too.
       if (!isCda(head.toString('latin1').replaceAll('\0', ''))) continue;
     }
     kept.push(path);
@@ -42,7 +42,10 @@ export const onlyOtherXml = (folder: string, count: number): Failure =>
       'Which part of such XML is the text is not known. Export the texts as a table, or each as a text file.',
   );
 
-/** On those of `files` that are not letters. An ending is named where it is a usual one: people put names after dots too. */
+/**
+ * Returns a note on the files that are not supported documents. Only well-known extensions are named, because the text after a dot could be
+ * a patient's name.
+ */
 export function otherFilesNote(files: readonly string[], withoutXml: readonly string[]): readonly SourceNote[] {
   const letters = new Set(withoutXml.filter(isLetter));
   const others = files.filter((path) => !letters.has(path));
@@ -53,14 +56,16 @@ export function otherFilesNote(files: readonly string[], withoutXml: readonly st
 }
 
 type LetterFolder = {
-  /** Real path. */
+  /** The folder's real path. */
   readonly root: string;
   readonly letters: readonly string[];
   readonly table: FileTable | null;
   readonly standoffs: ReadonlySet<string>;
 };
 
-/** Texts say no encoding: it is found by itself unless one is given. What holds no text is counted and left out. */
+/**
+ * Yields a record for each document. A text file's encoding is guessed unless one is given. Documents without text are counted and skipped.
+ */
 export async function* readLetterFolder(
   { root, letters, table, standoffs }: LetterFolder,
   context: ReadContext,
@@ -74,7 +79,7 @@ export async function* readLetterFolder(
       if (sampled > context.sampleBytes) return;
       context.progress.check();
       const file = await openSourceFile(join(root, path));
-      // People call letters by the patient.
+      // Files are often named after the patient, so messages use a number if the name is not safe to show.
       const name = isTellable(basename(path))
         ? basename(path)
         : `the letter number ${formatCount(index + 1)} of the folder`;

@@ -1,4 +1,4 @@
-// Cells of an Excel sheet that are merged over several rows: what they show stands in the first of them only, and holds for all.
+// Handles Excel cells that are merged across rows. Their value is stored only in the first row and is copied to the others.
 
 import type { ZipPackage } from './zip-package.ts';
 import type { TableRecord } from './header.ts';
@@ -8,8 +8,8 @@ type Merged = { readonly column: number; readonly first: number; readonly last: 
 const mostMerged = 100_000;
 
 /**
- * By their first row. `columnOf` gives the column of a place such as `B12`. Excel writes what is merged behind the rows: the part
- * is gone through for it.
+ * Returns a sheet's merged ranges, sorted by first row. Excel lists them after the rows, so this takes an extra pass over the part.
+ * `columnOf` gives the column of a cell reference such as `B12`.
  */
 export async function findMerged(
   file: ZipPackage,
@@ -36,12 +36,12 @@ export class MergedCells {
   readonly #waiting: Merged[];
   #open: readonly (Merged & { readonly text: string })[] = [];
 
-  /** As findMerged gives them. */
+  /** @param found The ranges from `findMerged`. */
   constructor(found: readonly Merged[]) {
     this.#waiting = found.toReversed();
   }
 
-  /** The row with what shows in it. Rows come in their order. */
+  /** Returns the row with the values of merged cells filled in. Rows must be passed in order. */
   spread(record: TableRecord): TableRecord {
     const { line, cells } = record;
     if (this.#open.length === 0 && (this.#waiting.at(-1)?.first ?? Number.POSITIVE_INFINITY) > line) return record;

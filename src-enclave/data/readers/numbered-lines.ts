@@ -1,6 +1,6 @@
-// Texts that a database keeps in pieces, a numbered row each: Epic's Clarity and EHI exports have NOTE_CSN_ID and LINE, Cerner EVENT_ID
-// and BLOB_SEQ_NUM. A query without ORDER BY gives the pieces in any order. Rows that differ in more than their text, such as
-// sentences with a label each, are no pieces.
+// Reassembles texts that a database stores as numbered rows: Epic's Clarity and EHI exports have NOTE_CSN_ID and LINE, and Cerner has
+// EVENT_ID and BLOB_SEQ_NUM. The pieces can come in any order if the query had no ORDER BY. Rows that differ in more than their text, such
+// as sentences with a label each, are not joined.
 
 import { Failure } from '../../base/failure.ts';
 import { groupBy } from '../../base/group-by.ts';
@@ -14,12 +14,12 @@ import { noteOf } from '../../protocol/words/note-words.ts';
 type Lines = {
   readonly line: string;
   readonly text: string;
-  /** The columns that name a text together. */
+  /** The columns that together identify a text. */
   readonly key: readonly string[];
-  /** Those that are the same in all pieces, where they are filled. */
+  /** The columns that must be equal in all pieces of a text, where they are not empty. */
   readonly others: readonly string[];
   readonly firstLine: number;
-  /** Of the longest piece; `isFixed`: texts are cut there, also within a word. */
+  /** The length of the longest piece. `isFixed` is true if texts are cut at exactly this length, even within a word. */
   readonly width: number;
   readonly isFixed: boolean;
 };
@@ -30,13 +30,13 @@ const rowId = /^(?:id|index|column 1|unnamed: 0|.*(?:row|line)[_ ]?(?:id|key))$/
 const isEmpty = (value: string): boolean => /^\s*(?:NULL|\\N)?$/.test(value);
 const valueIn = ({ fields }: SourceRecord, column: string): string => fields.get(column) ?? '';
 
-/** A text that has no pieces has no number. */
+/** Returns a piece's number. A row without one is a whole text and counts as the first piece. */
 function numberOf(record: SourceRecord, { line, firstLine }: Pick<Lines, 'line' | 'firstLine'>): number {
   const value = valueIn(record, line);
   return isEmpty(value) ? firstLine : Number(value);
 }
 
-/** Null for a row that names no text. */
+/** Returns the key of the text that a row belongs to. Null if all its key columns are empty. */
 function keyOf(record: SourceRecord, { key }: Pick<Lines, 'key'>): string | null {
   const values = key.map((column) => valueIn(record, column));
   return values.every(isEmpty) ? null : JSON.stringify(values);
@@ -45,7 +45,10 @@ function keyOf(record: SourceRecord, { key }: Pick<Lines, 'key'>): string | null
 const differsIn = (pieces: readonly SourceRecord[], column: string): boolean =>
   new Set(pieces.map((piece) => valueIn(piece, column)).filter((value) => !isEmpty(value))).size > 1;
 
-/** How the table's texts are in pieces; null where they are not. @throws Failure option-invalid where the numbers are asked for. */
+/**
+ * Detects how a table's texts are split into numbered rows. Null if they are not.
+ * @throws Failure option-invalid if the user selected the column of piece numbers.
+ */
 export async function linesIn(
   columns: readonly string[],
   sample: () => Promise<readonly SourceRecord[]>,
@@ -74,7 +77,10 @@ export async function linesIn(
   return null;
 }
 
-/** @returns The name of a column where that is all that speaks against pieces. */
+/**
+ * Tests whether `line` numbers the pieces of texts. Returns the layout if it does and null if not, or a column's name if only that column's
+ * varying values prevent joining.
+ */
 function judge(line: string, columns: readonly string[], sample: readonly SourceRecord[]): Lines | string | null {
   const lengthOf = (column: string): number => sample.reduce((sum, row) => sum + valueIn(row, column).length, 0);
   const rest = columns.filter((column) => column !== line);
@@ -102,14 +108,14 @@ function judge(line: string, columns: readonly string[], sample: readonly Source
   });
   const width = Math.max(...sample.map((row) => valueIn(row, text.name).length));
   const asLong = (length: number): number => sample.filter((row) => valueIn(row, text.name).length === length).length;
-  // Where texts are cut between words, pieces that are a letter shorter than the longest are as frequent.
+  // If texts were cut between words, pieces one character shorter than the longest would be just as frequent.
   const isFixed =
     seams.filter(({ before }) => before.length === width).length > Math.max(1, seams.length / 2) ||
     (ids.length > 0 && width >= 100 && asLong(width) > 10 + 3 * asLong(width - 1));
   const lines = { ...found, width, isFixed };
-  // Of a large table in another order, the beginning holds hardly two pieces of one text.
+  // In a large unsorted table, the sample may contain no two pieces of the same text.
   if (texts.length === 0) return ids.length > 0 && /LINE|line./.test(line) && sample.length >= 400 ? lines : null;
-  // Without an id of texts, the numbers may be those of diagnoses or therapies: the texts must show that they were cut.
+  // Without a text ID, the numbers could count diagnoses or therapies, so the texts themselves must show signs of being cut.
   const cut = seams.filter(({ before, after }) => /\s$/.test(before) || /^[\s\p{Ll}]/u.test(after));
   if (ids.length === 0) return isFixed || (width >= 60 && cut.length >= seams.length * 0.3) ? lines : null;
   const varying = others.find(
@@ -120,7 +126,7 @@ function judge(line: string, columns: readonly string[], sample: readonly Source
 
 type Run = { readonly key: string | null; readonly pieces: readonly SourceRecord[] };
 
-/** Rows of one text that stand together; of one that is too long, no more than it takes to see that. */
+/** Yields each run of consecutive rows of one text. An overlong run keeps only enough pieces to show that it is too long. */
 async function* runsOf(records: Records, lines: Lines): AsyncGenerator<Run, void, undefined> {
   let run: { readonly key: string | null; readonly pieces: SourceRecord[]; length: number } | null = null;
   for await (const record of records) {
@@ -136,12 +142,13 @@ async function* runsOf(records: Records, lines: Lines): AsyncGenerator<Run, void
   if (run !== null) yield run;
 }
 
-/** A piece without text takes memory too. */
+/** Estimates a piece's memory use, with a fixed overhead so that empty pieces count too. */
 const weightOf = (piece: SourceRecord, { text }: Lines): number => valueIn(piece, text).length + 100;
 
 /**
- * A row for each text, where its first piece stands.
- * @param again The same rows: gone through first, for pieces that stand apart from their first. These wait in an encrypted file.
+ * Yields one row for each text, at the position of its first piece.
+ * @param again A second iteration of the same rows. It is read first, to collect the pieces that are separated from their first piece;
+ * these wait in an encrypted file.
  */
 export async function* joinLines(records: Records, again: Records, lines: Lines, context: ReadContext): Records {
   const isStray = ({ key, pieces }: Run): boolean =>
@@ -178,7 +185,7 @@ export async function* joinLines(records: Records, again: Records, lines: Lines,
 
 type Stored = readonly [file: string, line: number, fields: readonly (readonly [string, string])[]];
 
-/** None where the pieces contradict each other: that goes to the log. */
+/** Joins the pieces of one text into a row. If they contradict each other or are too long, it logs that and returns no row. */
 function joined(
   given: readonly SourceRecord[],
   lines: Lines,
@@ -221,7 +228,7 @@ function joined(
   return [{ ...first, fields }];
 }
 
-/** What stood between two pieces: an export trims the blank or the line break at which it cuts. */
+/** Returns the separator to insert between two pieces, because exports trim the space or line break at which they cut. */
 function seam(before: string, after: string, { width, isFixed }: Lines): string {
   if (/\s$/.test(before.slice(-1)) || /^\s/.test(after) || (isFixed && before.length >= width)) return '';
   return before !== '' && (/^\p{Ll}/u.test(after) || (width > 200 && before.length > width * 0.9)) ? ' ' : '\n';

@@ -7,8 +7,8 @@ import { inFont } from './symbol-fonts.ts';
 import type { SymbolFont } from './symbol-fonts.ts';
 
 /**
- * A warning that the extracted text lacks part of the document, or that it was converted from markup. Each is reported with the number of
- * affected texts (../shown-text.ts).
+ * A warning that the extracted text lacks part of the document, or that it was converted from markup. Each is reported as a note with the
+ * number of affected texts.
  */
 export type Remark =
   'hidden-text' | 'unknown-signs' | 'parts-left-out' | 'pictures' | 'page-heads' | 'text-cut' | 'marked-up';

@@ -1,5 +1,5 @@
-// The words of a PDF (ISO 32000-1) as its pages show them, with what was filled into its forms. PDF.js parses it; no picture is
-// decoded and no script runs.
+// Extracts the visible text of a PDF (ISO 32000-1), including the values of its form fields. PDF.js parses the file; no images are decoded
+// and no scripts run.
 
 import { getDocumentProxy, getResolvedPDFJS } from 'unpdf';
 import { z } from 'zod';
@@ -18,10 +18,10 @@ import type { Answer } from './pdf-visible.ts';
 
 type Pdf = Awaited<ReturnType<typeof getDocumentProxy>>;
 
-/** Throws Failure `data-invalid`. */
+/** @throws Failure data-invalid. */
 export async function textOfPdf(name: string, bytes: Buffer): Promise<Shown> {
   const page = new Page();
-  // A stream's dictionary is never packed (7.5.7), so these stand in the file as they are.
+  // A stream's dictionary is never compressed (7.5.7), so these keys can be found in the raw file.
   const file = bytes.toString('latin1');
   if (/\/Subtype\s*\/Image\b/.test(file)) page.remarks.add('pictures');
   if (/\/Type\s*\/EmbeddedFile\b|\/NeedsRendering\s+true/.test(file)) page.remarks.add('parts-left-out');
@@ -29,7 +29,7 @@ export async function textOfPdf(name: string, bytes: Buffer): Promise<Shown> {
   try {
     pdf = await getDocumentProxy(new Uint8Array(bytes), {
       verbosity: 0,
-      // Chinese, Japanese and Korean fonts name their encoding and do not hold it (9.7.5.2).
+      // Chinese, Japanese and Korean fonts refer to predefined CMaps by name instead of embedding them (9.7.5.2).
       cMapUrl: `${assetPath('cmaps')}/`,
       cMapPacked: true,
       maxImageSize: 0,
@@ -91,7 +91,7 @@ async function readPages(pdf: Pdf, page: Page): Promise<void> {
   }
 }
 
-/** With Arabic's forms of letters, and the radicals that fonts draw Chinese letters with. */
+/** Matches ligatures, Arabic presentation forms, and the Kangxi radicals that some fonts use for Chinese characters. */
 const ligatures = /[\u2F00-\u2FD5\uFB00-\uFDFF\uFE70-\uFEFC]/g;
 
 const overlaps = (one: Box, other: Box): boolean =>
@@ -114,10 +114,10 @@ const annotationSchema = z.object({
   pushButton: z.boolean().nullish(),
   password: z.boolean().nullish(),
 });
-/** Hidden, and NoView (12.5.3). */
+/** The annotation flags Hidden and NoView (12.5.3). */
 const unseenFlags = 0b10_0010;
 
-/** The fields of forms (12.7.4), and what people wrote onto the page or struck out (12.5.6). */
+/** Reads form fields (12.7.4), and the annotations that add text to the page or strike text out (12.5.6). */
 function readAnnotations(all: readonly unknown[], remarks: Set<Remark>): { answers: Answer[]; struck: Box[] } {
   const answers: Answer[] = [];
   const struck: Box[] = [];
@@ -137,7 +137,7 @@ function readAnnotations(all: readonly unknown[], remarks: Set<Remark>): { answe
     } else if (text !== '' && subtype !== 'Link') remarks.add('hidden-text');
     if (subtype === 'Stamp' || subtype === 'Ink') remarks.add('pictures');
     if (!isShown || (subtype !== 'StrikeOut' && subtype !== 'Redact')) continue;
-    // PDF.js gives the corners of each line from the top left to the bottom right.
+    // PDF.js lists the four corners of each line from top left to bottom right.
     const corners = Array.from(quadPoints ?? []);
     if (corners.length === 0) struck.push(boxOf(rect));
     for (let at = 0; at < corners.length; at += 8)

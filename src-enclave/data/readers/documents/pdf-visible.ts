@@ -1,10 +1,10 @@
-// Which letters of a PDF's page a reader sees and takes for valid, and the check boxes that are drawn as lines. A PDF does not say
-// "struck out": it has letters, and a line.
+// Determines which characters of a PDF page are visible and not struck out, and finds check boxes that are drawn as shapes. Strikethrough
+// has to be inferred from geometry, because a PDF has only characters and a separate line.
 
 import { checkBox } from './page.ts';
 import type { Box, Letter, Shape } from './pdf-drawing.ts';
 
-/** Something that stands on the page beside what is drawn as text: the answer in a form, a check box. */
+/** Text that does not come from the page's drawn characters: a form value or a check box. */
 export type Answer = Box & { readonly text: string };
 
 const paper = '#ffffff';
@@ -15,13 +15,13 @@ export const covers = (box: Box, { x, y, width, size, angle }: Letter): boolean 
 
 type Surface = {
   readonly shapes: readonly Shape[];
-  /** Pictures are not decoded, and where they lie is not known. */
+  /** True if the document has images. They are not decoded, so their positions are unknown. */
   readonly hasPictures: boolean;
 };
 
 export function visibleLetters(letters: readonly Letter[], { shapes, hasPictures }: Surface): readonly Letter[] {
   const invisible = letters.filter(({ isInvisible }) => isInvisible).length;
-  // The text that was recognised in a scan lies unseen over its picture.
+  // In a scan, the OCR text is an invisible layer over the image and must be kept.
   const isRecognised = invisible === letters.length || (hasPictures && invisible > letters.length / 2);
   const fills = shapes.flatMap((shape, order) =>
     shape.colour === null || shape.top - shape.bottom < 3 ? [] : [{ shape, order }],
@@ -44,7 +44,7 @@ export function visibleLetters(letters: readonly Letter[], { shapes, hasPictures
   });
 }
 
-/** A thin line through the middle of letters that ends where they end: a rule of a table goes on. */
+/** Returns the characters that have a thin line through their middle. The line must end where the characters end, unlike a table rule. */
 function struckLetters(letters: readonly Letter[], shapes: readonly Shape[]): ReadonlySet<Letter> {
   const struck = new Set<Letter>();
   const lines = shapes.filter(
@@ -78,12 +78,14 @@ function struckLetters(letters: readonly Letter[], shapes: readonly Shape[]): Re
   return struck;
 }
 
-/** Small squares and circles on a line of text, as Word and browsers print check boxes. One with a mark in it is checked. */
+/**
+ * Finds small squares and circles on a line of text, which is how Word and browsers print check boxes. One with a mark inside is checked.
+ */
 export function drawnBoxes(letters: readonly Letter[], shapes: readonly Shape[]): readonly Answer[] {
   const boxes: Answer[] = [];
   const widthOf = ({ left, right }: Box): number => right - left;
   const small = shapes.filter((shape) => widthOf(shape) < 16 && shape.top - shape.bottom < 16);
-  // So many are a drawing.
+  // More than 2,000 small shapes are a drawing rather than a form.
   for (const shape of small.length > 2000 ? [] : small) {
     const side = widthOf(shape);
     const isAround = (box: Box, inner: Box): boolean =>
@@ -98,11 +100,11 @@ export function drawnBoxes(letters: readonly Letter[], shapes: readonly Shape[])
     const isChecked = small.some(isMark);
     const isFrame = shape.isStroked || (isChecked && shape.colour !== paper);
     if (!isFrame || boxes.some((box) => isAround(box, shape))) continue;
-    // Round ones are also the points of a chart.
+    // A circle could also be a point in a chart, so it needs text close by.
     const reach = shape.outline === 'round' ? 30 : Infinity;
     const line = { ...shape, left: shape.left - reach, right: shape.right + reach };
     const beside = letters.filter((letter) => covers(line, letter) && letter.text.trim() !== '');
-    // One with a letter in it says that letter.
+    // A box with a character inside is represented by that character.
     if (beside.length > 0 && !beside.some((letter) => covers(shape, letter)))
       boxes.push({ ...shape, text: checkBox(isChecked) });
   }

@@ -1,18 +1,21 @@
-// Raised and lowered text in letters that say so themselves: 10⁹ is not 109.
+// Converts superscripts and subscripts to plain characters that keep their meaning, so that 10⁹ does not become 109.
 
 export type Shift = 'up' | 'down';
 
-/** Of text that is moved by hand. Less than two points is typesetting. */
+/** Classifies a manual baseline offset. Less than two points is only a typographic adjustment. */
 export const shiftBy = (points: number): Shift | null => (points >= 2 ? 'up' : points <= -2 ? 'down' : null);
 
 const figures = '0123456789+-−–=()';
 const shiftedFigures: Readonly<Record<Shift, string>> = { up: '⁰¹²³⁴⁵⁶⁷⁸⁹⁺⁻⁻⁻⁼⁽⁾', down: '₀₁₂₃₄₅₆₇₈₉₊₋₋₋₌₍₎' };
-/** Raised for their looks alone, in English and French. */
+/** Matches English and French ordinal suffixes, which are raised only for appearance. */
 const ordinal = /^(?:st|nd|rd|th|e|er|re|ère|ème|eme|nde)s?$/i;
-/** Anything longer is small print. */
+/** The maximum length of a superscript or subscript. Longer text is just small print. */
 const longestIndex = 16;
 
-/** @param before What it follows. Letters stay letters (Tmax, 2nd), but for those that would be read as a unit (10^m). */
+/**
+ * Renders raised or lowered text. Letters are left as they are (Tmax, 2nd), unless they would be misread as a unit after a number (10^m).
+ * @param before The preceding text.
+ */
 export function raisedText(text: string, shift: Shift, before: string): string {
   const index = text.trim();
   if (index === '') return text;
@@ -24,7 +27,7 @@ export function raisedText(text: string, shift: Shift, before: string): string {
 function written(index: string, shift: Shift, isAfterFigure: boolean): string {
   const sign = shift === 'up' ? '^' : '_';
   if (index.length > longestIndex) return isAfterFigure ? ` ${index}` : index;
-  // Unicode has no raised comma, point or stroke.
+  // Unicode has no superscript comma, point or slash.
   if (/\d[.,/]\s?\d/.test(index)) return `${sign}(${index})`;
   if (isAfterFigure && /^\p{L}/u.test(index) && !ordinal.test(index))
     return index === 'o' && shift === 'up' ? 'º' : sign + index;

@@ -1,11 +1,11 @@
-// The font table of an RTF letter (RTF 1.9.1, "Font Table"): what a byte stands for is said by its font.
+// The font table of an RTF document (RTF 1.9.1, "Font Table"). A byte's font determines the code page that decodes it.
 
 import { decode, encodingExists } from 'iconv-lite';
 
 import { symbolFontOf } from './symbol-fonts.ts';
 import type { SymbolFont } from './symbol-fonts.ts';
 
-/** By \fcharset. Any other takes that of the document. */
+/** The code page for each \fcharset value. Any other value uses the document's code page. */
 const codePages: Readonly<Record<number, string>> = {
   0: 'cp1252',
   77: 'macroman',
@@ -48,14 +48,14 @@ export class RtfFonts {
   #preset = 0;
   #defined: Font = { name: '', codePage: null, symbols: null };
 
-  /** A control word of the header. */
+  /** Handles a control word of the document header. */
   takeSetting(word: string, number: number): void {
     if (word === 'deff') this.#preset = number;
     else if (word !== 'ansicpg') this.#codePage = documentPages[word] ?? this.#codePage;
     else if (number > 0) this.#codePage = pageNumbered(number);
   }
 
-  /** A control word of the table. */
+  /** Handles a control word of the font table. */
   takeWord(word: string, number: number): void {
     if (word === 'f') this.#fonts.set(number, (this.#defined = { name: '', codePage: null, symbols: null }));
     else if (word === 'cpg') this.#defined.codePage = pageNumbered(number);
@@ -68,20 +68,26 @@ export class RtfFonts {
   takeName(text: string): void {
     const font = this.#defined;
     font.name = (font.name + text).slice(0, 100);
-    // LibreOffice's own font of signs is in Unicode.
+    // LibreOffice's own symbol font uses Unicode and needs no mapping.
     font.symbols = symbolFontOf(font.name) ?? (/^(?:open|star)symbol/i.test(font.name) ? null : font.symbols);
   }
 
-  /** @param font Null: the document's default. */
+  /**
+   * Returns the symbol font for a font number, or null for an ordinary font.
+   * @param font Null for the document's default font.
+   */
   symbolsOf(font: number | null): SymbolFont | null {
     return this.#fonts.get(font ?? this.#preset)?.symbols ?? null;
   }
 
-  /** @param bytes One in each letter. Those of a code page that is not known become U+FFFD. */
+  /**
+   * Decodes bytes in the font's code page. If the code page is unknown, non-ASCII bytes become U+FFFD.
+   * @param bytes A string with one byte in each character.
+   */
   decode(bytes: string, font: number | null): string {
     if (!/[\u0080-\u00FF]/.test(bytes) || this.symbolsOf(font) !== null) return bytes;
     const own = this.#codePage === 'utf8' ? null : this.#fonts.get(font ?? this.#preset)?.codePage;
-    // Programs leave a Western font on Russian or Chinese, which has no plain letters among its own.
+    // Some programs leave a Western font on Russian or Chinese text, which shows in runs of non-ASCII bytes.
     const isForeign = own === 'cp1252' && /[\u0080-\u00FF]{3}/.test(bytes);
     const codePage = own === null || own === undefined || isForeign ? this.#codePage : own;
     if (codePage === 'cp1252' && !/[\u0080-\u009F]/.test(bytes)) return bytes;

@@ -1,5 +1,5 @@
-// The words of a Rich Text Format letter (Microsoft, RTF 1.9.1). Goes over the source once: groups are counted, not followed, and
-// what is embedded is passed over and remarked.
+// Extracts the text of a Rich Text Format document (Microsoft, RTF 1.9.1) in one pass and without recursion. Embedded objects are skipped
+// and reported as remarks.
 
 import { all } from './name-entries.ts';
 import { tellingLabel } from './list-labels.ts';
@@ -11,10 +11,12 @@ import { RtfFonts } from './rtf-fonts.ts';
 import { endField, formulaPart, newField } from './word-fields.ts';
 import type { Field } from './word-fields.ts';
 
-/** Where the text of a group goes. `wrapper`: nowhere, but groups within it may hold words; `nothing`: nor do they. */
+/**
+ * Where a group's text goes. With `wrapper` it is dropped, but nested groups may contain text; with `nothing` the whole group is skipped.
+ */
 type Destination = 'page' | 'fonts' | 'instruction' | 'entry' | 'head' | 'wrapper' | 'nothing';
 
-/** Any other group that begins with \* is passed over. */
+/** The known destinations. Any other group that begins with \* is skipped. */
 const destinations: ReadonlyMap<string, Destination> = new Map([
   ...all<Destination>(
     'colortbl stylesheet listtable listoverridetable revtbl rsidtbl info generator pict objdata datastore themedata ' +
@@ -61,21 +63,21 @@ type Group = {
   v: boolean;
   deleted: boolean;
   strike: boolean;
-  /** Letters that stand for a \u in older readers. */
+  /** The number of fallback characters that follow each \u for older readers. */
   uc: number;
   end: (() => void) | null;
 };
 
 const maximumDepth = 10_000;
 const plain = { font: null, shift: null, v: false, deleted: false, strike: false };
-/** In \ffres: the field has its default. */
+/** The \ffres value which means that the field has its default. */
 const unchanged = 25;
 
 export const isRtf = (text: string): boolean => /^\s{0,20}\{\\rtf/.test(text);
 
 /**
- * Remarks `text-cut` where the document does not end.
- * @param source The bytes of a file, or a text whose letters beyond ASCII were decoded with the table around it.
+ * Extracts the text, with the remark `text-cut` if the document is truncated.
+ * @param source The bytes of a file, or a string whose non-ASCII characters were already decoded along with the table that contains it.
  */
 export function textOfRtf(source: Buffer | string): Shown {
   return new RtfReader(typeof source === 'string').read(
@@ -83,7 +85,10 @@ export function textOfRtf(source: Buffer | string): Shown {
   );
 }
 
-/** The place of the brace that ends the group. Most of a file is tables and pictures that are passed over so. */
+/**
+ * Returns the offset of the brace that closes the current group. Most of a typical file is header tables and pictures, which are skipped
+ * this way.
+ */
 function endOfGroup(source: string, from: number): number {
   const marks = /[{}]|\\[\\{}]|\\bin(\d{1,10}) ?/g;
   marks.lastIndex = from;
@@ -102,7 +107,7 @@ class RtfReader {
   readonly #groups: Group[] = [];
   #fonts = new RtfFonts();
   #group: Group = { ...plain, destination: 'page', page: this.#page, field: null, uc: 1, end: null };
-  /** A letter may take two bytes, and the second may be written as plain text. */
+  /** Bytes that are not yet decoded. A character can take two bytes, and the second may be written as plain text. */
   #bytes = '';
   #toSkip = 0;
   #isStar = false;
@@ -138,7 +143,7 @@ class RtfReader {
     return this.#page.shown();
   }
 
-  /** After the end of a document: databases append an addendum as one of its own. */
+  /** True if another RTF document follows the end of this one, which is how databases append an addendum. Reading then continues there. */
   #goesOn(source: string, tokens: RegExp): boolean {
     const next = /\{\\rtf|[\p{L}\p{N}]/gu;
     next.lastIndex = tokens.lastIndex;
@@ -200,7 +205,7 @@ class RtfReader {
     if (remark !== undefined && group.destination !== 'head') group.page.remarks.add(remark);
     const destination = destinations.get(word);
     if (destination !== undefined) this.#begin(word, destination);
-    // The properties of the parts of a formula are text.
+    // The property groups of formula parts hold their values as text, which must not be output.
     else if (wasStar || (word.endsWith('Pr') && word.startsWith('m'))) group.destination = 'nothing';
     else if (group.destination === 'fonts') this.#fonts.takeWord(word, number ?? 0);
     else if (!this.#takeFormat(word, number) && !this.#takeField(word, number ?? 1)) this.#takeSign(word, number);
@@ -217,11 +222,11 @@ class RtfReader {
       Object.assign(group, plain);
       this.#divert((text) => (isHidden ? page.remarks.add('hidden-text') : page.aside(text)));
     } else if (word === 'listtext' || word === 'pntext')
-      // A bullet that is not known is no loss, and not remarked.
+      // A separate page keeps an unknown bullet from causing a remark, since nothing is lost with it.
       this.#divert((text) => page.label(tellingLabel(text)), new Page());
   }
 
-  /** The rest of the group goes on a page of its own. */
+  /** Redirects the rest of the group to a separate page, and passes its text to `end`. */
   #divert(end: (text: string) => void, part = this.#group.page.part()): void {
     this.#group.page = part;
     this.#group.end = () => end(part.text());
@@ -244,7 +249,7 @@ class RtfReader {
       case 'striked':
         group.strike = number !== 0;
         break;
-      // Moved away.
+      // Text that a tracked change moved elsewhere.
       case 'mvf':
         group.deleted = true;
         break;

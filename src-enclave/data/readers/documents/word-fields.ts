@@ -1,5 +1,5 @@
-// Fields of Word, in .docx and in RTF alike (ECMA-376 part 1, 17.16). Most keep what they last showed; these show something
-// that is kept elsewhere.
+// Renders Word fields, in both .docx and RTF (ECMA-376 part 1, 17.16). Most fields store the text that they last showed; this file handles
+// those whose text must be derived from their instruction or form data.
 
 import { checkBox } from './page.ts';
 import type { Look, Page } from './page.ts';
@@ -8,11 +8,11 @@ import { symbolFontOf } from './symbol-fonts.ts';
 export type Field = {
   instruction: string;
   form: 'box' | 'list' | null;
-  /** 1 for a checked box; the place of a list's entry. */
+  /** 1 for a checked box, or the index of the selected list entry. Null if `preset` applies. */
   chosen: number | null;
   preset: number;
   readonly entries: string[];
-  /** The size of the page when the field began. */
+  /** The value of `page.size` when the field began. */
   readonly begun: number;
 };
 
@@ -25,7 +25,7 @@ export const newField = (page: Page): Field => ({
   begun: page.size,
 });
 
-/** Writes what the field shows, unless it has written that itself. */
+/** Writes the text that the field shows, unless the field has already produced some. */
 export function endField(field: Field, page: Page, look: Look): void {
   if (page.size !== field.begun) return;
   const plain = { ...look, font: null };
@@ -53,11 +53,11 @@ export function endField(field: Field, page: Page, look: Look): void {
   }
 }
 
-/** A part of a formula (22.1) in one line, by the name of its element; null for those that are read as they stand. */
+/** Returns a function that renders a formula element (22.1) on one line. Null for elements whose text is used as it is. */
 export function formulaPart(name: string): ((text: string) => string) | null {
   const grouped = (text: string): string => (/^[\p{L}\p{N}.,]*$/u.test(text) ? text : `(${text})`);
   switch (name) {
-    // A space, so that 1 and ½ do not become 11/2.
+    // The leading space keeps 1 and ½ from becoming 11/2.
     case 'f':
       return (text) => ` ${text}`;
     case 'num':

@@ -1,5 +1,5 @@
-// What the styles and lists of a Word letter add to its text (ECMA-376 part 1, 17.7 and 17.9): text may be hidden, raised or in
-// Symbol by its style alone, and the numbers of a list stand in no paragraph.
+// Reads the styles and numbering of a Word document (ECMA-376 part 1, 17.7 and 17.9). They affect the text because a style alone can hide
+// it, raise it or set it in Symbol, and list numbers are not stored in the paragraphs.
 
 import { numberAs, tellingLabel } from './list-labels.ts';
 import { shiftBy } from './raised-text.ts';
@@ -9,7 +9,7 @@ import type { SymbolFont } from './symbol-fonts.ts';
 import { attribute, elementsBy, readElement } from './xml-parts.ts';
 import type { Attributes } from './xml-parts.ts';
 
-/** What is not said is inherited. `ascii` is the font of the codes below 128, `hAnsi` of those above. */
+/** An absent property is inherited. `ascii` is the font for character codes below 128, and `hAnsi` for the others. */
 export type Format = {
   style?: string;
   ascii?: SymbolFont | null;
@@ -25,7 +25,7 @@ export type Format = {
 
 export const isOn = (attributes: Attributes): boolean => !/^(?:0|false|off)$/.test(attribute(attributes, 'val') ?? '');
 
-/** Takes an element of `rPr` or `pPr` into `format`. */
+/** Applies a child element of `rPr` or `pPr` to `format`. */
 export function takeFormat(format: Format, name: string, attributes: Attributes): void {
   const value = (): string => attribute(attributes, 'val') ?? '';
   switch (name) {
@@ -75,7 +75,7 @@ export class WordStyles {
   readonly #abstractNum: (id: string) => string;
   readonly #formats = new Map<string, Format>();
   readonly #lists = new Map<string, List>();
-  /** Lists of one definition count on from each other. */
+  /** The item counters by abstract numbering definition. Lists that share a definition continue each other's numbers. */
   readonly #counts = new Map<string, number[]>();
 
   constructor(file: string, styles: string, numbering: string) {
@@ -85,7 +85,7 @@ export class WordStyles {
     this.#abstractNum = elementsBy(numbering, 'abstractNum', 'abstractNumId');
   }
 
-  /** `own` over its style and those that this is based on. */
+  /** Returns `own` merged over its style and the styles that this style is based on. */
   resolved(own: Format, depth = 0): Format {
     const { style } = own;
     if (style === undefined || depth > deepestStyle) return own;
@@ -103,7 +103,7 @@ export class WordStyles {
     return { ...format, ...own };
   }
 
-  /** Counts the paragraph, and gives what stands before it. */
+  /** Advances the list counter for a paragraph and returns its label. */
   nextLabel({ numId = '0', ilvl = '0' }: Format): string {
     if (numId === '0') return '';
     const { levels, counts, restarts } = this.#listOf(numId);

@@ -1,4 +1,4 @@
-// The body of a Word letter, or its footnotes, as the page shows them with all changes accepted (ECMA-376 part 1, 17).
+// Extracts the visible text of a Word document's body or footnotes, with all tracked changes accepted (ECMA-376 part 1, 17).
 
 import type { XmlHandler } from '../xml.ts';
 import { all } from './name-entries.ts';
@@ -14,18 +14,18 @@ import { attribute } from './xml-parts.ts';
 import type { Attributes } from './xml-parts.ts';
 import { XmlScopes } from './xml-scopes.ts';
 
-/** What an element's content is written with. An element that changes it gets a copy. */
+/** The state that applies to an element's content. An element that changes it gets its own copy. */
 type Scope = {
   readonly page: Page;
   readonly paragraph: { format: Format; isJoined: boolean };
   run: Format;
   isDeleted: boolean;
   readonly shift: Shift | null;
-  /** What the elements within are: content, or properties of the run, the paragraph, its mark or the row. */
+  /** What the child elements are: content, or properties of the run, the paragraph, the paragraph mark or the table row. */
   readonly holds: 'content' | 'words' | 'instruction' | 'rPr' | 'pPr' | 'mark' | 'trPr' | 'nothing';
 };
 
-/** Earlier formatting, settings, phonetic guides. */
+/** Elements that are ignored with their content: superseded formatting, settings and phonetic guides. */
 const silent = new Set(
   'rPrChange pPrChange trPrChange numberingChange tblPr tblPrEx tblGrid tcPr sectPr sdtPr sdtEndPr ctrlPr tabs rt'.split(
     ' ',
@@ -34,18 +34,18 @@ const silent = new Set(
 const signs: ReadonlyMap<string, string> = new Map(Object.entries({ tab: '\t', ptab: '\t', noBreakHyphen: '-' }));
 const remarks: ReadonlyMap<string, Remark> = new Map([
   ...all<Remark>('blip imagedata contentPart', 'pictures'),
-  // Embedded objects, charts, SmartArt, ActiveX, other files, and formulas that do not go into a line.
+  // Embedded objects, charts, SmartArt, ActiveX controls, other files, and formulas that do not fit on one line.
   ...all<Remark>('OLEObject objectEmbed objectLink chart relIds control subDoc nary m eqArr', 'parts-left-out'),
   ['commentReference', 'hidden-text'],
 ]);
 
 export class WordText implements XmlHandler {
   readonly #styles: WordStyles;
-  /** Footnotes, endnotes and inserted parts, by element and id. Each is written once. */
+  /** Footnotes, endnotes and embedded parts, by element name and ID. Each is written only once. */
   readonly #parts: Map<string, Shown>;
   readonly #fields: (Field & { isShowing: boolean })[] = [];
   readonly #scopes: XmlScopes<Scope>;
-  /** The size of the page where the newest choice between forms of one content began. */
+  /** The value of `page.size` at the start of the latest `AlternateContent` element. */
   #choiceBegun = 0;
 
   constructor(page: Page, styles: WordStyles, parts: Map<string, Shown>) {
@@ -66,7 +66,7 @@ export class WordText implements XmlHandler {
 
   readonly close: XmlHandler['close'] = () => {
     const isLast = this.#scopes.pop();
-    // A field without an end has taken the rest for its instruction.
+    // A field that was never closed has consumed the rest of the document as its instruction.
     if (isLast && this.#isInInstruction()) this.#scopes.inner.page.remarks.add('text-cut');
   };
 
@@ -108,7 +108,7 @@ export class WordText implements XmlHandler {
     else if (holds === 'trPr' && name === 'del') this.#scopes.inner.isDeleted = true;
   }
 
-  /** Gives what is to be done at the element's end. */
+  /** Handles an opening content element, and returns the action to run when it closes, if any. */
   #openContent(name: string, attributes: Attributes): (() => void) | undefined {
     const scope = this.#scopes.inner;
     const { page, paragraph } = scope;
@@ -120,7 +120,7 @@ export class WordText implements XmlHandler {
           page.label('');
           const isHidden = scope.isDeleted || (own.format.vanish === true && page.size === begun);
           if (!own.isJoined && !isHidden) page.endLine();
-          // Without its mark a paragraph runs on; its last number must not run into the next one's first.
+          // A paragraph whose mark is deleted or hidden joins the next one. The space keeps numbers on either side apart.
           else if (page.size !== begun) page.flow(' ');
         };
       }
@@ -169,7 +169,7 @@ export class WordText implements XmlHandler {
         return undefined;
       case 'Choice':
       case 'Fallback': {
-        // The first form that shows something counts (ECMA-376 part 3).
+        // Only the first alternative that produces text is used (ECMA-376 part 3).
         const begun = this.#choiceBegun;
         if (page.size !== begun) this.#scopes.enter({ holds: 'nothing' });
         return () => void (this.#choiceBegun = begun);
@@ -181,7 +181,7 @@ export class WordText implements XmlHandler {
     }
   }
 
-  /** What is written on a page of its own first. */
+  /** Handles the elements that are first written to a separate page: notes, text boxes and formula parts. */
   #openPart(name: string, attributes: Attributes): (() => void) | undefined {
     const { page } = this.#scopes.inner;
     if (name === 'footnote' || name === 'endnote') {
@@ -244,7 +244,7 @@ export class WordText implements XmlHandler {
       }
     }
     if (look.isHidden) return;
-    // WordArt.
+    // WordArt keeps its text in an attribute.
     if (name === 'textpath') page.aside(attribute(attributes, 'string') ?? '');
     else if (name === 'br' || name === 'cr') page.endLine();
     else page.write(signs.get(name) ?? '', { ...look, font: null });

@@ -1,4 +1,4 @@
-// The XML parts of a letter that is a zip archive, within one bound for all that the letter unpacks to.
+// Reads the XML parts of a zipped document, with one limit on the total size that the document decompresses to.
 
 import { invalid } from '../source-failure.ts';
 import { XmlReader } from '../xml.ts';
@@ -7,7 +7,7 @@ import type { ZipPackage } from '../zip-package.ts';
 
 export type Attributes = Parameters<XmlHandler['open']>[1];
 
-/** By its name without the prefix, which is the writer's choice. */
+/** Returns an attribute by its local name. The namespace prefix is ignored, because each producer chooses its own. */
 export function attribute(attributes: Attributes, name: string): string | undefined {
   const all = attributes();
   for (const key in all)
@@ -16,7 +16,7 @@ export function attribute(attributes: Attributes, name: string): string | undefi
   return undefined;
 }
 
-/** Bytes that a letter, with the letters within it, may still unpack to. */
+/** The number of bytes that a document and its embedded documents may still decompress to. */
 export type Allowance = { bytes: number };
 
 export class XmlParts {
@@ -30,7 +30,10 @@ export class XmlParts {
     this.names = file.parts;
   }
 
-  /** Nothing is told of a part that is not there. Throws Failure `data-invalid`. */
+  /**
+   * Streams a part to `handler`. Does nothing if the part is missing.
+   * @throws Failure data-invalid.
+   */
   async read(part: string, handler: XmlHandler): Promise<void> {
     if (this.#spend(part) === 0) return;
     const reader = new XmlReader(this.#file.name, handler);
@@ -38,7 +41,7 @@ export class XmlParts {
     reader.end();
   }
 
-  /** Empty when it is not there. */
+  /** Returns a part's bytes, or an empty buffer if it is missing. */
   bytes(part: string): Buffer {
     return this.#spend(part) === 0 ? Buffer.alloc(0) : this.#file.bytes(part);
   }
@@ -52,7 +55,7 @@ export class XmlParts {
   }
 }
 
-/** Tells `open` of the tags in an element that was cut out of a part. */
+/** Calls `open` for each tag in an XML fragment that was cut out of a part. */
 export function readElement(name: string, xml: string, open: XmlHandler['open']): void {
   const reader = new XmlReader(name, { open, close: () => {}, text: () => {} });
   reader.write(xml);
@@ -60,8 +63,8 @@ export function readElement(name: string, xml: string, open: XmlHandler['open'])
 }
 
 /**
- * Finds elements of a part by an attribute, without parsing the others: the styles of a letter are often fifty times as long
- * as its text, and it uses three of them. Elements of that name must not hold each other.
+ * Returns a lookup of a part's elements by an attribute, without parsing the other elements. A document's styles are often fifty times as
+ * long as its text, although it uses only a few of them. Elements of this name must not be nested.
  */
 export function elementsBy(xml: string, element: string, key: string): (value: string) => string {
   let places: Map<string, readonly [start: number, end: number]> | null = null;

@@ -1,4 +1,4 @@
-// What holds within an element of a letter's XML, and is as before once the element ends.
+// A stack of parser state for a document's XML. State that is changed within an element is restored when the element ends.
 
 export class XmlScopes<Scope extends object> {
   readonly #open: { readonly outer: Scope; readonly end: (() => void) | undefined }[] = [];
@@ -12,17 +12,21 @@ export class XmlScopes<Scope extends object> {
     return this.#inner;
   }
 
-  /** For the element that is being opened: it gets a copy. */
+  /** Gives the element that is being opened a copy of the scope with these changes. */
   enter(change: Partial<Scope>): Scope {
     return (this.#inner = { ...this.#inner, ...change });
   }
 
-  /** Once an element is opened. @param outer `inner` before that. @param end What is to be done at its end. */
+  /**
+   * Records an element after it has been opened.
+   * @param outer The value of `inner` before the element was opened.
+   * @param end The action to run when the element closes.
+   */
   push(outer: Scope, end: (() => void) | undefined): void {
     this.#open.push({ outer, end });
   }
 
-  /** Ends an element. True where that was the outermost. */
+  /** Closes the current element. Returns true if it was the outermost one. */
   pop(): boolean {
     const element = this.#open.pop();
     if (element === undefined) return false;
