@@ -1,5 +1,5 @@
-// So many rows of a source, each as likely as any other, while it is read once: whatever its length, only those drawn are held
-// (Vitter, Random sampling with a reservoir, 1985, algorithm R).
+// Draws a uniform random sample of a source's rows in one pass, holding only the sampled rows in memory (Vitter, Random sampling with a
+// reservoir, 1985, algorithm R).
 
 import type { Random } from '../base/random.ts';
 
@@ -9,7 +9,7 @@ export class RowDraw<Row extends { readonly row: number }> {
   readonly #drawn: Row[] = [];
   #seen = 0;
 
-  /** @param most Null: every row. */
+  /** @param most The sample size. Null to keep every row. */
   constructor(most: number | null, random: Random) {
     this.#most = most ?? Number.POSITIVE_INFINITY;
     this.#random = random;
@@ -33,7 +33,7 @@ export class RowDraw<Row extends { readonly row: number }> {
     return this.#seen;
   }
 
-  /** In the order of the source. */
+  /** The sampled rows, in the order of the source. */
   get rows(): readonly Row[] {
     return this.#seen === this.#drawn.length ? this.#drawn : this.#drawn.toSorted((a, b) => a.row - b.row);
   }

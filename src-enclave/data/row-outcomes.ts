@@ -1,5 +1,5 @@
-// The outcomes of one reading of a source. Those that point into their text are checked against it, and what is remarked of them is
-// told with the first rows.
+// Parses each row's target during one read of a source. Targets with offsets into the text are validated against it, and any warnings are
+// reported with the first affected rows.
 
 import { Failure } from '../base/failure.ts';
 import type { TargetSpec } from '../protocol/tasks/spec.ts';
@@ -16,7 +16,10 @@ export class RowOutcomes {
     this.#target = target;
   }
 
-  /** Blank where the row has none. @throws Failure data-invalid. */
+  /**
+   * Returns a row's target, which is blank if the row has none.
+   * @throws Failure data-invalid.
+   */
   of(cell: string, text: string, { row, file, line }: NumberedRecord): string {
     const { offsets, read } = this.#target;
     if (offsets === undefined || cell.trim() === '' || text.trim() === '') return read(cell);

@@ -1,5 +1,5 @@
-// Which data rows train, which choose, which test: from a split file with row numbers, or by a seeded ratio.
-// Rows are counted from zero, the header not included. No row is ever in two parts.
+// Assigns rows to the training, validation and test sets, either from a split file of row numbers or by a seeded ratio. Rows are counted
+// from zero, excluding the header. No row is ever in two sets.
 
 import { readFile, stat } from 'node:fs/promises';
 
@@ -18,7 +18,7 @@ export type FixedSplit = {
   readonly validation: readonly number[];
   readonly test: readonly number[];
   readonly labels: readonly string[] | null;
-  /** Training rows by hospital, by name of the partition. */
+  /** The fixed partitions by name. Each lists the training rows of every hospital. */
   readonly hospitals: ReadonlyMap<string, readonly (readonly number[])[]>;
 };
 
@@ -34,8 +34,9 @@ const splitFileSchema = z.object({
 });
 
 /**
- * `80/10/10` (train, validation, test), `80/20` or `0.8` (train, test), or the path of a split file
- * `{"train":[…],"val":[…],"test":[…]}`. Throws Failure `option-invalid`, `data-missing` or `data-invalid`.
+ * Parses a split: `80/10/10` (training, validation, test), `80/20` or `0.8` (training, test), or the path of a split file of the form
+ * `{"train":[…],"val":[…],"test":[…]}`.
+ * @throws Failure option-invalid, data-missing, data-invalid.
  */
 export async function readSplit(split: string): Promise<Ratio | FixedSplit> {
   return /^[\d./]+$/.test(split) && /\d/.test(split) ? parseRatio(split) : readSplitFile(split);
@@ -117,8 +118,8 @@ function checkHospitals(
 export type Parts<T> = { readonly train: T; readonly validation: T; readonly test: T };
 
 /**
- * Indices into `labels` by part, ascending, seeded and stratified: sizes are exact to rounding, and each label is
- * spread over the parts as evenly as its count allows. A label that occurs once goes to train if train has half or more.
+ * Returns a seeded, stratified split as ascending indices into `labels`. The sizes are exact up to rounding, and each label is spread over
+ * the sets as evenly as its count allows. A label that occurs once goes to the training set if that set gets at least half of the rows.
  */
 export function splitByRatio(labels: readonly (number | null)[], ratio: Ratio, random: Random): Parts<number[]> {
   const placed = groupByLabel(labels).flatMap((group) =>
@@ -135,7 +136,10 @@ export function splitByRatio(labels: readonly (number | null)[], ratio: Ratio, r
   };
 }
 
-/** The same, with all rows of a person in one part: who was learned from is no test. `people` are null where nothing says whose a row is. */
+/**
+ * Like `splitByRatio`, but keeps all rows of a person in one set, so that the model is not tested on people it was trained on. An entry of
+ * `people` is null if the row's person is unknown.
+ */
 export function splitByPerson(
   people: readonly (string | null)[],
   labels: readonly (number | null)[],
@@ -146,7 +150,7 @@ export function splitByPerson(
   const groups = [...groupBy([...people.keys()], (row) => people[row] ?? row).values()];
   const firstLabels = groups.map(([row = 0]) => labels[row] ?? null);
   const drawn = splitByRatio(firstLabels, ratio, random);
-  // Of few people, one part may be left without any: a result says nothing without a test.
+  // With few people the test set can end up empty, so one person is moved into it.
   const wantsTest = ratio.train + ratio.validation < 0.999;
   if (groups.length < people.length && wantsTest && drawn.test.length === 0)
     drawn.test.push(
@@ -154,7 +158,7 @@ export function splitByPerson(
     );
   const rowsOf = (part: readonly number[]): number[] => part.flatMap((group) => groups[group] ?? []);
   const known = new Set(rowsOf(drawn.train).map((row) => labels[row]));
-  // A label that only people of the other parts have would never be learned.
+  // People with a label that the training set lacks are moved there, or that label could never be learned.
   const isNew = (group: number): boolean => (groups[group] ?? []).some((row) => !known.has(labels[row]));
   const mayMove = ratio.train >= 0.5;
   const rest = (part: readonly number[]): number[] => part.filter((group) => !mayMove || !isNew(group));

@@ -1,5 +1,6 @@
-// A table becomes a task's examples: columns chosen, labels numbered, rows divided into train, validation and test.
-// Values stay in memory here and go to the tokenizer only; errors and counts name rows and columns, never values.
+// Turns a table into a task's examples: it selects the columns, numbers the labels and splits the rows into training, validation and test
+// sets. Texts stay in memory and go only to the tokenizer. Errors and notes refer to rows and columns, and quote only labels that are safe
+// to show.
 
 import { basename } from 'node:path';
 
@@ -30,81 +31,84 @@ import { noteOf, type DataNote } from '../protocol/words/note-words.ts';
 import { amongLabels, rareLabels } from './label-counts.ts';
 
 export type Example = RowTarget & {
-  /** Zero-based data row in the file. */
+  /** The row's number in the file, counted from 0. */
   readonly row: number;
-  /** The text; the question of `context` and `generation`. */
+  /** The text. For the `context` and `generation` tasks it is the question. */
   readonly first: string;
-  /** The other text of `pair`, the context of `context`; else null. */
+  /** The second text for `pair`, or the context for `context`. Null for other tasks. */
   readonly second: string | null;
-  /** Whose row it is, as a keyed hash or as the file has it; left out where nothing says so. */
+  /** The person that the row belongs to, as a keyed hash or as written in the file. Absent if unknown. */
   readonly person?: string;
-  /** Of the person or place, where the data has a column for it: results are told for each. */
+  /** The row's subgroup, such as a sex or a ward, if the data has a column for it. Results are reported for each subgroup. */
   readonly group?: string;
 };
 
 export type DatasetOptions = RowOptions & {
-  /** Column names. `pair` is for `pair` and `context`, `answer` for `generation`, `label` for all the others. */
+  /** The column names. `pair` is used by the `pair` and `context` tasks, `answer` by `generation`, and `label` by all others. */
   readonly text: string;
   readonly pair?: string | undefined;
   readonly label?: string | undefined;
   readonly answer?: string | undefined;
-  /** Says whose each row is; left out where nothing does. */
+  /** The column that identifies each row's person. Absent if there is none. */
   readonly person?: string | undefined;
-  /** All of a person's rows are in one part of a split by ratio. */
+  /** Whether a split by ratio keeps all rows of a person in one set. Defaults to true. */
   readonly keepsPeople?: boolean;
-  /** For DP-SGD: see by-hash.ts. */
+  /** Whether to split by a hash of the person, as DP-SGD requires (see by-hash.ts). */
   readonly splitsByHash?: boolean | undefined;
-  /** A split file or a ratio, see readSplit. */
+  /** A ratio or the path of a split file (see `readSplit`). */
   readonly split: string;
-  /** Label names in the order of their numbers; else those of the split file; else the sorted labels of train. */
+  /**
+   * The label names, in the order of their numbers. Defaults to those of the split file, or else to the sorted labels found in the data.
+   */
   readonly labels?: readonly string[] | undefined;
-  /** Labels that differ in case only are one, as most rows spell it. */
+  /** If true, labels that differ only in case are merged into one spelling. */
   readonly ignoresCase?: boolean;
-  /** Nothing is learned from the rows, so they may all have one label. */
+  /** True if the rows are only evaluated, in which case they may all have the same label. */
   readonly isForEvaluation?: boolean;
-  /** The labels are those of a study between hospitals. */
+  /** Set if the labels are those of a study between hospitals. */
   readonly study?: StudyRows;
 };
 
 export type { RowTexts } from './task-rows.ts';
 
-/** Has the last word on which row is in which part. */
+/** Makes the final decision on which rows go into which set. */
 export type RowDivider = <Row extends RowTexts>(drawn: Parts<readonly Row[]>) => Parts<readonly Row[]>;
 
-/** What is different where other hospitals have the rest of the rows. */
+/** The settings that apply in a study, where other hospitals hold the rest of the data. */
 type StudyRows = {
-  /** Labels of the study by what this file has in their place. */
+  /** Maps this file's labels to the study's labels. */
   readonly labelOf: ReadonlyMap<string, string>;
   readonly divide: RowDivider;
 };
 
 export type TaskDataset = {
   readonly name: string;
-  /** Of the data file; of a folder, of the names and hashes of its files. */
+  /** The hash of the data file, or for a folder, of the names and hashes of its files. */
   readonly sha256: string;
   readonly task: Task;
   readonly labels: readonly string[];
   readonly examples: Parts<readonly Example[]>;
-  /** Fixed partitions of the split file: indices into `examples.train` by hospital, by name of the partition. */
+  /** The split file's fixed partitions by name. Each lists the indices into `examples.train` for every hospital. */
   readonly partitions: ReadonlyMap<string, readonly (readonly number[])[]>;
   readonly rowsDropped: {
-    /** The text, or the answer to learn, was blank. */
+    /** The number of rows whose text, or whose response to learn, was blank. */
     readonly withoutText: number;
     readonly withoutLabel: number;
-    /** In no part of the split file. */
+    /** The number of rows that the split file does not list. */
     readonly outsideSplit: number;
   };
-  /** What was noticed while reading: counts and lines, never a value. */
+  /** Notes from reading the data. They hold counts, line numbers and at most labels that are safe to show, never a text. */
   readonly notes: readonly DataNote[];
-  /** Left out where identifiers were not looked for. */
+  /** The redaction that was applied. Absent if identifiers were not searched for. */
   readonly masking?: Masking;
-  /** Where the examples hold no texts (`mostCharacters`). */
+  /** Reads the texts again. It is set if the examples hold no texts because they exceeded `mostCharacters`. */
   readonly readAgain?: ReadAgain;
 };
 
 /**
- * Reads a task's data. Throws Failure: `option-invalid` for a missing or superfluous column, `data-missing`,
- * `data-invalid`, `data-empty` (no usable row, or none in train), `data-single-class`, `label-unknown`.
+ * Reads and splits a task's data.
+ * @throws Failure option-invalid (a missing or superfluous column), data-missing, data-invalid, data-empty (no usable row, or none for
+ * training), data-single-class, label-unknown.
  */
 export async function loadDataset(options: DatasetOptions, controls: Watching = {}): Promise<TaskDataset> {
   const columns = chooseColumns(options);
@@ -178,19 +182,19 @@ export async function loadDataset(options: DatasetOptions, controls: Watching = 
 }
 
 async function ofOneAnswer(labels: readonly string[]): Promise<DataNote> {
-  // It loads what finds names, which takes as long as all else that reads rows.
+  // Imported lazily because it loads the identifier detectors, which takes as long as loading all the other code that reads rows.
   const answer = (await import('./readers/tellable.ts')).tellable(labels);
   return noteOf('one-answer', { answer });
 }
 
-/** Where most texts are their own answers, no text is read to know it. */
+/** Returns a warning if most texts equal their own label, so that a model would have nothing to learn. */
 function givenAway(raws: readonly Raw[]): readonly DataNote[] {
   const same = raws.filter(({ first, outcome }) => first !== '' && first.trim() === outcome.trim()).length;
   if (2 * same <= raws.length) return [];
   return [noteOf('text-is-answer', { same, rows: raws.length }, 'Name another column with --text.')];
 }
 
-/** Labels as the study calls them, where this file calls them otherwise. */
+/** Renames this file's labels to the study's names for them. */
 function renamed<Read extends { readonly raws: readonly Raw[] }>(
   read: Read,
   target: TargetSpec,
@@ -225,7 +229,10 @@ function chooseColumns({ task, text, pair, label, answer, person }: DatasetOptio
   };
 }
 
-/** Labels that are known are meant whatever their case; of others that differ in nothing else, a person decides. */
+/**
+ * Unifies the spelling of labels. Known labels match in any case. Other labels that differ only in case are merged if `ignoresCase` is set,
+ * and otherwise produce a note.
+ */
 function spellAlike(
   { raws: written, notes }: { readonly raws: readonly Raw[]; readonly notes: readonly DataNote[] },
   target: TargetSpec,
@@ -244,7 +251,7 @@ function spellAlike(
   return { raws, notes: [...notes, alike] };
 }
 
-// In the order of the split file: it may mean something (the first rows of train are a smaller set).
+// Keeps the order of the split file, which can be meaningful: the first training rows may form a smaller subset.
 function partsByRow(raws: readonly Raw[], split: FixedSplit): Parts<readonly Raw[]> {
   const byRow = new Map(raws.map((raw) => [raw.row, raw]));
   const pick = (rows: readonly number[]): Raw[] =>

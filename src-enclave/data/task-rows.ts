@@ -1,5 +1,5 @@
-// The rows of a source as a task needs them: the text, a second one, and what is to be learned. Many texts are not held but read
-// again when they are needed: a run keeps their tokens only.
+// Reads the rows of a source as a task needs them: the text, an optional second text, and the target. The texts of a large dataset are not
+// held in memory but read again when needed, since a run keeps only their tokens.
 
 import { basename } from 'node:path';
 
@@ -23,9 +23,9 @@ import { readLabelSets, type LabelTable } from './label-sets.ts';
 const { count } = formatIn('en');
 
 export type RowTexts = { readonly row: number; readonly first: string; readonly second: string | null };
-/** `person`: whose row it is, where the source says so. */
+/** A row before its labels are numbered. `person` identifies whose row it is, if the source says so. */
 export type Raw = RowTexts & { readonly outcome: string; readonly person?: string };
-/** Names as they were asked for. */
+/** The column names as the user gave them. */
 export type Columns = {
   readonly first: string;
   readonly second: string | null;
@@ -36,34 +36,40 @@ export type Columns = {
 export type Watching = Pick<ReadControls, 'signal' | 'onProgress'>;
 
 export type RowOptions = {
-  /** A file or a folder, as an import takes them. */
+  /** The path of a file or a folder, in any format that an import accepts. */
   readonly path: string;
-  /** How it is read, where that is not to be found out. */
+  /** Read options that override automatic detection. */
   readonly reading?: Pick<ReadOptions, 'encoding' | 'sheet' | 'hiddenRows'>;
   readonly task: Task;
-  /** Of a task with several labels for each row, where they are not beside the texts. */
+  /** For a multi-label task, a second table with the labels. Absent if they are in the same table as the texts. */
   readonly labelTable?: LabelTable | undefined;
   readonly seed: number;
-  /** Names, dates and numbers of people are masked in this style, as an import masks them where nobody decides otherwise. */
+  /** If set, identifiers are redacted in this style, with the same default policy as in an import. */
   readonly masks?: MaskStyle | null;
-  /** So many rows, drawn at random by the seed where there are more; for a split by ratio. Null: all. */
+  /** The maximum number of rows for a split by ratio. If there are more, a seeded random sample is drawn. Null for all rows. */
   readonly mostRows?: number | null;
-  /** Of all texts together; where there are more, the rows have none, and `readAgain` gives them. Default: all are held. */
+  /**
+   * The maximum total length of the texts held in memory. Beyond it the rows have empty texts, and `readAgain` provides them. Unlimited by
+   * default.
+   */
   readonly mostCharacters?: number;
 };
 
-/** Reads the source once more, and gives each row with its texts, in order. */
+/** Reads the source again and yields each row with its texts, in order. */
 export type ReadAgain = (controls?: Watching) => AsyncIterable<Raw>;
 
 export type ReadRows = {
   readonly raws: readonly Raw[];
   readonly dropped: { readonly withoutText: number; readonly withoutLabel: number; readonly outsideSplit: number };
   readonly notes: readonly DataNote[];
-  /** Null where the rows hold their texts. */
+  /** Null if the rows hold their texts. */
   readonly readAgain: ReadAgain | null;
 };
 
-/** Throws Failure `data-missing`, `data-invalid`, `data-empty`, and `option-invalid` for a column that is not there. */
+/**
+ * Reads the usable rows of a source.
+ * @throws Failure data-missing, data-invalid, data-empty, or option-invalid if a column does not exist.
+ */
 export async function readRows(
   options: RowOptions,
   columns: Columns,
@@ -76,14 +82,14 @@ export async function readRows(
   const dropped = { withoutText: 0, withoutLabel: 0, outsideSplit: 0 };
   const notes: DataNote[] = [];
   const hasAnswers = writes(task);
-  // Its lists of names and terms take as long to load as all else that reads rows.
+  // Imported lazily because its word lists take as long to load as all the other code that reads rows.
   const mask = masks && (await import('./identifiers/default-masked.ts')).editedAs.bind(null, { style: masks });
   const masked = (raw: Raw): Raw => (mask === null ? raw : maskedBy(raw, mask, task));
   const bare = (raw: Raw): Raw => ({
     ...raw,
     first: '',
     second: raw.second === null ? null : '',
-    // Offsets count in the text as it is read again.
+    // Span offsets must refer to the redacted text that `readAgain` will yield.
     outcome: hasAnswers ? '' : (hasOffsets(task) ? masked(raw) : raw).outcome,
   });
   let [last, characters, isHeld] = [-1, 0, true];
@@ -97,7 +103,7 @@ export async function readRows(
     else {
       draw.add(raw);
       characters += first.length + (second?.length ?? 0) + outcome.length;
-      // Of rows that are drawn, few are held.
+      // When rows are sampled, only a few are held, so the limit does not apply.
       if (mostRows !== null || characters <= mostCharacters) continue;
       isHeld = false;
       draw.replace(bare);
@@ -169,7 +175,7 @@ async function* rawsOf(
   notes.push(...outcomes.notes);
 }
 
-/** Labels are names of classes, and stay. */
+/** Redacts a row's texts. Class labels are left as they are, and span offsets are adjusted. */
 function maskedBy({ first, second, outcome, ...rest }: Raw, mask: (text: string) => Masked, task: Task): Raw {
   const { text, edits } = mask(first);
   return {
@@ -180,7 +186,7 @@ function maskedBy({ first, second, outcome, ...rest }: Raw, mask: (text: string)
   };
 }
 
-/** The columns of a source by the names that a person typed. Objects may lack some; a column that none has is missing. */
+/** Resolves the column names that a user typed. Individual JSON rows may lack a column, so it counts as missing only if no row has it. */
 export class ColumnFinder {
   readonly #source: string;
   readonly #missing: Set<string>;
@@ -193,7 +199,7 @@ export class ColumnFinder {
     this.#missing = new Set(asked);
   }
 
-  /** Through many rows, and one is still missing. */
+  /** True once the lookup of a column has failed more than a thousand times. */
   get hasSearchedLong(): boolean {
     return this.#rows > 1000;
   }
@@ -212,7 +218,7 @@ export class ColumnFinder {
     return name;
   }
 
-  /** Throws Failure `option-invalid`. */
+  /** @throws Failure option-invalid if a requested column was not found. */
   async end(): Promise<void> {
     const [missing] = this.#missing;
     if (missing === undefined) return;

@@ -51,7 +51,7 @@ const sizeOf = (files: readonly SourceFile[]): number => files.reduce((sum, { si
 export async function identifySource(path: string, options: ReadOptions): Promise<IdentifiedSource> {
   if (path === '' || path.includes('\0'))
     throw new Failure('data-missing', 'No file was chosen. Choose a file or a folder.');
-  // The bundled samples are synthetic, so any process may read them.
+  // The bundled samples are synthetic, so even an unconfined process may read them.
   if (dirname(path) !== assetPath('samples')) expectMayReadRows();
   const real = await realPathOf(path);
   const found = await stat(real).catch((error: unknown) => {

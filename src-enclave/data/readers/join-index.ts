@@ -20,7 +20,7 @@ export class JoinIndex {
   }
 
   /**
-   * Adds a value for `id`.
+   * Adds a value for `id`. At most 200 distinct values are kept for one ID.
    * @throws Failure data-invalid after more than `maximumJoinRows` rows.
    */
   add(id: string, fact: string): void {

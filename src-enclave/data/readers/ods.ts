@@ -1,4 +1,5 @@
-// Sheets of an OpenDocument spreadsheet (ISO/IEC 26300), row by row. A cell is what it shows; nothing is calculated or fetched.
+// Reads the sheets of an OpenDocument spreadsheet (ISO/IEC 26300) row by row. A cell's value is what it displays; nothing is calculated or
+// fetched.
 
 import { numberText } from './cell-format.ts';
 import { CellRuns } from './documents/cell-runs.ts';
@@ -14,13 +15,19 @@ import type { TableRecord } from './header.ts';
 
 const content = 'content.xml';
 const mostColumns = 16_384;
-/** A row that is there many times over is written once; so many times, all rows together, they are no patients'. */
+/**
+ * The maximum total number of row repetitions. The format stores a repeated row once with a count, and real patient data does not repeat
+ * this often.
+ */
 const mostRepeats = 100_000;
 
-/** Throws Failure `data-invalid`. Goes over the file once, to see its sheets. */
+/**
+ * Lists the sheets, which takes one pass over the file.
+ * @throws Failure data-invalid.
+ */
 export async function openOds(file: ZipPackage): Promise<readonly Sheet[]> {
   const tables: { readonly name: string; readonly style: string }[] = [];
-  // A sheet is hidden by its style (table:display), which stands before it.
+  // A sheet is hidden through its style (table:display), which is defined before the sheet.
   const hidden = new Set<string>();
   let style = '';
   const reader = new XmlReader(file.name, {
@@ -62,9 +69,12 @@ async function* readTable(
   reader.end();
 }
 
-/** What a cell shows, and the number that it stores. The file has both (office:value, text:p), unless a script wrote it. */
+/**
+ * Returns the text that a cell displays, and its stored number if that differs. The file has both (text:p and office:value), unless a
+ * script wrote it.
+ */
 function shownBy(given: Readonly<Record<string, string>>, text: string): readonly [string, string | null] {
-  // A date is shown in many ways, and kept in one.
+  // Dates are displayed in many formats, so the stored ISO value is used.
   const date = given['office:date-value']?.replace('T', ' ');
   if (date !== undefined) return [date, null];
   const { 'office:value': value = '', 'office:value-type': type } = given;
@@ -75,7 +85,8 @@ function shownBy(given: Readonly<Record<string, string>>, text: string): readonl
     ];
   const number = numberText(value);
   if (text === '') return [type === 'percentage' ? `${numberText(String(100 * Number(value)))}%` : number, null];
-  // A decimal comma is the computer's, not the cell's; a key with an exponent is none.
+  // The stored number is used if the display differs only by the locale's decimal comma, or if it loses digits, as for an ID in scientific
+  // notation.
   const isPlain =
     text.replace(',', '.') === number || /^#+$|\dE\+0*(?:9|[1-9]\d)$/i.test(text) || /^\d{16,}$/.test(value);
   return isPlain ? [number.padStart(/^0\d+$/.test(text) ? text.length : 0, '0'), null] : [text.trim(), number];
@@ -94,17 +105,17 @@ class TableReader implements XmlHandler {
   #column = 0;
   #cellRepeats = 1;
   #isHidden = false;
-  /** Null for a cell that a merged one covers: it does not show. */
+  /** The current cell's attributes. Null for a cell that is covered by a merged one. */
   #given: Readonly<Record<string, string>> | null = null;
   readonly #runs = new CellRuns();
   readonly #styles: OdtStyles;
   #paragraphs = 0;
   #isText = false;
-  /** Of the cell: over how many rows it is merged. */
+  /** The number of rows that the current cell spans. */
   #spanned = 1;
-  /** By column: what is merged down to a row, and shows in each. */
+  /** For each column, the text of a vertically merged cell and the last row that it covers. */
   readonly #merged = new Map<number, { readonly text: string; readonly last: number }>();
-  /** A remark on a cell is none of its text. */
+  /** The depth of open cell comments, whose text is not part of the cell. */
   #notes = 0;
 
   constructor(file: string, wanted: number) {

@@ -1,5 +1,5 @@
-// OMOP CDM 5.4 as a folder of CSV or Parquet tables: one record for each NOTE, with facts of its PERSON and
-// VISIT_OCCURRENCE and the person's CONDITION_OCCURRENCE. Concepts stay the numbers that they are.
+// Reads OMOP CDM 5.4 from a folder of CSV or Parquet tables. Each NOTE becomes a record, joined with its PERSON, its VISIT_OCCURRENCE and
+// the person's CONDITION_OCCURRENCE rows. Concept IDs are not resolved to names.
 
 import { Failure } from '../../base/failure.ts';
 import { JoinIndex } from './join-index.ts';
@@ -16,7 +16,7 @@ export type OmopSource = {
   readonly tables: ReadonlyMap<Joined, readonly ProbedFile[]>;
 };
 
-// Enough of them tells an OMOP export from tables that happen to be called so.
+// Known CDM table names, used to tell an OMOP export from a folder in which one table happens to have such a name.
 const cdmTables = new Set([
   'note',
   'person',
@@ -38,7 +38,10 @@ const cdmTables = new Set([
   'vocabulary',
 ]);
 
-/** The table that a file of the folder holds, by its name: `NOTE.csv`, `note.csv.gz`, `note/part-0001.parquet`. */
+/**
+ * Returns the CDM table that a file holds, judging by its path: `NOTE.csv`, `note.csv.gz`, `note/part-0001.parquet`. Null for any other
+ * file.
+ */
 export function tableOf(path: string): string | null {
   const [, folder, base] = /^(?:(?:.*\/)?([^/]+)\/)?([^/]+?)\.(?:csv|tsv|txt|parquet)(?:\.gz)?$/i.exec(path) ?? [];
   const names = [base, /^part-/i.test(base ?? '') ? folder : undefined].map((name) => name?.toLowerCase() ?? '');
@@ -54,7 +57,10 @@ const wanted: Readonly<Record<Joined, readonly string[]>> = {
   condition_occurrence: ['condition_concept_id'],
 };
 
-/** Throws Failure `data-invalid` for a missing column; rows without note_text are counted and left out. */
+/**
+ * Yields a record for each note. Rows without note_text are counted and skipped.
+ * @throws Failure data-invalid if a required column is missing.
+ */
 export async function* readOmop(source: OmopSource, context: ReadContext): Records {
   const people = await indexTable(source, 'person', 'person_id', context);
   const visits = await indexTable(source, 'visit_occurrence', 'visit_occurrence_id', context);

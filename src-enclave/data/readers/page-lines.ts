@@ -1,4 +1,4 @@
-// Lines that reports print between the rows of a table: the number of a page, and what a column comes to.
+// Recognises the lines that printed reports insert between the rows of a table: page numbers and totals.
 
 import { looksLikeNumber } from './header.ts';
 
@@ -10,7 +10,10 @@ const total =
   /^(?:(?:grand |sub[ -]?|sous-|zwischen|teil|gesamt)?(?:total(?:es|e|s)?|totaux|sum|summe)|insgesamt|somme|suma(?: parcial)?|razem|合计|小计|总计)(?!\p{L})/iu;
 const totalAlone = new RegExp(`${total.source}\\s*:?$`, total.flags);
 
-/** A row may begin with such a word ("Total knee replacement"): where its first cell is none of a row, or nothing else stands there. */
+/**
+ * True for a page number or a total. A data row can also begin with such a word ("Total knee replacement"), so the word must stand alone in
+ * its cell, unless the first cell does not look like a row's key.
+ */
 export function isPageLine(cells: readonly string[], { columns, key }: Keyed): boolean {
   const most = Math.max(1, Math.floor((columns.length * 2) / 3));
   let filled = 0;

@@ -1,11 +1,11 @@
-// Decimals of Parquet with more digits than a float64 has, as which Spark writes the NUMBER ids of Oracle: hyparquet would round them.
-// They are whole numbers, or bytes of one in two's complement, with a scale (parquet-format, LogicalTypes.md).
+// Reads Parquet decimals that have more digits than a float64 holds, which hyparquet would round. Spark writes Oracle's NUMBER IDs this
+// way. They are stored as integers or two's complement bytes, with a scale (parquet-format, LogicalTypes.md).
 
 import { parquetSchema, type FileMetaData } from 'hyparquet';
 
 const mostDigits = 76;
 
-/** The scale of each such column. The schema is changed so that it gives them as they are stored. */
+/** Returns the scale of each long decimal column, and modifies the schema so that these columns are read as raw values. */
 export function takeLongDecimals(metadata: FileMetaData): ReadonlyMap<string, number> {
   const scales = new Map<string, number>();
   for (const { element } of parquetSchema(metadata).children) {
@@ -19,7 +19,7 @@ export function takeLongDecimals(metadata: FileMetaData): ReadonlyMap<string, nu
   return scales;
 }
 
-/** Without zeros at the end of a fraction. What is no such number stays as it is. */
+/** Formats a raw decimal without trailing zeros in its fraction. Any other value is returned unchanged. */
 export function decimalText(value: unknown, scale: number): unknown {
   const whole =
     value instanceof Uint8Array

@@ -1,5 +1,5 @@
-// The columns of a row group too large to be unpacked as a whole, page by page. Programs write a million rows into a group by
-// default, whatever their texts are long. Columns of single values only: lists and objects go over pages as they like.
+// Reads a Parquet row group page by page if it is too large to decompress at once. Writers put a million rows into a group by default,
+// however long the texts are. Only flat columns are supported, because nested values can span pages.
 
 import { parquetSchema } from 'hyparquet';
 import type { ColumnMetaData, Compressors, DecodedArray, FileMetaData, RowGroup, SchemaTree } from 'hyparquet';
@@ -9,14 +9,14 @@ import { DEFAULT_PARSERS, convert } from 'hyparquet/src/convert.js';
 import { readRange } from './source-file.ts';
 import type { SourceFile } from './source-file.ts';
 
-/** More than any header of a page, with its statistics. */
+/** An upper bound on the size of a page header, including its statistics. */
 const headerBytes = 64 * 1024;
 
 type ColumnDecoder = Parameters<typeof readPage>[2];
 
 type PageLimits = {
   readonly compressors: Compressors;
-  /** Throws for a page that claims what it cannot hold. */
+  /** Throws if a page header claims impossible sizes. */
   readonly check: (page: ReturnType<typeof parquetHeader>) => void;
 };
 
@@ -27,7 +27,7 @@ export function flatColumns(metadata: FileMetaData, names: readonly string[]): r
   return names.filter((name) => children.some((child) => child.element.name === name && isFlat(child)));
 }
 
-/** Rows in batches, as objects. Errors are those of a damaged file. */
+/** Yields the rows as batches of objects. An error means that the file is damaged. */
 export async function* readByPages(
   file: SourceFile,
   metadata: FileMetaData,
@@ -63,7 +63,7 @@ class PagedColumn {
   #offset: number;
   #dictionary: DecodedArray | undefined;
   #values: DecodedArray = [];
-  /** Row of the first of them. */
+  /** The row number of the first entry in `#values`. */
   #start = 0;
 
   constructor(file: SourceFile, column: ColumnMetaData, schemaPath: SchemaTree[], limits: PageLimits) {
@@ -93,7 +93,7 @@ class PagedColumn {
     return this.#values[row - this.#start];
   }
 
-  /** Unpacks pages until `row` is at hand. */
+  /** Decodes pages until `row` is available. */
   async advance(row: number): Promise<void> {
     while (this.end <= row) {
       if (this.#offset >= this.#end) throw new RangeError('a column that ends before its rows');

@@ -1,5 +1,5 @@
-// Parquet, a row group at a time. What the footer claims is checked against the file and the bounds before anything is
-// allocated by it; pages are unpacked by the runtime's own decompressors, which stop at the size that was claimed.
+// Reads Parquet one row group at a time. The footer's claims are checked against the file and the limits before any memory is allocated for
+// them, and decompression stops at each page's declared size.
 
 import * as zlib from 'node:zlib';
 
@@ -35,7 +35,7 @@ const compressors: Compressors = {
   }),
   GZIP: bounded((input, length) => zlib.gunzipSync(input, { maxOutputLength: Math.max(1, length) })),
   BROTLI: bounded((input, length) => zlib.brotliDecompressSync(input, { maxOutputLength: Math.max(1, length) })),
-  // Node has it since 22.15; an older runtime refuses such files by name.
+  // Node supports Zstandard from 22.15. On an older runtime such files are refused with a message that names the codec.
   ...('zstdDecompressSync' in zlib
     ? { ZSTD: bounded((input, length) => zlib.zstdDecompressSync(input, { maxOutputLength: Math.max(1, length) })) }
     : {}),
@@ -47,11 +47,14 @@ type ParquetTable = {
   readonly metadata: FileMetaData;
   readonly columns: readonly string[];
   readonly rows: number;
-  /** By column: how many of its digits stand behind the point. */
+  /** The scale of each long decimal column, which is its number of digits after the point. */
   readonly decimals: ReadonlyMap<string, number>;
 };
 
-/** Throws Failure `data-invalid` for what is no whole Parquet file within the bounds. */
+/**
+ * Reads and validates the file's footer.
+ * @throws Failure data-invalid unless it is a complete Parquet file within the limits.
+ */
 export async function openParquet(file: SourceFile): Promise<ParquetTable> {
   const tail = await readRange(file, Math.max(0, file.sizeBytes - 8), file.sizeBytes);
   const mark = tail.subarray(4).toString('latin1');
@@ -85,10 +88,13 @@ export async function openParquet(file: SourceFile): Promise<ParquetTable> {
   }
 }
 
-/** Throws Failure `data-invalid` with the row where decoding fails. `line` is the number of the row, from 1. */
+/**
+ * Yields the rows. A record's `line` is its row number, counted from 1.
+ * @throws Failure data-invalid if decoding fails.
+ */
 export async function* readParquet(table: ParquetTable, context: ReadContext): Records {
   const { file, metadata } = table;
-  // Rows are joined by columns that nobody chose.
+  // Joining numbered pieces or REDCap rows needs columns that the user did not select, so all columns are read.
   const isJoined = table.columns.some(isLineColumn) || isOfRedcap(table.columns);
   const wanted = isJoined ? undefined : context.options.columns;
   const isWanted = (column: string): boolean =>
@@ -131,7 +137,7 @@ export async function* readParquet(table: ParquetTable, context: ReadContext): R
 
 type Batches = AsyncGenerator<readonly object[], void, undefined>;
 
-/** A row group whose columns are unpacked as a whole, some rows at a time. */
+/** Decodes a row group whose columns fit in memory, yielding `count` rows at a time. */
 async function* together(
   { file, metadata }: ParquetTable,
   group: RowGroup,
@@ -182,8 +188,8 @@ const bufferOf = (file: SourceFile): AsyncBuffer => ({
   slice: async (start, end) => copyOf(await readRange(file, start, end ?? file.sizeBytes)),
 });
 
-// The wanted columns of a row group, read once and kept while its rows are taken in several turns. The headers of their
-// pages are looked through first: a page may claim any number of values, and the decoder makes room for them.
+// Reads the selected columns of a row group once, and keeps them while its rows are decoded in batches. The page headers are checked first,
+// because the decoder allocates memory for however many values a page claims.
 async function loadGroup(
   buffer: AsyncBuffer,
   group: RowGroup,
@@ -236,7 +242,7 @@ function isPossible(page: PageHeader): boolean {
   );
 }
 
-// The decoder jumps by these lengths; a missing one would send it round for ever.
+// The decoder advances by these lengths, so a missing one would make it loop forever.
 function hasPossibleLevels({ data_page_header_v2: page, compressed_page_size: sizeBytes }: PageHeader): boolean {
   if (page === undefined) return false;
   const { definition_levels_byte_length: definition, repetition_levels_byte_length: repetition } = page;
@@ -297,7 +303,7 @@ function isTooLarge(group: RowGroup, chosen: ReadonlySet<string>): boolean {
 const damaged = (file: SourceFile): Failure =>
   invalid(`${file.name} is a damaged Parquet file: what it says of itself does not fit. Copy or export it again.`);
 
-// The library's messages can hold bytes of the file: they are not passed on.
+// The library's errors are not passed on, because their messages can contain bytes of the file.
 function asDamaged(error: unknown, file: SourceFile): Failure {
   return error instanceof Failure ? error : damaged(file);
 }

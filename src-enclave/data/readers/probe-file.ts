@@ -1,5 +1,5 @@
-// What a single file is: told by what it holds, its name only to be compared. Kinds that are not read are refused with
-// what to do instead.
+// Detects the format of a single file, mainly from its content, and notes if the extension disagrees. Unsupported formats are refused with
+// advice on what to do instead.
 
 import { Failure } from '../../base/failure.ts';
 import { encodingNames } from '../../protocol/datasets/source-kinds.ts';
@@ -44,7 +44,10 @@ const tableNames = /\.(csv|tsv|tab|psv|txt)$/;
 const workbookNames = /\.(xlsx|xlsm|ods)$/;
 const jsonNames = /\.(jsonl|ndjson|json)$/;
 
-/** `path` must be real. Throws Failure `data-empty`, `data-invalid` or what openSourceFile throws. */
+/**
+ * Detects a file's format. `path` must be a real path.
+ * @throws Failure data-empty, data-invalid, and those of `openSourceFile`.
+ */
 export async function probeFile(path: string, options: ReadOptions): Promise<ProbedFile> {
   const file = await openSourceFile(path);
   if (file.sizeBytes === 0) throw empty(file);
@@ -99,7 +102,7 @@ export async function probeFile(path: string, options: ReadOptions): Promise<Pro
     };
   }
   if (found !== 'csv') throw invalid(`${file.name} is a file where a folder is needed. Choose the folder.`);
-  // Of a longer file, the last line of the sample is a part of one.
+  // If the file is longer than the sample, the sample's last line is incomplete and is dropped.
   const whole = head.length < headBytes ? text : text.slice(0, Math.max(text.lastIndexOf('\n'), 0) + 1) || text;
   const table = await findTableForm(whole, file.name, options);
   if (workbookNames.test(extension) && table.form.columns.length < 2) throw damagedDocument(file.name);
@@ -124,7 +127,7 @@ async function headOf(file: SourceFile): Promise<Buffer> {
   return Buffer.concat(pieces).subarray(0, headBytes);
 }
 
-// Letters outside ASCII may first come far down.
+// Samples the middle and the end too, because the first non-ASCII character may come late in the file.
 async function otherPieces(file: SourceFile): Promise<readonly Buffer[]> {
   if (file.isGzip || file.sizeBytes <= headBytes) return [];
   const middle = Math.floor(file.sizeBytes / 2);
@@ -159,7 +162,7 @@ function kindOfText(file: SourceFile, text: string, extension: string): 'csv' | 
   return 'csv';
 }
 
-/** Other than one that says what was deleted: that is read line by line. */
+/** True for a FHIR Bundle, except for a Bundle of deletions, which is read line by line. */
 function isBundle(text: string): boolean {
   const first = parseJson(text.trimStart().split('\n', 1)[0] ?? '');
   if (first.kind === 'value')
@@ -167,10 +170,10 @@ function isBundle(text: string): boolean {
   return /^\s*\{[^[]{0,2000}"resourceType"\s*:\s*"Bundle"/.test(text);
 }
 
-/** A list of objects, or objects that go over many lines. */
+/** True for an array of objects, or for objects that span several lines. */
 const isJsonList = (text: string): boolean => /^\s*(?:\[\s*(?:\{|\])|\{\s*[\r\n])/.test(text);
 
-/** Tables are also written as one object that holds everything: by column, or under a name. */
+/** Rejects a table that is stored as one object, whether by column or under a name. */
 function refuseOneObject(file: SourceFile, text: string): void {
   const parsed = text.trimStart().startsWith('{') ? parseJson(text) : null;
   if (parsed?.kind !== 'value' || member(parsed.value, 'messages') !== undefined) return;
@@ -180,10 +183,10 @@ function refuseOneObject(file: SourceFile, text: string): void {
     );
 }
 
-/** Databases draw a line below each name: "---- -------- -----". */
+/** True if the header is underlined as in database console output: "---- -------- -----". */
 const isRuled = (text: string): boolean => /^[^\r\n]*\r?\n-{2,}(?: +-{2,})+ *\r?\n/.test(text.trimStart());
 
-/** Whether the names, and what stands below them, are moved into columns with blanks. */
+/** True if the header and the rows are aligned in columns with spaces. */
 function isAligned(text: string): boolean {
   const lines = text.split(/[\r\n]+/, 60).filter((line) => line.trim() !== '');
   const gaps = (line: string): number => line.trim().split(/ {2,}/).length - 1;

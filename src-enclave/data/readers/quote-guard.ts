@@ -1,39 +1,41 @@
-// Watches the quote signs of delimited text before it is parsed. A quote that is opened and not closed as it should be would
-// take the rows after it into one field: its line is blanked out and reported, and reading goes on with the next one. The same
-// pass over a whole file tells whether its quote signs enclose fields at all.
+// Checks the quotes of delimited text before it is parsed. A quote that is not closed properly would swallow the following rows into one
+// field, so its line is blanked and reported, and reading continues with the next. The same pass over a whole file determines whether
+// quotes enclose fields at all.
 
 import { maximumLineBytes } from './limits.ts';
 
 export type RowShape = {
   readonly delimiter: string;
   readonly isPadded: boolean;
-  /** Of a row. */
+  /** The number of delimiters in a row. */
   readonly delimiters: number;
-  /** What the first cell of every row looks like; null where that says nothing. */
+  /** Matches the first cell of every row. Null if those cells have no distinctive pattern. */
   readonly key: RegExp | null;
 };
 
 export type QuoteTrouble = {
   /**
-   * `open`: opened, and closed nowhere, or in the middle of another field. `rows`: closed, but each of its lines is a row by
-   * itself. `lines`: the same by the number of delimiters only, which may be chance; such a field is passed on. `cut`: the text ends
-   * in the line where it is opened.
+   * What is wrong with the quote:
+   * - `open`: it is never closed, or is closed in the middle of another field.
+   * - `rows`: it is closed, but each enclosed line is clearly a row of its own.
+   * - `lines`: the same, but only by the number of delimiters, which may be chance. The field is kept.
+   * - `cut`: the text ends on the line where the quote opens.
    */
   readonly kind: 'open' | 'rows' | 'lines' | 'cut';
-  /** Where the quote is opened, and how many lines are within it. */
+  /** The line on which the quote opens; `lines` is the number of lines that it spans. */
   readonly line: number;
   readonly lines: number;
 };
 
 export class QuoteGuard {
   #enclosed = 0;
-  /** Of these, fields that would fall apart without: they hold a delimiter, a line break or a doubled quote sign. */
+  /** The number of enclosed fields that need their quotes, because they contain a delimiter, a line break or a doubled quote. */
   #needed = 0;
-  /** Quote signs at the beginning of a field that enclose nothing, or rows. */
+  /** The number of opening quotes that are not closed properly or that enclose whole rows. */
   #astray = 0;
   readonly #shape: RowShape;
   readonly #onTrouble: (trouble: QuoteTrouble) => void;
-  /** Begins with a record, on line `#line`; everything before `#from` was looked at. */
+  /** The buffered text, which starts with a record on line `#line`. Everything before `#from` has been checked. */
   #text = '';
   #from = 0;
   #line = 1;
@@ -43,7 +45,7 @@ export class QuoteGuard {
     this.#onTrouble = onTrouble;
   }
 
-  /** Whether quote signs enclose fields in what was taken; null where that does not show. */
+  /** Returns whether quotes enclose fields in the text so far, or null if there is no evidence either way. */
   encloses(): boolean | null {
     if (this.#needed > 0 || (this.#enclosed > 0 && this.#enclosed * 2 >= this.#line)) return true;
     return this.#astray > 0 ? false : null;
@@ -92,7 +94,7 @@ export class QuoteGuard {
       if (isClosed && !this.#takesRows(record, quote, close, hasLines)) this.#from = close + 1;
       else {
         this.#astray++;
-        // `"Weak" since Monday`: the parser keeps the quote signs of such a field.
+        // A field on a single line, such as `"Weak" since Monday`, is passed on, and the parser keeps its quotes.
         const isCut = !isSeen && lineEndFrom(this.#text, quote) === this.#text.length;
         const kind = isClosed ? 'rows' : isCut ? 'cut' : 'open';
         if (hasLines) this.#blank(record, quote, kind, isSeen ? close : this.#text.length);
@@ -123,19 +125,19 @@ export class QuoteGuard {
     return false;
   }
 
-  /** Null when the lines of the record, taken by themselves, are no rows. */
+  /** Tests whether each line of the record looks like a row: 'rows' if certainly, 'lines' if only by its delimiters, and null if not. */
   #rowsIn(record: number, close: number): 'rows' | 'lines' | null {
     const { delimiter, delimiters, key } = this.#shape;
     const lines = this.#text.slice(record, lineEndFrom(this.#text, close)).split(/\r\n|\n|\r/);
-    // The quote sign may stand by itself on the line where it is closed.
+    // The closing quote may be alone on its line.
     while (lines.length > 2 && /^"?\s*$/.test(lines.at(-1) ?? '')) lines.pop();
     if (delimiters === 0 || !lines.every((line) => line.split(delimiter).length === delimiters + 1)) return null;
-    // No text holds just so many tabs on each of its lines.
+    // Free text does not have exactly this many tabs on every line.
     const isSure = delimiter === '\t' || lines.every((line) => key?.test((line.split(delimiter, 1)[0] ?? '').trim()));
     return isSure ? 'rows' : 'lines';
   }
 
-  /** Takes out the record, from its beginning to the end of the line where the quote is opened. */
+  /** Blanks the record from its start to the end of the line on which the quote opens. */
   #blank(record: number, quote: number, kind: QuoteTrouble['kind'], close: number): void {
     this.#report(kind, quote, close);
     const end = lineEndFrom(this.#text, quote);
@@ -153,20 +155,20 @@ export class QuoteGuard {
   }
 }
 
-/** The quote sign that ends a field whose text begins at `from`; -1 where there is none. Doubled ones are letters. */
+/** Returns the offset of the quote that closes a field whose content starts at `from`, or -1. Doubled quotes are content. */
 function closingQuote(text: string, from: number): number {
   let at = text.indexOf('"', from);
   while (at !== -1 && text.charAt(at + 1) === '"') at = text.indexOf('"', at + 2);
   return at;
 }
 
-/** 0 where there is none between the two. */
+/** Returns the offset just after the last line break between `from` and `to`, or 0 if there is none. */
 function behindLastLineEnd(text: string, from: number, to: number): number {
   for (let at = to - 1; at >= from; at--) if (isLineEnd(text.charCodeAt(at))) return at + 1;
   return 0;
 }
 
-/** The text's length where there is none. */
+/** Returns the offset of the next line break, or the text's length if there is none. */
 function lineEndFrom(text: string, from: number): number {
   let at = from;
   while (at < text.length && !isLineEnd(text.charCodeAt(at))) at++;
@@ -175,7 +177,7 @@ function lineEndFrom(text: string, from: number): number {
 
 const isLineEnd = (code: number): boolean => code === 0x0a || code === 0x0d;
 
-/** Those of Windows count once; those of old Macs where there are no others. */
+/** Counts line breaks. CRLF counts once, and a lone CR counts only in a text without any LF. */
 function countLineEnds(text: string): number {
   const mark = text.includes('\n') ? '\n' : '\r';
   let count = 0;

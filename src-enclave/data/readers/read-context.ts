@@ -1,4 +1,4 @@
-// What every reader of one import shares, and how a reader gets text out of a file.
+// The context that all readers of one import share, and the function with which they read a file as text.
 
 import { cutAtLineEnd, guardLines } from './text-lines.ts';
 import { decodeText } from './encoding.ts';
@@ -13,16 +13,16 @@ export type ReadContext = {
   readonly options: ReadOptions;
   readonly log: RowLog;
   readonly progress: ReadProgress;
-  /** Of each file; infinite but for a sample. */
+  /** The number of bytes to read from each file. Infinite unless only a sample is wanted. */
   readonly sampleBytes: number;
 };
 
 export type Records = AsyncGenerator<SourceRecord, void, undefined>;
 
-/** Says whether a NUL came by, so that rows are looked through only then, and whether the last line has an end. */
+/** Records whether the text contained a NUL, so that rows are searched for one only then, and whether it ended with a line break. */
 type NulWatch = { hasNul: boolean; isEnded?: boolean };
 
-/** The file's text, with `isInLines` in lines of bounded length; of a sample, only whole ones. */
+/** Yields the file's decoded text. With `isInLines`, line lengths are limited and a sample ends with a complete line. */
 export async function* readText(
   file: SourceFile,
   encoding: Encoding,

@@ -1,4 +1,4 @@
-// The first records of a source, for looking at: only its beginning is read, however large it is.
+// Reads the first records of a source for a preview. Only the start of the source is read, however large it is.
 
 import { identifySource } from './identify-source.ts';
 import { withoutRows } from './source-failure.ts';
@@ -8,7 +8,10 @@ import type { ReadOptions, SourceRecord } from './source-types.ts';
 
 const sampleBytes = 1_000_000;
 
-/** At least one. Throws Failure as inspecting the source does. */
+/**
+ * Returns up to `count` records, and always at least one.
+ * @throws Failure with the same codes as `inspectSource`.
+ */
 export async function readFirst(
   path: string,
   options: ReadOptions,

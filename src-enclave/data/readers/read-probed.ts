@@ -1,4 +1,4 @@
-// Rows of one file whose kind is known.
+// Reads the rows of one file with the reader for its detected format.
 
 import { assertNever } from '../../base/expect.ts';
 import { readConll } from './annotations/conll.ts';

@@ -1,4 +1,4 @@
-// How far a reading is, in bytes of the files on disk, over all files of a source.
+// Tracks the progress of reading a source, in bytes on disk summed over all its files.
 
 import { throwIfCancelled } from '../../base/failure.ts';
 import type { ReadControls } from './source-types.ts';
@@ -15,12 +15,12 @@ export class ReadProgress {
     this.#rows = rows;
   }
 
-  /** Before anything is read: what is to come. */
+  /** Adds to the expected total. Call it before reading starts. */
   expect(bytes: number): void {
     this.#total += bytes;
   }
 
-  /** For a pass that comes before the reading: can be cancelled alike, and tells nothing. */
+  /** Returns a tracker for a preliminary pass, which can be cancelled in the same way but reports no progress. */
   unseen(): ReadProgress {
     return new ReadProgress({ signal: this.#controls.signal }, this.#rows);
   }

@@ -1,5 +1,5 @@
-// The records of a chosen source, one after another, in bounded memory: the one door through which patient text comes
-// in. The source is only ever read.
+// Streams the records of a source in bounded memory. This is the entry point through which patient text is read for import and training.
+// The source is never modified.
 
 import { withoutRows } from './source-failure.ts';
 import { identifySource } from './identify-source.ts';
@@ -8,10 +8,9 @@ import { RowLog } from './row-log.ts';
 import type { NumberedRecord, ReadControls, ReadOptions, ReadSummary, SourceNote } from './source-types.ts';
 
 /**
- * Returns the summary, which `onFinish` also gets when the reading is left early or fails.
- * Throws Failure `cancelled`, `data-missing`, `no-permission`, `data-empty` (no record), or `data-invalid`: the source
- * cannot be read, changed meanwhile, or over 1 % of its rows are bad (the first one, with `onRowError: 'stop'`).
- *
+ * Yields the records and returns a summary. `onFinish` receives the summary too, even if reading stops early or fails.
+ * @throws Failure cancelled, data-missing, no-permission, data-empty (no record) or data-invalid. The last means that the source cannot be
+ * read, changed during reading, or has over 1% bad rows (any bad row, with `onRowError: 'stop'`).
  * @example for await (const { fields } of readRecords(path, { kind: 'csv' }, { signal })) use(fields.get('text'));
  */
 export async function* readRecords(

@@ -1,6 +1,7 @@
-// REDCap exports a record as several rows, one after the other: one for each event with the forms that are filled once, and one for
-// each instance of a repeating form or event, in which all other forms' columns are empty. So a text and its answer may never stand
-// in one row. The first column is the record's id; an export with labels has "Repeat Instrument" for redcap_repeat_instrument.
+// Merges the rows of a REDCap export, in which a text and its label may never share a row. REDCap writes each record as consecutive rows:
+// one for each event with the non-repeating forms, and one for each instance of a repeating form or event, with all other forms' columns
+// empty.
+// The first column is the record ID. An export with labels has "Repeat Instrument" in place of redcap_repeat_instrument.
 
 import { findColumn } from './column-names.ts';
 import type { ReadContext, Records } from './read-context.ts';
@@ -11,16 +12,16 @@ const names = {
   form: /^(?:redcap_repeat_instrument|Repeat Instrument)$/,
   instance: /^(?:redcap_repeat_instance|Repeat Instance)$/,
 } as const;
-/** Of one record: more are taken as the next. */
+/** The maximum number of rows in one record. Further rows are treated as a new record. */
 const mostRows = 10_000;
 
 export const isOfRedcap = (columns: readonly string[]): boolean =>
   columns.some((name) => name === 'redcap_event_name' || names.instance.test(name));
 
-/** R writes NA for what is empty. */
+/** True unless the cell is blank or a marker for a missing value, such as R's NA. */
 const isFilled = (value = ''): boolean => !/^\s*(?:NA|NaN|NULL)?$/.test(value);
 
-/** Each row that holds something wanted, with what was asked once of its record. */
+/** Yields each row that has a value in a wanted column, filled in with the values from its record's non-repeating forms. */
 export async function* filledForms(records: Records, sample: readonly SourceRecord[], context: ReadContext): Records {
   const forms = new Forms(sample, context);
   let rows: SourceRecord[] = [];
@@ -35,17 +36,17 @@ export async function* filledForms(records: Records, sample: readonly SourceReco
   yield* forms.fill(rows);
 }
 
-/** A column, and by event what a record has in it outside repeating forms. */
+/** A column's name, and a record's values in it by event, taken from the non-repeating rows. */
 type Given = readonly [string, ReadonlyMap<string, string>];
 
 class Forms {
   readonly #log: ReadContext['log'];
   readonly #id: string;
   readonly #columns: Readonly<Record<keyof typeof names, string>>;
-  /** Those of forms; and of these, those that are read. */
+  /** The columns that belong to forms; `#wanted` is the subset that is read. */
   readonly #asked: readonly string[];
   readonly #wanted: readonly string[];
-  /** Filled in one event only: they hold for the others too. */
+  /** The columns that are filled in at most one event. Their values apply to the other events too. */
   readonly #once: ReadonlySet<string>;
 
   constructor(sample: readonly SourceRecord[], { log, options }: ReadContext) {
@@ -54,7 +55,7 @@ class Forms {
     this.#log = log;
     this.#columns = { event: named(names.event), form: named(names.form), instance: named(names.instance) };
     const isOwn = (name: string): boolean => name.startsWith('redcap_') || Object.values(this.#columns).includes(name);
-    // It stands before REDCap's own columns, whatever a script put in front of it.
+    // The record ID directly precedes REDCap's own columns, even if a script has added columns before it.
     this.#id = all[Math.max(0, all.findIndex(isOwn) - 1)] ?? '';
     this.#asked = all.filter((name) => name !== this.#id && !isOwn(name));
     const wanted = (options.columns ?? options.named ?? []).flatMap((name) => findColumn(this.#asked, name) ?? []);

@@ -1,12 +1,12 @@
-// Counts the rows of one reading, good and bad. Every bad row is counted, the first ones are kept with their line;
-// over 1 % stop the import: what is left out may be what differs.
+// Counts the good and bad rows of one read, and keeps the first bad ones with their line numbers. More than 1% bad rows stop the import,
+// because omitting them could bias the data.
 
 import { keptRowErrors, maximumBadShare } from './limits.ts';
 import { formatCount, invalid } from './source-failure.ts';
 import type { ReadSummary, RowError, RowErrorKind, SourceNote, SourceNoteCode } from './source-types.ts';
 import { noteOf } from '../../protocol/words/note-words.ts';
 
-// So many bad rows are waited for before the share is judged in the middle of a file.
+// The number of bad rows from which their share is already checked before the end of the file.
 const earlyVerdict = 1000;
 
 export class RowLog {
@@ -27,7 +27,10 @@ export class RowLog {
     this.#maximumShare = maximumShare;
   }
 
-  /** Throws Failure `data-invalid` when rows are not to be left out, or too many were. */
+  /**
+   * Records a bad row.
+   * @throws Failure data-invalid if bad rows must not be skipped, or if there are too many.
+   */
   reject(file: string, line: number, kind: RowErrorKind, message: string): void {
     this.#bad++;
     this.#passed++;
@@ -36,7 +39,7 @@ export class RowLog {
     if (this.#bad >= earlyVerdict) this.#checkShare();
   }
 
-  /** The number of the row, from 0. */
+  /** Records a good row and returns its row number, counted from 0. */
   accept(fields: ReadonlyMap<string, string>): number {
     this.rows++;
     for (const value of fields.values()) {
@@ -46,29 +49,35 @@ export class RowLog {
     return this.#passed++;
   }
 
-  /** A row that is none, though it looks like one. */
+  /** Skips a row that is not a record, while still advancing the row number. */
   passOver(): void {
     this.#passed++;
   }
 
-  /** A good row that is no record itself: of a table that is joined. Bad ones of it count like all. */
+  /** Records a good row of a joined table, which is not a record itself. That table's bad rows count like any others. */
   passJoined(): void {
     this.#joined++;
   }
 
-  /** @param more As for `noteOf`; that of the first counts. */
+  /**
+   * Adds to the count of a note.
+   * @param more Extra text, as for `noteOf`. Only that of the first call is used.
+   */
   note(code: SourceNoteCode, count = 1, more = ''): void {
     const known = this.#counts.get(code);
     if (known === undefined) this.#counts.set(code, { count, more });
     else known.count += count;
   }
 
-  /** What is said once, of all rows. */
+  /** Adds a note that applies once to the whole source. */
   tell(note: SourceNote): void {
     this.#told.push(note);
   }
 
-  /** At the end of the source. Throws Failure `data-invalid` over 1 %, `data-empty` is the caller's. */
+  /**
+   * Call this at the end of the source. The caller is responsible for `data-empty`.
+   * @throws Failure data-invalid if over 1% of the rows were bad.
+   */
   finish(): void {
     this.#checkShare();
   }

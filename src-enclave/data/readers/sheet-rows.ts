@@ -1,4 +1,4 @@
-// What the readers of workbooks share: sheets that can be chosen among, and cells in a row by their place.
+// Types and helpers shared by the workbook readers: selectable sheets, and rows assembled from cell positions.
 
 import { maximumColumns } from './limits.ts';
 import type { TableRecord } from './header.ts';
@@ -6,11 +6,11 @@ import type { TableRecord } from './header.ts';
 export type Sheet = {
   readonly name: string;
   readonly isHidden: boolean;
-  /** Of the part of the file that holds it, unpacked. */
+  /** The decompressed size of the archive part that holds the sheet. */
   readonly sizeBytes: number;
   /**
-   * Its rows in batches, one for each piece of `sizeBytes` that `onText` is told of; rows without anything are none. At a `glance`, cells
-   * that are merged over several rows stand in the first: to find them takes the whole sheet.
+   * Yields the non-empty rows in batches, one for each chunk, whose length is reported to `onText`. With `isGlance`, a cell that is merged
+   * across rows may appear only in the first, because finding the merges requires reading the whole sheet.
    */
   readonly read: (
     onText?: (characters: number) => void,
@@ -18,12 +18,15 @@ export type Sheet = {
   ) => AsyncGenerator<readonly TableRecord[], void, undefined>;
 };
 
-/** A row says where its cells stand; what lies between them is empty. */
+/** Assembles a row from cells with explicit column positions. The gaps between them are empty cells. */
 export class RowCells {
   #cells: string[] = [];
   #stored: string[] | null = null;
 
-  /** One beyond the last column that a table may have says that the row is too wide: a few signs must not make a long one. */
+  /**
+   * Sets a cell. Positions are capped just beyond the column limit, which still marks the row as too wide but stops a few bytes of input
+   * from allocating a huge row.
+   */
   set(column: number, text: string, number: string | null = null): void {
     if (text === '') return;
     const place = Math.min(column, maximumColumns);

@@ -1,5 +1,5 @@
-// What a cell shows to whoever wrote it, where a database or a program keeps something else: Rich Text or HTML, `NULL` for nothing,
-// an Excel error, letters that were saved twice as UTF-8. Each kind is counted; a cell that is none of them stays as it is.
+// Converts stored cell values to the text that their author saw. It handles RTF and HTML, `NULL` for an empty value, Excel errors, and text
+// that was encoded as UTF-8 twice. Each kind of conversion is counted, and other cells are unchanged.
 
 import { isUtf8 } from 'node:buffer';
 
@@ -10,18 +10,18 @@ import { shownOfMarkup } from './documents/marked-up-text.ts';
 import type { ReadContext, Records } from './read-context.ts';
 import type { RowLog } from './row-log.ts';
 
-/** "None" and "null" may be words: "null" is zero in German. */
+/** Matches markers for a missing value. "None" and "null" are excluded because they can be words; "null" is German for zero. */
 const nothing =
   /^(?:NULL|\(null\)|\\N|NaN|nan|#(?:N\/A|N\/D|NV|NAME\?|NOM\?|NULL!|NUM!|ZAHL!|DIV\/0!|VALUE!|WERT!|VALEUR!|REF!|BEZUG!))$/;
-/** Letters of Windows-1252 that come about where the two to four bytes of one letter are taken for letters. */
+/** Matches the Windows-1252 characters that result when the bytes of one UTF-8 character are decoded separately. */
 const twice = /[ÂÃÄÅâ][\u0080-\u00BF€‚ƒ„…†‡ˆ‰Š‹ŒŽ‘’“”•–—˜™š›œžŸ]/;
-/** Signs of Symbol or Wingdings that were pasted from Word: without their font, µ and a circle are the same. */
+/** Matches Symbol or Wingdings characters that were pasted from Word. Without their font, µ cannot be told from a circle. */
 const fontlessSigns = /[\uF020-\uF0FF]/;
 const accentMarks = /[\u0300-\u036F]/;
 
 /**
- * The records with the texts that their cells show.
- * @param read The column that holds what documents show: a tag in it stood on the page.
+ * Yields the records with their cells converted.
+ * @param read The column that already holds text extracted from documents. A tag in it was visible on the page and is kept.
  */
 export async function* shownRecords(
   records: Records,
@@ -47,7 +47,7 @@ export async function* shownRecords(
   }
 }
 
-/** Of a conversation each turn by itself: markup in one is not that of all. */
+/** Converts a cell. The turns of a conversation are converted separately, because markup in one says nothing about the others. */
 function shownCell(value: string, log: RowLog, isRead: boolean): string {
   if (!isConversation(value)) return shownText(value, log, isRead);
   return conversationText(
@@ -71,13 +71,13 @@ function shownText(value: string, log: RowLog, isRead: boolean): string {
     log.note('unknown-signs');
     text = text.split(fontlessSigns).join('\uFFFD');
   }
-  // Macs store an accent as a letter of its own: the same word would be another.
+  // macOS stores accents as separate combining characters, which would make the same word differ.
   return accentMarks.test(text) ? text.normalize('NFC') : text;
 }
 
 function savedOnce(text: string): string {
   if (!twice.test(text)) return text;
-  // Bytes that Windows-1252 leaves open are kept as control characters.
+  // Bytes that are unassigned in Windows-1252 survive as control characters.
   const bytes = Buffer.concat(
     text
       .split(/([\u0080-\u009F]+)/)

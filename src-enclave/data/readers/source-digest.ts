@@ -1,4 +1,4 @@
-// One hash for what rows were read from: of a file its own, of a folder that of the names and hashes of all its files.
+// Computes one SHA-256 hash for a data source: a file's own hash, or for a folder a hash over the names and hashes of its files.
 
 import { createHash } from 'node:crypto';
 import { stat } from 'node:fs/promises';
@@ -8,7 +8,10 @@ import { sha256OfFile } from '../../base/digest.ts';
 import { realPathOf } from './source-file.ts';
 import { listFolder } from './source-folder.ts';
 
-/** In hexadecimal. Throws Failure as reading the source does. */
+/**
+ * Returns the hash in hexadecimal.
+ * @throws Failure if the source cannot be read.
+ */
 export async function sha256OfSource(path: string): Promise<string> {
   const real = await realPathOf(path);
   if (!(await stat(real)).isDirectory()) return await sha256OfFile(real);

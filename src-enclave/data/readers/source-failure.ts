@@ -1,4 +1,5 @@
-// The sentences in which a source is refused. They name a file by its base name, a place by its line, and never a value.
+// The error messages for a source that is refused. They identify a file by its base name and a position by its line, and never quote a
+// value.
 
 import { Failure, hasCode } from '../../base/failure.ts';
 import { maximumColumns } from './limits.ts';
@@ -44,7 +45,7 @@ export const lineTooLong = (line: number, bytes: number, limit: number): Failure
     `Line ${formatCount(line)} is ${formatBytes(bytes)} long; the limit is ${formatBytes(limit)}. The file was closed.`,
   );
 
-/** Turns what the operating system says about `name` into a failure; other errors pass through. */
+/** Converts an operating system error about `name` to a Failure. Other errors are returned unchanged. */
 export function asSourceFailure(error: unknown, name: string): unknown {
   if (hasCode(error, 'ENOENT', 'ENOTDIR'))
     return new Failure(
@@ -67,7 +68,10 @@ export function asSourceFailure(error: unknown, name: string): unknown {
   return error;
 }
 
-/** @param notes Of the reading: where it left rows out, they say why there are none. */
+/**
+ * Returns the failure for a source without rows.
+ * @param notes The notes from reading it. If rows were skipped, they explain why none remain.
+ */
 export function withoutRows(name: string, notes: readonly SourceNote[]): Failure {
   const why = notes.map(({ message }) => message).join(' ');
   return new Failure(

@@ -1,6 +1,6 @@
-// The bytes of one chosen file, unpacked when it is gzip, in pieces. Opened for reading only, by its real path, and
-// nothing but a regular file; inside a chosen folder, nothing that a link leads out of it.
-// A file that shrinks, grows or is replaced meanwhile is refused: half an export would pass for a whole one.
+// Streams the bytes of one source file, decompressing it if it is gzip. Only regular files are opened, read-only and by their real path,
+// and never through a link that leads out of a chosen folder. A file that shrinks, grows or is replaced during reading is refused, because
+// a partial export would otherwise pass for a complete one.
 
 import { constants } from 'node:fs';
 import { open, realpath, stat } from 'node:fs/promises';
@@ -17,7 +17,7 @@ import { asSourceFailure, changedWhileRead, formatBytes, invalid } from './sourc
 
 export type SourceFile = {
   readonly name: string;
-  /** Without links. */
+  /** The real path, with all links resolved. */
   readonly path: string;
   readonly sizeBytes: number;
   readonly modifiedMs: number;
@@ -27,7 +27,10 @@ export type SourceFile = {
 
 const pieceBytes = 256 * 1024;
 
-/** The real path of what was chosen. Throws Failure `data-missing`, `no-permission` or `data-invalid`. */
+/**
+ * Resolves a chosen path to its real path.
+ * @throws Failure data-missing, no-permission, data-invalid.
+ */
 export async function realPathOf(path: string): Promise<string> {
   return realpath(path).catch((error: unknown) => {
     throw asSourceFailure(error, basename(path));
@@ -37,7 +40,10 @@ export async function realPathOf(path: string): Promise<string> {
 export const isInside = (root: string, path: string): boolean =>
   path === root || path.startsWith(root.endsWith(sep) ? root : root + sep);
 
-/** `path` must be real. Throws Failure for what is no readable regular file of at most 16 GB. */
+/**
+ * Checks a file and records its size and identity. `path` must be a real path.
+ * @throws Failure unless it is a readable regular file of at most 16 GB.
+ */
 export async function openSourceFile(path: string): Promise<SourceFile> {
   const name = basename(path);
   return withHandle(path, async (handle) => {
@@ -61,8 +67,8 @@ export async function openSourceFile(path: string): Promise<SourceFile> {
 }
 
 /**
- * The file's bytes. With `sampleBytes`, only about so many from the beginning, and no look for changes.
- * Throws Failure `data-invalid` for a changed file, a damaged archive or one that unpacks beyond the bounds.
+ * Yields the file's bytes. With `sampleBytes`, it yields only about that many from the start and skips the final check for changes.
+ * @throws Failure data-invalid if the file changed, or if the archive is damaged or expands beyond the limits.
  */
 export async function* readBytes(
   file: SourceFile,
@@ -78,7 +84,7 @@ export async function* readBytes(
   }
 }
 
-/** Bytes from `start` up to `end`, fewer at the end of the file. For formats that are read by place. */
+/** Returns the bytes from `start` up to `end`, or fewer at the end of the file. It serves formats that need random access. */
 export async function readRange(file: SourceFile, start: number, end: number): Promise<Buffer> {
   return withHandle(file.path, async (handle) => {
     const buffer = Buffer.alloc(Math.max(0, Math.min(end, file.sizeBytes) - start));
@@ -92,14 +98,14 @@ export async function readRange(file: SourceFile, start: number, end: number): P
   });
 }
 
-/** Throws Failure `data-invalid` when the file is no longer what it was when it was opened. */
+/** @throws Failure data-invalid if the file has changed since it was opened. */
 export async function checkUnchanged(file: SourceFile): Promise<void> {
   const now = await stat(file.path).catch(() => null);
   if (now?.size !== file.sizeBytes || now.mtimeMs !== file.modifiedMs || now.ino !== file.inode)
     throw changedWhileRead();
 }
 
-// Neither waits for the other end of a pipe nor follows a link that was put there after the check.
+// The open flags prevent blocking on a named pipe, and following a link that was put in place after the check.
 async function withHandle<T>(path: string, use: (handle: FileHandle) => Promise<T>): Promise<T> {
   const name = basename(path);
   const before = await stat(path).catch((error: unknown) => {
@@ -158,7 +164,7 @@ async function* unpack(
 ): AsyncGenerator<Buffer, void, undefined> {
   const gunzip = createGunzip({ chunkSize: pieceBytes });
   const [stop, isSample] = [new AbortController(), sampleBytes !== Number.POSITIVE_INFINITY];
-  // Its failure also ends the loop below, which reports it.
+  // An error here also ends the loop below, which reports it.
   const feeding = pipeline(Readable.from(readRaw(file, progress, Number.POSITIVE_INFINITY)), gunzip, {
     signal: stop.signal,
     end: true,

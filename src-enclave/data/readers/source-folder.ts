@@ -1,5 +1,5 @@
-// What a chosen folder holds: regular files in it and below, in a fixed order. Links are not followed; one that leads
-// out of the folder is refused, so that a prepared folder cannot make its steward import what lies elsewhere.
+// Lists the regular files in a folder and its subfolders, in a fixed order. Links are not followed. A link that leads out of the folder is
+// refused, so that a crafted folder cannot make a data steward import files from elsewhere.
 
 import { readdir, realpath } from 'node:fs/promises';
 import { basename, join, relative, sep } from 'node:path';
@@ -10,14 +10,17 @@ import { asSourceFailure, formatCount, invalid } from './source-failure.ts';
 import { isInside } from './source-file.ts';
 
 export type FolderListing = {
-  /** Real path. */
+  /** The folder's real path. */
   readonly root: string;
-  /** Relative, with slashes, sorted by code unit. */
+  /** Relative paths with forward slashes, sorted by UTF-16 code unit. */
   readonly files: readonly string[];
   readonly linksLeftOut: number;
 };
 
-/** `root` must be a real path. Throws Failure `no-permission` or `data-invalid`. */
+/**
+ * Lists a folder. `root` must be a real path.
+ * @throws Failure no-permission, data-invalid.
+ */
 export async function listFolder(root: string): Promise<FolderListing> {
   const files: string[] = [];
   let linksLeftOut = 0;
@@ -36,7 +39,7 @@ export async function listFolder(root: string): Promise<FolderListing> {
         `${basename(root)} holds more than ${formatCount(maximumFolderEntries)} files. Divide it into several folders.`,
       );
     for (const entry of found) {
-      // Hidden ones, and what office programs and systems leave beside a file.
+      // Skips hidden files, and the helper files of office programs and operating systems.
       if (/^(?:\.|~\$|thumbs\.db$|desktop\.ini$)/i.test(entry.name)) continue;
       const path = join(folder, entry.name);
       if (entry.isSymbolicLink()) {

@@ -1,5 +1,5 @@
-// What a hospital may choose as a source, what is found out about it before it is read, and what reading it gives.
-// Everything here but `fields` may be shown: names of files and columns, counts and line numbers, never a value.
+// Types for reading a data source: the options, the report from inspecting it, and the records and summary from reading it. Everything here
+// except a record's `fields` and `stored` may be shown to the user, since it holds only file and column names, counts and line numbers.
 
 import type { Encoding, HiddenRows, SourceKind } from '../../protocol/datasets/source-kinds.ts';
 
@@ -8,22 +8,25 @@ export type { Encoding, SourceKind } from '../../protocol/datasets/source-kinds.
 export type ReadOptions = {
   readonly kind?: SourceKind | undefined;
   readonly encoding?: Encoding | undefined;
-  /** One character. */
+  /** The field delimiter, which must be one character. */
   readonly delimiter?: string | undefined;
   readonly hasHeader?: boolean | undefined;
-  /** Of a workbook; the first that holds a table when none is named. */
+  /** The workbook sheet to read. Defaults to the first that holds a table. */
   readonly sheet?: string | undefined;
-  /** Rows of a workbook that a filter or a person hid; left out and counted unless they are asked for. */
+  /** How to treat workbook rows that are hidden by a filter or manually. By default they are skipped and counted. */
   readonly hiddenRows?: HiddenRows | undefined;
-  /** Only these columns are given out. Parquet reads nothing else. */
+  /** If set, only these columns are returned. The Parquet reader then skips columns that it does not need. */
   readonly columns?: readonly string[] | undefined;
-  /** Names of columns that a person typed: a first row that holds them is the header, whatever it looks like. */
+  /** Column names that the user typed. A leading row that contains them is the header, however it looks. */
   readonly named?: readonly string[] | undefined;
-  /** Offsets count the characters of these texts: they are given as they are written, with their markup, escapes and accents. */
+  /** If true, texts are returned exactly as written, with their markup, escapes and accents, because span offsets refer to them. */
   readonly isVerbatim?: boolean | undefined;
-  /** A conversation that ends with the user's turn is to be answered; else what follows its last answer is left out. */
+  /**
+   * If true, a conversation that ends with a user turn is kept whole, to be answered. Otherwise the turns after the last assistant response
+   * are dropped.
+   */
   readonly isToAnswer?: boolean;
-  /** A row that cannot be read stops the import, or is counted and left out (the default; over 1 % still stop it). */
+  /** Whether an unreadable row stops the import, or is counted and skipped (the default). More than 1% of them stop it in either case. */
   readonly onRowError?: 'stop' | 'skip' | undefined;
 };
 
@@ -44,7 +47,7 @@ export type RowErrorKind =
   | 'annotation'
   | 'encoding';
 
-/** `message` is a sentence without a subject: what is wrong with the row, and what to do. */
+/** An unreadable row. `message` follows the file and line, and says what is wrong and what to do. */
 export type RowError = {
   readonly file: string;
   readonly line: number;
@@ -114,7 +117,7 @@ export const sourceNoteCodes = [
 ] as const;
 export type SourceNoteCode = (typeof sourceNoteCodes)[number];
 
-/** `message` is for a terminal; a screen has words of its own for the code, with the names and counts of `args`. */
+/** A note about a source. `message` is for the terminal; screens build their own text from `code` and the names and counts in `args`. */
 export type SourceNote = {
   readonly code: SourceNoteCode;
   readonly message: string;
@@ -124,65 +127,67 @@ export type SourceNote = {
 export type ReadSummary = {
   readonly rows: number;
   readonly rowErrors: number;
-  /** The first twenty. */
+  /** The first twenty row errors. */
   readonly firstRowErrors: readonly RowError[];
-  /** Cells that begin with = or @. They are text and never run. */
+  /** The number of cells that begin with = or @. They are treated as text and never evaluated. */
   readonly formulaCells: number;
-  /** What was found while reading; `sourceNotes` is what was known before. */
+  /** The notes that arose while reading; `sourceNotes` are those from identifying the source. */
   readonly notes: readonly SourceNote[];
   readonly sourceNotes: readonly SourceNote[];
-  /** False when the reading was stopped, by a failure or by the reader of the rows. */
+  /** False if reading was stopped early, by a failure or by the consumer of the rows. */
   readonly isComplete: boolean;
 };
 
 export type ReadControls = {
   readonly signal?: AbortSignal | undefined;
-  /** Bytes as they are on disk; for each piece that was read. */
+  /** Called after each chunk, with byte counts as on disk. */
   readonly onProgress?: ((bytesDone: number, bytesTotal: number, rows: number) => void) | undefined;
-  /** Called once, whichever way the reading ends. */
+  /** Called once, however the reading ends. */
   readonly onFinish?: ((summary: ReadSummary) => void) | undefined;
 };
 
-/** `line` counts from 1 in the file called `file`; for CSV it is where the row ends, for Parquet the row's number. */
+/**
+ * One record of a source. `line` counts from 1 within `file`; for CSV it is the line on which the row ends, and for Parquet the row number.
+ */
 export type SourceRecord = {
   readonly file: string;
   readonly line: number;
   readonly fields: ReadonlyMap<string, string>;
-  /** By column, the whole number that a cell of a workbook stores where it shows something else. */
+  /** For workbook cells that display something other than their stored integer, that integer by column. */
   readonly stored?: ReadonlyMap<string, string>;
 };
-/** `row` counts the rows of the source from 0, also those that cannot be read: a split file names rows by it. */
+/** A record with its row number, by which split files refer to it. `row` counts from 0 and includes unreadable rows. */
 export type NumberedRecord = SourceRecord & { readonly row: number };
 
 export type ColumnType = 'text' | 'number' | 'date' | 'boolean' | 'list' | 'empty';
 export type SourceColumn = {
   readonly name: string;
-  /** How many of the sampled rows hold something in the column. */
+  /** The number of sampled rows that have a value in this column. */
   readonly examples: number;
   readonly type: ColumnType;
-  /** Different values among those. */
+  /** The number of distinct values in those rows. */
   readonly distinct: number;
   readonly averageCharacters: number;
-  /** Where its cells are lists of labels: how many different ones those have. */
+  /** The number of distinct labels, if the cells are lists of labels. */
   readonly listed?: number;
   readonly hasSpans?: true;
 };
 
 export type SourceReport = {
   readonly kind: SourceKind;
-  /** Null for Parquet, whose text is always UTF-8. */
+  /** The text encoding. Null for Parquet and workbooks, where there is none to choose. */
   readonly encoding: Encoding | null;
   readonly delimiter?: string;
   readonly hasHeader?: boolean;
-  /** Of a workbook, the one that is read first; else none. */
+  /** A workbook's sheet names, starting with the one that is read. Empty for other sources. */
   readonly sheets: readonly string[];
-  /** They have the same columns, and can be read as one table. */
+  /** True if several sheets have the same columns and can be read as one table. */
   readonly hasAlikeSheets: boolean;
   readonly columns: readonly (SourceColumn & {
-    /** The class of identifier that most of its values hold, where at least every fifth does. */
+    /** The column's most frequent identifier class. Null unless at least a fifth of its values contain it. */
     readonly identifier: { readonly class: string; readonly share: number } | null;
   })[];
-  /** Exact for Parquet and small files, else reckoned from the sample. */
+  /** The number of rows. It is exact for Parquet and small files, and otherwise estimated from the sample. */
   readonly rowsEstimate: number;
   readonly rowsSampled: number;
   readonly sizeBytes: number;

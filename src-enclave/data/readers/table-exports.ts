@@ -1,5 +1,5 @@
-// From the rows that a hospital's system exports to one row for each text: numbered pieces are joined, REDCap's forms get what was
-// asked once, and what a database wrote out or encoded is read as it was. A table that is none of this passes as it is.
+// Turns the rows that hospital systems export into one row for each text. It joins numbered pieces, fills in REDCap's repeating forms, and
+// decodes escaped or encoded cells. Any other table passes through unchanged.
 
 import { joinLines, linesIn } from './numbered-lines.ts';
 import type { ReadContext, Records } from './read-context.ts';
@@ -10,11 +10,11 @@ import { WrittenCells } from './written-cells.ts';
 
 const [lookedAtBytes, lookedAtRows] = [1_000_000, 2000];
 
-/** @param read Gives the rows of the table, each time it is called. */
+/** @param read Reads the table's rows from the start on every call. */
 export async function* exportedRecords(read: (context: ReadContext) => Records, context: ReadContext): Records {
   const quietly = (sampleBytes: number): Records =>
     read({ ...context, sampleBytes, progress: context.progress.unseen(), log: new RowLog('skip', Infinity) });
-  // Read apart, and only where there is something to decide: a look at a table and its import must decide alike.
+  // The sample is read separately and only when needed, so that a preview and the full import make the same decisions.
   let beginning: Promise<readonly SourceRecord[]> | null = null;
   const sample = async (): Promise<readonly SourceRecord[]> => await (beginning ??= firstOf(quietly(lookedAtBytes)));
   const rows = read(context);

@@ -1,6 +1,6 @@
-// A folder of tables that belong together: exports are made by the month, or in parts. Spark, Hive, DuckDB and pyarrow leave the
-// column that they divide by out of the files and name folders after it (ward=lung, escaped as in URLs), and write parts that are
-// empty beside files of their own, which begin with _.
+// Reads a folder of tables as one, for exports that are made monthly or in parts. Spark, Hive, DuckDB and pyarrow leave the partition
+// column out of the files and put it in URL-escaped folder names (ward=lung). They also write empty parts, and metadata files whose names
+// begin with _.
 
 import { basename, join } from 'node:path';
 
@@ -18,13 +18,16 @@ import { noteOf } from '../../protocol/words/note-words.ts';
 
 type Part = ProbedFile & { readonly divided: readonly (readonly [string, string])[] };
 
-/** Hadoop and Hive give their parts no ending. */
+/** True for a table file. Hadoop and Hive parts have no extension and are recognised by their names. */
 export const isTable = (path: string): boolean =>
   /(?:\.(?:csv|tsv|tab|psv|xlsx|xlsm|ods|parquet|json|jsonl|ndjson|conll\d*|iob2?|bio)|(?:^|\/)(?:part-(?:[mr]-)?\d{5}|\d{6}_\d+))(?:\.gz)?$/i.test(
     path,
   );
 
-/** Throws Failure `data-invalid` for tables with different columns, `data-empty` where all are empty. */
+/**
+ * Probes the tables of a folder.
+ * @throws Failure data-invalid if their columns differ, or data-empty if all are empty.
+ */
 export async function openParts(
   { root, files }: FolderListing,
   options: ReadOptions,
@@ -66,7 +69,10 @@ export async function openParts(
   return { parts, notes: [...counted, ...new Map(ofSheets.map((note) => [note.code, note])).values()] };
 }
 
-/** A file that was cut has the names of its columns in the first part only. @param asRows The part, read without names. */
+/**
+ * Accepts a part that continues a file which was split, so that only the first part has the header.
+ * @param asRows The same part, probed as having no header.
+ */
 function continuing(first: ProbedFile, found: ProbedFile, asRows: ProbedFile): ProbedFile {
   const stem = ({ file }: ProbedFile): string => file.name.replaceAll(/\d+/g, '');
   const { form } = first;
@@ -88,11 +94,11 @@ function dividedBy(path: string): Part['divided'] {
   ]);
 }
 
-/** By the names of its columns. */
+/** Returns a key for comparing the columns of two files. */
 async function columnsOf({ form, file }: ProbedFile): Promise<string> {
   if (form.kind === 'csv' || form.kind === 'workbook') return columnsKey(form.columns);
   if (form.kind === 'parquet') return columnsKey((await openParquet(file)).columns);
-  // Objects have what they have.
+  // Other formats, such as JSON, have no fixed columns to compare.
   return '';
 }
 

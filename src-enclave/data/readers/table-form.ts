@@ -1,5 +1,5 @@
-// How a table is written down: what stands between its fields, whether quote signs enclose them, where the names of the columns
-// are. Told from the beginning of its text; a person's own word goes before.
+// Detects the dialect of delimited text from its start: the delimiter, whether quotes enclose fields, and the position of the header.
+// Options given by the user take precedence.
 
 import { doubleQuotes, hasBackslashQuotes } from './backslash-quotes.ts';
 import { parseRecords } from './csv-records.ts';
@@ -14,13 +14,16 @@ import type { TableRecord } from './header.ts';
 
 export type TableForm = CsvForm &
   TableLayout & {
-    /** Whether the beginning shows if quote signs enclose fields; else it takes the whole text. */
+    /** True if the start of the text shows whether quotes enclose fields. Otherwise the whole text must be scanned. */
     readonly isQuotingSure: boolean;
-    /** `wrapped`: each row is one cell, which holds its fields. `backslashes`: quote signs within fields have one. */
+    /**
+     * With `wrapped`, each row is one quoted cell that contains its fields. With `backslashes`, quotes within fields are escaped by a
+     * backslash.
+     */
     readonly writing: 'usual' | 'wrapped' | 'backslashes';
   };
 
-/** The text as most programs would have written the table. */
+/** Converts wrapped or backslash-escaped text to standard CSV. */
 export function asUsual(
   text: AsyncIterable<string>,
   writing: TableForm['writing'],
@@ -32,7 +35,7 @@ export function asUsual(
 
 const lookedAt = 1000;
 
-/** MUMPS, on which many hospital systems run, writes the last one. */
+/** The candidate delimiters. "^" is used by MUMPS, on which many hospital systems run. */
 const delimiters = [',', ';', '\t', '|', '^'] as const;
 
 export const shapeOf = ({
@@ -49,7 +52,10 @@ export const shapeOf = ({
 
 type Given = Pick<ReadOptions, 'delimiter' | 'hasHeader' | 'named'>;
 
-/** `text` ends with a whole line, or with the file. Throws Failure `data-invalid` for too many columns. */
+/**
+ * Detects the dialect. `written` must end with a complete line or at the end of the file.
+ * @throws Failure data-invalid if there are too many columns.
+ */
 export async function findTableForm(
   written: string,
   name: string,
@@ -57,7 +63,7 @@ export async function findTableForm(
 ): Promise<{ readonly form: TableForm; readonly notes: readonly SourceNote[] }> {
   const writing = hasWrappedRows(written) ? 'wrapped' : hasBackslashQuotes(written) ? 'backslashes' : 'usual';
   const text = await whole(asUsual(once(written), writing, name));
-  // Excel reads this line, and leaves it out.
+  // Excel takes the delimiter from a first line such as "sep=;" and then skips that line.
   const hint = /^\uFEFF?[\r\n]*"?sep=(.)"?[\r\n]/i.exec(text);
   const formOf = async (delimiter: string, isQuoted: boolean) => {
     const isPadded = isPaddedBy(text, delimiter);
@@ -68,7 +74,7 @@ export async function findTableForm(
   const [ofHeader, ofRows] = sniffDelimiters(text);
   const delimiter = given.delimiter ?? hint?.[1] ?? ofRows;
   let found = await formOf(delimiter, true);
-  // A table of one column, whose texts hold what could be a delimiter.
+  // This is a table of one column, whose texts merely contain a possible delimiter.
   if (found.columns.length === 1 && delimiter !== ofHeader && delimiter === ofRows)
     found = await formOf(ofHeader, true);
   const guard = new QuoteGuard(shapeOf(found));
@@ -80,7 +86,7 @@ export async function findTableForm(
   return { form: { ...form, isQuotingSure: encloses !== null, writing }, notes };
 }
 
-/** Whether a blank stands behind every delimiter, or nearly: "1, P001, Cardiology". */
+/** True if a space follows nearly every delimiter: "1, P001, Cardiology". */
 function isPaddedBy(text: string, delimiter: string): boolean {
   if (!text.includes(`${delimiter}"`) && text.includes(`${delimiter} "`)) return true;
   const outside = text.slice(0, 200_000).replaceAll(/"[^"]*"/g, '"');
@@ -99,7 +105,7 @@ async function whole(chunks: AsyncIterable<string>): Promise<string> {
   return pieces.join('');
 }
 
-/** What the text shows before something in it is wrong: that is for the reading to say. */
+/** Returns the first records, up to any parse error. Such an error is reported later, when the file is read. */
 async function recordsOf(text: string, name: string, form: CsvForm): Promise<readonly TableRecord[]> {
   const records: TableRecord[] = [];
   try {
@@ -114,8 +120,8 @@ async function recordsOf(text: string, name: string, form: CsvForm): Promise<rea
 }
 
 /**
- * The one that the first line holds most often outside quotes, a comma when there is none; and the one that the lines below hold,
- * just as often each: it is another where the first line is a title.
+ * Returns two candidates for the delimiter. The first is the most frequent one outside quotes in the first line, or a comma if there is
+ * none. The second occurs equally often in the lines below, and differs from the first if the first line is a title.
  */
 function sniffDelimiters(text: string): readonly [string, string] {
   const lines = text
@@ -129,7 +135,7 @@ function sniffDelimiters(text: string): readonly [string, string] {
     (best, delimiter) => (count(lines[0] ?? '', delimiter) > count(lines[0] ?? '', best) ? delimiter : best),
     ',',
   );
-  /** Lines that hold it just as often as most of those that hold it. */
+  /** Returns the largest number of lines that contain the delimiter equally often. */
   const agreeing = (delimiter: string): number => {
     const counts = new Map<number, number>();
     for (const line of lines.slice(1)) {
@@ -142,7 +148,7 @@ function sniffDelimiters(text: string): readonly [string, string] {
     (best, delimiter) => (agreeing(delimiter) > agreeing(best) ? delimiter : best),
     ofHeader,
   );
-  // A first line that holds none says nothing.
+  // A first line without any delimiter is no evidence.
   const isTold = count(lines[0] ?? '', ofHeader) > 0;
   return [ofHeader, agreeing(ofRows) > (isTold ? 2 * agreeing(ofHeader) + 1 : 1) ? ofRows : ofHeader];
 }

@@ -1,5 +1,5 @@
-// Where the names of a table's columns are, which columns it has, and what its rows look like: told from its first records, whether
-// they come from delimited text or from a workbook.
+// Infers a table's layout from its first records: the header's position, the columns, and the pattern of each row's first cell. It serves
+// both delimited text and workbooks.
 
 import { nameColumns, numberedColumn, renamedNote } from './column-names.ts';
 import { extent, findHeader, type TableRecord } from './header.ts';
@@ -10,16 +10,19 @@ import { noteOf } from '../../protocol/words/note-words.ts';
 
 export type TableLayout = {
   readonly hasHeader: boolean;
-  /** Of the record with the names, or without them of the first row. What ends before is no row. */
+  /** The line of the header, or of the first row if there is no header. Earlier records are not rows. */
   readonly startLine: number;
   readonly columns: readonly string[];
-  /** What the first cell of each row looks like, which hardly comes twice; null where that says nothing. */
+  /** Matches the first cell of each row, if those cells are nearly unique. Null if they have no such pattern. */
   readonly key: RegExp | null;
-  /** The same, though it may come again: of patients, wards. */
+  /** Like `key`, but also if the values repeat, as patient IDs and wards do. */
   readonly begins: RegExp | null;
 };
 
-/** `records` are the first of the table. `name` is for messages. Throws Failure `data-invalid` for too many columns. */
+/**
+ * Infers the layout from a table's first records. `name` is the file name for messages.
+ * @throws Failure data-invalid if there are too many columns.
+ */
 export function layOutTable(
   records: readonly TableRecord[],
   { hasHeader: given, named }: Pick<ReadOptions, 'hasHeader' | 'named'>,
@@ -42,10 +45,10 @@ function columnsOf(header: readonly string[] | null, rows: readonly (readonly st
   const widest = Math.max(0, ...rows.slice(0, 1000).map(extent));
   if (header === null)
     return { names: Array.from({ length: Math.max(1, widest) }, (_, index) => numberedColumn(index)), renamed: 0 };
-  // Laboratory systems end each line with a delimiter: what has neither name nor value is no column.
+  // Laboratory systems end each line with a delimiter, so trailing columns without a name or values are dropped.
   const cells = header.slice(0, Math.max(1, extent(header), Math.min(header.length, widest)));
-  // R writes the numbers of the rows, and no name above them.
-  // A number called so is a column by itself: then a decimal comma may have made the cell too many.
+  // R writes row numbers without a column name. But if the first name suggests an ID, the numbers may be that column, and the extra cell
+  // may come from a decimal comma.
   const isNumbered = /^(?:\w*(?:id|nr|no|num|number|nummer|key|index)|n°|nº|#)\.?$/i.test(header[0]?.trim() ?? '');
   const hasRowNumbers =
     rows.length > 0 &&
@@ -55,7 +58,7 @@ function columnsOf(header: readonly string[] | null, rows: readonly (readonly st
   return nameColumns(hasRowNumbers ? ['', ...cells] : cells);
 }
 
-/** Numbers, words with a number in them, or words: what nearly all first cells are. */
+/** The candidate patterns for first cells: numbers, words that contain a digit, and single words. */
 const patterns = [/^\d+$/, /^(?=.*\d)\S{1,40}$/, /^\S{1,40}$/] as const;
 
 const patternOf = (cells: readonly string[]): RegExp | null =>
@@ -72,7 +75,7 @@ function keysOf(
     isPageLine(row, { columns: header ?? row, key: null }) ||
     (header !== null && row.join('\n') === header.join('\n'));
   const whole = rows.filter((row) => row.length === widest && !isLine(row));
-  // A line that ends early may be a rule or a footer: it says nothing where others are whole.
+  // A short line may be a separator or a footer, so only complete rows are used if there are enough.
   const cells = (whole.length > 1 ? whole : rows).map((row) => (row[0] ?? '').trim());
   if (cells.length < 2) return { key: null, begins: null };
   const found = patternOf(cells);
@@ -80,7 +83,10 @@ function keysOf(
   return { key, begins: found ?? (header !== null && widest < header.length ? beginOfTorn(rows) : null) };
 }
 
-/** Where no row is whole, each may be torn in two by a line break in its text: then every other one begins as a row does. */
+/**
+ * Finds the pattern of first cells if no row is complete. Each row may have been split in two by a line break in its text, so that every
+ * other line starts like a row.
+ */
 function beginOfTorn(rows: readonly (readonly string[])[]): RegExp | null {
   const cells = rows.filter(({ length }) => length > 1).map((row) => (row[0] ?? '').trim());
   const [begins, ends] = [0, 1].map((rest) => cells.filter((_, index) => index % 2 === rest));

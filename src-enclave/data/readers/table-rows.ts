@@ -1,6 +1,6 @@
-// From the records of a table to its rows: a row has a cell for each column. What people and programs leave out or add is known:
-// last cells that are missing or empty, blank rows, a line under the table, and between two pages of a report totals, titles and the
-// header again. Everything else is no row, and is counted with its line: a guess would shift one patient's words to another.
+// Turns a table's raw records into rows with one cell for each column. It tolerates known irregularities: missing or empty trailing cells,
+// blank rows, footers, and the totals, titles and repeated headers between the pages of a report. Any other malformed record is rejected
+// with its line number, because a guess could attribute one patient's text to another.
 
 import { nameColumns } from './column-names.ts';
 import { extent, type TableRecord } from './header.ts';
@@ -9,7 +9,7 @@ import type { RowLog } from './row-log.ts';
 import type { RowErrorKind, SourceRecord } from './source-types.ts';
 import type { TableLayout } from './table-layout.ts';
 
-/** Blank lines and lines of one cell that are waited through, to see whether the table goes on. */
+/** The maximum number of blank or single-cell lines that are buffered to see whether the table continues. */
 const mostAfter = 1000;
 
 const tooMany =
@@ -17,13 +17,13 @@ const tooMany =
 const tooFew = 'it has fewer fields than there are columns. Look for a line break in a text without quotes.';
 
 const totalWord = /^(?:grand )?(?:total(?:es|e|s)?|totaux|sum|summe|gesamt|insgesamt|somme|suma)(?!\p{L})/iu;
-/** What spreadsheets put under a table. */
+/** True for a row of totals, as spreadsheets put below a table. */
 const isTotal = (cells: readonly string[]): boolean =>
   cells.length > 2 &&
   cells.filter((cell) => cell.trim() === '').length * 3 >= cells.length &&
   totalWord.test(cells.find((cell) => cell.trim() !== '')?.trim() ?? '');
 
-/** A record that is no row. */
+/** A record that is rejected. */
 type BadRow = { readonly line: number; readonly kind: RowErrorKind; readonly wrong: string };
 type BetweenRows = { readonly line: number; readonly kind: 'header-again' | 'page-rows' | 'hidden-rows' };
 type Item = SourceRecord | BadRow | BetweenRows;
@@ -35,9 +35,12 @@ export class TableRows {
   readonly #layout: TableLayout;
   readonly #log: RowLog;
   readonly #header: string;
-  /** Of a workbook: no line break can tear them. */
+  /** True for a workbook, whose rows cannot be split by a line break. */
   readonly #areWhole: boolean;
-  /** A row, and the lines after it that are blank or hold one cell: the row goes on there, or the table has ended. */
+  /**
+   * The latest row, which is held back while `#after` collects blank or single-cell lines. Those may continue the row, or come after the
+   * end of the table.
+   */
   #last: SourceRecord | null = null;
   #lastLength = 0;
   #shortRows = 0;
@@ -51,18 +54,18 @@ export class TableRows {
     this.#header = layout.hasHeader ? JSON.stringify(layout.columns) : '';
   }
 
-  /** Whether the last record has less than a row, as no other had. */
+  /** True if the last record is the only one with too few cells, which suggests a truncated file. */
   get endsShort(): boolean {
     const isLast = this.#last !== null && this.#after.length === 0;
     return isLast && this.#shortRows === 1 && this.#lastLength < this.#layout.columns.length;
   }
 
-  /** Rows that are known to be whole by now. Bad ones go to the log, in their place among the others. */
+  /** Takes a record and yields the rows that are now known to be complete. Bad rows are logged in their order among the others. */
   *take(record: TableRecord): Generator<SourceRecord, void, undefined> {
     yield* this.#pass(this.#judge(record));
   }
 
-  /** A row that was found to be bad before it was a record. */
+  /** Rejects a row that was found to be bad before parsing. */
   *reject(line: number, kind: RowErrorKind, wrong: string): Generator<SourceRecord, void, undefined> {
     yield* this.#pass([...this.#settle(), { line, kind, wrong }]);
   }
@@ -99,7 +102,7 @@ export class TableRows {
     if (filled > columns.length) return [...this.#settle(), { line, kind: 'ragged', wrong: tooMany }];
     const isShort = cells.length < columns.length;
     const first = (cells[0] ?? '').trim();
-    // Without its first cell it may be the end of the row before, whose text ended with a line break.
+    // A record with an empty first cell may be the rest of the previous row, if that row's text ended with a line break.
     const isEnd = this.#last !== null && this.#lastLength + cells.length === columns.length + 1;
     const isBegin = begins === null || (first === '' && !isEnd) || begins.test(first);
     const hasKey = key === null ? filled > 1 && isBegin : key.test(first);
@@ -110,7 +113,7 @@ export class TableRows {
     }
     if (this.#isHeader(cells)) return [...this.#settle(true), { line, kind: 'header-again' }];
     const settled = this.#settle();
-    // Workbooks do not write empty cells.
+    // Short rows are normal in workbooks, which do not store empty cells.
     if (isShort && !this.#areWhole) {
       this.#shortRows++;
       this.#log.note('short-rows');
@@ -120,7 +123,10 @@ export class TableRows {
     return settled;
   }
 
-  /** `isPageEnd`: the header comes again, and what stands above it belongs to it. */
+  /**
+   * Decides what the held-back row and the lines after it are.
+   * @param isPageEnd True if a repeated header follows, so that those lines belong to a page break.
+   */
   #settle(isPageEnd = false): readonly Item[] {
     const last = this.#last === null ? [] : [this.#last];
     const after = this.#after;

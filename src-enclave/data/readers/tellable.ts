@@ -1,12 +1,12 @@
-// Whether a word of a file may stand in a message. Names of columns and of classes may; but a row can pass for a header, and a
-// letter for a label: only what is short and names nobody is told.
+// Decides whether a value from a file is safe to quote in a message. Column names and labels are, but a data row can be mistaken for a
+// header and a clinical letter for a label. A value is therefore quoted only if it is short and no identifier is detected in it.
 
 import { findIdentifiers } from '../identifiers/find-identifiers.ts';
 
 export const isTellable = (word: string): boolean =>
   word.length <= 40 && word.split(/\s+/).length <= 4 && findIdentifiers(word).length === 0;
 
-/** The first thirty that may be told, and how many there are besides. */
+/** Lists the first thirty values that are safe to quote, followed by the number of others. */
 export function tellable(words: readonly string[]): string {
   const told = words.filter(isTellable).slice(0, 30);
   const others = words.length - told.length;

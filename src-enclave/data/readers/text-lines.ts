@@ -1,11 +1,11 @@
-// Guards on text before a parser sees it: lines of bounded length, and samples that end with a whole line.
+// Line handling for text before it is parsed: limiting line length, cutting a sample at a line break, and splitting into lines.
 
 import { maximumLineBytes } from './limits.ts';
 import { lineTooLong } from './source-failure.ts';
 
 /**
- * Passes `chunks` on as long as no line is over the limit. A longer one is measured to its end without being kept.
- * Throws Failure `data-invalid` with its number and length.
+ * Passes `chunks` through until a line exceeds the limit. That line is measured to its end without being stored.
+ * @throws Failure data-invalid, with the line's number and length.
  */
 export async function* guardLines(
   chunks: AsyncIterable<string>,
@@ -30,7 +30,7 @@ export async function* guardLines(
   if (tooLong) throw lineTooLong(line, length, maximumCharacters);
 }
 
-/** Leaves out what follows the last line end of `chunks`: of a sample, it is a part of a row. */
+/** Drops the text after the last line break, which in a sample is an incomplete row. */
 export async function* cutAtLineEnd(chunks: AsyncIterable<string>): AsyncGenerator<string, void, undefined> {
   let pending = '';
   for await (const chunk of chunks) {
@@ -41,14 +41,14 @@ export async function* cutAtLineEnd(chunks: AsyncIterable<string>): AsyncGenerat
   }
 }
 
-/** Lines without their ends. */
+/** Splits the text at its line breaks and yields each line with its number. */
 export async function* splitLines(
   chunks: AsyncIterable<string>,
 ): AsyncGenerator<{ readonly line: number; readonly text: string }, void, undefined> {
   let pending = '';
   let line = 1;
   for await (const chunk of chunks) {
-    // Old Macs end lines with CR alone.
+    // Classic Mac OS ends lines with CR alone.
     const pieces = chunk.split(chunk.includes('\n') ? '\n' : '\r');
     for (const [index, piece] of pieces.entries()) {
       pending += piece;

@@ -1,5 +1,6 @@
-// Many texts that are asked for by their number, in bounded memory: beyond a limit they go to a temporary file, under a key that
-// only this process knows and that is gone with it. Workbooks keep their texts apart from their cells, FHIR its attachments.
+// Stores many texts for lookup by number, in bounded memory. Beyond a limit they spill to a temporary file, encrypted with a key that
+// exists only in this process's memory. It is used where texts are kept apart from their rows, such as a workbook's shared strings and FHIR
+// attachments.
 
 import { createCipheriv, createDecipheriv, randomBytes } from 'node:crypto';
 import type { Cipheriv } from 'node:crypto';
@@ -21,7 +22,7 @@ export class TextStore {
   readonly #limit: number;
   #texts: string[] | null = [];
   #characters = 0;
-  /** Where each text begins in the file; the last entry is where the next one will. */
+  /** The offset of each text in the file, followed by the offset where the next one will begin. */
   #starts = new Float64Array(1024);
   #count = 0;
   #file: EncryptedFile | null = null;
@@ -32,7 +33,10 @@ export class TextStore {
     this.#limit = limit;
   }
 
-  /** The number of the text. Throws Failure `disk-full` and others of writing. */
+  /**
+   * Stores a text and returns its number.
+   * @throws Failure disk-full, or another write failure.
+   */
   async add(text: string): Promise<number> {
     if (this.#texts !== null) {
       this.#texts.push(text);
@@ -72,7 +76,10 @@ export class TextStore {
     return this.#texts?.length ?? this.#count;
   }
 
-  /** Undefined for a number that no text has. Answers at once where the text is at hand, as it is for most neighbours. */
+  /**
+   * Returns a text, or undefined for an unknown number. The result is synchronous if the text is cached, as it usually is for neighbouring
+   * texts.
+   */
   get(number: number): string | undefined | Promise<string> {
     if (this.#texts !== null) return this.#texts[number];
     if (!(number >= 0 && number < this.#count)) return undefined;
@@ -93,14 +100,17 @@ export class TextStore {
   }
 }
 
-/** Appended to, and read anywhere: in counter mode each block of the key stream is known by its number. */
+/** An append-only encrypted file with random-access reads. AES in counter mode allows any block to be decrypted from its index. */
 class EncryptedFile {
   readonly #folder: string;
   readonly #handle: FileHandle;
   readonly #key = randomBytes(32);
   readonly #cipher: Cipheriv;
   #size = 0;
-  /** Pieces at hand, the last used first: a row asks for a short text from the beginning beside its own. */
+  /**
+   * The cached windows, most recently used first. Several are kept because a row often needs a short text from the start of the file as
+   * well as its own.
+   */
   #windows: readonly { readonly start: number; readonly bytes: Buffer }[] = [];
 
   private constructor(folder: string, handle: FileHandle) {
@@ -136,7 +146,7 @@ class EncryptedFile {
 
   async read(start: number, end: number): Promise<string> {
     const from = start - (start % blockBytes);
-    // Only who reads on from a piece at hand is likely to want what follows.
+    // Reads far ahead only if the access continues from a cached window.
     const isNext = this.#windows.some(
       (held) => start >= held.start && start <= held.start + held.bytes.length + readApart,
     );
@@ -158,7 +168,7 @@ class EncryptedFile {
   }
 }
 
-/** The key is used for one file only, so the counter begins with 0. */
+/** Returns the counter for a block. It can start at 0 because each key is used for only one file. */
 function counterAt(block: number): Buffer {
   const counter = Buffer.alloc(blockBytes);
   counter.writeBigUInt64BE(BigInt(block), 8);

@@ -1,6 +1,6 @@
-// A workbook (.xlsx, .ods): one sheet of it is a table. The sheet is the one that was named, else the first that shows and has the
-// columns that were, else the first with a table; the others are told. Where a table goes on from sheet to sheet, a year in each, all
-// of them can be asked for.
+// Reads one sheet of a workbook (.xlsx, .ods) as a table. It uses the sheet that the user named, or else the first visible one with the
+// requested columns, or else the first with a table; a note lists the others. If a table continues across sheets, such as one for each
+// year, they can all be read together.
 
 import { allSheets } from '../../protocol/datasets/source-kinds.ts';
 import { columnsKey } from './column-names.ts';
@@ -22,22 +22,25 @@ import { noteOf } from '../../protocol/words/note-words.ts';
 
 type SheetForm = TableLayout & {
   readonly sheet: number;
-  /** Columns to the left of the table. */
+  /** The number of empty columns to the left of the table. */
   readonly skipped: number;
 };
 
 export type WorkbookForm = SheetForm & {
-  /** The one that is read first. */
+  /** The names of all sheets, starting with the one that is read. */
   readonly sheets: readonly string[];
-  /** Others have the same columns, and could be read with it: `allSheets`. */
+  /** True if other sheets have the same columns and could be read too, by choosing `allSheets`. */
   readonly hasAlike: boolean;
-  /** Sheets that are read after it. */
+  /** The further sheets that are read after this one. */
   readonly more: readonly SheetForm[];
 };
 
 const lookedAt = 500;
 const fewestSampled = 30;
-/** In OpenDocument all sheets are one text: those behind so much of it are looked at only when all are asked for. */
+/**
+ * The maximum number of characters scanned to look at another sheet. OpenDocument stores all sheets in one part, so sheets beyond this
+ * point are examined only if all are requested.
+ */
 const mostGlanced = 20_000_000;
 
 const listed = (names: readonly string[]): string => names.slice(0, 30).join(', ');
@@ -45,7 +48,10 @@ const listed = (names: readonly string[]): string => names.slice(0, 30).join(', 
 type Asked = Pick<ReadOptions, 'sheet' | 'hasHeader' | 'named' | 'hiddenRows'>;
 type LaidOut = { readonly form: SheetForm; readonly notes: readonly SourceNote[] };
 
-/** What the workbook's table is like. Throws Failure `data-invalid`, `option-invalid` for a sheet that is not there. */
+/**
+ * Chooses the sheet and infers its layout.
+ * @throws Failure data-invalid, for example if the named sheet does not exist.
+ */
 export async function findWorkbookForm(
   file: SourceFile,
   options: Asked,
@@ -55,7 +61,7 @@ export async function findWorkbookForm(
     const areAll = canBeAll && options.sheet === allSheets;
     const chosen = await chooseSheet(file, sheets, areAll ? { named: options.named } : options);
     const layOut = (all: readonly TableRecord[], sheet: Sheet): LaidOut => {
-      // Hidden rows above the table are not its names; where hardly a row shows, the hidden ones tell what rows are like.
+      // Hidden rows are ignored, so that one above the table is not taken for the header. They are used if hardly any rows are visible.
       const shown = all.filter(({ isHidden }) => isHidden !== true);
       const records = options.hiddenRows === 'read' || shown.length < 3 ? all : shown;
       const skipped = Math.min(...records.map(({ cells }) => cells.findIndex((cell) => cell.trim() !== '')));
@@ -95,7 +101,10 @@ export async function findWorkbookForm(
   });
 }
 
-/** @param alike Those that could be read with it. */
+/**
+ * Returns a note that names the sheets which are read and those which are not.
+ * @param alike Further sheets that could be read with them.
+ */
 function sheetNote(sheets: readonly Sheet[], read: readonly Sheet[], alike: readonly Sheet[]): SourceNote {
   const names = (some: readonly Sheet[]): string => listed(some.map(({ name }) => name));
   const others = sheets.filter((sheet) => !read.includes(sheet));
@@ -117,10 +126,10 @@ export async function* readWorkbook(file: SourceFile, form: WorkbookForm, contex
       if (sheet === undefined) throw invalid(`${file.name} changed while it was read. Start again.`);
       return { form: part, sheet };
     });
-    // How far it is: the sheets' share that was read, as a share of the file.
+    // Progress is the share of the sheets that has been read, scaled to the file's size.
     const sizeBytes = parts.reduce((sum, { sheet }) => sum + sheet.sizeBytes, 0);
     let [characters, told, shownRows] = [0, 0, 0];
-    // A filter may hide all of the beginning.
+    // A sample also needs enough visible rows, because a filter may hide the whole beginning.
     const isSampled = (): boolean => characters > context.sampleBytes && shownRows > fewestSampled;
     const progress = (): void => {
       const reached = Math.floor(file.sizeBytes * Math.min(1, characters / Math.max(1, sizeBytes)));

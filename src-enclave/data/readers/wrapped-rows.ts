@@ -1,5 +1,5 @@
-// Tables whose rows are each one cell: `"1,""Pain in the knee"",A"`. Excel saves them so where it opened a file with another separator
-// than its own, and everything stood in the first column.
+// Repairs tables in which each row is one quoted cell: `"1,""Pain in the knee"",A"`. Excel saves a file this way after opening it with the
+// wrong delimiter, which puts everything into the first column.
 
 import { parseRecords } from './csv-records.ts';
 
@@ -8,7 +8,7 @@ const outer = { delimiter: ';', isQuoted: true, isPadded: false } as const;
 const cell = /^"[^"]*(?:""[^"]*)*"$/;
 const unwrapped = (line: string): string => (cell.test(line) ? line.slice(1, -1).replaceAll('""', '"') : line);
 
-/** Told from the first lines of `text`: each holds as many separators as the names, within the one cell that it is. */
+/** True if most of the first lines are single quoted cells that contain as many delimiters as the header. */
 export function hasWrappedRows(text: string): boolean {
   const lines = text
     .slice(0, 200_000)
@@ -28,7 +28,7 @@ export function hasWrappedRows(text: string): boolean {
   });
 }
 
-/** The rows as lines of their own; line breaks within them stay. */
+/** Unwraps each row to an ordinary line. Line breaks within a row are kept. */
 export async function* unwrapRows(
   chunks: AsyncIterable<string>,
   name: string,

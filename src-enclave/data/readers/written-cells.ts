@@ -1,6 +1,6 @@
-// Cells that a database wrote for machines: line breaks and tabs written out (PostgreSQL's COPY in text format, mysql --batch, HL7's
-// \.br\), and blobs in base64 or hexadecimal. The identifiers check would find nothing in them. Where a cell alone does not show
-// what it is ("pos\neg", a short code), its column decides.
+// Decodes cells with escaped line breaks and tabs (PostgreSQL's COPY in text format, mysql --batch, HL7's \.br\) and blobs in base64 or
+// hexadecimal. The identifier check would miss what they contain otherwise. If a cell is ambiguous by itself ("pos
+// eg", a short code), the other cells in its column decide.
 
 import { isUtf8 } from 'node:buffer';
 import { gunzipSync } from 'node:zlib';
@@ -11,7 +11,7 @@ import type { RowLog } from './row-log.ts';
 import type { SourceRecord } from './source-types.ts';
 import { typedText } from './typed-text.ts';
 
-/** `isSure`: it shows by itself that it is written so. */
+/** A decoded cell. `isSure` is true if the cell alone proves that it was escaped or encoded. */
 type Reading = {
   readonly text: string;
   readonly isSure: boolean;
@@ -25,7 +25,7 @@ const mayBeEncoded = (value: string): boolean =>
 export class WrittenCells {
   readonly #sample: () => Promise<readonly SourceRecord[]>;
   readonly #log: RowLog;
-  /** By way of writing and column: whether cells of it were seen to be written so. */
+  /** For each column, whether it is known to contain escaped or encoded cells. */
   readonly #known = { escaped: new Map<string, boolean>(), encoded: new Map<string, boolean>() };
 
   constructor(sample: () => Promise<readonly SourceRecord[]>, log: RowLog) {
@@ -33,7 +33,7 @@ export class WrittenCells {
     this.#log = log;
   }
 
-  /** Quick, for all rows. */
+  /** A cheap test that is run on every row to decide whether `read` is needed. */
   mayChange({ fields }: SourceRecord): boolean {
     for (const value of fields.values()) if (mayBeEncoded(value) || mayBeEscaped(value)) return true;
     return false;
@@ -42,7 +42,7 @@ export class WrittenCells {
   async read(record: SourceRecord): Promise<SourceRecord> {
     const fields = new Map<string, string>();
     for (const [name, value] of record.fields) {
-      // In the JSON of a conversation, and of an answer in one, a backslash is JSON's own.
+      // In a conversation's JSON, including a response in JSON, backslashes are JSON escapes and must be kept.
       if (isConversation(record.fields.get('conversation') ?? '') && /^\s*[[{]\s*[{"]/.test(value)) {
         fields.set(name, value);
         continue;
@@ -76,18 +76,19 @@ export class WrittenCells {
 
 const escapes: Readonly<Record<string, string>> = { n: '\n', r: '\r', t: '\t', f: '\n', v: '\n' };
 const ofOthers = /\\\.br\\|(?:\\X0D\\)?\\X0A\\|\\X0D(?:0A)?\\|_x000D_\r?\n/g;
-/** A place on a drive or a server. */
+/** Matches a Windows drive or UNC path, whose backslashes are not escapes. */
 const path = /((?<!\S)(?:[C-Z]:\\(?![nrt][^a-z])(?=[^\s\\]+\\[^\s\\]|[^\s\\]+\.[a-z]{2,4}\b)|\\\\\w+\\(?!\\))\S+)/;
 
 function unescaped(value: string): Reading | null {
   if (/^\s*\{\\rtf/.test(value)) return null;
   const broken = value.replaceAll(ofOthers, '\n');
   if (broken !== value) return { text: broken, isSure: true, code: 'escapes' };
-  // What writes line breaks out leaves none in.
+  // An exporter that escapes line breaks would not have left a real one.
   if (value.includes('\n')) return null;
   const pieces = value.split(path);
   const written = pieces.filter((_, at) => at % 2 === 0).join(' ');
-  // Other letters behind a backslash show that backslashes are meant as they stand: formulas, "and\or". Then only line breaks count.
+  // Other characters after a backslash show that backslashes are literal, as in formulas or "and\or". Only clear line breaks and tabs are
+  // then unescaped.
   const isStrict = !/\\[^nrtfv"',;|]/.test(written.replaceAll('\\\\', ''));
   const pattern = isStrict ? /\\r\\n|\\(.)/g : /\\r\\n|\\([nt])(?!\p{Ll})|(?<=[.:;,!?])\\(n)/gu;
   const read = (_: string, sign?: string, other?: unknown): string => {
@@ -101,7 +102,7 @@ function unescaped(value: string): Reading | null {
   return { text, isSure: isShown && value.includes(' '), code: 'escapes' };
 }
 
-/** Hashes of 512 bits have 128 hexadecimal digits. */
+/** The length from which an encoded value is a blob rather than a key. A 512-bit hash has only 128 hexadecimal digits. */
 const longestKey = 200;
 
 function bytesOf(value: string): Buffer | null {
@@ -120,7 +121,7 @@ function decoded(value: string): Reading | null {
   const text = textOf(unpacked(bytes));
   if (text !== null)
     return { text, isSure: /^\{\\rtf|\S\s+\S+\s+\S+\s+\S|\p{Script=Han}{6}/u.test(text), code: 'decoded' };
-  // A sequence of bases or amino acids has capitals only.
+  // A DNA or amino acid sequence has only capitals and is not a blob.
   const isBlob = value.length >= longestKey && /\d/.test(value) && /[a-z]|^[\dA-F]+$/.test(value);
   return isBlob ? { text: '', isSure: true, code: 'blobs-left-out' } : null;
 }
@@ -134,14 +135,14 @@ function unpacked(bytes: Buffer): Buffer {
   }
 }
 
-/** Null for bytes that are no text. */
+/** Decodes bytes as text. Null if they are binary. */
 function textOf(bytes: Buffer): string | null {
   const head = bytes.subarray(0, 200).toString('latin1');
   if (head.startsWith('%PDF')) return null;
-  // RTF names its own code page, and many programs end it with a NUL.
+  // RTF declares its own code page, and many programs end it with a NUL.
   if (head.startsWith('{\\rtf')) return bytes.toString('latin1').replaceAll('\0', '');
   const isWide = /^(?:\u00FF\u00FE|\u00FE\u00FF|(?:[ -~]\0){4}|(?:\0[ -~]){4})/.test(head);
-  // Of random bytes a third are plain signs; of a text in a code page, nearly all.
+  // About a third of random bytes are printable ASCII, compared with nearly all in a text in a legacy code page.
   if (!isWide && !isUtf8(bytes) && head.replaceAll(/[^\s -~]/g, '').length < head.length * 0.85) return null;
   const text = typedText(bytes).replace(/\0{1,2}$/, '');
   return /[^\P{Cc}\t\n\r\f]/u.test(text) ? null : text;

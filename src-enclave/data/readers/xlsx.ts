@@ -1,5 +1,5 @@
-// Sheets of an Excel workbook (ECMA-376, SpreadsheetML), row by row. A formula is what it last gave: nothing is calculated, no
-// macro runs, and no link to another file is followed.
+// Reads the sheets of an Excel workbook (ECMA-376, SpreadsheetML) row by row. A formula gives its cached result: nothing is calculated, no
+// macros run, and no links to other files are followed.
 
 import { cellFormat, numberText, type CellFormat } from './cell-format.ts';
 import { CellRuns } from './documents/cell-runs.ts';
@@ -14,11 +14,14 @@ import type { TableRecord } from './header.ts';
 
 type Shared = {
   readonly texts: SharedTexts;
-  /** By number of the cell's style. */
+  /** Returns the number format for a cell's style index. */
   readonly formatOf: (style: number) => CellFormat;
 };
 
-/** Throws Failure `data-invalid`. `store` keeps the texts that the cells share; whoever gives it closes it. */
+/**
+ * Lists the worksheets. `store` holds the shared strings and must be closed by the caller.
+ * @throws Failure data-invalid.
+ */
 export async function openXlsx(file: ZipPackage, store: TextStore): Promise<readonly Sheet[]> {
   const workbook = file.parts.find((part) => /^xl\/workbook\d*\.xml$/.test(part));
   if (workbook === undefined) throw damagedDocument(file.name);
@@ -30,7 +33,7 @@ export async function openXlsx(file: ZipPackage, store: TextStore): Promise<read
   const found: { name: string; id: string; isHidden: boolean }[] = [];
   let isFrom1904 = false;
   parse(file.name, await file.smallText(workbook), (name, attributes) => {
-    // Excel writes a second one among its extensions, which says nothing of dates.
+    // Excel writes a second `workbookPr` among its extensions, which must not reset the date system.
     if (name === 'workbookPr') isFrom1904 ||= isTrue(attributes()['date1904']);
     if (name !== 'sheet') return;
     const { name: title = '', state = 'visible', ...others } = attributes();
@@ -42,7 +45,7 @@ export async function openXlsx(file: ZipPackage, store: TextStore): Promise<read
   const shared: Shared = { texts: new SharedTexts(file, store), formatOf };
   return found.flatMap(({ name, id, isHidden }) => {
     const part = targets.get(id);
-    // Charts are sheets too, and hold no rows.
+    // Chart sheets have no rows and are skipped.
     if (part === undefined || !file.parts.includes(part) || !/\/worksheets\//.test(part)) return [];
     const sizeBytes = file.sizeOf(part);
     let merged: ReturnType<typeof findMerged> | null = null;
@@ -71,13 +74,13 @@ function parse(
   reader.end();
 }
 
-/** The number format of each style of cells, made when a cell has it. */
+/** Returns a lookup from cell style to number format. Each format is built on first use. */
 function formatsOf(file: string, text: string, isFrom1904: boolean): Shared['formatOf'] {
   const codes = new Map<number, string>();
   const ids: number[] = [];
   let within = '';
   parse(file, text, (name, attributes) => {
-    // Styles of conditional formatting (dxfs) have number formats too, whose ids mean nothing to cells.
+    // Conditional formatting styles (dxfs) also define number formats, whose IDs do not apply to cells.
     if (/^(?:numFmts|cellStyleXfs|cellXfs|dxfs)$/.test(name)) within = name;
     else if (name === 'numFmt' && within !== 'dxfs') {
       const { numFmtId: id, formatCode: code = '' } = attributes();
@@ -93,7 +96,7 @@ function formatsOf(file: string, text: string, isFrom1904: boolean): Shared['for
   };
 }
 
-/** The texts that cells share, read as far as they are asked for: programs number them as they come. */
+/** The shared strings table, read lazily. Writers number the strings in order of first use, so a sample needs only its start. */
 class SharedTexts {
   readonly #store: TextStore;
   readonly #source: AsyncGenerator<readonly string[], void, undefined>;
@@ -118,7 +121,7 @@ class SharedTexts {
   }
 }
 
-/** Phonetic help beside a text is none of it. */
+/** Yields the shared strings in batches, without their phonetic guides. */
 async function* readShared(
   file: ZipPackage,
   part: string | undefined,
@@ -150,7 +153,7 @@ async function* readShared(
   reader.end();
 }
 
-/** Excel writes control characters as `_x000D_`. */
+/** Decodes Excel's escapes for control characters, such as `_x000D_`. */
 const unescaped = (text: string): string =>
   text.includes('_x')
     ? text.replaceAll(/_x([0-9A-Fa-f]{4})_/g, (_, code: string) => String.fromCharCode(Number.parseInt(code, 16)))
@@ -252,10 +255,10 @@ class SheetReader implements XmlHandler {
   }
 }
 
-/** Of a sheet (ECMA-376 has XFD as the last). */
+/** The maximum number of columns in a sheet; the last one in ECMA-376 is XFD. */
 const mostColumns = 16_384;
 
-/** `B12` is in column 1. */
+/** Returns the zero-based column of a cell reference, such as 1 for `B12`. */
 function columnOf(place: string): number {
   let column = 0;
   for (const letter of place) {

@@ -1,5 +1,5 @@
-// XML of office documents, a piece at a time. No document type, so no entity that is fetched or expands; bounded depth; and no
-// piece of markup or text that is longer than a row may be.
+// A streaming XML parser for office documents. It rejects document type declarations, so no entities are fetched or expanded, and it limits
+// the nesting depth and the length of any single piece of markup or text.
 
 import { decodeXML } from 'entities/decode';
 import { Parser } from 'saxen';
@@ -11,18 +11,18 @@ import { invalid } from './source-failure.ts';
 const maximumDepth = 200;
 
 export type XmlHandler = {
-  /** Names come without their prefix; attributes keep theirs. */
+  /** Element names are passed without their namespace prefix; attribute names keep theirs. */
   readonly open: (name: string, attributes: () => Readonly<Record<string, string>>) => void;
   readonly close: (name: string) => void;
   readonly text: (text: string) => void;
 };
 
-/** Takes text with `write`, and tells what it holds. Every failure names `file` and quotes nothing of it. */
+/** Parses the text passed to `write` and calls the handler. Every failure names `file` and quotes none of its content. */
 export class XmlReader {
   readonly #parser = new Parser();
   readonly #file: string;
   #depth = 0;
-  /** Since the parser last told something. */
+  /** The number of characters written since the parser last reported a tag. */
   #waiting = 0;
 
   constructor(file: string, { open, close, text }: XmlHandler) {
@@ -61,7 +61,7 @@ export class XmlReader {
     });
   }
 
-  // The library's messages can hold text of the file: they are not passed on.
+  // The library's errors are not passed on, because their messages can contain text from the file.
   #try(step: () => void): void {
     try {
       step();

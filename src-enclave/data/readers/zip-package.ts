@@ -1,5 +1,5 @@
-// The parts of an office file, which is a zip archive. What it says of itself is judged before anything is unpacked: an archive
-// that grows as no document does is refused at once.
+// Reads the parts of an office file, which is a zip archive. The declared sizes are checked before anything is decompressed, so that a zip
+// bomb is refused at once.
 
 import type { Readable } from 'node:stream';
 import { inflateRawSync } from 'node:zlib';
@@ -11,7 +11,7 @@ import { invalid } from './source-failure.ts';
 import { damagedDocument } from './xml.ts';
 
 const maximumParts = 20_000;
-/** A part up to this size is unpacked in one call, which takes a fraction of the time that a stream does. */
+/** A part up to this size is decompressed in one call, which is much faster than a stream. */
 const smallPartBytes = 1_000_000;
 
 export class ZipPackage {
@@ -19,7 +19,7 @@ export class ZipPackage {
   readonly #zip: yauzl.ZipFile;
   readonly #source: string | Buffer;
   readonly #entries: ReadonlyMap<string, yauzl.Entry>;
-  /** The archive stays open as long as one of them. */
+  /** The open streams. The archive stays open as long as any of them does. */
   readonly #streams = new Set<Readable>();
 
   private constructor(
@@ -34,7 +34,10 @@ export class ZipPackage {
     this.#entries = entries;
   }
 
-  /** `source` is a path, or the bytes of a small file. Close it. Throws Failure `data-invalid`. */
+  /**
+   * Opens an archive from a path, or from the bytes of a small file. The caller must close it.
+   * @throws Failure data-invalid.
+   */
   static async open(name: string, source: string | Buffer): Promise<ZipPackage> {
     const options = { autoClose: false };
     const zip = await (
@@ -73,7 +76,10 @@ export class ZipPackage {
     return this.#entries.get(part)?.uncompressedSize ?? 0;
   }
 
-  /** The text of a part in pieces, UTF-8 as office programs write it. Throws Failure `data-invalid` when it is not there. */
+  /**
+   * Yields a part's text in chunks, decoded as UTF-8, which is what office programs write.
+   * @throws Failure data-invalid if the part is missing or damaged.
+   */
   async *text(part: string): AsyncGenerator<string, void, undefined> {
     const entry = this.#entries.get(part);
     if (entry === undefined) throw damagedDocument(this.name);
@@ -90,12 +96,15 @@ export class ZipPackage {
     }
   }
 
-  /** Of a part of an archive that was given as bytes; the caller has looked at its size. Throws Failure `data-invalid`. */
+  /**
+   * Returns a part's bytes. It works only for an archive that was opened from bytes, and the caller must check the part's size first.
+   * @throws Failure data-invalid.
+   */
   bytes(part: string): Buffer {
     const entry = this.#entries.get(part);
     if (entry === undefined || typeof this.#source === 'string') throw damagedDocument(this.name);
     try {
-      // The data follows the part's own header: 30 bytes, its name and its extra field (APPNOTE.TXT, 4.3.7).
+      // The data follows the local file header: 30 bytes, the name and the extra field (APPNOTE.TXT, 4.3.7).
       const header = this.#source.subarray(entry.relativeOffsetOfLocalHeader);
       const start = 30 + header.readUInt16LE(26) + header.readUInt16LE(28);
       const packed = header.subarray(start, start + entry.compressedSize);
@@ -104,12 +113,12 @@ export class ZipPackage {
       const bytes = entry.compressionMethod === 0 ? packed : inflateRawSync(packed, options);
       if (bytes.length === size) return bytes;
     } catch {
-      // Refused below, without the library's words.
+      // The failure is thrown below, without the library's message.
     }
     throw damagedDocument(this.name);
   }
 
-  /** Of a small part; empty when it is not there. */
+  /** Returns the whole text of a small part, or an empty string if it is missing. */
   async smallText(part: string): Promise<string> {
     if (!this.#entries.has(part)) return '';
     if (this.sizeOf(part) > gzipFreeBytes) throw bomb(this.name);
