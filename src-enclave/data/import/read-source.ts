@@ -1,5 +1,5 @@
 // The import's single pass over a source. It maps the chosen columns, discards everything else, detects identifiers and stages the
-// remaining rows. It reports only counts and summary statistics.
+// remaining rows. It reports counts, summary statistics and the values of the label column, but no texts.
 
 import { createSecretKey } from 'node:crypto';
 import { franc } from 'franc-min';
