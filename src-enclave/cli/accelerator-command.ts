@@ -1,5 +1,5 @@
-// cloister accelerator: lends this computer to shielded runs elsewhere. It sees public weights and one-time-masked integers, so
-// that nobody needs to trust it; it serves until it is stopped.
+// Implements `cloister accelerator`, which does matrix multiplications for shielded runs on other computers until it is stopped. It sees
+// only public weights and integers hidden by one-time pads, so it does not need to be trusted.
 
 import { once } from 'node:events';
 import { Failure, hasCode } from '../base/failure.ts';
@@ -10,7 +10,7 @@ import type { Asked } from './asked.ts';
 import { neededAddress, wholeNumber } from './given-flags.ts';
 import { watchInterrupts } from './interrupts.ts';
 
-/** @throws Failure option-invalid, engine-failed where nothing multiplies exactly. */
+/** @throws Failure option-invalid, or engine-failed if no available backend multiplies integers exactly. */
 export async function runAccelerator({ given, context, tell }: Asked): Promise<void> {
   const asked = neededAddress(given, 'listen');
   const threads = wholeNumber(given, 'threads', 256) ?? Math.min(context.cores, 256);
@@ -25,7 +25,7 @@ export async function runAccelerator({ given, context, tell }: Asked): Promise<v
     throw error;
   });
   const bound = server.address();
-  // Port 0 is any free one.
+  // With port 0 the system picks a free port, so report the one that was actually bound.
   const port = typeof bound === 'object' && bound !== null ? bound.port : asked.port;
   const address = formatHostPort({ host: asked.host, port });
   tell({ kind: 'listening', address, multiplier: ring.name, threads }, [

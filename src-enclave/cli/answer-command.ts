@@ -1,5 +1,6 @@
-// cloister answer: an adapter that stays loaded, for a program. Each line of standard input is a list of texts in JSON, and gets one
-// line with a prediction for each. `loadAdapter` of the package speaks to it (docs/api.md).
+// Implements `cloister answer`, which keeps an adapter loaded so that another program can request predictions. Each line of standard input
+// is a JSON list of texts, and gets one line of output with a prediction for each text. The package's `loadAdapter` is its client
+// (docs/api.md).
 
 import { answerSchema } from '../protocol/options/run-options.ts';
 import { createInterface } from 'node:readline';
@@ -23,12 +24,12 @@ function casesIn(line: string): readonly Case[] {
   try {
     return casesSchema.parse(JSON.parse(line));
   } catch {
-    // Not as a cause: the parser's own message quotes the text.
+    // The parser's error is not attached as the cause, because its message quotes the input text.
     throw new Failure('data-invalid', 'Give a list of texts, such as ["Fever since Monday."], or of {"text", "pair"}.');
   }
 }
 
-/** With labels by their names. */
+/** Converts a prediction to its JSON output form, in which labels are given by name instead of by index. */
 export function plainPrediction(prediction: Prediction, labels: readonly string[]) {
   if (!('read' in prediction)) return prediction;
   const { isTruncated } = prediction.read;

@@ -1,5 +1,5 @@
-// cloister ask: a question to the model that the server of a split study keeps. This process hands it to an enclave process, which
-// reads it with the front layers, and prints the answer; it sees both.
+// Implements `cloister ask`, which sends a question to the model that the server of a split study holds. This process passes the question
+// to an enclave process, which runs the front layers on it, and prints the response. It therefore sees both the question and the response.
 
 import { generateSchema } from '../protocol/options/run-options.ts';
 import { existsSync } from 'node:fs';
@@ -16,7 +16,10 @@ import { takePart } from './take-part.ts';
 
 const writingFlags = ['maxNewTokens', 'temperature', 'topP', 'seed', 'threads'] as const;
 
-/** @throws Failure invitation-invalid, not-approved where this hospital has not joined, and what the server is refused for. */
+/**
+ * @throws Failure invitation-invalid, not-approved if this hospital has not joined the study, or the reason for which the server is
+ * rejected.
+ */
 export async function askStudy(file: string, question: string, asked: Asked): Promise<void> {
   const { given, isJson, context, say, print } = asked;
   const { terms, link } = joinedStudy(file, given, context);

@@ -1,27 +1,27 @@
-// What a command is given, and how it answers.
+// Defines what every command handler receives: its flags, its context, and functions that print text or JSON.
 
 import type { CliContext } from './cli-context.ts';
 
-/** As a person typed them, by camelCase name. */
+/** The flags as the user typed them, keyed by camelCase name. */
 export type GivenFlags = Readonly<Record<string, unknown>>;
 
-/** Null: that is no news for people. */
+/** Human-readable output. Null means that nothing is printed. */
 type Lines = string | readonly string[] | null;
 
 export type Asked = {
   readonly given: GivenFlags;
-  /** A program reads what is printed. */
+  /** True if the output is JSON for a program (`--json`). */
   readonly isJson: boolean;
   readonly context: CliContext;
-  /** For people alone. */
+  /** Prints human-readable lines. Prints nothing with `--json`. */
   readonly say: (lines: Lines) => void;
-  /** What has happened, as one JSON object for programs or as lines for people. */
+  /** Reports an event, as one JSON object with `--json` and as human-readable lines otherwise. */
   readonly tell: (news: object, lines: Lines) => void;
-  /** The result, at the end. */
+  /** Prints the command's final result, as JSON or as human-readable lines. */
   readonly print: (result: object, lines: Lines) => void;
 };
 
-/** @param command Its words, such as `dataset list`. */
+/** @param command The command's full name, such as `dataset list`. */
 export function askedOf(command: string, given: GivenFlags, isJson: boolean, context: CliContext): Asked {
   const say: Asked['say'] = (lines) => {
     if (!isJson) for (const line of [lines ?? []].flat()) context.stdout.write(`${printable(line)}\n`);
@@ -34,7 +34,7 @@ export function askedOf(command: string, given: GivenFlags, isJson: boolean, con
   return { given, isJson, context, say, tell, print };
 }
 
-/** Names come from files: control characters, which could steer the terminal, are shown as spaces. */
+/** Replaces control characters with spaces. Names come from files, and could otherwise send escape sequences to the terminal. */
 export function printable(text: string): string {
   return text.replaceAll(/\p{Cc}+/gu, ' ');
 }

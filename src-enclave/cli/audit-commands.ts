@@ -1,5 +1,6 @@
-// cloister audit: whether the log of this node is whole, what is in it, a head to deposit, an export. Loaded only when one
-// of its commands runs. All but `retain` only read, and may run while the app writes.
+// Implements `cloister audit`: verifies this computer's audit log, shows its entries, produces a signed head to deposit elsewhere, exports
+// the log and removes old entries. It is loaded only when one of these commands runs. All but `retain` only read the log, and may run while
+// the app writes to it.
 
 import { once } from 'node:events';
 import { createWriteStream } from 'node:fs';
@@ -53,7 +54,7 @@ export async function runAuditCommand(action: AuditAction, asked: Asked): Promis
     }
     case 'head': {
       const out = optionalText(given, 'out');
-      // Neither is an older head lost, which finds what a newer one may not.
+      // Never overwrite an older head: it can detect tampering that a newer one may miss.
       expectNewFile(out);
       const made = await makeDeposit(folder, systemClock.now);
       if (made.kind === 'broken') return printBroken(made);
@@ -66,7 +67,7 @@ export async function runAuditCommand(action: AuditAction, asked: Asked): Promis
       if (isJson && out === null) throw new Failure('option-invalid', '--json needs --out: the export itself is JSON.');
       expectNewFile(out);
       const found = await verifyChain(folder, await depositedOf(given));
-      // What is broken is not handed on as if it were a record.
+      // A log that fails verification is not exported, because the export would pass for a valid record.
       if (found.kind === 'broken') return printBroken(found);
       const isFhir = given['fhir'] === true;
       const lines = exportLines(folder, found, isFhir);
@@ -86,7 +87,7 @@ export async function runAuditCommand(action: AuditAction, asked: Asked): Promis
       if (years === null) throw new Failure('option-invalid', 'Say how many years are kept: --years 10.');
       if (given['yes'] !== true)
         throw new Failure('option-invalid', 'Removed entries cannot be brought back. Give --yes to remove them.');
-      // Nothing is removed of a log that is broken, and none is begun where there is none.
+      // Verify first, so that nothing is removed from a broken log and no new log is created where none exists.
       const found = await verifyChain(folder);
       if (found.kind === 'broken') return printBroken(found);
       const before = new Date(systemClock.now());
@@ -114,7 +115,7 @@ async function depositedOf(given: GivenFlags): Promise<{ deposited?: Head }> {
   return { deposited: parseHead(bytes.subarray(0, largestHeadBytes)) };
 }
 
-/** There whole or not at all, however long. */
+/** Streams the lines to a temporary file and then renames it, so that the output is either complete or absent. */
 async function writeOut(path: string, lines: Iterable<string> | AsyncIterable<string>): Promise<void> {
   const draft = `${path}.tmp`;
   try {

@@ -1,4 +1,4 @@
-// Flags of the commands about the audit log.
+// Defines the flags of the `cloister audit` commands.
 
 import { jsonFlag, output, passphraseFlag, threadsFlag, type Flag, type FlagGroup } from './flags.ts';
 

@@ -1,4 +1,5 @@
-// cloister bench shielded: what it costs here to train with an accelerator that is not trusted. Loaded only when it runs.
+// Implements `cloister bench shielded`, which measures the cost of training with an untrusted accelerator on this computer. It is loaded
+// only when the command runs.
 
 import { z } from 'zod';
 import { Failure } from '../base/failure.ts';
@@ -18,7 +19,7 @@ const names: Readonly<Record<CostKind, string>> = {
   'two-accelerators': 'shielded, two accelerators',
 };
 
-/** @throws Failure option-invalid, and what the model refuses. */
+/** @throws Failure option-invalid, or any failure from loading the model. */
 export async function benchShielded({ given, context, print }: Asked): Promise<void> {
   const { steps: askedSteps, ...flags } = given;
   const steps = stepsSchema.safeParse(askedSteps);

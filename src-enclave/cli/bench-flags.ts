@@ -1,4 +1,4 @@
-// The flags of cloister bench and cloister accelerator.
+// Defines the flags of `cloister bench` and `cloister accelerator`.
 
 import { arithmeticFlag, output, modelFlag, type FlagGroup, threadsFlag } from './flags.ts';
 

@@ -1,8 +1,8 @@
-// What the program needs from the world, so that tests can give it streams, a clock and interrupts of their own.
+// Defines the CLI's dependencies on its environment, so that tests can supply their own streams, clock and interrupts.
 
 import type { CommandTable } from './commands.ts';
 
-/** A text stream: process.stdout, process.stderr or a test's. */
+/** A text stream: `process.stdout`, `process.stderr` or a test double. */
 export type OutputStream = NodeJS.WritableStream & { readonly isTTY?: boolean; readonly columns?: number };
 
 type InterruptSignal = 'SIGINT' | 'SIGTERM';
@@ -13,14 +13,17 @@ type InterruptSource = {
   off(signal: InterruptSignal, listener: () => void): unknown;
 };
 
-/** What a command needs beside the data folder. */
+/** The paths that a confined command needs in addition to the data folder. */
 export type CommandPlaces = {
-  /** Flags, arguments or options: it may read what they name, and the rows and the model that a run or an adapter there names. */
+  /**
+   * The command's flags, arguments or options. It may read every path that they name. If such a path is a run or an adapter, it may also
+   * read the data and the model that this refers to.
+   */
   readonly named: unknown;
   readonly reads?: readonly string[];
-  /** Folders to write in; they are made, and removed again where they stay empty. */
+  /** Folders that the command writes in. Missing ones are created, and removed again at exit if they are still empty. */
   readonly own?: readonly string[];
-  /** Folders to put files into. */
+  /** Folders in which the command may create files. */
   readonly addsTo?: readonly string[];
   readonly accelerators?: readonly string[];
 };
@@ -29,12 +32,16 @@ export type CommandPlaces = {
 export type RelayPlaces = {
   readonly reads: readonly string[];
   readonly own: readonly string[];
-  /** Further folders of its own, which are made if they do not exist yet. */
+  /** Further folders that the relay writes in. They are created if they do not exist yet. */
   readonly made: readonly string[];
 };
 
 export type CliContext = {
-  /** Once, before the first record is read; left out where the process is not the command's own. @throws Failure not-confined. */
+  /**
+   * Confines the process. A command calls it once, before it reads the first record. Absent if the command does not have the process to
+   * itself.
+   * @throws Failure not-confined.
+   */
   readonly confine?: (places: CommandPlaces) => Promise<void>;
   /** Called instead of `confine` by a command that keeps the network. Such a command can never read rows. */
   readonly confineRelay?: (places: RelayPlaces) => Promise<void>;
@@ -43,9 +50,9 @@ export type CliContext = {
   readonly stderr: OutputStream;
   readonly environment: Readonly<Record<string, string | undefined>>;
   readonly interrupts: InterruptSource;
-  /** Ends the process at once: the second interrupt. */
+  /** Ends the process immediately. Called on the second interrupt. */
   readonly exitNow: (exitCode: number) => void;
-  /** Wall clock: records are dated and judged by it. */
+  /** Returns the wall-clock time, which is used to date records and to check their validity. */
   readonly nowMs: () => number;
   readonly cores: number;
   readonly dataRoot: string;

@@ -1,4 +1,4 @@
-// What a finished run prints last for a person: the figures, what federation gained, and where the report lies.
+// Formats the summary that a finished run prints last: its metrics, the gain from federated training, and the path of the report.
 
 import { join } from 'node:path';
 import type { EpochScore } from '../protocol/results/metrics.ts';
@@ -26,10 +26,10 @@ import { settingTitle } from './describe-event.ts';
 type Figures = Partial<Metrics>;
 type Column = { readonly title: string; readonly cell: (metrics: Figures) => string | null };
 
-/** A mean over hospitals is no whole number. */
+/** Formats a count, with one decimal place if it is fractional, as a mean over hospitals can be. */
 const counted = (value: number): string => formatIn('en').number(value, Number.isInteger(value) ? 0 : 1);
 
-/** In place of accuracy, where a finding is rare. */
+/** The columns shown instead of accuracy when the positive class is rare. */
 const caseColumns: readonly Column[] = [
   {
     title: 'cases found',
@@ -126,7 +126,7 @@ function figureLines(metrics: Metrics): readonly string[] {
   return lines.map((line, index) => `${line.padEnd(width)}  ${figures[index]?.meaning ?? ''}`);
 }
 
-/** The first column to the left, the others to the right, two spaces between. */
+/** Formats rows as a table, with the first column left-aligned, the others right-aligned, and two spaces between columns. */
 export function alignColumns(rows: readonly (readonly string[])[]): readonly string[] {
   const widths: number[] = [];
   for (const row of rows)

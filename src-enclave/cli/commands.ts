@@ -1,5 +1,5 @@
-// The work behind each command, as the command line sees it. Nothing here may import anything heavy at run time:
-// the program loads before it knows whether it is asked for more than --help.
+// Defines the interface between the command line and the code that does each command's work. This file must not import anything heavy at
+// run time, because it is loaded even for `--help`.
 
 import type { DownloadedModel, HubDownloadOptions, HubRequest } from '../host/hub/download-model.ts';
 import type { ModelCommands } from '../model/store/model-catalogue.ts';
@@ -13,13 +13,13 @@ import type {
   TrainOptions,
 } from '../protocol/options/run-options.ts';
 
-/** `onReading` is told how far a file has been read, before the first event. */
+/** The arguments of a run that follow its options. `onReading` reports progress in reading the data file, before the first event. */
 type RunParts = [signal: AbortSignal, datasets: OpenDatasets, onReading?: DataControls['onReading']];
 export type RunCommand<Options> = (options: Options, ...parts: RunParts) => AsyncIterable<RunEvent>;
 
 /**
- * What the program runs. A run ends with its `result` event; when `signal` aborts it stops at the next step boundary,
- * journalled, and throws Failure('cancelled') or ends without a result.
+ * The implementations of the commands. A run ends with its `result` event. When `signal` aborts, the run stops at the next step boundary
+ * with its progress journalled, and either throws Failure('cancelled') or ends without a result.
  */
 export type CommandTable = {
   readonly simulate: RunCommand<SimulateOptions>;

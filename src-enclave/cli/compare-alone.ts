@@ -1,4 +1,5 @@
-// cloister join --alone: what a hospital got from a study that is over, beside what it reaches with its own rows alone.
+// Implements `cloister join --alone`, which compares the model from a finished study with a local-only model trained on this hospital's
+// rows.
 
 import { rareFinding } from '../protocol/results/case-figures.ts';
 import { sayCases } from '../protocol/words/case-words.ts';
@@ -15,7 +16,7 @@ export function describeCompared({ together, alone, hiding }: Compared): string 
   const said = sayFinding(found, 'en', 'own');
   if (said === null) return 'There is no result to compare.';
   const own = accuracyOf(alone);
-  // What is said of the shared model first leaves the other out.
+  // Some findings describe only the federated model. In that case the local-only result is added as a separate sentence.
   const cases = rareFinding(alone);
   const reached = cases === null ? own && `${resultNumbers('en').rightOf(own)} right` : sayCases(cases, 'en');
   const beside = 'alone' in found || reached === null ? '' : ` Trained on these rows alone: ${reached}.`;
@@ -26,7 +27,10 @@ type Part = Pick<TakePartOptions, 'job' | 'permit' | 'study'> & {
   readonly show: TakePartOptions['onEvent'];
 };
 
-/** Connects to nobody. @throws Failure option-invalid before the study has ended, and as takePart. */
+/**
+ * Runs the comparison in the enclave process, without any network connection.
+ * @throws Failure option-invalid if the study has not ended, or any failure of `takePart`.
+ */
 export async function compareAlone({ job, permit, study, show }: Part, context: CliContext): Promise<Compared> {
   let compared: Compared | null = null;
   await takePart(

@@ -1,5 +1,5 @@
-// A command that reads records confines its own process first. What it keeps is the data folder, what its command line names, and
-// what it is to write. A relay keeps the network, and fewer files.
+// Confines a command's own process before it reads any records. The process keeps access to the data folder, the paths named on its command
+// line and the folders that it writes to. A relay keeps network access, but can reach fewer files.
 
 import { mkdirSync, mkdtempSync, rmdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -11,7 +11,10 @@ import { entriesOf, pathsNamedIn, textsIn } from '../confinement/places.ts';
 import { startAcceleratorRelay } from '../host/accelerator-host.ts';
 import type { CommandPlaces, RelayPlaces } from './cli-context.ts';
 
-/** The folders that it had to make, the deepest first. What cannot be made is told by the command, in its own words. */
+/**
+ * Creates a folder and returns all folders that had to be created, deepest first. Errors are ignored, because the command reports them
+ * later with its own message.
+ */
 function make(folder: string): readonly string[] {
   try {
     const first = mkdirSync(folder, { recursive: true, mode: 0o700 });
@@ -26,11 +29,14 @@ function removeIfEmpty(folder: string): void {
   try {
     rmdirSync(folder);
   } catch {
-    // It was used.
+    // The folder is not empty, so it stays.
   }
 }
 
-/** Makes the folders and a private temporary one, and removes at exit what stayed empty. Returns the rights that this needs. */
+/**
+ * Creates the folders and a private temporary folder. At exit, removes the temporary folder and any created folder that is still empty.
+ * Returns the access rights needed for this.
+ */
 function prepareFolders(folders: readonly string[]): Required<Pick<Places, 'own' | 'tidies'>> {
   const outer = tmpdir();
   const temporary = mkdtempSync(join(outer, 'cloister-'));
@@ -45,20 +51,24 @@ function prepareFolders(folders: readonly string[]): Required<Pick<Places, 'own'
 }
 
 export async function confineRelayCommand({ reads, own, made }: RelayPlaces): Promise<void> {
-  // They are not removed at exit: another relay may have a rule for the same folder by then.
+  // These folders are not removed at exit, because another relay may have an access rule for the same folder by then.
   for (const folder of made) make(resolve(folder));
   const prepared = prepareFolders([]);
   await confineRelay({ ...prepared, reads, own: [...prepared.own, ...made, ...own] });
 }
 
-/** @returns Where each accelerator of another computer is reached from now on. @throws Failure not-confined, accelerator-failed. */
+/**
+ * Confines the process of a command that reads records.
+ * @returns For each remote accelerator's address, the local socket through which it is reached from now on.
+ * @throws Failure not-confined, accelerator-failed.
+ */
 export async function confineCommand(dataRoot: string, places: CommandPlaces): Promise<ReadonlyMap<string, string>> {
   const remote = (places.accelerators ?? []).filter((address) => parseHostPort(address) !== null);
   const prepared = prepareFolders([dataRoot, ...(places.own ?? [])]);
   const relays = await Promise.all(remote.map(async (one) => [one, await startAcceleratorRelay(one)] as const));
   const named = textsIn(places.named);
   const passphrase = textsIn(process.env['CLOISTER_PASSPHRASE_FILE']);
-  // An adapter's folder stands in its run, whose options, plan and provenance are read too.
+  // An adapter's folder lies inside its run folder, from which the options, plan and provenance are also read.
   const beside = named.flatMap((path) =>
     ['options.json', 'plan.json', 'app-run.json', 'run-name'].map((name) => join(path, '..', name)),
   );

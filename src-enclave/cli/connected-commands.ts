@@ -6,10 +6,13 @@ import type { EvaluateOptions, SimulateOptions, TrainOptions } from '../protocol
 import type { OpenEngine } from '../runs/compute/run-engine.ts';
 import type { CommandTable } from './commands.ts';
 
-/** Local sockets that lead to accelerators of other computers, by the addresses of those. */
+/** Maps the address of each remote accelerator to the local socket that relays to it. */
 type Relayed = ReadonlyMap<string, string>;
 
-/** Engines of runs on this computer, with accelerators. @param ledger Folder of the audit log. */
+/**
+ * Returns the function that opens engines for runs on this computer, including engines that use accelerators.
+ * @param ledger The folder of the audit log.
+ */
 export async function localEngines(ledger: string, relayed: Relayed = new Map()): Promise<OpenEngine> {
   const { anyEngine } = await import('../runs/compute/shielded-engine.ts');
   const { startAccelerators } = await import('../host/accelerator-host.ts');
@@ -17,7 +20,10 @@ export async function localEngines(ledger: string, relayed: Relayed = new Map())
   return anyEngine({ start: startAccelerators, relayed, log: openAuditLog(ledger, () => Date.now()) });
 }
 
-/** Once for each computer and driver, before a run. Whoever chose what computes does not wait for it. */
+/**
+ * Probes integer arithmetic and the GPU before a run, once for each computer and driver. Skipped if the user has chosen the engine or the
+ * arithmetic.
+ */
 async function findWhatIsFast({
   engine,
   arithmetic,
@@ -31,7 +37,7 @@ async function findWhatIsFast({
   await probeGpu(storeRoot, threads);
 }
 
-/** That rows of a registered dataset were read, without their text. */
+/** Records in the audit log that rows of a registered dataset were shown. The entry does not contain their text. */
 async function logShown(ledger: string, { dataset, study }: EvaluateOptions, rows: number): Promise<void> {
   if (dataset === null || study === null) return;
   const { openAuditLog } = await import('../ledger/audit-log.ts');
@@ -46,14 +52,15 @@ async function logShown(ledger: string, { dataset, study }: EvaluateOptions, row
   });
 }
 
-/** @param ledger Folder of the audit log. */
+/** @param ledger The folder of the audit log. */
 export function connectedCommands(ledger: string, relayed?: Relayed): CommandTable {
   return {
     async *simulate(options, signal, datasets, onReading) {
       const { simulate } = await import('../simulation/simulate.ts');
       const { roundsOnProcesses } = await import('../simulation/process-rounds.ts');
       const openEngine = await localEngines(ledger, relayed);
-      // Node would write it when this process ends: at the first time, server and hospitals would each compile the same sources.
+      // Node writes its compile cache only at exit. Flush it now, or on the first run the server and every hospital process would each
+      // compile the same sources.
       flushCompileCache();
       await findWhatIsFast(options);
       keepYoungHeapSmall();

@@ -1,4 +1,4 @@
-// cloister consent: what a dataset may be used for, and the certificates of what was taken out again.
+// Implements `cloister consent`, which records and checks what a dataset may be used for, and handles withdrawals and their certificates.
 
 import { assertNever } from '../base/expect.ts';
 import { typedText } from '../data/readers/typed-text.ts';

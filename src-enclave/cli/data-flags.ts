@@ -1,4 +1,4 @@
-// Flags of the commands about datasets and records.
+// Defines the flags of the commands for datasets and records.
 
 import { output, passphraseFlag, type Flag, type FlagGroup } from './flags.ts';
 

@@ -1,4 +1,4 @@
-// Examples under the help of the commands about datasets and records.
+// Holds the examples shown in the help of the commands for datasets and records.
 
 export const importExamples = `
 Examples:

@@ -1,4 +1,4 @@
-// The commands about data: import, datasets, records, consent, the store.
+// Declares the data commands: `import`, `dataset`, `record`, `consent`, `vault` and `egress`.
 
 import { inSmallHeap } from '../base/small-heap.ts';
 import {

@@ -1,4 +1,5 @@
-// cloister dataset: what is registered on this computer. Counts and decisions; rows are never printed.
+// Implements `cloister dataset`, which lists, describes, verifies and removes the datasets registered on this computer. It prints counts
+// and decisions, never rows.
 
 import { assertNever } from '../base/expect.ts';
 import { coversVersion, duoTerms, type DatasetView } from '../protocol/datasets/dataset.ts';

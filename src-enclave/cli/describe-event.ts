@@ -1,4 +1,4 @@
-// The events that matter to a person, as one line each; null for those that only move the progress.
+// Formats the events of a run as human-readable text. Events that need no line of their own, such as progress updates, give null.
 
 import { assertNever } from '../base/expect.ts';
 import { adapterWithTargets } from '../report/adapter-name.ts';

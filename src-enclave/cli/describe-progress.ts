@@ -1,4 +1,4 @@
-// Rate, time left and loss of a setting in words, shared by plain lines and bars.
+// Formats the progress, speed, remaining time and loss of a training setting. Both the plain output and the progress bars use it.
 
 import { toldLoss } from '../protocol/dp/dp-plan.ts';
 import { formatCount, formatDuration, formatScore, formatWholePercent } from '../report/format.ts';

@@ -1,4 +1,4 @@
-// The terms of a study on the terminal: what a person reads before they approve.
+// Formats a study's terms for the terminal, where the user reads them before approving.
 
 import type { InvitationBody, StudyTerms } from '../protocol/study/study.ts';
 import { termRows } from '../protocol/study/term-rows.ts';

@@ -1,5 +1,5 @@
-// cloister doctor: the check-up of this computer, for the person who has to get Cloister through a hospital's network. The
-// checks and their words are in host/checkup; here they are printed, and become an exit code.
+// Implements `cloister doctor`, which diagnoses this computer for the person who has to get Cloister working in a hospital's network. The
+// checks and their messages are in host/checkup; this file prints them and derives the exit code.
 
 import { resolve } from 'node:path';
 import { z } from 'zod';
@@ -19,7 +19,10 @@ const flagsSchema = z.object({
   state: z.string().trim().min(1, '--state must be a folder').optional(),
 });
 
-/** Loaded only here: it is the heaviest part, and a computer on which it does not load must still get the other lines. */
+/**
+ * Runs the engine's self-test. The engine is imported lazily, because it is the heaviest part and the other checks must still be reported
+ * if it fails to load.
+ */
 async function testEngine() {
   const [{ agreesWithReference, noWeights }, { createExecutor, plainComputing }] = await Promise.all([
     import('../engine/self-test.ts'),
@@ -56,7 +59,7 @@ const words: Readonly<Record<CheckState, string>> = {
 const stateWidth = 13;
 const narrowest = 60;
 
-/** Words in lines under each other. */
+/** Wraps text at spaces into lines of the given width. */
 function wrapped(text: string, width: number): readonly string[] {
   const lines = [''];
   for (const word of text.split(' ')) {
@@ -68,7 +71,7 @@ function wrapped(text: string, width: number): readonly string[] {
 }
 
 function describe(checks: readonly Check[], { isTTY, columns }: OutputStream): readonly string[] {
-  // A file or a pipe has no width.
+  // Output to a file or a pipe is not wrapped.
   const width = isTTY === true && columns !== undefined ? Math.max(narrowest, Math.min(columns, 110)) : Infinity;
   const row = (first: string, text: string): readonly string[] =>
     wrapped(text, width - stateWidth).map((line, index) => (index === 0 ? first : '').padEnd(stateWidth) + line);

@@ -1,4 +1,4 @@
-// `--from ADAPTER`: model and shape of the adapter are its own where a person names no other.
+// Handles `--from ADAPTER`: the model and the adapter's shape default to those of that adapter, unless the user gives other values.
 
 import type { GivenFlags } from './asked.ts';
 import { optionalText } from './given-flags.ts';

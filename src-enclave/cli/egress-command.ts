@@ -1,4 +1,4 @@
-// cloister egress: what left this computer, from its audit log. Reads only.
+// Implements `cloister egress`, which reports from the audit log what has left this computer. It changes nothing.
 
 import { dataFolders } from '../base/data-root.ts';
 import { egressOf } from '../ledger/egress.ts';
@@ -16,7 +16,10 @@ export async function runEgressCommand({ context, print }: Asked): Promise<ExitC
   return mismatches === 0 ? exitCodes.ok : exitCodes.evidenceBad;
 }
 
-/** @param hasStates Of a model that is cut: what it made of texts here was sent. */
+/**
+ * Describes how much data was sent, and whether it included anything equivalent to records.
+ * @param hasStates True if hidden states of this hospital's texts were sent, as in a split study.
+ */
 export function describeLeft(bytes: number, sealing: string, hasStates: boolean): string {
   const records = hasStates
     ? '. Hidden states of texts are among them, which are worth what records are: nearly every word can be recovered.'

@@ -1,4 +1,4 @@
-// How `serve` and `join` are told where evidence of their machine comes from.
+// Reads the flags that tell `serve` and `join` where to get attestation evidence for their machine.
 
 import { Failure } from '../base/failure.ts';
 import { encodeEvidence } from '../channel/evidence-message.ts';
@@ -15,7 +15,11 @@ export const providerOptionsOf = (given: GivenFlags): ProviderOptions => ({
   nsmHelper: optionalText(given, 'nsmHelper'),
 });
 
-/** What the relay of a hospital answers for its machine with. @throws Failure machine-refused, option-invalid. */
+/**
+ * Returns the option with which a hospital's relay produces attestation evidence for its machine. The result is empty if the study does not
+ * attest hospitals.
+ * @throws Failure machine-refused, option-invalid.
+ */
 export async function hospitalEvidence(
   { attestsHospitals }: StudyTerms,
   given: GivenFlags,

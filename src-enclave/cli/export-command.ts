@@ -1,4 +1,5 @@
-// cloister export: a trained model in a format of other programs. What cannot be written in the audit log is not exported.
+// Implements `cloister export`, which writes a trained model in a format that other programs can load. The export fails if it cannot be
+// recorded in the audit log.
 
 import { basename } from 'node:path';
 import { Failure } from '../base/failure.ts';
@@ -12,7 +13,7 @@ import { watchInterrupts } from './interrupts.ts';
 import { localRecords } from './local-records.ts';
 import { createTransferPresenter } from './transfer-presenter.ts';
 
-/** @throws Failure option-invalid, those of exporting, and those of the audit log. */
+/** @throws Failure option-invalid, or any failure of the export or of the audit log. */
 export async function runExport(adapter: string | null, asked: Asked): Promise<void> {
   const { given, isJson, context, print } = asked;
   const model = optionalText(given, 'model');

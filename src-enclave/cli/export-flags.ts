@@ -1,4 +1,4 @@
-// The flags of `cloister export`, and its examples.
+// Defines the flags and help examples of `cloister export`.
 
 import { type FlagGroup, jsonFlag, passphraseFlag } from './flags.ts';
 

@@ -1,10 +1,10 @@
-// Flags as data: what help prints. Those of the commands that train or use a model derive from the table of options.
+// Defines flags as data, from which the help is printed. The flags of commands that train or use a model are derived from the option table.
 
 import { commandOptions, registeredHeading } from '../protocol/options/commands.ts';
 import { flagOf, type Option, type OptionGroups, type Options } from '../protocol/options/option.ts';
 import { adapterOptions, computeOptions, trainingOptions } from '../protocol/options/table.ts';
 
-/** A flag as it is typed, what it is for, and its default as help prints it. */
+/** A flag's syntax, its description, and its default as the help shows it. */
 export type Flag = readonly [flags: string, description: string, otherwise?: string];
 export type FlagGroup = readonly [heading: string, ...flags: readonly Flag[]];
 
@@ -25,7 +25,7 @@ export const flagsOf = (options: Options): readonly Flag[] => Object.entries(opt
 export const jsonFlag: Flag = ['--json', 'one JSON object a line, the last the result or error'];
 export const output: FlagGroup = ['Output:', jsonFlag];
 
-/** Help shows groups of one heading as one. */
+/** Converts option groups to flag groups. The help merges groups that have the same heading. */
 const groupsOf = (groups: OptionGroups): readonly FlagGroup[] => [
   ...Object.entries(groups).map(([heading, options]): FlagGroup => [heading, ...flagsOf(options)]),
   ...(registeredHeading in groups ? [[registeredHeading, passphraseFlag] as const] : []),
@@ -49,7 +49,7 @@ export const arithmeticFlag = flagFor('arithmetic', computeOptions.arithmetic);
 
 export const padFlag: Flag = ['--pad <dir>', 'this side of the pad book, where the study asks for one'];
 export const officeKeyFlag: Flag = ['--office-key <hex>', 'key that must have signed the invitation'];
-/** Of a study that this computer has joined. */
+/** The flags that give access to a study that this computer has joined. */
 export const joinedFlags: readonly Flag[] = [
   ['--state <dir>', 'the folder that join used', 'studies in CLOISTER_HOME'],
   padFlag,

@@ -1,4 +1,5 @@
-// What a study on Flower is told instead of a server's policy: the app that its server runs, and who signs its certificate.
+// Reads the flags that a study on Flower takes instead of an attestation policy: the app that its server runs, and the certificate
+// authority that signs the server's TLS certificate.
 
 import { sha256Hex } from '../base/digest.ts';
 import { Failure } from '../base/failure.ts';
@@ -11,7 +12,7 @@ function fileOf(given: GivenFlags, name: string): Buffer {
   return readOr(path, `--${name} names a file that cannot be read: ${path}.`);
 }
 
-/** The app by its bundle, as `flwr build` makes it. */
+/** Identifies the Flower app by the SHA-256 hash of its bundle, as built by `flwr build`. */
 export function flowerFlag(given: GivenFlags): Pick<StudyTerms, 'flower'> {
   if (given['flower'] === undefined) return {};
   const bundle = fileOf(given, 'flower');

@@ -1,5 +1,5 @@
-// cloister flower-steps: started by the Flower app of a study in steps. One line of JSON comes in with what nodes have answered, and one
-// goes out with what they are sent.
+// Implements `cloister flower-steps`, which the Flower app starts for a study with synchronous training. For each input line of JSON with
+// the nodes' responses, it writes one line with the messages to send to them.
 
 import { existsSync } from 'node:fs';
 import { copyFile, mkdir, readFile } from 'node:fs/promises';
@@ -48,7 +48,7 @@ async function saveRound(study: string, folder: string, { adapter, words, decisi
   await writeFileAtomically(join(folder, sidecarFile), `${JSON.stringify(described, null, 2)}\n`);
 }
 
-/** Until its input ends. @throws Failure. */
+/** Coordinates the study until standard input ends. @throws Failure. */
 export async function flowerSteps(study: string, out: string, { context }: Asked): Promise<void> {
   const terms = readTerms(readNamedFile(join(study, studyFiles.terms), 'in the folder flower of a study in steps'));
   const initialAdapter = floatTensors(readSafetensorsFile(join(study, adapterFile)));

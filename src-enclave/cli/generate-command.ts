@@ -1,4 +1,4 @@
-// cloister generate: prints an answer while it is written.
+// Implements `cloister generate`, which prints a model's response while it is being generated.
 
 import { generateSchema } from '../protocol/options/run-options.ts';
 import { isAbort } from '../base/failure.ts';

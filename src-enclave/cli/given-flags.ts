@@ -1,4 +1,4 @@
-// Single flags as a person gave them, for commands whose options have no schema.
+// Reads and validates individual flags, for commands whose options have no schema.
 
 import { readFileSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
@@ -9,23 +9,23 @@ import { formatCount } from '../report/format.ts';
 import type { GivenFlags } from './asked.ts';
 import { flagOf } from '../protocol/options/option.ts';
 
-/** Null when it was not given, or is empty. */
+/** Returns the flag's value, or null if the flag is missing or empty. */
 export function optionalText(given: GivenFlags, name: string): string | null {
   const value = given[name];
   return typeof value === 'string' && value.trim() !== '' ? value : null;
 }
 
-/** @throws Failure option-invalid when it was not given, or is empty. */
+/** @throws Failure option-invalid if the flag is missing or empty. */
 export function neededText(given: GivenFlags, name: string): string {
   const value = optionalText(given, name);
   if (value !== null) return value;
   throw new Failure('option-invalid', `${flagOf(name)} is needed.`);
 }
 
-/** Of a flag that takes several values. */
+/** Returns the values of a flag that takes several, or an empty list if the flag is missing. */
 export const textList = (given: GivenFlags, name: string): readonly string[] => [given[name] ?? []].flat().map(String);
 
-/** Null when it was not given. @throws Failure option-invalid. */
+/** Parses a whole number from 1 to `most`. Returns null if the flag is missing. @throws Failure option-invalid. */
 export function wholeNumber(given: GivenFlags, name: string, most = Number.MAX_SAFE_INTEGER): number | null {
   const text = optionalText(given, name);
   if (text === null) return null;
@@ -34,7 +34,7 @@ export function wholeNumber(given: GivenFlags, name: string, most = Number.MAX_S
   throw new Failure('option-invalid', `${flagOf(name)} must be a whole number from 1 to ${formatCount(most)}.`);
 }
 
-/** @throws Failure option-invalid when it is no `host:port`. */
+/** @throws Failure option-invalid if the value is neither `host:port` nor a local socket. */
 export function neededAddress(given: GivenFlags, name: string): HostPort {
   const text = neededText(given, name);
   const address = isLocalSocket(text) ? { host: text, port: 0 } : parseHostPort(text);
@@ -42,7 +42,7 @@ export function neededAddress(given: GivenFlags, name: string): HostPort {
   throw new Failure('option-invalid', `${flagOf(name)} must be HOST:PORT, such as 0.0.0.0:7443.`);
 }
 
-/** A file that a person named. @throws Failure option-invalid where it is not there. */
+/** Reads a file that the user named. @throws Failure option-invalid if it does not exist. */
 export async function readGiven(path: string, what = 'file'): Promise<Buffer> {
   return await readFile(path).catch((error: unknown) => {
     if (hasCode(error, 'ENOENT', 'ENOTDIR', 'EISDIR'))
@@ -51,12 +51,12 @@ export async function readGiven(path: string, what = 'file'): Promise<Buffer> {
   });
 }
 
-/** The same, or standard input for `-`. @throws Failure option-invalid. */
+/** Reads a file that the user named, or standard input if the path is `-`. @throws Failure option-invalid. */
 export async function readGivenOrInput(path: string, what = 'file'): Promise<Buffer> {
   return path === '-' ? await buffer(process.stdin) : await readGiven(path, what);
 }
 
-/** The same with a sentence of its own, whatever is wrong with the file. @throws Failure. */
+/** Reads a file synchronously. @throws Failure with `code` and the message `sentence`, whatever went wrong. */
 export function readOr(path: string, sentence: string, code: FailureCode = 'option-invalid'): Buffer {
   return orFail(code, sentence, () => readFileSync(path));
 }

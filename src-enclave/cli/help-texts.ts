@@ -1,4 +1,4 @@
-// The prose of --help: examples for each command and the notes of the program. Plain text only.
+// Holds the prose of `--help`: the examples for each command and the general notes. It contains only plain text.
 
 export const programNotes = `
 Examples:

@@ -1,4 +1,4 @@
-// The commands around the measured image, and the flags of a machine that proves itself.
+// Declares the commands for the measured server image (`policy` and `tpm-key`), and the flags that describe an attested machine.
 
 import { output, type Flag } from './flags.ts';
 import type { CommandText } from './program-parts.ts';

@@ -1,5 +1,5 @@
-// cloister import: the steps of protocol/datasets/import-steps.ts, answered from a file or on the terminal. Whatever ends it keeps what
-// was answered.
+// Implements `cloister import`, which goes through the steps in protocol/datasets/import-steps.ts with answers from a file or from the
+// terminal. An interrupted import keeps the answers given so far.
 
 import { resolve } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
@@ -46,7 +46,8 @@ export async function runImport(
   const isListing = given['list'] === true;
   if ([source, resumed, cancelled, isListing ? 'list' : null].filter((way) => way !== null).length !== 1)
     throw new Failure('option-invalid', 'Name one source, or give --resume ID, --cancel ID or --list.');
-  // Which file is read stands in the stored data, or may be typed later.
+  // The paths to read are not known yet if they are in the stored data (`--resume`) or may be typed at a prompt. In those cases every file
+  // stays readable.
   const isOpen = resumed !== null || (answers === null && given['printAnswers'] !== true);
   if (cancelled === null && !isListing)
     await context.confine?.({ named: [source, given, answers], reads: isOpen ? ['/'] : [] });
@@ -126,7 +127,7 @@ export async function runImport(
   }
 }
 
-/** With what --labels and --model-labelled say of the columns. */
+/** Applies `--labels` and `--model-labelled` to the import's answers. */
 function withFlags(answers: ImportAnswers, given: GivenFlags): ImportAnswers {
   const [{ fields, split }, labels] = [answers, optionalText(given, 'labels')];
   if (fields === undefined) return answers;
@@ -141,13 +142,13 @@ function withFlags(answers: ImportAnswers, given: GivenFlags): ImportAnswers {
   };
 }
 
-/** Loads the engines: only where a model is chosen. */
+/** Returns identifier detectors that are imported on first use, because they load the engines. */
 function detectorsHere(context: CliContext): Detectors {
   const load = async (): Promise<Detectors> => (await import('../runs/word-detectors.ts')).wordDetectors(context);
   return { list: async () => await (await load()).list(), open: async (model) => await (await load()).open(model) };
 }
 
-/** Loads the engines: only where a trial is made. */
+/** Returns the function that does a test run. Its code is imported on first use, because it loads the engines. */
 function trialHere(context: CliContext): TryTraining {
   return async (sample, signal) => {
     const { trainingProbe } = await import('../runs/compute/probe-training.ts');
@@ -168,7 +169,7 @@ async function onTerminal(
   return await answerOnTerminal(begun, session, asking);
 }
 
-/** Null when a step is open. */
+/** Applies the answers from an answers file. Returns null if a step is still unresolved. */
 async function fromFile(
   begun: ImportView,
   answers: ImportAnswers,
@@ -183,7 +184,7 @@ async function fromFile(
         view = await imports.answer(view.id, step, answers[step], session.signal);
     view = await imports.work(view.id, session);
   } catch (error) {
-    // What is wrong with an answers file is put right in the file: nothing is left behind but what a person stopped.
+    // The user corrects a faulty answers file and starts again, so a new import is discarded unless it was interrupted.
     if (isNew && !session.signal.aborted) await imports.cancel(view.id);
     throw error;
   }
@@ -212,7 +213,9 @@ function describeOpen({ id, fileName, state, step }: ImportView): string {
   return `${id}  ${fileName}  ${state === 'ready-to-sign' ? 'ready to sign' : `open: ${step}`}`;
 }
 
-/** What only a person can answer: as it is printed, the import refuses it by name. */
+/**
+ * Placeholders for the steps that only a person can answer. If the sign-off is left as printed, the import rejects it and names the field.
+ */
 const toFillIn = {
   permission: { when: 'later' },
   'sign-off': { name: '', statements: { noOtherIdentifiers: false, mayWithdraw: false }, secondName: null },
@@ -236,7 +239,7 @@ async function answersOf(given: GivenFlags): Promise<ImportAnswers | null> {
   throw new Failure('option-invalid', `The answers are wrong: ${describeIssues(parsed.error)}.`);
 }
 
-/** All of them, so that the file is put right once. */
+/** Describes up to five problems at once, so that the user can correct the file in one go. */
 function describeIssues({ issues }: z.ZodError): string {
   const described = issues.map((issue) => {
     const where = issue.path.join('.');

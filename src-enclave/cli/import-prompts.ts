@@ -1,5 +1,5 @@
-// The import on a terminal: each step as questions, with what Cloister would answer filled in. A step that is not right is asked
-// again; Ctrl-C leaves with everything kept.
+// Runs an import interactively on the terminal, asking each step's questions with Cloister's suggestions as defaults. A step with an
+// invalid answer is asked again. Ctrl-C exits and keeps all answers.
 
 import { resolve } from 'node:path';
 import { duoTerms } from '../protocol/datasets/dataset.ts';
@@ -17,7 +17,7 @@ import { taskSchema } from '../protocol/results/run-events.ts';
 import type { ImportSession } from './import-session.ts';
 import { prompts } from '../protocol/words/en/prompts.ts';
 
-/** Until all is answered and right. @throws Failure cancelled. */
+/** Asks until every step has a valid answer. @throws Failure cancelled. */
 export async function answerOnTerminal(
   begun: ImportView,
   session: ImportSession,
@@ -56,7 +56,7 @@ export async function answerOnTerminal(
   return view;
 }
 
-/** Answers typed by hand differ in case; whether they are the same is for a person to say. */
+/** Hand-typed labels often differ only in case. Asks the user whether such labels are the same. */
 async function askSpelling(view: ImportView, session: ImportSession, prompter: Prompter): Promise<ImportView> {
   const alike = view.problems.find(({ code }) => code === 'answers-alike');
   if (alike === undefined || view.answers.minimise?.ignoreCase !== undefined) return view;
@@ -69,7 +69,9 @@ async function askSpelling(view: ImportView, session: ImportSession, prompter: P
   return await imports.work(view.id, session);
 }
 
-/** What training takes is worth knowing, and no reason to stop. */
+/**
+ * Adds an estimate of the training cost. The estimate is only informative, so a failure is shown as a note and does not stop the import.
+ */
 async function withEstimate(view: ImportView, { data, say, signal, tryTraining }: ImportSession): Promise<ImportView> {
   say(['Trying a few steps of training on these rows, to tell how long it takes…']);
   try {
@@ -210,7 +212,7 @@ async function askIdentifiers(view: ImportView, session: ImportSession, prompter
   const { id, answers, facts } = view;
   const before = answers.identifiers ?? importAnswerSchemas.identifiers.parse({});
   const model = await askModel(before.model, session, prompter);
-  // Another model finds other things: they are looked for first.
+  // A different model finds different identifiers, so the scan must run again before any decision is asked for.
   if (model !== before.model) return { ...before, model };
   const decisions: Record<string, string> = {};
   for (const entry of facts.reading?.identifiers ?? []) {
@@ -243,7 +245,7 @@ async function askIdentifiers(view: ImportView, session: ImportSession, prompter
   return { sitePatterns: before.sitePatterns, decisions, findings, sample, model, override };
 }
 
-/** Only where there is a model that labels words. */
+/** Asks whether a model should also look for identifiers. Skipped if no token-classification model is available. */
 async function askModel(
   before: string | null,
   { detectors }: ImportSession,

@@ -1,5 +1,5 @@
-// What a steward looks at on the terminal: findings of the identifiers check, one by one, each in a few words around it, and masked
-// texts of a random sample. The words are shown and kept nowhere.
+// Lets a steward review de-identification on the terminal: each finding of the identifiers check with a few words of context, and a random
+// sample of redacted texts. The text is only displayed and is not stored.
 
 import type { ImportAnswer } from '../protocol/datasets/import-steps.ts';
 import type { FindingsPage, ImportView } from '../protocol/datasets/import-view.ts';
@@ -14,7 +14,7 @@ type Finding = FindingsPage['findings'][number];
 
 const atOnce = 20;
 
-/** Until the steward has seen enough: what is decided for single findings, with what was before. */
+/** Shows findings one by one until the steward stops. Returns the decisions on individual findings, including earlier ones. */
 export async function reviewFindings(
   { id, classes, decided }: { readonly id: string; readonly classes: readonly string[]; readonly decided: Singly },
   { data, say, signal }: ImportSession,
@@ -65,7 +65,7 @@ async function* findingsOf(
 
 type ReadSample = NonNullable<ImportAnswer<'identifiers'>['sample']>;
 
-/** Masked texts of a random sample, one after the other, until the steward has read enough. What is left in one is typed. */
+/** Shows a random sample of redacted texts, one at a time, until the steward stops. The steward types in any identifier that was missed. */
 export async function readSample(
   view: ImportView,
   { data, say, signal }: ImportSession,
@@ -94,7 +94,7 @@ export async function readSample(
       if (id === null) say(['That is not in this text. Type it as it is written.']);
       else left.push(id);
     }
-    // A row may have two texts.
+    // A row may have two texts, and counts as read only after the last one.
     if (texts[index + 1]?.number !== text.number) read = text.number + 1;
   }
   return { of: sample.of, read, left };

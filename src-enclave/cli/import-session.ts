@@ -1,4 +1,4 @@
-// What the steps of an import on the terminal work with.
+// Defines the state and services shared by the steps of an import on the terminal.
 
 import type { ImportAnswers } from '../protocol/datasets/import-steps.ts';
 import type { ImportProgress } from '../protocol/datasets/import-view.ts';
@@ -8,7 +8,7 @@ import type { Detectors } from '../runs/word-detectors.ts';
 
 export type ImportSession = {
   readonly data: HospitalData;
-  /** Answers with what flags say. */
+  /** Applies the command-line flags to a set of answers. */
   readonly flagged: (answers: ImportAnswers) => ImportAnswers;
   readonly say: (lines: readonly string[]) => void;
   readonly signal: AbortSignal;

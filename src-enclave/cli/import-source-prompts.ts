@@ -1,4 +1,4 @@
-// What the terminal asks about how a source is read: its letters and columns, and what a workbook hides.
+// Asks on the terminal how a source should be read: its encoding, its delimiter, and a workbook's hidden sheets and rows.
 
 import { Failure } from '../base/failure.ts';
 import { hasHiddenRows } from '../protocol/datasets/import-steps.ts';
@@ -8,7 +8,9 @@ import { describeFirstRows, describeSource } from './import-words.ts';
 import type { Prompter } from './prompter.ts';
 import type { ImportSession } from './import-session.ts';
 
-/** Three rows, before anything else is asked: wrong letters or columns are seen there, and read otherwise. */
+/**
+ * Shows the first three rows before the import's steps begin, so that the user can spot and correct a wrong encoding, delimiter or sheet.
+ */
 export async function checkSource(begun: ImportView, session: ImportSession, prompter: Prompter): Promise<ImportView> {
   const { imports } = session.data;
   let view = await askHiddenSheets(begun, session, prompter);
@@ -35,7 +37,7 @@ export async function checkSource(begun: ImportView, session: ImportSession, pro
       view = await imports.answer(view.id, 'source', { ...view.answers.source, ...changed }, session.signal);
       session.say(describeSource(view));
     } catch (error) {
-      // The source cannot be read so: it is asked again.
+      // The source cannot be read with this setting, so show the error and ask again.
       if (!(error instanceof Failure) || error.code === 'cancelled') throw error;
       session.say([error.message]);
     }
@@ -52,7 +54,7 @@ async function askHiddenSheets(view: ImportView, session: ImportSession, prompte
   return await session.data.imports.answer(view.id, 'source', { ...view.answers.source, sheet }, session.signal);
 }
 
-/** Once, as soon as there are known to be some: at the beginning of the sheet, or when all of it is read. */
+/** Asks once what to do with hidden rows, as soon as any are found: either at the start of the sheet or after all of it has been read. */
 export async function askHiddenRows(view: ImportView, session: ImportSession, prompter: Prompter): Promise<ImportView> {
   if (!hasHiddenRows(view.facts) || view.answers.source?.hiddenRows !== undefined) return view;
   const hiddenRows = await prompter.select(

@@ -1,4 +1,4 @@
-// What the terminal says of an import: its problems, its facts, its decisions, in plain sentences.
+// Formats an import's problems, statistics and decisions as sentences for the terminal.
 
 import { trainingCostOf, type SplitFacts } from '../protocol/datasets/import-facts.ts';
 import type { ImportProblem } from '../protocol/datasets/import-steps.ts';
@@ -6,7 +6,7 @@ import type { FirstRows, ImportView } from '../protocol/datasets/import-view.ts'
 import { formatBytes, formatCount, formatDuration, formatWholePercent } from '../report/format.ts';
 import { wordsFor } from '../protocol/words/sentence.ts';
 
-/** What a terminal adds: how it is put right without the app's screens. */
+/** Hints that the terminal adds to a problem, explaining how to fix it from the command line. */
 const hints: Partial<Record<ImportProblem['code'], string>> = {
   'no-answer': 'Where there is none, name labels to give in the app: --labels yes,no.',
   'too-many-answers': 'That is the task generation.',
@@ -50,7 +50,7 @@ export function describeSource({ facts }: ImportView): readonly string[] {
   ];
 }
 
-/** One below the other: texts are too long for a table. */
+/** Lists the cells of the first rows one below the other, because texts are too long for a table. */
 export function describeFirstRows({ columns, rows }: FirstRows): readonly string[] {
   return [
     'The first rows, identifiers masked:',

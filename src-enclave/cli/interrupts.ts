@@ -1,4 +1,4 @@
-// Ctrl-C: the first stops the work cleanly through an AbortSignal, the second ends the process at once.
+// Handles Ctrl-C. The first interrupt stops the work cleanly through an AbortSignal, and the second ends the process immediately.
 
 import { Failure } from '../base/failure.ts';
 import type { CliContext } from './cli-context.ts';

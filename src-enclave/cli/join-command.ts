@@ -1,5 +1,5 @@
-// cloister join: a hospital takes part in a study. This process is the relay: it owns the socket and sees sealed messages; the
-// enclave process that it starts reads the data. The terms are approved by their hash before anything is read.
+// Implements `cloister join`, with which a hospital takes part in a study. This process is the relay: it owns the socket and sees encrypted
+// messages, while the enclave process that it starts reads the data. The user approves the terms by their hash before any data is read.
 
 import { readFileSync } from 'node:fs';
 import { join as joinPath } from 'node:path';
@@ -48,20 +48,23 @@ const placeFlags = [
 ] as const;
 const defaultReattestMinutes = 30;
 
-/** `gpu` is the first that computes right here. @throws Failure engine-failed. */
+/**
+ * Resolves `--engine` to a concrete engine. `gpu` means the first GPU engine that computes correctly on this computer.
+ * @throws Failure engine-failed.
+ */
 async function engineNamed({ engine, storeRoot }: TrainOptions): Promise<HospitalJob['engine']> {
   const { resolveComputing } = await import('../engine/choose-engine.ts');
   return (await resolveComputing({ engine, storeRoot, arithmetic: 'float32' })).engine;
 }
 
-/** How often the server must prove itself again. @throws Failure option-invalid. */
+/** Returns the interval at which the server must pass attestation again. @throws Failure option-invalid. */
 function reattestMs(given: GivenFlags): number {
   const minutes = Number(given['reattest'] ?? defaultReattestMinutes);
   if (minutes > 0 && minutes <= 1440) return minutes * 60_000;
   throw new Failure('option-invalid', '--reattest must be 0.1 to 1440 minutes.');
 }
 
-/** @throws Failure not-approved unless a person agrees to exactly these terms. */
+/** @throws Failure not-approved unless the user agrees to exactly these terms. */
 async function approve(checked: CheckedInvitation, folder: string, asked: Asked): Promise<string> {
   const { given, say } = asked;
   const { invitation, officeKey, termsHash } = checked;
@@ -89,10 +92,15 @@ async function approve(checked: CheckedInvitation, folder: string, asked: Asked)
   );
 }
 
-/** What an earlier start of the same command said of its own connections is no news. */
+/**
+ * Events about the current state of the connection. They are not shown when they are replayed from an earlier invocation of the command.
+ */
 const ofTheMoment: ReadonlySet<HospitalEvent['kind']> = new Set(['connecting', 'offline', 'status', 'verified']);
 
-/** @param isSplit The server trains on what hospitals sent once. */
+/**
+ * Formats a hospital's event as one line, or returns null if it is not shown.
+ * @param isSplit True in a split study, where the server trains on hidden states that the hospitals sent once.
+ */
 export function describeHospitalEvent(event: HospitalEvent, isSplit = false): string | null {
   switch (event.kind) {
     case 'connecting':
@@ -133,7 +141,7 @@ export function describeHospitalEvent(event: HospitalEvent, isSplit = false): st
     case 'counts-sent':
       return event.isMasked ? 'Sent counts, under masks.' : 'Sent the counts of this hospital, by its name.';
     case 'refused':
-      // The error that ends the command says why.
+      // The error that ends the command gives the reason.
       return null;
     case 'warning':
       return `warning: ${event.message}`;
@@ -155,7 +163,7 @@ export function describeHospitalEvent(event: HospitalEvent, isSplit = false): st
 const describePasses = (passes: number): string =>
   `${Number(passes.toFixed(1))} ${passes.toFixed(1) === '1.0' ? 'pass' : 'passes'} over its rows`;
 
-/** Where a hospital keeps its part in a study. Another one of the same title has a folder of its own. */
+/** Returns the folder in which a hospital keeps its state for a study. A different study with the same title gets its own folder. */
 function stateFolder(
   given: GivenFlags,
   { invitation: { terms, hospital }, termsHash }: Pick<CheckedInvitation, 'invitation' | 'termsHash'>,
@@ -166,7 +174,7 @@ function stateFolder(
   return optionalText(given, 'state') ?? own;
 }
 
-/** Of the study whose state is there; null where there is none that can be read. */
+/** Returns the terms hash of the study stored in the folder, or null if there is no readable study. */
 function termsOfFolder(folder: string): string | null {
   try {
     return z.object({ termsHash: z.string() }).parse(JSON.parse(readFileSync(joinPath(folder, 'study.json'), 'utf8')))
@@ -183,7 +191,7 @@ function movedServer(given: GivenFlags): string | null {
   throw new Failure('option-invalid', '--server must be an address such as wss://study.example.org:7443.');
 }
 
-/** Labels of the study by those of the file. @throws Failure option-invalid. */
+/** Parses `--map` into a mapping from the file's labels to the study's labels. @throws Failure option-invalid. */
 function labelMap(given: GivenFlags, labels: readonly string[]): Record<string, string> {
   const pairs = (optionalText(given, 'map') ?? '').split(',').filter((pair) => pair.trim() !== '');
   return Object.fromEntries(
@@ -198,7 +206,10 @@ function labelMap(given: GivenFlags, labels: readonly string[]): Record<string, 
   );
 }
 
-/** What connects to a study, by the invitation of this hospital. @throws Failure invitation-invalid, option-invalid. */
+/**
+ * Reads this hospital's invitation and returns the study's terms and the settings for connecting to it.
+ * @throws Failure invitation-invalid, option-invalid.
+ */
 export function joinedStudy(file: string, given: GivenFlags, context: Pick<CliContext, 'dataRoot'>) {
   const unreadable = `${file} cannot be read. Give the invitation file that you were sent.`;
   const text = readOr(file, unreadable, 'invitation-invalid');

@@ -1,4 +1,5 @@
-// cloister join --dataset: under which study of the records, and --sign, which carries a consent over to the terms of the invitation.
+// Supports `cloister join --dataset`. It finds the study record that matches the invitation and, with `--sign`, carries an existing consent
+// over to the invitation's terms.
 
 import { Failure } from '../base/failure.ts';
 import {
@@ -40,7 +41,7 @@ export async function studyToJoin(
     return id;
   const approval = data.records.get(requirePermission(question, data).approval, 'approval');
   const study = data.records.get(id, 'study');
-  // The same command is given again after a stop: that must not undo a withdrawal.
+  // Users repeat the same command after a stop, and that must not undo a withdrawal.
   if (consentsForTerms(joining, study).some(({ withdrawnAtMs }) => withdrawnAtMs !== null))
     throw new Failure(
       'not-permitted',

@@ -1,4 +1,5 @@
-// A hospital approves the software of a study's server with the terms, and again whenever the office accepts other software.
+// Handles a hospital's approval of the software on a study's server. The hospital approves it with the terms, and again whenever the study
+// office accepts different software.
 
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
@@ -12,13 +13,16 @@ import type { Asked } from './asked.ts';
 import { optionalText } from './given-flags.ts';
 import { typesHash } from './types-hash.ts';
 
-/** Beside the terms. */
+/** Returns the line about the server's software that is shown with the terms. */
 export async function describeSoftware(folder: string, checked: CheckedInvitation): Promise<readonly string[]> {
   const software = await softwareOfStudy(folder, checked);
   return software === null ? [] : [`Software  ${saySoftware(software, 'en')}`];
 }
 
-/** Once the terms are approved. @throws Failure software-not-approved. */
+/**
+ * Records the approval of the server's software, asking the user if the software has changed. Call it after the terms are approved.
+ * @throws Failure software-not-approved.
+ */
 export async function agreeToSoftware(folder: string, checked: CheckedInvitation, asked: Asked): Promise<void> {
   const software = await softwareOfStudy(folder, checked);
   if (software === null) return;

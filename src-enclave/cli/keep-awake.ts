@@ -1,10 +1,10 @@
-// A command that others wait for keeps Windows from falling asleep by itself; the screen may go dark. Elsewhere the system
-// has a command to put in front (docs/platforms.md).
+// Keeps Windows from going to sleep during a command that other parties wait for; the screen may still turn off. Other systems have a
+// wrapper command for this (docs/platforms.md).
 
 /** ES_CONTINUOUS | ES_SYSTEM_REQUIRED of SetThreadExecutionState (winbase.h). */
 const untilFurtherNotice = 0x80_00_00_01;
 
-/** Until this process ends. */
+/** Prevents automatic sleep until this process ends. Does nothing except on Windows. */
 export async function keepAwake(): Promise<void> {
   if (process.platform !== 'win32') return;
   const { load } = await import('koffi');

@@ -1,4 +1,4 @@
-// The audit log and the withdrawal certificates of this computer, for a command that passes a model on or continues one.
+// Provides this computer's audit log and withdrawal certificates to commands that pass a model on or continue training one.
 
 import { dataFolders } from '../base/data-root.ts';
 import { Failure } from '../base/failure.ts';

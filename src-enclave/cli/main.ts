@@ -1,5 +1,5 @@
 #!/usr/bin/env node
-// Where the program `cloister` starts: connects the command line to this process and ends with its exit code.
+// The entry point of the `cloister` program. It connects the command line to this process and exits with the command's exit code.
 
 import { availableParallelism, homedir } from 'node:os';
 import { productVersion } from '../base/assets.ts';
@@ -38,13 +38,13 @@ const context: CliContext = {
 process.on('uncaughtException', (error) => {
   process.exit(reportError(error, context, argv.includes('--json'), 'running cloister'));
 });
-// A reader that went away (`cloister … | head`) stops the run; nobody is left to tell.
+// If the reader closes the pipe (`cloister … | head`), stop the run without a message.
 process.stdout.on('error', () => process.exit(exitCodes.cancelled));
 
 const exitCode = await runProgram(argv, context);
 await flushed(process.stdout);
 await flushed(process.stderr);
-// Workers or timers that outlive the command must not keep the process.
+// Exit explicitly, so that workers or timers that outlive the command cannot keep the process alive.
 process.exit(exitCode);
 
 function flushed(stream: OutputStream): Promise<void> {

@@ -1,4 +1,5 @@
-// cloister audit privacy: what somebody who gets a person's own model could tell of who was in its data, tried out before it is shared.
+// Implements `cloister audit privacy`, which runs membership inference attacks on the user's own model. It shows, before the model is
+// shared, what a recipient could learn about who was in the training data.
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -12,7 +13,7 @@ import { parseSimulateOptions, parseTrainOptions } from './parse-options.ts';
 import { withDatasets } from './run-datasets.ts';
 import { watchInterrupts } from './interrupts.ts';
 
-/** @throws Failure run-missing for a folder that is no run. */
+/** Returns the command that created a run folder. @throws Failure run-missing if the folder is not a run. */
 function commandOf(folder: string): 'simulate' | 'train' {
   return orFail('run-missing', `${folder} is not the folder of a run. Give one that train or simulate left.`, () => {
     const text = readFileSync(join(folder, 'plan.json'), 'utf8');

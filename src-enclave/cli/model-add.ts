@@ -1,6 +1,6 @@
-// model add: from this computer, or downloaded from a model hub first. Ctrl-C stops either; a download is kept and goes on
-// with the same command, a copy leaves nothing behind. Loaded only when it runs. The token is read from a file or from
-// the environment, never from the command line, which other users of the machine can see.
+// Implements `cloister model add`, which copies a model from this computer or downloads it from a model hub; it is loaded only when the
+// command runs. After Ctrl-C, a download can be resumed with the same command, and a copy leaves nothing behind. The access token comes
+// from a file or the environment, never from the command line, which other users of the machine can see.
 
 import { existsSync } from 'node:fs';
 import { readFile, rm, stat } from 'node:fs/promises';
@@ -34,7 +34,10 @@ type HubFlags = { readonly request: HubRequest; readonly tokenFile: string | nul
 const hubFlags = ['revision', 'file', 'mirror', 'tokenFile'] as const;
 const LARGEST_TOKEN_FILE_BYTES = 10_000;
 
-/** @param model Path, or id on the hub, as typed. Never throws for what `reportError` can say. */
+/**
+ * Adds a model to the store. Errors are reported with `reportError` and returned as an exit code.
+ * @param model A path or a hub id, as the user typed it.
+ */
 export async function addModel(model: string, { given, isJson, context, print }: Asked): Promise<ExitCode> {
   const presenter = createTransferPresenter(context, isJson);
   const watch = watchInterrupts(context, () => presenter.note('Stopping. Press Ctrl-C again to quit at once.'));
@@ -82,7 +85,7 @@ async function addFromHub(
   const id = checkHubRequest(request);
   const token = await readToken(tokenFile, context.environment);
   const models = await context.commands.openModels(context.storeRoot);
-  // A name that is taken is said before the download, not after it.
+  // Check the name first, so that a conflict is reported before the download.
   const chosenName = models.freeName(name ?? undefined, id.suggestedName);
   const cached = await withoutDownload(context.environment, id);
   if (cached !== null) {

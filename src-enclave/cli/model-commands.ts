@@ -1,4 +1,4 @@
-// model list, info and remove, once commander has read the flags. Loaded only when one of them runs.
+// Implements `cloister model list`, `suggest`, `info` and `remove`. It is loaded only when one of them runs.
 
 import { dataFolders } from '../base/data-root.ts';
 import { memoryBytes as ofComputer } from '../base/memory.ts';
@@ -11,7 +11,7 @@ import { alignColumns } from './closing-table.ts';
 
 export type ModelAction = 'list' | 'suggest' | 'info' | 'remove';
 
-/** @throws Failure of the model store. */
+/** @throws Failure from the model store. */
 export async function runModelCommand(action: ModelAction, name: string, { context, print }: Asked): Promise<void> {
   const { downloads } = dataFolders(context.dataRoot);
   const models = await context.commands.openModels(context.storeRoot);
@@ -37,7 +37,7 @@ export async function runModelCommand(action: ModelAction, name: string, { conte
       break;
     }
     case 'remove':
-      // A name of the hub can only be of what is there in part.
+      // A name with a slash is a hub id, which can only refer to a partial download.
       if (!(name.includes('/') && (await removePartial(downloads, name)))) await models.remove(name);
       print({ name }, `Removed ${name}.`);
       break;

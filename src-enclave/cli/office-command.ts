@@ -1,5 +1,5 @@
-// cloister office: the study office at its running server: how the study stands, its results, and orders. A process of its own holds
-// the key of the office; this one is its relay.
+// Implements `cloister office`, with which the study office checks its running server, fetches results and gives orders. A separate process
+// holds the office's key, and this process is its relay.
 
 import { Failure } from '../base/failure.ts';
 import type { OfficeNews, OfficeOrder, OfficeView } from '../protocol/study/office.ts';
@@ -102,7 +102,7 @@ export async function runOfficeCommand(action: OfficeAction, folder: string, ask
   );
   const { view, terms, report } = known;
   if (view === undefined || terms === undefined) throw new TypeError('the office process ended without a result');
-  // Whoever followed it has read the feasibility.
+  // `follow` has already printed the feasibility counts.
   const counts =
     order === null ? (view.counts ?? []).filter(({ topic }) => action !== 'follow' || topic !== 'feasibility') : [];
   print({ view, saved, ...(report !== undefined && { report }) }, [
@@ -122,6 +122,6 @@ function closingLines(
   if (order !== null && (pendingCount(view.counts) || (view.completed.length === 0 && view.state === 'finished')))
     return [view.sentence];
   if (order !== null) return [done[order.kind], view.sentence];
-  // Whoever followed it has heard of each round.
+  // `follow` has already printed each round, so it needs only the last line.
   return describeStudy(view, saved).slice(action === 'follow' ? -1 : 0);
 }

@@ -1,4 +1,4 @@
-// What a study office can ask of its running server: the actions of `cloister office`, with their flags.
+// Declares the actions of `cloister office` and their flags. They are the requests that a study office can send to its running server.
 
 import { output, type Flag, type FlagGroup } from './flags.ts';
 

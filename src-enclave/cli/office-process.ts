@@ -1,5 +1,6 @@
-// Where a process starts that does for the app what `cloister study` or `cloister serve` does, with their code. It is no enclave of a
-// hospital: it opens neither records nor the vault, and as a server it listens. It ends with whoever started it.
+// The entry point of the process that creates or serves a study for the app, using the code of `cloister study` and `cloister serve`. It is
+// not a hospital's enclave: it opens neither records nor the vault, and as a server it listens on the network. It exits when its parent
+// does.
 
 import { rm } from 'node:fs/promises';
 import { createServer } from 'node:net';
@@ -40,11 +41,11 @@ async function make({ form, folder, storeRoot, runsRoot }: Work<'make'>): Promis
   const [problem] = problemsOfForm(form);
   if (problem !== undefined) return { problem };
   const server = form.server.trim();
-  // Invitations carry the address: later it is too late.
+  // Check the port now, because the address is written into the invitations.
   if (form.serving === 'here' && !(await canListen(server)))
     return { problem: { field: 'server', code: 'portTaken', what: '' } };
   const labels = labelsOfForm(form);
-  // A field that the form leaves empty must not be filled from the simulation.
+  // A field that the form leaves empty must not be inherited from the simulation on which the study is based.
   const cleared = { maxTokens: undefined, epsilon: undefined, secureAggregation: undefined, meanings: undefined };
   const { choices, like } = await planStudy(
     { ...(form.like !== null && { ...cleared, like: join(runsRoot, form.like) }), ...flagsOfForm(form) },
@@ -109,7 +110,7 @@ async function work(asked: OfficeWork): Promise<void> {
   tell({ kind: 'listening' });
 }
 
-// Ctrl-C in a terminal reaches the whole group: the parent says when to stop.
+// Ctrl-C in a terminal reaches the whole process group. Ignore it, because the parent decides when to stop.
 process.on('SIGINT', () => {});
 port.onClose(() => void stop());
 port.onMessage((message) => {

@@ -1,5 +1,5 @@
-// Opens the stored data of this computer for a command: the key comes from the system's keystore, else a passphrase from a file
-// or a hidden question. Never from the command line, where other programs see it.
+// Opens this computer's stored data for a command. The key comes from the system keystore, or else from a passphrase in a file or typed at
+// a hidden prompt. A passphrase is never taken from the command line, where other programs can see it.
 
 import { Failure } from '../base/failure.ts';
 import { readingsOf } from '../data/readers/typed-text.ts';
@@ -13,20 +13,20 @@ import { optionalText, readGiven } from './given-flags.ts';
 import { terminalPrompter, type Prompter } from './prompter.ts';
 
 type OpenOptions = {
-  /** Makes the store where there is none. */
+  /** Whether to create the store if it does not exist. */
   readonly mayCreate?: boolean;
-  /** For a run: beside a program that has it open. */
+  /** Whether to open the store even if another program has it open, as a run needs to. */
   readonly isBeside?: boolean;
   readonly prompter?: Prompter | null;
 };
 
-/** @throws Failure vault-locked, passphrase-wrong, data-folder-in-use, option-invalid, and those of opening it. */
+/** @throws Failure vault-locked, passphrase-wrong, data-folder-in-use, option-invalid, or any failure from opening the store. */
 export async function openHospital(asked: Asked, options: OpenOptions = {}): Promise<HospitalData> {
   const { dataRoot, nowMs } = asked.context;
   return await openHospitalData(dataRoot, await openStored(asked, options), nowMs, markInConfinedProcess);
 }
 
-/** The same for as long as the work takes. */
+/** Opens the stored data, runs `work`, and closes the data again. */
 export async function withHospital<Result>(
   asked: Asked,
   options: OpenOptions,
@@ -66,7 +66,7 @@ export async function openStored(asked: Asked, options: OpenOptions): Promise<Va
   return await createVault(dataRoot, { passphrase: chosen, keystore });
 }
 
-/** What opens stored data that is there. @throws Failure vault-locked, option-invalid. */
+/** Returns the credentials that unlock an existing store. @throws Failure vault-locked, option-invalid. */
 export async function unlockOf(
   protection: Protection | null,
   keystore: Keystore,
@@ -83,7 +83,7 @@ export async function unlockOf(
   return { ...passphrase, keystore };
 }
 
-/** Null where nobody can be asked. */
+/** Prompts for a passphrase. Returns null if the session is not interactive. */
 export async function askPassphrase(prompter: Prompter | null, of: string): Promise<Passphrase | null> {
   return prompter === null ? null : { passphrase: await prompter.secret(`Passphrase of the ${of}`) };
 }
@@ -95,7 +95,11 @@ async function choosePassphrase(prompter: Prompter, { context }: Asked): Promise
   return await newPassphrase(prompter, 'Start again.');
 }
 
-/** Asked for twice. @param next What a person knows or does when the two differ. @throws Failure option-invalid. */
+/**
+ * Prompts for a new passphrase twice.
+ * @param next The advice that is added to the error message if the two entries differ.
+ * @throws Failure option-invalid.
+ */
 export async function newPassphrase(prompter: Prompter, next: string): Promise<string> {
   const first = await prompter.secret(`New passphrase, at least ${shortestPassphrase} characters`);
   const second = await prompter.secret('Repeat the passphrase');
@@ -108,11 +112,12 @@ async function passphraseOf({ given, context }: Asked): Promise<Passphrase | nul
   return path === null || path === '' ? null : await readPassphrase(path);
 }
 
-/** The first line of the file. @throws Failure option-invalid. */
+/** Reads a passphrase from the first line of a file, with alternative decodings of that line. @throws Failure option-invalid. */
 export async function readPassphrase(path: string): Promise<Passphrase> {
   const bytes = await readGiven(path, 'passphrase file');
   const [likeliest, ...others] = readingsOf(bytes);
-  // Earlier releases took every file for UTF-8, mark and all: what they stored opens with that. cmd.exe's echo adds a blank.
+  // Earlier releases decoded every file as UTF-8 and kept the byte order mark, so their stores need that decoding. The line is also tried
+  // without trailing whitespace, because cmd.exe's `echo` appends a space.
   const lines = [likeliest, bytes.toString('utf8'), ...others].map((text) => text.split(/\r?\n/, 1)[0] ?? '');
   const [passphrase = '', ...otherReadings] = new Set([...lines, lines[0]?.trimEnd() ?? '']);
   return { passphrase, otherReadings };

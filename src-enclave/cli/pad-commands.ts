@@ -1,4 +1,5 @@
-// cloister pad: books that are carried by hand. Loaded only when one of its commands runs.
+// Implements `cloister pad`, which manages the one-time pad books that are carried between machines by hand. It is loaded only when one of
+// its commands runs.
 
 import { cp, mkdir, stat } from 'node:fs/promises';
 import { basename, join } from 'node:path';
@@ -12,7 +13,7 @@ import type { Asked } from './asked.ts';
 export type PadRequest = {
   readonly action: 'create' | 'split' | 'inspect' | 'status' | 'burn';
   readonly folder: string;
-  /** Of a split. */
+  /** The destination folder of the `split` action. */
   readonly to?: string;
 };
 
@@ -20,7 +21,7 @@ const units: Readonly<Record<string, number>> = { '': 1, B: 1, KB: 1e3, MB: 1e6,
 const smallestBytes = 1000;
 const largestBytes = 1e12;
 
-/** `200MB` → 200,000,000. @throws Failure option-invalid. */
+/** Parses a size into bytes, such as `200MB` into 200,000,000. @throws Failure option-invalid. */
 export function parseSize(text: string): number {
   const [, digits = '', unit = ''] = /^(\d+(?:\.\d+)?)\s*([a-z]*)$/i.exec(text.trim()) ?? [];
   const bytes = Math.round(Number(digits) * (units[unit.toUpperCase()] ?? Number.NaN));
@@ -28,7 +29,7 @@ export function parseSize(text: string): number {
   throw new Failure('option-invalid', '--size must be from 1KB to 1TB, such as 200MB.');
 }
 
-/** Side b of a book moves to another folder: copied, compared, overwritten here. */
+/** Moves side b of a pad book to another folder: copies it, verifies the copy, and overwrites the original. */
 async function split(folder: string, to: string): Promise<string> {
   const from = join(folder, 'b');
   const target = join(to, `${basename(folder)}-b`);

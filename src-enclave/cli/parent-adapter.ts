@@ -23,7 +23,7 @@ export type Descent = {
   readonly follow: (events: Events) => Events;
 };
 
-/** Returns null for a run without a parent, and for one that is resumed. @throws Failure as `withdrawalsOf`. */
+/** Returns null if the run has no parent adapter or is being resumed. @throws Failure from `withdrawalsOf`. */
 export async function descentOf(options: Options, records: LocalRecords): Promise<Descent | null> {
   if (options.from === null || !['no', 'again'].includes(options.resume.kind)) return null;
   const parent = adapterFolder(resolve(options.from));

@@ -1,5 +1,5 @@
-// From what commander collected to options that can run: checked by the schema of the command, every complaint naming
-// the flag. Loaded only when a command runs, because it loads zod.
+// Validates the flags that commander collected against a command's schema and resolves them to options. Every error message names the flag.
+// It imports zod, so it is loaded only when a command runs.
 
 import type { z } from 'zod';
 import { Failure } from '../base/failure.ts';
@@ -36,7 +36,10 @@ export function parseEvaluateOptions(given: GivenFlags, machine: Machine): Evalu
   return resolveEvaluateOptions(parse(evaluateSchema, given), surroundings(given, machine));
 }
 
-/** Of a command that uses a trained model. @throws Failure `option-invalid` that names the flag and what it accepts. */
+/**
+ * Parses the options of a command that uses a trained model, and adds this computer's thread count and model store.
+ * @throws Failure `option-invalid` that names the flag and what it accepts.
+ */
 export function parseOnMachine<Choices extends { readonly threads: number | null }>(
   schema: z.ZodType<Choices>,
   given: GivenFlags,

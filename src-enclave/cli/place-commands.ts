@@ -1,10 +1,11 @@
-// cloister place: who has the places of a study, and freeing one. For the study office, while the server stands still.
+// Implements `cloister place`, which lists the hospitals' places in a study and frees a place. The study office uses it while the server is
+// stopped.
 
 import { freePlace, listPlaces, type Place } from '../server/places.ts';
 import type { Asked } from './asked.ts';
 import { neededText } from './given-flags.ts';
 
-/** Each of a state folder. @throws Failure run-missing, data-folder-in-use, option-invalid. */
+/** Each command takes the server's state folder. @throws Failure run-missing, data-folder-in-use, option-invalid. */
 export const placeCommands = {
   async list(state: string, { print }: Asked): Promise<void> {
     const places = await listPlaces(state);

@@ -1,4 +1,5 @@
-// cloister policy and tpm-key: from an image, and the machines that may run it, to the policy that hospitals go by.
+// Implements `cloister policy` and `cloister tpm-key`. They turn an image, and the machines that may run it, into the attestation policy
+// against which hospitals check the server.
 
 import { createPrivateKey, type KeyObject } from 'node:crypto';
 import { existsSync } from 'node:fs';
@@ -18,7 +19,7 @@ import { neededText, optionalText, readGiven, textList, wholeNumber } from './gi
 
 const dayMs = 86_400_000;
 
-/** Null where none is asked for. @throws Failure option-invalid. */
+/** Reads the SEV-SNP flags. Returns null if none of them is given. @throws Failure option-invalid. */
 export async function snpMachineOf(given: GivenFlags): Promise<SnpMachine | null> {
   if (['snpFirmware', 'vcpus', 'vcpuType'].every((name) => given[name] === undefined)) return null;
   const firmware = await readGiven(neededText(given, 'snpFirmware'), 'firmware');
@@ -93,7 +94,7 @@ export async function makePolicy(paths: readonly string[], { given, context, pri
   const policy = {
     name: optionalText(given, 'name') ?? 'Cloister image',
     version: wholeNumber(given, 'policyVersion') ?? 1,
-    // For clocks that are behind.
+    // The policy is valid from one day ago, to allow for clocks that are behind.
     validFrom: at(-1),
     validUntil: at(wholeNumber(given, 'days', 3660) ?? 90),
     ...acceptImages(images, { serverKeys, hospitalKeys, more }),

@@ -1,4 +1,4 @@
-// cloister predict: a table of what an adapter makes of each row of a file.
+// Implements `cloister predict`, which writes a table with an adapter's prediction for each row of a file.
 
 import { predictSchema } from '../protocol/options/run-options.ts';
 import { existsSync, realpathSync } from 'node:fs';
@@ -22,7 +22,7 @@ import { createTransferPresenter } from './transfer-presenter.ts';
 const real = (path: string): string =>
   existsSync(path) || dirname(path) === path ? realpathSync(path) : join(real(dirname(path)), basename(path));
 
-/** @throws Failure option-invalid. */
+/** @throws Failure option-invalid if the output path is the input data or lies inside it. */
 function expectApart(data: string, out: string): void {
   if (`${real(resolve(out))}${sep}`.startsWith(`${real(resolve(data))}${sep}`))
     throw new Failure('option-invalid', '--out is the data itself, or is inside its folder. Name a file elsewhere.');

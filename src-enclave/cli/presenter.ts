@@ -1,4 +1,4 @@
-// The three ways a run is shown: JSON lines for programs, bars on a terminal, plain lines elsewhere.
+// Chooses how a run is displayed: JSON lines for programs, progress bars on a terminal, and plain lines otherwise.
 
 import { formatWholePercent } from '../report/format.ts';
 import type { CliContext, OutputStream } from './cli-context.ts';
@@ -13,7 +13,7 @@ export function createPresenter(context: Pick<CliContext, 'stdout' | 'nowMs'>, i
   return context.stdout.isTTY === true ? createTerminalPresenter(context) : createPlainPresenter(context);
 }
 
-/** Nothing else may be written to this stream. */
+/** Writes each event as a line of JSON. Nothing else may write to the same stream. */
 function createJsonPresenter(stdout: OutputStream): Presenter {
   const write = (value: object): void => {
     stdout.write(`${JSON.stringify(value)}\n`);
@@ -27,7 +27,7 @@ function createJsonPresenter(stdout: OutputStream): Presenter {
 
 const stepLineIntervalMs = 5000;
 
-/** Lines for logs and pipes: what matters at once, steps at most one line every few seconds. */
+/** Writes plain lines for logs and pipes. Important events appear immediately, and progress at most once every few seconds. */
 function createPlainPresenter(context: Pick<CliContext, 'stdout' | 'nowMs'>): Presenter {
   const progress = createRunProgress(context.nowMs);
   let lastStepLineMs = context.nowMs();

@@ -1,4 +1,5 @@
-// cloister dataset privacy: what trainings with noise have told of a dataset's people, and the most that they may.
+// Implements `cloister dataset privacy`, which shows how much of a dataset's differential privacy budget has been spent, and sets that
+// budget.
 
 import { Failure } from '../base/failure.ts';
 import { rightOfHundred, usualDelta, type PrivacyAccount } from '../protocol/dp/dp-plan.ts';

@@ -1,4 +1,5 @@
-// Commands as data, and what makes a program of them. Light: the module that does a command's work is loaded when it runs.
+// Describes commands as data and registers them with commander. It stays lightweight: the module that implements a command is loaded when
+// the command runs.
 
 import type { Command } from 'commander';
 import { askedOf, type Asked, type GivenFlags } from './asked.ts';
@@ -10,14 +11,14 @@ export type OnExit = (exitCode: ExitCode) => void;
 
 export type CommandText = {
   readonly name: string;
-  /** By name, `<needed>` or `[optional]`, in the order that they are typed in. */
+  /** The description of each positional argument, in order, keyed by `<required>` or `[optional]` name. */
   readonly arguments?: Readonly<Record<string, string>>;
   readonly summary: string;
-  /** The summary as a sentence, where left out. */
+  /** The long description. Defaults to the summary, written as a sentence. */
   readonly description?: string;
   readonly flags?: readonly FlagGroup[];
   readonly examples?: string;
-  /** Left out where the name is only the first word of other commands. No exit code: all went well. */
+  /** Runs the command. Returning no exit code means success. Absent if the command only groups subcommands. */
   readonly run?: (asked: Asked, ...values: readonly (string | undefined)[]) => Promise<ExitCode | void>;
   readonly commands?: readonly CommandText[];
 };
@@ -29,7 +30,7 @@ type Action<Name extends string> = readonly [
   argument?: CommandText['arguments'],
 ];
 
-/** Commands that one module does. */
+/** Declares several commands that share one handler. */
 export function actions<const Name extends string>(
   all: readonly Action<Name>[],
   run: (name: Name, asked: Asked, value: string) => Promise<ExitCode | void>,
@@ -67,7 +68,7 @@ export function addCommands(
         if (exitCode !== undefined) onExit(exitCode);
       });
     if (commands !== undefined)
-      // Flags behind the second word are its own.
+      // Flags after a subcommand's name belong to that subcommand.
       addCommands(
         command.helpCommand('help [command]', 'print help of a command').enablePositionalOptions(),
         commands,
@@ -78,7 +79,7 @@ export function addCommands(
   return parent;
 }
 
-/** Without that of the program: `model add`. */
+/** Returns a command's full name without the program's name, such as `model add`. */
 function wordsOf(command: Command): string {
   const { parent } = command;
   return parent === null || parent.parent === null ? command.name() : `${wordsOf(parent)} ${command.name()}`;

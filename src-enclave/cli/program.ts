@@ -1,5 +1,5 @@
-// The command line itself: commands, flags, help and how its errors end. It must stay light (commander and plain data):
-// `--help` loads nothing else, and each command loads its own module when it runs.
+// Defines the command line: its commands, flags, help and handling of usage errors. It must stay lightweight (commander and plain data), so
+// that `--help` loads nothing else. Each command loads its own module when it runs.
 
 import { Command, CommanderError } from 'commander';
 import { Failure } from '../base/failure.ts';
@@ -65,13 +65,13 @@ export async function runProgram(argv: readonly string[], context: CliContext): 
     await program.parseAsync([...argv], { from: 'user' });
     return exitCode;
   } catch (error) {
-    // Help and version end this way too.
+    // Commander also throws after printing the help or the version.
     if (error instanceof CommanderError && error.exitCode === 0) return exitCodes.ok;
     return reportError(asBadUsage(error, namedCommand(program, argv)), context, wantsJson(argv), 'running cloister');
   }
 }
 
-/** The commands, ready to parse. What runs reports its exit code to `onExit`; wrong usage throws a CommanderError. */
+/** Builds the commander program. A command reports its exit code to `onExit`, and a usage error throws a CommanderError. */
 export function createProgram(context: CliContext, onExit: OnExit): Command {
   const program = new Command('cloister')
     .description('Fine-tune a medical language model across hospitals; no record leaves its hospital.')
@@ -84,7 +84,7 @@ export function createProgram(context: CliContext, onExit: OnExit): Command {
     .configureOutput({
       writeOut: (text) => context.stdout.write(text),
       writeErr: (text) => context.stderr.write(text),
-      // Reported once, by reportError.
+      // `reportError` prints the error, so commander must not print it as well.
       outputError: () => undefined,
       getOutHelpWidth: () => context.stdout.columns ?? 100,
       getErrHelpWidth: () => context.stderr.columns ?? 100,
@@ -334,12 +334,12 @@ const commands: readonly CommandText[] = [
   ...studyCommands,
 ];
 
-/** For errors before a command was understood. */
+/** Detects `--json` in the raw arguments, for errors that occur before a command has been parsed. */
 function wantsJson(argv: readonly string[]): boolean {
   return argv.includes('--json');
 }
 
-/** As far as the words name commands: `cloister model add`. */
+/** Returns the longest command that the leading arguments name, such as `cloister model add`. */
 function namedCommand(program: Command, argv: readonly string[]): string {
   const names = [program.name()];
   let command: Command | undefined = program;

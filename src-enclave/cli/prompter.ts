@@ -1,4 +1,5 @@
-// Questions on a terminal. A type, so that tests answer them without one; the library is loaded at the first question.
+// Asks questions on the terminal. `Prompter` is an interface so that tests can answer without a terminal. The prompt library is loaded at
+// the first question.
 
 import { Failure } from '../base/failure.ts';
 import type { Asked } from './asked.ts';
@@ -10,11 +11,11 @@ export type Prompter = {
   select(message: string, choices: readonly Choice[], given?: string): Promise<string>;
   input(message: string, given?: string, check?: (text: string) => string | null): Promise<string>;
   confirm(message: string, given: boolean): Promise<boolean>;
-  /** Not shown while it is typed. */
+  /** Asks for input that is hidden while it is typed. */
   secret(message: string): Promise<string>;
 };
 
-/** Null where nobody can answer: no terminal, or a program reads what is printed. */
+/** Returns null if the session is not interactive: there is no terminal, or the output is JSON. */
 export function terminalPrompter({ isJson, context }: Asked): Prompter | null {
   if (isJson || context.stdout.isTTY !== true || !process.stdin.isTTY) return null;
   const asked = async <T>(ask: (prompts: typeof import('@inquirer/prompts')) => Promise<T>): Promise<T> => {

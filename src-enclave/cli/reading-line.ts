@@ -1,5 +1,5 @@
-// How far a run has read its file, before there are events of the run. Nothing is shown of what is read at once, nor between the
-// events that programs read.
+// Shows the progress of reading a run's data file, before the run emits its first event. Nothing is shown with `--json`, or if reading
+// takes less than a second.
 
 import { basename } from 'node:path';
 import type { DataControls } from '../runs/run-data.ts';
@@ -10,7 +10,7 @@ const quietMs = 1000;
 
 export type ReadingLine = { readonly show: NonNullable<DataControls['onReading']>; readonly close: () => void };
 
-/** @param data As it was typed; null: nothing of the person's own is read. */
+/** @param data The path as the user typed it, or null if the run reads no file of the user's. */
 export function createReadingLine(
   context: Pick<CliContext, 'stdout' | 'nowMs'>,
   isJson: boolean,
