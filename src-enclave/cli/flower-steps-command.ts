@@ -32,7 +32,7 @@ const newsSchema = z.strictObject({
   answers: z.array(z.strictObject({ node: z.string(), frames: z.string() })),
 });
 
-/** Saves a round as PEFT loads it, with the files that describe the first adapter, and with its word head and decision. */
+/** Saves a round's adapter in PEFT format, together with its word head, its decision rule and the metadata files of the initial adapter. */
 async function saveRound(study: string, folder: string, { adapter, words, decision }: CompleteModel): Promise<void> {
   await mkdir(folder, { recursive: true });
   if (existsSync(join(study, configFile))) await copyFile(join(study, configFile), join(folder, configFile));

@@ -19,7 +19,7 @@ import { optionalText } from './given-flags.ts';
 
 const kinds = ['study', 'approval', 'agreement', 'consent'] as const;
 
-/** @returns The id of the study among the records. @throws Failure not-permitted, record-missing, record-invalid. */
+/** @returns The id of the study record. @throws Failure not-permitted, record-missing, record-invalid. */
 export async function studyToJoin(
   data: HospitalData,
   dataset: string,

@@ -1,4 +1,4 @@
-// cloister record: studies, approvals, agreements and consents, as JSON in and out.
+// Implements `cloister record`, which adds, lists, shows and exports studies, approvals, agreements and consents as JSON.
 
 import { existsSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
@@ -18,7 +18,7 @@ type RecordAction = 'add' | 'list' | 'show' | 'export';
 
 const kinds = ['study', 'approval', 'agreement', 'consent'] as const;
 
-/** @throws Failure record-invalid, record-missing, option-invalid, and those of opening the store. */
+/** @throws Failure record-invalid, record-missing, option-invalid, or any failure from opening the store. */
 export async function runRecordCommand(action: RecordAction, id: string, asked: Asked): Promise<void> {
   const { given, context, print } = asked;
   const body = action === 'add' ? await readJson(neededText(given, 'from')) : null;
@@ -89,7 +89,7 @@ function describe(record: GovernanceRecord): string {
   }
 }
 
-/** A file, or standard input for `-`. @throws Failure option-invalid. */
+/** Parses JSON from a file, or from standard input if the path is `-`. @throws Failure option-invalid. */
 export async function readJson(path: string): Promise<unknown> {
   const text = typedText(await readGivenOrInput(path));
   try {
@@ -99,13 +99,13 @@ export async function readJson(path: string): Promise<unknown> {
   }
 }
 
-/** Before what cannot be taken back. @throws Failure run-exists. */
+/** Checks that an output file does not exist yet. Call it before an action that cannot be undone. @throws Failure run-exists. */
 export function expectNewFile(path: string | null): void {
   if (path !== null && existsSync(path))
     throw new Failure('run-exists', `${path} is there already. Give another name.`);
 }
 
-/** To a new file, or to the terminal. */
+/** Writes text to a new file, or to standard output if `path` is null. */
 export async function writeOut(
   path: string | null,
   text: string,

@@ -1,5 +1,5 @@
-// Says what went wrong, once, and chooses the exit code: a sentence on stderr, or one error line on stdout with --json.
-// The message of a bug is printed only with CLOISTER_DEBUG=1: errors of libraries may quote what they were reading.
+// Reports an error once and chooses the exit code. The report is a sentence on stderr or, with `--json`, one error line on stdout. The
+// message of an unexpected error is printed only with CLOISTER_DEBUG=1, because a library's error may quote the data that it was reading.
 
 import { asFailure, Failure } from '../base/failure.ts';
 import type { CliContext } from './cli-context.ts';
@@ -7,7 +7,10 @@ import { type ExitCode, exitCodes } from './exit-codes.ts';
 
 type ErrorOutput = Pick<CliContext, 'stdout' | 'stderr' | 'environment'>;
 
-/** Reports anything thrown while `doing`; returns the exit code. `hint` is one more sentence for a cancelled run. */
+/**
+ * Reports anything that was thrown during the activity `doing`, and returns the exit code. `hint` is an extra sentence for the message,
+ * such as how to resume a cancelled run.
+ */
 export function reportError(
   thrown: unknown,
   output: ErrorOutput,

@@ -1,5 +1,5 @@
-// cloister consent retrain: trains the runs that learned from withdrawn rows again, from their beginning and without those rows. A run
-// that started from an affected adapter starts from the retrained one. The certificate is signed again when each run has ended.
+// Implements `cloister consent retrain`, which repeats the runs that used withdrawn rows, from the beginning and without those rows. A run
+// that started from an affected adapter starts from the retrained one. The certificate is signed again after each run ends.
 
 import { Failure } from '../base/failure.ts';
 import { datasetAccess } from '../registry/dataset-access.ts';
@@ -45,7 +45,7 @@ const retrainedFolders = ({ vault, datasets }: HospitalData): readonly string[] 
     .flatMap(({ certificate }) => certificate.retrained)
     .flatMap(({ by }) => datasets.placeOf(by)?.folder ?? []);
 
-/** @throws Failure record-missing, run-missing, vault-locked; not-permitted after all other runs were trained again. */
+/** @throws Failure record-missing, run-missing, vault-locked, or not-permitted (only after all other runs have been retrained). */
 export async function runRetrainCommand(id: string, asked: Asked): Promise<ExitCode> {
   const { given, context, print } = asked;
   return await withHospital(asked, { isBeside: true }, async (data) => {

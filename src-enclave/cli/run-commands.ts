@@ -1,4 +1,4 @@
-// simulate, train and evaluate, once commander has read the flags. Loaded only when one of them runs.
+// Implements `cloister simulate`, `train` and `evaluate`. It is loaded only when one of them runs.
 
 import { Failure } from '../base/failure.ts';
 import type { EvaluateOptions, RunOptions, SimulateOptions, TrainOptions } from '../protocol/options/run-options.ts';
@@ -53,14 +53,19 @@ export const runCommands = {
   evaluate: runCommand('evaluate', parseEvaluateOptions),
 };
 
-/** The modules that it needs are loaded only for a run with `--from`. */
+/**
+ * Returns a run's descent from its parent adapter, or null if there is none. The modules for this are loaded only for a run with `--from`.
+ */
 async function descentOfRun(options: RunOptions, asked: Asked, store: WithDatasets['store']): Promise<Descent | null> {
   if (!('from' in options) || options.from === null) return null;
   const [{ descentOf }, { localRecords }] = [await import('./parent-adapter.ts'), await import('./local-records.ts')];
   return await descentOf(options, localRecords(asked, store));
 }
 
-/** Of a run that goes on, what it began with. Where that cannot be read, the run says why. */
+/**
+ * Returns the paths that the confined run needs. A resumed run needs those of its original options; if these cannot be read, the run itself
+ * reports the error.
+ */
 async function placesOf(given: RunOptions, flags: GivenFlags): Promise<CommandPlaces> {
   if (!('resume' in given)) return { named: [given, flags] };
   const { chosenOptions, runsFolder } = await import('../runs/plan/chosen-options.ts');
@@ -70,7 +75,7 @@ async function placesOf(given: RunOptions, flags: GivenFlags): Promise<CommandPl
   return { named: [options, flags], own: [folder], accelerators: options.accelerator };
 }
 
-/** Who named a file and not its columns is told which they look like. */
+/** Parses the options. If that fails and the user named a data file but not its columns, the error suggests which columns to use. */
 async function parsed<Given>(flags: GivenFlags, context: CliContext, parse: () => Given): Promise<Given> {
   try {
     return parse();

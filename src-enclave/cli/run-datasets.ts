@@ -1,5 +1,5 @@
-// Registered datasets for the commands that train and test. The store is opened when a run first needs it, so that other runs
-// never ask for a passphrase, and stays open beside other commands until the run ends. Its modules are loaded then, too.
+// Gives the training and evaluation commands access to registered datasets. The store and its modules are loaded only when a run first
+// needs them, so other runs never ask for a passphrase. The store then stays open until the run ends, without locking out other commands.
 
 import { datasetNameSchema } from '../protocol/datasets/dataset.ts';
 import type { RunSurroundings } from '../protocol/options/run-options.ts';
@@ -16,7 +16,7 @@ export type WithDatasets = {
   readonly store: () => Promise<HospitalData>;
 };
 
-/** @throws Failure dataset-missing, vault-locked, passphrase-wrong, and what the work throws. */
+/** @throws Failure dataset-missing, vault-locked, passphrase-wrong, or whatever `work` throws. */
 export async function withDatasets<Result>(
   asked: Asked,
   work: (datasets: WithDatasets) => Promise<Result>,

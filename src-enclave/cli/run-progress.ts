@@ -1,15 +1,15 @@
-// How far a run is, from its events alone: steps done of all expected, their rate and the time left, for each setting.
-// Hospitals that have not begun are estimated from the plan; what they say themselves replaces the estimate.
+// Computes a run's progress from its events alone: for each setting, the steps done and expected, their rate, and the remaining time. The
+// steps of a hospital that has not started are estimated from the plan until it reports its own total.
 
 import type { RunEvent, RunPlan, Setting } from '../protocol/results/run-events.ts';
 
 export type SettingProgress = {
   readonly setting: Setting;
   readonly done: number;
-  /** Never less than `done`. */
+  /** The expected number of steps, which is never less than `done`. */
   readonly total: number;
   readonly loss: number;
-  /** null until two steps were seen. */
+  /** Null until two steps have been seen. */
   readonly stepsPerSecond: number | null;
   readonly secondsLeft: number | null;
 };
@@ -18,9 +18,9 @@ type Counted = { readonly done: number; readonly total: number };
 type Tally = { readonly hospitals: Map<string, Counted>; readonly firstDone: number; readonly firstMs: number };
 
 type RunProgress = {
-  /** Takes every event; returns where a setting stands after one of its steps, null after any other event. */
+  /** Call this with every event. Returns the setting's progress for a step event, and null for any other event. */
   observe(event: RunEvent): SettingProgress | null;
-  /** The same for the run's reading of its texts, once some are read. */
+  /** Returns the progress of the model's pass over the run's texts. Null for unrelated events, and until some texts have been read. */
   reading(event: RunEvent): (Counted & { readonly secondsLeft: number }) | null;
 };
 
@@ -32,7 +32,7 @@ export function createRunProgress(nowMs: () => number): RunProgress {
   function observeStep(event: Extract<RunEvent, { kind: 'step' }>): SettingProgress {
     const known = tallies.get(event.setting);
     const hospitals = known?.hospitals ?? new Map<string, Counted>();
-    // Steps that hospitals take together are the same ones for all; they may be told out of order.
+    // When training is synchronous, all hospitals report the same steps, and the reports may arrive out of order.
     const isShared = isTogether(plan, event.setting);
     const who = isShared ? '' : (event.hospital ?? '');
     const earlier = isShared ? (hospitals.get(who)?.done ?? 0) : 0;
@@ -63,7 +63,7 @@ export function createRunProgress(nowMs: () => number): RunProgress {
   };
 }
 
-/** Whether one optimiser takes all steps: where the gradients of hospitals meet, or behind a cut. */
+/** True if a single optimiser takes all steps, as in synchronous training and in split training. */
 function isTogether(plan: RunPlan | null, setting: Setting): boolean {
   const federation = plan?.federation;
   return setting === 'federated' && (federation?.together === 'steps' || federation?.split !== undefined);
@@ -75,7 +75,7 @@ function expectedSteps(plan: RunPlan | null, setting: Setting, hospitals: Readon
   if (!plan || !federation || (setting !== 'federated' && setting !== 'localOnly')) return known;
   if (isTogether(plan, setting)) return known;
   const passes = plan.training.epochs * federation.rounds;
-  // Noise is planned for so many steps; alone, hospitals train without.
+  // With DP-SGD the plan fixes each hospital's number of steps. Local-only training does not use DP-SGD.
   const noisy = setting === 'federated' ? plan.privacy?.parties : undefined;
   return federation.hospitals
     .filter((hospital) => !hospitals.has(hospital.id))

@@ -1,4 +1,4 @@
-// Runs one stream of events to its end: shows it, stops it on Ctrl-C, and turns its end into an exit code.
+// Consumes a run's event stream to its end: displays the events, stops the run on Ctrl-C, and returns the exit code.
 
 import { isAbort } from '../base/failure.ts';
 import type { RunEvent } from '../protocol/results/run-events.ts';
@@ -10,10 +10,10 @@ import { createReadingLine, type ReadingLine } from './reading-line.ts';
 import { reportError } from './report-error.ts';
 
 export type Run = {
-  /** As typed: `simulate`. */
+  /** The command's name, such as `simulate`. */
   readonly command: string;
   readonly isJson: boolean;
-  /** The file or folder that is read first; null: none of the person's own. */
+  /** The data file or folder that the run reads first. Null if it reads no file of the user's. */
   readonly data: string | null;
   start(signal: AbortSignal, onReading: ReadingLine['show']): AsyncIterable<RunEvent>;
   /** The command that continues this run, or null when it cannot be continued. */
@@ -34,7 +34,7 @@ export async function runToEnd(run: Run, context: CliContext): Promise<ExitCode>
       reading.close();
       hasStarted ||= event.kind === 'started';
       hasResult ||= event.kind === 'result';
-      // Nothing is trained there, and the table at the end has it all.
+      // `evaluate` trains nothing and its closing table has all the metrics, so its evaluation events are shown only as JSON.
       if (run.isJson || run.command !== 'evaluate' || event.kind !== 'evaluation') presenter.show(event);
     }
     if (!hasResult && !watch.signal.aborted) thrown = new TypeError(`${run.command} ended without a result`);

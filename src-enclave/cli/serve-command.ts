@@ -1,4 +1,5 @@
-// cloister serve: the server enclave of one study. Its log goes to stderr, one JSON object a line, without content.
+// Implements `cloister serve`, which runs the server enclave of one study. Its log goes to stderr as one JSON object per line, and never
+// includes the content of messages.
 
 import { pino } from 'pino';
 import { Failure } from '../base/failure.ts';
@@ -20,8 +21,8 @@ function addressOf(given: GivenFlags, { server, terms }: StudyFiles): HostPort {
 }
 
 /**
- * Serves until it is stopped.
- * @param file What the office made for the operator; null: --study names it, or the folder of the study.
+ * Serves the study until the process is stopped.
+ * @param file The file that the study office made for the operator. If null, `--study` names that file or the study's folder.
  * @throws Failure.
  */
 export async function serve(file: string | null, { given, context, tell, print }: Asked): Promise<void> {
@@ -66,7 +67,7 @@ export async function serve(file: string | null, { given, context, tell, print }
   await new Promise<void>((resolve) => {
     if (watch.signal.aborted) resolve();
     else watch.signal.addEventListener('abort', () => resolve(), { once: true });
-    // Started by another program, it ends with that.
+    // If another program started this one with an IPC channel, stop when that channel closes.
     if (process.connected) process.once('disconnect', resolve);
     else if (process.send !== undefined) resolve();
   });

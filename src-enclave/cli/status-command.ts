@@ -1,4 +1,5 @@
-// cloister status: one truthful sentence about a server or a hospital, from what it wrote last, and whether it still runs.
+// Implements `cloister status`, which describes a server or a hospital in one sentence, based on its last status file and on whether it is
+// still running.
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -24,7 +25,7 @@ function readStatus(state: string): Status {
 /** @throws Failure run-missing, run-invalid. */
 export async function showStatus(state: string, { print }: Pick<Asked, 'print'>): Promise<void> {
   const status = readStatus(state);
-  // Not by the process id in the status: ids are used again.
+  // Check the folder's lock rather than the process id in the status file, because process ids are reused.
   const running = await isFolderTaken(state);
   const command = status.role === 'server' ? 'cloister serve' : 'cloister join';
   const sentence =

@@ -1,4 +1,5 @@
-// cloister bench: our training step and our reading beside PyTorch + PEFT and ONNX Runtime. Loaded only when it runs.
+// Implements `cloister bench`, which compares the speed of Cloister's training step and inference with PyTorch + PEFT and ONNX Runtime. It
+// is loaded only when the command runs.
 
 import { z } from 'zod';
 import { expectDefined } from '../base/expect.ts';

@@ -1,4 +1,5 @@
-// `--resume` of a finished run tells its result again. One on the former sample has no rows to be prepared with, and needs none.
+// Lets `--resume` replay the stored result of a finished run that used a sample which is no longer shipped. Such a run cannot be prepared
+// again, but its result needs no rows.
 
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';

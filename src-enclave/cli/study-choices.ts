@@ -1,4 +1,4 @@
-// What a study office chooses, from the flags of cloister study.
+// Turns the flags of `cloister study` into the settings of a new study.
 
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
@@ -26,7 +26,7 @@ import { likeRun, withNumbersOf, type EarlierRun, type LikeRun } from '../studie
 import { readRunPlan } from '../runs/folder/run-folder.ts';
 import { chosenOptions } from '../runs/plan/chosen-options.ts';
 
-/** Seconds; steps wait shorter than rounds, but longer for the first. */
+/** The default deadlines in seconds. A synchronous step has a shorter deadline than a round, except for the first step (`start`). */
 const defaultDeadline = { rounds: 86_400, steps: 600, start: 3 * 86_400 } as const;
 
 type Machine = Pick<CliContext, 'cores' | 'storeRoot'>;
@@ -41,7 +41,10 @@ function minimumOf({ minimum, simulated }: Chosen, aggregation: Aggregation, hos
   );
 }
 
-/** `--secure-aggregation` is a word of `--aggregate`. Flower has masks in steps only. */
+/**
+ * Translates `--secure-aggregation` into the `secure` option of `--aggregate`. On Flower it also defaults to synchronous training, the only
+ * mode that supports secure aggregation there.
+ */
 function withSecure({ secureAggregation, ...given }: GivenFlags): GivenFlags {
   if (secureAggregation !== true) return given;
   const { aggregate, flower } = given;
@@ -90,7 +93,10 @@ type PlannedStudy = {
   /** The run that the study is based on, or null. */
   readonly like: LikeRun | null;
   readonly choices: StudyChoices;
-  /** Explains the choice between steps and rounds on a connection of `line` Mbit/s. It is null if the office made that choice. */
+  /**
+   * Explains the choice between synchronous training and rounds on a connection of `line` Mbit/s. It is null if the study office made that
+   * choice.
+   */
   readonly proposal: (Proposal & { readonly line: number }) | null;
 };
 

@@ -1,4 +1,4 @@
-// cloister study and invite: what a study office does before anybody trains. Loaded only when one of them runs.
+// Implements `cloister study` and `cloister invite`, with which the study office sets up a study. It is loaded only when one of them runs.
 
 import { existsSync } from 'node:fs';
 import { writeFileAtomically } from '../base/atomic-file.ts';
@@ -37,7 +37,7 @@ import { inWords } from '../protocol/words/sentence.ts';
 
 type Place = Pick<InvitationBody, 'server' | 'policy' | 'authority'> & { readonly days: number };
 
-/** Null: invitations come later. */
+/** Reads the server's address and policy for the invitations. Returns null without `--server`, in which case invitations are made later. */
 function placeFlags(
   given: GivenFlags,
   terms: Pick<StudyTerms, 'isSimulated' | 'flower' | 'attestsHospitals'>,
@@ -67,7 +67,7 @@ export async function makeStudy(path: string, asked: Asked): Promise<void> {
   const differences = like && differencesFrom(like, terms);
   const folder = readOfficeFolder(path);
   const files = place === null ? null : await writeFilesToSend(folder, place);
-  // The app finds the study where it has been told of it; else its folder is opened there.
+  // Register the study so that the app lists it. If that fails, the user can still open its folder in the app.
   if (terms.flower === undefined) await rememberOffice(context.dataRoot, path).catch(() => undefined);
   const { officeKey } = folder;
   print(
@@ -98,7 +98,7 @@ export async function makeStudy(path: string, asked: Asked): Promise<void> {
   );
 }
 
-/** What the server sees, where masks could hide it. */
+/** Returns a note that the server sees each hospital's update, if the study could use secure aggregation but does not. */
 function withoutMasks({ steps, recipe, aggregation, hospitals, flower, counts }: StudyTerms): readonly string[] {
   if (isSecure(aggregation) || counts?.given !== undefined || recipe.split !== undefined) return [];
   const seen = `${flower ? 'Whoever runs the SuperLink' : 'The server'} sees each hospital’s ${steps ? 'gradients' : 'adapter'}`;
@@ -136,7 +136,7 @@ const nextSteps = (
   ...(forOperator === null ? [] : [`Then follow the study, and get its result: cloister office follow ${path}`]),
 ];
 
-/** What an invitation says of the server where no flag does: as the study was told last. */
+/** Returns the server's address and policy for an invitation. Without flags, the values last stored with the study are used. */
 function invitedPlace(given: GivenFlags, { terms, server: known, policy: kept }: OfficeFolder): Place {
   const server = (optionalText(given, 'server') ?? known ?? neededText(given, 'server')).trim();
   const days = wholeNumber(given, 'days') ?? 14;

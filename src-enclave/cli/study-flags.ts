@@ -1,4 +1,4 @@
-// What can be asked of the commands for studies between hospitals.
+// Defines the flags of the commands for studies between hospitals.
 
 import {
   joinedFlags,

@@ -1,4 +1,4 @@
-// The commands of studies between hospitals.
+// Declares the commands for studies between hospitals.
 
 import { output, studyFlags } from './flags.ts';
 import { officeCommands } from './office-flags.ts';

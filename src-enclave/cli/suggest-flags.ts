@@ -1,4 +1,4 @@
-// For somebody who named a file and not what to learn from it: the flags that would fit, to be copied. Loaded only then.
+// Suggests flags to copy when the user named a data file but not its task and columns. It is loaded only in that case.
 
 import { Failure } from '../base/failure.ts';
 import { suggestAnswers } from '../data/import/suggest.ts';
@@ -12,7 +12,7 @@ import { shellWord } from './run-to-end.ts';
 
 const columnFlags = ['text', 'pair', 'label', 'answer', 'person'] as const;
 
-/** What was wrong with the flags, and which would fit the file, or why it cannot be read. */
+/** Extends an error about the flags with flags that would fit the file, or with the reason why the file cannot be read. */
 export async function withSuggestion(given: GivenFlags, failure: Failure): Promise<Failure> {
   const path = optionalText(given, 'data');
   if (path === null) return failure;
@@ -49,6 +49,6 @@ async function flagsFor(path: string, given: GivenFlags): Promise<string> {
   return `${facts.fileName} looks like: --task ${task?.task ?? 'classification'} ${words.join(' ')}`;
 }
 
-/** In a form that each shell takes, that of Windows too. */
+/** Quotes a column name, with double quotes where possible so that Windows shells accept it too. */
 const quoted = (name: string): string =>
   /^[\w.-]+$/.test(name) ? name : /["$`\\%!]/.test(name) ? shellWord(name) : `"${name}"`;

@@ -1,5 +1,6 @@
-// A hospital's process in a study, from the command that is its relay; with a registered dataset, for as long as that permits.
-// What left is written into the audit log as both counted it; where that cannot be written, nothing more leaves.
+// Runs a hospital's study process from the command that acts as its relay. With a registered dataset, the process runs only while the
+// dataset's use is permitted. The outgoing bytes, as counted by both processes, are written to the audit log, and sending stops if that
+// fails.
 
 import { dataFolders } from '../base/data-root.ts';
 import { Failure } from '../base/failure.ts';
@@ -19,25 +20,25 @@ import { keepAwake } from './keep-awake.ts';
 type Shielding = Omit<AcceleratorChoice, 'of'>;
 
 export type TakePartOptions = Pick<HospitalProcessOptions, 'job' | 'onBytes' | 'onAnswer' | 'makeEvidence'> & {
-  /** `atMs`: of an earlier start where it is before this one. */
+  /** Receives each event and its time. Events replayed from an earlier invocation keep their original `atMs`. */
   readonly onEvent: (event: HospitalEvent, atMs: number) => void;
-  /** Null: the rows are of a file. */
+  /** The permission to use a registered dataset. Null if the rows come from a file. */
   readonly permit: Permit | null;
   readonly study: string;
-  /** Left out: the hospital's process computes the frozen layers itself. */
+  /** The accelerators for shielded training. If absent, the hospital's process computes the frozen layers itself. */
   readonly shielding?: Shielding;
 };
 
-/** What libraries print in a hospital's process. */
+/** Returns a handler that forwards what libraries print in the hospital's process to stderr. */
 const outputTo =
   ({ stderr }: CliContext) =>
   (line: string): void =>
     void stderr.write(`${printable(line)}\n`);
 
 /**
- * A process without rows, to its end.
- * @param study Whose log of what left it is written into; left out: none.
- * @throws Failure cancelled with `stopped` when it was interrupted, and what the process said.
+ * Runs a study process that reads no rows, and waits for it to end.
+ * @param study The study under which outgoing bytes are recorded in the audit log. If absent, they are not recorded.
+ * @throws Failure cancelled with the message `stopped` if it was interrupted, or the failure that the process reported.
  */
 export async function runHospital(
   { study, ...options }: HospitalProcessOptions & { readonly study?: string },
@@ -58,7 +59,7 @@ export async function runHospital(
   if (watch.signal.aborted) throw new Failure('cancelled', stopped);
 }
 
-/** @throws Failure cancelled when it was interrupted, not-permitted, and what the process said. */
+/** @throws Failure cancelled if it was interrupted, not-permitted, or the failure that the process reported. */
 export async function takePart(
   { permit, study, shielding, ...options }: TakePartOptions,
   context: CliContext,
@@ -100,11 +101,14 @@ export async function takePart(
 
 type Egress = {
   readonly take: (counted: CountedBytes) => Promise<void>;
-  /** Resolves once all of it is in the log. @throws what kept it from there. */
+  /** Resolves once all counts are in the audit log. @throws The error that prevented writing them. */
   readonly written: () => Promise<void>;
 };
 
-/** @param stop Called where it cannot be written: then nothing more may leave. */
+/**
+ * Writes the counts of outgoing bytes to the audit log, in order.
+ * @param stop Called if a write fails, because nothing more may be sent then.
+ */
 function writeEgress(study: string, log: AuditLog, stop: () => void): Egress {
   const egress = new EgressLog(study, log);
   let written: Promise<void> = Promise.resolve();
@@ -118,7 +122,7 @@ function writeEgress(study: string, log: AuditLog, stop: () => void): Egress {
   };
 }
 
-/** Opens accelerators for a study's process, and writes down one that was caught. */
+/** Returns functions that open accelerators for a study's process, and that log an accelerator which returned a wrong result. */
 async function acceleratorsFor(choice: Shielding, study: string, log: AuditLog) {
   const { logRefused, openAccelerators } = await import('../runs/compute/shielded-engine.ts');
   return {

@@ -1,5 +1,5 @@
-// A run on a terminal: one bar for each setting that has begun, with rate and time left, and what matters above them.
-// Ctrl-C is the program's, not the bars': they install no signal handlers.
+// Displays a run on a terminal: one progress bar with rate and remaining time for each setting that has started, and important messages
+// above the bars. The bars install no signal handlers, because the program handles Ctrl-C itself.
 
 import { MultiBar, type SingleBar } from 'cli-progress';
 import type { CliContext } from './cli-context.ts';
@@ -16,7 +16,7 @@ export type Presenter = {
   close(): void;
 };
 
-// A line may land on a longer bar.
+// A message may be printed over a longer bar, so the rest of the line must be cleared.
 const clearToLineEnd = '\u001B[K';
 const titleWidth = 'Centralised'.length;
 
@@ -41,14 +41,14 @@ export function createTerminalPresenter(context: Pick<CliContext, 'stdout' | 'no
     multiBar ??= new MultiBar({
       ...barLook,
       stream: context.stdout,
-      // A line above moves the bars down, where even an unchanged one must be drawn again.
+      // A message printed above the bars moves them down, so even an unchanged bar must be redrawn.
       forceRedraw: true,
     });
     return multiBar;
   }
 
   function closeBars(): void {
-    // stop() drops the lines that wait for the next redraw.
+    // Redraw first, because `stop()` drops the lines that are waiting for the next redraw.
     multiBar?.update();
     multiBar?.stop();
     multiBar = null;

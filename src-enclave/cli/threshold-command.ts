@@ -1,4 +1,4 @@
-// cloister threshold: shows where the threshold of a finding can be moved to, and moves it.
+// Implements `cloister threshold`, which shows the possible decision thresholds of a binary classifier and changes the threshold.
 
 import { Failure } from '../base/failure.ts';
 import { sayCases } from '../protocol/words/case-words.ts';
@@ -38,7 +38,7 @@ function describeChoices({ rows, finding: { points, cases } }: Moved['decision']
   return ['', `On its ${rows} held-out rows:`, ...table.map((line) => `  ${line}`)];
 }
 
-/** @throws Failure option-invalid, adapter-invalid, and those of saving. */
+/** @throws Failure option-invalid, adapter-invalid, or any failure from saving. */
 export async function runThreshold({ given, print }: Asked): Promise<void> {
   const { adapter: path, find, reset } = given;
   if (typeof path !== 'string')

@@ -1,4 +1,4 @@
-// The flags of `cloister threshold`, and its examples.
+// Defines the flags and help examples of `cloister threshold`.
 
 import { output, type FlagGroup } from './flags.ts';
 

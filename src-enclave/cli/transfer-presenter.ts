@@ -1,5 +1,5 @@
-// How far a download, a copy or an import is: a bar with rate and time left on a terminal, a line every few seconds elsewhere, JSON
-// lines for programs. Bytes arrive in many small pieces; what is shown is slowed down here.
+// Displays the progress of a download, a copy or an import: a bar on a terminal, a line every few seconds in logs and pipes, and JSON lines
+// for programs. Updates arrive very often, so they are throttled here.
 
 import { SingleBar } from 'cli-progress';
 import { formatBytes, formatCount, formatWholePercent } from '../report/format.ts';
@@ -11,12 +11,12 @@ import { describeLeft } from './describe-progress.ts';
 type Transfer = {
   readonly phase: keyof typeof titles;
   readonly file: string;
-  /** What is counted, where it is not bytes. */
+  /** The unit of the two counts, if it is not bytes. */
   readonly unit?: 'rows';
   readonly doneBytes: number;
-  /** 0 while it is not known. */
+  /** The total, or 0 while it is unknown. */
   readonly totalBytes: number;
-  /** Where the work knows better than its rate so far; null while it does not know. */
+  /** The task's own estimate of the remaining time, or null while it has none. If absent, the time is estimated from the rate so far. */
   readonly secondsLeft?: number | null;
 };
 
@@ -94,7 +94,7 @@ function createBar({ stdout, nowMs }: Pick<CliContext, 'stdout' | 'nowMs'>): Tra
   };
   return {
     show(transfer) {
-      // A bar without a length says nothing.
+      // No bar is shown until the total is known.
       if (transfer.totalBytes === 0) return;
       const payload = { title: titles[transfer.phase], rate: measure(transfer) };
       if (bar === null || transfer.phase !== phase) {
@@ -114,7 +114,10 @@ function createBar({ stdout, nowMs }: Pick<CliContext, 'stdout' | 'nowMs'>): Tra
   };
 }
 
-/** Bytes, rate and time left in words. What was there before the first call does not count as fast. */
+/**
+ * Returns a function that formats the amount done, the rate and the remaining time. What was already done at the first call of a phase does
+ * not count towards the rate.
+ */
 function createRate(nowMs: () => number): (transfer: Transfer) => string {
   let [phase, firstBytes, firstMs] = ['', 0, 0];
   return ({ phase: current, doneBytes, totalBytes, unit, secondsLeft }) => {

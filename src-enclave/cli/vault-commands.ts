@@ -1,4 +1,5 @@
-// cloister vault: how the stored data of this computer is protected.
+// Implements `cloister vault`, which shows how this computer's stored data is protected, changes its passphrase, and backs it up or
+// restores it.
 
 import { resolve } from 'node:path';
 import { Failure } from '../base/failure.ts';
@@ -12,8 +13,8 @@ import { terminalPrompter } from './prompter.ts';
 import { prompts } from '../protocol/words/en/prompts.ts';
 
 /**
- * Copies the stored data into a new folder, or puts such a copy where stored data was lost.
- * @throws Failure of storage/vault-copy and registry/backup; option-invalid.
+ * Backs up the stored data to a new folder, or restores such a backup after the stored data was lost.
+ * @throws Failure option-invalid, or any failure from storage/vault-copy.ts or registry/backup.ts.
  */
 export async function runBackupCommand(action: 'backup' | 'restore', folder: string, asked: Asked): Promise<void> {
   const { given, context, print } = asked;

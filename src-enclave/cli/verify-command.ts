@@ -1,5 +1,5 @@
-// cloister verify: evidence in a file, checked against the roots that come with the program, a policy and a time. Loaded only
-// when it runs; it opens no connection.
+// Implements `cloister verify`, which checks a file of attestation evidence against the built-in roots of trust and a policy, at a given
+// time. It opens no connection, and is loaded only when the command runs.
 
 import { readFile } from 'node:fs/promises';
 import { z } from 'zod';
@@ -61,7 +61,7 @@ async function policyOf({ policy, policyKeys }: Flags, atMs: number): Promise<Ac
   }
 }
 
-/** @throws Failure option-invalid for what is no evidence, no policy or no file. */
+/** @throws Failure option-invalid if a file is unreadable, or is not recognised as evidence or as a policy. */
 export async function verifyEvidence(path: string, { given, print }: Asked): Promise<ExitCode> {
   const flags = parseFlags(given);
   const atMs = flags.at === undefined ? Date.now() : Date.parse(flags.at);

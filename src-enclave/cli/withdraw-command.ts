@@ -1,5 +1,5 @@
-// cloister consent withdraw. Keys of people come from a file or standard input, never from the command line. Keys that match nobody
-// are said first, and before a person is asked to go on.
+// Implements `cloister consent withdraw`. People's keys come from a file or standard input, never from the command line. Keys that match
+// nobody are reported first, and before the user is asked to confirm.
 
 import { setTimeout as pause } from 'node:timers/promises';
 import { Failure } from '../base/failure.ts';
@@ -18,7 +18,7 @@ import { terminalPrompter } from './prompter.ts';
 import { expectNewFile, writeOut } from './record-commands.ts';
 import { describeKeys, describeWithdrawal } from './withdrawal-words.ts';
 
-/** A file of keys in a code page can be read in several ways: the likeliest first. */
+/** One request for each possible decoding of the keys file, the most likely first. A file in a legacy code page has several. */
 type Requests = readonly [WithdrawalRequest, ...WithdrawalRequest[]];
 
 /** @throws Failure. */
@@ -31,7 +31,7 @@ export async function runWithdrawal(asked: Asked): Promise<ExitCode> {
   const prompter = isSure ? null : terminalPrompter(asked);
   if (!isSure && prompter === null)
     throw new Failure('option-invalid', 'A withdrawal cannot be taken back. Give --yes to do it.');
-  // Only the network: runs that have to be cleared lie anywhere.
+  // Only the network is closed off, because the run folders that must be cleared can be anywhere.
   await context.confine?.({ named: null, own: ['/'] });
   return await withHospital(asked, {}, async (data) => {
     const request = await bestOf(requests, data);
@@ -59,7 +59,10 @@ export async function runWithdrawal(asked: Asked): Promise<ExitCode> {
   });
 }
 
-/** Runs ask once a second: those that work, and a server that answers, have confirmed by the end of this. */
+/**
+ * How long to poll for confirmations. Runs check for withdrawals once a second, so active runs and a responsive server will have confirmed
+ * within this time.
+ */
 const patience = { looks: 24, everyMs: 250 };
 
 async function soonConfirmed(first: SignedCertificate, data: HospitalData): Promise<SignedCertificate> {
@@ -83,7 +86,7 @@ async function requestsOf(given: GivenFlags): Promise<Requests> {
   if (isHospital && keysFile === null && dataset === null) return [{ scope: 'hospital' }];
   if (!isHospital && keysFile !== null) {
     const requestOf = (text: string): WithdrawalRequest => {
-      // Blank lines stay, so that the place of a key is its line.
+      // Blank lines are kept, so that a key's position in the list is its line number.
       const keys = text.trimEnd().split(/\r\n|[\r\n]/);
       return { scope: keys.filter((key) => key.trim() !== '').length === 1 ? 'person' : 'list', keys, dataset };
     };
@@ -97,7 +100,7 @@ async function requestsOf(given: GivenFlags): Promise<Requests> {
   );
 }
 
-/** The one whose keys find most people. */
+/** Returns the request with the fewest unmatched keys. */
 async function bestOf(requests: Requests, data: HospitalData): Promise<WithdrawalRequest> {
   let [best, fewest] = [requests[0], Number.POSITIVE_INFINITY];
   for (const request of requests.length === 1 ? [] : requests) {

@@ -1,4 +1,5 @@
-// What the terminal says of a withdrawal. "Done" is said only where every key found its person.
+// Formats the outcome of a withdrawal for the terminal. It says "Done" only if every key matched a person and every dataset could be
+// searched.
 
 import type { KeysFound } from '../protocol/datasets/data-view.ts';
 import { unconfirmedOf, type Certificate } from '../protocol/datasets/records.ts';
@@ -36,7 +37,7 @@ export function describeKeys({ unmatched, foundAs, withoutKeys }: KeysFound): re
   ];
 }
 
-/** What a certificate says was not found. */
+/** Lists the keys that matched nobody and the datasets that could not be searched, as recorded in a certificate. */
 export function describeMisses({ unmatched, notSearched: datasets = [] }: Certificate): readonly string[] {
   return [
     ...(unmatched === undefined ? [] : [`${plural(unmatched.keys, 'key', 'keys')} of the list matched nobody:`]),
@@ -50,7 +51,7 @@ export function describeMisses({ unmatched, notSearched: datasets = [] }: Certif
   ];
 }
 
-/** What a certificate does not promise yet. */
+/** Lists what a certificate cannot confirm yet: that runs have stopped, or that a server has deleted hidden states. */
 export function describeUnconfirmed(certificate: Certificate): readonly string[] {
   const { atWork, atServer } = unconfirmedOf(certificate);
   const lines = [

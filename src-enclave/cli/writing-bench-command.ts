@@ -1,4 +1,5 @@
-// cloister bench writing: the time of a token beside llama.cpp's. Loaded only when it runs.
+// Implements `cloister bench writing`, which compares the time to generate a token with that of llama.cpp. It is loaded only when the
+// command runs.
 
 import { z } from 'zod';
 import { Failure } from '../base/failure.ts';

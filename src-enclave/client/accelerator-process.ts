@@ -1,6 +1,5 @@
-// Where an accelerator process starts: told where to listen, and with how many threads to compute or to which other
-// computer to lead. It ends with whoever started it, and
-// holds no code that could read data: the engine's exact products and a socket.
+// The entry point of an accelerator process. Its arguments give the address to listen on, and either a thread count or a remote accelerator
+// to relay to. It exits with its parent, and contains no code that could read data: only the engine's exact matrix products and a socket.
 
 import { parseHostPort } from '../base/host-port.ts';
 import { listenAsAccelerator } from '../engine/shielded/accelerator-server.ts';

@@ -1,6 +1,6 @@
-// What is done in the app besides datasets, in the audit log of this computer: runs, models, studies, pad books. Written
-// where there is such a log; uses of registered datasets write their own entries, without which nothing is done
-// (registry/dataset-access.ts). These come after the act and stop nothing: who only tries the sample needs no log that is whole.
+// Records the app's actions on runs, models, studies and pad books in this computer's audit log, if that log exists. A failure to write
+// these entries blocks nothing, so that trying the sample does not require an intact log. Uses of registered datasets are different: they
+// write their own, mandatory entries (registry/dataset-access.ts).
 
 import { existsSync } from 'node:fs';
 import { openAuditLog } from '../ledger/audit-log.ts';
@@ -43,7 +43,7 @@ export async function* noted(
   }
 }
 
-/** The same call, written down once it is done. */
+/** Wraps a call so that it is logged after it succeeds. */
 const thenNoted =
   <Request, Result>(call: (request: Request) => Promise<Result> | Result, note: Noting<Request, Result>) =>
   async (request: Request): Promise<Result> => {
@@ -53,7 +53,7 @@ const thenNoted =
   };
 type Noting<Request, Result> = (request: Request, result: Result) => Promise<void>;
 
-/** The same calls; those that others will ask about are written down. */
+/** Wraps the handlers so that the calls that matter for an audit are logged. */
 export function withActivity(handlers: Handlers<EnclaveContract>, note: NoteActivity): Handlers<EnclaveContract> {
   const { models, studies, pads, audit } = handlers;
   return {

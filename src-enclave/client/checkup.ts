@@ -1,6 +1,6 @@
-// Whether this computer can do the work, looked at from the process that does it: the engine computes right, there is room
-// on the disk and in memory, and a genuine server would be known. It reads no data and changes nothing. What is looked at is shared with the command
-// line's check-up; here it becomes the lines of the app's contract.
+// Checks from inside the client enclave that this computer can do the work: the engine computes correctly, there is enough disk space and
+// memory, and genuine attestation evidence verifies. It reads no data and changes nothing. The checks are shared with `cloister doctor`;
+// this file converts their results for the app's contract.
 
 import { readRootsOfTrust, verifyTestDocument } from '../attestation/self-test.ts';
 import { freeDiskBytes } from '../base/disk-space.ts';
@@ -10,7 +10,7 @@ import { agreesWithReference, noWeights } from '../engine/self-test.ts';
 import { diskState, memoryFacts, processorFacts } from '../host/checkup/machine-facts.ts';
 import type { CheckLine } from '../protocol/contracts/app-records.ts';
 
-/** Never throws: a check that cannot be made has not proved anything. */
+/** Runs all checks. Never throws: a check that cannot run is reported as failed or not checked. */
 export async function checkComputer(dataRoot: string): Promise<readonly CheckLine[]> {
   return [
     await checkEngine(),
@@ -28,7 +28,7 @@ async function checkEngine(): Promise<CheckLine> {
     const agrees = await agreesWithReference(engine);
     return { id: 'engine', verdict: agrees ? 'proved' : 'failed', args: { engine: engine.name } };
   } catch {
-    // Whatever keeps it from running must not keep the other lines from being made.
+    // An engine that cannot run must not prevent the other checks.
     return { id: 'engine', verdict: 'failed', args: { engine: engine.name } };
   }
 }

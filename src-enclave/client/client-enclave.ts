@@ -1,5 +1,5 @@
-// Where the client enclave process starts: the one process that reads records, holds models and trains. It is told where its
-// data lies, confines itself to that, and serves the process that started it.
+// The entry point of the client enclave, the app's process that reads records, holds models and trains. It takes its data folder as an
+// argument, confines itself to that folder, and serves calls from its parent process.
 
 import { parseArgs } from 'node:util';
 import { guardRows } from '../confinement/row-guard.ts';

@@ -1,4 +1,4 @@
-// What the processes of the app and of a study keep when they confine themselves.
+// Confines the client enclave and a hospital's study process, and defines which paths each of them can still access.
 
 import { mkdir } from 'node:fs/promises';
 import { dataFolders } from '../base/data-root.ts';
@@ -9,13 +9,16 @@ import { hospitalPlaces } from '../host/hospital-places.ts';
 import type { Confinement } from '../protocol/contracts/app-records.ts';
 import type { HospitalJob } from '../protocol/study/hospital-job.ts';
 
-/** A utility process can ask Chromium's network service to connect for it; main makes that a dead end. */
+/**
+ * Tries to connect through Chromium's network service, which an Electron utility process can use in place of its own sockets. The main
+ * process is meant to block this route.
+ */
 const throughElectron: OtherWay = async (url, signal) => {
   if (process.versions['electron'] === undefined) return;
   await (await import('electron')).net.fetch(url, { signal });
 };
 
-/** The system's folder for temporary files is everybody's. */
+/** Redirects temporary files to a private folder, because the system's temporary folder is shared with other programs. */
 async function keepTemporaryFilesIn(folder: string): Promise<void> {
   await mkdir(folder, { recursive: true, mode: 0o700 }).catch(() => {});
   process.env['TMPDIR'] = folder;

@@ -1,5 +1,5 @@
-// What of an error may leave the enclave: the code and the sentence of a Failure, without folders and without advice for the
-// command line. Of anything else, which is a bug and may quote data, only that it happened.
+// Sanitises errors before they leave the enclave. A Failure keeps its code and message, without folder names or command-line advice. Any
+// other error is a bug whose message may quote data, so only the fact that it happened is reported.
 
 import { asFailure, Failure } from '../base/failure.ts';
 import type { DescribeError } from '../protocol/contracts/contract.ts';
@@ -8,21 +8,21 @@ import type { FailureRecord } from '../protocol/results/run-record.ts';
 const bugSentence = 'Something broke inside the client enclave; this is our mistake. Nothing was sent anywhere.';
 const emptySentence = 'It could not be done.';
 
-/** A sentence that tells how to type something. */
+/** Matches a sentence that mentions a flag or a `cloister` command. */
 const commandLine = /(^|\s|`)--[a-z]|\bcloister [a-z]+/;
 
-/** A run of at least one separator-led part: `/home/me/x`, `C:\Users\me\x`, `../x`. */
+/** Matches a path with at least one separator, such as `/home/me/x`, `C:\Users\me\x` or `../x`. */
 const pathLike = /(?<!\w)(?:[A-Za-z]:|\.{1,2}|~)?(?:[\\/][^\s\\/"'“”‘’<>|:;,()]+)+[\\/]?/g;
 
 function baseNameOf(path: string): string {
-  // A full stop at the end is the sentence's.
+  // Trailing punctuation belongs to the sentence, not to the path.
   const [, body = path, end = ''] = /^(.*?)([\\/.!?]*)$/s.exec(path) ?? [];
   return (body.split(/[\\/]/).at(-1) ?? '') + end.replaceAll(/[\\/]/g, '');
 }
 
 /**
- * The sentence without folders and without sentences about the command line.
- * @param paths Whole paths that it may quote, for names with spaces, which no pattern finds.
+ * Reduces the paths in a message to their base names, and removes sentences about the command line.
+ * @param paths Full paths that the message may contain. They are needed for names with spaces, which the pattern cannot match.
  */
 export function crossingSentence(message: string, paths: readonly string[] = []): string {
   const longestFirst = paths.filter((path) => path.length > 1).toSorted((a, b) => b.length - a.length);
@@ -35,12 +35,12 @@ export function crossingSentence(message: string, paths: readonly string[] = [])
   return kept.join(' ').slice(0, 4000) || emptySentence;
 }
 
-/** The parent keeps the standard error of this process in its log. */
+/** Writes to standard error, which the parent process keeps in its log. */
 function logBug(trace: string): void {
   process.stderr.write(`${trace}\n`);
 }
 
-/** What may be said of an error. `onBug` is told where it happened, of what is no Failure. */
+/** Converts an error to a record that may leave the enclave. If the error is not a Failure, `onBug` receives its stack trace. */
 export function crossingFailure(thrown: unknown, paths: readonly string[] = [], onBug = logBug): FailureRecord {
   const error = asFailure(thrown, 'writing', 'try again');
   if (error instanceof Failure) {
@@ -51,14 +51,14 @@ export function crossingFailure(thrown: unknown, paths: readonly string[] = [], 
   return { code: 'internal', detail: bugSentence };
 }
 
-/** Where a bug happened, for the log: its kind and the places in the code, never its message. */
+/** Returns an error's name and stack frames for the log, but never its message. */
 export function bugTrace(error: unknown): string {
   if (!(error instanceof Error)) return `a ${typeof error} was thrown`;
   const frames = (error.stack ?? '').split('\n').filter((line) => /^\s+at /.test(line));
   return [error.name, ...frames.map((line) => crossingSentence(line.trim()))].join('\n  ');
 }
 
-/** For a dispatch. `paths` are the folders of this process. */
+/** Returns the function with which a dispatcher describes errors. `paths` lists this process's folders, which are removed from messages. */
 export function describeCrossing(paths: readonly string[]): DescribeError {
   return (error, call) => crossingFailure(error, paths, (trace) => logBug(`${call}: ${trace}`));
 }

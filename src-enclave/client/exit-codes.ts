@@ -1,10 +1,10 @@
-// What the exit code of the client enclave says to the process that started it. Never change a number.
+// Defines the exit codes that the client enclave reports to its parent process. Never change a number.
 
 export const enclaveExitCodes = {
-  /** Asked to end, or the parent went away; everything is journalled. */
+  /** The process was asked to end, or its parent exited. Everything is journalled. */
   ok: 0,
-  /** Started in a way it cannot work: wrong arguments, no parent. */
+  /** The process was started with wrong arguments or without a parent. */
   badStart: 64,
-  /** An error of ours that nothing caught. */
+  /** An uncaught error in Cloister itself. */
   bug: 70,
 } as const;

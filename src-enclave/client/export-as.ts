@@ -8,7 +8,7 @@ import type { LocalRecords } from '../runs/release/withdrawals.ts';
 
 type Destination = { readonly folder: string; readonly name: string; readonly records: LocalRecords };
 
-/** Saves it in the format of another program. @throws Failure as `exportModel`. */
+/** Saves the model in another program's format. @throws Failure from `exportModel`. */
 export async function exportAs(
   { folder, name, records }: Destination,
   options: Omit<ExportOptions, 'out'>,
@@ -17,7 +17,7 @@ export async function exportAs(
   return await underFreeName(folder, [`${name}-${options.format}`, ''], save);
 }
 
-/** Saves it in PEFT's layout. @throws Failure as `exportAdapter`. */
+/** Saves the adapter in PEFT's layout. @throws Failure from `exportAdapter`. */
 export async function exportAsPeft(
   { folder, name, records }: Destination,
   options: Omit<Parameters<typeof exportAdapter>[0], 'out'>,

@@ -1,4 +1,4 @@
-// The calls of the enclave, connected to what does the work. No logic of its own.
+// Connects the calls of the enclave's contract to the services that implement them.
 
 import { expectConfined } from '../confinement/confine.ts';
 import type { Confinement } from '../protocol/contracts/app-records.ts';
@@ -46,7 +46,7 @@ export function enclaveHandlers(parts: EnclaveParts): Handlers<EnclaveContract> 
       confinement: () => parts.confinement,
       checkup: async () => [...(await checkComputer(dataRoot)), confinementLine(parts.confinement)],
       prepareToEnd: async () => {
-        // Runs write down where they end before the stored data is closed.
+        // Runs must record where they stopped before the stored data is closed.
         await Promise.all([runs.prepareToEnd(), models.end()]);
         await Promise.all([hospital.end(), modelTrials.release()]);
       },
@@ -60,7 +60,7 @@ export function enclaveHandlers(parts: EnclaveParts): Handlers<EnclaveContract> 
         const { layers } = await models.expectKnown(choice.model);
         if (choice.kind === 'simulate' && choice.method.kind === 'split' && layers !== null)
           expectCut(choice.method.cut ?? 1, layers);
-        // Asked here too, so that a refusal is told before there is a run.
+        // The permission is checked here as well, so that a refusal is reported before a run is created.
         if (choice.dataset !== null && choice.study !== null)
           await hospital.open({ dataset: choice.dataset, study: choice.study, kind: choice.kind });
         return { id: await runs.start(choice) };
@@ -112,7 +112,10 @@ export function enclaveHandlers(parts: EnclaveParts): Handlers<EnclaveContract> 
   };
 }
 
-/** The calls of a process that may not work: all are refused with the same reason, but the one that lets it end. */
+/**
+ * Returns the dispatcher for a process that is not allowed to work. It refuses every call with the same reason, except
+ * `process.prepareToEnd`.
+ */
 export function refusingDispatch(reason: Error, describe: DescribeError): Dispatch {
   return async (name) =>
     name === 'process.prepareToEnd' ? { ok: true, value: undefined } : { ok: false, ...describe(reason, String(name)) };

@@ -1,5 +1,5 @@
-// The audit log for the app: newest entries, its verification, its export. Reads only, so that it works while the stored data is
-// locked and while another program writes.
+// Lists, verifies and exports the audit log for the app. It only reads the log, so it works while the stored data is locked and while
+// another program is writing.
 
 import { createWriteStream } from 'node:fs';
 import { pipeline } from 'node:stream/promises';
@@ -13,7 +13,11 @@ import { underFreeName } from '../../host/save-place.ts';
 
 const isNothingLogged = (error: unknown): boolean => error instanceof Failure && error.code === 'run-missing';
 
-/** Oldest first; none where nothing was logged yet. @throws Failure run-invalid for a broken log. */
+/**
+ * Returns up to `most` entries that precede index `before` (the latest ones if it is null), oldest first. Empty if nothing has been logged
+ * yet.
+ * @throws Failure run-invalid if the log is broken.
+ */
 export async function newestEntries(folder: string, before: number | null, most: number): Promise<AuditLine[]> {
   try {
     const last = before === null ? await readLastIndex(folder) : before - 1;
@@ -49,7 +53,10 @@ export async function auditVerdict(folder: string): Promise<AuditVerdict> {
   }
 }
 
-/** Into a new file of a folder that a person chose. @throws Failure run-invalid: a broken log is not handed on as a record. */
+/**
+ * Exports the log to a new file in the folder `target`, which the user chose.
+ * @throws Failure run-invalid if the log is broken, because its export would pass for a valid record.
+ */
 export async function exportAudit(folder: string, target: string, isFhir: boolean): Promise<Saved> {
   const found = await verifyChain(folder);
   if (found.kind === 'broken')

@@ -1,4 +1,4 @@
-// The app's calls on the stored data of this hospital, over the registry that the command line uses too.
+// Handles the app's calls on this hospital's stored data, using the same registry as the command line.
 
 import { dataFolders } from '../../base/data-root.ts';
 import { createInTurn } from '../../base/in-turn.ts';
@@ -45,7 +45,7 @@ type DataServiceOptions = {
   readonly emit: Emit<EnclaveContract>;
   readonly nowMs: () => number;
   readonly paths: readonly string[];
-  /** For an import: what training on its rows takes here. */
+  /** Measures what training on an import's rows costs on this computer. */
   readonly tryTraining: TryTraining;
   readonly measureLengths: MeasureLengths;
   readonly detectors: Detectors;
@@ -53,7 +53,7 @@ type DataServiceOptions = {
   readonly onTrialImported: (run: string) => void;
 };
 
-/** Texts whose length is measured: enough to know how many are cut. */
+/** The maximum number of texts whose length is measured. This is enough to estimate the share that is truncated. */
 const mostMeasured = 300;
 
 export type DataService = {
@@ -63,14 +63,14 @@ export type DataService = {
   >;
   /** Opens registered datasets for runs. @throws Failure vault-locked, not-permitted, dataset-missing. */
   readonly open: OpenDatasets;
-  /** The same for runs that were begun: those may be trials. */
+  /** Like `open`, but for runs that have already been started, so it also allows test runs. */
   readonly openForRun: OpenDatasets;
-  /** What a dataset is for. @throws Failure vault-locked, dataset-missing. */
+  /** Returns a dataset's task. @throws Failure vault-locked, dataset-missing. */
   readonly taskOf: (dataset: string) => Task;
   readonly vault: DataVault;
-  /** Of all withdrawals; null while the stored data is locked. */
+  /** Returns the certificates of all withdrawals, or null while the stored data is locked. */
   readonly certificates: () => Promise<readonly SignedCertificate[] | null>;
-  /** Begins an import that is answered so far. @throws Failure vault-locked, and those of inspecting the source. */
+  /** Starts an import with some answers already given. @throws Failure vault-locked, or any failure from inspecting the source. */
   readonly beginImport: (
     path: string,
     given: { readonly answers: ImportAnswers; readonly isOwned: boolean; readonly trial: string },
@@ -104,7 +104,7 @@ export function createDataService(options: DataServiceOptions): DataService {
   const opening =
     (allowsTrials: boolean): OpenDatasets =>
     async (request) => {
-      // Behind a keystore it opens by itself, whoever asks first.
+      // Asking for the state opens a vault that the keystore protects, in case this is the first call.
       await vault.state();
       return noticed(await datasetAccess(vault.expectOpen(), nowMs, allowsTrials)(request), changed);
     };
@@ -113,7 +113,7 @@ export function createDataService(options: DataServiceOptions): DataService {
     await vault.close();
   };
   const ledger = dataFolders(dataRoot).ledger;
-  // The last key press is written last.
+  // Form saves are queued, so that the latest edit is written last.
   const formsInTurn = createInTurn();
   return {
     vault,
@@ -251,7 +251,7 @@ function recordsOf({ records }: HospitalData): GovernanceRecord[] {
   ];
 }
 
-/** What must be logged is logged before it is done. */
+/** Logs a change of consent. Call it before making the change, so that no change goes unlogged. */
 async function logConsent(
   { records, log }: HospitalData,
   id: string,
@@ -289,7 +289,7 @@ async function entryOf(data: HospitalData, dataset: string, atMs: number): Promi
   };
 }
 
-/** Screens show where a dataset was used: they hear of each round and of the end. */
+/** Wraps a dataset so that `changed` is called when a run starts, completes a round or ends. The screens show where a dataset was used. */
 function noticed(dataset: OpenDataset, changed: () => void): OpenDataset {
   return {
     ...dataset,

@@ -1,5 +1,5 @@
-// The stored data of this computer as the enclave has it open: behind the operating system's keystore it opens by itself, behind
-// a passphrase when a person gives it. Everything else asks here, and is refused while it is closed.
+// Holds the enclave's handle on this computer's stored data. A vault protected by the system keystore opens automatically, and one
+// protected by a passphrase opens when the user enters it. Other code gets the data from here, and is refused while the vault is locked.
 
 import { createInTurn } from '../../base/in-turn.ts';
 import { Failure } from '../../base/failure.ts';
@@ -25,7 +25,7 @@ export class DataVault {
     this.#options = options;
   }
 
-  /** Null while it is locked or absent. */
+  /** The open data, or null while the vault is locked or does not exist. */
   get data(): HospitalData | null {
     return this.#data;
   }
@@ -37,7 +37,10 @@ export class DataVault {
     return this.#data;
   }
 
-  /** Opens what the keystore opens. @throws Failure of opening it: data-folder-in-use, run-invalid, state-newer … */
+  /**
+   * Returns the vault's state, after opening the vault if the keystore holds its key.
+   * @throws Failure from opening it, such as data-folder-in-use, run-invalid or state-newer.
+   */
   async state(): Promise<VaultState> {
     return await this.#inTurn(async () => {
       const { dataRoot, keystore } = this.#options;
@@ -46,7 +49,7 @@ export class DataVault {
         await openVault(dataRoot, { passphrase: null, keystore }).then(
           async (vault) => await this.#open(vault),
           (error: unknown) => {
-            // The keystore has lost the key: the code of a recovery sheet opens it.
+            // If the keystore has lost the key, the vault stays locked. The code on a recovery sheet can still open it.
             if (!(error instanceof Failure && error.code === 'vault-locked')) throw error;
           },
         );
@@ -55,8 +58,8 @@ export class DataVault {
   }
 
   /**
-   * Makes it where there is none. Null: with the keystore.
-   * @throws Failure vault-locked, passphrase-wrong, option-invalid for a passphrase that is too short, data-folder-in-use.
+   * Opens the vault, or creates it if it does not exist. A null passphrase means that the keystore is used.
+   * @throws Failure vault-locked, passphrase-wrong, option-invalid if the passphrase is too short, data-folder-in-use.
    */
   async unlock(passphrase: string | null): Promise<VaultState> {
     const { dataRoot, keystore, onChanged } = this.#options;
@@ -76,7 +79,7 @@ export class DataVault {
     const { dataRoot, keystore } = this.#options;
     await this.#inTurn(async () => {
       const { vault, log } = this.expectOpen();
-      // Who sits at an open window has to know it, too.
+      // Verify the current passphrase, so that access to an unlocked window is not enough to change it.
       (await openDataKey(pathsIn(vaultFolder(dataRoot)).key, { passphrase: current, keystore })).fill(0);
       await log.append({
         action: 'settings.changed',

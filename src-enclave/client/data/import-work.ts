@@ -1,5 +1,5 @@
-// Imports as the app follows them: answers are kept at once, the work that they allow goes on behind the call, and every step of
-// it is told. One piece of work an import; a new answer ends the one under way.
+// Runs the app's imports. Answers are saved immediately; the work that they enable continues in the background and reports its progress.
+// Each import has at most one running job, which a new answer cancels.
 
 import { createInTurn } from '../../base/in-turn.ts';
 import { inSmallHeap } from '../../base/small-heap.ts';
@@ -19,7 +19,7 @@ type ImportWorkOptions = {
   readonly onChanged: (view: ImportView) => void;
   readonly tryTraining: TryTraining;
   readonly openDetector: WorkControls['openDetector'];
-  /** A dataset was registered. `trial`: the run that its import went on from. */
+  /** Called when a dataset has been registered. `trial` is the test run from which the import started, or null. */
   readonly onSigned: (trial: string | null) => void;
   readonly nowMs: () => number;
   readonly paths: readonly string[];
@@ -27,14 +27,14 @@ type ImportWorkOptions = {
 
 type Work = { readonly controller: AbortController; readonly ended: Promise<void>; progress: ImportProgress | null };
 
-/** A notice says more than the one before. */
+/** The minimum interval between progress notifications. */
 const leastMsBetween = 150;
 
 export class ImportWork {
   readonly #options: ImportWorkOptions;
   readonly #works = new Map<string, Work>();
   readonly #failures = new Map<string, FailureRecord>();
-  /** Two calls at once would each keep the import without what the other changed. */
+  /** Serialises calls, because two concurrent ones would each save the import without the other's changes. */
   readonly #inTurn = createInTurn();
   #revision = 0;
 
@@ -42,11 +42,11 @@ export class ImportWork {
     this.#options = options;
   }
 
-  /** With what goes on now. */
+  /** Adds the running job's progress, the last failure and a new revision number to an import's view. */
   view(view: ImportView): ImportView {
     const work = this.#works.get(view.id);
     const failure = this.#failures.get(view.id) ?? null;
-    // Above those of an earlier process, too.
+    // Using the clock makes revisions higher than those of an earlier process too.
     this.#revision = Math.max(this.#revision + 1, this.#options.nowMs());
     const told = { ...view, revision: this.#revision, failure };
     return work === undefined ? told : { ...told, state: 'working', progress: work.progress };
@@ -56,9 +56,12 @@ export class ImportWork {
     return (await this.#options.imports().list()).map((view) => this.view(view));
   }
 
-  /** @throws Failure option-invalid for an answer of the wrong shape; those before it are kept. */
+  /**
+   * Saves the answers and starts the work that they enable.
+   * @throws Failure option-invalid if an answer is malformed. Answers to earlier steps are kept.
+   */
   async answer(id: string, answers: ImportAnswers): Promise<ImportView> {
-    // A window names no file: a person chooses each in a dialog.
+    // The renderer must not supply file paths, because the user picks every file in a dialog.
     if (answers.fields?.labelTable !== undefined)
       throw new Failure('option-invalid', 'A second table of labels is joined on the terminal, by cloister import.');
     return await this.#inTurn(async () => {
@@ -108,7 +111,7 @@ export class ImportWork {
     });
   }
 
-  /** Ends all that is under way; nothing that was answered is lost. */
+  /** Cancels all running jobs. No answers are lost. */
   async endAll(): Promise<void> {
     await Promise.all([...this.#works.keys()].map(async (id) => await this.#end(id)));
   }
@@ -132,7 +135,7 @@ export class ImportWork {
       onChanged(this.view(before));
     };
     const goOn = async (): Promise<void> => {
-      // Once the work is known, so that a piece that ends at once is not left in the list.
+      // Yield until the job is registered, so that a job that ends immediately does not stay in the map.
       await Promise.resolve();
       let after = before;
       try {

@@ -1,4 +1,5 @@
-// One sitting of labelling: which row is shown, and what becomes of an answer. An answer is on disk before the next row is given.
+// Manages one labelling session: it chooses the row to show and stores the user's labels. Each label is on disk before the next row is
+// shown.
 
 import { expectDefined } from '../../base/expect.ts';
 import { Failure } from '../../base/failure.ts';
@@ -59,7 +60,7 @@ export class LabellingSession {
     });
   }
 
-  /** @throws Failure as `cardToLabel`, dataset-damaged, disk-full where it cannot be logged. */
+  /** @throws Failure from `cardToLabel`, dataset-damaged, or disk-full if the session cannot be logged. */
   static async open(dataset: string, options: SessionOptions): Promise<LabellingSession> {
     const { data } = options;
     const card = cardToLabel(data, dataset, options.nowMs());
@@ -71,7 +72,11 @@ export class LabellingSession {
     return session;
   }
 
-  /** False once people were taken out, by whichever program, or its rows are used up. @throws Failure as `cardToLabel`. */
+  /**
+   * True if this session can continue for `dataset`. It cannot after any program has withdrawn people from the dataset, or when its pool of
+   * rows is used up.
+   * @throws Failure from `cardToLabel`.
+   */
   isFor(dataset: string): boolean {
     const [{ data, nowMs }, { card, leftOut, rows, pool }] = [this.#options, this.#opened];
     if (dataset !== card.dataset || cardToLabel(data, dataset, nowMs()).version !== card.version) return false;
@@ -79,7 +84,7 @@ export class LabellingSession {
     return hasRows && leftOutOf(data.vault, dataset).size === leftOut;
   }
 
-  /** The row that was left open, else the one that is shown, else the next. */
+  /** Returns the view with the row to label: the one left open, otherwise the one already shown, otherwise the next one. */
   view(): LabellingView {
     const { toLabel } = this.#opened.card;
     const all = [...this.#labels.values()];
@@ -101,7 +106,8 @@ export class LabellingSession {
   }
 
   /**
-   * Of the row that the person saw, which another process may have shown. Nothing is kept of one whose person was taken out meanwhile.
+   * Stores the labels for the row that the user saw, which an earlier process may have shown. Nothing is stored if the row's person has
+   * been withdrawn in the meantime.
    * @throws Failure option-invalid, disk-full.
    */
   answer({ row, state, labels: ticked, by }: LabelAnswer): void {
@@ -125,7 +131,7 @@ export class LabellingSession {
     this.#follow();
   }
 
-  /** Opens the last answered row again. Several labels stay ticked, to be corrected. */
+  /** Reopens the last answered row. In a multi-label task its labels stay ticked, so that the user can correct them. */
   undo(): void {
     const last = [...this.#labels.values()].findLast(({ state }) => state !== 'open');
     if (last === undefined) return;

@@ -1,4 +1,5 @@
-// The app's calls for labelling, one after the other. Each opens the sitting where there is none: after a crash, the next key goes on.
+// Handles the app's labelling calls, one at a time. A call that needs a session opens one if there is none, so labelling resumes with the
+// next key press after a crash.
 
 import { createInTurn } from '../../base/in-turn.ts';
 import type { Handlers } from '../../protocol/contracts/contract.ts';

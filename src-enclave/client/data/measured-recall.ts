@@ -1,4 +1,5 @@
-// What the identifiers check masks of what is marked in public sets, as `node tests/bench/identifiers.ts --sets FOLDER --save` measured it.
+// Loads the recall of the identifiers check, which is the share of annotated identifiers in public datasets that it redacts. The figures
+// come from `node tests/bench/identifiers.ts --sets FOLDER --save`.
 
 import { readFileSync } from 'node:fs';
 import { assetPath } from '../../base/assets.ts';

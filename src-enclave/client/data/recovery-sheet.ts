@@ -1,5 +1,5 @@
-// The recovery sheet: a page to print, with a code that opens the stored data when its passphrase is forgotten or its keystore lost.
-// The code is in this file and nowhere else.
+// Writes the recovery sheet, a printable page with a code that opens the stored data if the passphrase is forgotten or the keystore is
+// lost. The code is kept nowhere but on the sheet.
 
 import { writeFile } from 'node:fs/promises';
 import type { AuditLog } from '../../ledger/audit-log.ts';
@@ -15,7 +15,7 @@ type SheetParts = {
   readonly nowMs: () => number;
 };
 
-/** @throws Failure disk-full, no-permission, option-invalid; then the code before goes on opening. */
+/** @throws Failure disk-full, no-permission, option-invalid. If the file cannot be created, the previous code stays valid. */
 export async function saveRecoverySheet(
   folder: string,
   language: ResultLanguage,
@@ -27,7 +27,7 @@ export async function saveRecoverySheet(
     outcome: 'done',
     object: { kind: 'setting', id: 'recovery-sheet' },
   });
-  // The place first: a code that nobody gets would end the one on paper.
+  // Create the file first. A new code invalidates the printed one, so it must not be made if it cannot be saved.
   return await underFreeName(folder, ['recovery-sheet', '.html'], async (path) => {
     await writeFile(path, '', { flag: 'wx', mode: 0o600 });
     await writeFile(path, recoveryPage(await vault.makeRecoveryCode(), language, nowMs()), { mode: 0o600 });

@@ -1,4 +1,5 @@
-// What the app's studies send, into the audit log: main tells what it relayed and what the study's own process said.
+// Records in the audit log what the app's studies send. The main process reports both the bytes that it relayed and the bytes that the
+// study's own process counted.
 
 import { openAuditLog } from '../../ledger/audit-log.ts';
 import { EgressLog, egressOf, type CountedBytes } from '../../ledger/egress.ts';
@@ -11,7 +12,7 @@ type EgressHandlers = {
 
 export function egressHandlers(folder: string, nowMs: () => number): EgressHandlers {
   const log = openAuditLog(folder, nowMs);
-  /** By study: its process, whose counts begin at 0. */
+  /** The current process of each study, with its egress log. The counts of each new process start at 0. */
   const current = new Map<string, { readonly process: number; readonly egress: EgressLog }>();
   return {
     egress: async () => [...(await egressOf(folder))],

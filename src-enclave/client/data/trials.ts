@@ -1,5 +1,5 @@
-// First runs on somebody's own file, before there is any study, approval or consent: looked at, begun, and deleted in time. What
-// cannot be logged is not done.
+// Handles test runs on the user's own data, before there is any study, approval or consent: previewing the file, starting the run, and
+// importing the file afterwards. A preview or a start is refused if it cannot be written to the audit log.
 
 import { cp, mkdir, mkdtemp, rm } from 'node:fs/promises';
 import { basename, join } from 'node:path';
@@ -38,14 +38,16 @@ type TrialsOptions = {
   readonly runFolder: (id: string) => string;
   readonly measureLengths: MeasureLengths;
   readonly openDataset: OpenDatasets;
-  /** Begins an import that is answered so far, of a file that is its own from then on, or of one that stays where it is. */
+  /**
+   * Starts an import with some answers already given. With `isOwned` the import takes over the file; otherwise the file stays where it is.
+   */
   readonly beginImport: (
     path: string,
     given: { readonly answers: ImportAnswers; readonly isOwned: boolean; readonly trial: string },
   ) => Promise<ImportView>;
 };
 
-/** Enough to know how long texts are, and read at once. */
+/** The maximum number of rows read to measure text lengths. This is enough for an estimate, and is quick to read. */
 const mostMeasured = 200;
 
 const readAs = (reading: TrialReading): ImportAnswer<'source'> => importAnswerSchemas.source.parse(reading);
@@ -126,7 +128,7 @@ export function trialHandlers(options: TrialsOptions): Handlers<EnclaveContract>
       const path = trialSource(runFolder(id), trial);
       const given = { answers: answersOf(trial, await sourceFacts(path, readAs(trial.choice.reading))), trial: id };
       if (trial.path !== null) return await beginImport(path, { ...given, isOwned: false });
-      // The trial keeps its own until it is deleted: the import may be given up.
+      // The import gets a copy. It may be abandoned, so the test run keeps its own file until the run is deleted.
       const folder = dataFolders(dataRoot).downloads;
       await mkdir(folder, { recursive: true, mode: 0o700 });
       const copies = await mkdtemp(join(folder, 'trial-'));
@@ -141,7 +143,7 @@ export function trialHandlers(options: TrialsOptions): Handlers<EnclaveContract>
   };
 }
 
-/** What the trial's person confirmed, with what would be suggested besides. */
+/** Builds import answers from the choices that the user confirmed for the test run, with suggestions for the rest. */
 function answersOf(
   { choice, fileName }: KeptTrial,
   source: Parameters<typeof suggestAnswers>[0],

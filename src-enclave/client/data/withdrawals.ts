@@ -1,4 +1,4 @@
-// The app's calls on withdrawals: what one would do, doing it, and its certificate.
+// Handles the app's calls on withdrawals: previewing the effect of one, carrying it out, and listing and saving certificates.
 
 import { writeFile } from 'node:fs/promises';
 import type { Handlers } from '../../protocol/contracts/contract.ts';

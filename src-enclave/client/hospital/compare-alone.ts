@@ -1,5 +1,5 @@
-// What a hospital got from joining: after the study the same model is trained on its rows alone, on this computer, and both are tried
-// on the same test rows. The model of its own is thrown away.
+// Measures what a hospital gained from joining a study. After the study, a local-only model is trained on this computer from the hospital's
+// own rows, and both models are evaluated on the same test set. The local-only model is then discarded.
 
 import { mkdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -35,9 +35,10 @@ import { answersOf, ownDecision, type Judge } from './shared-result.ts';
 import { adapterFolderIn, whileOpen, type Keepers, type Opened } from './while-open.ts';
 
 /**
- * As long and as fast as the terms have it, for so many rows in one place: with as many passes in all where hospitals or the server
- * trained in rounds, and by the recipe of the steps that they took together, which fits itself to the rows.
- * @param usual By the recipe of `cloister train` instead.
+ * Returns the trainer options for local-only training on `rows` rows, with the duration and learning rates of the terms. A study in rounds
+ * (trained by the hospitals or by the server) gives the same total number of epochs. A synchronous study gives its recipe, fitted to the
+ * number of rows.
+ * @param usual If given, the default recipe of `cloister train` is used instead.
  */
 export function aloneOptions(
   { terms, hospital }: Pick<InvitationBody, 'terms' | 'hospital'>,
@@ -62,7 +63,10 @@ export function aloneOptions(
   return trainerOptions({ warmup, ...recipe, ...numbers }, total, hospitals.indexOf(hospital));
 }
 
-/** As `cloister train` would on these rows, where the terms are of a version that reads whole texts; else with the terms' numbers. */
+/**
+ * Trains the local-only model and evaluates it on the test set. It trains as `cloister train` would if the terms read whole texts and the
+ * model has a linear head, and otherwise with the hyperparameters in the terms.
+ */
 async function* triedAlone(
   invitation: Pick<InvitationBody, 'terms' | 'hospital'>,
   model: HospitalModel,
@@ -119,7 +123,7 @@ type Surroundings = { readonly emit: (event: HospitalEvent, atMs: number) => voi
 
 export const aloneFolder = (folder: string): string => join(folder, 'alone');
 
-/** Goes on from its last step while its folder is there. */
+/** Trains and evaluates the local-only model. Training resumes from its last step if its folder still exists. */
 export async function judgeAlone(
   { invitation, folder, model }: Opened,
   { emit, signal }: Surroundings,
@@ -132,7 +136,10 @@ export async function judgeAlone(
   return next.value;
 }
 
-/** An adapter in a folder, on the test rows. @param decided What is made of its saved thresholds. */
+/**
+ * Evaluates a saved adapter on the test set.
+ * @param decided Turns the adapter's saved thresholds into the ones to use.
+ */
 export async function judgeSaved(
   { storeRoot, weights, threads, engine, arithmetic = 'float32' }: HospitalJob,
   { adapter, model, test }: { readonly adapter: string; readonly model: string; readonly test: HospitalModel },
@@ -166,7 +173,10 @@ export async function judgeSaved(
   }
 }
 
-/** Goes on from its last step where it was stopped. @throws Failure, the signal's reason when stopped. */
+/**
+ * Runs the comparison, resuming from the last step if it was stopped.
+ * @throws Failure, or the signal's reason if it is stopped.
+ */
 export async function compareAlone(
   asked: HospitalJob,
   { emit, signal, ...keepers }: Surroundings & Keepers,
@@ -191,7 +201,7 @@ export async function compareAlone(
         throw new Failure('data-empty', 'This hospital has no test rows, so nothing can be compared.');
       const adapter = adapterFolderIn(folder.path, terms.isSimulated);
       const alone = await judgeAlone(opened, { emit, signal });
-      // Two engines at once would need twice the memory.
+      // Release the first engine, because two at once would need twice the memory.
       await model.releaseEngine();
       const together = await judgeSaved(job, { adapter, model: terms.model.name, test: model }, signal, asTrained);
       const beside = besideShared(alone.said, { ...together, labels, truth: test.map(classOf) });
