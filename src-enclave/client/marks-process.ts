@@ -1,4 +1,5 @@
-// The process that host/marks-host.ts starts. It confines itself to one file of rows, and returns their marks but none of their text.
+// The entry point of the process that host/marks-host.ts starts. It confines itself to one file of rows, and returns their marks
+// (registry/row-marks.ts) but none of their text.
 
 import { openParentPort } from '../base/enclave-port.ts';
 import { Failure } from '../base/failure.ts';

@@ -1,6 +1,6 @@
-// The pad books of this computer: those a person added, by the paths of their folders in pads.json, and those whose folders
-// lie in `pads` of the data folder. A book stays where it is, because a copy of it is a clone; looking at one neither locks
-// nor changes it. What cannot say which book it is, is not listed.
+// Tracks this computer's pad books: those that the user added, whose paths are in pads.json, and those inside the data folder's `pads`
+// folder. A book is never copied, because a copy could reuse one-time pad bytes, and inspecting it neither locks nor changes it. A folder
+// that cannot be identified as a book is not listed.
 
 import { readdir, readFile, realpath } from 'node:fs/promises';
 import { basename, dirname, join, resolve } from 'node:path';
@@ -17,22 +17,22 @@ const mostBooks = 200;
 
 const registerSchema = z.object({
   schema: z.literal(1),
-  /** What the book said when it was added is kept for the time when its drive is not there. */
+  /** Each book's metadata from when it was added, so that it can still be listed while its drive is disconnected. */
   books: z.array(bookSchema.omit({ schema: true }).extend({ path: z.string().min(1).max(4096) })).max(mostBooks),
 });
 type Registered = z.infer<typeof registerSchema>['books'][number];
 
 export type Pads = {
-  /** Each book once. @throws Failure pad-unusable when pads.json cannot be read. */
+  /** Lists each book once. @throws Failure pad-unusable if pads.json cannot be read. */
   readonly list: () => Promise<readonly PadBookRecord[]>;
   /**
-   * Remembers a folder; one that is known already, or that was moved, is fine.
-   * @throws Failure pad-unusable for what is no pad book or a copy of one in the list, disk-full, no-permission.
+   * Registers a book's folder. It is not an error if the book is already registered or has been moved.
+   * @throws Failure pad-unusable if the folder is not a pad book or is a copy of a listed one; disk-full, no-permission.
    */
   readonly add: (path: string) => Promise<{ readonly id: string }>;
-  /** The book itself is untouched. @throws Failure pad-unusable, disk-full, no-permission. */
+  /** Removes a book from the list without touching the book itself. @throws Failure pad-unusable, disk-full, no-permission. */
   readonly forget: (id: string) => Promise<void>;
-  /** Never leaves this process. @throws Failure pad-unusable for a book that nothing can be sent with. */
+  /** Returns a book's folder. The path never leaves this process. @throws Failure pad-unusable if the book cannot be used for sending. */
   readonly folderOf: (id: string) => Promise<string>;
 };
 
@@ -123,7 +123,10 @@ export function openPads(root: string): Pads {
   };
 }
 
-/** Why nothing can be sent with a book; null where it can. Of one in use, whoever opens it says so. */
+/**
+ * The reason why a book in each state cannot be used, or null if it can. A book that is in use is reported later, by the code that opens
+ * it.
+ */
 const reasons: Readonly<Record<PadBookRecord['state'], string | null>> = {
   ready: null,
   low: null,
@@ -151,12 +154,12 @@ async function expectBook(path: string): Promise<Book> {
   }
 }
 
-/** Null where there is nothing. */
+/** Resolves a path's symbolic links. Returns null if the path does not exist. */
 async function realOf(path: string): Promise<string | null> {
   return await realpath(path).catch(() => null);
 }
 
-/** Folders directly in another that say which book they are. */
+/** Returns the direct subfolders of `shelf` that have readable pad book metadata. */
 async function booksOn(shelf: string): Promise<readonly (readonly [string, Book])[]> {
   const names: readonly string[] = await readdir(shelf).catch(() => []);
   const read = names.toSorted().map(async (name) => {
@@ -167,14 +170,14 @@ async function booksOn(shelf: string): Promise<readonly (readonly [string, Book]
   return (await Promise.all(read)).flat();
 }
 
-/** @param known What the book is, or was when it was added. */
+/** @param known The book's metadata, either current or from when it was added. */
 async function recordAt(path: string, known: Omit<Book, 'schema'>, canForget: boolean): Promise<PadBookRecord> {
   const { id, side, createdAt, halfBytes } = known;
   const source = known.source === systemSource ? null : known.source;
   const facts = { id, name: basename(path), side, createdAt, source, halfBytes, canForget };
   try {
     const { book, left, isInUse } = await lookAtPadBook(path);
-    // Another drive at the same place.
+    // A different book is at this path, for example on another drive.
     if (book.id !== id || book.side !== side) return { ...facts, ...nothingLeft, state: 'missing' };
     const least = Math.min(left.send, left.receive);
     const state = least === 0 ? 'empty' : least < lowShare * halfBytes ? 'low' : 'ready';
@@ -185,7 +188,7 @@ async function recordAt(path: string, known: Omit<Book, 'schema'>, canForget: bo
       state: isInUse ? 'in-use' : state,
     };
   } catch (error) {
-    // Whatever else the system says, of the folder or of the drive: the book cannot be reached now.
+    // Any other system error about the folder or the drive means that the book cannot be reached now.
     if (!(error instanceof Error && 'code' in error)) throw error;
     return { ...facts, ...nothingLeft, state: error.code === 'run-invalid' ? 'damaged' : 'missing' };
   }
@@ -193,7 +196,7 @@ async function recordAt(path: string, known: Omit<Book, 'schema'>, canForget: bo
 
 const nothingLeft = { leftToSend: null, leftToReceive: null } as const;
 
-/** One place a book. A book that is in two folders is a clone and used from neither. */
+/** Keeps one entry per book. A book that exists in two folders is marked as cloned, and neither copy can be used. */
 async function onceEach(places: readonly Place[]): Promise<readonly Place[]> {
   const merged = new Map<string, Place>();
   for (const place of places) {

@@ -1,4 +1,5 @@
-// Where the GPU, integers or confinement are tried (host/probes.ts): in a process of its own, without any data.
+// The entry point of the process that probes the GPU, integer arithmetic or confinement (host/probes.ts). It runs on its own, without any
+// patient data.
 
 import { confine } from '../confinement/confine.ts';
 import { fasterIntegers } from '../engine/choose-arithmetic.ts';

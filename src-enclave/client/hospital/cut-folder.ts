@@ -1,5 +1,5 @@
-// The hidden states that a hospital sends in a split study: computed once, sealed, one file a part. What a crash interrupts goes
-// on with the first part that is missing; states of other texts or another study are computed anew.
+// Stores the hidden states that a hospital sends in a split study. They are computed once, encrypted, and kept in one file per part. After
+// a crash, computation resumes at the first missing part; states that belong to other texts or another study are computed again.
 
 import { hkdfSync, type KeyObject } from 'node:crypto';
 import { mkdir, readdir, readFile, rm, stat } from 'node:fs/promises';
@@ -16,13 +16,13 @@ import type { ModelSession } from '../../training/model-session.ts';
 
 const { madeFor: marker, partSuffix: suffix, served } = statesFiles;
 
-/** The key of everything that a device seals for one study; it stays the same as long as the device key does. */
+/** Derives the key with which this device encrypts hidden states for one study. It stays the same as long as the device key does. */
 export function cutKeyOf(device: KeyObject, termsHash: string): Uint8Array {
   const secret = device.export({ type: 'pkcs8', format: 'der' });
   return new Uint8Array(hkdfSync('sha256', secret, termsHash, 'cloister hidden states v1', 32));
 }
 
-/** Held-out texts are measured on by the server, never trained on. */
+/** The texts whose hidden states are sent. The server evaluates on `heldOut` (the validation set) but never trains on it. */
 type CutTexts = { readonly trained: readonly EncodedText[]; readonly heldOut: readonly EncodedText[] };
 
 export class CutFolder {
@@ -34,12 +34,15 @@ export class CutFolder {
     this.#key = key;
   }
 
-  /** Whether the server may have states of other rows than these. */
+  /** True if the server may hold hidden states that were voided, or that come from rows other than the current ones. */
   static async isStale(folder: string, madeFor: string): Promise<boolean> {
     return areVoided(folder) || (maybeAtServer(folder) && (await readTextIfThere(join(folder, marker))) !== madeFor);
   }
 
-  /** @param madeFor What decides the states: other ones are removed. @throws Failure disk-full, no-permission. */
+  /**
+   * @param madeFor Identifies the inputs of the hidden states. Stored states made for other inputs are removed.
+   * @throws Failure disk-full, no-permission.
+   */
   static async open(folder: string, key: Uint8Array, madeFor: string): Promise<CutFolder> {
     const found = areVoided(folder) ? null : await readTextIfThere(join(folder, marker));
     if (found !== madeFor) await rm(folder, { recursive: true, force: true });
@@ -48,19 +51,19 @@ export class CutFolder {
     return new CutFolder(folder, key);
   }
 
-  /** Names of the parts that are there, in order. */
+  /** Returns the file names of the stored parts, in order. */
   async #files(): Promise<readonly string[]> {
     return (await readdir(this.#folder)).filter((name) => name.endsWith(suffix)).sort();
   }
 
-  /** Keyed hashes of the parts, in order. */
+  /** Returns the keyed hashes of the parts, in order. */
   async parts(): Promise<readonly string[]> {
     const names = await readTextIfThere(join(this.#folder, served));
     if (names !== null) return names.split('\n');
     return (await this.#files()).map((name) => name.slice(name.indexOf('-') + 1, -suffix.length));
   }
 
-  /** The study is over: the states are removed, their names stay for a server that asks again. */
+  /** Deletes the hidden states when the study is over. Their hashes are kept, in case the server asks again. */
   async forget(): Promise<void> {
     await writeFileAtomically(join(this.#folder, served), (await this.parts()).join('\n'), 0o600);
     await removeParts(this.#folder);
@@ -70,12 +73,12 @@ export class CutFolder {
     return await readFile(join(this.#folder, expectDefined((await this.#files())[index], 'part')));
   }
 
-  /** Bytes of the parts, in order; none once they have served. */
+  /** Returns the size of each part in bytes, in order. Empty after `forget`. */
   async sizes(): Promise<readonly number[]> {
     return await Promise.all((await this.#files()).map(async (name) => (await stat(join(this.#folder, name))).size));
   }
 
-  /** Computes what is missing; yields after each part. @throws Failure cancelled, engine-failed, disk-full. */
+  /** Computes the missing parts, yielding progress after each one. @throws Failure cancelled, engine-failed, disk-full. */
   async *fill(
     session: ModelSession,
     { trained, heldOut }: CutTexts,

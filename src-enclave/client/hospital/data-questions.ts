@@ -1,5 +1,6 @@
-// What a hospital's process asks about its registered dataset: the rows, once, and before each round whether it may go on.
-// Whoever started it answers; a process between them sees sealed bytes.
+// Sends the requests of a hospital's process about its registered dataset: once for access to the rows, and before each round for
+// permission to continue. The parent process supplies the responses. Access is granted in encrypted form, so a process in between cannot
+// read it.
 
 import { asError, Failure, failureCodes } from '../../base/failure.ts';
 import { parseJsonBytes } from '../../base/json.ts';
@@ -14,7 +15,11 @@ import { openGrantRequest } from '../../storage/key-grant.ts';
 export type DataQuestions = {
   /** @throws Failure not-permitted, dataset-damaged, dataset-missing, data-empty. */
   readonly openData: () => Promise<TaskDataset>;
-  /** Before a round. @param learning What it takes of people; null: no noise hides them. @throws Failure not-permitted. */
+  /**
+   * Checks the dataset's permission before a round.
+   * @param learning The privacy cost to charge, or null if differential privacy is not used.
+   * @throws Failure not-permitted.
+   */
   readonly expectPermitted: (learning?: Learning | null) => Promise<void>;
 };
 
@@ -25,7 +30,7 @@ export class DataPort implements DataQuestions {
   readonly #post: (message: FromEnclave) => void;
   readonly #waiting: Waiting[] = [];
 
-  /** @param signal Ends what waits for an answer. */
+  /** @param signal When aborted, rejects all pending requests. */
   constructor(post: (message: FromEnclave) => void, signal: AbortSignal) {
     this.#post = post;
     signal.addEventListener('abort', () => {

@@ -1,6 +1,6 @@
-// The one gate between a hospital's process and its connection. Before a frame leaves, the gate checks that the approved terms disclose all
-// of it, that the dataset is still permitted, that nobody has withdrawn, and that the privacy budget pays for it. It then writes the
-// disclosure to the audit log. A conversation never gets a transport that is not guarded (hospital-connection.ts).
+// The single checkpoint between a hospital's process and its connection. Before a frame is sent, the gate checks that the approved terms
+// declare all of its contents, that the dataset is still permitted, that nobody has withdrawn, and that the privacy budget covers it; it
+// then records the disclosure in the audit log. Protocol code only ever gets a guarded transport (hospital-connection.ts).
 
 import { Failure } from '../../base/failure.ts';
 import { createInTurn } from '../../base/in-turn.ts';
@@ -20,13 +20,13 @@ import { contentAskedFor, contentsOf, questionIn, type Content, type Question } 
 type RegisteredDataset = {
   /** Checks permission and withdrawals, and charges the budget. The argument is null for anything without differential privacy. */
   readonly expectPermitted: (spent: Learning | null) => Promise<void>;
-  /** What the study will cost its people, with no step taken yet. It is null without differential privacy. */
+  /** The planned privacy cost of the study, with no step taken yet. It is null without differential privacy. */
   readonly planned: Learning | null;
 };
 
 export type GateOptions = Discloser & {
   readonly terms: StudyTerms;
-  /** A file needs no permission. A process with `no rows` may send nothing about the hospital's data. */
+  /** Where the rows come from. A file needs no permission. A process with `no rows` may send nothing about the hospital's data. */
   readonly rows: RegisteredDataset | 'a file' | 'no rows';
   /** Resolves once the entries are on disk. */
   readonly log: (disclosures: readonly LoggedDisclosure[]) => Promise<void>;
@@ -52,13 +52,16 @@ export class DisclosureGate {
     this.#disclosures = options.rows === 'no rows' ? all.filter(({ needs }) => needs === 'nothing') : all;
   }
 
-  /** Checks, before anything connects, that the dataset is permitted and that its budget lasts for the whole study. */
+  /** Checks, before any connection is made, that the dataset is permitted and that its privacy budget covers the whole study. */
   async expectStudyAllowed(): Promise<void> {
     const { rows } = this.#options;
     if (typeof rows !== 'string') await rows.expectPermitted(rows.planned);
   }
 
-  /** Returns a transport that sends only what passes the gate. It checks a question before the hospital begins to answer it, too. */
+  /**
+   * Returns a transport that sends only what passes the gate. It also checks each request from the server before the hospital starts to
+   * compute the response.
+   */
   guard(transport: Transport): Transport {
     const { terms, hasNoise } = this.#options;
     const study = { isSplit: terms.recipe.split !== undefined, isSecure: isSecure(terms.aggregation), hasNoise };
@@ -86,16 +89,16 @@ export class DisclosureGate {
   }
 
   /**
-   * Makes the checks without sending anything, for work that should not begin in vain.
-   * @throws Failure contribution-refused if the terms do not have the disclosure; not-permitted, people-withdrawn.
+   * Runs the checks without sending anything, so that work is not started if its result could not be sent.
+   * @throws Failure contribution-refused if the terms do not declare the disclosure; not-permitted, people-withdrawn.
    */
   async expectAllowed(content: Content): Promise<void> {
     await this.#inTurn(async () => await this.#expectPermitted([content]));
   }
 
   /**
-   * Calls `send` for a report that travels beside the frames of a round, and drops the report if the terms do not have it. The round's
-   * permission covers it.
+   * Logs a report that is sent outside the frames of a round, and calls `send`. The report is dropped if the terms do not declare it. It
+   * needs no permission check of its own, because the round's check covers it.
    */
   async report(content: Content, send: () => void): Promise<void> {
     if (this.#find(content) === undefined) return;
@@ -123,10 +126,10 @@ export class DisclosureGate {
       await rows.expectPermitted(planned && { ...planned, steps: this.#stepsTaken(planned.planned ?? 0) });
   }
 
-  /** Returns how many of the planned DP-SGD steps are paid for once the last question is answered. */
+  /** Returns how many of the planned DP-SGD steps must be charged once the server's last request has been answered. */
   #stepsTaken(planned: number): number {
     const [{ rounds, recipe }, question] = [this.#options.terms, this.#question];
-    // The server can take all its steps on the hidden states.
+    // In a split study, the server can take all planned steps as soon as it has the hidden states.
     if (recipe.split !== undefined) return planned;
     if (question?.kind === 'step') return stepsCharged({ steps: planned }, question.part);
     return (Math.min(question?.round ?? 0, rounds) * planned) / rounds;
@@ -146,7 +149,7 @@ export class DisclosureGate {
   }
 }
 
-/** Returns the gate of a process that leaves a study or asks its model. It passes nothing about the hospital's dataset. */
+/** Returns the gate for a process that leaves a study or queries its model. It lets nothing about the hospital's dataset through. */
 export function gateWithoutRows(
   invitation: Pick<InvitationBody, 'terms' | 'hospital' | 'validates'>,
   log: GateOptions['log'],

@@ -1,4 +1,5 @@
-// Has whoever started this process compute for it: for a simulation, which has an engine and dealt out the rows.
+// Forwards engine requests to the parent process. Virtual hospitals use this in a simulation, where the parent has an engine and already
+// knows all the rows.
 
 import { Failure } from '../../base/failure.ts';
 import type { EngineRequest } from '../../engine/remote/messages.ts';

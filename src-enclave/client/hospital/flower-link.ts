@@ -1,5 +1,6 @@
-// A hospital's way to a study that runs on a Flower SuperLink: the same conversation as with a server of Cloister, over a node
-// of that federation. The SuperLink proves nothing about itself, and whoever runs it sees each adapter of a round; of steps only sums.
+// Connects a hospital to a study that runs on a Flower SuperLink, using the same protocol as with a Cloister server, carried by a Flower
+// node. The SuperLink is not attested. Its operator sees each hospital's adapter when training is in rounds, but only sums in synchronous
+// training.
 
 import { createPrivateKey, createPublicKey, generateKeyPairSync, type KeyObject } from 'node:crypto';
 import { join } from 'node:path';
@@ -19,10 +20,13 @@ import { knownAuthorities } from '../../host/known-authorities.ts';
 import type { InvitationBody, StudyTerms } from '../../protocol/study/study.ts';
 import type { Connect, HospitalConnectionEvent } from './hospital-connection.ts';
 
-/** Beside the adapter: names, shapes and heads of its objects. */
+/** The allowance in a message for everything besides the adapter: the names, shapes and headers of its objects. */
 const otherBytes = 4 * 1024 * 1024;
 
-/** A message may bring the end of a round with the next step, and the next is soon there. */
+/**
+ * The node's settings for synchronous training. One message may carry both a round's result and the next step, and messages follow each
+ * other quickly.
+ */
 const inSteps = ({ adapterBytes, steps }: StudyTerms) => ({
   mostBytes: 2 * adapterBytes + (steps?.linear?.maxBytes ?? 0) + otherBytes,
   pullEveryMs: 200,
@@ -30,7 +34,10 @@ const inSteps = ({ adapterBytes, steps }: StudyTerms) => ({
 
 type Warning = Extract<HospitalConnectionEvent<never>, { readonly kind: 'warning' }>;
 
-/** The node is its key: made once, with the public part for an operator who registers nodes by hand. */
+/**
+ * Returns the private key that identifies the Flower node, creating it on first use. The public key is saved too, for operators who
+ * register nodes by hand.
+ */
 async function nodeKey(folder: string): Promise<KeyObject> {
   const file = join(folder, 'flower-node-key.pem');
   const known = await readIfThere(file);
@@ -54,7 +61,7 @@ export class FlowerLink {
     this.#connect = connect;
   }
 
-  /** How the shared adapter did on this hospital's held-out rows: what the server's app asks each round. */
+  /** Passes on the shared adapter's metrics on this hospital's validation set, which the Flower app requests in each round. */
   tellJudged(judged: Judged): void {
     this.#transport?.tellJudged(judged);
   }
@@ -85,7 +92,7 @@ export class FlowerLink {
     });
     const { rounds, minimumHospitals: quorum, initialAdapter } = terms;
     const study = { termsHash: termsHash(terms), rounds, quorum, initialAdapter };
-    // Under masks nothing is told of this hospital's held-out rows.
+    // Synchronous training uses secure aggregation and reports no validation metrics, so it needs no `FlowerTransport`.
     this.#transport = terms.steps === undefined ? new FlowerTransport(node, study) : null;
     const transport = this.#transport ?? new FramesTransport(node);
     try {
@@ -102,7 +109,7 @@ export class FlowerLink {
       }
     } catch (error) {
       if (!(error instanceof FleetRefusal)) throw error;
-      // It has lost its state, or is being stopped: the node enrols again.
+      // The SuperLink has lost its state or is shutting down. Reporting a network failure makes the node reconnect and enrol again.
       throw new Failure('server-unreachable', `The SuperLink refuses this hospital’s node: ${error.message}`, {
         cause: error,
       });

@@ -1,5 +1,5 @@
-// A hospital asks the model that the server of a split study keeps: the front layers read the question here, the server's
-// enclave goes on from their hidden states, and the answer is put together here. No data is read.
+// Lets a hospital query the model that the server of a split study keeps. The front layers process the question locally, the server's
+// enclave continues from their hidden states, and the response is assembled here. No dataset is read.
 
 import { expectDefined } from '../../base/expect.ts';
 import { Failure } from '../../base/failure.ts';
@@ -28,7 +28,10 @@ import { openStudyModel, type StudyModel } from './hospital-model.ts';
 import { HospitalConnection } from './hospital-connection.ts';
 import { readSplitMessage } from './split-part.ts';
 
-/** @throws Failure option-invalid, server-failed, and whatever else a person must decide; the signal's reason when stopped. */
+/**
+ * @throws Failure option-invalid, server-failed, or any other failure that needs the user's attention; the signal's reason if it is
+ * stopped.
+ */
 export async function askServer(
   job: AskingJob,
   { connect, emit, log, signal }: Pick<HospitalSurroundings, 'connect' | 'emit' | 'log' | 'signal'>,
@@ -45,7 +48,7 @@ export async function askServer(
     const model = await openStudyModel(terms, { ...job, weights: 'stored' });
     try {
       const initial = await model.initial();
-      /** A connection that is lost begins the same answer again: what was told is not told twice. */
+      /** The number of characters already passed on. After a lost connection the same response starts again, and these are skipped. */
       let told = 0;
       const connection = new HospitalConnection<never, void>({
         ...hospitalLink(invitation, job, folder, connect),
@@ -104,7 +107,7 @@ async function* answersOf(
 ): AsyncGenerator<ServerAnswer, void, void> {
   const { task, labels } = recipe;
   const tokenizer = checkpoint.tokenizer();
-  // The server has the trained parameters.
+  // No parameters are needed here, because the server has the trained ones.
   const parameters = new Float32Array();
   if (writes(task)) {
     const writer = { session: front, tokenizer, parameters };

@@ -1,5 +1,5 @@
-// A hospital in a study, from connecting to the final adapter: it checks the server, takes part in the rounds, and connects
-// again whenever the link is lost. What it does not survive is a refusal, which needs a person.
+// Manages a hospital's connection to a study's server. It verifies the server's attestation, runs the protocol, and reconnects whenever the
+// connection is lost. It gives up on a refusal, which needs the user's attention.
 
 import { randomBytes, type KeyObject } from 'node:crypto';
 import { setTimeout as pause } from 'node:timers/promises';
@@ -34,25 +34,25 @@ export type Connect = (server: string, signal: AbortSignal) => Promise<Connected
 export type HospitalConnectionOptions<Event, Result = NamedTensors> = {
   readonly invitation: InvitationBody;
   readonly device: { readonly privateKey: KeyObject; readonly publicKey: KeyObject };
-  /** What is said once both sides have proved themselves; from its start again after a lost connection. */
+  /** The protocol to run once both sides are authenticated. It is restarted after a lost connection. */
   readonly takePart: Conversation<Event, Result>;
-  /** Everything that `takePart` sends passes through it. */
+  /** The gate through which everything that `takePart` sends must pass. */
   readonly gate: DisclosureGate;
   readonly connect: Connect;
-  /** Opens this side of the study's pad book; null where it uses the keystream. */
+  /** Opens this side of the study's pad book. Null if the channel uses a keystream instead of one-time pads. */
   readonly openPad: (() => Promise<PadBook>) | null;
   readonly lastPolicyVersion: number;
-  /** Takes a newer policy from the server where this office has signed it; left out: the invitation's alone counts. */
+  /** Allows a newer policy from the server to be accepted if `officeKey` has signed it. If absent, only the invitation's policy is used. */
   readonly renewal?: { readonly officeKey: string; readonly keep: (text: string) => Promise<void> };
-  /** Before each connection, with the policy in force. */
+  /** Called before each connection with the current policy. It throws if the policy's software has not been approved. */
   readonly expectApproved?: (policy: string) => Promise<void>;
   readonly onChecked?: (seen: SeenEvidence) => Promise<void>;
   readonly onVerifiedAgain?: (proved: Proved) => Promise<void>;
   readonly onWaiting?: (note: WaitNote) => void;
-  /** How often the server must prove itself again. */
+  /** The interval at which the server must pass attestation again. */
   readonly reattestEveryMs: number;
   readonly clock: Clock;
-  /** Another way to the server than the attested channel; ends with what was said over it. */
+  /** Replaces the attested channel with another route to the server, such as Flower. Returns the protocol's result. */
   readonly connected?: (
     takePart: Conversation<Event, Result>,
     signal: AbortSignal,
@@ -73,7 +73,7 @@ export type HospitalConnectionEvent<Event> =
   | { readonly kind: 'pad-burned'; readonly code: 'pad-restored' | 'pad-skipped'; readonly message: string }
   | ParticipantEvent<Event>;
 
-/** Links end so; anything else is refused for good. */
+/** The channel errors that mean a lost connection, which is retried. Other channel errors count as refusals. */
 const passing = new Set<string>([
   'evidence-late',
   'record-forged',
@@ -86,8 +86,8 @@ const passing = new Set<string>([
 ]);
 
 /**
- * Refusals before both sides have proved anything: whoever carries the messages can bring them about, or the server's word
- * for why it closed. They count when they come again and again.
+ * Refusals that occur before both sides are authenticated. Anybody who relays the messages could cause them, or forge the server's reason
+ * for closing, so they are final only when they occur repeatedly.
  */
 const unproved = new Set<string>([
   'channel-refused',
@@ -117,7 +117,7 @@ function isPassing(error: unknown): boolean {
   return error instanceof Error && error.name === 'TimeoutError';
 }
 
-/** The server was refused by the policy, or goes by another one: the office may have renewed it. */
+/** True if the server failed the policy or uses a different one. In both cases the study office may have renewed the policy. */
 const isOfPolicy = (error: unknown): boolean =>
   error instanceof Failure && (error.code === 'policy-refused' || error.code === 'attestation-refused');
 
@@ -133,11 +133,11 @@ export class HospitalConnection<Event, Result = NamedTensors> {
   #note: ((note: ProgressNote) => void) | null = null;
   #checkNow: (() => void) | null = null;
   #hasVerified = false;
-  /** The invitation's, or a newer one of the same office. */
+  /** The current attestation policy: the invitation's, or a newer one from the same study office. */
   #policy: string;
-  /** Two that live at once with one device key are two computers. */
+  /** A random id of this process. Two ids in use at once with the same device key tell the server that there are two computers. */
   readonly #process = randomBytes(16).toString('base64');
-  /** 1 once the server said that it knows no other: it is of an earlier version of Cloister. */
+  /** The protocol suite. It falls back to 1 if the server says that it supports no other, as earlier versions of Cloister do. */
   #suite: Suite = 2;
 
   constructor(options: HospitalConnectionOptions<Event, Result>) {
@@ -145,23 +145,23 @@ export class HospitalConnection<Event, Result = NamedTensors> {
     this.#policy = options.invitation.policy;
   }
 
-  /** Tells the server how far the training is, where there is a connection. */
+  /** Reports training progress to the server, if connected. */
   async tellProgress(note: ProgressNote): Promise<void> {
-    // The number of steps shows the number of rows.
+    // The number of steps reveals the number of rows, so the report goes through the gate.
     await this.#options.gate.report(clear('row-count'), () => this.#note?.(note));
   }
 
   readonly #takePart: Conversation<Event, Result> = (transport, signal, suite) =>
     this.#options.takePart(this.#options.gate.guard(transport), signal, suite);
 
-  /** Asks the server to prove itself again now, where there is a connection. */
+  /** Asks the server for a fresh attestation now, if connected. */
   checkServer(): void {
     this.#checkNow?.();
   }
 
   /**
-   * Goes on until the conversation has ended; returns its result.
-   * @throws Failure for what a person must decide; the signal's reason when aborted.
+   * Runs the protocol to completion, reconnecting when the connection drops, and returns its result.
+   * @throws Failure if the user must decide something; the signal's reason if it is aborted.
    */
   async *run(signal: AbortSignal): AsyncGenerator<HospitalConnectionEvent<Event>, Result, void> {
     const { clock, invitation, connected } = this.#options;
@@ -192,7 +192,7 @@ export class HospitalConnection<Event, Result = NamedTensors> {
         const retryInMs = Math.min(longestRetryMs, firstRetryMs * 2 ** Math.min(attempts++, 10));
         const { code, message } = described(error);
         yield { kind: 'offline', code, message, sinceMs, retryInMs };
-        // An abort ends the pause, and is thrown as what it stands for.
+        // An abort ends the pause. Its generic error is discarded, so that the next line throws the signal's own reason.
         await pause(retryInMs, undefined, { signal }).catch(() => {});
         signal.throwIfAborted();
       }
@@ -279,7 +279,7 @@ export class HospitalConnection<Event, Result = NamedTensors> {
     }
   }
 
-  /** Remembers which suite the server speaks: the next attempt is made in that one. */
+  /** Performs the handshake. If the server needs a different protocol suite, remembers it for the next attempt. */
   async #agree(pipe: Transport, handshake: ClientHandshake<Proved>, signal: AbortSignal): Promise<Session<Proved>> {
     try {
       return await shakeHands(pipe, handshake, signal);
@@ -293,7 +293,7 @@ export class HospitalConnection<Event, Result = NamedTensors> {
     }
   }
 
-  /** Whether the server has a newer policy with the signature of the office. It is asked on a connection of its own. */
+  /** Asks the server, on a separate connection, for a newer policy signed by the study office. Returns true if one was adopted. */
   async #renewPolicy(signal: AbortSignal): Promise<boolean> {
     const { invitation, connect, renewal } = this.#options;
     if (renewal === undefined) return false;
@@ -323,7 +323,7 @@ export class HospitalConnection<Event, Result = NamedTensors> {
       nonce: invitation.nonce,
       ...(invitation.validates && { validates: true }),
       device: Buffer.from(evidence).toString('base64'),
-      // A server of an earlier version takes nothing that it does not know.
+      // Earlier servers reject fields that they do not know.
       ...(this.#suite === 1 ? {} : { process: this.#process }),
       ...(machine && { machine: Buffer.from(machine).toString('utf8') }),
     };

@@ -1,5 +1,5 @@
-// What a hospital adds to the counts of its study, and when: its rows before training, its test rows after. Nothing is counted where the
-// terms do not say so, or while its registered dataset does not permit it.
+// Contributes a hospital's part of a study's counts: counts of its rows before training (feasibility), and of its test results afterwards.
+// Nothing is counted unless the terms ask for it and the hospital's registered dataset, if it uses one, permits it.
 
 import { Failure } from '../../base/failure.ts';
 import { openJournal } from '../../base/journal.ts';
@@ -28,7 +28,7 @@ type Told = AsyncGenerator<ParticipantEvent<CountEvent>, void, void>;
 export class HospitalCounts {
   readonly #opened: Opened;
   readonly #gate: DisclosureGate;
-  /** What the server said last, in this process or an earlier one. */
+  /** The latest state of each count that the server reported, to this process or an earlier one. */
   readonly #heard = new Map<CountTopic, CountView>();
   readonly #warned = new Set<string>();
 
@@ -42,7 +42,7 @@ export class HospitalCounts {
     if (event.kind === 'warning') this.#warned.add(event.message);
   }
 
-  /** Returns the warnings about this hospital's place in the study's sums that an earlier process has not given already. */
+  /** Returns the warnings about this hospital's part in the study's sums, except those that an earlier process has already given. */
   warnings(): readonly HospitalEvent[] {
     const { invitation, job, model } = this.#opened;
     const rows = { trainRows: model.train.length, testRows: model.test.length };
@@ -55,13 +55,16 @@ export class HospitalCounts {
     return this.#opened.invitation.validates ? 'validation' : 'results';
   }
 
-  /** Whether the test rows are still to be counted. */
+  /** True if the test results have yet to be counted. */
   get wantsTest(): boolean {
     const state = this.#heard.get(this.#topic)?.state;
     return this.#opened.invitation.terms.counts?.results !== undefined && state !== 'done' && state !== 'too-few';
   }
 
-  /** Ends when training may begin. @throws Failure study-too-small where the office has called it off. */
+  /**
+   * Takes part in the feasibility count, and returns when training may begin.
+   * @throws Failure study-too-small if the study office has called off the study.
+   */
   async *beforeTraining(transport: Transport, signal: AbortSignal): Told {
     const { invitation, model } = this.#opened;
     if (!invitation.terms.counts?.feasibility || this.#heard.get('feasibility')?.training === 'begun') return;
@@ -69,14 +72,18 @@ export class HospitalCounts {
     expectNotCalledOff(yield* takeCountPart(part, transport, signal));
   }
 
-  /** @param tested Null without test rows. */
+  /**
+   * Returns the protocol that contributes this hospital's test counts.
+   * @param tested The test results, or null if there is no test set.
+   */
   afterTesting(tested: Parameters<typeof testCounts>[2] | null, modelHash: string) {
     const { invitation, job, model } = this.#opened;
     const { terms, hospital } = invitation;
     const rows = { texts: model.test, lossRows: labelledCount(model.test, model.definition.head) };
     const groupsScores = terms.counts?.hidesSmallCounts === true;
     const rare = rareLabelsOf(groupsScores ? tested?.model : null);
-    // In a sum, labels that were left out by name would follow from the total. So a hospital with a rare label stays unnamed there.
+    // Rare labels are suppressed only if the hospital counts alone. If it is also part of a sum, labels suppressed in its named figures
+    // could be derived from the total, so a hospital with a rare label sends no named figures.
     const isAlone = countsAlone(terms, this.#topic, hospital);
     const hidden = isAlone ? rare : new Set<number>();
     const counts = tested && testCounts(terms.recipe, rows, tested, { groupsScores, hidden });
@@ -110,7 +117,7 @@ export class HospitalCounts {
     };
   }
 
-  /** Exact counts are what a privacy budget forbids. */
+  /** Returns the reason why the counts may not be sent, or null if they may. A privacy budget, for example, forbids exact counts. */
   async #refusal(content: Content): Promise<string | null> {
     try {
       await this.#gate.expectAllowed(content);

@@ -1,5 +1,5 @@
-// A hospital's enclave process in a study: reads the invitation, refuses what was not approved, opens data and model, and
-// takes part to the end. It speaks to the process that started it, and to the network through that process alone.
+// Runs a hospital's part in a study inside its enclave process: checks that the invitation's terms were approved, opens the data and the
+// model, and trains until the study ends. It reaches the network only through its parent process.
 
 import { mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -44,7 +44,7 @@ import { roundTrainer } from '../../local/trainer.ts';
 
 export type HospitalSurroundings = Keepers & {
   readonly connect: Connect;
-  /** Resolves to what ends the turn. */
+  /** Waits for this hospital's turn to compute, and resolves to the function that ends the turn. */
   readonly takeTurn: () => Promise<() => void>;
   readonly emit: (event: HospitalEvent, atMs: number) => void;
   /** Writes disclosures to the audit log. */
@@ -55,10 +55,10 @@ export type HospitalSurroundings = Keepers & {
 
 type LocalEvent = Extract<HospitalEvent, { kind: 'step' | 'evaluation' | 'status' }> | SplitEvent | CountEvent;
 
-/** @throws Failure for whatever a person must decide; the signal's reason when stopped. */
+/** @throws Failure if the user must decide something; the signal's reason if it is stopped. */
 export async function runHospital(job: HospitalJob, surroundings: HospitalSurroundings): Promise<void> {
   await whileOpen(job, surroundings, {
-    // Before data and model are opened.
+    // Checks the connection settings before the data and the model are opened.
     expect: (invitation, folder) => void hospitalLink(invitation, job, folder, surroundings.connect),
     work: async (opened) => {
       await new HospitalRun(opened, surroundings).run().catch(async (error: unknown) => {
@@ -81,9 +81,9 @@ class HospitalRun {
   readonly #result: HospitalResult;
   readonly #gate: DisclosureGate;
   readonly #counts: HospitalCounts;
-  /** The last round whose result was told: a server tells it again to whoever comes back. */
+  /** The last round whose result has been reported. The server sends a result again to a hospital that reconnects. */
   #lastPublished = 0;
-  /** Of what was published last. */
+  /** The hash of the most recently published adapter. */
   #adapterHash = '';
 
   constructor(opened: Opened, surroundings: HospitalSurroundings) {
@@ -129,7 +129,7 @@ class HospitalRun {
       return await this.#finish(tensors, round);
     }
     const final = await this.#converse(this.#train.bind(this));
-    // The office may have ended it earlier than the terms say.
+    // The study office may have ended the study before its last planned round.
     await this.#finish(final, this.#lastPublished || terms.rounds);
   }
 
@@ -145,7 +145,7 @@ class HospitalRun {
       : this.#inRounds(transport, signal, suite === 2);
   }
 
-  /** To its end, through lost connections. */
+  /** Runs the protocol to completion, reconnecting when the connection drops. */
   async #converse<Result>(takePart: Conversation<LocalEvent, Result>): Promise<Result> {
     const { connect, signal, onCheckServer } = this.#surroundings;
     const { terms } = this.#invitation;
@@ -154,7 +154,7 @@ class HospitalRun {
       ...link,
       gate: this.#gate,
       onVerifiedAgain: async (proved) => await this.#emit(verified(proved, true)),
-      // A validator waits for the model, not for each step.
+      // A validator waits only for the final model, so it is not shown what each step is waiting for.
       ...(!this.#invitation.validates && { onWaiting: (note) => this.#show({ kind: 'waiting', ...note }, Date.now()) }),
       takePart,
     });
@@ -165,7 +165,7 @@ class HospitalRun {
         const next = await running.next();
         if (next.done === true) return next.value;
         for await (const event of this.#told(next.value)) {
-          // In synchronous training, the server knows the step that it asked for.
+          // In synchronous training the server already knows the step, so no progress is sent.
           if (event.kind === 'step' && terms.steps === undefined)
             await connection.tellProgress({ round: event.round, step: event.step, steps: event.steps });
           if (event.kind === 'evaluation' && event.isShared)
@@ -178,7 +178,7 @@ class HospitalRun {
     }
   }
 
-  /** What takes part and what does not, before anything starts. */
+  /** Reports before training how many rows are used for what, with any notes and warnings about them. */
   async #tellRows(): Promise<void> {
     if (!this.#job.evaluatesShared) return;
     const { train, validation, test, notes } = this.#model;
@@ -213,7 +213,7 @@ class HospitalRun {
     return participant.run(signal);
   }
 
-  /** Of one round. */
+  /** Returns the function that trains one round locally (FedAvg). */
   #trainingAlone(): Train<LocalEvent> {
     const { definition, train, inputsSha256 } = this.#model;
     const site = hospitalSite({
@@ -246,13 +246,13 @@ class HospitalRun {
     const { terms } = this.#invitation;
     const { train, validation, inputsSha256 } = this.#model;
     const hasNoise = terms.recipe.privacy !== undefined;
-    // In a simulation every hospital has the same held-out rows, and the run itself measures on them. Under noise each does.
+    // No validation states are sent in a simulation, where the run evaluates the shared set, or with DP, where each hospital evaluates.
     const texts = { trained: train, heldOut: this.#job.evaluatesShared && !hasNoise ? validation : [] };
     const path = join(this.#folder.path, hiddenStatesFolder);
     const hash = termsHash(terms);
     const key = cutKeyOf(this.#folder.device.privateKey, hash);
     const madeFor = `${hash} ${inputsSha256}`;
-    // Before new ones are computed, which may take hours.
+    // Remove stale hidden states here and on the server first, because computing new ones may take hours.
     if (await CutFolder.isStale(path, madeFor)) {
       await removeParts(path);
       yield* takeBack(transport, hash, signal);
@@ -289,7 +289,7 @@ class HospitalRun {
     );
   }
 
-  /** For simulations; a hospital of its own keeps the newest adapter alone. */
+  /** Saves a copy of a round's adapter in a simulation. A real hospital keeps only the latest adapter. */
   async #keepRound(name: string, content: Uint8Array): Promise<void> {
     if (!this.#job.keepsRounds) return;
     const folder = join(this.#folder.path, 'rounds');
@@ -297,7 +297,7 @@ class HospitalRun {
     await writeFileAtomically(join(folder, name), content);
   }
 
-  /** Where hospitals share a computer, the engine's memory is given back with the turn. */
+  /** Runs `work` during this hospital's turn. Hospitals take turns only when they share a computer. */
   async *#inTurn<T, Result>(
     work: (session: ModelSession) => AsyncGenerator<T, Result, void>,
   ): AsyncGenerator<T, Result, void> {
@@ -363,7 +363,7 @@ class HospitalRun {
         }
         yield { kind: 'published', round, hospitals, loss, adapterHash: hash };
         this.#lastPublished = round;
-        // The server of a split study has measured it already, unless it adds noise.
+        // The server of a split study has already evaluated the adapter, unless the study uses differential privacy.
         const { split, privacy } = this.#invitation.terms.recipe;
         const isMeasured = (split !== undefined && privacy === undefined) || !this.#job.evaluatesShared;
         if (isMeasured || adapter === null || this.#model.validation.length === 0) return;

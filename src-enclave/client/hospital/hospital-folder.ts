@@ -1,5 +1,5 @@
-// What a hospital keeps of one study: its device key, what was approved, the newest policy it has seen, its events and where
-// it stands. One process at a time.
+// Manages a hospital's state folder for one study: its device key, the approved terms, the newest policy it has seen, its events and its
+// progress. Only one process can have the folder open at a time.
 
 import { createPrivateKey, createPublicKey, generateKeyPairSync, randomBytes, type KeyObject } from 'node:crypto';
 import { mkdir, open, type FileHandle } from 'node:fs/promises';
@@ -28,14 +28,16 @@ const recordSchema = z.strictObject({
   schema: z.number(),
   termsHash: z.string(),
   hospital: z.string(),
-  /** Whose invitation was opened first: its policy and server were believed for this key's sake. */
+  /**
+   * The key of the study office that signed the first invitation opened here. The policy and the server were trusted because of this key.
+   */
   officeKey: z.string().optional(),
   approvedAt: z.iso.datetime(),
   policyVersion: z.int().nonnegative(),
 });
 type StudyRecord = z.infer<typeof recordSchema>;
 
-/** Of the server: what was seen last. */
+/** The subfolder that holds the server's most recent attestation evidence. */
 export const evidenceFolder = 'server-evidence';
 
 export type DeviceKey = { readonly privateKey: KeyObject; readonly publicKey: KeyObject };
@@ -44,9 +46,9 @@ export class HospitalFolder {
   readonly path: string;
   readonly device: DeviceKey;
   readonly training: Journal;
-  /** What it must remember of sums that hide their parts. */
+  /** The state of secure aggregation that must survive a restart. */
   readonly sums: Journal;
-  /** Records the one set of hospitals and rows for which it has answered the sums of the linear stage. */
+  /** Records the one set of hospitals and rows for which this hospital has contributed to the sums of the linear stage. */
   readonly linear: Journal;
   readonly #lock: FolderLock;
   readonly #events: FileHandle;
@@ -151,24 +153,27 @@ export class HospitalFolder {
     this.#renewal = text;
   }
 
-  /** A policy of this version was accepted: no older one is from now on. */
+  /** Records that a policy of this version was accepted, so that older versions are rejected from now on. */
   async acceptedPolicy(version: number): Promise<void> {
     if (version > this.#record.policyVersion) await this.#store({ ...this.#record, policyVersion: version });
   }
 
-  /** Of the CPU, or a GPU: chosen when the study begins here, and kept to its end. Folders without the choice went on in float32. */
+  /**
+   * Returns the CPU arithmetic or the GPU provider, which is chosen when the study starts here and kept until it ends. An existing folder
+   * without a stored choice continues in float32.
+   */
   async arithmetic(choose: () => Promise<Arithmetic | GpuProvider>): Promise<Arithmetic | GpuProvider> {
     return await this.#kept('arithmetic.json', z.union([arithmeticSchema, gpuProviderSchema]), async () =>
       this.#isNew ? await choose() : 'float32',
     );
   }
 
-  /** The same for the masks in the texts of a file. */
+  /** Returns how redacted identifiers are written in the texts of a file. The style is fixed when the study starts here. */
   async maskStyle(): Promise<MaskStyle> {
     return await this.#kept('mask-style.json', maskStyleSchema, () => (this.#isNew ? 'words' : 'padded'));
   }
 
-  /** The same for how the rows of a file are split under DP-SGD. */
+  /** Returns whether the rows of a file are split by hash, which applies only under DP-SGD. This is fixed when the study starts here. */
   async splitsByHash(hasNoise: boolean): Promise<boolean> {
     return hasNoise && (await this.#kept('splits-by-hash.json', z.boolean(), () => this.#isNew));
   }
@@ -191,7 +196,7 @@ export class HospitalFolder {
     await whileDoing('writing the events of the study', this.#events.appendFile(line), 'join again');
   }
 
-  /** Keeps the newest evidence of the server, accepted or not, and the version of the policy that accepted it. */
+  /** Stores the server's latest attestation evidence, whether accepted or not. If it was accepted, also records the policy's version. */
   async keepEvidence({ atMs, message, reportData, policy, policyVersion, verdict }: SeenEvidence): Promise<void> {
     const folder = join(this.path, evidenceFolder);
     const text = {
@@ -209,8 +214,9 @@ export class HospitalFolder {
   }
 
   /**
-   * Deletes the noise key and the seeds of the secure-aggregation masks, when the study has ended or this hospital leaves it. The journals
-   * keep what was answered, so that nothing is answered twice. @throws Failure disk-full, no-permission.
+   * Deletes the DP noise key and the seeds of the secure-aggregation masks, when the study has ended or this hospital leaves it. The
+   * journals still record which requests were answered, so that none is answered twice.
+   * @throws Failure disk-full, no-permission.
    */
   async deleteSecrets(): Promise<void> {
     await forgetNoiseKey(this.path);
@@ -220,7 +226,7 @@ export class HospitalFolder {
       const { data: memory } = sumMemorySchema.safeParse(entry && jsonOrNull(Buffer.from(entry.bytes).toString()));
       if (memory === undefined) continue;
       const bytes = Buffer.from(JSON.stringify(withoutSecrets(memory, randomBytes)));
-      // A journal holds its last two entries.
+      // A journal keeps its last two entries, so write twice to overwrite the secrets.
       await journal.write([bytes]);
       await journal.write([bytes]);
     }
@@ -237,7 +243,7 @@ export class HospitalFolder {
   }
 }
 
-/** Of a process that was killed while it wrote: the next event would else be a part of it. */
+/** Terminates a last line that a killed process left incomplete, so that the next event is not appended to it. */
 async function endLastLine(events: FileHandle): Promise<void> {
   const { size } = await events.stat();
   if (size === 0) return;

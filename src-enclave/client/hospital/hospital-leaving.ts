@@ -1,6 +1,6 @@
-// A hospital that has left tells the server, so that no round waits for it. It checks the server as ever, and goes on until
-// the server has it on disk; the server of a split study has deleted then what it had sent. One whose permission has ended
-// keeps its place, and has only that deleted.
+// Tells the server that a hospital has left, so that no round waits for it. The server's attestation is checked as usual, and the process
+// retries until the server has stored the departure and, in a split study, deleted the hospital's hidden states. A hospital whose
+// permission has ended (`takesBack`) keeps its place and only has its hidden states deleted.
 
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -19,7 +19,7 @@ import { HospitalConnection } from './hospital-connection.ts';
 import { leaveSplit, takeBack } from './split-part.ts';
 import { leaveValidation } from '../../federation/counts/count-part.ts';
 
-/** @throws Failure for whatever a person must decide; the signal's reason when stopped. */
+/** @throws Failure if the user must decide something; the signal's reason if it is stopped. */
 export async function tellLeaving(
   job: LeavingJob,
   { connect, emit, log, signal }: Pick<HospitalSurroundings, 'connect' | 'emit' | 'log' | 'signal'>,
@@ -40,13 +40,13 @@ export async function tellLeaving(
       ? leaving({ id: invitation.hospital, termsHash })
       : leaveSplit;
   try {
-    // Whether or not the server can be reached.
+    // Delete the local copies first, whether or not the server can be reached.
     await removeParts(states);
     if (job.takesBack !== true) await folder.deleteSecrets();
     const connection = new HospitalConnection<never, void>({
       ...hospitalLink(invitation, job, folder, connect),
       gate: gateWithoutRows(invitation, log),
-      // Nobody has to approve software in order to leave it.
+      // Leaving must not require approval of the server's current software.
       expectApproved: async () => {},
       takePart: job.takesBack === true ? (transport, ended) => takeBack(transport, termsHash, ended) : leave,
     });

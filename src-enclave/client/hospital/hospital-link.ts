@@ -1,5 +1,5 @@
-// What every connection of a hospital to its study rests on, whatever is said over it: the invitation, the device key, the
-// policy, the pad book.
+// Builds the settings that every connection from a hospital to its study needs, whichever protocol runs over it: the invitation, the device
+// key, the policy and the pad book.
 
 import type { Proved } from '../../attestation/proved.ts';
 import { systemClock } from '../../base/clock.ts';
@@ -15,7 +15,7 @@ import type { FlowerLink } from './flower-link.ts';
 import type { HospitalFolder } from './hospital-folder.ts';
 import type { Connect, HospitalConnectionEvent, HospitalConnectionOptions } from './hospital-connection.ts';
 
-/** @throws Failure pad-unusable where the study asks for a pad book and the job names none. */
+/** @throws Failure pad-unusable if the study requires a pad book and the job names none. */
 export function hospitalLink(
   invitation: InvitationBody,
   {
@@ -32,7 +32,7 @@ export function hospitalLink(
   return {
     invitation: {
       ...invitation,
-      // Whoever is there has to prove itself, so its address need not be signed.
+      // The address may be overridden without a signature, because the server there must still pass attestation.
       server: server ?? invitation.server,
       policy: folder.policy(invitation),
     },
@@ -49,7 +49,10 @@ export function hospitalLink(
   };
 }
 
-/** How long the book lasts, before the first byte of it is used. Nothing where the study has none, or sends hidden states. */
+/**
+ * Returns a status event that says how long the pad book will last, before any of it is used. Empty if the study has no pad book or is a
+ * split study.
+ */
 export async function padBookLasts(terms: StudyTerms, padFolder: string | null): Promise<readonly HospitalEvent[]> {
   if (terms.channel !== 'pad' || padFolder === null || terms.recipe.split !== undefined) return [];
   const { left } = await lookAtPadBook(padFolder);
@@ -59,10 +62,10 @@ export async function padBookLasts(terms: StudyTerms, padFolder: string | null):
   return [{ kind: 'status', message }];
 }
 
-/** Of a study that runs on a Flower SuperLink. */
+/** The extra connection options for a study that runs on a Flower SuperLink. */
 type OverFlower = Partial<Pick<FlowerLink, 'connected' | 'tellJudged'>>;
 
-/** What speaks HTTP is loaded when such a study begins. */
+/** Returns the options for connecting through Flower. The HTTP code is loaded only when such a study connects. */
 function overFlower(invitation: InvitationBody, folder: string, connect: Connect): OverFlower {
   let link: FlowerLink | null = null;
   return {
@@ -75,13 +78,13 @@ function overFlower(invitation: InvitationBody, folder: string, connect: Connect
   };
 }
 
-/** What the link itself tells, whatever is said over it. */
+/** The events about the connection itself, independent of the protocol that runs over it. */
 type LinkEvent = Extract<
   HospitalConnectionEvent<never>,
   { readonly kind: 'connecting' | 'offline' | 'refused' | 'verified' | 'pad-burned' }
 >;
 
-/** In the events that leave this process. */
+/** Converts a connection event to the form in which events leave this process. */
 export function toldOfLink(event: LinkEvent): HospitalEvent {
   switch (event.kind) {
     case 'connecting':

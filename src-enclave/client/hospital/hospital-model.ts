@@ -1,5 +1,5 @@
-// The model that the terms of a study name, with this hospital's own rows: opened after the terms were approved, and
-// compared with them.
+// Opens the model that a study's terms name, together with this hospital's own rows, and checks both against the terms. This happens only
+// after the terms have been approved.
 
 import { expectDefined } from '../../base/expect.ts';
 import { Failure } from '../../base/failure.ts';
@@ -36,24 +36,24 @@ export type HospitalModel = {
   readonly definition: ModelDefinition;
   readonly train: readonly EncodedText[];
   readonly validation: readonly EncodedText[];
-  /** The validation rows that count in the sums which choose the study's model. */
+  /** The validation rows that contribute to the sums by which the study's model is selected. */
   readonly heldOut: readonly EncodedText[];
   readonly test: readonly EncodedText[];
-  /** Test rows that a model that writes is to answer. */
+  /** The test rows for which a generative model generates text during evaluation. */
   readonly toAnswer: readonly EncodedText[];
   readonly checkpoint: Checkpoint;
   readonly labels: readonly string[];
   readonly evaluator: Evaluator;
   readonly inputsSha256: string;
-  /** What it adds to the feasibility. */
+  /** This hospital's contribution to the feasibility count. */
   readonly rowCounts: Uint32Array;
   readonly masking: TaskDataset['masking'];
-  /** What was noticed while the rows were read, in sentences: counts, never a value. */
+  /** Notes from reading the rows, as sentences. They contain counts, never values from the data. */
   readonly notes: readonly string[];
-  /** What the study's adapter begins with; a frozen front computes with its part of it. */
+  /** Returns the initial parameters of the study's adapter. In a split study, the frozen front layers use their part of them. */
   readonly initial: () => Promise<Float32Array>;
   readonly session: () => ModelSession;
-  /** The model before any training, with the vectors that it has computed. Only for a model with a linear head. */
+  /** Returns the untrained model with its cache of computed vectors. Only available for a model with a linear head. */
   readonly frozen: () => Promise<FrozenModel>;
   readonly releaseEngine: () => Promise<void>;
   readonly close: () => Promise<void>;
@@ -76,13 +76,13 @@ async function rowsOf(
   return withLabels(dataset, labels.length > 0 ? labels : undefined, labelOf);
 }
 
-/** Where a model is on this computer, and what computes. */
+/** Where models are stored on this computer, and which engine runs them. */
 type ModelPlace = Pick<HospitalJob, 'storeRoot' | 'weights' | 'threads' | 'engine' | 'arithmetic' | 'accelerators'> & {
-  /** Instead of an engine of this process. */
+  /** If given, the parent process computes instead of an engine in this process. */
   readonly lender?: AskLender;
 };
 
-/** What computes here. What speaks to accelerators is loaded only where there are any. */
+/** Returns a factory for the executor to use. The accelerator code is loaded only if there are accelerators. */
 async function executorsOf(
   weights: WeightSource,
   { storeRoot, threads, engine, arithmetic = 'float32', accelerators, lender }: Omit<ModelPlace, 'weights'>,
@@ -96,16 +96,17 @@ async function executorsOf(
   return () => createExecutor(computing, weights, threads);
 }
 
-/** The model of a study without any data. */
+/** A study's model without any data. */
 export type StudyModel = Pick<HospitalModel, 'definition' | 'initial' | 'session' | 'releaseEngine' | 'close'> & {
   readonly checkpoint: Checkpoint;
-  /** Of the same engine as `session`. */
+  /** Returns the executor behind `session`. */
   readonly executor: () => Executor;
 };
 
 /**
- * @param texts What its sessions are going to be asked about, once the rows are read.
- * @throws Failure model-missing, model-corrupt where it is not the one that the terms name, option-invalid.
+ * Opens the base model that the terms name.
+ * @param texts Returns the texts that the model's sessions will process. It is called after the rows have been read.
+ * @throws Failure model-missing, option-invalid, or model-corrupt if the local model is not the one that the terms name.
  */
 export async function openStudyModel(
   { recipe, model }: StudyTerms,
@@ -157,10 +158,10 @@ export async function openStudyModel(
   }
 }
 
-/** `validates`: all rows are test rows. */
+/** If `validates` is set, all rows are used as the test set. */
 type RowsJob = HospitalJob & Pick<ModelPlace, 'lender'> & Partial<Pick<InvitationBody, 'validates' | 'hospital'>>;
 
-/** With this hospital's rows. @throws Failure for everything that the terms and this computer disagree on. */
+/** Opens the study's model with this hospital's rows. @throws Failure if the local model or data do not match the terms. */
 export async function openHospitalModel(
   terms: StudyTerms,
   job: RowsJob,
@@ -215,7 +216,7 @@ async function rowsFor(
   const { examples: parts } = dataset;
   const all = [...parts.train, ...parts.validation, ...parts.test];
   const examples = job.validates ? { train: [], validation: [], test: all } : parts;
-  // A virtual hospital has the rows that it was dealt, and leaves measuring to the run.
+  // A virtual hospital trains on the rows assigned to it, and leaves evaluation to the simulation run.
   const own = job.data.rows?.map((row) => expectDefined(examples.train[row], 'row')) ?? examples.train;
   const isFollowed = job.evaluatesShared || (job.ownRows > 0 && steps === undefined);
   const { texts: train, truncated } = encodeExamples(own, checkpoint.tokenizer(), checkpoint.config, recipe);
@@ -224,7 +225,7 @@ async function rowsFor(
   const inputsSha256 = await textsSha256(train);
   if (job.data.inputsSha256 !== undefined && job.data.inputsSha256 !== inputsSha256)
     throw new Failure('run-invalid', 'The data file changed since this run began. Start a new run.');
-  // A virtual hospital computes with the engine of its run, which has looked at this.
+  // A virtual hospital uses its run's engine, and the run has already checked the memory.
   const isOwnEngine = job.lender === undefined && !job.validates;
   if (isOwnEngine)
     expectMemory(checkpoint, definition, train, job.accelerators ? 'float32' : (job.arithmetic ?? 'float32'));

@@ -1,5 +1,5 @@
-// Where a hospital's enclave process of a study starts: it is told its job by the process that started it, and asks it for
-// everything outside: the network, and its turn.
+// The entry point of a hospital's enclave process for a study. It receives its job from the parent process, and asks the parent for
+// everything external, such as network access and its turn to compute.
 
 import { z } from 'zod';
 import { Arrivals } from '../../base/arrivals.ts';
@@ -38,7 +38,7 @@ const stop = new AbortController();
 const stopping = (): void => stop.abort(new Failure('cancelled', 'Stopped on request.'));
 port.onClose(() => {
   stopping();
-  // Whatever is under way: nobody is there any more, and everything that counts is journalled.
+  // Exit even if work is still running. The parent is gone, and everything important is journalled.
   setTimeout(() => process.exit(enclaveExitCodes.ok), 2000).unref();
 });
 const post = (message: FromEnclave): void => port.send(message);
@@ -92,7 +92,7 @@ async function takeTurn(hasTurns: boolean): Promise<() => void> {
   return () => post({ kind: 'turn-over' });
 }
 
-/** Whatever was being written: the same command goes on from there. */
+/** One message serves every failed write, because repeating the command always resumes from there. */
 const diskFull =
   'The disk is full. Free some space and run the same command again: it goes on from the last step, and nothing is lost.';
 
@@ -107,7 +107,7 @@ async function begin(given: unknown): Promise<void> {
       connect: async (server: string, signal: AbortSignal) => await relay.connect(server, signal),
       emit: (event: HospitalEvent, atMs: number) => {
         post({ kind: 'event', event, atMs });
-        // A process that is killed says nothing of what it has sent since.
+        // Report the byte counts now, because a process that is killed cannot report what it has sent since its last count.
         if (event.kind === 'published' || event.kind === 'contributed') tellSent();
       },
       log: async (disclosures: readonly LoggedDisclosure[]) => await data.logDisclosures(disclosures, relay.sent),
@@ -133,6 +133,6 @@ async function begin(given: unknown): Promise<void> {
     }
   }
   tellSent();
-  // Once what was said is on its way.
+  // Delay the exit, so that the last messages are delivered.
   setTimeout(() => process.exit(enclaveExitCodes.ok), 100);
 }

@@ -1,5 +1,6 @@
-// The model of a study at one hospital: kept as a folder, calibrated here unless the study has done so, and tested on its own test rows beside
-// what it would have without the study. Only counts of this leave, and only where the terms say so (hospital-counts.ts).
+// Handles a study's model at one hospital: saves it as a folder, calibrates it unless the study has done so, and evaluates it on the
+// hospital's test set against what the hospital would have without the study. Only counts from this evaluation leave the hospital, and only
+// if the terms say so (hospital-counts.ts).
 
 import { mkdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -36,7 +37,7 @@ type Surroundings = Parameters<typeof judgeAlone>[1] & { readonly takeTurn: () =
 
 export type TestedResult = {
   readonly evaluation: Evaluation;
-  /** For the counts of the study; `alone` is trained when they are asked for. */
+  /** Returns the results that go into the study's counts. The local-only model (`alone`) is trained only when this is called. */
   readonly contenders: () => Promise<Partial<Record<Contender, Tested | null>>>;
 };
 
@@ -68,7 +69,7 @@ export class HospitalResult {
             undefined,
             decision,
           );
-        // The vectors of the validation rows are known from the sums that chose this model.
+        // The vectors of the validation rows are cached from the sums that selected this model.
         const ofAdapter = await (await frozen()).logitsAt(parameters, texts, { signal });
         const logits = ofAdapter.map((row, at) => plusWords(row, words, texts[at]?.source));
         return evaluator.judge(logits, texts, decision);
@@ -85,7 +86,7 @@ export class HospitalResult {
     return { ...published, parameters: flatParameters(model.definition.layout, published.adapter) };
   }
 
-  /** Evaluates what a round has published on this hospital's validation rows. */
+  /** Evaluates a round's published model on this hospital's validation set. */
   async validate(tensors: NamedTensors): Promise<Evaluation> {
     const published = this.#unpack(tensors);
     const { parameters, decision } = published;
@@ -101,7 +102,7 @@ export class HospitalResult {
     const { invitation, job, model, folder } = this.#opened;
     const { terms, hospital, validates } = invitation;
     const { dataset, rows } = job.data;
-    // A virtual hospital was dealt its rows, and does not know where they came from.
+    // A virtual hospital was assigned its rows, and does not know where they came from.
     if (rows !== null) return null;
     const { run } = await runOfStudy({ folder: folder.path, terms, hospital });
     const registered = dataset === null ? null : { dataset, run };
@@ -121,7 +122,10 @@ export class HospitalResult {
     await writeProfile(this.folder, profileOf(train, this.#isPrivate));
   }
 
-  /** Null without test rows. Under DP-SGD without a decision: what is fitted on held-out rows has no noise. */
+  /**
+   * Saves the final adapter and evaluates it on the test set. Returns null if there is nothing to evaluate. Under DP-SGD no decision rule
+   * is fitted here, because a fit on the validation set would not be differentially private.
+   */
   async saveAndTest(adapter: NamedTensors): Promise<TestedResult | null> {
     const { invitation, job, model } = this.#opened;
     const { counts } = invitation.terms;
@@ -155,7 +159,7 @@ export class HospitalResult {
         tuned:
           shared === null && model.labels.length > 0 && !invitation.validates ? decided(asTrained(decision)) : null,
         baseline: untrained ?? baseline,
-        // It would learn from the training rows without noise.
+        // Skipped with differential privacy, because the local-only model would learn from the training rows without it.
         alone:
           counts?.alone && !invitation.validates && !this.#isPrivate
             ? await judgeAlone(this.#opened, this.#surroundings)
@@ -164,7 +168,7 @@ export class HospitalResult {
     };
   }
 
-  /** The model of this hospital alone is kept until its counts are in the sum. */
+  /** Deletes the local-only model. Call it once that model's counts are in the sum. */
   async forgetAlone(): Promise<void> {
     await rm(aloneFolder(this.#opened.folder.path), { recursive: true, force: true });
   }
@@ -173,7 +177,7 @@ export class HospitalResult {
     return privacyHere(this.#opened.invitation.terms, this.#opened.job) !== null;
   }
 
-  /** An adapter from elsewhere, as it was published: with its own thresholds. */
+  /** Saves and evaluates an external adapter exactly as it was published, with its own thresholds. */
   async #testGiven(files: NamedTensors): Promise<TestedResult> {
     const { invitation, job, model } = this.#opened;
     if (adapterHash(files) !== invitation.terms.initialAdapter) throw another();

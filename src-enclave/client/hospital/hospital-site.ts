@@ -1,5 +1,4 @@
-// How a hospital trains in the rounds of a study: as the terms say, and with noise that hides the people in its data where the terms,
-// or the hospital itself, ask for it.
+// Derives how a hospital trains in a study from the terms. It uses differential privacy if the terms or the hospital itself ask for it.
 
 import { isDeepStrictEqual } from 'node:util';
 import { Failure } from '../../base/failure.ts';
@@ -20,11 +19,14 @@ type Training = {
   readonly invitation: Pick<InvitationBody, 'terms' | 'hospital' | 'validates'>;
   readonly job: Pick<HospitalJob, 'privacy'>;
   readonly model: Pick<HospitalModel, 'train' | 'definition'>;
-  /** Of this hospital in the study: the key of its noise is kept there. */
+  /** This hospital's state folder for the study, which holds its DP noise key. */
   readonly folder: string;
 };
 
-/** What of noise is wanted here. @throws Failure option-invalid where this study cannot have it. */
+/**
+ * Returns the stricter of the terms' and the hospital's own differential privacy settings, or null if neither has any.
+ * @throws Failure option-invalid if this study cannot honour the hospital's own setting.
+ */
 export function privacyHere(
   { recipe, steps, aggregation }: StudyTerms,
   { privacy }: Pick<HospitalJob, 'privacy'>,
@@ -49,14 +51,14 @@ export function privacyHere(
 }
 
 /**
- * Returns what this hospital plans to spend in the study, with no step taken yet. It returns null if its rows are used without
- * differential privacy, as those of a validator always are.
+ * Returns the privacy cost that this hospital plans for the study, with no step taken yet. Returns null if its rows are used without
+ * differential privacy, as a validator's always are.
  */
 export function plannedLearning(training: Training): Learning | null {
   const { terms, hospital, validates } = training.invitation;
   const { split, privacy, dpSgd } = terms.recipe;
   if (validates) return null;
-  // The server of a split study adds the noise.
+  // In a split study, the server adds the DP noise.
   const ofServer = split &&
     privacy &&
     dpSgd && { ...planNoise(dpSgd, privacy.epsilon, privacy.delta), party: hospital, sharesPeople: false };

@@ -1,4 +1,4 @@
-// Where a hospital stands, in the file that `cloister status` reads.
+// Writes a hospital's current status to the file that `cloister status` reads.
 
 import { join } from 'node:path';
 import { writeFileAtomically } from '../../base/atomic-file.ts';
@@ -7,16 +7,16 @@ import { statusFileName, statusFileText } from '../../protocol/contracts/status-
 import { noProgress, withEvent } from '../../protocol/study/study-progress.ts';
 import { describeStanding, type StudyPlace } from './hospital-status.ts';
 
-/** Steps change it at most so often. */
+/** The minimum interval between updates caused by training steps. */
 const stepsEveryMs = 5000;
 
-/** What happens beside the rounds: a notice of the office stays true. */
+/** Events that do not advance the rounds, and therefore do not clear the last status message, such as a notice from the study office. */
 const asides = new Set<HospitalEvent['kind']>(['verified', 'evaluation', 'warning', 'refused']);
 
-/** The last that is said of a study there. */
+/** Writes the final status of a hospital that has left the study. */
 export async function writeLeft(folder: string, hospital: string): Promise<void> {
   const status = { role: 'hospital', sentence: `${hospital} has left the study.`, isFinished: true } as const;
-  // As below: one that cannot be written ends nothing.
+  // A status that cannot be written is not an error.
   await writeFileAtomically(join(folder, statusFileName), statusFileText(process.pid, new Date(), status)).catch(
     () => undefined,
   );
@@ -35,7 +35,7 @@ export class HospitalStatusFile {
     this.#place = place;
   }
 
-  /** Resolves once all that was said is there. */
+  /** Resolves once all updates so far have been written. */
   get written(): Promise<void> {
     return this.#written;
   }
@@ -53,7 +53,7 @@ export class HospitalStatusFile {
     });
     this.#written = this.#written
       .then(async () => await writeFileAtomically(this.#path, text))
-      // A status that cannot be written says nothing false; what must not be lost is written elsewhere.
+      // A failed write is ignored, because anything that must not be lost is written elsewhere.
       .catch(() => undefined);
   }
 }

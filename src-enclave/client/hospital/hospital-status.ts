@@ -1,4 +1,4 @@
-// Where a hospital stands, in one truthful sentence: whom it waits for, since when, and what happens at the deadline.
+// Describes a hospital's status in one sentence: what it is doing or waiting for, since when, and what happens at the deadline.
 
 import { allRoundsAreComplete, describeShortage, describeWait, isoTime } from '../../federation/coordinator-status.ts';
 import type { InvitationBody } from '../../protocol/study/study.ts';
@@ -15,7 +15,7 @@ export function describeStanding(
   if (phase === 'finished') return `${allRoundsAreComplete(round)}; ${hospital} waits for nobody.`;
   const isTogether = terms.steps !== undefined;
   const hasTrained = phase === 'training' && !isTogether && steps > 0 && step === steps;
-  // It goes on training without a connection.
+  // Local computation continues without a connection.
   const isWorking = phase === 'computing-states' || (phase === 'training' && !hasTrained);
   if (link.state === 'offline' && !isWorking)
     return `${hospital} has been offline since ${isoTime(link.sinceMs)}: ${link.failure?.detail} It tries again by itself; nothing is lost.`;

@@ -1,5 +1,5 @@
-// Which row of a hospital's file trains and which tests, kept for as long as the study lasts: the file may change between two rounds,
-// and a row that was trained on must never become one to test with. Rows are known by a keyed hash of their text.
+// Remembers for the whole study which rows of a hospital's file are in the training, validation and test sets. The file may change between
+// rounds, and a row that was trained on must never move to the test set. Rows are identified by a keyed hash of their text.
 
 import { createHmac, randomBytes } from 'node:crypto';
 import { join } from 'node:path';
@@ -22,7 +22,7 @@ const fileSchema = z.strictObject({
 type Kept = z.infer<typeof fileSchema>;
 type Part = keyof Parts<unknown>;
 
-/** In the order in which a row that is there more than once belongs to one of them. */
+/** In order of precedence: a row that occurs in several sets belongs to the first of them. */
 const parts: readonly Part[] = ['train', 'validation', 'test'];
 
 async function readKept(path: string): Promise<Kept | null> {
@@ -52,7 +52,7 @@ export class KeptRows {
     return new KeptRows(path, await readKept(path));
   }
 
-  /** What has changed since the last time, in a sentence; null: nothing. */
+  /** A sentence that describes how the file has changed since it was last read, or null if it has not. */
   get change(): string | null {
     return this.#change;
   }
@@ -76,7 +76,8 @@ export class KeptRows {
     this.#next = found;
     if (this.#kept === null || parts.every((part) => isSame(found[part], this.#kept?.[part] ?? []))) return drawn;
     const known = new Map(parts.toReversed().flatMap((part) => (this.#kept?.[part] ?? []).map((name) => [name, part])));
-    // Every row is at its place, and some read otherwise: corrected, or masked by a newer identifiers check.
+    // Detects that all rows are still in their positions and only some texts differ, because they were corrected or redacted by a newer
+    // identifiers check.
     const isInPlace = (part: Part): boolean => {
       const before = this.#kept?.[part] ?? [];
       return (
@@ -89,7 +90,7 @@ export class KeptRows {
       : [];
     const inherited = new Map(places);
     const total = parts.reduce((sum, part) => sum + drawn[part].length, 0);
-    /** A new row joins a part by its own name, in the proportions of the split. */
+    /** Assigns a new row to a set by its hash, in the proportions of the split. */
     const joins = (name: string): Part => {
       const place = Buffer.from(name, 'base64url').readUInt32BE(0) / 2 ** 32;
       if (place < drawn.train.length / total) return 'train';
@@ -110,13 +111,13 @@ export class KeptRows {
         ? null
         : `The file, or how it is read, has changed since this hospital joined: ${counted(fresh)} new, ${counted(gone.length)} gone. Rows that were trained on are never tested with: each keeps its part.`;
     const now = namesOf(divided);
-    // Those that are gone may come back with the next export.
+    // Rows that are gone stay on record, because they may come back with the next export.
     const keep = (part: Part): string[] => [...now[part], ...gone.filter((name) => known.get(name) === part)];
     this.#next = { ...now, train: keep('train'), validation: keep('validation'), test: keep('test') };
     return divided;
   };
 
-  /** Before anything is trained. @throws Failure disk-full, no-permission. */
+  /** Saves the assignment. Call it before any training. @throws Failure disk-full, no-permission. */
   async save(): Promise<void> {
     if (this.#next === null) return;
     const text = `${JSON.stringify(this.#next)}\n`;

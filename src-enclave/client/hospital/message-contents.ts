@@ -1,5 +1,6 @@
-// Says which disclosures (protocol/study/disclosures.ts) a frame contains. Every field of every message is declared here, so a new message
-// or field does not compile until somebody has decided what it discloses. The frames themselves are read, not what their sender claims.
+// Determines which disclosures (protocol/study/disclosures.ts) a frame contains. Every field of every message is declared here, so a new
+// message or field does not compile until somebody has decided what it discloses. The check parses the frames themselves instead of
+// trusting the code that sends them.
 
 import type { CountTopic } from '../../protocol/study/count-terms.ts';
 import type { Disclosure, DisclosureKind } from '../../protocol/study/disclosures.ts';
@@ -12,24 +13,24 @@ import { areSealedRecords } from '../../storage/sealed-records.ts';
 
 export type Content = Pick<Disclosure, 'kind' | 'protection'> & { readonly topic?: CountTopic };
 
-/** A message of the server that asks the hospital to compute something from its rows. */
+/** A message from the server that asks the hospital to compute something from its rows. */
 export type Question = Extract<FederationMessage, { kind: 'announce' | 'step' | 'linear-question' }>;
 
 export type FrameContext = {
   readonly isSplit: boolean;
   readonly isSecure: boolean;
   readonly hasNoise: boolean;
-  /** The last question on this connection. It decides what masked integers stand for. */
+  /** The server's last question on this connection. It determines what the masked integers of secure aggregation represent. */
   readonly question: Question | null;
 };
 
 export const clear = (kind: DisclosureKind): Content => ({ kind, protection: 'clear' });
 const summed = (kind: DisclosureKind): Content => ({ kind, protection: 'secure-sum' });
 
-/** Names, hashes, keys and numbers of rounds, which say nothing about patients. */
+/** Control data (names, hashes, keys and round numbers), which reveals nothing about patients. */
 const control = clear('presence');
 
-/** Returns the disclosure that the answer to a question would be. */
+/** Returns what the response to a question would disclose. */
 export function contentAskedFor(question: Question, { isSecure }: Pick<FrameContext, 'isSecure'>): Content {
   if (question.kind === 'announce') return isSecure ? summed('adapter') : clear('adapter');
   if (question.kind === 'linear-question') {
@@ -40,7 +41,7 @@ export function contentAskedFor(question: Question, { isSecure }: Pick<FrameCont
   return question.sum ? summed(kind) : clear(kind);
 }
 
-/** Null means that the field must not be sent. */
+/** What a field discloses. Null means that the field must not be sent. */
 type Field<Message> = Content | ((message: Message, context: FrameContext) => Content | null);
 type Fields<Message> = { readonly [Key in Exclude<keyof Message, 'kind'>]-?: Field<Message> } & {
   readonly tensors?: Field<Message>;
@@ -49,7 +50,10 @@ type Declarations<Message extends { readonly kind: string }> = {
   readonly [Kind in Message['kind']]: Fields<Extract<Message, { kind: Kind }>> | 'from the server';
 };
 
-/** The field answers the last question, which must be of the given kind, and has the given protection whatever the server asked for. */
+/**
+ * Declares a field that responds to the last question, which must be of the given kind. The field has the given protection, whatever the
+ * server asked for.
+ */
 const answerTo =
   (kind: Question['kind'], protection: Content['protection']) =>
   (_: unknown, context: FrameContext): Content | null =>
@@ -63,7 +67,7 @@ const federation: Declarations<FederationMessage> = {
     ...sender,
     rows: clear('row-count'),
     labels: clear('label-counts'),
-    // With differential privacy, the sealed number is 0. It always is for the linear stage.
+    // The row count sealed in `member` is 0 with differential privacy. The one in `linear` is always 0.
     member: (_, { hasNoise }) => (hasNoise ? control : { kind: 'row-count', protection: 'sealed' }),
     linear: control,
   },
@@ -103,7 +107,7 @@ const federation: Declarations<FederationMessage> = {
 };
 
 const question = clear('question-states');
-/** An offer without a key takes the hidden states back. */
+/** An offer without a key only retracts the hidden states, so it is control data. */
 const offered = ({ key }: { readonly key: string }): Content =>
   key === noStatesKey ? control : clear('hidden-states');
 
@@ -188,7 +192,7 @@ export function contentsOf(frame: Uint8Array, context: FrameContext): readonly C
   return areSealedRecords(frame) ? [clear('hidden-states')] : declaredIn(split, splitMessageSchema, frame, context);
 }
 
-/** Returns the question in a frame of the server, or null if it is something else. */
+/** Returns the question in a frame from the server, or null if the frame holds something else. */
 export function questionIn(frame: Uint8Array): Question | null {
   const message = federationMessageSchema.safeParse(headerOf(frame)?.message).data;
   return message?.kind === 'announce' || message?.kind === 'step' || message?.kind === 'linear-question'

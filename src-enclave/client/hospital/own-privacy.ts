@@ -1,4 +1,5 @@
-// The noise that a hospital asked for itself (`join --epsilon`): kept in its folder, so that no later start trains without it.
+// Stores the differential privacy setting that a hospital chose itself (`join --epsilon`) in its folder, so that a later start cannot train
+// without it.
 
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
@@ -12,14 +13,17 @@ import type { HospitalFolder } from './hospital-folder.ts';
 const fileName = 'own-privacy.json';
 
 type Wishes = {
-  /** At this start. */
+  /** The setting given for this start of the command. */
   readonly given: WantedPrivacy | undefined;
   readonly ofTerms: WantedPrivacy | undefined;
 };
 
 const refusal = (message: string): Failure => new Failure('option-invalid', message);
 
-/** What was asked for before where nothing is given. @throws Failure option-invalid for a change after training began. */
+/**
+ * Returns the hospital's own privacy setting, or null if it has none. If none is given now, the stored one applies.
+ * @throws Failure option-invalid if the setting changes after training has begun.
+ */
 export async function ownPrivacyIn(
   folder: Pick<HospitalFolder, 'path' | 'earlierEvents'>,
   { given, ofTerms }: Wishes,
@@ -33,7 +37,8 @@ export async function ownPrivacyIn(
           wantedPrivacySchema.nullable().parse(JSON.parse(text)),
         );
   if (kept !== undefined && (given === undefined || isDeepStrictEqual(given, kept))) return kept;
-  // Earlier versions kept the key of their noise, and not its ε. If a withdrawal has deleted the key, the missing losses show it.
+  // Earlier versions stored the DP noise key but not ε. If a withdrawal has deleted the key, contributions without a loss still show that
+  // differential privacy was used.
   const hasHiddenLoss = async (): Promise<boolean> =>
     (await folder.earlierEvents()).some(({ event }) => event.kind === 'contributed' && toldLoss(event.loss) === null);
   const hadNoise = kept === undefined && (hasNoiseKey(folder.path) || (await hasHiddenLoss()));

@@ -1,5 +1,5 @@
-// The enclave's end of its relay: pipes of whole messages over the process port. The relay is not trusted with anything but
-// carrying them.
+// The enclave's side of the relay: it provides message-based connections over the port to the parent process. The relay is trusted only to
+// carry the messages.
 
 import { Arrivals } from '../../base/arrivals.ts';
 import { expectDefined } from '../../base/expect.ts';
@@ -15,11 +15,13 @@ import {
 
 type EnclaveEnd = {
   readonly post: (message: FromEnclave) => void;
-  /** Everything that arrives; nothing of it is believed before it is parsed. */
+  /** Subscribes to all incoming messages, which are untrusted until they have been parsed. */
   readonly onMessage: (listener: (message: unknown) => void) => void;
 };
 
-/** What the server may have said when it closed. Nobody has proved it, so it only chooses the sentence. */
+/**
+ * The reasons that a server may give for closing the connection. They are not authenticated, so they only select which failure is reported.
+ */
 const refusals: Readonly<Record<string, readonly [FailureCode, string]>> = {
   'policy-mismatch': [
     'policy-refused',
@@ -73,23 +75,26 @@ function failureOf(code: string, message: string): Failure {
 
 const ofNetwork: readonly FailureCode[] = ['server-unreachable', 'proxy-login', 'transport-closed'];
 
-/** It may pass, or somebody puts it right meanwhile: worth another try. */
+/** True for a network failure, which is worth retrying because it may clear up or be fixed in the meantime. */
 export const isOfNetwork = ({ code }: Failure): boolean => ofNetwork.includes(code);
 
-/** More than the largest message, which a busy process takes late. Whoever sends beyond it only wants to fill the memory. */
+/**
+ * The limit on received bytes that have not been read yet. It exceeds the largest message, which a busy process may read late. A peer that
+ * sends more is trying to exhaust memory, and is disconnected.
+ */
 const mostWaitingBytes = 1 << 30;
 
 export type Connected = {
   readonly pipe: Transport;
   readonly clockSkewMs: number | null;
-  /** Evidence of this machine, which the relay makes. @throws Failure machine-refused. */
+  /** Asks the relay for attestation evidence of this machine. @throws Failure machine-refused. */
   readonly prove?: (reportData: Uint8Array) => Promise<Uint8Array>;
 };
 
 type Link = {
   readonly arrivals: Arrivals<Uint8Array>;
   waitingBytes: number;
-  /** Those that the relay has not taken yet. */
+  /** The sends that the relay has not acknowledged yet, by sequence number. */
   readonly sends: Map<number, () => void>;
   readonly evidence: Arrivals<Uint8Array>;
   readonly onOpen: (clockSkewMs: number | null) => void;
@@ -112,17 +117,19 @@ export class RelayPort {
     });
   }
 
-  /** Bytes that this process has handed over, by its own count. */
+  /** The bytes that this process has handed to the relay, by its own count. */
   get sent(): SealedBytes {
     return this.#sent;
   }
 
-  /** What is not about a connection. */
+  /** Subscribes to the messages that do not belong to a connection. */
   onOther(listener: (message: ToEnclave) => void): void {
     this.#others.push(listener);
   }
 
-  /** @throws Failure server-unreachable, proxy-login and what the server said; the signal's reason. */
+  /**
+   * @throws Failure server-unreachable, proxy-login, or the reason that the server gave for closing; the signal's reason if it is aborted.
+   */
   async connect(server: string, signal: AbortSignal): Promise<Connected> {
     signal.throwIfAborted();
     const id = this.#next++;
@@ -144,7 +151,7 @@ export class RelayPort {
         this.#sent = { ...this.#sent, [use]: this.#sent[use] + bytes.length };
         this.#end.post({ kind: 'send', link: id, sequence: number, bytes, use });
         await taken;
-        // It was set while the bytes were on their way.
+        // The connection may have failed while the send was pending.
         this.#expectOpen(link);
       },
       receive: async (given) => {

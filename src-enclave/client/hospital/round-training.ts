@@ -1,5 +1,5 @@
-// A hospital's training of one round, journalled after every optimiser step: after a crash it goes on from the last one and
-// ends with the same bits; a round that was trained already has no step left, and is sent again.
+// Trains one round at a hospital, writing a checkpoint to the journal after every optimiser step. After a crash, training resumes from the
+// last checkpoint and gives a bit-identical result. A round that is already complete has no steps left, so its result is simply sent again.
 
 import { Failure } from '../../base/failure.ts';
 import type { Journal } from '../../base/journal.ts';
@@ -15,18 +15,19 @@ import type { RunRound } from '../../local/trainer.ts';
 type RoundTrainingOptions = {
   readonly layout: ParameterLayout;
   readonly texts: readonly EncodedText[];
-  /** SHA-256 of the texts and their order: progress on others does not count. */
+  /** The SHA-256 hash of the texts in their order. A checkpoint made with other texts is not resumed. */
   readonly inputsSha256: string;
   readonly journal: Journal;
-  /** Opens the engine for one piece of work and closes it after. Waits for a turn where hospitals take turns. */
+  /** Runs one piece of work with a model session. If hospitals take turns, it first waits for this hospital's turn. */
   readonly withSession: <T>(
     work: (session: ModelSession) => AsyncGenerator<T, Trainer, void>,
   ) => AsyncGenerator<T, Trainer, void>;
 };
 
 /**
- * ε counts one answer to each round. True where a round was answered on other rows, as before a withdrawal: it teaches nothing more.
- * @throws Failure not-permitted where it is asked from another adapter, or after a later one.
+ * Enforces that each round is answered only once, as the privacy accounting assumes. Returns true if the round was already completed on
+ * other rows, for example before a withdrawal, and must not be trained again.
+ * @throws Failure not-permitted if the server asks for the round again from a different adapter, or after a later round.
  */
 function wasAnswered(
   found: ReturnType<typeof readTrainingPosition> | null,

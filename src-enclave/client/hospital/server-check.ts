@@ -1,5 +1,5 @@
-// What a hospital asks of the server's evidence before a byte leaves: its policy, now, and that the evidence answers this
-// connection.
+// Verifies the server's attestation evidence before a hospital sends any of its data. The evidence must satisfy the policy at the current
+// time, and must be bound to this connection.
 
 import { verifyEvidenceFile } from '../../attestation/evidence-file.ts';
 import { bindingFor } from '../../attestation/connection-binding.ts';
@@ -16,7 +16,7 @@ const minutes = (milliseconds: number): string => {
   return `${count} minute${count === 1 ? '' : 's'} ${milliseconds > 0 ? 'ahead of' : 'behind'}`;
 };
 
-/** The clock, where it may be why something is refused for its dates. */
+/** Returns a hint about clock skew if it is large enough to explain a rejected date, and otherwise an empty string. */
 function clockNote(clockSkewMs: number | null): string {
   if (clockSkewMs === null || Math.abs(clockSkewMs) <= clockToleranceMs) return '';
   return ` The clock of this computer is ${minutes(clockSkewMs)} the server's: correct it first.`;
@@ -24,12 +24,12 @@ function clockNote(clockSkewMs: number | null): string {
 
 const datesInCode = /expired|not-yet-valid/;
 
-/** Evidence that was looked at, with everything that is needed to look at it again. */
+/** Evidence that was checked, with everything needed to check it again. */
 export type SeenEvidence = {
   readonly atMs: number;
-  /** As it came: kind, evidence, collateral. */
+  /** The evidence message as received, with its kind, evidence and collateral. */
   readonly message: Uint8Array;
-  /** What it must answer, 64 bytes. */
+  /** The 64 bytes to which the evidence must be bound. */
   readonly reportData: Uint8Array;
   readonly policy: Uint8Array;
   readonly policyVersion: number | null;
@@ -38,7 +38,7 @@ export type SeenEvidence = {
     | { readonly isAccepted: false; readonly code: string; readonly checks: readonly Check[] };
 };
 
-/** What a refusal for its evidence carries: the code of the verifier, and how far it got. */
+/** The failure for a server whose evidence was rejected. It carries the verifier's error code and the results of the checks so far. */
 export class ServerRefused extends Failure {
   readonly reason: string;
   readonly checks: readonly Check[];
@@ -60,8 +60,8 @@ type ServerCheck = (evidence: Uint8Array, reportData: Uint8Array, clockSkewMs: n
 const nothing = 'Nothing of this hospital was sent.';
 
 /**
- * What a study asks of evidence, whatever its policy leaves out. A policy that lists the software of one kind of machine is
- * silent on the others, and anybody can rent a genuine one of those and run on it what he likes.
+ * Enforces the minimum that a real study requires of evidence, even if its policy omits it. A policy that lists the software for one kind
+ * of machine says nothing about other kinds, and anybody can rent a genuine one of those and run arbitrary software on it.
  * @throws PolicyError.
  */
 export function expectProved(
@@ -81,10 +81,10 @@ export function expectProved(
 }
 
 /**
- * The check of a hospital that goes by its invitation. It throws ServerRefused with attestation-refused, policy-refused or
- * clock-wrong.
- * @param lastVersion Of the policy, used here before; 0 for none.
- * @param onSeen Is waited for before the answer is given.
+ * Returns the function that checks a server's evidence against the invitation's policy. That function throws ServerRefused with
+ * attestation-refused, policy-refused or clock-wrong.
+ * @param lastVersion The highest policy version accepted here before, or 0 if there is none.
+ * @param onSeen Receives the evidence and its verdict, and is awaited before the check returns or throws.
  */
 export function serverCheck(
   { policy: policyText, terms }: Pick<InvitationBody, 'policy' | 'terms'>,
@@ -104,7 +104,8 @@ export function serverCheck(
       return new ServerRefused(isOfDates ? 'clock-wrong' : code, sentence, error, { cause: error });
     };
     try {
-      // The invitation that carries it is signed by the study office. Each time: it may have run out since.
+      // The policy needs no signatures of its own, because the study office signed the invitation that carries it. It is checked each time,
+      // because it may have expired.
       const { policy, version } = acceptPolicy(policyBytes, { trust: null, atMs, lastVersion });
       policyVersion = version;
       const { kind, evidence, collateral } = decodeEvidence(message);

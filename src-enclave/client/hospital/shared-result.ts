@@ -1,5 +1,5 @@
-// How the model of a study does on one hospital's test rows, beside the TF-IDF baseline. A study with a linear stage has calibrated its
-// model and fitted the baseline on the rows of all hospitals. In other studies, each hospital does both on its own rows.
+// Evaluates a study's model on one hospital's test set and compares it with the TF-IDF baseline. A study with a linear stage has calibrated
+// its model and fitted the baseline on the rows of all hospitals. In other studies, each hospital does both on its own rows.
 
 import { isDeepStrictEqual } from 'node:util';
 import { besideUntrained } from '../../runs/evaluation/beside-untrained.ts';
@@ -18,7 +18,10 @@ export type Judge = (
   decision: Decision | null,
 ) => Promise<Judgement>;
 
-/** @param saved Of an earlier end of this study: a threshold that a person has moved since stays. */
+/**
+ * Fits a decision rule on this hospital's validation set. Returns null if there are no labels or no validation rows.
+ * @param saved The decision saved when this study finished earlier. A threshold that the user has moved since then is kept.
+ */
 export async function ownDecision(
   { validation, labels, evaluator }: HospitalModel,
   judge: Judge,
@@ -34,7 +37,7 @@ export async function ownDecision(
 export const withMovedThreshold = (fitted: Decision | null, saved: Decision | null): Decision | null =>
   saved?.finding && isDeepStrictEqual(saved.finding.points, fitted?.finding?.points) ? saved : fitted;
 
-/** What a model that writes answers to this hospital's test rows, in figures. */
+/** Scores the text that a generative model produces for this hospital's test rows. */
 export async function answersOf(
   { session, checkpoint, toAnswer }: Pick<HospitalModel, 'session' | 'checkpoint' | 'toAnswer'>,
   parameters: Float32Array,

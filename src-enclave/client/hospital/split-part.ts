@@ -1,5 +1,5 @@
-// A hospital's part in a split study over one connection: it computes the hidden states that it does not have yet, sends those
-// that the server does not have, and takes the adapters that the server trains on them.
+// Runs a hospital's part in a split study over one connection. It computes any hidden states that it is missing, sends those that the
+// server lacks, and receives the adapters that the server trains on them.
 
 import { sumOf } from '../../base/sums.ts';
 import { Failure } from '../../base/failure.ts';
@@ -26,7 +26,7 @@ type SplitPartOptions = {
   readonly termsHash: string;
   readonly expectedShapes: ExpectedShapes;
   readonly rounds: number;
-  /** The server keeps the model: no adapter comes. */
+  /** True if the server keeps the model and sends no adapter. */
   readonly keepsModel: boolean;
   readonly examples: number;
   readonly key: Uint8Array;
@@ -35,7 +35,10 @@ type SplitPartOptions = {
 
 const tell = (event: SplitEvent): ParticipantEvent<SplitEvent> => ({ kind: 'training', round: 1, event });
 
-/** Returns the final adapter, null where the server keeps it. @throws Failure message-invalid, adapter-mismatch, transport-closed; the signal's reason. */
+/**
+ * Returns the final adapter, or null if the server keeps it.
+ * @throws Failure message-invalid, adapter-mismatch, transport-closed; the signal's reason if it is aborted.
+ */
 export async function* takeSplitPart(
   options: SplitPartOptions,
   signal?: AbortSignal,
@@ -101,9 +104,10 @@ export async function* takeSplitPart(
 }
 
 /**
- * Has the server stop training on what came from here and delete it, and keeps the place: it is offered a part that does not exist, in
- * the place of all that it has, and asks for it once those are gone. Servers of every release do so, and wait for this hospital as for
- * one that has not sent yet. Tells the last model that learned from the states.
+ * Makes the server stop training on this hospital's hidden states and delete them, while the hospital keeps its place. It does so by
+ * offering a single part that does not exist in place of all earlier parts; the server requests that part once it has deleted the others.
+ * Servers of every release behave this way, and then wait as if the hospital had not sent anything yet. Yields the last round that learned
+ * from the states.
  * @throws Failure transport-closed, message-invalid.
  */
 export async function* takeBack(
@@ -112,7 +116,7 @@ export async function* takeBack(
   signal?: AbortSignal,
 ): AsyncGenerator<ParticipantEvent<never>, void, void> {
   const nothing = encodeSplitMessage({ kind: 'offer', planHash: termsHash, key: noStatesKey, parts: ['0'.repeat(64)] });
-  // The last result follows the first answer, if there is one: the second answer says that nothing more comes.
+  // The offer is sent twice. The last result, if any, follows the first reply, so the second reply shows that nothing more will come.
   await transport.send(nothing);
   await transport.send(nothing);
   let last: Extract<SplitMessage, { kind: 'result' }> | null = null;
@@ -128,14 +132,17 @@ export async function* takeBack(
   yield { kind: 'notice', message: 'The server has deleted the hidden states of this hospital.' };
 }
 
-/** Has the server delete what came from here, for good. @throws Failure transport-closed, message-invalid. */
+/**
+ * Leaves a split study, and waits until the server has permanently deleted this hospital's hidden states.
+ * @throws Failure transport-closed, message-invalid.
+ */
 export async function* leaveSplit(
   transport: Transport,
   signal?: AbortSignal,
 ): AsyncGenerator<ParticipantEvent<never>, void, void> {
   await transport.send(encodeSplitMessage({ kind: 'withdraw' }));
   yield { kind: 'waiting', message: 'Waiting for the server to delete what this hospital sent.' };
-  // Steps and results may be on their way.
+  // Skip the step and result messages that are still in flight.
   while (readSplitMessage(await transport.receive(signal)).message.kind !== 'withdrawn');
 }
 

@@ -1,5 +1,5 @@
-// A real hospital's part in synchronous training. Nothing is journalled except under differential privacy: after a crash the server
-// asks again, and the gradient has the same bits.
+// Sets up a real hospital's part in synchronous training. Nothing is journalled except under differential privacy: after a crash the server
+// asks again, and the recomputed gradient is bit-identical.
 
 import { expectDefined } from '../../base/expect.ts';
 import type { Stepping } from '../../federation/step-part.ts';
@@ -19,7 +19,7 @@ export function stepAnswers(
 ): Stepping<StepEvent> {
   const { train, heldOut, session, frozen } = model;
   const plan = expectDefined(invitation.terms.steps, 'steps');
-  // All hospitals share one noise in this mode, so only the terms decide it.
+  // In synchronous training the hospitals add DP noise jointly, so only the terms determine it.
   const site = hospitalSite({ invitation, job: {}, model, folder: folder.path });
   return stepTrainer<StepEvent>(site, {
     session,

@@ -1,5 +1,5 @@
-// Opens what a hospital's part in a study needs: the invitation, refused where it was not approved, the study's folder, the model and
-// this hospital's rows; and closes it again.
+// Opens everything that a hospital needs in a study (the invitation, the state folder, the model and the hospital's rows), and closes it
+// again afterwards. An invitation whose terms were not approved is refused.
 
 import { join } from 'node:path';
 import { Failure } from '../../base/failure.ts';
@@ -25,17 +25,17 @@ export type Opened = {
   readonly invitation: InvitationBody;
   readonly folder: HospitalFolder;
   readonly model: HospitalModel;
-  /** As it was approved, and with how this hospital computes and hides its people in the study. */
+  /** The approved job, completed with the engine, data and privacy settings that this hospital uses in the study. */
   readonly job: HospitalJob;
 };
 
 type Work = {
-  /** Before data and model are opened. @throws Failure. */
+  /** Checks preconditions before the data and the model are opened. @throws Failure. */
   readonly expect: (invitation: InvitationBody, folder: HospitalFolder) => void | Promise<void>;
   readonly work: (opened: Opened) => Promise<void>;
 };
 
-/** Where the newest adapter of a study is, in a hospital's folder of it. */
+/** Returns the path of the latest adapter inside a hospital's state folder. */
 export const adapterFolderIn = (folder: string, isSimulated: boolean): string =>
   join(folder, isSimulated ? 'SIMULATED-adapter' : 'adapter');
 
@@ -50,7 +50,10 @@ async function arithmeticFor(model: string, { storeRoot, weights, threads }: Com
   }
 }
 
-/** Where no engine is named, a study that begins here takes a GPU that was found to be right and faster. Others than the CPU's have float32. */
+/**
+ * Chooses the engine and arithmetic for a study. If no engine is named, a study that starts here uses a GPU that was found to be correct
+ * and faster. All engines other than `onnx` on the CPU use float32.
+ */
 export async function computingIn(
   folder: Pick<HospitalFolder, 'arithmetic'>,
   job: Computer,
@@ -68,14 +71,14 @@ export async function computingIn(
   return { arithmetic: 'float32', ...(isOpen && engine && { engine }) };
 }
 
-/** What a hospital's process asks whoever started it. */
+/** The services that a hospital's process gets from its parent process. */
 export type Keepers = {
   readonly data: DataQuestions;
-  /** To compute; left out: this process has an engine of its own. */
+  /** Computes on behalf of this process. If absent, the process uses its own engine. */
   readonly lender?: AskLender;
 };
 
-/** @throws Failure for whatever a person must decide, and what the work throws. */
+/** @throws Failure if the user must decide something, or whatever `work` throws. */
 export async function whileOpen(job: HospitalJob, { data, lender }: Keepers, { expect, work }: Work): Promise<void> {
   expectPrimitives();
   const checked = readInvitation(Buffer.from(job.invitation, 'utf8'), job.officeKey);
@@ -90,9 +93,9 @@ export async function whileOpen(job: HospitalJob, { data, lender }: Keepers, { e
   const folder = await HospitalFolder.open(job.folder, checked, new Date());
   try {
     const states = join(folder.path, hiddenStatesFolder);
-    // Those of withdrawn rows do not wait for the server to be reached.
+    // Delete the hidden states of withdrawn rows now, without waiting for a connection to the server.
     if (areVoided(states)) await removeParts(states);
-    // Before it is kept.
+    // Validate the hospital's own privacy setting before it is stored.
     privacyHere(terms, job);
     const privacy = await ownPrivacyIn(folder, { given: job.privacy, ofTerms: terms.recipe.privacy });
     const hasNoise = (privacy ?? terms.recipe.privacy) !== undefined;
@@ -104,7 +107,7 @@ export async function whileOpen(job: HospitalJob, { data, lender }: Keepers, { e
     };
     await expect(invitation, folder);
     const computing = await computingIn(folder, job, terms.model.name);
-    // Virtual hospitals of a simulation are dealt rows of one file that does not change.
+    // No split needs to be remembered without a data file, or for virtual hospitals, whose rows come from one file that does not change.
     const kept = job.data.data === null || job.data.rows !== null ? null : await KeptRows.open(job.folder);
     const model = await openHospitalModel(
       terms,

@@ -1,4 +1,5 @@
-// The page for colleagues and the ethics board of a run or a study: its facts, gathered from what was written down.
+// Gathers the facts for the summary page of a run or a study, which is meant for colleagues and the ethics board. All facts come from
+// stored records.
 
 import { productVersion } from '../../base/assets.ts';
 import { Failure } from '../../base/failure.ts';
@@ -21,7 +22,7 @@ import { modelFactsOf, type PageFacts, type TakenOut } from '../../report/collea
 import { renderColleaguesPage } from '../../report/colleagues/render-page.ts';
 import { strictest } from '../../runs/plan/plan-dp-sgd.ts';
 
-/** Certificates of what was withdrawn; null while the stored data is locked. */
+/** The withdrawal certificates, or null while the stored data is locked. */
 type Certificates = readonly SignedCertificate[] | null;
 
 function takenOutOf(certificates: Certificates, run: string): readonly TakenOut[] | null {
@@ -59,7 +60,7 @@ const sampleWords: Readonly<Record<ResultLanguage, Readonly<Record<string, strin
   de: { true: 'ja', false: 'nein', yes: 'ja', no: 'nein' },
 };
 
-/** @throws Failure run-nothing-to-export before the run is prepared. */
+/** @throws Failure run-nothing-to-export if the run has no plan yet. */
 export function pageOfRun(
   record: RunRecord,
   certificates: Certificates,
@@ -92,7 +93,7 @@ export function pageOfRun(
     confusion: confusion && { ...confusion, labels: named(confusion.labels) },
     used: null,
     left: null,
-    // Nobody can be withdrawn from public rows.
+    // Withdrawals apply only to registered datasets, not to the sample or to test runs.
     takenOut: kind === 'own' ? takenOutOf(certificates, summary.id) : [],
     server: null,
     adapter: plan.adapter,
@@ -140,15 +141,15 @@ function leftOf(study: StudyRecord, bytes: number, hasNoise: boolean): PageFacts
 
 type StudySource = {
   readonly study: StudyRecord;
-  /** What the records call this hospital's part in it. */
+  /** The run id under which the records list this hospital's part in the study. */
   readonly run: string;
   readonly events: readonly TimedEvent[];
-  /** From the audit log. */
+  /** The outgoing bytes of each study, from the audit log. */
   readonly egress: readonly StudyEgress[];
   readonly certificates: Certificates;
 };
 
-/** @throws Failure not-approved before the study was agreed to. */
+/** @throws Failure not-approved if the hospital has not agreed to the study. */
 export function pageOfStudy(
   { study, run, events, egress, certificates }: StudySource,
   { title, language }: PageRequest,
@@ -197,7 +198,7 @@ export function pageOfStudy(
     trainedNumbers: null,
     maxTokens: isReadWhole(recipe) ? null : recipe.maxTokens,
     seed: recipe.seed,
-    // A hospital does not know how the adapter that the study started from was trained.
+    // No privacy guarantee is stated if the study started from an earlier adapter, because a hospital does not know how that was trained.
     hiding:
       wanted === null || recipe.from !== undefined
         ? null

@@ -1,5 +1,5 @@
-// The columns of a file of new texts, from its first rows: which a model would read, which names the rows, and which can hold the true
-// label. Names only; no value leaves.
+// Inspects the first rows of a file of new texts, and suggests which columns hold the model's input, the row id and the true label. It
+// returns only names, never cell values.
 
 import { basename } from 'node:path';
 import { readOptionsOf } from '../../data/import/read-source.ts';
@@ -16,7 +16,7 @@ import { hasPair } from '../../protocol/tasks/index.ts';
 const mostLooked = 500;
 const idName = /(?:^|[\s_.-])(?:id|nr|no|number|key)\.?$|nummer$|^file$/i;
 
-/** @throws Failure of inspecting the file. */
+/** @throws Failure from inspecting the file. */
 export async function fileColumns(path: string, reading: TrialReading, model: ModelFacts): Promise<FileColumns> {
   const answer = importAnswerSchemas.source.parse(reading);
   const source = await sourceFacts(path, answer);
@@ -38,7 +38,7 @@ export async function fileColumns(path: string, reading: TrialReading, model: Mo
     usedAs('person') ??
     free.find(({ name }) => idName.test(name))?.name ??
     null;
-  // Many columns say yes and no: only what would be taken for the answer anyway.
+  // Many columns contain yes and no, so one is suggested as the label only if an import would also choose it.
   const label = labelled.find((name) => name === usedAs('answer')) ?? null;
   return { names, labelled, suggested: { text, pair, id, label }, sheets: source.sheets };
 }

@@ -1,5 +1,6 @@
-// Test rows that a model got wrong, the ones it was surest of first, or some answers that it wrote, for a person who reads them in place. Of a registered
-// dataset only while it is open and may be used for its study; written to the audit log as a count.
+// Returns the test rows that a model got wrong, most confident first, or a few generated texts, for the user to read in the app. Rows of a
+// registered dataset are available only while the vault is open and the dataset is permitted for its study. The number of rows shown is
+// written to the audit log.
 
 import type { AuditLog } from '../../ledger/audit-log.ts';
 import { expectDefined } from '../../base/expect.ts';
@@ -19,10 +20,10 @@ import { expectSupport, writes } from '../../protocol/tasks/index.ts';
 import type { OpenedModel } from './opened-models.ts';
 import type { TestRows } from '../studies/study-rows.ts';
 
-/** Each takes seconds to write. */
+/** The maximum number of generated texts to show. Each takes seconds to generate. */
 const mostWritten = 8;
 
-/** @throws Failure not-permitted, vault-locked and those of reading the rows. */
+/** @throws Failure not-permitted, vault-locked, or any failure from reading the rows. */
 export async function testRowsOfRun(
   { run, labels }: Pick<OpenedModel, 'run' | 'labels'>,
   openDataset: OpenDatasets,
@@ -32,7 +33,7 @@ export async function testRowsOfRun(
   return { ...rows, isPublic: options.data === null && options.dataset === null, study: options.study };
 }
 
-/** @throws Failure option-invalid, cancelled, and what reading the rows throws. */
+/** @throws Failure option-invalid, cancelled, or any failure from reading the rows. */
 export async function mistakesOf(
   model: OpenedModel,
   { id, from }: TriedModel,
@@ -66,7 +67,7 @@ export async function mistakesOf(
     await logShown(written.length);
     return { examples: examples.length, wrong: 0, rows: [], written };
   }
-  // They were masked when they were read.
+  // The texts were already redacted when they were read, so prediction must not redact them again.
   const cases = examples.map(({ first, second }) => ({ text: first, pair: second }));
   const wrong = (await predictTexts({ ...model, masking: null }, cases, signal)).flatMap((one, index) => {
     const example = expectDefined(examples[index], 'row');

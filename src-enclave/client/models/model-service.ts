@@ -1,5 +1,5 @@
-// The models of this data folder, as the app lists, adds and removes them. Adding is a job that says how far it is, at most
-// ten times a second, and that can be cancelled. It opens no connection: what comes from a hub was downloaded before.
+// Lists, adds and removes the models of this data folder for the app. Adding is a cancellable job that reports its progress at most ten
+// times a second. It opens no connection, because a model from a hub has already been downloaded.
 
 import { basename } from 'node:path';
 import { Failure } from '../../base/failure.ts';
@@ -15,12 +15,12 @@ type AddModelInput = Parameters<Handlers<EnclaveContract>['models']['add']>[0];
 
 export type ModelService = {
   list(): Promise<ModelRecord[]>;
-  /** @throws Failure of ModelCommands.add, or model-pickled. The job's last notice has gone out then. */
+  /** @throws Failure model-pickled, or any failure of `ModelCommands.add`. The job's final notification is sent before that. */
   add(input: AddModelInput): Promise<{ readonly name: string }>;
   cancelAdd(jobId: string): void;
   /** @throws Failure model-in-use, model-missing, option-invalid. */
   remove(name: string): Promise<void>;
-  /** @throws Failure model-missing for what is no name of the list: a path is no name. */
+  /** @throws Failure model-missing if `name` is not in the list of models. Paths are not accepted. */
   expectKnown(name: string): Promise<ModelRecord>;
   end(): Promise<void>;
 };

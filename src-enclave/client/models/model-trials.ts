@@ -1,4 +1,4 @@
-// What answers the calls for trying a trained model and for putting it to use on a file.
+// Handles the app's calls for trying out a trained model and for running it on a file.
 
 import { join, parse } from 'node:path';
 import { expectDefined } from '../../base/expect.ts';
@@ -26,7 +26,7 @@ export type ModelTrials = {
 
 type ModelTrialsOptions = OpenedModelsOptions & {
   readonly openDataset: OpenDatasets;
-  /** Of this hospital in a study. @throws Failure study-invalid, not-approved, and those of reading rows. */
+  /** Returns this hospital's test rows in a study. @throws Failure study-invalid, not-approved, or any failure from reading the rows. */
   readonly studyRows: (id: string) => Promise<TestRows>;
   readonly log: AuditLog;
   readonly emit: Emit<EnclaveContract>;
@@ -35,7 +35,7 @@ type ModelTrialsOptions = OpenedModelsOptions & {
 export function createModelTrials({ openDataset, studyRows, log, emit, ...options }: ModelTrialsOptions): ModelTrials {
   const models = openedModels(options);
   let isPredicting = false;
-  /** A file may take hours: nothing waits behind it. */
+  /** Refuses other calls while a file is being predicted instead of queueing them, because a file may take hours. */
   const use: typeof models.use = async (tried, work) => {
     if (isPredicting) throw new Failure('run-busy', 'A file is being answered. Wait until it is done, or stop it.');
     return await models.use(tried, work);
@@ -73,7 +73,7 @@ export function createModelTrials({ openDataset, studyRows, log, emit, ...option
           try {
             const job = await planPrediction(model, { ...request, path }, { signal });
             let summary: PredictionSummary | undefined;
-            // The first name that is free, or that this same work has left unfinished.
+            // Uses the first free file name, or resumes a file that the same job left unfinished.
             const saved = await underFreeName(
               folder,
               [`answers-${parse(path).name}`, `.${job.format}`],

@@ -1,5 +1,5 @@
-// The trained model that somebody tries: that of a run or of a study, opened once and kept for the next question until a run needs
-// the memory. One piece of work at a time.
+// Caches the trained model, from a run or a study, that the user is trying out. It stays open for the next request until a run needs the
+// memory. Requests are handled one at a time.
 
 import { stat } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -17,20 +17,21 @@ import type { RunManager } from '../runs/run-manager.ts';
 import type { StudyAdapter } from '../studies/study-service.ts';
 
 export type OpenedModel = Predictor & {
-  /** Before any training. */
+  /** The adapter's parameters before any training. */
   readonly initial: Float32Array;
-  /** Null for a study's. */
+  /** The run that trained the model, or null if it comes from a study. */
   readonly run: StoredRun | null;
 };
 
 type OpenedModels = {
   /**
-   * @param work Its signal tells that a run needs the memory.
-   * @throws Failure run-missing, run-busy, run-nothing-to-export, study-invalid and those of opening a model.
+   * Opens the model if necessary, and runs `work` with it.
+   * @param work Its signal aborts when the user stops it or a run needs the memory.
+   * @throws Failure run-missing, run-busy, run-nothing-to-export, study-invalid, or any failure from opening a model.
    */
   use<T>(tried: TriedModel, work: (model: OpenedModel, signal: AbortSignal) => Promise<T>): Promise<T>;
   stop(): void;
-  /** The same, and lets the open model go. */
+  /** Aborts the current work, as `stop` does, and also closes the open model. */
   release(): Promise<void>;
 };
 
@@ -59,7 +60,7 @@ async function openStudyModel(
   return { ...model, initial: initialParameters(model.session.definition, 0, model.checkpoint), run: null };
 }
 
-/** A study writes its adapter anew after each round. */
+/** Returns the modification time of an adapter's weights, which a study rewrites after each round. */
 const writtenAtMs = async (adapter: string): Promise<number> =>
   (await stat(join(adapter, 'adapter_model.safetensors'))).mtimeMs;
 
@@ -95,12 +96,12 @@ export function openedModels({ files, surroundings, runs, studyAdapter }: Opened
     };
   };
   const opened = async ({ id, from }: TriedModel): Promise<OpenedModel> => {
-    // Two models in memory, and each slowed by the other: the run goes first.
+    // An active run takes priority, because two models would both take memory and slow each other down.
     if (runs().isAtWork)
       throw new Failure('run-busy', 'A run is under way. Wait until it ends, or pause or stop it, and try again.');
     const adapter = from === 'study' ? await studyAdapter(id) : null;
     const { roundsDone } = adapter === null ? runs().summary(id) : { roundsDone: await writtenAtMs(adapter.folder) };
-    // Its threshold may have been moved.
+    // The decision is part of the cache key, because its threshold may have been moved.
     const decision = readDecision(adapter?.folder ?? join(files.folder(id), 'adapter'));
     const key = JSON.stringify([from, id, roundsDone, decision]);
     if (open?.key === key) return open.model;

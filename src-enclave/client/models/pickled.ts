@@ -1,5 +1,5 @@
-// Pickled weights can run code when they are loaded. The tensors of a folder's pytorch_model.bin are read without that
-// (model/weights/pickle.ts); all others are recognised here by their first bytes, and opened nowhere.
+// Rejects pickled weights, which can run code when they are loaded. The exception is a model folder's pytorch_model.bin, whose tensors are
+// read without running code (model/weights/pickle.ts). All other pickles are recognised here by their first bytes and are never loaded.
 
 import { closeSync, openSync, readdirSync, readSync, statSync } from 'node:fs';
 import { basename, extname, join } from 'node:path';
@@ -20,14 +20,14 @@ function firstBytes(path: string): Buffer {
   }
 }
 
-/** By its first bytes, else by its name. What cannot be read is refused elsewhere. */
+/** Detects a pickle by its first bytes, or else by its extension. An unreadable file gives false, and is rejected elsewhere. */
 function isPickle(path: string): boolean {
   try {
     const bytes = firstBytes(path);
     const text = bytes.toString('latin1');
-    // A safetensors file begins with the length of its JSON header, eight bytes, and the header.
+    // A safetensors file starts with the length of its JSON header in eight bytes, followed by the header.
     if (text.startsWith('GGUF') || (bytes.length > 8 && bytes.readUInt32LE(4) === 0 && text[8] === '{')) return false;
-    // A pickle of protocol 2 or later begins with 0x80 and its number; PyTorch packs them in a zip.
+    // A pickle of protocol 2 or later starts with 0x80 and the protocol number. PyTorch packs pickles in a zip archive.
     const hasProtocol = bytes[0] === 0x80 && (bytes[1] ?? 0) >= 2 && (bytes[1] ?? 0) <= 5;
     return hasProtocol || text.startsWith(zipMagic) || hasPickledName(path);
   } catch {
@@ -36,7 +36,7 @@ function isPickle(path: string): boolean {
 }
 
 /**
- * Refuses pickled weights: the file itself, or a folder that has them and no others.
+ * Rejects a pickle file, or a folder that has pickled weights and no supported ones.
  * @throws Failure model-pickled.
  */
 export function expectNoPickle(path: string): void {

@@ -1,5 +1,5 @@
-// What a trained model makes of a case that a person typed, beside the base model, and which words decided. The text is read once
-// and kept nowhere.
+// Predicts a text that the user typed with both the trained model and the base model, and attributes the prediction to words. The text is
+// not stored.
 
 import { expectDefined } from '../../base/expect.ts';
 import { Failure } from '../../base/failure.ts';
@@ -31,7 +31,7 @@ async function predicted(model: Predictor, given: Case): Promise<Extract<Predict
 
 type Labelled = Extract<Prediction, { kind: 'label' }>;
 
-/** A head that counts words was trained too, and is no part of the base model. */
+/** Removes the word head's contribution from a prediction, because that head was trained too and is not part of the base model. */
 function withoutWords({ session }: Predictor, { probabilities, read }: Labelled): number[] {
   const ofWords = plusWords(new Float64Array(probabilities.length), session.definition.words, read.encoded.source);
   return [...softmax(probabilities.map((share, label) => Math.log(share) - (ofWords[label] ?? 0)))];
@@ -59,7 +59,9 @@ export async function tryCase(model: OpenedModel, given: Case): Promise<TryItRes
   };
 }
 
-/** The texts of the window that decided: of a pair, the shorter stands beside a passage of the longer. */
+/**
+ * Returns the texts of the window that determined the prediction. For a pair, these are the shorter text and a passage of the longer one.
+ */
 function textsOfPassage({ read: { text, pair, encoded }, passage }: Labelled): readonly string[] {
   if (encoded.windows === undefined) return pair === null ? [text] : [text, pair];
   if (pair === null) return [passage.text];
@@ -67,8 +69,8 @@ function textsOfPassage({ read: { text, pair, encoded }, passage }: Labelled): r
 }
 
 /**
- * Of the passage that decided. Null where words cannot be told apart from the answer: the model writes, or is steered by words of its
- * own.
+ * Attributes a prediction to the words of the passage that determined it. Returns null if attribution is not possible: the model does not
+ * predict a single label, or it uses virtual tokens of its own.
  */
 export async function wordsOfCase(model: OpenedModel, given: Case): Promise<DecidingWords | null> {
   const { parameters, labels, session, checkpoint } = model;
@@ -84,7 +86,7 @@ export async function wordsOfCase(model: OpenedModel, given: Case): Promise<Deci
   if (shares === null) return null;
   const found = wordsIn(textsOfPassage(prediction), Array.from(window.ids), tokenizer);
   const head = session.definition.words;
-  /** What a head that counts words makes of the passage without one of them, weighed as `decidingPassage` does. */
+  /** Returns the word head's margin for the passage with one word left out (none if null), weighted as in `decidingPassage`. */
   const countedLead = (without: object | null): number => {
     if (head === null) return 0;
     const left = found.map((words) => words.flatMap((word) => (word === without ? [] : [word.text])).join(' '));

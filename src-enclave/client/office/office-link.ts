@@ -1,4 +1,5 @@
-// One connection of a study office to its server: the server proves itself as to a hospital, the office shows its key.
+// Opens one connection from a study office to its server. The server passes attestation as it does for a hospital, and the office
+// authenticates with its key.
 
 import { createPublicKey, type KeyObject } from 'node:crypto';
 import { systemClock } from '../../base/clock.ts';
@@ -25,9 +26,9 @@ const reattestEveryMs = 30 * 60_000;
 
 export type OfficeLink = {
   readonly view: () => Promise<OfficeView>;
-  /** @throws Failure option-invalid where the server has none. */
+  /** @throws Failure option-invalid if the server has no adapter for that round. */
   readonly adapterOf: (round: number) => Promise<NamedTensors>;
-  /** @throws Failure option-invalid, policy-refused, disk-full, no-permission for one that cannot be carried out. */
+  /** @throws Failure option-invalid, policy-refused, disk-full or no-permission if the order cannot be carried out. */
   readonly order: (order: OfficeOrder) => Promise<OfficeView>;
   readonly close: () => void;
 };

@@ -1,4 +1,4 @@
-// What a study has led to, in a folder of its office: the adapter of each round as PEFT reads it, with a card that says who took part.
+// Saves a study's results in a folder at the study office: each round's adapter in PEFT format, with a model card that says who took part.
 
 import { existsSync } from 'node:fs';
 import { mkdir, readFile, rm } from 'node:fs/promises';
@@ -29,7 +29,7 @@ export class OfficeResults {
   readonly #study: OfficeFolder;
   readonly #folder: string;
   readonly #place: Pick<OfficeJob, 'storeRoot' | 'threads'>;
-  /** Opened for the first round that is saved. */
+  /** The base model, which is opened when the first round is saved. */
   #model: StudyModel | null = null;
 
   private constructor(study: OfficeFolder, folder: string, place: Pick<OfficeJob, 'storeRoot' | 'threads'>) {
@@ -50,7 +50,7 @@ export class OfficeResults {
   }
 
   /**
-   * Its folder; null when there is nothing to save, or it is there already.
+   * Saves a round's adapter and returns its folder. Returns null if the round has no adapter or is already saved.
    * @throws Failure disk-full, no-permission, model-missing, model-corrupt.
    */
   async save(round: OfficeRound, view: OfficeView, adapterOf: () => Promise<NamedTensors>): Promise<string | null> {
@@ -75,7 +75,7 @@ export class OfficeResults {
       const [content, saved] = [officeCardContent(terms, round, view), adapterFacts(part, lineage)];
       const card = modelCard({ ...content, sections: [...content.sections, filesSection(saved)] }, { adapter: saved });
       await writeFileAtomically(join(part, 'README.md'), card);
-      // There whole or not at all.
+      // Renaming makes the folder appear either complete or not at all.
       await rename(part, folder);
     } catch (error) {
       throw asFailure(error, 'saving the result of the study', 'run the same command again');
@@ -83,7 +83,10 @@ export class OfficeResults {
     return folder;
   }
 
-  /** How the study ended: its server may be gone when somebody asks again. @returns The path of its report. */
+  /**
+   * Saves the study's final state and its report, because the server may be gone when somebody asks again.
+   * @returns The path of the English report.
+   */
   async keepEnd(view: OfficeView): Promise<string> {
     const { terms } = this.#study;
     const facts = { terms, termsHash: termsHash(terms), view, version: productVersion(), atMs: Date.now() };
@@ -93,7 +96,7 @@ export class OfficeResults {
     return join(this.#folder, reportFiles.en);
   }
 
-  /** Null while there is something to ask the server for. */
+  /** Returns the saved final state, or null if the server still has to be asked for it or for an adapter. */
   async end(): Promise<OfficeView | null> {
     try {
       const view = officeViewSchema.parse(JSON.parse(await readFile(join(this.#folder, endFile), 'utf8')));

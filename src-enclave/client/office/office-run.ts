@@ -1,5 +1,5 @@
-// The process of a study office: it holds the key of the office, asks the server how the study stands, keeps the adapter of each
-// round with its card, and passes on orders. Network and screen are those of whoever started it.
+// Runs the study office's process, which holds the office's key. It polls the server for the study's state, saves each round's adapter with
+// its model card, and forwards orders. The parent process provides the network and the display.
 
 import { setTimeout as pause } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';
@@ -26,7 +26,10 @@ import { OfficeResults } from './office-results.ts';
 import { isCalledOff, pendingCount, type CountView } from '../../protocol/study/counts.ts';
 import { sayStanding } from '../../protocol/words/count-words.ts';
 
-/** Large studies take the server longer to describe: it is busy with that for a twentieth of its time at most. */
+/**
+ * The polling interval is `ofAnswer` times the server's last response time, within these limits. A large study takes longer to describe,
+ * and this keeps that work to about a twentieth of the server's time.
+ */
 const askEveryMs = { least: 2000, most: 60_000, ofAnswer: 20 } as const;
 const sameAgainMs = 30_000;
 const [firstRetryMs, longestRetryMs] = [1000, 30_000];
@@ -38,7 +41,7 @@ type OfficeSurroundings = {
   readonly signal: AbortSignal;
 };
 
-/** @throws Failure for whatever a person must decide; the signal's reason when stopped. */
+/** @throws Failure if the user must decide something; the signal's reason if it is stopped. */
 export async function runOffice(job: OfficeJob, surroundings: OfficeSurroundings): Promise<void> {
   const folder = readOfficeFolder(job.folder);
   const { server, policy, terms } = folder;
@@ -92,7 +95,7 @@ export async function runOffice(job: OfficeJob, surroundings: OfficeSurroundings
   }
 }
 
-/** With the validators that were invited later, and that the server has not seen yet. */
+/** Adds to the server's view the validators that were invited later and have not connected to it yet. */
 function withInvited(view: OfficeView, folder: OfficeFolder): OfficeView {
   const names = Object.entries(invitedValidators(folder)).flatMap(([name, until]) =>
     Date.parse(until) < Date.now() || view.hospitals.some(({ hospital }) => hospital === name) ? [] : name,
@@ -157,7 +160,7 @@ class Conversation {
     this.#surroundings = surroundings;
   }
 
-  /** Until the study has ended; or once, where the office does not follow it. */
+  /** Polls the server until the study has ended, or only once if the job does not follow the study. */
   async run(): Promise<void> {
     const { orders, signal } = this.#surroundings;
     let kept: OfficeView | null = null;
@@ -184,14 +187,14 @@ class Conversation {
   }
 
   #show(view: OfficeView): void {
-    // What stays as it is becomes news when it lasts.
+    // An unchanged view is reported again at intervals, because a long lack of change is itself worth showing.
     if (isDeepStrictEqual(view, this.#shown) && Date.now() - this.#shownAtMs < sameAgainMs) return;
     this.#shown = view;
     this.#shownAtMs = Date.now();
     this.#surroundings.tell({ kind: 'view', view });
   }
 
-  /** Until it is time to ask again, or somebody gives an order. */
+  /** Waits until the next poll is due or an order arrives. Returns true if there is an order. */
   async #wait(answerMs: number): Promise<boolean> {
     const { orders, signal } = this.#surroundings;
     const { least, most, ofAnswer } = askEveryMs;
@@ -211,7 +214,7 @@ class Conversation {
       const isUnknown =
         isInvited && (await this.#link.view()).hospitals.every(({ hospital }) => hospital !== order.hospital);
       if (!isUnknown) this.#show(withInvited(await this.#link.order(this.#signed(order)), this.#folder));
-      // Later invitations carry what the server has taken.
+      // Store the policy that the server has accepted, so that later invitations carry it.
       if (order.kind === 'policy') await writeForOperator(this.#folder, this.#folder.server ?? '', order.renewal);
       tell({ kind: 'carried-out', order: order.kind });
     } catch (error) {
@@ -220,7 +223,10 @@ class Conversation {
     }
   }
 
-  /** A policy goes out under the signature of the office. @throws Failure policy-refused for one that no hospital would take. */
+  /**
+   * Signs a policy order with the office's key, and returns other orders unchanged.
+   * @throws Failure policy-refused if no hospital would accept the policy.
+   */
   #signed(order: OfficeOrder): OfficeOrder {
     if (order.kind !== 'policy') return order;
     const { terms, office, server } = this.#folder;

@@ -1,4 +1,4 @@
-// What the card of a study's adapter says about the study. runs/release/model-card.ts writes the card.
+// Supplies the study-specific content of the model card for a study's adapter. runs/release/model-card.ts writes the card.
 
 import type { OfficeRound, OfficeView } from '../../protocol/study/office.ts';
 import { toldLoss } from '../../protocol/dp/dp-plan.ts';
@@ -81,11 +81,11 @@ function fromTerms(terms: StudyTerms, moreParts: readonly string[]): CardContent
   };
 }
 
-/** For the copy that a hospital exports. */
+/** Returns the card content for the copy that a hospital exports. */
 export const hospitalCardContent = (terms: StudyTerms, hospital: string): CardContent =>
   fromTerms(terms, [`Copy of the hospital ${escaped(hospital)}, from the last round that it received`]);
 
-/** For the office's copy of a round. */
+/** Returns the card content for the study office's copy of a round. */
 export function officeCardContent(terms: StudyTerms, round: OfficeRound, view: OfficeView): CardContent {
   const content = fromTerms(terms, [`Adapter hash: \`${round.adapterHash}\``, `Completed at ${round.completedAt}`]);
   const isLast = view.state === 'finished' && round.round === view.rounds;
@@ -101,7 +101,7 @@ export function officeCardContent(terms: StudyTerms, round: OfficeRound, view: O
         : `This is the adapter after round ${round.round}. The study’s result is that of its last round.`,
       'The hospitals evaluate the adapter; the office has no data to do so.',
     ],
-    // The reason for a refusal can quote a number that a hospital sent.
+    // Refusals count as derived from rows (`fromRows`), because their reason can quote a number that a hospital sent.
     sections: [
       whoTookPart(round, view),
       { title: 'What was refused', fromRows: bullets(refused) },

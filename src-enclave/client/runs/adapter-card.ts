@@ -1,4 +1,4 @@
-// What the card of a run's adapter says about the run. runs/release/model-card.ts writes the card.
+// Supplies the run-specific content of the model card for a run's adapter. runs/release/model-card.ts writes the card.
 
 import type { Metrics, RunPlan } from '../../protocol/results/run-events.ts';
 import { findingOf, mainMetrics } from '../../protocol/results/run-finding.ts';
@@ -13,7 +13,7 @@ type RunFacts = {
   readonly summary: RunSummary;
   readonly plan: RunPlan;
   readonly round: number;
-  /** Measured on the test rows with the files that are exported. Null if the rows are gone. */
+  /** The metrics of the exported files on the test set. Null if the rows are no longer available. */
   readonly metrics: Metrics | null;
 };
 

@@ -1,4 +1,4 @@
-// From what a person chose in the app to the options of a run, the same that the command line gives.
+// Converts the user's choices in the app to the same run options that the command line produces.
 
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
@@ -18,21 +18,24 @@ import { fewestInSum } from '../../protocol/wire/aggregation-rule.ts';
 export type ChoiceSurroundings = {
   readonly cores: number;
   readonly modelsFolder: string;
-  /** Of the dataset that is chosen. */
+  /** The task of the chosen dataset. */
   readonly datasetTask?: Task | undefined;
 };
 
 const partitions = { alike: 'iid', different: 'dirichlet:0.5', 'very-different': 'dirichlet:0.1' } as const;
 
-/** An earlier start came far enough that the run in this folder can be gone on with. */
+/** True if an earlier start got far enough for the run in this folder to be resumed. */
 export function canContinue(folder: string): boolean {
   return existsSync(join(folder, 'options.json'));
 }
 
-/** A trial reads its file as the command line does; nothing but columns, shares and counts is kept of it. */
+/**
+ * Returns the data options of a test run, which reads its file as the command line does. The run keeps only column names, proportions and
+ * counts from the file.
+ */
 function rowsOf(trial: KeptTrial, folder: string, crossValidates: boolean) {
   const { reading, task, text, pair, answer } = trial.choice;
-  // Where folds test on all rows, the model that is kept learns from as many as it can.
+  // Cross-validation already tests on all rows, so the test set is small and the final model trains on as many rows as possible.
   const test = crossValidates ? 10 : Math.round(100 * trial.testShare);
   return {
     ...reading,
@@ -48,13 +51,13 @@ function rowsOf(trial: KeptTrial, folder: string, crossValidates: boolean) {
   };
 }
 
-/** Options of the run in `folder`: those that continue it when it was begun, else those that begin it. */
+/** Returns the options for the run in `folder`, which resume the run if it has already started. */
 export function optionsOf(
   { trial, ...choice }: RunChoice,
   folder: string,
   { cores, modelsFolder, datasetTask }: ChoiceSurroundings,
 ): SimulateOptions | FoldedOptions {
-  // The form shows it, so no recipe changes it.
+  // The form shows the adapter, so it counts as chosen by the user and no recipe overrides it.
   const named = ['adapter'];
   const surroundings = { cores, storeRoot: modelsFolder, datasetTask, given: named };
   const place = {
@@ -74,7 +77,7 @@ export function optionsOf(
   const { kind: method, isMasked, ...ofMethod } = { isMasked: false, ...chosen };
   const masks = isMasked && same.hospitals >= fewestInSum && { together: 'steps', aggregate: 'secure' };
   const federation = { ...ofMethod, ...masks, method, partition: partitions[data], budget: budgetSeconds };
-  // The sample letters are different enough where each stays with its hospital.
+  // For 'different' the partition is left unset, because the sample letters already differ enough when each stays with its own hospital.
   const given = data === 'different' ? named : [...named, 'partition'];
   return resolveRunOptions(kind, simulateSchema.parse({ ...same, ...federation, ...place }), {
     ...surroundings,

@@ -1,4 +1,4 @@
-// One run as the manager has it, and its summary: what the events say, and how it stands with its person.
+// Defines the run manager's state for one run, and builds the run's summary from its events and from what the user has asked for.
 
 import type { RunEvent } from '../../protocol/results/run-events.ts';
 import type { RunState, RunSummary } from '../../protocol/results/run-record.ts';
@@ -6,21 +6,21 @@ import { trialEndOf } from '../../protocol/results/trial.ts';
 import type { RunChoice, RunFiles, StoredRun } from './run-files.ts';
 import { RunFold, type ExpectedRun } from './run-fold.ts';
 
-/** What trains in a run's folder: a stream of events that ends with the result, or early when the signal is aborted. */
+/** The function that trains in a run's folder. Its event stream ends with the result, or early if the signal is aborted. */
 export type RunWork = (
   choice: RunChoice,
   folder: string,
   signal: AbortSignal,
-  /** Awaited where the run may stand still. */
+  /** Awaited at the points where the run can be paused. */
   pausePoint: () => Promise<void>,
-  /** Called while a measurement goes on, which tells nothing until its end. */
+  /** A heartbeat, called during an evaluation that emits no events until it ends. */
   onSign: () => void,
 ) => AsyncIterable<RunEvent>;
 
 export type ManagedRun = {
   readonly id: string;
   stored: StoredRun;
-  /** Of this process's starts; null while only the files know. */
+  /** The facts accumulated from the run's events. Null until this process has started the run, in which case only the files have them. */
   fold: RunFold | null;
   written: Promise<void>;
 };
@@ -29,7 +29,7 @@ export function managedRun(id: string, stored: StoredRun): ManagedRun {
   return { id, stored, fold: null, written: Promise.resolve() };
 }
 
-/** What is kept of a run that is about to start for the first time. */
+/** Returns the stored state of a run that is about to start for the first time. */
 export function newRun(choice: RunChoice, nowMs: number): StoredRun {
   return {
     schema: 1,
@@ -89,7 +89,7 @@ export async function readFold({ id, stored }: ManagedRun, files: EventFiles, no
   return new RunFold(expectedOf(stored.choice), nowMs, await files.events(id));
 }
 
-/** The facts of a run whose last start did not end in order, or of which an older version kept too little to judge it by. */
+/** Rebuilds a run's stored facts from its events, if its last start ended abnormally or an older version stored too little to assess it. */
 export async function recall(run: ManagedRun, files: EventFiles, nowMs: number): Promise<void> {
   const { last, starts } = run.stored;
   const result = last && (last.federated ?? last.test);
@@ -99,6 +99,6 @@ export async function recall(run: ManagedRun, files: EventFiles, nowMs: number):
     const { facts } = await readFold(run, files, nowMs);
     if (last === null || (facts.federated ?? facts.test) !== null) run.stored = { ...run.stored, last: facts };
   } catch {
-    // Its record says why when it is opened.
+    // The error is reported when the run's record is opened.
   }
 }

@@ -1,11 +1,11 @@
-// Notices that a run moved: at most ten in any second over all runs together, however fast they go. The first after a rest
-// goes out at once, and after the last movement one always follows.
+// Throttles progress notifications to at most ten per second across all runs. The first one after a quiet period is sent immediately, and
+// the last update is always followed by a notification.
 
-/** A clock and a timer; for tests their own. */
+/** A clock and a timer, which tests can replace. */
 export type Pace = {
-  /** Milliseconds, never backwards. */
+  /** Returns a monotonic time in milliseconds. */
   now(): number;
-  /** Calls back once after `delayMs`; returns what prevents it. */
+  /** Calls `action` once after `delayMs`. Returns a function that cancels the call. */
   later(action: () => void, delayMs: number): () => void;
 };
 
@@ -14,7 +14,7 @@ export type ProgressNotices = {
   flush(): void;
 };
 
-/** Ten gaps are longer than a second, also when a timer comes a little early. */
+/** Slightly more than 100 ms, so that ten gaps exceed one second even if a timer fires a little early. */
 const gapMs = 105;
 
 const realPace: Pace = {
@@ -26,7 +26,7 @@ const realPace: Pace = {
 };
 
 export function createProgressNotices(notify: (id: string) => void, pace: Pace = realPace): ProgressNotices {
-  /** In the order in which they moved: nobody is passed over. */
+  /** The runs with a pending notification, in order of arrival so that none is starved. */
   const waiting = new Set<string>();
   let cancel: (() => void) | null = null;
   let lastMs = -Infinity;

@@ -1,5 +1,5 @@
-// What a person takes out of a run: its adapter as a PEFT folder with a card, its report as one page. An adapter is
-// measured again on the run's test rows, from the files that are exported. Existing files are never replaced.
+// Exports a run's adapter, with a model card, and its report as a single page. An adapter in PEFT format is evaluated again on the run's
+// test set, from the files that are exported. Existing files are never replaced.
 
 import { existsSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
@@ -33,13 +33,13 @@ import type { ExportChoice } from '../../protocol/results/export-formats.ts';
 
 export type RunExports = {
   /**
-   * Saves the adapter in a new folder inside `folder`; of a run that is not finished, that of its last combined round.
-   * @param as A format of other programs; else PEFT's.
-   * @throws Failure run-missing, run-busy, run-nothing-to-export, not-permitted, option-invalid, no-permission, disk-full and those of
-   * opening a model.
+   * Saves the adapter in a new folder inside `folder`. For an unfinished run, this is the adapter of its last completed round.
+   * @param as The format of another program. Defaults to PEFT.
+   * @throws Failure run-missing, run-busy, run-nothing-to-export, not-permitted, option-invalid, no-permission, disk-full, or any failure
+   * from opening a model.
    */
   adapter(id: string, folder: string, as?: ExportChoice): Promise<Saved>;
-  /** The report as HTML. @throws Failure run-missing, run-nothing-to-export. */
+  /** Returns the report as HTML. @throws Failure run-missing, run-nothing-to-export. */
   report(id: string, language?: ResultLanguage): Promise<string>;
 };
 
@@ -52,7 +52,7 @@ type RunExportsOptions = {
 };
 
 /**
- * Loads the adapter from its files and measures it on the run's test rows; null where those are of the former sample.
+ * Loads the adapter from its files and evaluates it on the run's test set. Returns null if the run used a sample that is no longer shipped.
  * @throws Failure not-permitted, vault-locked.
  */
 async function measureAgain(
@@ -87,10 +87,10 @@ export function createRunExports({ files, surroundings, runs, openDataset, recor
       const summary = runs.summary(id);
       const own = files.folder(id);
       const lineage = readLineage(own);
-      // Refused before the model is loaded and measured.
+      // Refuse a test run now, before the model is loaded and evaluated.
       expectNoTestRun(lineage);
       const stored = await openStoredRun(own, optionsOf(choice, own, surroundings));
-      // The last combined round of a simulation is only in its journal.
+      // A simulation's last completed round exists only in its journal, so it is first saved to a temporary folder.
       const adapter = join(own, choice.kind === 'train' ? 'adapter' : 'exporting');
       try {
         if (choice.kind === 'simulate') {
