@@ -1,4 +1,4 @@
-// The samples that the app offers, described from their own files: counts and names, never rows.
+// Describes the sample datasets that the app offers, based on their files. The descriptions contain counts and names, never rows.
 
 import { readFileSync, statSync } from 'node:fs';
 import type { Dataset } from '../protocol/contracts/app-records.ts';
@@ -7,7 +7,7 @@ import { loadSample, samplePath } from '../runs/run-data.ts';
 
 let known: readonly Dataset[] | null = null;
 
-/** The letters first. Reads the files at the first call. */
+/** Returns the samples, with the letters first. The files are read only on the first call. */
 export async function sampleDatasets(): Promise<Dataset[]> {
   known ??= [await describe('letters'), await describe('pairs')];
   return [...known];

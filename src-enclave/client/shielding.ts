@@ -1,5 +1,5 @@
-// Shielded runs in the app: the accelerators that main starts for this process, and what they cost here. What can connect to
-// them is loaded with the first one that is wanted.
+// Supports shielded runs in the app: it asks the main process to start accelerators, and measures what shielding costs on this computer.
+// The code that connects to accelerators is loaded only when the first one is needed.
 
 import { readFile } from 'node:fs/promises';
 import { availableParallelism } from 'node:os';
@@ -23,7 +23,7 @@ export type Shielding = {
 
 type Awaited = { readonly resolve: (addresses: readonly string[]) => void; readonly reject: (error: Failure) => void };
 
-/** @param isAtWork A run would be slowed down by a measurement, and spoil it. */
+/** @param isAtWork Tells whether a run is active. Measuring is refused then, because it would slow the run and be distorted by it. */
 export function createShielding(dataRoot: string, emit: Emit<EnclaveContract>, isAtWork: () => boolean): Shielding {
   const folders = dataFolders(dataRoot);
   const costFile = join(folders.app, 'shielding-cost.json');

@@ -1,6 +1,6 @@
-// Puts the enclave together and serves its contract on a port until the other side goes away. What simulates is an argument,
-// so that tests can start the same enclave with a stream of their own.
-// One process works in a data folder at a time: a second one answers every call with data-folder-in-use.
+// Assembles the client enclave and serves its contract on a port until the other side disconnects. The simulation is injected, so that
+// tests can start the same enclave with their own event stream. Only one process can work in a data folder at a time; a second one fails
+// its calls with data-folder-in-use.
 
 import { mkdir } from 'node:fs/promises';
 import { availableParallelism, homedir, tmpdir } from 'node:os';
@@ -60,26 +60,26 @@ type EnclaveOptions = {
   readonly port: EnclavePort;
   readonly dataRoot: string;
   readonly simulate: RunSimulation;
-  /** Confines the process, once its folder is there. */
+  /** Confines the process. It is called once the data folder exists. */
   readonly confine: () => Promise<Confinement>;
-  /** The operating system's where nothing else is given. */
+  /** Defaults to the operating system's keystore. */
   readonly keystore?: Keystore;
-  /** Ends the process. Called once, when nothing is lost by it. */
+  /** Ends the process. It is called once, after everything has been saved. */
   readonly exit: () => void;
 };
 
-/** How long a process that is ending may still hold the data folder. */
+/** How long to wait for an exiting process to release the data folder. */
 const patienceMs = 3000;
 
 const inUse = 'Another Cloister is using the same data folder. Close it, or start this one with another data folder.';
 
-/** Resolves once calls are answered. Calls that come before that wait. */
+/** Resolves once the enclave is ready. Calls that arrive earlier wait until then. */
 export async function startEnclave(options: EnclaveOptions): Promise<void> {
   const { port } = options;
   const ready = openEnclave(options, (name, payload) => send(port, { kind: 'notify', name, payload }));
   port.onMessage((message) => {
     const request = enclaveRequestSchema.safeParse(message);
-    // Only the process that started this one can write here; what is no request has no answer.
+    // Only the parent process can write to this port. A message that is not a valid request is ignored.
     if (!request.success) return;
     const { id, name, input } = request.data;
     void ready
@@ -98,7 +98,7 @@ function send(port: EnclavePort, message: EnclaveMessage): void {
 
 type OpenEnclave = {
   readonly dispatch: Dispatch;
-  /** Journals and gives the data folder free. */
+  /** Journals the work in progress and releases the data folder. */
   readonly end: () => Promise<void>;
 };
 
@@ -130,7 +130,7 @@ async function openEnclave(
     measureLengths,
     detectors: wordDetectors({ dataRoot, cores: surroundings.cores, storeRoot: folders.models }),
     openReader: async () => await openTextReader({ cores: surroundings.cores, storeRoot: folders.models }),
-    // It has done its work; where it is worked on again, its time will come.
+    // The test run is no longer needed once its file is imported. If it is active and cannot be deleted, it expires later.
     onTrialImported: (run) => void runs.remove(run).catch(() => undefined),
   });
   const files = openRunFiles(folders.runs);

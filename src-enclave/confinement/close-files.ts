@@ -1,19 +1,19 @@
-// Takes from this process, and from what it starts, all files but some, for good. Layouts, rights and versions: landlock(7)
-// and linux/landlock.h.
+// Uses Landlock to permanently restrict this process and its children to a given set of files. The structure layouts, access rights and ABI
+// versions follow landlock(7) and linux/landlock.h.
 
 import { closeSync, fstatSync, openSync } from 'node:fs';
 import { onEveryPoolThread } from './pool-threads.ts';
 import { fixedMemory, type Libc } from './libc.ts';
 
-/** Each with all that lies under it. What is not there is passed over. */
+/** The paths that stay accessible, each with everything beneath it. Paths that do not exist are skipped. */
 export type Places = {
   readonly reads?: readonly string[];
   readonly own?: readonly string[];
-  /** Folders in which it may put and replace files, and read none. */
+  /** Folders in which the process may create and replace files, but not read them. */
   readonly addsTo?: readonly string[];
-  /** Folders in which it may remove empty folders. */
+  /** Folders in which the process may remove empty folders. */
   readonly tidies?: readonly string[];
-  /** Folders in which it may read names, but no file. */
+  /** Folders that the process may list, without reading any file. */
   readonly lists?: readonly string[];
 };
 
@@ -32,7 +32,7 @@ const right = {
 } as const;
 const ofFiles = right.execute | right.writeFile | right.readFile | right.truncate;
 const adding = right.writeFile | right.truncate | right.makeFile | right.removeFile | right.move | right.readFolder;
-/** Nowhere may it make links or devices, and it runs nothing that it could have written. */
+/** The rights for each kind of path. None allows creating symbolic links or devices, and no kind that allows writing allows executing. */
 const rightsOf: Readonly<Record<keyof Places, number>> = {
   reads: right.readFile | right.readFolder | right.execute,
   own: adding | right.readFile | right.makeFolder | right.removeFolder | right.makeSocket,
@@ -42,12 +42,15 @@ const rightsOf: Readonly<Record<keyof Places, number>> = {
 };
 const [asksVersion, pathBeneath, onAllThreads, pathOnly] = [1, 1, 1 << 3, 0o10_000_000];
 
-/** @throws where the kernel has no Landlock. */
+/** Returns the kernel's Landlock ABI version. @throws if the kernel has no Landlock. */
 export const landlockVersion = ({ call }: Libc): number => call('landlock_create_ruleset', 0, 0, asksVersion);
 
-/** After `closeNetwork`, which has given up new privileges for all threads. @throws where the kernel cannot. */
+/**
+ * Applies the restriction. Call it after `closeNetwork`, which sets no_new_privs on all threads.
+ * @throws if the kernel cannot apply it.
+ */
 export async function closeFiles(libc: Libc, places: Places, version = landlockVersion(libc)): Promise<void> {
-  // The first lets no file move to another folder, not even between its own.
+  // Landlock version 1 forbids moving a file to another folder, even between the process's own folders.
   if (version < 2) throw new RangeError('Landlock is too old');
   const known = (version < 3 ? right.truncate : 2 * right.truncate) - 1;
   const attributes = fixedMemory(12);
@@ -64,7 +67,7 @@ export async function closeFiles(libc: Libc, places: Places, version = landlockV
         try {
           libc.call('landlock_add_rule', rules, pathBeneath, attributes);
         } catch {
-          // A pipe takes no rule and needs none; anything else stays closed.
+          // A pipe accepts no rule and needs none. Any other path whose rule fails stays inaccessible.
         }
         closeSync(place);
       }

@@ -1,5 +1,5 @@
-// What a process does before it reads a record: it gives up the network and the files that are not its own, and tries whether
-// they are gone (docs/decisions/0023-a-process-confines-itself.md).
+// Confines a process before it reads any record. The process gives up the network and all files that it does not need, and then tests that
+// access is really gone (docs/decisions/0023-a-process-confines-itself.md).
 
 import { readFileSync } from 'node:fs';
 import { readdir } from 'node:fs/promises';
@@ -20,8 +20,8 @@ const ruleFile =
     : '/etc/cloister/confinement';
 
 /**
- * `required`, `off`, or anything else for "where the system can". The administrator's file comes before the environment; mistyped
- * or unreadable, it requires.
+ * Returns the confinement rule: `required`, `off`, or any other value for "confine if the system can". The administrator's file overrides
+ * the environment variable, and means `required` if it is mistyped or unreadable.
  */
 function confinementRule(): string {
   try {
@@ -48,7 +48,10 @@ async function close(places: Places, families?: readonly number[]): Promise<Conf
   }
 }
 
-/** Never throws: what could not be closed is in the answer. @param otherWay To the network, beside Node's sockets. */
+/**
+ * Confines this process and reports the outcome. It never throws: whatever could not be closed is stated in the result.
+ * @param otherWay A route to the network other than Node's sockets, which is tested too.
+ */
 export async function confine(places: Places, otherWay?: OtherWay): Promise<Confinement> {
   const rule = confinementRule();
   const listener = await listenOnLoopback();
@@ -56,7 +59,7 @@ export async function confine(places: Places, otherWay?: OtherWay): Promise<Conf
   releaseRows();
   return {
     isNetworkClosed: (await listener?.isUnreachable(otherWay)) ?? false,
-    // On the pool, which is the last to be confined.
+    // The asynchronous call runs on libuv's thread pool, whose threads have to be confined separately.
     areFilesClosed: await readdir('/').then(
       () => false,
       (error: unknown) => hasCode(error, 'EACCES'),
@@ -68,12 +71,12 @@ export async function confine(places: Places, otherWay?: OtherWay): Promise<Conf
 }
 
 /**
- * Confines a relay, which keeps the internet and therefore still may not read rows. The processes that it starts inherit its limits, so
- * `places` must include theirs. It never throws: where confinement is required and fails, those processes refuse to work.
+ * Confines a relay, which keeps network access and therefore still may not read rows. The processes that it starts inherit its limits, so
+ * `places` must include theirs. It never throws: if confinement is required and fails, those processes refuse to work.
  */
 export async function confineRelay(places: Places): Promise<void> {
   if (confinementRule() === 'off') return;
-  // A process that confines itself finds its devices by listing /dev.
+  // A child process that confines itself finds its devices by listing /dev.
   await close({ ...places, reads: [...networkPlaces(), ...(places.reads ?? [])], lists: ['/dev'] }, relayFamilies);
 }
 

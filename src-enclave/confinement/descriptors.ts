@@ -1,9 +1,11 @@
-// An open file, handed from one process to another over a Unix socket (unix(7), SCM_RIGHTS). Landlock judges a file when it is
-// opened, so the one who gets it can read it.
+// Passes an open file descriptor from one process to another over a Unix socket (unix(7), SCM_RIGHTS). Landlock checks access when a file
+// is opened, so a confined receiver can still read the file.
 
 import { fixedMemory, type Libc } from './libc.ts';
 
-/** Offsets in one piece of memory: struct msghdr, struct iovec, struct cmsghdr with one descriptor, the one byte that is said. */
+/**
+ * Offsets in a single buffer, which holds a struct msghdr, a struct iovec, a struct cmsghdr with one descriptor, and one byte of payload.
+ */
 const [vectorAt, controlAt, descriptorAt, saidAt] = [56, 72, 88, 96];
 const [socketLevel, rights, noSignal, closeOnExec] = [1, 1, 0x4000, 0x4000_0000];
 
@@ -22,12 +24,12 @@ function message({ addressOf }: Libc, hasDescriptor: boolean): Buffer {
   return memory;
 }
 
-/** Said in place of an error's number: nobody has chosen that file. */
+/** Sent in place of an errno to say that the user has not chosen the requested file. */
 export const notChosen = 255;
 
-/** An open file, or why there is none; 0: none was asked for, and it is done. */
+/** An open file, or the errno that explains why there is none. An errno of 0 means success for a request that returns no file. */
 export type Handed = { readonly descriptor: number } | { readonly errno: number };
-/** The first word of a question at the door; a path and a zero byte follow. */
+/** The first word of a request to the file broker (host/file-door.ts). It is followed by a path and a zero byte. */
 export type Wish = 'read' | 'remove' | 'mark';
 
 export function sendDescriptor(libc: Libc, socket: number, handed: Handed): void {
@@ -40,7 +42,7 @@ export function sendDescriptor(libc: Libc, socket: number, handed: Handed): void
   libc.call('sendmsg', socket, memory, noSignal);
 }
 
-/** Waits for it. */
+/** Blocks until a descriptor or an errno arrives. */
 export function receiveDescriptor(libc: Libc, socket: number): Handed {
   const memory = message(libc, true);
   if (libc.call('recvmsg', socket, memory, closeOnExec) === 0) return { errno: notChosen };

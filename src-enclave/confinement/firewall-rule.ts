@@ -1,5 +1,6 @@
-// What Windows' firewall is set to do with a program. It does not filter loopback, so trying a listener of one's own shows nothing:
-// its settings are read instead, which is less than a trial. Keys and the grammar of a rule: [MS-GPFAS] 2.2.2 and 2.2.3.
+// Checks whether the Windows firewall is set to block a program's outgoing connections. The firewall does not filter loopback, so a test
+// connection would prove nothing; its registry settings are read instead, which is weaker evidence. The keys and the rule grammar follow
+// [MS-GPFAS] 2.2.2 and 2.2.3.
 
 import { basename } from 'node:path';
 import { enclaveProgram } from '../base/enclave-program.ts';
@@ -18,7 +19,10 @@ const profiles = [
 
 type Environment = Readonly<Record<string, string | undefined>>;
 
-/** Any field but these and a description narrows a rule: to ports, addresses or kinds of network. */
+/**
+ * True if a rule blocks all outgoing traffic of the program. Any other field, apart from descriptive ones, would narrow the rule to certain
+ * ports, addresses or network types.
+ */
 function blocksAll(rule: string, program: string, environment: Environment): boolean {
   const fields = rule
     .replaceAll(/%(\w+)%/g, (whole, name: string) => environment[name] ?? whole)
@@ -43,7 +47,10 @@ export function firewallRule(readKey: ReadKey, program: string, environment: Env
   return isApplied ? 'set' : 'not-applied';
 }
 
-/** Nothing for any other program than the enclave's own, and where the settings cannot be read. */
+/**
+ * Returns the firewall's state for this process. The result is empty unless this is the enclave's own executable on Windows and the
+ * registry can be read.
+ */
 export async function ownFirewallRule(): Promise<Pick<Confinement, 'firewall'>> {
   if (process.platform !== 'win32' || basename(process.execPath).toLowerCase() !== enclaveProgram) return {};
   const readKey = await openRegistry().catch(() => null);

@@ -1,11 +1,11 @@
-// The system calls of Linux that Node has no function for, through the C library of this process.
+// Makes the Linux system calls that Node has no API for, through this process's C library.
 
 import { getSystemErrorName } from 'node:util';
 
-/** A number, or memory that the kernel reads or writes. */
+/** A system call's argument: a number, or a buffer that the kernel reads or writes. */
 type Argument = number | Buffer;
 
-/** On x86 and on ARM: the kernel's unistd_64.h and asm-generic/unistd.h. */
+/** The system call numbers on x86-64 and on ARM64, from the kernel's unistd_64.h and asm-generic/unistd.h. */
 const numbers = {
   write: [1, 64],
   socket: [41, 198],
@@ -27,17 +27,17 @@ type CallName = keyof typeof numbers;
 
 export type Libc = {
   readonly numberOf: (name: CallName) => number;
-  /** @throws an error with the system's `code`. */
+  /** Makes a system call on the current thread. @throws An error with the system's error `code`. */
   readonly call: (name: CallName, ...args: readonly Argument[]) => number;
-  /** On a thread of libuv's pool. Gives -1 for a refusal. */
+  /** Makes a system call on a thread of libuv's pool. Resolves to -1 if the call fails. */
   readonly callInPool: (name: CallName, ...args: readonly Argument[]) => Promise<number>;
-  /** For a pointer inside a structure: keep `memory` alive while that is used. */
+  /** Returns a buffer's address, for use as a pointer inside a structure. Keep `memory` alive while the pointer is in use. */
   readonly addressOf: (memory: Buffer) => bigint;
 };
 
 export const hasLibc = process.platform === 'linux' && (process.arch === 'x64' || process.arch === 'arm64');
 
-/** Memory that stays where it is, which V8 does not promise of a small array. */
+/** Allocates a buffer whose address never changes, which V8 does not guarantee for a small array. */
 export const fixedMemory = (bytes: number): Buffer => Buffer.from(new ArrayBuffer(bytes));
 
 export const systemError = (number: number, syscall: string): Error =>
@@ -45,7 +45,7 @@ export const systemError = (number: number, syscall: string): Error =>
 
 let opened: Promise<Libc> | undefined;
 
-/** @throws where the native part of koffi does not load. */
+/** @throws if koffi's native module fails to load. */
 export const openLibc = async (): Promise<Libc> => await (opened ??= load());
 
 async function load(): Promise<Libc> {

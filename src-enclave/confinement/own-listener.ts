@@ -1,10 +1,11 @@
-// Whether this process can still connect, found by trying: to a listener of its own on loopback, which is gone afterwards.
+// Tests whether this process can still open network connections, by connecting to a temporary listener of its own on the loopback
+// interface.
 
 import { createSocket } from 'node:dgram';
 import { once } from 'node:events';
 import { connect, createServer } from 'node:net';
 
-/** Asks for that address and ends, however it went. */
+/** Requests the URL by a route other than Node's sockets. Its result is ignored: what counts is whether the listener is reached. */
 export type OtherWay = (url: string, signal: AbortSignal) => Promise<unknown>;
 
 type OwnListener = { readonly isUnreachable: (otherWay?: OtherWay) => Promise<boolean> };
@@ -18,7 +19,10 @@ const fails = async (work: Promise<unknown>): Promise<boolean> =>
     () => true,
   );
 
-/** Null where there is no loopback. A process that inherited its confinement is refused here already. */
+/**
+ * Starts the listener, or returns null if there is no loopback interface. A process that inherited its confinement cannot even listen,
+ * which counts as unreachable.
+ */
 export async function listenOnLoopback(): Promise<OwnListener | null> {
   let wasReached = false;
   const server = createServer((socket) => {

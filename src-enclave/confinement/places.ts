@@ -1,15 +1,17 @@
-// Which files a confined process keeps: those that any of ours needs to run, and those that its order names.
+// Determines which paths a confined process can still access: those that every Cloister process needs to run, and those that its job names.
 
 import { lstatSync, readdirSync, readFileSync, realpathSync, statSync, type Stats } from 'node:fs';
 import { basename, delimiter, dirname, join, resolve } from 'node:path';
 import { assetPath } from '../base/assets.ts';
 import { jsonOrNull } from '../base/json.ts';
 
-/** Programs, libraries and settings of the system. */
+/** The system's programs, libraries and configuration. */
 const system = '/usr /lib /lib64 /bin /etc /opt /nix/store /snap /proc /sys /run/opengl-driver'.split(' ');
 const devices = /^(null|zero|u?random|tty|dri|kfd|dxg|nvidia.*)$/;
 const libraryVariables = ['LD_LIBRARY_PATH', 'CLOISTER_TFJS_NODE', 'VK_DRIVER_FILES', 'VK_ICD_FILENAMES'];
-/** Of a run, a trial, a study, an adapter and the pad books: they say where rows, models and books are. */
+/**
+ * Matches the metadata files of a run, a test run, a study, an adapter and the pad books. They contain the paths of data, models and books.
+ */
 const descriptionName = /^(options|plan|app-run|agreement|adapter_config|cloister|pads)\.json$/;
 const pathKeys: ReadonlySet<string> = new Set([
   'path',
@@ -38,7 +40,10 @@ const statOf = (path: string): Stats | undefined => orElse(undefined, () => stat
 export const entriesOf = (folder: string): readonly string[] =>
   orElse([], () => readdirSync(folder)).map((name) => join(folder, name));
 
-/** The system, this installation with its packages, Node or Electron, and the drivers that a person has named. */
+/**
+ * Returns the paths that any process needs: the system, this installation and its packages, Node or Electron, and drivers named in the
+ * environment.
+ */
 export function programPlaces(): { readonly reads: readonly string[]; readonly own: readonly string[] } {
   const root = dirname(assetPath());
   const packages = ancestorsOf(root).map((folder) => join(folder, 'node_modules'));
@@ -47,7 +52,7 @@ export function programPlaces(): { readonly reads: readonly string[]; readonly o
     reads: [
       ...system,
       ...packages,
-      // Not the root itself: people keep runs and rows in a checkout.
+      // The installation's root is not included, because users keep runs and data inside a checkout.
       ...['assets', 'bin', 'dist', 'src-enclave', 'package.json'].map((name) => join(root, name)),
       import.meta.dirname,
       dirname(process.execPath),
@@ -65,12 +70,12 @@ export function networkPlaces(): readonly string[] {
   const certificates = ['NODE_EXTRA_CA_CERTS', 'SSL_CERT_FILE', 'SSL_CERT_DIR'].flatMap(
     (name) => process.env[name]?.split(delimiter) ?? [],
   );
-  // The resolver's file is often a link, and its target is replaced whenever the network changes.
+  // /etc/resolv.conf is often a link whose target is replaced whenever the network changes, so the target's whole folder is allowed.
   const resolver = dirname(orElse('/etc/resolv.conf', () => realpathSync('/etc/resolv.conf')));
   return [...textsIn(certificates), resolver, '/var/lib/ca-certificates'];
 }
 
-/** Where a path really is, and where the links in it lead: a model in the hub's cache is a folder of links. */
+/** Returns a path's real location and the targets of the links directly inside it. A model in the hub's cache is a folder of links. */
 export function withLinked(path: string): readonly string[] {
   const links = entriesOf(path).filter((entry) => orElse(false, () => lstatSync(entry).isSymbolicLink()));
   return [path, ...links].map((one) => orElse(resolve(one), () => realpathSync(one)));
@@ -88,7 +93,7 @@ function pathsIn(value: unknown): readonly string[] {
   );
 }
 
-/** The paths that JSON files of ours name, such as a run's options.json. */
+/** Returns the paths mentioned in Cloister's own JSON files, such as a run's options.json. */
 export function pathsNamedIn(files: readonly string[]): readonly string[] {
   return files
     .filter((file) => descriptionName.test(basename(file)) && (statOf(file)?.size ?? Infinity) <= largestDescription)

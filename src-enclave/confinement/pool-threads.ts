@@ -1,15 +1,15 @@
-// Before its version 8, Landlock confines the calling thread and those that it starts later. Node opens most files on libuv's
-// pool, which is there already: each of its threads has to make the call itself.
+// Runs a call on every thread of libuv's pool. Before ABI version 8, Landlock confines only the calling thread and the threads that it
+// starts later. Node opens most files on the pool, which already exists, so each of its threads must make the call itself.
 
 import { closeSync, readSync } from 'node:fs';
 import { fixedMemory, type Libc } from './libc.ts';
 
-/** As libuv's threadpool.c reads it. */
+/** The pool's size, determined as in libuv's threadpool.c. */
 const poolSize = Math.min(1024, Math.max(1, Number.parseInt(process.env['UV_THREADPOOL_SIZE'] ?? '4', 10) || 1));
-/** More than a pipe takes. */
+/** A buffer larger than a pipe's capacity, so that writing it blocks. */
 const flood = fixedMemory(2 ** 21);
 
-/** Keeps one thread busy from the moment that this returns. Gives what lets it go. */
+/** Blocks one pool thread, which is busy by the time this returns. Returns a function that releases the thread. */
 function occupy(libc: Libc): () => Promise<void> {
   const ends = fixedMemory(8);
   libc.call('pipe2', ends, 0);
@@ -23,7 +23,7 @@ function occupy(libc: Libc): () => Promise<void> {
   };
 }
 
-/** `work` gives the pool one job, and finds another thread free each time. */
+/** Calls `work` once for each pool thread, with all other threads blocked. `work` must submit exactly one job to the pool. */
 export async function onEveryPoolThread(libc: Libc, work: () => Promise<void>): Promise<void> {
   const occupied = Array.from({ length: poolSize }, () => occupy(libc));
   try {

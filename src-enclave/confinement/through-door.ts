@@ -1,6 +1,6 @@
-// The app's enclave is confined before anybody has chosen a file. Where the system refuses it one to read, it asks the process
-// that started it (host/file-door.ts), which opens what a person has chosen and nothing else. That is put behind Node's own
-// functions, because libraries open files by their path too.
+// Lets the app's enclave read files that the user chooses after the enclave was confined. If the system refuses a read, the enclave asks a
+// broker in its parent process (host/file-door.ts), which opens only what the user has chosen. The fallback is patched into Node's `fs`
+// functions, because libraries also open files by path.
 
 import fs from 'node:fs';
 import { syncBuiltinESMExports } from 'node:module';
@@ -28,7 +28,7 @@ function connected(libc: Libc, door: string): number {
   return socket;
 }
 
-/** getdents64(2): each record has its length at byte 16 and its name from byte 19. */
+/** Lists a folder by its descriptor with getdents64(2). Each record has its length at byte 16 and its name from byte 19. */
 function namesIn(libc: Libc, folder: number): string[] {
   const names: string[] = [];
   const records = fixedMemory(65_536);
@@ -40,7 +40,7 @@ function namesIn(libc: Libc, folder: number): string[] {
 
 type Fallback = (path: string, second: unknown) => unknown;
 
-/** Where `owner[name]` is refused a path to read, `fallback` answers. */
+/** Patches `owner[name]` so that `fallback` is called when reading a path fails with EACCES. */
 function behind(owner: object, name: string, fallback: Fallback): void {
   const plain: (...args: readonly unknown[]) => unknown = Reflect.get(owner, name);
   const withFallback = (...args: readonly unknown[]): unknown => {
@@ -74,15 +74,21 @@ function behind(owner: object, name: string, fallback: Fallback): void {
 let ask: ((wish: Wish, path: string) => Handed) | undefined;
 
 /**
- * For a withdrawal, which clears hidden states and noise keys in runs wherever they lie: removes them, or leaves an empty file among the states.
- * @param refusal What the system said to this process. @throws that, where no door does it.
+ * Asks the broker to do what this process was refused during a withdrawal, which clears hidden states and DP noise keys in runs wherever
+ * they are. The broker removes them (`remove`) or leaves an empty marker file among the hidden states (`mark`).
+ * @param refusal The error that this process got from the system.
+ * @throws `refusal`, if there is no broker or it does not carry out the request.
  */
 export function orAtDoor(refusal: unknown, wish: 'remove' | 'mark', path: string): void {
   const handed = hasCode(refusal, 'EACCES', 'no-permission') ? ask?.(wish, path) : undefined;
   if (handed === undefined || !('errno' in handed) || handed.errno !== 0) throw refusal;
 }
 
-/** For the main thread, from now on. @param door Path of the socket. @throws where nobody listens there. */
+/**
+ * Routes refused reads on the main thread to the broker from now on.
+ * @param door The path of the broker's socket.
+ * @throws if nothing listens there.
+ */
 export async function readThroughDoor(door: string): Promise<void> {
   const libc = await openLibc();
   const socket = connected(libc, door);
@@ -114,7 +120,7 @@ export async function readThroughDoor(door: string): Promise<void> {
     if (Reflect.get(Object(options), 'withFileTypes') !== true) return names;
     return names.map((name) => Object.assign(fs.lstatSync(join(path, name)), { name, parentPath: path }));
   };
-  // Node makes no FileHandle of a descriptor: it takes the place of another.
+  // Node cannot make a FileHandle from a descriptor, so /dev/null is opened and its descriptor is replaced.
   const handle: Fallback = async (path) => {
     const other = await fs.promises.open('/dev/null');
     try {

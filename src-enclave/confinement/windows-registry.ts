@@ -1,13 +1,13 @@
-// Reads keys of HKEY_LOCAL_MACHINE, through advapi32 (winreg.h: RegOpenKeyExW, RegEnumValueW).
+// Reads registry keys under HKEY_LOCAL_MACHINE through advapi32 (winreg.h: RegOpenKeyExW, RegEnumValueW).
 
-/** The strings and numbers of a key by their names, in lower case; none where it is not there or may not be read. */
+/** Returns a key's string and number values by their lower-cased names. Empty if the key is missing or cannot be read. */
 export type ReadKey = (path: string) => ReadonlyMap<string, string | number>;
 
 const localMachine = -0x7f_ff_ff_fe;
 const [mayQuery, moreData, textType, numberType] = [1, 234, 1, 4];
 const [mostNameLength, mostBytes] = [16_384, 65_536];
 
-/** @throws where the native part of koffi does not load. */
+/** @throws if koffi's native module fails to load. */
 export async function openRegistry(): Promise<ReadKey> {
   const { default: koffi } = await import('koffi');
   const library = koffi.load('advapi32.dll');

@@ -70,7 +70,7 @@ function textsOfPassage({ read: { text, pair, encoded }, passage }: Labelled): r
 
 /**
  * Attributes a prediction to the words of the passage that determined it. Returns null if attribution is not possible: the model does not
- * predict a single label, or it uses virtual tokens of its own.
+ * predict a single label, or its adapter uses prompt tuning.
  */
 export async function wordsOfCase(model: OpenedModel, given: Case): Promise<DecidingWords | null> {
   const { parameters, labels, session, checkpoint } = model;

@@ -1,5 +1,5 @@
-// The runs of a data folder: a run folder each, as the command line leaves it, with app-run.json beside for what only the
-// app knows: what was chosen, what the person wants of it, and how it stood.
+// Stores the app's runs in the data folder. Each has a run folder like those of the command line, plus an app-run.json with what only the
+// app knows: the user's choices, the state that the user asked for, and the run's last known state.
 
 import { randomBytes } from 'node:crypto';
 import { existsSync } from 'node:fs';
@@ -34,12 +34,12 @@ const runFactsSchema = runSummarySchema.omit({
 });
 export type RunFacts = z.infer<typeof runFactsSchema>;
 
-/** What no screen can claim: a file of its own, or a dataset without records. */
+/** The field that marks a test run, on the user's own file or on a dataset without governance records. The renderer cannot set it. */
 const ofTrial = { trial: z.union([keptTrialSchema, labelledTrialSchema]).exactOptional() };
 const runChoiceSchema = z.union([simulationChoiceSchema.extend(ofTrial), trainingChoiceSchema.extend(ofTrial)]);
 export type RunChoice = z.infer<typeof runChoiceSchema>;
 
-/** Older versions named the withdrawal that ended a run in their sentence alone. */
+/** Older versions named the withdrawal that ended a run only in the failure's message, so it is parsed from there. */
 const storedFailureSchema = failureSchema.transform((failure): FailureRecord => {
   const [, withdrawal] = /^This ended here: people were taken out of .* \((WC-\d+)\)/.exec(failure.detail) ?? [];
   return withdrawal === undefined ? failure : { ...failure, withdrawal };
@@ -48,38 +48,39 @@ const storedFailureSchema = failureSchema.transform((failure): FailureRecord => 
 const storedRunSchema = z.object({
   schema: z.literal(1),
   createdAtMs: z.number(),
-  /** Given by the person; null: it is called after its data. */
+  /** The name that the user gave the run. If null, the run is named after its data. */
   name: runNameSchema.nullable().default(null),
   choice: runChoiceSchema,
-  /** What the person last asked for: that it runs, waits, or is over. */
+  /** The state that the user last asked for. */
   wanted: z.enum(['run', 'pause', 'stop']),
   failure: storedFailureSchema.nullable(),
   finishedAtMs: z.number().nullable(),
-  /** Of work, over the starts that ended in order. */
+  /** The working time, summed over the starts that ended normally. */
   seconds: z.number(),
   starts: z.int().nonnegative(),
-  /** Starts in a row that got nowhere. */
+  /** The number of consecutive starts that made no progress. */
   vainStarts: z.int().nonnegative(),
-  /** As its events said when the last start ended in order; null when it did not. */
+  /** The run's facts from when its last start ended normally. Null if it did not. */
   last: runFactsSchema.nullable(),
 });
 export type StoredRun = z.infer<typeof storedRunSchema>;
 
 export type RunFiles = {
-  /** Every run whose file can be read. What is damaged stays where it is. */
+  /** Lists every run whose app-run.json can be read. Damaged runs are skipped but not deleted. */
   list(): Promise<readonly (readonly [id: string, stored: StoredRun])[]>;
   /** Makes the run's folder and returns its id. @throws Failure disk-full, no-permission. */
   create(stored: StoredRun): Promise<string>;
   /** @throws Failure disk-full, no-permission. */
   write(id: string, stored: StoredRun): Promise<void>;
-  /** Moves a file or folder into the run's, where it is deleted with it. @throws Failure disk-full, no-permission. */
+  /** Moves a file or folder into the run's folder, so that it is deleted with the run. @throws Failure disk-full, no-permission. */
   takeSource(id: string, path: string): Promise<void>;
-  /** Removes what a start left behind that did not come far enough to be gone on with. */
+  /** Removes the files left by a start that did not get far enough to be resumed. */
   clear(id: string): Promise<void>;
   remove(id: string): Promise<void>;
   folder(id: string): string;
   /**
-   * What happened so far, without the steps of rounds, which no record needs; none before the first event.
+   * Returns the run's events so far, without the step events of simulations, which the run's record does not need. Empty before the first
+   * event.
    * @throws Failure run-invalid, no-permission.
    */
   events(id: string): Promise<readonly RunEvent[]>;
@@ -89,7 +90,7 @@ export function trialSource(folder: string, { path, fileName }: Pick<KeptTrial, 
   return path ?? join(folder, appFiles.source, fileName);
 }
 
-/** `2026-11-27-0754-3f2a`: the local minute, and something that tells two runs of a minute apart. */
+/** Returns an id such as `2026-11-27-0754-3f2a`: the local date and time, and a suffix that distinguishes runs within one minute. */
 export function runIdAt(nowMs: number, suffix: string): string {
   const now = new Date(nowMs);
   const two = (value: number): string => String(value).padStart(2, '0');
@@ -97,7 +98,7 @@ export function runIdAt(nowMs: number, suffix: string): string {
   return `${day}-${two(now.getHours())}${two(now.getMinutes())}-${suffix}`;
 }
 
-/** Steps are most of a file. Only those of one training alone say where its measurements belong. */
+/** Skips step events, which make up most of the file. Those of a `train` run are kept, because they show where its evaluations belong. */
 function isWanted(line: string): boolean {
   return !line.startsWith('{"kind":"step"') || line.includes('"setting":"train"');
 }
@@ -146,7 +147,7 @@ export function openRunFiles(root: string): RunFiles {
     },
     async remove(id) {
       try {
-        // Without its file a folder is no run: should the rest stay behind, it is not shown again.
+        // Remove app-run.json first. A folder without it is not a run, so anything that stays behind is not listed again.
         await rm(join(folder(id), appFiles.run), { force: true });
         await rm(folder(id), { recursive: true, force: true, maxRetries: 3 });
       } catch (error) {

@@ -1,4 +1,5 @@
-// The record that the app shows of a run, and what changed in it as patches. Holds counts and metrics only, as events do.
+// Accumulates a run's events into the record that the app shows, and produces patches with the changes to it. Like the events, the record
+// holds only counts and metrics.
 
 import { sumOf } from '../../base/sums.ts';
 import { hidingOf } from '../../protocol/dp/dp-plan.ts';
@@ -17,12 +18,12 @@ export type ExpectedRun = Pick<
 };
 
 type Counts = { readonly points: number; readonly roundRows: number; readonly warnings: number };
-/** How much of the record there is. */
+/** A snapshot of the record's version and size, from which the next patch is computed. */
 type Told = Counts & Pick<RunRecord, 'version' | 'plan' | 'confusion'>;
 
 const nothing: Counts = { points: 0, roundRows: 0, warnings: 0 };
 
-/** Share of the most frequent label among the training rows of all hospitals; null where there are no labels. */
+/** Returns the share of the most frequent label among the training rows of all hospitals, or null if there are no labels. */
 function guessingOf(plan: RunPlan): number | null {
   const counts = plan.data.labels.map((_, label) =>
     sumOf((plan.federation?.hospitals ?? []).map(({ labelCounts }) => labelCounts[label] ?? 0)),
@@ -35,10 +36,10 @@ export class RunFold {
   readonly #expected: ExpectedRun;
   readonly #told = new RunHistory();
   readonly #place: RunPlace;
-  /** Where the next patch attaches. */
+  /** The state of the record when the last patch was taken. */
   #patched: Told;
 
-  /** @param events What was told before the run is gone on with. */
+  /** @param events The run's earlier events, if it is being resumed. */
   constructor(expected: ExpectedRun, nowMs: number, events: readonly RunEvent[] = []) {
     for (const event of events) this.#told.apply(event);
     this.#expected = expected;
@@ -96,7 +97,7 @@ export class RunFold {
 
   takePatch(summary: RunSummary, now: RunNow | null): RunPatch {
     const here = this.#hereAndNow();
-    // Patches only append: where something was replaced, whoever follows must read the record anew.
+    // Patches can only append. If anything was replaced, the patch skips versions, so that the subscriber reloads the whole record.
     const from = this.#told.replacedVersion > this.#patched.version ? here : this.#patched;
     this.#patched = here;
     const { plan, confusion, version } = here;
@@ -112,12 +113,12 @@ export class RunFold {
     };
   }
 
-  /** It is at work, and has nothing to tell. */
+  /** Records a heartbeat: the run is working but has no event to report. */
   sign(nowMs: number): void {
     this.#place.sign(nowMs);
   }
 
-  /** It was held in a pause, which is no silence. */
+  /** Records that a pause has ended, so that it does not count as time without a heartbeat. */
   wake(nowMs: number): void {
     this.#place.wake(nowMs);
   }

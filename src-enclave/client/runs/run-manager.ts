@@ -1,6 +1,6 @@
-// Who may run, and what becomes of it: one run at a time, its state as the person sees it, and what is kept for the next
-// process. What trains is an argument. A run is at rest (only its files), waiting for its turn, or under way; under way it
-// may be held in a pause, in memory, and gives its place to another run when that is started.
+// Schedules the app's runs, one at a time, tracks the state that the user sees, and stores what the next process needs to resume them. The
+// training function is injected. A run is idle (only on disk), queued or active; an active run can be paused in memory, and then gives way
+// when another run starts.
 
 import { Failure, isAbort } from '../../base/failure.ts';
 import { createInTurn } from '../../base/in-turn.ts';
@@ -25,7 +25,7 @@ import type { RunFold } from './run-fold.ts';
 type RunManagerOptions = {
   readonly files: RunFiles;
   readonly work: RunWork;
-  /** An earlier start came far enough that the run in this folder can be gone on with. */
+  /** True if an earlier start got far enough for the run in this folder to be resumed. */
   readonly canContinue: (folder: string) => boolean;
   readonly onChanged: (summary: RunSummary) => void;
   readonly onRemoved: (removed: RunSummary) => void;
@@ -40,17 +40,17 @@ type Active = {
   readonly id: string;
   readonly abort: AbortController;
   readonly startedAtMs: number;
-  /** Set once it is started. */
+  /** Resolves when the run's work has ended. It is set once the work has started. */
   ended: Promise<void>;
   isPrepared: boolean;
-  /** It got further than the start before it. */
+  /** True once this start has made progress. */
   hasMoved: boolean;
   pausedMs: number;
-  /** While it is held: what lets it go on. */
+  /** The function that resumes the run while it is paused, and null otherwise. */
   release: (() => void) | null;
 };
 
-/** So often a run is started by itself without getting anywhere; then it is left to the person. */
+/** After this many consecutive starts without progress, a run is no longer resumed automatically. */
 const vainStartsBorne = 3;
 
 const unwanted = new Failure('cancelled', 'The run was stopped on request.');
@@ -59,10 +59,10 @@ export class RunManager {
   readonly #options: RunManagerOptions;
   readonly #runs = new Map<string, ManagedRun>();
   readonly #notices: ProgressNotices;
-  /** Left behind by an ended process, to be gone on with, the newest first. */
+  /** The ids of the runs that an earlier process left unfinished and that are waiting to be resumed, newest first. */
   #queue: string[] = [];
   #active: Active | null = null;
-  /** Starts and ends of runs, one after the other: two presses of a button start nothing twice. */
+  /** Serialises the starting and ending of runs, so that pressing a button twice starts nothing twice. */
   readonly #inTurn = createInTurn();
   #isEnding = false;
 
@@ -71,7 +71,7 @@ export class RunManager {
     this.#notices = options.notices((id) => this.#sendPatch(id));
   }
 
-  /** Reads the runs there are, and goes on with those that an ended process left in the middle. */
+  /** Loads the stored runs, and resumes those that an earlier process left unfinished. */
   static async open(options: RunManagerOptions): Promise<RunManager> {
     const manager = new RunManager(options);
     for (const [id, stored] of await options.files.list()) manager.#runs.set(id, managedRun(id, stored));
@@ -108,13 +108,13 @@ export class RunManager {
     return this.#active === null ? null : this.#expect(this.#active.id).stored.choice.model;
   }
 
-  /** A run is under way and not held in a pause. */
+  /** True if a run is active and not paused. */
   get isAtWork(): boolean {
     return this.#active !== null && this.#active.release === null;
   }
 
   /**
-   * What was chosen for a run that nobody works on; one that is held in a pause is such.
+   * Returns the choices of a run that is not working. A paused run counts as not working.
    * @throws Failure run-missing, run-busy.
    */
   expectIdle(id: string): RunChoice {
@@ -125,7 +125,7 @@ export class RunManager {
   }
 
   /**
-   * Starts a new run and returns its id. `source`: a file or folder that is moved into the run's folder, and deleted with it.
+   * Starts a new run and returns its id. `source` is a file or folder that is moved into the run's folder and deleted with it.
    * @throws Failure run-busy, cancelled, disk-full, no-permission.
    */
   async start(choice: RunChoice, source: string | null = null): Promise<string> {
@@ -148,14 +148,14 @@ export class RunManager {
     });
   }
 
-  /** Null: it is called after its data again. @throws Failure run-missing, disk-full. */
+  /** Renames a run. With null it is named after its data again. @throws Failure run-missing, disk-full. */
   async rename(id: string, name: string | null): Promise<void> {
     const run = this.#expect(id);
     await this.#store(run, { name });
     this.#changed(run);
   }
 
-  /** Events were appended to a run that has ended. @throws Failure run-missing, run-invalid, disk-full. */
+  /** Reloads a finished run after events were appended to it. @throws Failure run-missing, run-invalid, disk-full. */
   async reread(id: string): Promise<void> {
     const run = this.#expect(id);
     run.fold = await readFold(run, this.#options.files, this.#options.nowMs());
@@ -164,19 +164,19 @@ export class RunManager {
     this.#sendPatch(id);
   }
 
-  /** Pauses a run under way when its round ends; of a run at rest, does nothing. @throws Failure run-missing. */
+  /** Pauses an active run when its round ends, or takes a queued one off the queue. Ignores an idle run. @throws Failure run-missing. */
   async pause(id: string): Promise<void> {
     const run = this.#expect(id);
     const isWaiting = this.#queue.includes(id);
     if (this.#active?.id !== id && !isWaiting) return;
     this.#queue = this.#queue.filter((one) => one !== id);
     const stored = this.#store(run, { wanted: 'pause' });
-    // At once: while it is written the round may end, and then the run is paused already.
+    // Notify before the write finishes, because the round may end meanwhile and the run would then already be paused.
     this.#changed(run);
     await stored;
   }
 
-  /** Goes on with a run. @throws Failure run-missing, run-busy, cancelled, disk-full. */
+  /** Resumes a run. @throws Failure run-missing, run-busy, cancelled, disk-full. */
   async resume(id: string): Promise<void> {
     this.#expect(id);
     await this.#inTurn(async () => {
@@ -195,7 +195,7 @@ export class RunManager {
     });
   }
 
-  /** Resolves when the run has stopped, journalled. @throws Failure run-missing. */
+  /** Stops a run, and resolves once its progress is journalled. @throws Failure run-missing. */
   async stop(id: string): Promise<void> {
     const run = this.#expect(id);
     this.#queue = this.#queue.filter((one) => one !== id);
@@ -205,7 +205,7 @@ export class RunManager {
     else this.#changed(run);
   }
 
-  /** Deletes a run that nobody works on. @throws Failure run-missing, run-busy, no-permission. */
+  /** Deletes a run that is not working. @throws Failure run-missing, run-busy, no-permission. */
   async remove(id: string): Promise<void> {
     this.#expect(id);
     await this.#inTurn(async () => {
@@ -219,7 +219,7 @@ export class RunManager {
     });
   }
 
-  /** Journals and ends what runs. From here on nothing is started. */
+  /** Stops the active run with its progress journalled. No run can be started afterwards. */
   async prepareToEnd(): Promise<void> {
     this.#isEnding = true;
     this.#queue = [];
@@ -233,7 +233,7 @@ export class RunManager {
     return run;
   }
 
-  /** Lets a held run go to rest. @throws Failure run-busy, cancelled. */
+  /** Makes room for another run by ending a paused one. @throws Failure run-busy, cancelled. */
   async #makePlace(): Promise<void> {
     if (this.#isEnding) throw new Failure('cancelled', 'Cloister is closing. Open it again and try once more.');
     if (this.#active === null) return;
@@ -255,7 +255,7 @@ export class RunManager {
     if (next === undefined || this.#isEnding) return;
     void this.#inTurn(async () => {
       const run = this.#runs.get(next);
-      // Meanwhile a person may have taken it out of the queue, or started another.
+      // In the meantime the user may have taken the run off the queue, or started another.
       if (this.#queue[0] !== next || run === undefined || this.#active !== null || this.#isEnding) return;
       this.#queue.shift();
       await this.#begin(run);
@@ -312,7 +312,7 @@ export class RunManager {
       if (!isAbort(error, signal)) change = { failure: crossingFailure(error, [folder, ...paths]) };
     }
     const seconds = run.stored.seconds + (nowMs() - active.startedAtMs - active.pausedMs) / 1000;
-    // What is said to be over is written; where that cannot be, the next process finds out from the run's journal.
+    // Store the outcome before announcing it. If that fails, the next process recovers it from the run's journal.
     await this.#store(run, { ...change, seconds, vainStarts: 0, last: fold.facts }).catch(() => undefined);
     this.#active = null;
     this.#changed(run);
@@ -355,7 +355,7 @@ export class RunManager {
 
   async #store(run: ManagedRun, change: Partial<StoredRun>): Promise<void> {
     run.stored = { ...run.stored, ...change };
-    // One write after the other, so that the newest stays.
+    // Writes are chained, so that the newest state is written last.
     run.written = run.written
       .catch(() => undefined)
       .then(async () => await this.#options.files.write(run.id, run.stored));

@@ -1,5 +1,5 @@
-// What a run is doing this moment, from its events: the phase, who is at work, and how far. The phase follows from what is
-// done already, so that a run that was gone on with comes to the right one. Times are the listener's.
+// Derives from a run's events what it is doing right now: the phase, which hospital is working, and its progress. The phase is computed
+// from what is already complete, so it is also correct for a resumed run. Times are those at which the events were received.
 
 import type { RunEvent } from '../../protocol/results/run-events.ts';
 import type { HospitalNow, RunNow } from '../../protocol/results/run-record.ts';
@@ -48,7 +48,7 @@ export class RunPlace {
   readonly #timeLeft: TimeLeft;
   #now: RunNow;
 
-  /** @param isLocal Each hospital is to train alone, too. */
+  /** @param isLocal True if each hospital also trains a local-only model. */
   constructor(told: RunHistory, isLocal: boolean, nowMs: number) {
     this.#told = told;
     this.#isLocal = isLocal;
@@ -73,7 +73,7 @@ export class RunPlace {
     return ends === null ? this.#now : { ...this.#now, ends };
   }
 
-  /** A report, or only a sign of life. */
+  /** Records that the run is alive, because an event or a heartbeat has arrived. */
   sign(nowMs: number): void {
     const silence = (nowMs - this.#now.lastReportAtMs) / 1000;
     const isMeasured = this.#now.phase !== 'preparing' && silence > (this.#now.longestSilenceSeconds ?? 0);
@@ -89,7 +89,7 @@ export class RunPlace {
     this.#now = { ...this.#now, lastReportAtMs: nowMs };
   }
 
-  /** @param event The last that was told. */
+  /** @param event The latest event, which has already been applied to the history. */
   apply(event: RunEvent, nowMs: number): void {
     this.sign(nowMs);
     this.#timeLeft.apply(event, nowMs);
@@ -112,7 +112,7 @@ export class RunPlace {
     const before = this.#now;
     if (before.phase === phase && before.round === round) return;
     this.#now = { ...before, phase, round, phaseStartedAtMs: nowMs, hospital: null, step: 0, steps: 0 };
-    // A round that is combined keeps who sent what and when, until the next begins.
+    // Only these two phases reset the hospitals' states. A completed round keeps showing who sent what and when until the next one begins.
     if (phase !== 'round' && phase !== 'alone') return;
     const isOver = (id: string): boolean =>
       phase === 'round' ? hasSent(this.#told, round, id) : hasTrainedAlone(this.#told, id);
@@ -130,13 +130,13 @@ export class RunPlace {
     if (setting === 'localOnly' && hospital !== null)
       return this.#trains(hospital, { step, steps }, { loss, seconds }, nowMs);
     if (setting !== 'federated' || round === null) return;
-    // The event counts over all rounds, people look at this one.
+    // The event counts steps across all rounds, but the user is shown those of the current round.
     const federation = this.#told.plan?.federation;
     const aRound = Math.round(steps / (federation?.rounds ?? 1));
     const { before = (round - 1) * aRound, ahead = steps - before - aRound } = event;
     const own = { step: step - before, steps: steps - before - ahead };
     if (hospital === null) return this.#serverTrains(own, nowMs);
-    // Nobody in particular is at work where all take every step together.
+    // In synchronous training all hospitals take every step, so no single one is shown as working.
     const isTogether = federation?.together === 'steps';
     this.#now = { ...this.#now, ...own, ...(isTogether ? { hospital: null, isTogether } : {}) };
     this.#trains(hospital, own, { loss, seconds }, nowMs);
@@ -159,7 +159,7 @@ export class RunPlace {
     });
   }
 
-  /** One hospital after the other; those before it have sent. */
+  /** Tracks the sending of hidden states. Hospitals send one after another, so the previous sender has finished. */
   #sends({ hospital, doneBytes, totalBytes }: EventOf<'states'>, nowMs: number): void {
     const hospitals = this.#now.hospitals.map((one): HospitalNow =>
       one.state === 'sending' && one.id !== hospital ? { ...one, state: 'sent', sentAtMs: nowMs } : one,
@@ -168,7 +168,7 @@ export class RunPlace {
     if (hospital !== null) this.#change(hospital, { state: 'sending' });
   }
 
-  /** Behind a cut, which it does once every hospital has sent. */
+  /** Tracks the server's steps in split training, which begin once every hospital has sent its hidden states. */
   #serverTrains(own: { readonly step: number; readonly steps: number }, nowMs: number): void {
     const hospitals = this.#now.hospitals.map((one): HospitalNow =>
       one.state === 'sent' ? one : { ...one, state: 'sent', sentAtMs: nowMs },

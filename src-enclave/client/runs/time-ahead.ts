@@ -1,4 +1,4 @@
-// How long a run would take on this computer, before anybody starts it.
+// Estimates how long a run would take on this computer, before it is started.
 
 import { isEncoder, type ModelConfig } from '../../model/config.ts';
 import type { RunAhead, TimeAhead } from '../../protocol/contracts/enclave-contract.ts';
@@ -10,16 +10,16 @@ import { expectedWork, usualFolds, type RunShape } from '../../runs/plan/expecte
 import { openNamedModel } from '../../runs/run-model.ts';
 import type { ChoiceSurroundings } from './choice-options.ts';
 
-/** What else the computer does changes. */
+/** How long a measured speed is reused. It expires because the computer's other load changes. */
 const paceLastsMs = 60_000;
-/** Of a text that takes several windows. */
+/** The number of tokens above which a text is read in several windows. */
 const longTokens = 128;
-/** Opening rows and model, fitting heads, saving. */
+/** The fixed overhead of opening the rows and the model, fitting heads and saving. */
 const steadySeconds = 5;
-/** Beside a plain step: docs/shielding.md. */
+/** How many times longer a shielded step takes than a plain one (docs/shielding.md). */
 const shieldedFactor = 5;
 
-/** As recipe/resolve.ts will find of the texts themselves. */
+/** Predicts the shape of the run that recipe/resolve.ts will later derive from the actual texts. */
 function shapeOf({ choice, task, train, heldOut, tokens }: RunAhead, config: ModelConfig): RunShape {
   const isSimulated = choice.kind === 'simulate';
   const method = isSimulated ? choice.method : ({ kind: 'federated' } as const);
@@ -42,7 +42,7 @@ function shapeOf({ choice, task, train, heldOut, tokens }: RunAhead, config: Mod
   };
 }
 
-/** @param pace As measurePace gives it. */
+/** @param pace The computer's speed, as returned by `measurePace`. */
 export function timeAhead(run: RunAhead, config: ModelConfig, pace: number): TimeAhead {
   const isShielded = run.choice.kind === 'simulate' && run.choice.method.kind === 'shielded';
   const shape = shapeOf(run, config);

@@ -1,4 +1,5 @@
-// How long a run still takes: the work that its plan leaves, at the pace of its last half minute. Times are the listener's.
+// Estimates a run's remaining time from the work left in its plan and its speed over roughly the last half minute. Times are those at which
+// the events were received.
 
 import type { RunEvent, RunPlan } from '../../protocol/results/run-events.ts';
 import type { RunEnd } from '../../protocol/results/run-record.ts';
@@ -7,12 +8,12 @@ import type { EventOf } from '../../report/run-history.ts';
 
 type Place = { readonly stage: Stage; readonly share: number };
 
-/** Older paces fade with this time constant. */
+/** The time constant with which older speed measurements decay. */
 const memorySeconds = 30;
-/** Less says more of the programs that are built than of the pace. */
+/** The minimum time to measure. A shorter measurement reflects start-up compilation more than the actual speed. */
 const leastSeconds = 2;
 
-/** Hospitals that train by themselves take turns, each as long as its rows are many. */
+/** Returns the share of a stage that is done when hospitals train in turn. Each turn is weighted by the hospital's number of rows. */
 function shareOfTurns({ federation }: RunPlan, hospital: string | null, own: number): number {
   const hospitals = federation?.hospitals ?? [];
   const turn = hospitals.findIndex(({ id }) => id === hospital);
@@ -26,7 +27,7 @@ function placeOfStep(plan: RunPlan, { setting, hospital, round, step, steps }: E
     return { stage: setting, share: shareOfTurns(plan, hospital, share) };
   if (plan.federation === null || round === null) return { stage: 'training', share };
   const { rounds, together, headSteps, linear } = plan.federation;
-  // Steps of the head alone take next to no time.
+  // Steps that train only the head take almost no time.
   const quick = linear ? 0 : (headSteps?.steps ?? 0);
   if (together === 'steps') return { stage: 'training', share: Math.max(0, step - quick) / Math.max(1, steps - quick) };
   return {
@@ -48,12 +49,12 @@ export class TimeLeft {
   #last: (Place & { readonly atMs: number }) | null = null;
   #pace = { rows: 0, seconds: 0 };
 
-  /** @param isLocal Each hospital is to train alone, too. */
+  /** @param isLocal True if each hospital also trains a local-only model. */
   constructor(isLocal: boolean) {
     this.#isLocal = isLocal;
   }
 
-  /** Null until there is a pace. */
+  /** The earliest and latest expected end. Null until the speed has been measured. */
   get ends(): RunEnd | null {
     const { rows, seconds } = this.#pace;
     if (
@@ -66,7 +67,7 @@ export class TimeLeft {
     const { work } = this.#planned;
     const { stage, share, atMs } = this.#last;
     const at = (end: 'least' | 'most'): number => {
-      // A stage that has shown its pace goes on at it.
+      // A stage that has started is extrapolated at its measured speed, which is based on its maximum work.
       const own = (1 - share) * work[stage][share > 0 ? 'most' : end];
       const left = stages.slice(stages.indexOf(stage) + 1).reduce((sum, next) => sum + work[next][end], own);
       return Math.round(atMs + (1000 * left * seconds) / rows);
@@ -74,7 +75,7 @@ export class TimeLeft {
     return { soonestMs: at('least'), latestMs: at('most') };
   }
 
-  /** A pause is no work. */
+  /** Restarts the clock after a pause, so that the pause does not count as working time. */
   wake(nowMs: number): void {
     this.#last &&= { ...this.#last, atMs: nowMs };
   }
@@ -85,13 +86,13 @@ export class TimeLeft {
     if (this.#planned === null) return;
     const place = placeOf(this.#planned.plan, event);
     const last = this.#last;
-    // Rows that are read for a later stage belong to it.
+    // Ignore events of an earlier stage: rows that are read for a later stage count towards that stage.
     if (place === null || (last !== null && stages.indexOf(place.stage) < stages.indexOf(last.stage))) return;
     this.#last = { ...place, atMs: nowMs };
-    // A training that begins again, or is lengthened, goes back; steps of the head alone say nothing of the others.
+    // Skip the measurement if progress went backwards (training restarted or was extended), or if only the head has been trained so far.
     if (last?.stage !== place.stage || place.share < last.share || place.share === 0) return;
     const seconds = (nowMs - last.atMs) / 1000;
-    // Folds have a pace of their own: they are quick where the head is enough.
+    // Cross-validation folds get a fresh speed measurement, because they are fast if only the head is fitted.
     const kept = place.stage === 'folds' && last.share === 0 ? 0 : Math.exp(-seconds / memorySeconds);
     const rows = (place.share - last.share) * this.#planned.work[place.stage].most;
     this.#pace = { rows: kept * this.#pace.rows + rows, seconds: kept * this.#pace.seconds + seconds };

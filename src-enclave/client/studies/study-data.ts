@@ -1,5 +1,5 @@
-// The registered datasets that studies of the app learn from. What a study's process asks of them comes here through main, which sees
-// sealed bytes and a yes or no.
+// Gives the app's studies access to their registered datasets. A study process's requests arrive through the main process, which sees only
+// encrypted bytes and whether a request was granted.
 
 import type { Handlers } from '../../protocol/contracts/contract.ts';
 import type { EnclaveContract } from '../../protocol/contracts/enclave-contract.ts';
@@ -11,12 +11,12 @@ type Calls = Pick<
   'beginData' | 'openData' | 'askPermit' | 'hasStatesAtServer' | 'goOnWithout' | 'closeData'
 >;
 
-/** @param useOf Throws Failure study-invalid, not-approved. */
+/** @param useOf Returns how a study uses its dataset. It throws Failure study-invalid, not-approved. */
 export function studyDataHandlers(
   open: OpenDatasets,
   useOf: (id: string) => Promise<Omit<StudyUse, 'isCompared'>>,
 ): Calls {
-  /** By study, while its process lives. */
+  /** The permit of each study, kept while that study's process is running. */
   const held = new Map<string, StudyPermit>();
   const permitOf = async (id: string, isCompared = false): Promise<StudyPermit> =>
     held.get(id) ?? new StudyPermit(open, { ...(await useOf(id)), isCompared });

@@ -23,7 +23,10 @@ async function lineageFromTerms({ study, dataRoot }: Source): Promise<Lineage | 
   return withParents(trainingOfStudy(terms, { registered, unit: 'unknown' }), null);
 }
 
-/** @param as The format of another program; without it, PEFT's layout. @throws Failure as `exportAs` and `exportAsPeft`. */
+/**
+ * @param as The format of another program. Defaults to PEFT's layout.
+ * @throws Failure from `exportAs` or `exportAsPeft`.
+ */
 export async function exportStudyAdapter(
   source: Source,
   target: { readonly folder: string; readonly records: LocalRecords },

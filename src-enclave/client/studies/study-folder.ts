@@ -1,5 +1,5 @@
-// A study's folder under the data root: the invitation as it came, what was agreed to, and that it was left. A hospital's
-// process keeps its own state beside them. What is in here never leaves the isolated processes.
+// Manages a study's folder under the data root: the invitation as received, the hospital's agreement, and whether it has left. The
+// hospital's study process keeps its own state in the same folder. The contents never leave the isolated processes.
 
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
@@ -27,7 +27,7 @@ const agreementSchema = z.strictObject({
   schema: z.literal(1),
   termsHash: z.string(),
   atMs: z.number(),
-  /** Null: the embedded sample. */
+  /** The hospital's data, or null for the built-in sample. */
   data: z
     .union([
       studyDatasetSchema,
@@ -39,7 +39,7 @@ const agreementSchema = z.strictObject({
   testRows: z.int().nonnegative(),
   pad: z.strictObject({ book: z.string(), folder: z.string() }).nullable(),
   accelerator: studyAcceleratorSchema.nullable().default(null),
-  /** This hospital hides the people in its rows at least so well, whatever the terms ask for. */
+  /** The hospital's own differential privacy limit. Its ε is at most this, whatever the terms ask for. */
   epsilon: hidingEpsilonSchema.optional(),
   showsOwn: z.literal(true).optional(),
   isPaused: z.boolean(),
@@ -48,7 +48,7 @@ export type Agreement = z.infer<typeof agreementSchema>;
 
 const leftSchema = z.strictObject({ schema: z.literal(1), atMs: z.number() });
 
-/** Rows of a file that came without a split: most to learn from, and some that nothing is learned from. */
+/** The training, validation and test split for a file that has no split of its own. */
 const shares = { kind: 'ratio', train: 0.8, validation: 0.1, test: 0.1 } as const;
 const reattestEveryMs = 30 * 60_000;
 
@@ -56,7 +56,7 @@ export function studyFolder(dataRoot: string, id: string): string {
   return join(dataFolders(dataRoot).studies, id);
 }
 
-/** Noise that this hospital itself asks for, as a part of its job. */
+/** Returns the hospital's own differential privacy setting as part of a job, or an empty object if it has none. */
 export function ownPrivacy({ epsilon }: { readonly epsilon?: number | undefined }): Pick<HospitalJob, 'privacy'> {
   return epsilon === undefined ? {} : { privacy: { epsilon, delta: usualDelta } };
 }
@@ -68,7 +68,7 @@ export class StudyFolder {
     this.path = studyFolder(dataRoot, id);
   }
 
-  /** Folders that `cloister join` made have no invitation in them. */
+  /** False for a folder that `cloister join` created, because such folders contain no invitation. */
   hasInvitation(): boolean {
     return existsSync(join(this.path, files.invitation));
   }
@@ -89,7 +89,7 @@ export class StudyFolder {
     await this.#write(files.invitation, bytes);
   }
 
-  /** @throws Failure study-invalid where it is damaged. */
+  /** Returns the agreement, or null if there is none yet. @throws Failure study-invalid if it is damaged. */
   async agreement(): Promise<Agreement | null> {
     return await this.#parse(files.agreement, agreementSchema);
   }
@@ -107,8 +107,8 @@ export class StudyFolder {
   }
 
   /**
-   * Puts aside what was agreed to, or that the study was left, where either cannot be read: it has to be agreed to again.
-   * What was trained stays.
+   * If the agreement or the record of leaving cannot be read, renames both so that the study has to be agreed to again. Training results
+   * are kept.
    */
   async setAsideDamaged(): Promise<void> {
     try {
@@ -157,7 +157,7 @@ export function localData(recipe: StudyRecipe, { data, labelMap }: Pick<Agreemen
 
 const writing = { maxNewTokens: 256, temperature: 0, topP: 1, seed: 1 } as const;
 
-/** The job of a study that was agreed to, or left. @throws Failure not-approved, study-invalid, invitation-invalid. */
+/** Builds the job for a study that the hospital has agreed to or left. @throws Failure not-approved, study-invalid, invitation-invalid. */
 export async function jobOfStudy(start: StudyStart): Promise<HospitalJob | LeavingJob | AskingJob> {
   const { dataRoot, study, threads, accelerators, asks, compares, takesBack } = start;
   const folder = new StudyFolder(dataRoot, study);
@@ -181,7 +181,7 @@ export async function jobOfStudy(start: StudyStart): Promise<HospitalJob | Leavi
     ...link,
     ...place,
     approved: agreement.termsHash,
-    // An accelerator multiplies integers.
+    // An accelerator multiplies integers, so it needs int8 weights.
     ...(accelerators === undefined ? { weights: 'stored' } : { weights: 'int8', accelerators }),
     ...ownPrivacy(agreement),
     ...(agreement.showsOwn && { showsOwn: true }),

@@ -1,4 +1,4 @@
-// The rows that a hospital brings to a study, read once before it agrees: what is wrong with them is said then.
+// Reads the rows that a hospital brings to a study. They are read once before it agrees, so that problems are reported at that point.
 
 import { Failure } from '../../base/failure.ts';
 import type { StudyTerms } from '../../protocol/study/study.ts';
@@ -9,15 +9,15 @@ import { KeptRows } from '../hospital/kept-rows.ts';
 import { localData, StudyFolder, type Agreement } from './study-folder.ts';
 
 export type TestRows = Awaited<ReturnType<typeof openChosenData>> & {
-  /** The sample is; everything else is shown as it would be learned from. */
+  /** True for the sample. Rows from any other source are redacted before they are shown. */
   readonly isPublic: boolean;
-  /** Of the records under which they may be used. */
+  /** The id of the study record under which the rows may be used, or null if they are not a registered dataset. */
   readonly study: string | null;
 };
 
 type ReadRows = Pick<Agreement, 'data' | 'labelMap' | 'trainRows' | 'testRows'> & { readonly allRows: number };
 
-/** @throws Failure not-permitted, vault-locked, option-invalid, and those of reading the data. */
+/** @throws Failure not-permitted, vault-locked, option-invalid, or any failure from reading the data. */
 export async function readStudyRows(
   terms: StudyTerms,
   termsHash: string,
@@ -34,7 +34,7 @@ export async function readStudyRows(
     async (request) => await open({ ...request, termsHash }),
     {
       ...(recipe.labels.length > 0 ? { labels: recipe.labels } : {}),
-      // Other hospitals have the rest of the cases.
+      // The rows are read as one part of a study, because other hospitals may have the cases that are missing here.
       study: { labelOf: new Map(Object.entries(labelMap)), divide: (drawn) => drawn },
     },
   );
@@ -45,7 +45,7 @@ export async function readStudyRows(
       'There is nothing to train on in these rows. Choose others, or check their columns.',
     );
   return {
-    // Whatever is imported later: the study goes on with this version.
+    // Pin the dataset's current version, so that later imports do not change the study's data.
     data: dataset === null || registered === null ? data : { ...dataset, dataset: registered.name },
     labelMap,
     trainRows: train.length,
@@ -54,7 +54,10 @@ export async function readStudyRows(
   };
 }
 
-/** Rows of this hospital that no round learned from. @throws Failure study-invalid, not-approved, and as readStudyRows. */
+/**
+ * Returns this hospital's rows for testing, on which no round has trained.
+ * @throws Failure study-invalid, not-approved, or the same failures as `readStudyRows`.
+ */
 export async function studyTestRows(dataRoot: string, id: string, open: OpenDatasets): Promise<TestRows> {
   const folder = new StudyFolder(dataRoot, id);
   const { recipe } = (await folder.invitation()).invitation.terms;
@@ -62,7 +65,7 @@ export async function studyTestRows(dataRoot: string, id: string, open: OpenData
   if (agreement === null) throw new Failure('not-approved', 'The terms of this study are not agreed to.');
   const { data, labelMap } = agreement;
   const study = data !== null && 'dataset' in data ? data.study : null;
-  // A file may have changed since: what was trained on is not tested with.
+  // The file may have changed since, so the stored split is applied to keep training rows out of the test set.
   const { divide } = await KeptRows.open(folder.path);
   const rows = await openChosenData({ ...localData(recipe, agreement), study, labels: null }, 'evaluate', open, {
     ...(recipe.labels.length > 0 ? { labels: recipe.labels } : {}),

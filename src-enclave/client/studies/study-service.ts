@@ -1,5 +1,5 @@
-// The studies of this hospital: invitations that were opened, what was agreed to, and what is taken out of them. Taking part
-// is done by a process of its own, which reads the same folders.
+// Handles the app's calls on this hospital's studies: opening invitations, agreeing to terms, and exporting results. Training itself runs
+// in a separate process, which reads the same folders.
 
 import { mkdir, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { existsSync } from 'node:fs';
@@ -37,7 +37,10 @@ import type { LocalRecords } from '../../runs/release/withdrawals.ts';
 type Calls = Handlers<EnclaveContract>['studies'];
 type ChosenTable = Extract<Parameters<Calls['agree']>[0]['data'], { path: string }>;
 
-/** That was combined last. `isMasked`: of a registered dataset, which adapters of earlier versions do not say. */
+/**
+ * A study's latest aggregated adapter. `isMasked` is true if it was trained on a registered dataset, whose texts are redacted; adapters of
+ * earlier versions do not record this themselves.
+ */
 export type StudyAdapter = { readonly folder: string; readonly isMasked: boolean };
 
 export type StudyService = {
@@ -51,7 +54,7 @@ export type StudyService = {
 type StudyServiceOptions = {
   readonly dataRoot: string;
   readonly openDataset: OpenDatasets;
-  /** The folder of a pad book of this computer. @throws Failure pad-unusable. */
+  /** Returns the folder of one of this computer's pad books. @throws Failure pad-unusable. */
   readonly padFolder: (book: string) => Promise<string>;
   readonly records: LocalRecords;
   readonly nowMs: () => number;
@@ -136,7 +139,7 @@ export function createStudyService(options: StudyServiceOptions): StudyService {
           () => true,
           () => false,
         );
-        // One that is agreed to keeps the invitation that its place was taken with.
+        // A study that has been agreed to keeps the invitation with which its place was taken.
         if (!isWhole || (await folder.agreement()) === null) await folder.keepInvitation(bytes);
       } catch (error) {
         throw asFailure(error, 'keeping the invitation', 'open it again');
@@ -170,7 +173,7 @@ export function createStudyService(options: StudyServiceOptions): StudyService {
         );
       if (terms.channel === 'pad' && padBook === null)
         throw new Failure('pad-unusable', 'This study sends under a pad book. Choose the pad book of this hospital.');
-      // Refused where this study cannot have it.
+      // This throws if the study cannot honour the hospital's own ε.
       privacyHere(terms, ownPrivacy({ epsilon }));
       const pad = padBook === null ? null : { book: padBook, folder: await padFolder(padBook) };
       const chosen = data !== null && 'path' in data ? tableOf(data) : data;
@@ -180,7 +183,7 @@ export function createStudyService(options: StudyServiceOptions): StudyService {
         { data: chosen, labelMap, epsilon },
         openDataset,
       );
-      // With the terms, the first time. Later software has an approval of its own.
+      // The first agreement also approves the server's software. Later changes to the software need their own approval.
       const { software, agreement } = await recordOf(id);
       if (agreement === null && software?.isApproved === true)
         await handlers.approveSoftware({ id, digest: software.digest });
@@ -284,7 +287,7 @@ async function inNewFolder(target: string, name: string, fill: (path: string) =>
   });
 }
 
-/** The record as it is kept, and beside it what `cloister verify` takes. */
+/** Saves the stored evidence record, and next to it the separate files that `cloister verify` takes. */
 async function saveEvidenceFiles(record: Buffer, path: string): Promise<void> {
   await writeFile(path, record, { flag: 'wx' });
   const { evidence, collateral, policy } = evidenceOfRecord(record);
@@ -367,7 +370,7 @@ function summaryOf(text: string): PolicySummary | null {
       chips: (policy.chipId?.length ?? 0) + (policy.ppid?.length ?? 0),
     };
   } catch {
-    // The check of the server says what is wrong with it.
+    // An invalid policy is reported later, when the server's attestation is checked.
     return null;
   }
 }
