@@ -13,7 +13,7 @@ const architecture = process.arch === 'arm64' ? 0xc000_00b7 : 0xc000_003e;
 /** Marks a system call of the x32 ABI, which offers the same calls under different numbers. */
 const x32Bit = 0x4000_0000;
 export const unixFamily = 1;
-/** Unix, IPv4, IPv6, and netlink, which the C library uses when it looks up a name. */
+/** The address families that a relay keeps: Unix, IPv4, IPv6, and netlink, which the C library uses for name lookups. */
 export const relayFamilies = [unixFamily, 2, 10, 16];
 const [setNoNewPrivileges, setFilter, onAllThreads] = [38, 1, 1];
 

@@ -41,7 +41,7 @@ const undeclared = (what: string): Failure =>
 export class DisclosureGate {
   readonly #options: GateOptions;
   readonly #disclosures: readonly Disclosure[];
-  /** The log has one entry for each disclosure and round, not one for each step. */
+  /** The disclosures already logged. The audit log has one entry for each disclosure and round, not one for each step. */
   readonly #logged = new Set<string>();
   readonly #inTurn = createInTurn();
   #question: Question | null = null;

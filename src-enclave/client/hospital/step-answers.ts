@@ -1,5 +1,5 @@
-// Sets up a real hospital's part in synchronous training. Nothing is journalled except under differential privacy: after a crash the server
-// asks again, and the recomputed gradient is bit-identical.
+// Sets up a real hospital's part in synchronous training. Gradient steps are journalled only under differential privacy. Otherwise no
+// journal is needed, because after a crash the server asks again and the recomputed gradient is bit-identical.
 
 import { expectDefined } from '../../base/expect.ts';
 import type { Stepping } from '../../federation/step-part.ts';
