@@ -1,4 +1,4 @@
-// Reading fixed layouts: every access within the bytes that are there, everything else an error.
+// Helpers for reading fixed binary layouts. The `Bytes` reader checks every read and throws if it would run past the end.
 
 export class Bytes {
   readonly #bytes: Uint8Array;
@@ -24,7 +24,7 @@ export class Bytes {
   u8(): number {
     return this.#view.getUint8(this.#advance(1));
   }
-  /** Little-endian; `u16be` and `u32be` are big-endian. */
+  /** `u16` and `u32` read little-endian numbers; `u16be` and `u32be` read big-endian ones. */
   u16(): number {
     return this.#view.getUint16(this.#advance(2), true);
   }
@@ -47,7 +47,7 @@ export class Bytes {
 
 export const toHex = (bytes: Uint8Array): string => Buffer.from(bytes).toString('hex');
 
-/** Throws for what is not an even number of hexadecimal digits. */
+/** Decodes hexadecimal text. Throws unless it consists of an even number of hexadecimal digits. */
 export function fromHex(text: string): Uint8Array {
   if (!/^([0-9a-f]{2})*$/i.test(text)) throw new TypeError('not hexadecimal');
   return new Uint8Array(Buffer.from(text, 'hex'));
@@ -57,7 +57,7 @@ export function isBitSet(bytes: Uint8Array, bit: number): boolean {
   return ((bytes[bit >> 3] ?? 0) & (1 << (bit & 7))) !== 0;
 }
 
-/** a & mask = b & mask */
+/** Returns true if all three arrays have the same length and `a & mask` equals `b & mask`. */
 export function equalUnder(mask: Uint8Array, a: Uint8Array, b: Uint8Array): boolean {
   return (
     a.length === mask.length &&

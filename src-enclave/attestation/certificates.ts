@@ -1,5 +1,5 @@
-// X.509 certificates and revocation lists (RFC 5280), as far as attestation needs them: chains by signature, name and CA
-// bit up to a key that is pinned, dates at a given time, and revocation. Roots are known by their key, never by their name.
+// The parts of X.509 (RFC 5280) that attestation needs. It verifies chains up to a pinned root (signatures, names and CA flags), validity
+// at a given time, and revocation. A root is identified by its public key, never by its name.
 
 import type { KeyObject } from 'node:crypto';
 import { toHex } from './bytes.ts';
@@ -10,7 +10,7 @@ import { isSignedBy, publicKeyOf, signatureAlgorithmOf, type SignatureAlgorithm 
 export type Certificate = {
   readonly tbs: Uint8Array;
   readonly serial: string;
-  /** Names as DER, compared byte by byte. */
+  /** The issuer and subject names are kept as DER and compared byte by byte. */
   readonly issuer: Uint8Array;
   readonly subject: Uint8Array;
   readonly notBeforeMs: number;
@@ -20,10 +20,10 @@ export type Certificate = {
   readonly key: KeyObject;
   readonly algorithm: SignatureAlgorithm;
   readonly signature: Uint8Array;
-  /** Content of each extension, by object identifier. */
+  /** The value of each extension, by object identifier. */
   readonly extensions: ReadonlyMap<string, Uint8Array>;
   readonly isCa: boolean;
-  /** How many CAs may stand below it; null for any number. */
+  /** The maximum number of CA certificates below this one. Null if there is no limit. */
   readonly pathLength: number | null;
 };
 
@@ -47,12 +47,12 @@ export function sameBytes(a: Uint8Array, b: Uint8Array): boolean {
   return a.length === b.length && a.every((byte, index) => byte === b[index]);
 }
 
-/** Throws whatever for what is no certificate; callers say what that means. */
+/** Parses a DER certificate. Throws an ordinary error if it is malformed; callers choose the error code. */
 export function readCertificate(der: Uint8Array): Certificate {
   if (der.length > largestCertificateBytes) throw new TypeError('a certificate is far smaller');
   const [tbs, algorithm, signature] = derChildren(readDer(der, derTag.sequence));
   const fields = derChildren(expectTag(tbs, derTag.sequence));
-  // [0] version, which is 3 for all that have extensions.
+  // Skip the optional version field (tag [0]). Every certificate with extensions is version 3.
   const rest = fields[0]?.tag === 0xa0 ? fields.slice(1) : fields;
   const [serial, innerAlgorithm, issuer, validity, subject, spki, ...optional] = rest;
   const [notBefore, notAfter] = derChildren(expectTag(validity, derTag.sequence));
@@ -62,7 +62,7 @@ export function readCertificate(der: Uint8Array): Certificate {
   const constraints = extensions.get(basicConstraints);
   const [isCa, pathLength] = constraints === undefined ? [] : derChildren(readDer(constraints, derTag.sequence));
   const usage = extensions.get(keyUsage);
-  // keyCertSign is bit 5.
+  // keyCertSign is bit 5 of the key usage.
   const maySign = usage === undefined || ((readDer(usage, derTag.bitString).value[1] ?? 0) & 0x04) !== 0;
   const spkiBytes = expectTag(spki, derTag.sequence).bytes;
   return {
@@ -94,21 +94,21 @@ function extensionsOf(field: Der | undefined): ReadonlyMap<string, Uint8Array> {
   return extensions;
 }
 
-/** Every PEM block of a label in a text, as DER; none for a text without. Throws for a block that is not strict base64. */
+/** Returns every PEM block with the given label as DER, or an empty list if there is none. Throws if a block is not strict base64. */
 export function pemBlocks(text: string, label = 'CERTIFICATE'): readonly Uint8Array[] {
   const pattern = new RegExp(`-----BEGIN ${label}-----([^-]+)-----END ${label}-----`, 'g');
   return [...text.matchAll(pattern)].map(([, body = '']) => {
     const encoded = body.replaceAll(/[ \t\r\n]/g, '');
     const der = Buffer.from(encoded, 'base64');
-    // One text for the same bytes: what the decoder would pass over is no PEM.
+    // Accept only the canonical encoding, because Node's decoder silently skips invalid characters.
     if (der.toString('base64') !== encoded) throw new TypeError('a block is not base64');
     return new Uint8Array(der);
   });
 }
 
 /**
- * Certificates of a file: PEM, one after another, or one as DER; of an array of DER.
- * @throws VerificationError certificate-chain-invalid for what is none.
+ * Parses a file that holds either a sequence of PEM certificates or a single DER certificate.
+ * @throws VerificationError certificate-chain-invalid if the input is malformed or too large.
  */
 export function readCertificates(input: Uint8Array): readonly Certificate[] {
   return parsing(() => {
@@ -120,8 +120,8 @@ export function readCertificates(input: Uint8Array): readonly Certificate[] {
 }
 
 /**
- * The chain from the leaf up to a pinned root, itself included; it may be given with its root or without.
- * @param roots Pinned: their keys count.
+ * Verifies a chain, leaf first, and returns it up to and including the pinned root. The input may include the root or omit it.
+ * @param roots The pinned roots, which are matched by public key.
  * @throws VerificationError certificate-missing, certificate-chain-invalid, root-not-pinned, certificate-not-yet-valid,
  * certificate-expired.
  */
@@ -133,11 +133,11 @@ export function verifyChain(
   const top = certificates.at(-1);
   verify(top !== undefined, 'certificate-missing');
   const pinned = roots.find(({ spki }) => sameBytes(spki, top.spki));
-  // Nobody has checked what a given root says of itself besides its key: the pinned one speaks.
+  // Only the key of a supplied root has been checked, so the pinned copy replaces it.
   const given = pinned === undefined ? certificates : [...certificates.slice(0, -1), pinned];
   for (const [index, child] of given.slice(0, -1).entries()) {
     const parent = given[index + 1];
-    // CAs between the parent and the leaf.
+    // `index` is the number of CA certificates between the parent and the leaf.
     verify(parent !== undefined && isIssuedBy(child, parent, index), 'certificate-chain-invalid');
   }
   const above = pinned === undefined ? roots.find((root) => isIssuedBy(top, root, given.length - 1)) : undefined;
@@ -157,7 +157,7 @@ function isIssuedBy(child: Certificate, parent: Certificate, casBelow: number): 
   );
 }
 
-/** As DER, or PEM. Throws whatever for what is no list. */
+/** Parses a revocation list in DER or PEM. Throws an ordinary error if it is malformed. */
 function readRevocationList(bytes: Uint8Array): RevocationList {
   if (bytes.length > largestListBytes) throw new TypeError('the list is too large');
   const der = bytes[0] === derTag.sequence ? bytes : pemBlocks(Buffer.from(bytes).toString('latin1'), 'X509 CRL')[0];
@@ -180,10 +180,10 @@ function readRevocationList(bytes: Uint8Array): RevocationList {
 }
 
 /**
- * The list of an issuer at a time, for the certificates that it issued. Returns when it must be renewed, in ms since 1970.
- * @param bytes Null or empty when there is none.
- * @throws VerificationError crl-missing, crl-issuer-mismatch, crl-invalid, crl-not-yet-valid, crl-expired,
- * certificate-revoked.
+ * Verifies the issuer's revocation list at `atMs` and checks that none of `issued` is on it. Returns the time at which the list expires, in
+ * milliseconds since 1970.
+ * @param bytes The revocation list; null or empty if there is none.
+ * @throws VerificationError crl-missing, crl-issuer-mismatch, crl-invalid, crl-not-yet-valid, crl-expired, certificate-revoked.
  */
 export function verifyRevocation(
   bytes: Uint8Array | null,

@@ -1,4 +1,4 @@
-// Keeps the list of checks while a verifier works, and hands it to the error when one fails.
+// Records the verdict of each check while a verifier runs, and attaches the list to the error if a check fails.
 
 import { AttestationError } from './errors.ts';
 import type { Check, CheckId } from './proved.ts';
@@ -11,7 +11,7 @@ export class Checks {
     this.#current = id;
   }
 
-  /** The check holds; a check that is made in several places is told once, where it was last. */
+  /** Marks checks as passed. A check that is made several times is listed once, in its latest position. */
   proved(...ids: readonly CheckId[]): void {
     for (const id of ids) this.#put({ id, verdict: 'proved' });
   }
@@ -20,7 +20,10 @@ export class Checks {
     for (const id of ids) if (!this.#done.some((check) => check.id === id)) this.#put({ id, verdict: 'not-checked' });
   }
 
-  /** The check was made where there was something to compare with; this verdict counts, whatever was said before. */
+  /**
+   * Marks a check as passed if there was an expected value to compare with, and as not checked otherwise. This replaces any earlier
+   * verdict.
+   */
   compared(id: CheckId, wasGiven: boolean): void {
     this.#put({ id, verdict: wasGiven ? 'proved' : 'not-checked' });
   }
@@ -40,7 +43,7 @@ export class Checks {
   }
 }
 
-/** Runs a verifier; what it throws carries the checks so far. */
+/** Runs a verifier. If it throws an `AttestationError`, the checks made so far are attached to the error. */
 export function checking<T>(work: (checks: Checks) => T): T {
   const checks = new Checks();
   try {

@@ -1,5 +1,5 @@
-// What evidence of each kind must carry to answer one connection: the report data of the handshake where there are 64 bytes
-// for it, a hash of it where there are fewer.
+// Defines the values that each kind of evidence must contain to be bound to one connection. This is the handshake's report data if the
+// format has room for 64 bytes, and its hash otherwise.
 
 import { expectBytes } from '../base/expect.ts';
 import { createHash } from 'node:crypto';
@@ -7,15 +7,16 @@ import { toHex } from './bytes.ts';
 import type { Binding } from './context.ts';
 import type { FileKind } from './evidence-file.ts';
 
-/** 32 bytes for kinds that hold no more. */
+/** Hashes the report data to 32 bytes, for evidence formats that cannot hold all 64. */
 export function shortReportData(reportData: Uint8Array): Uint8Array {
   return new Uint8Array(createHash('sha256').update(reportData).digest());
 }
 
 /**
- * @param reportData 64 bytes, over both hellos and with them over both nonces.
- * @param nonce 32 bytes: what a Nitro document carries beside it.
- * @throws RangeError for other lengths: less would bind to less than this connection.
+ * Returns the values that evidence of this kind must contain.
+ * @param reportData 64 bytes derived from both hello messages, and therefore from both nonces.
+ * @param nonce 32 bytes, which a Nitro document contains in addition to the report data.
+ * @throws RangeError for other lengths, because a shorter value might not identify this connection.
  */
 export function bindingFor(kind: FileKind, reportData: Uint8Array, nonce: Uint8Array): Binding {
   expectBytes(reportData, 64, 'reportData');

@@ -1,11 +1,14 @@
-// What every verifier is told besides the evidence: the time, the pinned roots, what the evidence must answer, and the
-// policy. Nothing here is read from a clock, a network or a file.
+// Defines what every verifier receives besides the evidence: the time, the pinned roots, the values that the evidence must be bound to, and
+// the policy. Nothing here reads a clock, the network or a file.
 
 import type { Certificate } from './certificates.ts';
 
-/** Expected values as hexadecimal; the audience, and Google's nonce, are text. What is absent is not compared. */
+/**
+ * The values that the evidence must contain. They are hexadecimal, except for the audience and Google's nonce, which are text. An absent
+ * value is not compared.
+ */
 export type Binding = {
-  /** 64 bytes. */
+  /** The expected report data (64 bytes). */
   readonly reportData?: string;
   readonly nonce?: string;
   readonly userData?: string;
@@ -21,29 +24,37 @@ export type TcbParts = {
   readonly ucode?: number;
 };
 
-/** What a hospital accepts. Lists are allow-lists: an empty one allows nothing, an absent one does not ask. */
+/**
+ * The evidence that a hospital accepts. Lists are allow-lists: an empty list allows nothing, and an absent one imposes no restriction
+ * unless its field says otherwise.
+ */
 export type Policy = {
-  /** For simulations alone: evidence that proves nothing. */
+  /** Accepts simulated evidence, which gives no security guarantee. For simulations only. */
   readonly allowSimulated?: boolean;
   readonly allowDebug?: boolean;
-  /** Intel; only UpToDate where it is absent. */
+  /** The Intel TCB statuses to accept. If absent, only UpToDate is accepted. */
   readonly allowTcbStatus?: readonly string[];
   readonly allowAdvisories?: readonly string[];
-  /** For how long firmware is still accepted once Intel calls it out of date; what else Intel says of it must be allowed. */
+  /**
+   * The number of days for which firmware is still accepted after Intel marks it out of date. The rest of its status must still be allowed.
+   */
   readonly outOfDateGraceDays?: number;
-  /** The oldest evaluation of Intel's by which firmware is judged; without it the server chooses, and firmware is not proved. */
+  /**
+   * The oldest Intel TCB evaluation that may be used to assess the firmware. If absent, the server can choose the evaluation, so the
+   * firmware does not count as verified.
+   */
   readonly minTcbEvaluationDataNumber?: number;
   readonly mrTd?: readonly string[];
-  /** What a TDX guest started, 0 to 3: allowed values by index. */
+  /** The allowed values of the TDX runtime measurement registers (0 to 3), by index. They record what the guest has booted. */
   readonly rtmrs?: Readonly<Record<string, readonly string[]>>;
   readonly mrEnclave?: readonly string[];
-  /** Required where it is absent, but for Azure. */
+  /** Whether a TDX guest must have SEPT_VE_DISABLE set. Defaults to true, except on Azure. */
   readonly requireSeptVeDisable?: boolean;
-  /** Enclaves that may serve a TDX guest, by their hash; none where it is absent. */
+  /** The hashes of the service TDs that may be bound to a TDX guest. If absent, none is allowed. */
   readonly mrServiceTd?: readonly string[];
-  /** Machines of Intel, by the id in their certificate. */
+  /** The allowed Intel machines, by the platform ID (PPID) in their certificate. */
   readonly ppid?: readonly string[];
-  /** AMD; required where it is absent. */
+  /** Whether AMD's revocation list is required. Defaults to true. */
   readonly requireAmdCrl?: boolean;
   readonly allowMilan?: boolean;
   readonly allowVlek?: boolean;
@@ -52,7 +63,7 @@ export type Policy = {
   readonly requireAliasCheck?: boolean;
   readonly measurement?: readonly string[];
   readonly chipId?: readonly string[];
-  /** Platform configuration registers: allowed values by index. */
+  /** The allowed values of the platform configuration registers (PCRs), by index. */
   readonly pcrs?: Readonly<Record<string, readonly string[]>>;
   readonly imageDigest?: readonly string[];
   readonly akPublicSha256?: readonly string[];
@@ -60,21 +71,21 @@ export type Policy = {
 };
 
 export type VerifyContext = {
-  /** Milliseconds since 1970. */
+  /** The time at which the evidence must be valid, in milliseconds since 1970. */
   readonly atMs: number;
-  /** Only their keys count. */
+  /** The pinned root certificates. They are matched by public key, not by name. */
   readonly roots: readonly Certificate[];
   readonly binding: Binding;
   readonly policy: Policy;
 };
 
-/** Whether some software would be accepted: a server's counts only where its policy lists it. */
+/** Returns true if the policy has an allow-list of software. A server's software counts as approved only if the policy lists it. */
 export function approvesSoftware({ mrEnclave, mrTd, rtmrs, measurement, pcrs, imageDigest }: Policy): boolean {
   const isTdxListed = mrTd !== undefined && rtmrs !== undefined;
   return isTdxListed || [mrEnclave, measurement, pcrs, imageDigest].some((list) => list !== undefined);
 }
 
-/** Whether a value is one of a list, whatever the case of its letters; an absent list does not ask. */
+/** Returns true if the list contains the value, ignoring case, or if there is no list. */
 export function isAllowed(list: readonly string[] | undefined, value: string): boolean {
   return list === undefined || list.some((one) => one.toLowerCase() === value.toLowerCase());
 }

@@ -1,10 +1,10 @@
-// A strict reader of DER (ITU-T X.690): definite, minimal lengths, tags of one byte, nothing after the end. It copies
-// nothing, goes no deeper than it is asked to, and throws a plain error for whatever is not DER.
+// A strict DER reader (ITU-T X.690) that requires definite, minimal lengths, single-byte tags and no trailing data. It does not copy bytes,
+// parses nested elements only on request, and throws an ordinary error for invalid DER.
 
 export type Der = {
   readonly tag: number;
   readonly value: Uint8Array;
-  /** Tag, length and content. */
+  /** The whole encoded element: tag, length and content. */
   readonly bytes: Uint8Array;
 };
 
@@ -45,7 +45,7 @@ function readAt(bytes: Uint8Array, offset: number): { readonly der: Der; readonl
   return { der: { tag, value: bytes.subarray(start, end), bytes: bytes.subarray(offset, end) }, end };
 }
 
-/** One element and nothing after it. */
+/** Reads exactly one element. Throws if any bytes follow it. */
 export function readDer(bytes: Uint8Array, tag?: number): Der {
   const { der, end } = readAt(bytes, 0);
   if (end !== bytes.length) throw new DerError('something follows the element');
@@ -67,7 +67,7 @@ export function expectTag(der: Der | undefined, tag: number): Der {
   return der;
 }
 
-/** `1.2.840.10045.4.3.2` */
+/** Decodes an object identifier to dotted form, such as `1.2.840.10045.4.3.2`. */
 export function oidOf(der: Der | undefined): string {
   const { value } = expectTag(der, derTag.oid);
   const parts: number[] = [];
@@ -84,7 +84,7 @@ export function oidOf(der: Der | undefined): string {
   return parts.join('.');
 }
 
-/** A number that is not negative and fits. */
+/** Decodes a non-negative integer of at most six bytes. Throws for any other value. */
 export function integerOf(der: Der | undefined): number {
   const { value } = expectTag(der, derTag.integer);
   if (value.length === 0 || value.length > 6 || (value[0] ?? 0) >= 0x80)
@@ -92,14 +92,17 @@ export function integerOf(der: Der | undefined): number {
   return value.reduce((number, byte) => number * 256 + byte, 0);
 }
 
-/** The bits of a bit string without unused ones. */
+/** Returns the content of a bit string. Throws if it has unused bits. */
 export function bitsOf(der: Der | undefined): Uint8Array {
   const { value } = expectTag(der, derTag.bitString);
   if (value[0] !== 0) throw new DerError('the bit string is not whole bytes');
   return value.subarray(1);
 }
 
-/** UTCTime or GeneralizedTime in UTC with seconds, as certificates have them (RFC 5280, section 4.1.2.5). */
+/**
+ * Decodes a UTCTime or GeneralizedTime to milliseconds since 1970. It must be in UTC and include seconds, as in certificates (RFC 5280,
+ * section 4.1.2.5).
+ */
 export function timeOf(der: Der | undefined): number {
   const text = Buffer.from(der?.value ?? []).toString('latin1');
   const isShort = der?.tag === derTag.utcTime && /^\d{12}Z$/.test(text);

@@ -1,6 +1,6 @@
-// Why evidence is not accepted. VerificationError: the evidence is bad, whoever looks at it. PolicyError: the evidence is
-// good, and this hospital does not accept what it proves. Each code has one meaning and one sentence. No sentence quotes
-// evidence, which comes from somebody that is not trusted yet.
+// Defines the errors with which evidence is rejected. A `VerificationError` means that the evidence is invalid for anyone; a `PolicyError`
+// means that it is valid but this hospital does not accept what it shows. Each code has one meaning and one fixed message, which never
+// quotes the untrusted evidence.
 
 import type { Check } from './proved.ts';
 
@@ -82,7 +82,7 @@ export type PolicyCode = keyof typeof policySentences;
 
 export abstract class AttestationError extends Error {
   abstract readonly code: VerificationCode | PolicyCode;
-  /** What had been checked before, in order; filled in by the verifier that was called. */
+  /** The checks made up to and including the one that failed, in order. The verifier fills this in. */
   checks: readonly Check[] = [];
 }
 
@@ -106,17 +106,17 @@ export class PolicyError extends AttestationError {
   }
 }
 
-/** @throws VerificationError with `code` unless it holds. */
+/** @throws VerificationError with `code` if the condition is false. */
 export function verify(holds: boolean, code: VerificationCode): asserts holds {
   if (!holds) throw new VerificationError(code);
 }
 
-/** @throws PolicyError with `code` unless it holds. */
+/** @throws PolicyError with `code` if the condition is false. */
 export function permit(holds: boolean, code: PolicyCode): asserts holds {
   if (!holds) throw new PolicyError(code);
 }
 
-/** Whatever reading foreign bytes throws is one fact: they are not what they should be. */
+/** Runs a parser on untrusted bytes. Any error other than an `AttestationError` becomes a `VerificationError` with `code`. */
 export function parsing<T>(read: () => T, code: VerificationCode = 'malformed-evidence'): T {
   try {
     return read();

@@ -1,5 +1,5 @@
-// Evidence as a file: of which kind it is, and what in the files beside it belongs to it. For people who have evidence in
-// their hands; on a connection the kind is said.
+// Verifies evidence together with its collateral files, which are classified by their content. It can also detect the kind of an evidence
+// file that a user supplies; on a connection, the peer states the kind.
 
 import { z } from 'zod';
 import { isAzureEvidence, readAzureEvidence } from './azure-vtpm/evidence.ts';
@@ -23,7 +23,7 @@ export type FileKind = Exclude<EvidenceKind, 'rekor'>;
 
 const largestFileBytes = 4_000_000;
 
-/** Null for a file that is none of them. */
+/** Detects the kind of evidence from its content. Returns null if the format is not recognised. */
 export function kindOfEvidence(bytes: Uint8Array): FileKind | null {
   if (bytes.length > largestFileBytes || bytes.length < 32) return null;
   const start = Buffer.from(bytes.subarray(0, 64)).toString('latin1').trimStart();
@@ -34,7 +34,7 @@ export function kindOfEvidence(bytes: Uint8Array): FileKind | null {
     return isAzureEvidence(text) ? 'azure-vtpm' : text.includes('"ak_public"') ? 'tpm2' : null;
   }
   const version = (bytes[0] ?? 0) + 256 * (bytes[1] ?? 0);
-  // COSE_Sign1, untagged or tagged.
+  // These are the first bytes of an untagged and a tagged COSE_Sign1 structure.
   if (bytes[0] === 0x84 || bytes[0] === 0xd2) return 'aws-nitro';
   if (bytes.length === snpReportBytes) return 'amd-snp';
   return version >= 3 && version <= 5 ? 'intel-dcap' : null;
@@ -55,7 +55,7 @@ const bundleSchema = z.object({
 const utf8 = (text: string | undefined): Uint8Array | null =>
   text === undefined ? null : new Uint8Array(Buffer.from(text, 'utf8'));
 
-/** Intel's statements as one JSON, as quoting libraries hand it on. Throws for what is none. */
+/** Parses Intel's collateral from the single JSON bundle that quoting libraries produce. Throws if it is malformed. */
 function readDcapBundle(bytes: Uint8Array): DcapCollateral {
   const bundle = bundleSchema.parse(JSON.parse(Buffer.from(bytes).toString('utf8')));
   const hex = (text: string | undefined): Uint8Array | null => (text === undefined ? null : fromHex(text));
@@ -72,7 +72,7 @@ function readDcapBundle(bytes: Uint8Array): DcapCollateral {
   };
 }
 
-/** For a document that no Intel collateral belongs to. */
+/** Empty Intel collateral, for evidence that comes without any. */
 export const noDcap: DcapCollateral = {
   tcbInfo: null,
   tcbSigningChain: null,
@@ -87,11 +87,14 @@ type Sorted = {
   readonly dcap: DcapCollateral;
   readonly snp: SnpCollateral;
   readonly keys: PinnedKeys | null;
-  /** PEM of a PCK chain. */
+  /** The supplied certificates as PEM, leaf first, for use as a PCK chain. Null if there are none. */
   readonly certificates: Uint8Array | null;
 };
 
-/** Sorts files by what is in them. Throws for one that is nothing of what is known. */
+/**
+ * Classifies collateral files by their content. Throws for malformed JSON or PEM; any other unrecognised file is taken for a revocation
+ * list.
+ */
 function sortCollateral(files: readonly Uint8Array[]): Sorted {
   let dcap = noDcap;
   let keys: PinnedKeys | null = null;
@@ -109,7 +112,7 @@ function sortCollateral(files: readonly Uint8Array[]): Sorted {
         readCertificate(file);
         certificates.push(file);
       } catch {
-        // The other thing that comes as DER is a list; the verifier says what is wrong with it.
+        // The only other DER input is a revocation list. If the file is not one, the verifier reports that.
         crl = file;
       }
   }
@@ -137,7 +140,7 @@ function sortCollateral(files: readonly Uint8Array[]): Sorted {
 
 type EvidenceFiles = {
   readonly evidence: Uint8Array;
-  /** In any order. */
+  /** The collateral files (certificates, revocation lists and the like), in any order. */
   readonly collateral: readonly Uint8Array[];
 };
 
@@ -146,14 +149,14 @@ export type FileContext = {
   readonly binding: Binding;
   readonly policy: Policy;
   /**
-   * Whether the files beside the evidence are from whoever checks it: then keys of Google's service among them are pinned.
-   * Never on a connection, where the other side brings all files and would vouch for itself.
+   * Whether to trust keys of Google's attestation service that are among the collateral files. Set this only if the verifying party
+   * supplied the files. Never set it on a connection, where the peer supplies them and could vouch for itself.
    */
   readonly pinsGivenKeys?: boolean;
 };
 
 /**
- * Verifies a file against the roots that come with this program.
+ * Verifies evidence against the root certificates that are bundled with this program.
  * @throws VerificationError, PolicyError.
  */
 export function verifyEvidenceFile(

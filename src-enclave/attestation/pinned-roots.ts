@@ -1,5 +1,5 @@
-// The roots that this program trusts, by the kind of evidence; they come with it. In a packaged app the files lie beside the
-// archive with the code, where more hands reach than into it: what each key must be is said here.
+// Loads the root certificates that are bundled with the program, by vendor. In a packaged app these files lie outside the code archive,
+// where they are easier to tamper with, so the hash of each key is pinned here.
 
 import { createPublicKey } from 'node:crypto';
 import { readFileSync } from 'node:fs';
@@ -9,7 +9,7 @@ import { readCertificates, type Certificate } from './certificates.ts';
 
 type PinnedFile = {
   readonly name: string;
-  /** SHA-256 of the key as SubjectPublicKeyInfo. */
+  /** The SHA-256 hash of the key's SubjectPublicKeyInfo. */
   readonly key: string;
 };
 
@@ -42,7 +42,10 @@ function expectKey(spki: Uint8Array, { name, key }: PinnedFile): void {
   if (sha256Hex(spki) !== key) throw new TypeError(`${name} is not the one that Cloister came with`);
 }
 
-/** @throws TypeError for a file that was changed. */
+/**
+ * Returns the root certificates of the given vendors.
+ * @throws TypeError if a file's key does not match its pinned hash.
+ */
 export function pinnedRoots(...makers: readonly RootMaker[]): readonly Certificate[] {
   return makers.flatMap((maker) =>
     files[maker].flatMap((file) => {
@@ -53,7 +56,10 @@ export function pinnedRoots(...makers: readonly RootMaker[]): readonly Certifica
   );
 }
 
-/** PEM of the public key of rekor.sigstore.dev. @throws TypeError for a file that was changed. */
+/**
+ * Returns the public key of rekor.sigstore.dev as PEM.
+ * @throws TypeError if the key does not match its pinned hash.
+ */
 export function pinnedLogKey(): Uint8Array {
   const pem = read(logKey);
   expectKey(createPublicKey(Buffer.from(pem)).export({ type: 'spki', format: 'der' }), logKey);

@@ -1,5 +1,5 @@
-// What a hospital accepts, as a file: JSON with signatures over its canonical form (sorted keys, no white space) by k of n
-// trusted keys (Ed25519), with a version that never goes back and dates between which it holds.
+// Reads, signs and verifies attestation policy files, which state what evidence a hospital accepts. A policy is JSON, signed in canonical
+// form (sorted keys, no white space) by k of n trusted Ed25519 keys. It has a validity period and a version that may never decrease.
 
 import { createPublicKey, sign, verify as verifySignature, type KeyObject } from 'node:crypto';
 import { z } from 'zod';
@@ -54,22 +54,27 @@ export const acceptSchema = z.strictObject({
 
 const releaseSchema = z.strictObject({
   version: z.string().regex(/^[\w.+-]{1,64}$/),
-  /** Of Cloister's own files (base/release.ts). */
+  /** The digest of Cloister's own files (see base/release.ts). */
   digest: z.string().regex(/^[0-9a-f]{64}$/),
-  /** The values in `accept` that an image of this release measures as. */
+  /** The values in `accept` that an image of this release has as its measurements. */
   measurements: hexList,
 });
 
 const policySchema = z.strictObject({
   name: z.string().min(1).max(200),
-  /** Counts up with every change. */
+  /** The version, which increases with every change. */
   version: z.int().positive(),
   validFrom: z.iso.datetime(),
   validUntil: z.iso.datetime(),
   accept: acceptSchema,
-  /** What the server accepts of hospitals, where the terms ask them for evidence. Apart, so that no hospital passes as the server. */
+  /**
+   * The evidence that the server accepts from hospitals, if the terms require any. It is separate from `accept` so that a hospital cannot
+   * pass as the server.
+   */
   hospitals: acceptSchema.optional(),
-  /** The word of whoever made the policy; whoever builds the image again can check it. */
+  /**
+   * The releases to which the measurements belong. This is only the policy author's claim, which anyone can check by rebuilding the image.
+   */
   releases: z.array(releaseSchema).max(100).optional(),
 });
 export type PolicyBody = z.infer<typeof policySchema>;
@@ -80,7 +85,7 @@ const fileSchema = z.strictObject({
   signatures: z
     .array(
       z.strictObject({
-        /** SHA-256 of the SubjectPublicKeyInfo, hexadecimal. */
+        /** The SHA-256 hash of the signer's SubjectPublicKeyInfo, in hexadecimal. */
         key: z.string().regex(/^[0-9a-f]{64}$/),
         value: z.base64().max(256),
       }),
@@ -110,13 +115,16 @@ export class PolicyFileError extends Error {
   }
 }
 
-/** Whose signatures count, and how many are needed. Null: a file that the person at this computer vouches for. */
+/**
+ * The keys that may sign a policy, and the number of signatures required. Null if the local user vouches for the file, so that it needs no
+ * signature.
+ */
 type PolicyTrust = { readonly keys: readonly KeyObject[]; readonly threshold: number } | null;
 
 type PolicyContext = {
   readonly trust: PolicyTrust;
   readonly atMs: number;
-  /** Of the same policy, used here before; 0 for none. */
+  /** The last version of this policy that was used on this computer, or 0 if there was none. */
   readonly lastVersion: number;
 };
 
@@ -138,7 +146,11 @@ export function policyBytes(policy: PolicyBody): Uint8Array {
   return new Uint8Array(Buffer.from(canonicalJson(policy), 'utf8'));
 }
 
-/** The text of its file. @param signers Ed25519 private keys. @throws ZodError for what no policy file holds. */
+/**
+ * Signs a policy and returns the text of its file.
+ * @param signers Ed25519 private keys.
+ * @throws ZodError if the result is not a valid policy file.
+ */
 export function signedPolicy(policy: PolicyBody, signers: readonly KeyObject[]): string {
   const signatures = signers.map((key) => ({
     key: keyIdOf(createPublicKey(key)),
@@ -147,7 +159,10 @@ export function signedPolicy(policy: PolicyBody, signers: readonly KeyObject[]):
   return `${JSON.stringify(fileSchema.parse({ schema: 1, policy, signatures }), null, 2)}\n`;
 }
 
-/** @throws PolicyFileError. */
+/**
+ * Parses a policy file without checking its signatures or dates.
+ * @throws PolicyFileError.
+ */
 export function readPolicyFile(bytes: Uint8Array): z.infer<typeof fileSchema> {
   try {
     if (bytes.length > largestFileBytes) throw new RangeError('a policy is far smaller');
@@ -157,30 +172,39 @@ export function readPolicyFile(bytes: Uint8Array): z.infer<typeof fileSchema> {
   }
 }
 
-/** What a policy says, whoever signed it and whenever it holds: to be shown, never to go by. @throws PolicyFileError. */
+/**
+ * Returns the content of a policy without checking its signatures or dates. Use it for display, never for trust decisions.
+ * @throws PolicyFileError.
+ */
 export function describePolicy(bytes: Uint8Array): Omit<AcceptedPolicy, 'signers'> {
   const { name, version, accept, validUntil } = readPolicyFile(bytes).policy;
   return { name, version, policy: withoutUndefined(accept), validUntilMs: Date.parse(validUntil) };
 }
 
-/** What a server accepts of hospitals; null where the policy does not say. @throws PolicyFileError. */
+/**
+ * Returns the rules that a server applies to hospitals' evidence, or null if the policy has none.
+ * @throws PolicyFileError.
+ */
 export function hospitalRules(bytes: Uint8Array): Policy | null {
   const { hospitals } = readPolicyFile(bytes).policy;
   return hospitals === undefined ? null : withoutUndefined(hospitals);
 }
 
 export type AcceptedSoftware = {
-  /** Those of which the policy accepts a measurement. */
+  /** The releases for which the policy accepts at least one measurement. */
   readonly releases: readonly Release[];
-  /** It also accepts software of which it names no release. */
+  /** True if the policy also accepts measurements that belong to no listed release. */
   readonly hasUnnamed: boolean;
 };
 
-/** Which Cloister a server may run by this policy. @throws PolicyFileError. */
+/**
+ * Returns the Cloister releases that a server may run under this policy.
+ * @throws PolicyFileError.
+ */
 export function acceptedSoftware(bytes: Uint8Array): AcceptedSoftware {
   const { accept, releases = [] } = readPolicyFile(bytes).policy;
   const { pcrs, rtmrs, measurement = [], mrEnclave = [], imageDigest = [] } = accept;
-  // PCR 4 has the program that the firmware started; the other registers only narrow it down.
+  // PCR 4 measures the program that the firmware booted. The other registers only add restrictions.
   const started = pcrs?.['4'] ?? Object.values(pcrs ?? {}).flat();
   const accepted = [started, ...Object.values(rtmrs ?? {}), measurement, mrEnclave, imageDigest].flat();
   const releasesOf = (value: string) => releases.filter(({ measurements }) => isAllowed(measurements, value));
@@ -191,11 +215,14 @@ export function acceptedSoftware(bytes: Uint8Array): AcceptedSoftware {
   };
 }
 
-/** @throws PolicyFileError. */
+/**
+ * Checks a policy's signatures, validity period and version, and returns it for use.
+ * @throws PolicyFileError.
+ */
 export function acceptPolicy(bytes: Uint8Array, { trust, atMs, lastVersion }: PolicyContext): AcceptedPolicy {
   const { policy, signatures } = readPolicyFile(bytes);
   const signed = policyBytes(policy);
-  // Each key counts once, however often it signed.
+  // Each key counts once, however many times it signed.
   const signers = (trust?.keys ?? []).filter((key) =>
     signatures.some(
       (signature) =>
@@ -215,12 +242,15 @@ export function acceptPolicy(bytes: Uint8Array, { trust, atMs, lastVersion }: Po
   };
 }
 
-/** What is absent does not ask: JSON has no undefined, so only the type says it could be there. */
+/** Drops undefined fields to satisfy the `Policy` type. Parsed JSON never contains any, but the schema's type allows them. */
 function withoutUndefined(accept: z.infer<typeof acceptSchema>): Policy {
   return Object.fromEntries(Object.entries(accept).filter(([, value]) => value !== undefined));
 }
 
-/** Trusted keys as `{"threshold": 2, "keys": [PEM, …]}`. @throws PolicyFileError policy-malformed. */
+/**
+ * Parses the trusted keys from `{"threshold": 2, "keys": [PEM, …]}`.
+ * @throws PolicyFileError policy-malformed.
+ */
 export function readPolicyTrust(bytes: Uint8Array): NonNullable<PolicyTrust> {
   try {
     const schema = z.strictObject({

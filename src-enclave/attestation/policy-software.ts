@@ -1,11 +1,11 @@
-// The part of a policy that decides which software passes: what a hospital approves beside the terms. Dates, name and demands on
-// the hardware's patch level are the office's to renew.
+// Extracts the part of a policy that determines which software is accepted. A hospital approves this part together with the study terms;
+// the study office may renew the dates, name and hardware patch level on its own.
 
 import { z } from 'zod';
 import { sha256OfJson } from '../base/digest.ts';
 import { readPolicyFile, type PolicyBody } from './policy-file.ts';
 
-/** Accepted values by what they are of, such as `pcrs.4`. */
+/** The accepted values, keyed by policy field, such as `pcrs.4`. */
 export const softwareSchema = z.record(z.string(), z.array(z.string()));
 export type Software = z.infer<typeof softwareSchema>;
 
@@ -17,7 +17,8 @@ function listsOf(accept: PolicyBody['accept']): readonly (readonly [string, read
     ...(['pcrs', 'rtmrs'] as const).flatMap((name) =>
       Object.entries(accept[name] ?? {}).map(([index, values]) => [`${name}.${index}`, values] as const),
     ),
-    // Each of these lets any software show an accepted measurement: a TPM of somebody's own, a debugger, a guest beside it.
+    // Each of these settings could let any software present an accepted measurement: through an attacker's own TPM, a debugger, or a guest
+    // at another privilege level.
     ['akPublicSha256', accept.akPublicSha256],
     ['allowVmpl', accept.allowVmpl ?? [0, 1, 2, 3]],
     ['allows', (['allowSimulated', 'allowDebug'] as const).filter((name) => accept[name] === true)],
@@ -38,7 +39,10 @@ export function softwareOfPolicy(bytes: Uint8Array): Software {
 
 export const softwareDigest = (software: Software): string => sha256OfJson(software);
 
-/** A list that is left out asks nothing, and one that is added lets another kind of machine in: neither is within. */
+/**
+ * Returns true if `software` accepts nothing beyond `approved`. Both must have the same lists, because omitting one removes a restriction
+ * and adding one admits another kind of machine.
+ */
 export function isWithin(software: Software, approved: Software): boolean {
   const lists = Object.entries(software);
   return (

@@ -1,33 +1,36 @@
-// What a verifier proved: never a bare yes. The facts of its kind, until when they hold, and the checks in the order in
-// which they were made, for the Trust screen and the record.
+// Defines the result of a successful verification. Instead of a plain yes, it holds the verified facts, their expiry time and the checks in
+// the order they were made, for display on the Trust screen and for the record.
 
-/** The eight questions of the Trust screen. */
+/** The eight checks shown on the Trust screen. */
 export type CheckId =
-  /** The maker's root key. */
+  /** The evidence chains to the vendor's root key. */
   | 'root'
-  /** The chip's certificate, not revoked. */
+  /** The chip's certificate is valid and not revoked. */
   | 'certificate'
   /** The report is signed by that chip. */
   | 'report'
-  /** Debugging and the like. */
+  /** Debug mode and similar settings comply with the policy. */
   | 'settings'
   | 'firmware'
   | 'software'
-  /** It answers our question. */
+  /** The evidence is bound to this connection's challenge. */
   | 'connection'
-  /** One of the machines that were enrolled. */
+  /** The machine is one of those that were enrolled. */
   | 'machine';
 
 export type Check = {
   readonly id: CheckId;
-  /** not-checked: nothing to compare with was given. */
+  /** `not-checked` means that there was no expected value to compare with. */
   readonly verdict: 'proved' | 'not-checked' | 'failed';
 };
 
 export type EvidenceKind =
   'intel-dcap' | 'amd-snp' | 'aws-nitro' | 'azure-vtpm' | 'google-confidential-space' | 'tpm2' | 'rekor' | 'simulated';
 
-/** hardware: the chip's own signature; delegated: a provider vouches for it; device: a key of a machine; simulated: nothing. */
+/**
+ * What backs the evidence: the chip's own signature (`hardware`), a cloud provider (`delegated`), a machine's key (`device`), a
+ * transparency log (`transparency`), or nothing (`simulated`).
+ */
 type EvidenceClass = 'hardware' | 'delegated' | 'device' | 'transparency' | 'simulated';
 
 export type Fact = string | number | boolean | null | readonly Fact[] | { readonly [name: string]: Fact };
@@ -35,9 +38,9 @@ export type Fact = string | number | boolean | null | readonly Fact[] | { readon
 export type Proved = {
   readonly kind: EvidenceKind;
   readonly class: EvidenceClass;
-  /** Names and hexadecimal values, by the kind's own terms. */
+  /** The verified facts, mostly names and hexadecimal values, keyed in the terminology of this kind of evidence. */
   readonly facts: Readonly<Record<string, Fact>>;
-  /** Milliseconds since 1970: the end of the first thing that runs out. Null where nothing does. */
+  /** The earliest expiry of anything the evidence depends on, in milliseconds since 1970. Null if nothing expires. */
   readonly validUntilMs: number | null;
   readonly checks: readonly Check[];
 };

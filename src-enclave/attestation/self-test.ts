@@ -1,5 +1,5 @@
-// Can this installation tell a genuine server from any other? The roots of trust are what they must be, and a made-up
-// document is accepted under its own root and under no maker's. It needs no network, and takes milliseconds.
+// Tests that this installation can tell a genuine server from any other. The roots of trust must be unchanged, and a test document must be
+// accepted under its own root but rejected under the vendor's. The test needs no network and takes milliseconds.
 
 import { readFileSync } from 'node:fs';
 import { assetPath } from '../base/assets.ts';
@@ -11,12 +11,15 @@ import { pinnedLogKey, pinnedRoots } from './pinned-roots.ts';
 const day = '2026-01-01';
 const read = (name: string): Uint8Array => new Uint8Array(readFileSync(assetPath('attestation', 'self-test', name)));
 
-/** How many there are. @throws What reading them throws, where one is missing or was changed. */
+/** Loads all pinned roots and the transparency log's key, and returns their number. Throws if one is missing or was changed. */
 export function readRootsOfTrust(): number {
   return pinnedRoots('intel', 'amd', 'aws', 'google').length + (pinnedLogKey().length > 0 ? 1 : 0);
 }
 
-/** The day of the document that was accepted. @throws VerificationError, PolicyError, and what reading it throws. */
+/**
+ * Checks that the test document is accepted under its own root and rejected under Amazon's. Returns the date at which it was verified.
+ * @throws VerificationError, PolicyError, an error from reading the files, or TypeError if the document passes as genuine.
+ */
 export function verifyTestDocument(): string {
   const document = read('document.cose');
   const context = { atMs: Date.parse(day), binding: {}, policy: {} };

@@ -1,4 +1,4 @@
-// The signature algorithms that attestation evidence uses, on primitives that Node and Electron both have.
+// Implements the signature algorithms of attestation evidence, using only primitives that both Node and Electron provide.
 
 import { constants, createPublicKey, verify as verifySignature, type KeyObject } from 'node:crypto';
 import { derChildren, derTag, expectTag, integerOf, oidOf, type Der } from './der.ts';
@@ -6,7 +6,7 @@ import { derChildren, derTag, expectTag, integerOf, oidOf, type Der } from './de
 type Hash = 'sha256' | 'sha384' | 'sha512';
 
 export type SignatureAlgorithm =
-  /** `form`: how the two numbers of the signature are written. */
+  /** `form` is the encoding of the signature's two numbers, r and s. */
   | { readonly kind: 'ecdsa'; readonly hash: Hash; readonly form: 'der' | 'ieee-p1363' }
   | { readonly kind: 'rsa'; readonly hash: Hash }
   | { readonly kind: 'rsa-pss'; readonly hash: Hash; readonly saltLength: number };
@@ -28,7 +28,7 @@ const plain: Readonly<Record<string, SignatureAlgorithm>> = {
 const rsaPss = '1.2.840.113549.1.1.10';
 const mgf1 = '1.2.840.113549.1.1.8';
 
-/** An AlgorithmIdentifier (RFC 5280, section 4.1.1.2). Throws for one that is not known. */
+/** Parses an AlgorithmIdentifier (RFC 5280, section 4.1.1.2). Throws if the algorithm is not supported. */
 export function signatureAlgorithmOf(der: Der | undefined): SignatureAlgorithm {
   const [id, parameters] = derChildren(expectTag(der, derTag.sequence));
   const oid = oidOf(id);
@@ -39,13 +39,13 @@ export function signatureAlgorithmOf(der: Der | undefined): SignatureAlgorithm {
 }
 
 function hashOf(der: Der | undefined): Hash {
-  // With NULL parameters or without: both are in use.
+  // The parameters are ignored: both NULL and absent parameters occur in practice.
   const hash = hashes[oidOf(derChildren(expectTag(der, derTag.sequence))[0])];
   if (hash === undefined) throw new TypeError('the hash is not known');
   return hash;
 }
 
-/** RSASSA-PSS-params (RFC 4055, section 3.1); its defaults, which mean SHA-1, are refused. */
+/** Parses RSASSA-PSS-params (RFC 4055, section 3.1). The defaults are rejected because they imply SHA-1. */
 function pssOf(parameters: Der | undefined): SignatureAlgorithm {
   const fields = new Map(derChildren(expectTag(parameters, derTag.sequence)).map((field) => [field.tag, field]));
   const inner = (tag: number): Der | undefined => {
@@ -60,18 +60,18 @@ function pssOf(parameters: Der | undefined): SignatureAlgorithm {
   return { kind: 'rsa-pss', hash, saltLength: integerOf(inner(0xa2)) };
 }
 
-/** A SubjectPublicKeyInfo as DER. Throws for what is no key. */
+/** Imports a SubjectPublicKeyInfo in DER. Throws if it is not a valid key. */
 export function publicKeyOf(spki: Uint8Array): KeyObject {
   return createPublicKey({ key: Buffer.from(spki), format: 'der', type: 'spki' });
 }
 
-/** An uncompressed point on P-256, x ‖ y, 64 bytes. Throws for a point that is not on the curve. */
+/** Imports an uncompressed P-256 point (x ‖ y, 64 bytes). Throws if the point is not on the curve. */
 export function p256KeyOf(point: Uint8Array): KeyObject {
   const coordinate = (start: number): string => Buffer.from(point.subarray(start, start + 32)).toString('base64url');
   return createPublicKey({ key: { kty: 'EC', crv: 'P-256', x: coordinate(0), y: coordinate(32) }, format: 'jwk' });
 }
 
-/** False for a wrong signature and for one that is none. */
+/** Verifies a signature. Returns false, rather than throwing, if it is wrong or malformed. */
 export function isSignedBy(
   key: KeyObject,
   algorithm: SignatureAlgorithm,

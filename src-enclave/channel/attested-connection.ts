@@ -1,6 +1,5 @@
-// A connection over which both sides have proved who they are: the handshake driven over any pipe of whole messages, then
-// sealed records. What is inside a record begins with one byte that says what it is. The client asks for fresh evidence on
-// a timer; a server that does not answer in time, or answers badly, is left.
+// A mutually authenticated connection over any transport of whole messages: a handshake, followed by encrypted records whose first byte
+// gives their type. The client periodically requests fresh attestation evidence, and disconnects if it is late or invalid.
 
 import { randomBytes, timingSafeEqual } from 'node:crypto';
 import { z } from 'zod';
@@ -18,14 +17,17 @@ import type { Transport } from './transport.ts';
 import type { SealedClass } from '../protocol/study/hospital-events.ts';
 
 const kind = { data: 1, reattest: 2, evidence: 3, marks: 4, grant: 5, alive: 6 } as const;
-/** A message that was held back on its way is missed when the next one comes: so one comes at least so often. */
+/**
+ * The keep-alive interval. A message that was withheld in transit is noticed only when the next one arrives, so one is sent at least this
+ * often.
+ */
 const aliveEveryMs = 5000;
 const nonceBytes = 32;
-/** How long a handshake, or the answer to a question for fresh evidence, may take. */
+/** The time limit for a handshake, and for the response to a request for fresh evidence. */
 export const handshakeMs = 30_000;
-/** Data that waits to be received; the layer above never lets so much come. */
+/** The maximum amount of data waiting to be received. The layer above never lets this much accumulate. */
 const mostQueuedBytes = 1 << 27;
-/** The largest payload of `send` that fills a record of a mebibyte. */
+/** The largest payload for `send` that fits into a record of one mebibyte. */
 export const largestMessageBytes = chunkPayloadBytes - 1 - padOverheadBytes;
 
 type Reattestation = {
@@ -35,14 +37,17 @@ type Reattestation = {
 };
 
 export type ConnectionOptions = {
-  /** The book of this connection, already open; null is the keystream alone. */
+  /** The open pad book for this connection. If null, records are encrypted with the session keys only. */
   readonly pad: PadBook | null;
-  /** Asked of the other side, by the client. */
+  /** How the client re-attests its peer. Null on a side that does not request fresh evidence. */
   readonly reattest: Reattestation | null;
   readonly makeEvidence: ((reportData: Uint8Array) => Promise<Uint8Array>) | null;
 };
 
-/** Runs a handshake to its end. @throws ChannelError, what `verifyPeer` throws, Failure transport-closed. */
+/**
+ * Runs a handshake to completion.
+ * @throws ChannelError, any error from `verifyPeer`, or Failure transport-closed.
+ */
 export async function shakeHands<Peer>(
   pipe: Transport,
   handshake: ClientHandshake<Peer> | ServerHandshake<Peer>,
@@ -56,10 +61,10 @@ export async function shakeHands<Peer>(
   }
 }
 
-/** Whole messages, in order, sealed. Built on a session; owns the pipe. */
+/** Sends and receives whole messages, encrypted and in order, over an established session. It owns the transport. */
 export class AttestedConnection<Peer> {
   readonly peer: Peer;
-  /** Whether this side's pad book had forgotten something: it was restored or cloned, and went on from the larger mark. */
+  /** True if this side's pad book was behind its peer's, because it was restored or cloned. It then resumed from the larger mark. */
   hadForgottenPad = false;
   readonly #pipe: Transport;
   readonly #session: Session<Peer>;
@@ -70,7 +75,7 @@ export class AttestedConnection<Peer> {
   readonly #arrived = new Arrivals<Uint8Array>();
   #arrivedBytes = 0;
   #onMarks: ((bytes: Uint8Array) => void) | null = null;
-  /** Who waits until the other side lets more be sent. */
+  /** The senders that are waiting for the peer to grant more of the pad. */
   readonly #granted: (() => void)[] = [];
   #question: Uint8Array | null = null;
   #answerDue: NodeJS.Timeout | null = null;
@@ -88,7 +93,7 @@ export class AttestedConnection<Peer> {
     this.#padReader = pad && new PadReader(pad, { open: (inner) => inner });
   }
 
-  /** Begins to read. With a pad book, both sides first tell each other how far they are. */
+  /** Opens the connection and starts reading. With a pad book, both sides first exchange their positions in it. */
   static async open<Peer>(
     pipe: Transport,
     session: Session<Peer>,
@@ -97,7 +102,7 @@ export class AttestedConnection<Peer> {
   ): Promise<AttestedConnection<Peer>> {
     const connection = new AttestedConnection(pipe, session, options);
     const marks = options.pad === null ? null : connection.#nextMarks(signal);
-    // Waited for below; what goes wrong before that is not lost.
+    // The promise is awaited below. This handler only stops an earlier rejection from being reported as unhandled.
     marks?.catch(() => {});
     void connection.#pump();
     if (marks !== null) await connection.#agreeOnPad(marks);
@@ -110,30 +115,36 @@ export class AttestedConnection<Peer> {
     return connection;
   }
 
-  /** Resolves when the message is on its way. @throws ChannelError, Failure transport-closed. */
+  /**
+   * Resolves once the message has been handed to the transport.
+   * @throws ChannelError, Failure transport-closed.
+   */
   async send(payload: Uint8Array, use: SealedClass = 'adapters'): Promise<void> {
     await this.#sending(async () => {
       this.#expectOpen();
       const content = this.#padWriter === null ? payload : await this.#padded(this.#padWriter, payload);
-      // Sealed and handed on at once, so that no control message can come between a number and its place.
+      // Encrypt and send without a pause in between, so that no control message overtakes a record that already has its sequence number.
       await this.#pipe.send(this.#seal(kind.data, content), use);
     });
   }
 
-  /** The next message. @throws what ended the connection, once nothing is left; the signal's reason. */
+  /**
+   * Returns the next message.
+   * @throws The error that ended the connection, once the queue is empty, or the signal's abort reason.
+   */
   async receive(signal?: AbortSignal): Promise<Uint8Array> {
     const next = await this.#arrived.next(signal);
     this.#arrivedBytes -= next.length;
     return next;
   }
 
-  /** Asks the other side for fresh evidence now, besides the timer. Nothing where this side does not ask. */
+  /** Requests fresh evidence from the peer now, in addition to the timer. Does nothing if this side does not re-attest. */
   async checkNow(): Promise<void> {
     const { reattest } = this.#options;
     if (reattest !== null) await this.#ask(reattest);
   }
 
-  /** Ends the connection; `fault` is what whoever sends or receives is told. */
+  /** Closes the connection. Later calls to send or receive fail with `fault`. */
   close(fault: unknown = new ChannelError('session-closed')): void {
     if (this.#fault !== null) return;
     this.#fault = asError(fault);
@@ -168,7 +179,7 @@ export class AttestedConnection<Peer> {
       try {
         return await writer.seal(payload);
       } catch (error) {
-        // Nothing was used: it is tried again when the other side has made room.
+        // No pad bytes were used, so retry once the peer has granted more.
         if (!(error instanceof ChannelError && error.code === 'pad-not-granted')) throw error;
         await new Promise<void>((resolve) => this.#granted.push(resolve));
         this.#expectOpen();
@@ -176,7 +187,9 @@ export class AttestedConnection<Peer> {
     }
   }
 
-  /** Control messages, in the keystream alone: they say nothing of what is trained. */
+  /**
+   * Sends a control message. These use the session keys only, without the one-time pad, because they contain nothing about the training.
+   */
   async #control(what: number, content: Uint8Array): Promise<void> {
     const isOfHandshake = what === kind.reattest || what === kind.evidence;
     await this.#pipe.send(this.#seal(what, content), isOfHandshake ? 'handshake' : 'heartbeats');
@@ -213,7 +226,7 @@ export class AttestedConnection<Peer> {
         expectPeer(reattest !== null && this.#question !== null, 'message-unexpected');
         await reattest.verify(content, this.#freshReportData(this.#question));
         if (this.#answerDue !== null) clearTimeout(this.#answerDue);
-        // Last: a question asked while this answer is looked at would have no time limit of its own.
+        // Clear the challenge last. A new one sent while this response is being verified would have its timeout cancelled.
         this.#question = null;
         return;
       }
@@ -236,7 +249,7 @@ export class AttestedConnection<Peer> {
     }
   }
 
-  /** Lets the other side send more, when half of what it may is used. */
+  /** Grants the peer more of the pad once it has used half of its allowance. */
   async #grant(): Promise<void> {
     const granted = await this.#options.pad?.marks.grantMore();
     if (granted == null) return;
@@ -279,7 +292,7 @@ export class AttestedConnection<Peer> {
     }
     this.hadForgottenPad = await marks.adopt(message.marks);
     await pad.eraseSkipped();
-    // Where this side had forgotten much, the other one is beyond the room that was just made.
+    // If this side was far behind, the peer's position is already beyond the range that was just granted.
     await this.#grant();
   }
 }

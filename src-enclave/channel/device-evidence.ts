@@ -1,30 +1,30 @@
-// A hospital's evidence: its enrolled device key (Ed25519) signs what the handshake asks. It names the participant and proves
-// nothing about hardware.
+// Creates and verifies a hospital's evidence: a signature over the handshake's report data by its enrolled device key (Ed25519). It
+// identifies the participant but says nothing about its hardware.
 
 import { createPublicKey, sign, verify, type KeyObject } from 'node:crypto';
 import { ChannelError } from './errors.ts';
 
 const keyBytes = 32;
 const signatureBytes = 64;
-/** DER of an Ed25519 SubjectPublicKeyInfo before its 32 bytes (RFC 8410). */
+/** The DER prefix that precedes the 32 key bytes in an Ed25519 SubjectPublicKeyInfo (RFC 8410). */
 const prefix = Buffer.from('302a300506032b6570032100', 'hex');
 
 export function devicePublicBytes(key: KeyObject): Uint8Array {
   return new Uint8Array(key.export({ format: 'der', type: 'spki' }).subarray(prefix.length));
 }
 
-/** From its 32 bytes (RFC 8410). */
+/** Imports an Ed25519 public key from its 32 raw bytes (RFC 8410). */
 export function ed25519PublicKey(publicBytes: Uint8Array): KeyObject {
   return createPublicKey({ key: Buffer.concat([prefix, publicBytes]), format: 'der', type: 'spki' });
 }
 
-/** Public key and signature over `reportData`, 96 bytes. */
+/** Returns 96 bytes: the public key followed by its signature over `reportData`. */
 export function makeDeviceEvidence(privateKey: KeyObject, publicKey: KeyObject, reportData: Uint8Array): Uint8Array {
   return Buffer.concat([devicePublicBytes(publicKey), sign(null, reportData, privateKey)]);
 }
 
 /**
- * The public key that signed, as hexadecimal; whether it is enrolled is the caller's question.
+ * Verifies the signature and returns the signer's public key in hexadecimal. The caller must check that the key is enrolled.
  * @throws ChannelError message-malformed, evidence-forged.
  */
 export function verifyDeviceEvidence(evidence: Uint8Array, reportData: Uint8Array): string {

@@ -1,4 +1,5 @@
-// Why a channel was not opened, or was closed. One code for each thing that can be wrong; no message quotes what was received.
+// Defines the errors that prevent a channel from opening or cause it to close. Each cause has its own code, and no message quotes received
+// data.
 
 const sentences = {
   'message-malformed': 'A message of the other side is not in the form of this protocol. The connection was closed.',
@@ -43,7 +44,7 @@ export class ChannelError extends Error {
   }
 }
 
-/** @throws ChannelError with `code` unless it holds. */
+/** @throws ChannelError with `code` if the condition is false. */
 export function expectPeer(holds: boolean, code: ChannelCode): asserts holds {
   if (!holds) throw new ChannelError(code);
 }

@@ -1,4 +1,4 @@
-// Evidence of a server as it travels inside the handshake: its kind, the evidence and what is needed to check it.
+// Encodes a server's evidence for the handshake: its kind, the evidence itself, and the collateral needed to verify it.
 
 import { z } from 'zod';
 import type { FileKind } from '../attestation/evidence-file.ts';

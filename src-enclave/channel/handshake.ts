@@ -1,10 +1,10 @@
-// The handshake of an attested channel, as two state machines over whole messages: no sockets, no clock.
+// Implements the handshake of an attested channel as two state machines over whole messages, without sockets or clocks.
 //   client → server  hello: suite, nonce, key share, policy
 //   server → client  hello: suite, nonce, key share · its evidence, encrypted
 //   client → server  its evidence, encrypted · finished
 //   server → client  finished
-// The client verifies the server before it says anything of itself, and each side sends data only after the other's
-// finished message, which proves that both saw the same hellos and the same evidence.
+// The client verifies the server before it reveals its own identity. Each side sends data only after the other's finished message, which
+// proves that both saw the same hellos and the same evidence.
 
 import { expectBytes } from '../base/expect.ts';
 import { createCipheriv, createDecipheriv, createHash, randomBytes, timingSafeEqual } from 'node:crypto';
@@ -27,17 +27,20 @@ const type = { clientHello: 1, serverHello: 2, evidence: 3, finished: 4 } as con
 const nonceBytes = 32;
 const policyIdBytes = 32;
 /**
- * The end of the nonce of a server that was greeted in suite 1 and speaks 2 as well. Evidence covers it, so nobody on the way can
- * make two sides that speak 2 settle for 1 (as RFC 8446, section 4.1.3).
+ * Downgrade protection, as in RFC 8446, section 4.1.3. A server that supports suite 2 ends its nonce with these bytes when it is greeted in
+ * suite 1. The evidence covers the nonce, so an attacker cannot make two sides that support suite 2 use suite 1.
  */
 const speaksLaterSuite = Buffer.from('cloister', 'latin1');
 
-/** What both sides name a policy by: its file, to the byte. */
+/** Returns the ID by which both sides refer to a policy: the SHA-256 hash of its file's exact bytes. */
 export function policyIdOf(file: Uint8Array): Uint8Array {
   return createHash('sha256').update(file).digest();
 }
 
-/** What a study office names instead: it judges its server by its own file, also when the server has an older one. */
+/**
+ * The policy ID that a study office sends instead. The office verifies its server against its own policy file, even if the server has an
+ * older one.
+ */
 export const officePolicyId = policyIdOf(Buffer.from('cloister/1 study office'));
 
 const tagBytes = 16;
@@ -49,19 +52,19 @@ export type Session<Peer> = {
   readonly peer: Peer;
   readonly writer: RecordWriter;
   readonly reader: RecordReader;
-  /** 32 bytes that both sides have and nobody else. */
+  /** A 32-byte secret that only the two sides know. */
   readonly exporter: Uint8Array;
 };
 
 export type HandshakeOptions<Peer> = {
-  /** SHA-256 of the attestation policy that both sides go by. */
+  /** The SHA-256 hash of the attestation policy that both sides use. */
   readonly policyId: Uint8Array;
-  /** Of a server: others that it takes as well. */
+  /** Further policy IDs that a server accepts. */
   readonly otherPolicyIds?: readonly Uint8Array[];
-  /** Evidence of this side, with all that goes with it, that answers `reportData` (64 bytes). */
+  /** Produces this side's evidence, including its collateral, bound to `reportData` (64 bytes). */
   readonly makeEvidence: (reportData: Uint8Array) => Promise<Uint8Array>;
   readonly verifyPeer: (evidence: Uint8Array, reportData: Uint8Array) => Promise<Peer>;
-  /** From the invitation, or what the verified peer's is; null where there is none. */
+  /** The enrolment secret from the invitation, or a function that returns it for the verified peer. Null if there is none. */
   readonly enrolmentSecret: Uint8Array | null | ((peer: Peer) => Uint8Array | null);
 };
 
@@ -84,7 +87,7 @@ type Hello = {
   readonly suite: Suite;
   readonly nonce: Uint8Array;
   readonly share: Uint8Array;
-  /** Of the client; empty for the server. */
+  /** The client's policy ID. Empty in the server's hello. */
   readonly policyId: Uint8Array;
 };
 
@@ -104,7 +107,7 @@ function readHello(message: Uint8Array, role: Role): Hello {
   };
 }
 
-/** The key is used once, in one direction. */
+/** Encrypts evidence. The all-zero nonce is safe because each key is used once, in one direction. */
 function sealEvidence(key: Uint8Array, evidence: Uint8Array): Uint8Array {
   const head = Buffer.from([type.evidence]);
   const cipher = createCipheriv('aes-256-gcm', key, new Uint8Array(12));
@@ -153,7 +156,7 @@ function sessionOf<Peer>(
   };
 }
 
-/** Where both sides stand once the hellos are there. */
+/** The state that both sides share once the hellos have been exchanged. */
 type Agreed = {
   readonly suite: Suite;
   readonly transcript: Uint8Array;
@@ -177,8 +180,8 @@ abstract class Handshake<Peer> {
   }
 
   /**
-   * Takes the next message of the other side.
-   * @throws ChannelError, and what `verifyPeer` throws; from then on every message is refused.
+   * Processes the peer's next message.
+   * @throws ChannelError, or any error from `verifyPeer`. After an error, every further message is rejected.
    */
   async receive(message: Uint8Array): Promise<HandshakeStep<Peer>> {
     expectPeer(!this.#isBroken && !this.#isBusy, 'session-closed');
@@ -212,7 +215,7 @@ export class ClientHandshake<Peer> extends Handshake<Peer> {
   #peer: { readonly verified: Peer } | null = null;
   #isDone = false;
 
-  /** @param suite 1 for a server that has said it knows no other. */
+  /** @param suite Pass 1 for a server that has reported that it supports no later suite. */
   constructor(options: HandshakeOptions<Peer>, suite: Suite = 2) {
     super(options);
     this.#suite = suite;
@@ -271,7 +274,7 @@ export class ServerHandshake<Peer> extends Handshake<Peer> {
   #peer: { readonly verified: Peer } | null = null;
   #isDone = false;
 
-  /** @param latest 1 answers as the first version of Cloister did. */
+  /** @param latest The newest suite to support. With 1, the server behaves like the first version of Cloister. */
   constructor(options: HandshakeOptions<Peer>, latest: Suite = 2) {
     super(options);
     this.#latest = latest;

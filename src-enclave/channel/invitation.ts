@@ -1,5 +1,5 @@
-// Invitations as files: made and signed by the study office, checked by the hospital before anything in them is believed. The
-// secret of an invitation is derived from the study's, so that the server needs no list of those that were made.
+// Creates and reads invitation files. The study office signs them, and the hospital verifies the signature before it trusts their content.
+// Each invitation's secret is derived from the study's secret, so the server needs no list of issued invitations.
 
 import { createHmac, createPublicKey, hkdfSync, randomBytes, sign, verify, type KeyObject } from 'node:crypto';
 import { canonicalJson, sha256OfJson } from '../base/digest.ts';
@@ -19,22 +19,25 @@ import { everyoneIn } from '../protocol/study/count-terms.ts';
 
 const largestFileBytes = 2_000_000;
 
-/** The secret of a study from its file. @throws Failure study-invalid. */
+/**
+ * Parses the study's secret from its file.
+ * @throws Failure study-invalid.
+ */
 export function parseStudySecret(bytes: Uint8Array): Uint8Array {
   const secret = Buffer.from(Buffer.from(bytes).toString('utf8').trim(), 'hex');
   if (secret.length === 32) return secret;
   throw new Failure('study-invalid', 'The file study-secret is damaged. Restore it from a backup.');
 }
 
-/** What a hospital approves, 64 hexadecimal digits. */
+/** Returns the hash of the terms (64 hexadecimal digits), which is what a hospital approves. */
 export function termsHash(terms: StudyTerms): string {
   return sha256OfJson(terms);
 }
 
-/** Who it is for, since when and until when: what the secret of an invitation is made from. */
+/** The fields of an invitation from which its secret is derived: the study, the invitee, the validity period, a nonce and the role. */
 type Seat = Pick<HospitalClaim, 'study' | 'hospital' | 'issuedAt' | 'expiresAt' | 'nonce' | 'validates'>;
 
-/** 32 bytes that the server can make again from its own secret. */
+/** Derives an invitation's 32-byte enrolment secret, which the server can recompute from the study's secret. */
 export function enrolmentSecretOf(
   studySecret: Uint8Array,
   { study, hospital, issuedAt, expiresAt, nonce, validates }: Seat,
@@ -45,7 +48,7 @@ export function enrolmentSecretOf(
     .digest();
 }
 
-/** What the study office shares with its server: both have the secret of the study. */
+/** Derives the secret that the study office shares with its server. Both hold the study's secret. */
 export function officeSecretOf(studySecret: Uint8Array, study: string): Uint8Array {
   return createHmac('sha256', studySecret).update('cloister/1 office').update(study).digest();
 }
@@ -54,7 +57,7 @@ export function transferKeyOf(enrolmentSecret: Uint8Array): Uint8Array {
   return new Uint8Array(hkdfSync('sha256', enrolmentSecret, new Uint8Array(), 'cloister/1 transfer names', 32));
 }
 
-/** Follows from the key of the office, which the server has not. */
+/** Derives the secret that the hospitals share from the office's private key, which the server does not have. */
 function peersSecretOf(office: KeyObject, study: string): string {
   const key = office.export({ format: 'der', type: 'pkcs8' });
   return Buffer.from(hkdfSync('sha256', key, new Uint8Array(), `cloister/1 hospitals ${study}`, 32)).toString('base64');
@@ -98,13 +101,14 @@ export function makeInvitation(
 
 export type CheckedInvitation = {
   readonly invitation: InvitationBody;
-  /** Of the study office, 64 hexadecimal digits: to be confirmed with the office out of band. */
+  /** The study office's public key (64 hexadecimal digits), to be confirmed with the office out of band. */
   readonly officeKey: string;
   readonly termsHash: string;
 };
 
 /**
- * @param officeKey The key that must have signed it; null takes the file's own, whose fingerprint is shown.
+ * Parses an invitation and verifies its signature.
+ * @param officeKey The key that must have signed it. If null, the key in the file is used, and its fingerprint is shown to the user.
  * @throws Failure invitation-invalid.
  */
 export function readInvitation(bytes: Uint8Array, officeKey: string | null = null): CheckedInvitation {
@@ -112,7 +116,7 @@ export function readInvitation(bytes: Uint8Array, officeKey: string | null = nul
     new Failure('invitation-invalid', `${what} It was not opened. Ask the study office to send it again.`, {
       cause: error,
     });
-  // A safetensors file: the length of its header, then JSON.
+  // Recognise a safetensors file, which starts with the length of its header followed by JSON.
   if (Buffer.from(bytes.subarray(8, 100_000)).includes('{"cloister":'))
     throw new Failure(
       'invitation-invalid',
@@ -149,7 +153,10 @@ export function readInvitation(bytes: Uint8Array, officeKey: string | null = nul
   return { invitation, officeKey: key.toString('hex'), termsHash: termsHash(invitation.terms) };
 }
 
-/** The terms of a study, as the office wrote them. @throws Failure study-invalid. */
+/**
+ * Parses the study terms that the office wrote.
+ * @throws Failure study-invalid.
+ */
 export function readTerms(bytes: Uint8Array): StudyTerms {
   return orFail(
     'study-invalid',

@@ -1,5 +1,5 @@
-// How two sides come to one secret that nobody who listens has: X25519 (RFC 7748), and beside it ML-KEM-768 (FIPS 203), so that
-// traffic which is recorded today stays closed to a quantum computer (post-quantum). An attacker has to break both.
+// Implements hybrid post-quantum key agreement with X25519 (RFC 7748) and ML-KEM-768 (FIPS 203). An attacker has to break both, so traffic
+// that is recorded today stays protected against a future quantum computer.
 
 import { createPublicKey, diffieHellman, generateKeyPairSync, type KeyObject } from 'node:crypto';
 import { ml_kem768 as mlKem } from '@noble/post-quantum/ml-kem.js';
@@ -8,13 +8,13 @@ import type { Suite } from './key-schedule.ts';
 
 const secretBytes = 32;
 const x25519Bytes = 32;
-/** DER of an X25519 SubjectPublicKeyInfo before its 32 bytes (RFC 8410). */
+/** The DER prefix that precedes the 32 key bytes in an X25519 SubjectPublicKeyInfo (RFC 8410). */
 const x25519Prefix = Buffer.from('302a300506032b656e032100', 'hex');
-/** FIPS 203, table 3. */
+/** The ML-KEM-768 sizes, from FIPS 203, table 3. */
 const encapsulationKeyBytes = 1184;
 const ciphertextBytes = 1088;
 
-/** Of what each side sends: its X25519 key, and with it the client's ML-KEM key or the server's answer to that. */
+/** The size of each side's key share: its X25519 key and, in suite 2, the client's ML-KEM key or the server's ML-KEM ciphertext. */
 export const shareBytes: Readonly<Record<Suite, { readonly client: number; readonly server: number }>> = {
   1: { client: x25519Bytes, server: x25519Bytes },
   2: { client: x25519Bytes + encapsulationKeyBytes, server: x25519Bytes + ciphertextBytes },
@@ -22,7 +22,10 @@ export const shareBytes: Readonly<Record<Suite, { readonly client: number; reado
 
 export type ClientShare = {
   readonly bytes: Uint8Array;
-  /** @throws ChannelError key-exchange-invalid. */
+  /**
+   * Derives the shared secret from the server's key share.
+   * @throws ChannelError key-exchange-invalid.
+   */
   readonly agree: (server: Uint8Array) => Uint8Array;
 };
 
@@ -40,7 +43,10 @@ export function clientShare(suite: Suite): ClientShare {
   };
 }
 
-/** The server's share and the secret of both sides. @throws ChannelError key-exchange-invalid. */
+/**
+ * Returns the server's key share and the shared secret for a client's key share.
+ * @throws ChannelError key-exchange-invalid.
+ */
 export function answerShare(
   suite: Suite,
   client: Uint8Array,
@@ -52,7 +58,7 @@ export function answerShare(
   return { bytes: Buffer.concat([own.bytes, cipherText]), secret: Buffer.concat([sharedSecret, classic]) };
 }
 
-/** A key whose numbers are out of range is refused (FIPS 203, section 7.2). */
+/** Runs ML-KEM encapsulation. A key with out-of-range coefficients is rejected (FIPS 203, section 7.2). */
 function encapsulated(key: Uint8Array) {
   try {
     return mlKem.encapsulate(key);
@@ -67,7 +73,9 @@ function createX25519() {
   return { privateKey, bytes: new Uint8Array(spki.subarray(x25519Prefix.length)) };
 }
 
-/** RFC 7748, section 6.1; an all-zero result, which a malicious key of small order gives, is refused. */
+/**
+ * Computes the X25519 shared secret (RFC 7748, section 6.1). An all-zero result, which a malicious small-order key produces, is rejected.
+ */
 function sharedX25519(privateKey: KeyObject, peer: Uint8Array): Uint8Array {
   let secret: Buffer;
   try {

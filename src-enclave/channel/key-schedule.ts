@@ -1,13 +1,12 @@
-// From what both sides agreed on and what was said to the keys of a session. SHA-384 throughout; HKDF is RFC 5869.
-// th binds both hellos; the session's keys bind both sides' evidence as well, so that two sides with different ideas of who
-// they talk to share no key.
+// Derives the session keys from the shared secret and the handshake transcript, with SHA-384 and HKDF (RFC 5869). The transcript hash binds
+// both hellos. The session keys also bind both sides' evidence, so two sides that disagree about each other's identity share no key.
 
 import { createHash, createHmac, hkdfSync } from 'node:crypto';
 
 export type Role = 'client' | 'server';
 export const otherRole = (role: Role): Role => (role === 'client' ? 'server' : 'client');
 
-/** 1: X25519 alone; 2: X25519 and ML-KEM-768. The number is in every label, so that no key of one is a key of the other. */
+/** Suite 1 uses X25519 only; suite 2 uses X25519 and ML-KEM-768. The number is part of every label, so the suites never share a key. */
 export type Suite = 1 | 2;
 const labelOf = (suite: Suite): string => `cloister/${suite}`;
 const hashBytes = 48;
@@ -18,18 +17,18 @@ function hashOf(...parts: readonly (Uint8Array | string)[]): Buffer {
     const bytes = typeof part === 'string' ? Buffer.from(part) : part;
     const length = Buffer.alloc(4);
     length.writeUInt32BE(bytes.length);
-    // Lengths go in, so that no two lists of parts look the same.
+    // Each part is prefixed with its length, so that different lists of parts never produce the same input.
     hash.update(length).update(bytes);
   }
   return hash.digest();
 }
 
-/** th: 48 bytes over both hellos, as they were on the wire. */
+/** Returns the 48-byte hash of both hellos, exactly as they were sent. */
 export function transcriptHash(suite: Suite, clientHello: Uint8Array, serverHello: Uint8Array): Uint8Array {
   return hashOf(labelOf(suite), clientHello, serverHello);
 }
 
-/** What evidence must answer: 64 bytes, which fit the report data of SGX, TDX and SEV-SNP. */
+/** Returns the 64 bytes to which evidence must be bound. This size fits the report data field of SGX, TDX and SEV-SNP. */
 export function reportData(suite: Suite, role: Role, transcript: Uint8Array, ownEphemeral: Uint8Array): Uint8Array {
   const length = Buffer.from([role.length]);
   return createHash('sha512')
@@ -45,22 +44,22 @@ function expand(suite: Suite, key: Uint8Array, salt: Uint8Array, info: string, l
   return new Uint8Array(hkdfSync('sha384', key, salt, `${labelOf(suite)} ${info}`, length));
 }
 
-/** Hides the evidence of each side from whoever only listens. */
+/** Derives the key that protects one side's evidence from passive eavesdroppers. */
 export function handshakeKey(suite: Suite, secret: Uint8Array, transcript: Uint8Array, role: Role): Uint8Array {
   return expand(suite, secret, transcript, `handshake ${role}`, keyBytes);
 }
 
 export type SessionSecrets = {
-  /** th with both sides' evidence: what the finished messages are over. */
+  /** The hash of the transcript and both sides' evidence, which the finished messages authenticate. */
   readonly bound: Uint8Array;
   readonly finished: Readonly<Record<Role, Uint8Array>>;
-  /** By the sender. */
+  /** The base keys for records, by sender. */
   readonly records: Readonly<Record<Role, Uint8Array>>;
-  /** For keys outside of this channel. */
+  /** A secret from which values for use outside this channel are derived. */
   readonly exporter: Uint8Array;
 };
 
-/** @param enrolmentSecret From the invitation, where there is one: then only who has it gets the same keys. */
+/** @param enrolmentSecret The invitation's secret, if there is one. Only a side that knows it derives the same keys. */
 export function sessionSecrets(
   suite: Suite,
   secret: Uint8Array,
@@ -82,7 +81,7 @@ export function sessionSecrets(
   };
 }
 
-/** What fresh evidence must answer: bound to the session by its exporter, and to the moment by the nonce. */
+/** Returns the report data for re-attestation. The exporter binds it to this session, and the nonce makes it fresh. */
 export function freshReportData(suite: Suite, exporter: Uint8Array, nonce: Uint8Array): Uint8Array {
   return createHash('sha512')
     .update(`${labelOf(suite)} report again`)
@@ -95,7 +94,7 @@ export function finishedMac({ finished, bound }: SessionSecrets, role: Role): Ui
   return createHmac('sha384', finished[role]).update(bound).digest();
 }
 
-/** One key for one record (RFC 5869, section 2.3: expand alone, the input is a key already). */
+/** Derives the key for a single record. Only HKDF's expand step is needed, because the input is already a key (RFC 5869, section 2.3). */
 export function recordKey(base: Uint8Array, epoch: number, sequence: bigint): Uint8Array {
   const info = Buffer.alloc(13);
   info.writeUInt32BE(epoch, 0);

@@ -1,12 +1,12 @@
-// How hospitals know each other in masked steps, through a server that they do not trust: the office certifies a signing key for each
-// name, and hands it over in the invitation. So a server that has one invitation, as where a hospital runs it, can speak for that
-// hospital and for no other.
+// Lets hospitals authenticate each other through an untrusted server during synchronous training with secure aggregation. The study office
+// certifies a signing key for each hospital and includes it in the invitation. A server that holds one invitation, for example because a
+// hospital runs it, can therefore speak for that hospital only.
 
 import { createPrivateKey, createPublicKey, hkdfSync, sign, verify, type KeyObject } from 'node:crypto';
 import type { Membership } from '../protocol/wire/masked-steps.ts';
 import { devicePublicBytes, ed25519PublicKey, makeDeviceEvidence } from './device-evidence.ts';
 
-/** DER of an Ed25519 private key before its 32 bytes (RFC 8410). */
+/** The DER prefix that precedes the 32 bytes of an Ed25519 private key (RFC 8410). */
 const privatePrefix = Buffer.from('302e020100300506032b657004220420', 'hex');
 const [keyBytes, signatureBytes] = [32, 64];
 
@@ -16,7 +16,7 @@ const base64 = (bytes: Uint8Array): string => Buffer.from(bytes).toString('base6
 const certified = (hospital: string, signer: Uint8Array): Buffer =>
   Buffer.from(`cloister/1 member ${JSON.stringify([hospital, base64(signer)])}`);
 
-/** It follows from the key of the office, which is one study's. */
+/** Derives a hospital's membership credentials from the office's private key, which belongs to a single study. */
 export function membershipOf(office: KeyObject, hospital: string): Membership {
   const officeBytes = office.export({ format: 'der', type: 'pkcs8' });
   const derive = (purpose: string): Uint8Array =>
@@ -31,14 +31,14 @@ export function membershipOf(office: KeyObject, hospital: string): Membership {
   };
 }
 
-/** The signing key, its signature over the statement, and its certificate. */
+/** Signs a statement. The proof consists of the public signing key, the signature and the key's certificate, in base64. */
 export function prove({ own, certificate }: Membership, statement: string): string {
   const signer = signerOf(Buffer.from(own, 'base64'));
   const signed = makeDeviceEvidence(signer, createPublicKey(signer), Buffer.from(statement));
   return base64(Buffer.concat([signed, Buffer.from(certificate, 'base64')]));
 }
 
-/** Whether the hospital of this name, by the same office, has made the statement. */
+/** Returns true if the named hospital signed the statement with a key certified by the same study office. */
 export function isProved({ office }: Membership, hospital: string, statement: string, proof: string): boolean {
   const bytes = Buffer.from(proof, 'base64');
   const signer = bytes.subarray(0, keyBytes);

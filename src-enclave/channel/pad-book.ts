@@ -1,5 +1,5 @@
-// A pad book: random bytes that two machines share and nobody else, made on one and carried to the other by hand. A folder
-// with book.json, pad.bin (one half for each direction) and the journal of its marks. One process uses it at a time; bytes are
+// Manages pad books: one-time pad bytes that only two machines share, generated on one and carried to the other by hand. A book is a folder
+// with book.json, pad.bin (one half for each direction) and a journal of its marks. Only one process may use it at a time, and bytes are
 // overwritten once they are used.
 
 import { randomBytes, randomFillSync } from 'node:crypto';
@@ -20,14 +20,14 @@ const marksBytes = 16;
 const mostLooks = 5;
 const pieceBytes = 1 << 20;
 const mostHalfBytes = 2 ** 40;
-/** Where the random bytes of books made here come from. */
+/** The source of randomness that is recorded in books created by this program. */
 export const systemSource = 'the operating system’s random number generator';
 
 export const bookSchema = z.object({
   schema: z.literal(1),
-  /** The same on both sides. */
+  /** The book's ID, which is the same on both sides. */
   id: z.string().regex(/^[0-9a-f]{32}$/),
-  /** `a` sends with the first half, `b` with the second. */
+  /** Side `a` sends with the first half of the pad, and side `b` with the second. */
   side: z.enum(['a', 'b']),
   createdAt: z.iso.datetime(),
   /** Where the random bytes came from. */
@@ -42,8 +42,8 @@ function damaged(): Failure {
 }
 
 /**
- * Makes both sides of a book, in folders that do not exist yet. Constant memory, whatever the size.
- * @param halfBytes Bytes that each side can send, all told.
+ * Creates both sides of a book in folders that must not exist yet. Memory use is constant, whatever the size.
+ * @param halfBytes The total number of bytes that each side can send.
  * @throws Failure run-exists, disk-full, no-permission.
  */
 export async function createPadBook(
@@ -63,7 +63,7 @@ export async function createPadBook(
     await fillBoth(folders, 2 * halfBytes);
     for (const side of ['a', 'b'] as const) {
       const book: Book = { schema: 1, id, side, createdAt: createdAt.toISOString(), source: systemSource, halfBytes };
-      // Last: a book without it is none.
+      // book.json is written last, because a folder without it does not count as a book.
       await writeFileAtomically(join(folders[side], bookFile), `${JSON.stringify(book, null, 2)}\n`, 0o600);
     }
   } catch (error) {
@@ -94,7 +94,10 @@ async function fillBoth(folders: Readonly<Record<Side, string>>, total: number):
   }
 }
 
-/** What a book says of itself, whether or not its bytes are all there. @throws Failure run-missing, run-invalid. */
+/**
+ * Reads a book's metadata without checking that its pad file is complete.
+ * @throws Failure run-missing, run-invalid.
+ */
 export async function readBook(folder: string): Promise<Book> {
   let text: string;
   try {
@@ -111,7 +114,10 @@ export async function readBook(folder: string): Promise<Book> {
   }
 }
 
-/** @throws Failure run-missing, run-invalid. */
+/**
+ * Reads a book's metadata and checks the size of its pad file.
+ * @throws Failure run-missing, run-invalid.
+ */
 export async function inspectPadBook(folder: string): Promise<Book> {
   const book = await readBook(folder);
   try {
@@ -122,7 +128,10 @@ export async function inspectPadBook(folder: string): Promise<Book> {
   throw damaged();
 }
 
-/** @throws Failure run-invalid: a drive brought it, and it need not be what this program wrote. */
+/**
+ * Decodes and validates the marks. The book arrived on a drive, so its content is not trusted.
+ * @throws Failure run-invalid.
+ */
 function decodeMarks({ bytes }: JournalEntry): Marks {
   if (bytes.length !== marksBytes) throw damaged();
   const [send = 0, receive = 0] = new Float64Array(bytes.buffer);
@@ -130,7 +139,7 @@ function decodeMarks({ bytes }: JournalEntry): Marks {
   return { send, receive };
 }
 
-/** Marks in a two-slot journal, 16 bytes. */
+/** Stores the marks (16 bytes) in a two-slot journal. */
 async function journalledMarks(folder: string): Promise<MarksStore> {
   const journal = await openJournal(folder, journalName);
   return {
@@ -146,13 +155,13 @@ async function journalledMarks(folder: string): Promise<MarksStore> {
 
 type PadStatus = {
   readonly book: Book;
-  /** Not yet used, reserved or burned. */
+  /** The number of bytes in each direction that are not yet used, reserved or discarded. */
   readonly left: Marks;
   readonly isInUse: boolean;
 };
 
 /**
- * Looks at a book that may be in use: takes no lock and changes no byte.
+ * Returns the status of a book that may be in use. It takes no lock and writes nothing.
  * @throws Failure run-missing, run-invalid, no-permission.
  */
 export async function lookAtPadBook(folder: string): Promise<PadStatus> {
@@ -163,7 +172,10 @@ export async function lookAtPadBook(folder: string): Promise<PadStatus> {
   return { book, left: { send: left(send), receive: left(receive) }, isInUse };
 }
 
-/** A process that uses the book may write both slots between two looks: one that is not whole is looked at again. */
+/**
+ * Reads the marks without a lock. A process that uses the book may rewrite both journal slots during the read, so an invalid result is
+ * retried.
+ */
 async function peekMarks(folder: string): Promise<Marks> {
   for (let look = 1; ; look++)
     try {
@@ -179,7 +191,7 @@ export class PadBook {
   readonly marks: PadMarks;
   readonly #file: FileHandle;
   readonly #lock: FolderLock;
-  /** Of the half that the other side sends with: below this nothing is left to read. */
+  /** The offset below which the receiving half has been erased. */
   #erasedBelow: number;
 
   private constructor(book: Book, marks: PadMarks, file: FileHandle, lock: FolderLock, erasedBelow: number) {
@@ -190,7 +202,10 @@ export class PadBook {
     this.#erasedBelow = erasedBelow;
   }
 
-  /** Opens a book for this process alone. @throws Failure run-missing, run-invalid, data-folder-in-use. */
+  /**
+   * Opens a book for exclusive use by this process.
+   * @throws Failure run-missing, run-invalid, data-folder-in-use.
+   */
   static async open(
     folder: string,
     sizes: Omit<PadSizes, 'half'> = { block: 1 << 16, window: 1 << 22 },
@@ -200,7 +215,7 @@ export class PadBook {
     try {
       const marks = await PadMarks.open(await journalledMarks(folder), { half: book.halfBytes, ...sizes });
       const file = await open(join(folder, padFile), 'r+');
-      // What the last process had let the other side send is at most a window.
+      // The previous process granted the peer at most one window, so only that range can still need erasing.
       const opened = new PadBook(book, marks, file, lock, Math.max(0, marks.receivedBelow - sizes.window));
       await opened.eraseSkipped();
       return opened;
@@ -210,7 +225,7 @@ export class PadBook {
     }
   }
 
-  /** Its last process was killed: what that one had reserved is skipped. */
+  /** True if the last process that used the book was killed. The bytes that it had reserved are skipped. */
   get wasAbandoned(): boolean {
     return this.#lock.wasAbandoned;
   }
@@ -220,8 +235,8 @@ export class PadBook {
   }
 
   /**
-   * Overwrites what the other side has skipped up to `end`: somebody may have listened to a message that never arrived, and
-   * would read it with the bytes that were left here.
+   * Overwrites the pad bytes up to `end` that the peer skipped. An eavesdropper may have recorded a message that never arrived, and could
+   * decrypt it with these bytes.
    */
   async eraseSkipped(end = this.marks.receivedBelow): Promise<void> {
     const zeros = Buffer.alloc(Math.max(0, Math.min(pieceBytes, end - this.#erasedBelow)));
@@ -231,13 +246,13 @@ export class PadBook {
     }
   }
 
-  /** Bytes of one direction, and zeros in their place: each can be taken once. */
+  /** Reads pad bytes for one direction and overwrites them with zeros, so that each can be taken only once. */
   async take(direction: 'send' | 'receive', at: number, length: number): Promise<Uint8Array> {
     const start = this.#startOf(direction) + at;
     const bytes = Buffer.alloc(length);
     const { bytesRead } = await this.#file.read(bytes, 0, length, start);
     if (bytesRead !== length) throw damaged();
-    // Used bytes are zeros. Where the marks beside them were lost, this is what keeps a record from going out unmasked.
+    // Used bytes are zeros. If the marks were lost, this check stops a record from being sent with an all-zero pad.
     if (length >= 32 && bytes.subarray(0, 32).every((byte) => byte === 0)) throw new ChannelError('pad-reused');
     await this.#file.write(Buffer.alloc(length), 0, length, start);
     return bytes;
@@ -251,7 +266,7 @@ export class PadBook {
 }
 
 /**
- * Overwrites a whole book and removes it. Drives that move what they write (flash) may keep old copies: encrypt the disk.
+ * Overwrites a whole book and deletes it. Flash drives relocate writes and may keep old copies, so the disk should be encrypted.
  * @throws Failure run-missing, data-folder-in-use, no-permission.
  */
 export async function burnPadBook(folder: string): Promise<void> {

@@ -1,8 +1,8 @@
-// Which bytes of a pad book may still be used, so that none ever is twice. Everything below a mark is used or burned. A mark
-// is made durable before the first byte below it is used: after a crash the rest of what was reserved is lost, never used
-// again. Both sides tell each other their marks at each connection and go on from the larger, so that a restored backup or a
-// cloned folder cannot repeat what the other side has seen; and nobody sends beyond what the receiver has set aside for this
-// connection, so that what a clone may have sent is burned even where it never arrived.
+// Tracks which bytes of a pad book are still unused, so that none is ever used twice. A mark is an offset below which every byte is used or
+// discarded. It is made durable before any byte below it is used, so a crash loses the rest of a reservation instead of reusing it.
+// On each connection, both sides exchange their marks and resume from the larger, so a restored backup or a cloned folder cannot reuse
+// bytes that the peer has seen. A sender also never goes beyond the range that the receiver granted for this connection, so bytes that a
+// clone may have used are discarded even if its messages never arrived.
 
 import { z } from 'zod';
 import { createInTurn } from '../base/in-turn.ts';
@@ -12,7 +12,7 @@ const count = z.int().nonnegative();
 const marksSchema = z.object({ send: count, receive: count });
 export type Marks = z.infer<typeof marksSchema>;
 
-/** Keeps the marks of one side; `write` resolves once they survive a power cut. */
+/** Stores one side's marks. `write` resolves once they would survive a power cut. */
 export type MarksStore = {
   readonly read: () => Promise<Marks | null>;
   readonly write: (marks: Marks) => Promise<void>;
@@ -22,21 +22,24 @@ type MarksMessage = Marks & {
   readonly granted: number;
 };
 
-/** As JSON from the other side. Throws for what is no message. */
+/** Validates the marks that the peer sent as JSON. Throws if they are malformed. */
 export function readMarksMessage(value: unknown): MarksMessage {
   return marksSchema.extend({ granted: count }).parse(value);
 }
 
 export type PadSizes = {
-  /** Bytes of the book in each direction. */
+  /** The number of pad bytes in each direction. */
   readonly half: number;
-  /** Reserved ahead at once. */
+  /** The number of bytes that a sender reserves ahead at a time. */
   readonly block: number;
-  /** Set aside at most. What a connection leaves of it is burned, so each begins with little and gets more as it sends. */
+  /**
+   * The maximum number of bytes granted ahead to the peer. Whatever a connection leaves unused is discarded, so the grant starts small and
+   * grows with use.
+   */
   readonly window: number;
 };
 
-/** Of the largest message, a record of a mebibyte: so much is always set aside for the other side, or it would wait for ever. */
+/** The size of the largest message, a record of one mebibyte. At least this much is always granted, or the peer could wait for ever. */
 const largestMessageBytes = 1 << 20;
 
 export class PadMarks {
@@ -44,18 +47,18 @@ export class PadMarks {
   readonly #saving = createInTurn();
   readonly #sizes: PadSizes;
   #marks: Marks;
-  /** The next byte to send with; below the durable mark when a part of it was reserved ahead. */
+  /** The offset of the next byte to send with. It is below the durable mark if bytes were reserved ahead. */
   #sendAt: number;
   #receiveAt: number;
   #receivedFrom: number;
-  /** Until where the other side lets us send in this connection. */
+  /** The offset up to which the peer lets this side send on this connection. */
   #limit = 0;
 
   private constructor(store: MarksStore, sizes: PadSizes, marks: Marks) {
     this.#store = store;
     this.#sizes = sizes;
     this.#marks = marks;
-    // What was reserved and perhaps not used is burned.
+    // Bytes that were reserved earlier are discarded, whether or not they were used.
     this.#sendAt = marks.send;
     this.#receiveAt = marks.receive;
     this.#receivedFrom = marks.receive;
@@ -65,41 +68,44 @@ export class PadMarks {
     return new PadMarks(store, sizes, (await store.read()) ?? { send: 0, receive: 0 });
   }
 
-  /** Bytes that can still be sent and received. */
+  /** The number of bytes that can still be sent and received. */
   get left(): Marks {
     return { send: this.#sizes.half - this.#sendAt, receive: this.#sizes.half - this.#receiveAt };
   }
 
-  /** Everything of the other side's half below this is used or burned. */
+  /** The offset in the peer's half below which every byte is used or discarded. */
   get receivedBelow(): number {
     return this.#receiveAt;
   }
 
-  /** Sets room aside for the other side and says so. To be called once both know that they are connected. */
+  /**
+   * Grants the peer a range of the pad and returns the message that announces it. Call this once both sides know that they are connected.
+   */
   async announce(): Promise<MarksMessage> {
     const { half, block, window } = this.#sizes;
     const granted = Math.min(half, this.#marks.receive + Math.min(window, largestMessageBytes + block));
     const before = this.#marks;
     await this.#save({ receive: granted });
-    // Where the other side may begin: above everything that this side has ever let anybody send.
+    // The peer must start above every range that this side has granted before.
     this.#receiveAt = before.receive;
     this.#receivedFrom = before.receive;
     return { send: before.send, receive: before.receive, granted };
   }
 
   /**
-   * Takes the other side's marks and goes on from the larger.
-   * @returns whether this side had forgotten something: its folder was restored from a backup, or cloned.
+   * Takes the peer's marks and resumes from the larger ones.
+   * @returns True if this side was behind, because its folder was restored from a backup or cloned.
    */
   async adopt(peer: MarksMessage): Promise<boolean> {
     const send = Math.max(this.#marks.send, peer.receive);
-    // Its mark of receiving says nothing: room that was left unused is below it, too. But it sends only where this side let it.
+    // The peer's receive mark is no indication, because it also covers unused grants. Its send mark is, because it sends only within ranges
+    // that this side granted.
     const hadForgotten = peer.send > this.#receivedFrom;
     await this.#save({ send });
     this.#sendAt = send;
     this.#receiveAt = Math.max(this.#receiveAt, peer.send);
     this.#receivedFrom = this.#receiveAt;
-    // It may have set more aside since it said this.
+    // A larger grant may have arrived since this message was sent, so the limit is only ever raised.
     this.extend(peer.granted);
     return hadForgotten;
   }
@@ -109,7 +115,7 @@ export class PadMarks {
   }
 
   /**
-   * The offset of `length` bytes that were never used.
+   * Reserves `length` unused bytes and returns their offset.
    * @throws ChannelError pad-empty, pad-not-granted.
    */
   async reserve(length: number): Promise<number> {
@@ -124,18 +130,21 @@ export class PadMarks {
   }
 
   /**
-   * Takes bytes that the other side has used; what it left out is burned.
+   * Records that the peer has used a range. Any bytes that it skipped are discarded.
    * @throws ChannelError pad-reused, pad-empty, pad-not-granted.
    */
   accept(at: number, length: number): void {
     expectPeer(Number.isSafeInteger(at) && at >= this.#receiveAt, 'pad-reused');
     expectPeer(at + length <= this.#sizes.half, 'pad-empty');
-    // Room is durable before it is granted, so nothing above it can be genuine.
+    // A grant is made durable before it is sent, so no genuine message can lie above the mark.
     expectPeer(at + length <= this.#marks.receive, 'pad-not-granted');
     this.#receiveAt = at + length;
   }
 
-  /** Sets more aside when the room is half used, the more the other side has sent. Null: there is enough, or nothing is left. */
+  /**
+   * Extends the peer's grant once half of it is used; the more the peer has sent, the larger the grant. Returns the new limit, or null if
+   * enough is granted or the pad is exhausted.
+   */
   async grantMore(): Promise<number | null> {
     const { half, block, window } = this.#sizes;
     const { receive } = this.#marks;
@@ -147,7 +156,10 @@ export class PadMarks {
     return granted;
   }
 
-  /** Both directions move at once: a mark never goes back because the other one was written with what it was before. */
+  /**
+   * Saves changes one at a time. Both directions advance concurrently, and a write for one must not reset the other's mark to an older
+   * value.
+   */
   async #save(change: Partial<Marks>): Promise<void> {
     await this.#saving(async () => {
       const marks = { ...this.#marks, ...change };

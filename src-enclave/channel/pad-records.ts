@@ -1,6 +1,6 @@
-// One-time pad inside of keystream records: the payload XOR bytes of the book, with a Poly1305 tag (RFC 8439, section 2.5)
-// under 32 more of them. Either layer alone protects. Only what the outer record has proved genuine may burn pad; a tag that
-// is wrong burns its part and closes the session.
+// Adds one-time pad encryption inside the AES-GCM records; either layer alone protects the data. The payload is XORed with bytes of the pad
+// book and authenticated with Poly1305 (RFC 8439, section 2.5) under 32 further pad bytes. Only a record that the outer layer has
+// authenticated may consume pad bytes, and a wrong tag discards its bytes and closes the session.
 
 import { poly1305 } from '@noble/ciphers/_poly1305.js';
 import { timingSafeEqual } from 'node:crypto';
@@ -26,7 +26,7 @@ function xor(bytes: Uint8Array, pad: Uint8Array): Buffer {
   const result = Buffer.from(bytes);
   const words = bytes.length >> 2;
   const last = words * 4;
-  // Four at a time, in memory of their own: views of others may not be aligned.
+  // XOR four bytes at a time. The inputs are copied because they may not be aligned.
   const left = new Uint32Array(new Uint8Array(bytes.subarray(0, last)).buffer);
   const right = new Uint32Array(new Uint8Array(pad.subarray(0, last)).buffer);
   for (let index = 0; index < words; index++) left[index] = (left[index] ?? 0) ^ (right[index] ?? 0);
@@ -47,7 +47,7 @@ export class PadWriter {
     this.#writer = writer;
   }
 
-  /** @throws ChannelError pad-empty, pad-not-granted: then nothing was used. */
+  /** @throws ChannelError pad-empty, pad-not-granted. In both cases no pad bytes were used. */
   async seal(payload: Uint8Array): Promise<Uint8Array> {
     const at = await this.#book.marks.reserve(keyBytes + payload.length);
     const pad = await this.#book.take('send', at, keyBytes + payload.length);
@@ -69,7 +69,7 @@ export class PadReader {
     this.#reader = reader;
   }
 
-  /** @throws ChannelError; from then on nothing is read any more. */
+  /** @throws ChannelError. After an error, every further record is rejected. */
   async open(record: Uint8Array): Promise<Uint8Array> {
     expectPeer(!this.#isClosed, 'session-closed');
     try {

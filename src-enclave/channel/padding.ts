@@ -1,11 +1,13 @@
-// What the length of a record tells: buckets instead of lengths. Padmé (Nikitin et al., "Reducing Metadata Leakage from
-// Encrypted Files and Communication with PURBs", 2019, section 4) below one mebibyte, multiples of 64 KiB above.
+// Rounds record lengths up to buckets to limit what they reveal. It uses Padmé up to one mebibyte (Nikitin et al., "Reducing Metadata
+// Leakage from Encrypted Files and Communication with PURBs", 2019, section 4) and multiples of 64 KiB above that.
 
 const mebibyte = 1 << 20;
 const block = 1 << 16;
 const smallest = 64;
 
-/** The padded length: at most 12 % more below a mebibyte, and 64 KiB above. */
+/**
+ * Returns the padded length, which is at least 64 bytes. Beyond that, padding adds at most 12% below one mebibyte and at most 64 KiB above.
+ */
 export function paddedLength(length: number): number {
   if (length > mebibyte) return Math.ceil(length / block) * block;
   const least = Math.max(smallest, length);

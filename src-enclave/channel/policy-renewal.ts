@@ -1,5 +1,5 @@
-// A newer attestation policy for hospitals that were invited with an older one: signed by the study office, whose key they know from
-// their invitation, and fetched from the server before anything of it is believed. So nobody has to be invited again.
+// Delivers a newer attestation policy to hospitals without new invitations. A hospital fetches the renewal from the server before it trusts
+// that server, and verifies it with the study office's key from its invitation.
 
 import { createPublicKey, sign, verify, type KeyObject } from 'node:crypto';
 import { z } from 'zod';
@@ -17,7 +17,7 @@ const renewalSchema = z.strictObject({
   signature: z.strictObject({ key: z.base64().max(64), value: z.base64().max(128) }),
 });
 
-/** First byte of the question and of its answer: the handshake has none of these (handshake.ts). */
+/** The first bytes of the renewal request and its response. They differ from all handshake message types (see handshake.ts). */
 const question = 5;
 const answer = 6;
 
@@ -28,7 +28,10 @@ export function makeRenewal(study: string, policy: string, office: KeyObject): s
   return JSON.stringify({ renewal, signature: { key, value } });
 }
 
-/** The text of the policy; null unless this office has signed it for this study. @param officeKey 64 hexadecimal digits. */
+/**
+ * Returns the text of the renewed policy, or null unless this office signed it for this study.
+ * @param officeKey 64 hexadecimal digits.
+ */
 export function readRenewal(bytes: Uint8Array, study: string, officeKey: string): string | null {
   let json: unknown;
   try {
@@ -49,7 +52,10 @@ export function readRenewal(bytes: Uint8Array, study: string, officeKey: string)
   return isSigned ? renewal.policy : null;
 }
 
-/** Asks a server for the newest renewal, over a pipe of its own. Null where it has none, or knows no such question. */
+/**
+ * Requests the newest renewal from a server over a separate connection, which it then closes. Returns null if the server has none or the
+ * request fails.
+ */
 export async function askRenewal(pipe: Transport, signal: AbortSignal): Promise<Uint8Array | null> {
   try {
     await pipe.send(Uint8Array.of(question), 'handshake');
@@ -62,7 +68,10 @@ export async function askRenewal(pipe: Transport, signal: AbortSignal): Promise<
   }
 }
 
-/** Whether a connection begins with that question; it is answered then. Else the pipe still has its first message. */
+/**
+ * If the connection starts with a renewal request, responds to it and returns null. Otherwise returns a transport that still delivers the
+ * first message.
+ */
 export async function answerRenewal(
   pipe: Transport,
   renewal: string | null,

@@ -1,26 +1,26 @@
-// Records of a session in keystream mode: AES-256-GCM with a key of its own for each record, made from direction, epoch and
-// sequence. The outer header holds those three and nothing else; what a record is about stands inside. Lengths are padded,
-// and every length is authenticated. A record counts once, in order, in its direction; anything else closes the session.
+// Encrypts a session's records with AES-256-GCM, under a separate key for each record that is derived from its direction, epoch and
+// sequence number. The cleartext header contains only those three values, and lengths are padded and authenticated. Each record is accepted
+// once, in order and in its own direction; anything else closes the session.
 
 import { createCipheriv, createDecipheriv } from 'node:crypto';
 import { ChannelError, expectPeer } from './errors.ts';
 import { otherRole, recordKey, type Role } from './key-schedule.ts';
 import { paddedLength } from './padding.ts';
 
-/** Direction (1), epoch (4), sequence (8). */
+/** The header holds the direction (1 byte), epoch (4) and sequence number (8). */
 const headerBytes = 13;
 const tagBytes = 16;
 const lengthBytes = 4;
 const largestPayloadBytes = 1 << 26;
-/** Large things travel in pieces of this many bytes: each fills a record of a mebibyte without padding. */
+/** The chunk size for large payloads. Each chunk fills a record of one mebibyte without padding. */
 export const chunkPayloadBytes = (1 << 20) - lengthBytes;
-/** The most that a message on the wire has: a record of a mebibyte and what surrounds it. Evidence is smaller. */
+/** The maximum size of a message on the wire: a record of one mebibyte plus overhead. Evidence is smaller. */
 export const largestWireBytes = (1 << 20) + (1 << 17);
 export const recordOverheadBytes = headerBytes + lengthBytes + tagBytes;
-/** Each key is used once, so the nonce need not differ. */
+/** A constant nonce is safe because each key is used only once. */
 const nonce = new Uint8Array(12);
 
-/** Padding is at most one block above a mebibyte, and an eighth below. */
+/** Zeros for padding, which is at most 64 KiB above one mebibyte and at most an eighth of the length below it. */
 const zeros = Buffer.alloc(1 << 17);
 
 const directionOf = (role: Role): number => (role === 'client' ? 1 : 2);
@@ -33,7 +33,7 @@ function headerOf(sender: Role, epoch: number, sequence: bigint): Buffer {
   return header;
 }
 
-/** Header and length of the ciphertext: both sides know them, and the tag covers them. */
+/** Builds the associated data that the tag covers: the header and the length of the ciphertext. */
 function authenticated(header: Uint8Array, ciphertextBytes: number): Buffer {
   const length = Buffer.alloc(lengthBytes);
   length.writeUInt32BE(ciphertextBytes);
@@ -52,7 +52,10 @@ export class RecordWriter {
     this.#epoch = epoch;
   }
 
-  /** The bytes of the next record. @throws RangeError for a payload that is too large. */
+  /**
+   * Encrypts the payload as the next record.
+   * @throws RangeError if the payload is too large.
+   */
   seal(payload: Uint8Array): Uint8Array {
     if (payload.length > largestPayloadBytes)
       throw new RangeError(`a record holds at most ${largestPayloadBytes} bytes`);
@@ -82,7 +85,7 @@ export class RecordReader {
   #sequence = 0n;
   #isClosed = false;
 
-  /** @param role This side's: the records are of the other. */
+  /** @param role The role of this side, which reads the other side's records. */
   constructor(role: Role, base: Uint8Array, epoch = 0) {
     this.#peer = otherRole(role);
     this.#base = base;
@@ -90,8 +93,8 @@ export class RecordReader {
   }
 
   /**
-   * The payload of the next record; nothing of it is given before the tag has been checked.
-   * @throws ChannelError; from then on nothing is read any more.
+   * Decrypts the next record. No plaintext is returned until the tag has been verified.
+   * @throws ChannelError. After an error, every further record is rejected.
    */
   open(record: Uint8Array): Uint8Array {
     expectPeer(!this.#isClosed, 'session-closed');

@@ -1,5 +1,5 @@
-// Known answers of every primitive that the channel rests on, to be asked before the first connection: a library that computes
-// something else must not be trusted with a record.
+// Known-answer tests for the channel's cryptographic primitives. They run before the first connection, so that a faulty library is never
+// trusted with data.
 
 import { poly1305 } from '@noble/ciphers/_poly1305.js';
 import { ml_kem768 as mlKem } from '@noble/post-quantum/ml-kem.js';
@@ -16,7 +16,7 @@ import {
 import { Failure } from '../base/failure.ts';
 
 const hex = (text: string): Buffer => Buffer.from(text, 'hex');
-/** DER of keys before their 32 bytes (RFC 8410). */
+/** The DER prefixes that precede the 32 bytes of each kind of key (RFC 8410). */
 const x25519Private = hex('302e020100300506032b656e04220420');
 const x25519Public = hex('302a300506032b656e032100');
 const ed25519Private = hex('302e020100300506032b657004220420');
@@ -112,7 +112,7 @@ export const knownAnswers: readonly KnownAnswer[] = [
   },
 ];
 
-/** The names of those that give another answer, or none; empty when all is well. */
+/** Returns the names of the primitives that give a wrong result or throw. The list is empty if all pass. */
 export function failedPrimitives(answers: readonly KnownAnswer[] = knownAnswers): readonly string[] {
   return answers.filter((known) => answerOf(known) !== known.answer).map(({ name }) => name);
 }
@@ -125,7 +125,10 @@ function answerOf({ compute }: KnownAnswer): string | null {
   }
 }
 
-/** To be asked before the first connection. @throws Failure engine-failed. */
+/**
+ * Runs the known-answer tests. Call this before the first connection.
+ * @throws Failure engine-failed.
+ */
 export function expectPrimitives(): void {
   const broken = failedPrimitives();
   if (broken.length > 0)

@@ -1,7 +1,7 @@
-// Messages of any size over an attested connection. Small ones go as they are; large ones are offered under a keyed hash of
-// their content, asked for from the first chunk that is missing, and acknowledged. A transfer that a cut interrupted goes on
-// where it stopped when the same content is offered again, in this connection or a later one. The receiver says when it
-// wants a transfer, so that many senders at once do not fill its memory.
+// Sends messages of any size over an attested connection. Small messages are sent directly; a large one is offered under a keyed hash of
+// its content, requested from the first missing chunk, and acknowledged. An interrupted transfer resumes when the same content is offered
+// again, even on a later connection. The receiver decides when a transfer starts, so that many concurrent senders cannot exhaust its
+// memory.
 
 import { createHmac, timingSafeEqual } from 'node:crypto';
 import { Arrivals } from '../base/arrivals.ts';
@@ -17,18 +17,23 @@ const type = { small: 1, offer: 2, want: 3, chunk: 4, done: 5, note: 6 } as cons
 const idBytes = 32;
 const countBytes = 4;
 const chunkHeadBytes = 1 + countBytes;
-/** A transfer that does not move for so long ends the connection. */
+/** The connection is closed if a transfer makes no progress for this long. */
 export const stallMs = 60_000;
 export const chunkBytes = largestMessageBytes - chunkHeadBytes;
 const smallBytes = 1 << 15;
-/** Of a frame with an adapter, besides its values. */
+/** The allowance for the header of a frame that carries an adapter. */
 const frameHeadBytes = 1 << 14;
 const largestNoteBytes = 1024;
 const largestTransferBytes = 1 << 29;
-/** Bytes of small messages that may wait to be received. Whoever sends more wants to fill the memory. */
+/**
+ * The maximum number of bytes of small messages waiting to be received. A peer that sends more is assumed to be trying to exhaust memory.
+ */
 const mostWaitingBytes = 4096 * smallBytes;
 
-/** Where hospitals train step by step, a message with an adapter goes as it is: to offer it first would cost each step two ways. */
+/**
+ * Returns the size up to which messages are sent directly. In synchronous training this includes an adapter, because an offer would add a
+ * round trip to every step.
+ */
 export function directBytesOf({ steps, adapterBytes }: Pick<StudyTerms, 'steps' | 'adapterBytes'>): number {
   if (steps === undefined) return smallBytes;
   return Math.min(largestMessageBytes - 1, Math.max(smallBytes, adapterBytes + frameHeadBytes));
@@ -36,12 +41,12 @@ export function directBytesOf({ steps, adapterBytes }: Pick<StudyTerms, 'steps' 
 
 type Partial = { readonly bytes: Uint8Array; chunks: number };
 
-/** Transfers that were begun, of one other side: kept while its connections come and go. */
+/** Holds one peer's incomplete transfers across reconnections. */
 export class PartialTransfers {
   readonly #partials = new Map<string, Partial>();
   readonly #most: number;
 
-  /** @param most How many are remembered; the oldest is forgotten first. */
+  /** @param most The number of transfers to keep. The oldest is dropped first. */
   constructor(most = 1) {
     this.#most = most;
   }
@@ -60,7 +65,7 @@ export class PartialTransfers {
   }
 }
 
-/** At most so many at once; the others wait in the order they came. */
+/** A counting semaphore. Callers that find no free slot wait in order of arrival. */
 export class Slots {
   #free: number;
   readonly #waiting: (() => void)[] = [];
@@ -69,7 +74,7 @@ export class Slots {
     this.#free = count;
   }
 
-  /** Resolves to what gives the slot back; calling that twice gives it back once. */
+  /** Waits for a slot and returns a function that releases it. Calling that function again has no effect. */
   async take(): Promise<() => void> {
     if (this.#free > 0) this.#free--;
     else await new Promise<void>((resolve) => this.#waiting.push(resolve));
@@ -85,21 +90,24 @@ export class Slots {
 }
 
 export type TransferOptions = {
-  /** Names transfers; the same for both sides and over connections. 32 bytes. */
+  /** The 32-byte key from which transfer IDs are derived. It is the same on both sides and across connections. */
   readonly key: Uint8Array;
   readonly partials: PartialTransfers;
-  /** Shared by all connections of a process. */
+  /** The limits on concurrent transfers, shared by all connections of a process. */
   readonly incoming: Slots;
   readonly outgoing: Slots;
-  /** A transfer that does not move for so long ends the connection, so that nobody holds a slot by doing nothing. */
+  /** The connection is closed if a transfer makes no progress for this long, so that an idle peer cannot hold a slot. */
   readonly stallMs: number;
-  /** Messages of at most so many bytes go as they are; the same for both sides. */
+  /** Messages up to this size are sent directly. Both sides must use the same value. */
   readonly directBytes?: number;
-  /** Of a message from the other side. */
+  /** The maximum size of a message from the peer. */
   readonly largestBytes?: number;
-  /** Where many may send: a large message is asked for once all before it were received, and few small ones may wait. */
+  /**
+   * Limits memory use when there are many senders: a large message is requested only once all earlier messages have been received, and the
+   * queue of small ones is capped.
+   */
   readonly isBounded?: boolean;
-  /** Something small that is not part of the conversation: how far the other side is. */
+  /** Receives the peer's progress notes, which are small messages outside the ordered stream. */
   readonly onNote?: (bytes: Uint8Array) => void;
 };
 
@@ -146,7 +154,7 @@ export class TransferTransport implements Transport {
     void this.#pump();
   }
 
-  /** Resolves once a large message has arrived on the other side, a small one when it is on its way. */
+  /** Resolves once the peer has acknowledged a large message, or once a small one has been sent. */
   async send(frame: Uint8Array, use?: SealedClass): Promise<void> {
     await this.#sending(async () => {
       this.#expectOpen();
@@ -164,7 +172,7 @@ export class TransferTransport implements Transport {
 
   readonly close = (): void => this.#end(new ChannelError('session-closed'));
 
-  /** Tells how far this side is; at most 1024 bytes. It may be lost with the connection. */
+  /** Sends a progress note of at most 1024 bytes. It may be lost if the connection drops. */
   async note(bytes: Uint8Array): Promise<void> {
     if (bytes.length > largestNoteBytes) throw new RangeError(`a note has at most ${largestNoteBytes} bytes`);
     this.#expectOpen();
@@ -187,7 +195,7 @@ export class TransferTransport implements Transport {
     this.#arrived.end(this.#fault);
   }
 
-  /** Something of a transfer moved, or none is under way any more. */
+  /** Restarts the stall timer after progress, or stops it if no transfer is under way. */
   #moving(isUnderWay: boolean): void {
     if (this.#stall !== null) clearTimeout(this.#stall);
     this.#stall = null;
@@ -288,7 +296,7 @@ export class TransferTransport implements Transport {
     expectPeer(length > this.#directBytes, 'transfer-malformed');
     expectPeer(length <= this.#largest, 'transfer-too-large');
     this.#isOffered = true;
-    // Not awaited: answers to what this side sends must get through meanwhile.
+    // This is not awaited, because responses to this side's own transfers must still be processed meanwhile.
     void this.#want(id, length);
   }
 
@@ -305,10 +313,10 @@ export class TransferTransport implements Transport {
       this.#incoming = { id: name, partial, release };
       this.#moving(true);
       await this.#messages.send(withCount(type.want, partial.chunks, id), 'counts');
-      // Everything was here already: it was cut off between the last chunk and the acknowledgement.
+      // All chunks had already arrived: the earlier connection dropped between the last chunk and the acknowledgement.
       if (partial.chunks === chunksOf(length)) await this.#complete(this.#incoming);
     } catch (error) {
-      // Also where there was no memory for it.
+      // This also releases the slot if the buffer could not be allocated.
       release();
       this.#end(error);
     }

@@ -1,5 +1,5 @@
-// How frames travel between one participant and the coordinator: ordered, whole, in both directions.
-// State machines know this interface only; sockets and the attested channel implement it elsewhere.
+// Defines how frames travel between one participant and the coordinator: whole, in order and in both directions. The state machines depend
+// only on this interface, which sockets and the attested channel implement elsewhere. This file adds an in-memory implementation.
 
 import { Arrivals } from '../base/arrivals.ts';
 import { expectPositiveInteger } from '../base/expect.ts';
@@ -9,29 +9,29 @@ import type { SealedClass } from '../protocol/study/hospital-events.ts';
 
 export type Transport = {
   /**
-   * Resolves when the frame is on its way; waits while too many are. Rejects with Failure `transport-closed`.
-   * @param use What its bytes are for, to be counted where they leave.
+   * Resolves once the frame has been queued, and waits while the queue is full. Rejects with Failure `transport-closed`.
+   * @param use The category under which the bytes are counted when they leave.
    */
   readonly send: (frame: Uint8Array, use?: SealedClass) => Promise<void>;
   /**
-   * The next frame; the caller owns it. Rejects with Failure `transport-closed` when closed and nothing is left, and
-   * with the signal's reason when aborted. One receiver at a time.
+   * Returns the next frame, which the caller then owns. Rejects with Failure `transport-closed` once the transport is closed and drained,
+   * and with the signal's reason if aborted. Only one call may be pending at a time.
    */
   readonly receive: (signal?: AbortSignal) => Promise<Uint8Array>;
-  /** Closes both directions. Frames sent before can still be received. */
+  /** Closes both directions. Frames that were already sent can still be received. */
   readonly close: () => void;
 };
 
 type TrafficCount = { readonly frames: number; readonly bytes: number };
 
 export type MemoryTransport = Transport & {
-  /** Frames that `receive` would give without waiting. */
+  /** Returns the number of frames that `receive` could return without waiting. */
   readonly pendingFrames: () => number;
   readonly sent: () => TrafficCount;
   readonly received: () => TrafficCount;
 };
 
-/** Two connected ends in this process. Frames are copied. At most `queueFrames` wait in each direction. */
+/** Creates two connected ends in this process. Frames are copied, and at most `queueFrames` are queued in each direction. */
 export function memoryTransport(queueFrames = 64): {
   readonly client: MemoryTransport;
   readonly server: MemoryTransport;
@@ -56,7 +56,7 @@ export function memoryTransport(queueFrames = 64): {
 class FrameQueue {
   readonly #frames = new Arrivals<Uint8Array>();
   readonly #capacity: number;
-  /** Behind the previous push: order of calls. */
+  /** Serialises pushes, so that frames are queued in call order. */
   readonly #inTurn = createInTurn();
   #wakeSender: (() => void) | null = null;
   #isClosed = false;
@@ -72,7 +72,7 @@ class FrameQueue {
   }
 
   async push(frame: Uint8Array): Promise<void> {
-    // Copied at once: the caller may reuse its buffer while it waits.
+    // Copy the frame immediately, because the caller may reuse its buffer while it waits.
     const copy = frame.slice();
     await this.#inTurn(async () => await this.#enter(copy));
   }

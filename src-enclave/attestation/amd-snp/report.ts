@@ -1,5 +1,5 @@
-// The attestation report of AMD SEV-SNP, 1184 bytes, versions 2 to 5 (AMD, "SEV Secure Nested Paging Firmware ABI
-// Specification", table 23). Multi-byte numbers are little-endian.
+// Parses the AMD SEV-SNP attestation report (1184 bytes, versions 2 to 5). Multi-byte numbers are little-endian. Source: AMD, "SEV Secure
+// Nested Paging Firmware ABI Specification", table 23.
 
 import { Bytes } from '../bytes.ts';
 
@@ -17,7 +17,7 @@ export type SnpReport = {
   readonly launchTcb: Uint8Array;
   readonly chipId: Uint8Array;
   readonly signed: Uint8Array;
-  /** r ‖ s, big-endian, 48 bytes each. */
+  /** The ECDSA signature as r ‖ s, big-endian, 48 bytes each. */
   readonly signature: Uint8Array;
 };
 
@@ -26,13 +26,13 @@ const signedBytes = 0x2a0;
 const signatureField = 72;
 const numberBytes = 48;
 
-/** The number of a field: little-endian, its upper bytes zero. Null for one that does not fit. */
+/** Converts a zero-padded little-endian signature field to 48 big-endian bytes. Returns null if the number does not fit. */
 function numberOf(field: Uint8Array): Uint8Array | null {
   if (field.subarray(numberBytes).some((byte) => byte !== 0)) return null;
   return field.slice(0, numberBytes).reverse();
 }
 
-/** Throws whatever for bytes that are no report. */
+/** Parses a report. Throws an ordinary error if the bytes are not a supported report. */
 export function readSnpReport(bytes: Uint8Array): SnpReport {
   if (bytes.length !== snpReportBytes) throw new RangeError('a report has 1184 bytes');
   const at = (start: number, length: number): Uint8Array => bytes.subarray(start, start + length);
@@ -57,7 +57,7 @@ export function readSnpReport(bytes: Uint8Array): SnpReport {
     committedTcb: at(0x1e0, 8),
     launchTcb: at(0x1f0, 8),
     signed: at(0, signedBytes),
-    // A number that is too large is no valid one either.
+    // If r or s is too large, the signature is invalid. Zeros take its place, so that verification fails.
     signature: r === null || s === null ? new Uint8Array(2 * numberBytes) : new Uint8Array([...r, ...s]),
   };
 }

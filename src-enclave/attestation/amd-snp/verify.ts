@@ -1,5 +1,6 @@
-// AMD SEV-SNP reports: form, chain to AMD's root, signature, chip and firmware of the certificate, binding, debug,
-// revocation, then what the policy asks. The parts also serve a report inside of another form (Azure).
+// Verifies AMD SEV-SNP reports. It checks, in order, the format, the chain to AMD's root, the signature, the certificate's chip and
+// firmware, the binding to the connection, debug mode, revocation and the policy. The Azure verifier reuses these steps for the report
+// inside its evidence.
 
 import { isBitSet, toHex } from '../bytes.ts';
 import { readCertificates, sameBytes, verifyChain, verifyRevocation, type Certificate } from '../certificates.ts';
@@ -11,11 +12,11 @@ import { isSignedBy } from '../signatures.ts';
 import { reachesTcb, readChipKey, sameTcb, tcbOf, type ChipKey, type Tcb } from './chip-key.ts';
 import { readSnpReport, type SnpReport } from './report.ts';
 
-/** PEM or DER; null: not given. */
+/** The certificates and revocation list needed to verify a report, each as PEM or DER. A field is null if it was not supplied. */
 export type SnpCollateral = {
   readonly vcek: Uint8Array | null;
   readonly vlek: Uint8Array | null;
-  /** What issued the leaf: ASK for a VCEK, ASVK for a VLEK; with or without the root behind it. */
+  /** The issuer of the leaf certificate (the ASK for a VCEK, the ASVK for a VLEK), optionally followed by the root. */
   readonly issuers: Uint8Array | null;
   readonly crl: Uint8Array | null;
 };
@@ -27,17 +28,17 @@ const migrationAgent = 18;
 const debug = 19;
 const aliasCheckComplete = 5;
 
-/** A report whose form, chain and signature hold, of the chip and firmware that its certificate names. */
+/** A report whose format, chain and signature are valid, and whose chip and firmware match its certificate. */
 type SignedReport = {
   readonly report: SnpReport;
-  /** From the report; from the certificate where the host masks it in reports. */
+  /** The chip ID from the report, or from the certificate if the host zeroes it in reports. */
   readonly chipId: Uint8Array;
   readonly chain: readonly Certificate[];
   readonly key: ChipKey;
   readonly reportedTcb: Tcb;
 };
 
-/** Steps 1 to 4. */
+/** Verifies the report's format, certificate chain and signature, and that its chip and firmware match the certificate. */
 export function verifySignedReport(
   bytes: Uint8Array,
   { vcek, vlek, issuers }: SnpCollateral,
@@ -60,10 +61,10 @@ export function verifySignedReport(
   let { chipId } = report;
   if (report.signingKey === 'vcek') {
     verify(key.hwId !== null, 'chip-id-mismatch');
-    // Turin's certificates have the first eight bytes.
+    // Turin's certificates contain only the first eight bytes of the chip ID.
     const length = key.product === 'Turin' ? 8 : 64;
-    // A host with MASK_CHIP_ID has zeros in its reports; that the chip's key signed it proves the chip all the same (AMD,
-    // "SEV Secure Nested Paging Firmware ABI Specification", SNP_CONFIG; go-sev-guest, validate).
+    // A host with MASK_CHIP_ID set has zeros in place of the chip ID. The signature by the chip's key still identifies the chip (AMD, "SEV
+    // Secure Nested Paging Firmware ABI Specification", SNP_CONFIG; go-sev-guest, validate).
     if (chipId.every((byte) => byte === 0)) chipId = Buffer.concat([key.hwId], chipId.length);
     else verify(sameBytes(key.hwId.subarray(0, length), chipId.subarray(0, length)), 'chip-id-mismatch');
   }
@@ -74,7 +75,7 @@ export function verifySignedReport(
 
 type Judged = { readonly facts: Readonly<Record<string, Fact>>; readonly validUntilMs: number };
 
-/** From the debug bit on: everything after binding. */
+/** Runs the checks that follow the binding check: debug mode, revocation and the rest of the policy. */
 export function judgeReport(
   { report, chipId, chain, key, reportedTcb }: SignedReport,
   crl: Uint8Array | null,
@@ -87,7 +88,7 @@ export function judgeReport(
   const root = chain.at(-1);
   let listMs = Infinity;
   if (root !== undefined && (crl !== null || policy.requireAmdCrl !== false))
-    // AMD's list is the root's own, and names the keys below it.
+    // AMD's revocation list is issued by the root and covers the certificates below it.
     listMs = verifyRevocation(crl, root, chain.slice(0, -1), atMs);
   if (listMs === Infinity) checks.notChecked('certificate');
   else checks.proved('certificate');
@@ -134,7 +135,10 @@ export function judgeReport(
   };
 }
 
-/** @throws VerificationError, PolicyError. */
+/**
+ * Verifies an SEV-SNP report and checks it against the policy.
+ * @throws VerificationError, PolicyError.
+ */
 export function verifySnp(bytes: Uint8Array, collateral: SnpCollateral, context: VerifyContext): Proved {
   return checking((checks) => {
     const signed = verifySignedReport(bytes, collateral, context, checks);

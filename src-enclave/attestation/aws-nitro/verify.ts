@@ -1,5 +1,5 @@
-// The attestation document of AWS Nitro Enclaves: a COSE_Sign1 (RFC 9052) with ES384 around CBOR, whose certificate leads to
-// Amazon's root. Its leaf lives for three hours.
+// Verifies the attestation document of AWS Nitro Enclaves: CBOR in a COSE_Sign1 envelope (RFC 9052), signed with ES384 by a certificate
+// that chains to Amazon's root. The leaf certificate is valid for three hours.
 
 import { decode } from 'cborg';
 import { z } from 'zod';
@@ -32,7 +32,7 @@ const documentSchema = z.object({
   nonce: optionalBytes,
 });
 
-/** One item of strict CBOR: definite lengths, minimal numbers, no key twice, nothing after it. */
+/** Decodes one item of strict CBOR: definite lengths, minimally encoded numbers, no duplicate keys and no trailing bytes. */
 function strict(data: Uint8Array): unknown {
   return decode(data, {
     useMaps: true,
@@ -69,7 +69,7 @@ function cborBytes(data: Uint8Array): Buffer {
   return Buffer.concat([Buffer.from(head), data]);
 }
 
-/** Sig_structure of RFC 9052, section 4.4, with empty external data. */
+/** Builds the bytes that are signed: the Sig_structure of RFC 9052, section 4.4, with empty external data. */
 function signedBytes(protectedBytes: Uint8Array, payload: Uint8Array): Buffer {
   const context = Buffer.from('Signature1');
   return Buffer.concat([
@@ -83,7 +83,10 @@ function signedBytes(protectedBytes: Uint8Array, payload: Uint8Array): Buffer {
 
 const isZero = (value: Uint8Array | undefined): boolean => value === undefined || value.every((byte) => byte === 0);
 
-/** @throws VerificationError, PolicyError. */
+/**
+ * Verifies a Nitro attestation document and checks it against the policy.
+ * @throws VerificationError, PolicyError.
+ */
 export function verifyNitro(data: Uint8Array, { roots, atMs, binding, policy }: VerifyContext): Proved {
   return checking((checks) => {
     const { protectedBytes, payload, signature, algorithm } = parsing(() => readDocument(data));
@@ -118,7 +121,7 @@ export function verifyNitro(data: Uint8Array, { roots, atMs, binding, policy }: 
         isAllowed(allowed, toHex(document.pcrs.get(Number(index)) ?? new Uint8Array())),
         'measurement-not-allowed',
       );
-    // The whole image, or who signed it; the others are parts, or the machine around it.
+    // Only PCR0 (the whole image) and PCR8 (its signer) identify the software. The other PCRs measure parts of the image or the host.
     checks.compared('software', policy.pcrs?.['0'] !== undefined || policy.pcrs?.['8'] !== undefined);
     checks.notChecked('firmware', 'machine');
     const pcrs = [...document.pcrs].map(([index, value]) => [index, toHex(value)]);

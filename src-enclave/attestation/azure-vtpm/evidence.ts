@@ -1,5 +1,5 @@
-// The JSON in which attesters hand on Azure's evidence. Confidential Containers' first one had no version, lists of bytes and a
-// certificate in PEM; later ones have text (trustee, az_snp_vtpm/compat.rs and az_tdx_vtpm/compat.rs).
+// Parses the JSON in which attesters deliver Azure's evidence. The first Confidential Containers format has no version, uses byte arrays
+// and has a PEM certificate; later formats use encoded strings (trustee, az_snp_vtpm/compat.rs and az_tdx_vtpm/compat.rs).
 
 import { z } from 'zod';
 import { pemBlocks } from '../certificates.ts';
@@ -10,7 +10,7 @@ export type AzureEvidence = {
   readonly hclReport: Uint8Array;
   readonly quote: TpmQuote;
   readonly tdQuote: Uint8Array | null;
-  /** Beside an SNP report, DER. */
+  /** The VCEK certificate (DER) that accompanies an SNP report. Null if the evidence has none. */
   readonly vcek: Uint8Array | null;
 };
 

@@ -1,5 +1,5 @@
-// Confidential VMs of Azure: a hardware report (SEV-SNP, or a TDX quote beside it) vouches for a JSON of keys, one of which
-// signs the quote of the VM's virtual TPM. Microsoft, "Azure confidential VM guest attestation design".
+// Verifies evidence from Azure confidential VMs. A hardware report (SEV-SNP, or an accompanying TDX quote) vouches for a JSON list of keys,
+// one of which signs the quote of the VM's virtual TPM. Source: Microsoft, "Azure confidential VM guest attestation design".
 
 import { createHash, createPublicKey, type KeyObject } from 'node:crypto';
 import { z } from 'zod';
@@ -23,12 +23,15 @@ const signature = 'HCLA';
 const snpType = 2;
 const tdxType = 4;
 const sha256Type = 1;
-/** The paravisor keeps the virtual TPM. What runs above it is the guest, which could vouch for a TPM of its own making. */
+/**
+ * The privilege level (VMPL) of the paravisor, which hosts the virtual TPM. A report from any other level comes from the guest, which could
+ * vouch for a fake TPM.
+ */
 const paravisorLevel = 0;
 
 type HclReport = {
   readonly type: 'snp' | 'tdx';
-  /** The SNP report; of TDX a report without signature, which the quote replaces. */
+  /** The SNP report. With TDX this is an unsigned report, and the TDX quote is verified instead. */
   readonly hardware: Uint8Array;
   readonly runtimeJson: Uint8Array;
 };
@@ -52,7 +55,7 @@ const runtimeSchema = z.object({
   ),
 });
 
-/** The attestation key of the virtual TPM. Throws for a JSON without. */
+/** Returns the virtual TPM's attestation key from the runtime JSON. Throws if it is missing. */
 function attestationKey(json: Uint8Array): KeyObject {
   const { keys } = runtimeSchema.parse(JSON.parse(Buffer.from(json).toString('utf8')));
   const key = keys.find(({ kid, kty }) => kid === 'HCLAkPub' && kty === 'RSA');
@@ -74,7 +77,10 @@ function verifyInner(
   return verifyTpmQuote(quote, key, binding, checks);
 }
 
-/** @throws VerificationError, PolicyError. */
+/**
+ * Verifies the hardware report and the virtual TPM's quote, and checks both against the policy.
+ * @throws VerificationError, PolicyError.
+ */
 export function verifyAzure(evidence: AzureEvidence, collateral: AzureCollateral, context: VerifyContext): Proved {
   return checking((checks) => {
     const hcl = parsing(() => readHclReport(evidence.hclReport));
@@ -83,7 +89,8 @@ export function verifyAzure(evidence: AzureEvidence, collateral: AzureCollateral
     checks.begin('software');
     judgePcrs(evidence.quote.pcrs, inner, context.policy);
     const { pcrs, measurement, mrTd } = context.policy;
-    // Registers are worth what the firmware is that keeps them: any guest can vouch for a virtual TPM of its own making.
+    // PCR values can be trusted only if the policy also pins the firmware that maintains them, because any guest can vouch for a fake
+    // virtual TPM.
     checks.compared('software', pcrs !== undefined && (hcl.type === 'snp' ? measurement : mrTd) !== undefined);
     const { nonce, pcrDigest, pcrSelection } = inner;
     return {
@@ -120,7 +127,7 @@ function verifyTdxInside(
   verify(tdQuote !== null, 'malformed-evidence');
   const signed = verifySignedQuote(tdQuote, null, context, checks);
   const inner = verifyInner(hcl, signed.quote.body.report.reportData, quote, context, checks);
-  // Azure starts all its TDX guests without SEPT_VE_DISABLE: its paravisor answers these exceptions, not the guest.
+  // Azure starts all TDX guests without SEPT_VE_DISABLE, because its paravisor, not the guest, handles these exceptions.
   const policy = { requireSeptVeDisable: false, ...context.policy };
   return { inner, judged: judgeQuote(signed, dcap, { ...context, policy }, checks) };
 }

@@ -1,5 +1,5 @@
-// The token of Google Confidential Space: a JWT (RFC 7519) with RS256, whose certificates lead to Google's root, or whose key is
-// pinned. Google vouches for the hardware; the chip's own report is not in it.
+// Verifies a Google Confidential Space token: a JWT (RFC 7519) signed with RS256, either by a pinned key or by a certificate that chains to
+// Google's root. Google vouches for the hardware; the token does not contain the chip's own report.
 
 import { createPublicKey, type KeyObject } from 'node:crypto';
 import { z } from 'zod';
@@ -11,14 +11,14 @@ import type { Proved } from '../proved.ts';
 import { isSignedBy } from '../signatures.ts';
 import { parseJsonBytes } from '../../base/json.ts';
 
-/** Public RSA keys by key id (RFC 7517); null where the certificates of the token count. */
+/** Trusted RSA public keys, by key ID (RFC 7517). If null is passed instead, the token's certificate chain is verified. */
 export type PinnedKeys = ReadonlyMap<string, KeyObject>;
 
 const largestTokenBytes = 64_000;
 const issuer = 'https://confidentialcomputing.googleapis.com';
 const workload = 'CONFIDENTIAL_SPACE';
-// Google, "Attestation token claims" and "Attestation assertions": GCP_SHIELDED_VM encrypts no memory; an image without STABLE is
-// for tests, or has weaknesses that are known.
+// According to Google's "Attestation token claims" and "Attestation assertions", GCP_SHIELDED_VM does not encrypt memory, and an image
+// without STABLE is meant for testing or has known vulnerabilities.
 const encryptingHardware = /^GCP_(AMD_SEV|INTEL_TDX)/;
 const supportedImage = 'STABLE';
 
@@ -53,7 +53,7 @@ const jwksSchema = z.object({
   keys: z.array(z.looseObject({ kid: z.string(), kty: z.literal('RSA'), n: z.string(), e: z.string() })).max(100),
 });
 
-/** A JWKS document. Throws for what is none. */
+/** Parses a JWKS document. Throws if it is malformed. */
 export function readPinnedKeys(json: Uint8Array): PinnedKeys {
   const { keys } = jwksSchema.parse(JSON.parse(Buffer.from(json).toString('utf8')));
   return new Map(keys.map(({ kid, n, e }) => [kid, createPublicKey({ key: { kty: 'RSA', n, e }, format: 'jwk' })]));
@@ -71,7 +71,10 @@ function partsOf(token: Uint8Array): readonly [string, string, string] {
 
 const json = (part: string): unknown => parseJsonBytes(Buffer.from(part, 'base64url'));
 
-/** @throws VerificationError, PolicyError. */
+/**
+ * Verifies a token and checks its claims against the policy.
+ * @throws VerificationError, PolicyError.
+ */
 export function verifyConfidentialSpace(
   token: Uint8Array,
   pinned: PinnedKeys | null,

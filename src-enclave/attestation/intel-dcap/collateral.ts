@@ -1,5 +1,5 @@
-// What Intel says of a kind of platform and of its quoting enclave: signed JSON from its provisioning service (PCS, version
-// 4 of the API). The signature is over the exact bytes of the value, so the text is kept as it came.
+// Parses and verifies Intel's TCB info and quoting enclave identity, which are signed JSON from its Provisioning Certification Service
+// (PCS, API version 4). The signature covers the exact bytes of the JSON value, so the text is kept as it was received.
 
 import { z } from 'zod';
 import { readCertificates, verifyChain, type Certificate } from '../certificates.ts';
@@ -10,15 +10,15 @@ import { parseJsonBytes } from '../../base/json.ts';
 
 export type SignedJson = { readonly text: Uint8Array; readonly signature: Uint8Array };
 
-/** Null or empty: not given. Chains are PEM, lists DER or PEM. */
+/** Intel's collateral for a quote. A null or empty field was not supplied. Chains are PEM; revocation lists are DER or PEM. */
 export type DcapCollateral = {
   readonly tcbInfo: SignedJson | null;
   readonly tcbSigningChain: Uint8Array | null;
   readonly qeIdentity: SignedJson | null;
-  /** The TCB info's where it is not given: Intel signs both with one key. */
+  /** If this chain is missing, `tcbSigningChain` is used, because Intel signs both statements with the same key. */
   readonly qeIdentitySigningChain: Uint8Array | null;
   readonly pckCrl: Uint8Array | null;
-  /** Compared with the chain of the quote, which counts. */
+  /** This chain is only compared with the quote's own chain, which is the authoritative one. */
   readonly pckCrlIssuerChain: Uint8Array | null;
   readonly rootCaCrl: Uint8Array | null;
 };
@@ -69,7 +69,10 @@ const tcbInfoFields = z.object({
     .max(1000),
 });
 
-/** Version 2, which version 3 of Intel's PCS API gives: of SGX alone, with a field for each component (`sgxtcbcomp01svn`). */
+/**
+ * Converts TCB info version 2 (from version 3 of Intel's PCS API) to the current format. It covers SGX only and has a separate field for
+ * each component (`sgxtcbcomp01svn`).
+ */
 const earlierTcbInfo = z
   .looseObject({
     version: z.literal(2),
@@ -104,15 +107,16 @@ const qeIdentitySchema = z.object({
 });
 export type QeIdentity = z.infer<typeof qeIdentitySchema>;
 
-/** A statement whose signature and dates hold; `chain` is that of its signer. */
+/** A statement whose signature and dates have been verified. `chain` is the signer's certificate chain. */
 type Stated<T> = { readonly value: T; readonly chain: readonly Certificate[]; readonly validUntilMs: number };
 
 export const isGiven = (bytes: Uint8Array | null | undefined): bytes is Uint8Array =>
   bytes !== null && bytes !== undefined && bytes.length > 0;
 
 /**
- * @throws VerificationError of the chain, collateral-signature-invalid, collateral-not-yet-valid, collateral-expired,
- * collateral-mismatch for a signed text of another form.
+ * Verifies a signed statement from Intel and parses it.
+ * @throws VerificationError with a code of `verifyChain`, or collateral-signature-invalid, collateral-not-yet-valid, collateral-expired, or
+ * collateral-mismatch if the signed text has an unexpected format.
  */
 function verifyStatement<T extends { issueDate: string; nextUpdate: string }>(
   { text, signature }: SignedJson,
@@ -125,8 +129,8 @@ function verifyStatement<T extends { issueDate: string; nextUpdate: string }>(
   const isSigned =
     text.length <= largestTextBytes &&
     signer !== undefined &&
-    // The root names the signer of statements itself; keys of platforms have a CA between. One that was taken out of an old
-    // platform must not speak for its firmware.
+    // The root certifies the signer of statements directly, whereas platform keys have an intermediate CA. Requiring a chain of two stops a
+    // key extracted from an old platform from vouching for that platform's firmware.
     chain.length === 2 &&
     !signer.isCa &&
     isSignedBy(signer.key, { kind: 'ecdsa', hash: 'sha256', form: 'ieee-p1363' }, text, signature);

@@ -1,4 +1,5 @@
-// What Intel writes into the certificate of a platform's key (Intel, "SGX PCK Certificate and CRL Profile", 1.3.5).
+// Reads Intel's SGX extension from the certificate of a platform's provisioning certification key (PCK). Source: Intel, "SGX PCK
+// Certificate and CRL Profile", 1.3.5.
 
 import type { Certificate } from '../certificates.ts';
 import { derChildren, derTag, expectTag, integerOf, oidOf, readDer, type Der } from '../der.ts';
@@ -7,17 +8,17 @@ import { toHex } from '../bytes.ts';
 const sgxExtension = '1.2.840.113741.1.13.1';
 
 export type PckFacts = {
-  /** Family, model, stepping, platform and custom SKU, hexadecimal in lower case. */
+  /** The family, model, stepping, platform and custom SKU, in lower-case hexadecimal. */
   readonly fmspc: string;
   readonly pceId: string;
-  /** Identifies the machine to whoever has seen it before, hexadecimal. */
+  /** The platform ID in hexadecimal. Anyone who has seen it before can recognise the machine by it. */
   readonly ppid: string;
-  /** Security versions of 16 components. */
+  /** The security version numbers of the 16 TCB components. */
   readonly components: readonly number[];
   readonly pceSvn: number;
 };
 
-/** Throws whatever for a certificate without them. */
+/** Reads the SGX extension. Throws an ordinary error if it is missing or malformed. */
 export function readPck({ extensions }: Certificate): PckFacts {
   const bytes = extensions.get(sgxExtension);
   if (bytes === undefined) throw new TypeError('this is no certificate of a platform key');

@@ -1,5 +1,5 @@
-// The quote of Intel DCAP: SGX version 3, SGX and TDX version 4, TDX version 5 (Intel, "TDX DCAP: Quote Generation Library
-// and Quote Verification Library", appendix A). Multi-byte numbers are little-endian.
+// Parses Intel DCAP quotes: version 3 (SGX), version 4 (SGX and TDX) and version 5 (TDX). Multi-byte numbers are little-endian. Source:
+// Intel, "TDX DCAP: Quote Generation Library and Quote Verification Library", appendix A.
 
 import { Bytes, toHex } from '../bytes.ts';
 
@@ -32,11 +32,14 @@ export type TdReport = {
   readonly mrTd: Uint8Array;
   readonly rtmrs: readonly Uint8Array[];
   readonly reportData: Uint8Array;
-  /** Of TDX 1.5 alone. */
+  /** The fields that TDX 1.5 added. Null for a TDX 1.0 report. */
   readonly later: {
-    /** The firmware of this moment, where `teeTcbSvn` has that of the guest's start: a host can renew it under a guest. */
+    /**
+     * The current firmware version. The outer `teeTcbSvn` is the version at the guest's launch; a host can update the firmware while the
+     * guest runs.
+     */
     readonly teeTcbSvn: Uint8Array;
-    /** The hash of the enclaves that serve this one, which may move it to another machine; zeros where there are none. */
+    /** The hash of the service TDs bound to this guest, which may migrate it to another machine. All zeros if there are none. */
     readonly mrServiceTd: Uint8Array;
   } | null;
 };
@@ -47,16 +50,16 @@ export type QuoteBody =
 export type Quote = {
   readonly version: number;
   readonly body: QuoteBody;
-  /** Header and body: what the attestation key signs. */
+  /** The header and body, which the attestation key signs. */
   readonly signed: Uint8Array;
-  /** r ‖ s */
+  /** The ECDSA signature as r ‖ s. */
   readonly signature: Uint8Array;
-  /** x ‖ y on P-256. */
+  /** The public key as x ‖ y on P-256. */
   readonly attestationKey: Uint8Array;
   readonly qeReport: SgxReport;
   readonly qeReportSignature: Uint8Array;
   readonly qeAuthData: Uint8Array;
-  /** PEM of the PCK chain; null when the quote does not hold it. */
+  /** The PCK certificate chain as PEM. Null if the quote does not contain it. */
   readonly certificates: Uint8Array | null;
 };
 
@@ -102,13 +105,13 @@ function readBody(reader: Bytes, version: number, teeType: number): QuoteBody {
       : { tee, report: readTdReport(reader.take(584)) };
   const bodyType = reader.u16();
   const bodyBytes = reader.u32();
-  // 2: TDX 1.0, 3: TDX 1.5.
+  // Body type 2 is TDX 1.0, and type 3 is TDX 1.5.
   if (tee !== 'tdx' || !((bodyType === 2 && bodyBytes === 584) || (bodyType === 3 && bodyBytes === 648)))
     throw new TypeError('the body is none of a TDX guest');
   return { tee, report: readTdReport(reader.take(bodyBytes)) };
 }
 
-/** Throws whatever for bytes that are no quote. Bytes after the declared length are ignored. */
+/** Parses a quote, ignoring bytes after its declared length. Throws an ordinary error if the bytes are not a supported quote. */
 export function readQuote(bytes: Uint8Array): Quote {
   if (bytes.length > largestQuoteBytes) throw new RangeError('a quote is far smaller');
   const reader = new Bytes(bytes);

@@ -1,4 +1,5 @@
-// Which level of Intel's statement a platform reaches, and what the worst of platform, quoting enclave and TDX module means.
+// Finds the TCB (trusted computing base) levels that the platform, the quoting enclave and the TDX module reach in Intel's collateral, and
+// combines them into one status.
 
 import { equalUnder, fromHex, toHex } from '../bytes.ts';
 import { permit } from '../errors.ts';
@@ -6,7 +7,10 @@ import type { QeIdentity, StatedStatus, TcbInfo } from './collateral.ts';
 import type { PckFacts } from './pck.ts';
 import type { QuoteBody, SgxReport, TdReport } from './quote.ts';
 
-/** What Intel states, and what follows from two statements: old when the guest was started, renewed since. */
+/**
+ * A status stated by Intel, or a derived "relaunch advised" status: the firmware was out of date when the guest was launched and has been
+ * updated since.
+ */
 export type TcbStatus = StatedStatus | 'TDRelaunchAdvised' | 'TDRelaunchAdvisedConfigurationNeeded';
 
 type TcbLevel = {
@@ -18,7 +22,10 @@ type TcbLevel = {
 const meets = (has: readonly number[], asked: readonly { readonly svn: number }[]): boolean =>
   asked.every(({ svn }, index) => (has[index] ?? -1) >= svn);
 
-/** The first level whose components are all met. @throws PolicyError tcb-level-not-found. */
+/**
+ * Returns the first TCB level whose component versions the platform meets.
+ * @throws PolicyError tcb-level-not-found.
+ */
 export function platformLevel({ tcbLevels }: TcbInfo, pck: PckFacts, body: QuoteBody): TcbLevel {
   const level = tcbLevels.find(
     ({ tcb }) =>
@@ -30,7 +37,10 @@ export function platformLevel({ tcbLevels }: TcbInfo, pck: PckFacts, body: Quote
   return level;
 }
 
-/** With a module of its own version, the first two components are the module's and are judged there. */
+/**
+ * Compares the TDX components with a level. If the TDX module has its own version, the first two components are skipped, because
+ * `moduleLevel` checks them.
+ */
 function meetsTdx({ teeTcbSvn }: TdReport, asked: readonly { readonly svn: number }[] | undefined): boolean {
   if (asked === undefined) return false;
   const first = (teeTcbSvn[1] ?? 0) > 0 ? 2 : 0;
@@ -42,7 +52,10 @@ function identityOf(identities: TcbInfo['tdxModuleIdentities'], version: number)
   return identities?.find((one) => one.id.toUpperCase() === id.toUpperCase());
 }
 
-/** The level of the TDX module; null where the platform's level speaks for it. @throws PolicyError tcb-level-not-found. */
+/**
+ * Returns the TCB level of the TDX module, or null if the platform's level covers it.
+ * @throws PolicyError tcb-level-not-found.
+ */
 export function moduleLevel({ tdxModule, tdxModuleIdentities }: TcbInfo, report: TdReport): TcbLevel | null {
   const [svn = 0, version = 0] = report.teeTcbSvn;
   const module = version > 0 ? identityOf(tdxModuleIdentities, version) : tdxModule;
@@ -58,14 +71,17 @@ export function moduleLevel({ tdxModule, tdxModuleIdentities }: TcbInfo, report:
   return level;
 }
 
-/** @throws PolicyError tcb-level-not-found. */
+/**
+ * Returns the TCB level of the quoting enclave.
+ * @throws PolicyError tcb-level-not-found.
+ */
 export function qeLevel({ tcbLevels }: QeIdentity, { isvSvn }: SgxReport): TcbLevel {
   const level = tcbLevels.find(({ tcb }) => isvSvn >= tcb.isvsvn);
   permit(level !== undefined, 'tcb-level-not-found');
   return level;
 }
 
-/** The worst of each: being out of date, the configuration and the software are told apart. */
+/** Combines statuses into the worst case, tracking "out of date", "configuration needed" and "software hardening needed" separately. */
 export function mergedStatus(statuses: readonly StatedStatus[]): StatedStatus {
   const has = (word: string): boolean => statuses.some((status) => status.includes(word));
   if (has('Revoked')) return 'Revoked';
@@ -79,8 +95,9 @@ export function mergedAdvisories(levels: readonly TcbLevel[]): readonly string[]
 }
 
 /**
- * Whether nothing but the guest is old: the host's TDX module was renewed under it, to the newest (Intel, Quote Verification
- * Library, Checks/TDRelaunchCheck.cpp). `module` and `qe` are the levels that were found for the guest's start.
+ * Returns true if relaunching the guest would bring it up to date, because the host's TDX module has been updated to the newest version
+ * since the launch (Intel, Quote Verification Library, Checks/TDRelaunchCheck.cpp). `module` and `qe` are the levels found for the guest's
+ * launch.
  */
 export function isRelaunchEnough(
   { tcbLevels, tdxModuleIdentities }: TcbInfo,
@@ -104,16 +121,19 @@ export function isRelaunchEnough(
 const week = 7 * 86_400_000;
 
 /**
- * Whether a level became old at most `graceMs` ago. Intel serves two answers side by side: the early one calls a level old from
- * the day on which newer firmware comes out, the standard one 52 weeks later (PCS, `update=early` and `standard`). An answer does
- * not say which of them it is, but one that is given 51 weeks after that day or later can be the standard one.
+ * Returns true if a level became out of date at most `graceMs` ago. Intel serves two versions of its TCB info (PCS, `update=early` and
+ * `standard`): the early one marks a level out of date on the day newer firmware is released, and the standard one 52 weeks later. A
+ * response does not say which it is, so one seen 51 weeks or more after that day may be the standard one.
  */
 export function isInGrace(levels: readonly TcbLevel[], level: TcbLevel, atMs: number, graceMs: number): boolean {
   const sinceMs = atMs - supersededMs(levels, level);
   return sinceMs <= graceMs || (sinceMs >= 51 * week && sinceMs <= 52 * week + graceMs);
 }
 
-/** When the first firmware came out that is newer than a level's, in milliseconds since 1970. */
+/**
+ * Returns when the first firmware newer than this level was released, in milliseconds since 1970. Without a newer level, returns the
+ * level's own date.
+ */
 function supersededMs(levels: readonly TcbLevel[], level: TcbLevel): number {
   const ownMs = Date.parse(level.tcbDate);
   const newer = levels.map(({ tcbDate }) => Date.parse(tcbDate)).filter((ms) => ms > ownMs);

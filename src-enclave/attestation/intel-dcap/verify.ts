@@ -1,6 +1,6 @@
-// Intel SGX and TDX quotes, checked in this order: form, PCK chain, signatures, binding, debug; then, with Intel's collateral,
-// revocation, statements, identity of the quoting enclave, TCB level and status, measurements. The parts before the collateral
-// also serve a quote inside of another form (Azure).
+// Verifies Intel SGX and TDX quotes. It checks the format, PCK chain, signatures, connection binding and debug mode, and then uses Intel's
+// collateral to check revocation, the signed statements, the quoting enclave's identity, and the TCB level and status, followed by the
+// measurements. The Azure verifier reuses these steps for the quote inside its evidence.
 
 import { createHash } from 'node:crypto';
 import { equalUnder, fromHex, isBitSet, toHex } from '../bytes.ts';
@@ -46,8 +46,8 @@ type SignedQuote = {
 };
 
 /**
- * Steps 1 to 3.
- * @param pckChain PEM, where the quote does not hold it; may be absent.
+ * Verifies the quote's format, PCK certificate chain and signatures.
+ * @param pckChain The chain as PEM, used if the quote does not contain one. May be null.
  */
 export function verifySignedQuote(
   bytes: Uint8Array,
@@ -87,7 +87,10 @@ export function verifySignedQuote(
   return { quote, chain, pck };
 }
 
-/** The first eight attributes of a TDX guest are debugging and profiling: with any of them it is not to be trusted. */
+/**
+ * Rejects debug mode unless the policy allows it. The first eight attribute bits of a TDX guest enable debugging or profiling, so a guest
+ * with any of them set cannot be trusted.
+ */
 function verifyNoDebug({ body }: Quote, allowDebug: boolean | undefined): void {
   const isDebug = body.tee === 'sgx' ? isBitSet(body.report.attributes, 1) : body.report.tdAttributes[0] !== 0;
   permit(allowDebug === true || !isDebug, 'debug-enabled');
@@ -107,7 +110,7 @@ function isQe(
 
 type Judged = { readonly facts: Readonly<Record<string, Fact>>; readonly validUntilMs: number };
 
-/** From the debug bit on: everything after binding. */
+/** Runs the checks that follow the binding check: debug mode, revocation, firmware, settings, measurements and machine identity. */
 export function judgeQuote(
   { quote, chain, pck }: SignedQuote,
   collateral: DcapCollateral,
@@ -155,7 +158,8 @@ export function judgeQuote(
   const evaluation = Math.min(tcb.value.tcbEvaluationDataNumber, qe.value.tcbEvaluationDataNumber);
   permit(evaluation >= (policy.minTcbEvaluationDataNumber ?? 0), 'tcb-evaluation-too-old');
   const { status, advisories } = judgeFirmware(quote, pck, tcb.value, qe.value, context);
-  // Intel serves several evaluations side by side and the server brings one along: without a floor it chooses by which it is judged.
+  // Intel serves several TCB evaluations at once, and the server supplies one of them. Without a minimum in the policy, the server can
+  // choose the one that suits it.
   checks.compared('firmware', policy.minTcbEvaluationDataNumber !== undefined);
   checks.begin('settings');
   if (body.tee === 'tdx') {
@@ -183,7 +187,7 @@ export function judgeQuote(
   };
 }
 
-/** How old the firmware is, by the levels that it reaches. */
+/** Determines the firmware's TCB status and advisories, and checks both against the policy. */
 function judgeFirmware(
   { body, qeReport }: Quote,
   pck: PckFacts,
@@ -197,7 +201,7 @@ function judgeFirmware(
   const stated = mergedStatus(levels.map(({ tcbStatus }) => tcbStatus));
   const allowed = policy.allowTcbStatus ?? ['UpToDate'];
   const graceMs = (policy.outOfDateGraceDays ?? 0) * 86_400_000;
-  // Grace forgives age alone: what else is stated of a level must be allowed all the same.
+  // The grace period excuses only being out of date. The rest of a level's status must still be allowed.
   const forgiven = mergedStatus(
     levels.map((level) =>
       graceMs > 0 && isInGrace(tcb.tcbLevels, level, atMs, graceMs) ? withoutAge(level.tcbStatus) : level.tcbStatus,
@@ -236,7 +240,7 @@ function judgeMeasurements({ body }: Quote, { policy }: VerifyContext, checks: C
   permit(isAllowed(policy.mrTd, toHex(mrTd)), 'measurement-not-allowed');
   for (const [index, allowed] of Object.entries(policy.rtmrs ?? {}))
     permit(isAllowed(allowed, toHex(rtmrs[Number(index)] ?? new Uint8Array())), 'measurement-not-allowed');
-  // MRTD is the virtual firmware alone, which starts any kernel; what it started is in the RTMRs.
+  // MRTD measures only the virtual firmware, which can boot any kernel. The RTMRs record what it booted.
   checks.compared('software', policy.mrTd !== undefined && policy.rtmrs !== undefined);
 }
 
@@ -258,7 +262,8 @@ function factsOf({ version, body }: Quote, pck: PckFacts): Readonly<Record<strin
 }
 
 /**
- * @param pckChain PEM, where the quote does not hold it.
+ * Verifies a quote and checks it against the policy.
+ * @param pckChain The chain as PEM, used if the quote does not contain one.
  * @throws VerificationError, PolicyError.
  */
 export function verifyDcap(

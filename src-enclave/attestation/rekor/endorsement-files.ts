@@ -1,5 +1,5 @@
-// An endorsement as files: the transparency log's entry, and beside it the endorsement, its signature and the endorser's public
-// key. For people who have them in their hands; a server is never asked for them.
+// Verifies an endorsement given as files: the transparency log entry, the endorsement, its signature and the endorser's public key. The
+// user supplies these files; they are never requested from a server.
 
 import type { Policy } from '../context.ts';
 import { pinnedLogKey } from '../pinned-roots.ts';
@@ -12,7 +12,10 @@ export function isLogEntry(bytes: Uint8Array): boolean {
   return startOf(bytes).startsWith('{') && Buffer.from(bytes).includes('"inclusionProof"');
 }
 
-/** The files may come in any order. @throws VerificationError, PolicyError. */
+/**
+ * Verifies an endorsement against its log entry. The files may be in any order.
+ * @throws VerificationError, PolicyError.
+ */
 export function verifyEndorsementFiles(
   logEntry: Uint8Array,
   files: readonly Uint8Array[],

@@ -1,6 +1,5 @@
-// An endorsement in the Rekor transparency log, checked without asking it: the log's signature on the entry (signed entry
-// timestamp), the Merkle path to a root (RFC 6962, section 2.1.1), the log's signed checkpoint of that root, and the
-// endorsement itself.
+// Verifies offline that an endorsement is in the Rekor transparency log. It checks the log's signature on the entry (the signed entry
+// timestamp), the Merkle path to a root (RFC 6962, section 2.1.1), the log's signed checkpoint of that root, and the endorsement itself.
 
 import { createHash, type KeyObject } from 'node:crypto';
 import { z } from 'zod';
@@ -22,7 +21,7 @@ type RekorEvidence = {
 type RekorContext = {
   readonly atMs: number;
   readonly logKey: Uint8Array;
-  /** PEM of the endorser's; null: nobody is expected. */
+  /** The expected endorser's public key as PEM. If null, verification fails with identity-pin-missing. */
   readonly endorserKey: Uint8Array | null;
   readonly policy: Policy;
 };
@@ -88,7 +87,10 @@ function spkiOf(pem: Uint8Array): Uint8Array {
   return spki;
 }
 
-/** The root that a leaf and its path lead to (RFC 9162, section 2.1.3.2); null for a path of the wrong length. */
+/**
+ * Computes the Merkle root from a leaf and its inclusion path (RFC 9162, section 2.1.3.2). Returns null if the index or the path's length
+ * does not fit the tree.
+ */
 function rootOf({ hashes, logIndex, treeSize }: Inclusion, leaf: Uint8Array): Uint8Array | null {
   if (logIndex >= treeSize) return null;
   let [position, last] = [BigInt(logIndex), BigInt(treeSize - 1)];
@@ -109,7 +111,7 @@ function rootOf({ hashes, logIndex, treeSize }: Inclusion, leaf: Uint8Array): Ui
   return last === 0n ? node : null;
 }
 
-/** A signed note (C2SP, signed-note): its text, and whether one of its signatures is the log's. */
+/** Returns true if the checkpoint, a signed note (C2SP, signed-note), states this tree size and root and is signed by the log. */
 function isCheckpointOf({ checkpoint, treeSize, rootHash }: Inclusion, logKey: KeyObject, spki: Uint8Array): boolean {
   const end = checkpoint.indexOf('\n\n');
   if (end === -1) return false;
@@ -143,7 +145,7 @@ export function verifyRekor({ logEntry, payload, signature }: RekorEvidence, con
     verify(toHex(sha256(logSpki)) === logID, 'root-not-pinned');
     checks.proved('root');
     checks.begin('report');
-    // Canonical JSON (RFC 8785): these keys are in order, and their values need no escapes.
+    // This is canonical JSON (RFC 8785), because the keys are sorted and the values need no escaping.
     const canonical = JSON.stringify({ body, integratedTime, logID, logIndex });
     const timestamp = Buffer.from(verification.signedEntryTimestamp, 'base64');
     verify(isSignedBy(logKey, p256Der, Buffer.from(canonical), timestamp), 'signature-invalid');

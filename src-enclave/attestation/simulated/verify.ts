@@ -1,5 +1,5 @@
-// Simulated evidence: it has the shape of evidence and proves nothing. Its key is public, so that anybody can make it; it has a
-// kind and a class of its own, and no policy that asks for hardware is ever met by it.
+// Creates and verifies simulated evidence, which has the shape of real evidence but gives no security guarantee. Its signing key is public,
+// so anyone can create it. It has its own kind and class, and never satisfies a policy that requires hardware.
 
 import { createPrivateKey, createPublicKey, sign, verify as verifySignature } from 'node:crypto';
 import { z } from 'zod';
@@ -12,7 +12,7 @@ import { parseJsonBytes } from '../../base/json.ts';
 
 const label = 'cloister simulated evidence: proves nothing';
 const largestBytes = 4096;
-/** DER of an Ed25519 private key before its 32 bytes (RFC 8410). The key is no secret: that is the point. */
+/** The DER prefix that precedes the 32 bytes of an Ed25519 private key (RFC 8410). This key is deliberately not secret. */
 const prefix = Buffer.from('302e020100300506032b657004220420', 'hex');
 const seed = Buffer.from(label.padEnd(64, '.').slice(0, 32), 'latin1');
 const privateKey = createPrivateKey({ key: Buffer.concat([prefix, seed]), format: 'der', type: 'pkcs8' });
@@ -21,7 +21,7 @@ const publicKey = createPublicKey(privateKey);
 const hex = (bytes: number) => z.string().regex(new RegExp(`^[0-9a-f]{${2 * bytes}}$`));
 const evidenceSchema = z.strictObject({
   label: z.literal(label),
-  /** What would be measured: SHA-256 of the program. */
+  /** The simulated measurement: the SHA-256 hash of the program. */
   measurement: hex(32),
   reportData: hex(64),
   signature: hex(64),

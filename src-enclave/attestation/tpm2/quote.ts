@@ -1,5 +1,5 @@
-// A TPM 2.0 quote: platform registers and a nonce, signed by a key of the TPM (TCG, "Trusted Platform Module Library, Part 2:
-// Structures", sections 10.12 and 11.3). Numbers are big-endian.
+// Parses and verifies a TPM 2.0 quote: a digest of platform configuration registers (PCRs) and a nonce, signed by a key of the TPM. Numbers
+// are big-endian. Source: TCG, "Trusted Platform Module Library, Part 2: Structures", sections 10.12 and 11.3.
 
 import { createHash, type KeyObject } from 'node:crypto';
 import { Bytes, toHex } from '../bytes.ts';
@@ -9,11 +9,11 @@ import { isAllowed, type Binding, type Policy } from '../context.ts';
 import { parsing, permit, verify } from '../errors.ts';
 import { isSignedBy } from '../signatures.ts';
 
-/** `pcrs`: SHA-256 registers by index. */
+/** A quote with its register values. `pcrs` holds the registers of the SHA-256 bank, by index. */
 export type TpmQuote = {
-  /** TPMS_ATTEST */
+  /** The signed TPMS_ATTEST structure. */
   readonly message: Uint8Array;
-  /** Of RSASSA with SHA-256: bare, or as TPMT_SIGNATURE. */
+  /** An RSASSA signature with SHA-256, either raw or wrapped in a TPMT_SIGNATURE. */
   readonly signature: Uint8Array;
   readonly pcrs: readonly Uint8Array[];
 };
@@ -26,7 +26,7 @@ const mostMessageBytes = 4096;
 
 type Attest = {
   readonly extraData: Uint8Array;
-  /** Selected registers of the SHA-256 bank, ascending. */
+  /** The indices of the quoted registers in the SHA-256 bank, in ascending order. */
   readonly selection: readonly number[];
   readonly pcrDigest: Uint8Array;
 };
@@ -35,7 +35,8 @@ function readAttest(message: Uint8Array): Attest {
   if (message.length > mostMessageBytes) throw new RangeError('a quote is far smaller');
   const reader = new Bytes(message);
   const sized = (): Uint8Array => reader.take(reader.u16be());
-  // A key that signs data from outside must not count: only what the TPM made itself begins so.
+  // Only structures that the TPM generated itself start with this magic number. The check rules out external data that the key was asked to
+  // sign.
   if (reader.u32be() !== generated || reader.u16be() !== attestQuote) throw new TypeError('this is no quote of a TPM');
   sized();
   const extraData = sized();
@@ -51,7 +52,7 @@ function readAttest(message: Uint8Array): Attest {
   return { extraData, selection, pcrDigest };
 }
 
-/** The bare signature of a TPMT_SIGNATURE; bytes of another form are taken as bare. */
+/** Extracts the raw signature from a TPMT_SIGNATURE. Any other input is treated as a raw signature. */
 function bareSignature(signature: Uint8Array): Uint8Array {
   const isTagged = signature.length > 6 && ((signature[0] ?? 0) << 8) + (signature[1] ?? 0) === rsassa;
   if (!isTagged || signature.length === 256) return signature;
@@ -70,7 +71,7 @@ export type QuoteFacts = {
 };
 
 /**
- * Form, signature, nonce and digest of the registers.
+ * Verifies the quote's format, signature, nonce and PCR digest.
  * @throws VerificationError malformed-evidence, signature-invalid, binding-mismatch, pcr-digest-mismatch.
  */
 export function verifyTpmQuote(
@@ -102,7 +103,10 @@ export function verifyTpmQuote(
   return { nonce, pcrDigest: toHex(attest.pcrDigest), pcrSelection: attest.selection };
 }
 
-/** @throws PolicyError measurement-not-allowed. */
+/**
+ * Checks the quoted registers against the policy's allow-lists.
+ * @throws PolicyError measurement-not-allowed.
+ */
 export function judgePcrs(pcrs: readonly Uint8Array[], { pcrSelection }: QuoteFacts, policy: Policy): void {
   for (const [index, allowed] of Object.entries(policy.pcrs ?? {})) {
     const register = pcrSelection.includes(Number(index)) ? pcrs[Number(index)] : undefined;

@@ -1,4 +1,5 @@
-// A TPM 2.0 quote by itself: it names a machine by its key, which has to be enrolled, and says what was started on it.
+// Verifies a standalone TPM 2.0 quote. The quote identifies a machine by its attestation key, which must be enrolled in the policy, and
+// reports what was booted on it.
 
 import { z } from 'zod';
 import { sha256Hex } from '../../base/digest.ts';
@@ -10,7 +11,7 @@ import { publicKeyOf } from '../signatures.ts';
 import { judgePcrs, verifyTpmQuote, type TpmQuote } from './quote.ts';
 
 type TpmEvidence = {
-  /** SubjectPublicKeyInfo as DER. */
+  /** The attestation key's SubjectPublicKeyInfo as DER. */
   readonly akPublic: Uint8Array;
   readonly quote: TpmQuote;
 };
@@ -26,7 +27,10 @@ const containerSchema = z.object({
 
 const base64 = (text: string): Uint8Array => new Uint8Array(Buffer.from(text, 'base64'));
 
-/** The JSON that carries a quote and its key. @throws VerificationError malformed-evidence. */
+/**
+ * Parses the JSON that contains a quote and its key.
+ * @throws VerificationError malformed-evidence.
+ */
 export function readTpmEvidence(json: Uint8Array): TpmEvidence {
   return parsing(() => {
     const { ak_public, tpm_quote } = containerSchema.parse(JSON.parse(Buffer.from(json).toString('utf8')));
