@@ -1,5 +1,5 @@
-// Starts accelerator processes on this computer: untrusted helpers that are told an address and nothing else. They are children
-// of whoever is outside the enclave; the enclave only connects to them.
+// Starts accelerator processes on this computer. They are untrusted helpers that receive only addresses and a thread count. They are
+// children of the host process, outside the enclave, and the enclave only connects to them.
 
 import { fileURLToPath } from 'node:url';
 import { expectDefined } from '../base/expect.ts';
@@ -13,7 +13,7 @@ import { nodeFork } from './node-fork.ts';
 import { scrubbedEnvironment } from './scrubbed-environment.ts';
 
 export type Accelerators = {
-  /** One for each process: a local socket that only this user can reach. */
+  /** One local socket for each process, accessible to this user only. */
   readonly addresses: readonly string[];
   readonly stop: () => Promise<void>;
 };
@@ -25,7 +25,10 @@ const sourceProgram: AcceleratorProgram = {
   modulePath: fileURLToPath(ownModule(import.meta.url, '../client/accelerator-process.ts', 'accelerator')),
 };
 
-/** A process of that program, once it listens. @throws Failure accelerator-failed. */
+/**
+ * Starts one accelerator process and waits until it is listening.
+ * @throws Failure accelerator-failed.
+ */
 async function startOne(args: readonly string[], { fork, modulePath }: AcceleratorProgram): Promise<Accelerators> {
   const { path, remove } = localSocket();
   const child = fork({
@@ -50,7 +53,7 @@ async function startOne(args: readonly string[], { fork, modulePath }: Accelerat
   );
 }
 
-/** All, or none. */
+/** Combines accelerators that are starting. If one of them fails, the others are stopped and the error is thrown. */
 async function together(starting: readonly Promise<Accelerators>[]): Promise<Accelerators> {
   const started = (await Promise.allSettled(starting)).flatMap((one) => (one.status === 'fulfilled' ? one.value : []));
   const stop = async (): Promise<void> => void (await Promise.all(started.map(async (one) => await one.stop())));
@@ -58,7 +61,10 @@ async function together(starting: readonly Promise<Accelerators>[]): Promise<Acc
   return { addresses: (await Promise.all(starting)).flatMap(({ addresses }) => addresses), stop };
 }
 
-/** @throws Failure accelerator-failed when one does not start. */
+/**
+ * Starts `count` accelerator processes.
+ * @throws Failure accelerator-failed if one does not start.
+ */
 export async function startAccelerators(
   count: number,
   threads: number,
@@ -67,12 +73,15 @@ export async function startAccelerators(
   return await together(Array.from({ length: count }, async () => await startOne([String(threads)], program)));
 }
 
-/** For a process that is about to give up its network: one that ends with it leads to that `host:port`. Gives its local socket. */
+/**
+ * Starts a relay process to the accelerator at `host:port` and returns its local socket. It serves a process that is about to give up
+ * network access, and exits with that process.
+ */
 export async function startAcceleratorRelay(address: string): Promise<string> {
   return expectDefined((await startOne(['1', address], sourceProgram)).addresses[0], 'address');
 }
 
-/** The same accelerators, those of other computers through this process. */
+/** Returns the same accelerators, with each remote one replaced by a local socket that this process relays. */
 export async function throughThisProcess({ addresses, stop }: Accelerators): Promise<Accelerators> {
   const near = await together(
     addresses.map(async (address) => {

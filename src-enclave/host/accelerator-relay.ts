@@ -1,4 +1,4 @@
-// An accelerator on another computer, for a process without a network: a local socket that leads there and nowhere else.
+// Gives a process without network access a local socket that leads to one accelerator on another computer, and nowhere else.
 
 import { once } from 'node:events';
 import { connect, createServer, type Server } from 'node:net';
@@ -7,7 +7,7 @@ import type { HostPort } from '../base/host-port.ts';
 
 export async function relayAccelerator(path: string, remote: HostPort): Promise<Server> {
   const server = createServer((near) => {
-    // A computer that went away says nothing.
+    // TCP keep-alive detects a remote computer that disappears without closing the connection.
     const far = connect({ ...remote, noDelay: true, keepAlive: true, keepAliveInitialDelay: 10_000 });
     pipeline(near, far, near, () => {});
   });

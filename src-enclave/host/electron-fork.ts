@@ -1,4 +1,4 @@
-// An enclave process as an Electron utility process. Electron itself is an argument, so that this floor loads under Node.
+// Runs an enclave process as an Electron utility process. Electron's API is passed in, so that this folder also loads under plain Node.
 
 import type { UtilityProcess } from 'electron';
 import type { Fork, ProcessExit } from './enclave-process.ts';
@@ -12,7 +12,7 @@ type UtilityProcessFactory = {
   ): UtilityProcess;
 };
 
-/** @param endedByMemory Whether the platform said that this process ran out of memory; asked when it has ended. */
+/** @param endedByMemory Returns whether the platform reported that the process ran out of memory. It is called after the process exits. */
 export function electronFork(
   utilityProcess: UtilityProcessFactory,
   endedByMemory: (pid: number | null) => boolean = () => false,
@@ -55,7 +55,7 @@ export function electronFork(
         else listener(exit);
       },
       kill: () => {
-        // UtilityProcess.kill asks politely; a process that hangs must go at once.
+        // UtilityProcess.kill only requests termination, but a hung process must be killed immediately.
         const id = pid ?? child.pid ?? null;
         if (id === null) child.kill();
         else

@@ -1,5 +1,5 @@
-// Starts one enclave process after another, carries calls to it, and says how each ended. It never restarts by itself:
-// whoever owns it decides. It knows the wire, not what the calls mean, and keeps nothing of what passes.
+// Runs one enclave process at a time, forwards calls to it and reports how it exited. It never restarts the process by itself; its owner
+// decides that. It knows the message format but not what the calls mean, and stores nothing that passes through.
 
 import { Failure } from '../base/failure.ts';
 import type { Clock } from '../base/clock.ts';
@@ -10,29 +10,29 @@ import type { EnclaveProcess, Fork } from './enclave-process.ts';
 
 export type EnclaveHostConfig = {
   readonly fork: Fork;
-  /** The module that the process runs: built, or a source under Node. */
+  /** The module that the process runs: a built file, or a source file under Node. */
   readonly modulePath: string;
-  /** Where models and runs are; the only argument of the process. */
+  /** The folder that holds models and runs. It is the process's only argument. */
   readonly dataRoot: string;
-  /** The whole environment of the process: see scrubbed-environment.ts. */
+  /** The complete environment of the process (see scrubbed-environment.ts). */
   readonly environment: Readonly<Record<string, string>>;
-  /** How long a started process may take to answer its first call. */
+  /** How long a newly started process may take to respond to its first call. */
   readonly helloTimeoutMs: number;
   /**
-   * A process that says nothing for so long is asked for a sign of life; one that says nothing for as long again is taken
-   * for hung and killed. Counted in steps of this process, so that a computer that slept does not count.
+   * A process that is silent for this long is pinged, and one that stays silent for as long again is considered hung and killed. The time
+   * is counted in timer ticks, so that time spent in sleep mode does not count.
    */
   readonly silenceMs: number;
-  /** How long it may take to journal and end when it is asked to; then it is killed. */
+  /** How long the process may take to write its journal and exit on request, before it is killed. */
   readonly endTimeoutMs: number;
   readonly clock: Clock;
-  /** A line that the process printed. It goes to the redacting log. */
+  /** Receives each line that the process prints, for the redacting log. */
   readonly onOutput: (line: string) => void;
-  /** Something arrived that is no message of the wire; it was dropped. */
+  /** Called when a malformed message from the process is dropped. */
   readonly onRefused?: () => void;
 };
 
-/** asked: by `end`. killed: by a signal from outside. crashed: by an exit code of its own. */
+/** Why a process exited. `asked` means through `end`, `killed` by an external signal, and `crashed` with an exit code of its own. */
 type ExitReason = 'asked' | 'crashed' | 'killed' | 'out-of-memory' | 'launch-failed' | 'unresponsive';
 
 export type EnclaveExit = { readonly reason: ExitReason; readonly code: number | null; readonly atMs: number };
@@ -47,7 +47,7 @@ type Running = {
   readonly pending: Map<number, Pending>;
   watch: NodeJS.Timeout | null;
   silentSteps: number;
-  /** Set when we end it, so that the exit is not taken for a crash. */
+  /** Set when the host ends the process, so that the exit is not mistaken for a crash. */
   reason: ExitReason | null;
   hasAnswered: boolean;
 };
@@ -58,7 +58,7 @@ export const stopped = (): RemoteFailure => new RemoteFailure('enclave-stopped',
 
 export class EnclaveHost {
   readonly config: EnclaveHostConfig;
-  /** The calls of the enclave. They reject with RemoteFailure `enclave-stopped` when the process ends before it answers. */
+  /** The enclave's API. Calls reject with RemoteFailure `enclave-stopped` if the process exits before it responds. */
   readonly client: Client<EnclaveContract>;
   readonly bridge: Bridge;
   #running: Running | null = null;
@@ -92,9 +92,9 @@ export class EnclaveHost {
   }
 
   /**
-   * Starts a process and waits until it answers.
-   * @throws RemoteFailure enclave-launch-failed when it ends or stays silent before that; Failure of the enclave's own
-   * refusal (data-folder-in-use) as a RemoteFailure with that code.
+   * Starts a process and waits until it responds.
+   * @throws RemoteFailure enclave-launch-failed if it exits or stays silent first. If the enclave itself refuses to start, the
+   * RemoteFailure has the enclave's code (data-folder-in-use).
    */
   async start(): Promise<void> {
     if (this.#running !== null) throw new TypeError('an enclave process is running');
@@ -130,7 +130,7 @@ export class EnclaveHost {
     }
   }
 
-  /** Journals, ends the process and waits until it is gone; kills it when it takes longer than `endTimeoutMs`. */
+  /** Lets the process write its journal for up to `endTimeoutMs`, then kills it and waits until it has exited. */
   async end(): Promise<void> {
     const running = this.#running;
     if (running === null) return;
@@ -140,7 +140,7 @@ export class EnclaveHost {
     const prepared = this.client.process.prepareToEnd().catch(() => {});
     await atMost(endTimeoutMs, Promise.race([prepared, gone]));
     running.process.kill();
-    // What the system itself cannot end is not waited for without end.
+    // Do not wait for ever for a process that even the operating system cannot kill.
     await atMost(endTimeoutMs, gone);
   }
 
@@ -164,7 +164,7 @@ export class EnclaveHost {
     });
   }
 
-  /** Looks whether the process still says anything; it is silent while there is nothing to say, so it is asked. */
+  /** Watches for a hung process. An idle process sends nothing, so it is pinged before it is killed. */
   #watch(running: Running): void {
     running.watch = setInterval(() => {
       running.silentSteps++;
@@ -172,7 +172,7 @@ export class EnclaveHost {
         running.reason ??= 'unresponsive';
         running.process.kill();
       } else if (running.silentSteps >= silenceSteps) {
-        // Nobody waits for the answer: that something arrives is enough.
+        // The reply is not awaited, because any incoming message resets the counter.
         running.process.send({ id: this.#nextId++, name: 'process.hello' });
       }
     }, this.config.silenceMs / silenceSteps);
@@ -211,7 +211,7 @@ export class EnclaveHost {
   }
 }
 
-/** Electron gives a signal's number or 128 + it as the code; Node gives null. */
+/** Classifies an exit. For a signal, Electron reports its number or 128 plus its number as the code, whereas Node reports null. */
 function exitReason(hasAnswered: boolean, code: number | null): ExitReason {
   if (!hasAnswered) return 'launch-failed';
   return code === null || [9, 15, 137, 143].includes(code) ? 'killed' : 'crashed';
@@ -221,7 +221,7 @@ export function launchFailed(): RemoteFailure {
   return new RemoteFailure('enclave-launch-failed', 'The isolated process could not be started.');
 }
 
-/** Resolves with the work or after the time, whichever is first. */
+/** Resolves when the work finishes or the timeout expires, whichever comes first. */
 async function atMost(timeoutMs: number, work: Promise<void>): Promise<void> {
   let timer: NodeJS.Timeout | null = null;
   const late = new Promise<void>((resolve) => {
@@ -234,7 +234,7 @@ async function atMost(timeoutMs: number, work: Promise<void>): Promise<void> {
   }
 }
 
-/** What to say of a call that failed, whatever threw it: codes pass, anything else is a bug of ours. */
+/** Describes a failed call. Known failures keep their code and message; anything else is reported as an internal error. */
 export function describeCallError(error: unknown): { readonly code: string; readonly detail: string } {
   if (error instanceof RemoteFailure) return { code: error.code, detail: error.message };
   if (error instanceof Failure) return { code: error.code, detail: error.message };

@@ -1,28 +1,28 @@
-// A forked enclave process as its host sees it: an Electron utility process or a Node child, behind one small interface.
+// Defines the host's interface to a forked enclave process, which is either an Electron utility process or a Node child process.
 
-/** What a fork needs to know. Nothing else reaches the process. */
+/** The options for a fork. The process receives nothing else. */
 export type ForkOptions = {
   readonly modulePath: string;
   readonly args: readonly string[];
   readonly environment: Readonly<Record<string, string>>;
-  /** Name shown by the system's process list. */
+  /** The name shown in the system's process list. */
   readonly name: string;
   readonly onOutput: (line: string) => void;
-  /** For a Node child, which takes options of its own. */
+  /** Command-line options for Node. They apply to a Node child process only. */
   readonly nodeOptions?: readonly string[];
 };
 
-/** How a process ended: its exit code, or null when a signal ended it; and whether the platform says memory ran out. */
+/** How a process exited. `code` is null if a signal ended it, and `isOutOfMemory` is true if the platform reported that memory ran out. */
 export type ProcessExit = { readonly code: number | null; readonly isOutOfMemory: boolean };
 
 export type EnclaveProcess = {
   readonly pid: number | null;
-  /** A JSON value. Sending to a process that ended does nothing. */
+  /** Sends a JSON value. Does nothing if the process has exited. */
   send(message: unknown): void;
   onMessage(listener: (message: unknown) => void): void;
-  /** Called once, also when the process could not be started. */
+  /** The listener is called once, even if the process could not be started. */
   onExit(listener: (exit: ProcessExit) => void): void;
-  /** Ends it at once. */
+  /** Kills the process immediately. */
   kill(): void;
 };
 

@@ -1,5 +1,5 @@
-// The one way between the confined enclave and a person's files. What was chosen is opened here for reading and handed over, unread;
-// what the enclave saves, it writes in its own folder, and this moves it to the one that was chosen.
+// The file broker, which is the confined enclave's only access to the user's files. It opens a file that the user chose and passes the
+// descriptor to the enclave without reading it. The enclave saves into its own folder, and the broker moves the result to the chosen one.
 
 import { closeSync, constants, existsSync, openSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer, type Socket } from 'node:net';
@@ -19,24 +19,27 @@ import { localSocket } from './local-socket.ts';
 import { throughOutbox } from './outbox.ts';
 
 export type FileDoor = {
-  /** Gives each enclave that it starts a socket to ask at. */
+  /** Wraps a fork so that each enclave that it starts gets a socket for file requests. */
   readonly forking: (fork: Fork) => Fork;
-  /** Terms may name their model by a path; where a model lies there, it may be read. */
+  /** Allows a path to be read if it contains a model, because study terms may name their model by a path. */
   readonly admitModel: (name: string) => Promise<void>;
-  /** Makes a call of the enclave's contract: its `path` or `data.path` may be read from now on, and its `folder` gets what it saves. */
+  /**
+   * Makes a call to the enclave. The input's `path` or `data.path` becomes readable from now on, and whatever the call saves is moved to
+   * its `folder`.
+   */
   readonly carry: (input: unknown, call: (input: unknown) => Promise<unknown>) => Promise<unknown>;
 };
 
-/** An import that was left goes on with its file after the next start. */
+/** The maximum number of chosen paths to remember. They let an interrupted import resume after a restart. */
 const mostRemembered = 500;
 const rememberedSchema = z.array(z.string()).catch([]);
 
-/** Null where no process is confined. */
+/** Opens the file broker. Returns null on systems where processes are not confined. */
 export async function openFileDoor(dataRoot: string): Promise<FileDoor | null> {
   const libc = hasLibc ? await openLibc().catch(() => null) : null;
   if (libc === null) return null;
   const folders = dataFolders(dataRoot);
-  // By their hashes: the name of a file may say something of a person.
+  // Paths are stored as hashes, because a file name may reveal something about a person.
   const listFile = join(folders.app, 'chosen-files.json');
   const remembered = new Set(
     rememberedSchema.parse(jsonOrNull((await readTextIfThere(listFile).catch(() => '')) ?? '')),
@@ -66,7 +69,7 @@ export async function openFileDoor(dataRoot: string): Promise<FileDoor | null> {
     }
   };
   const serve = (socket: Socket): void => {
-    // Node has no public name for it.
+    // Node has no public API for a socket's file descriptor.
     const own = Number(Reflect.get(Object(Reflect.get(socket, '_handle')), 'fd'));
     let asked = '';
     socket.setEncoding('utf8').on('error', () => {});
@@ -89,7 +92,7 @@ export async function openFileDoor(dataRoot: string): Promise<FileDoor | null> {
       .filter((hash) => !remembered.has(hash));
     if (fresh.length === 0) return;
     for (const hash of fresh) remembered.add(hash);
-    // Without the list, a file is chosen again after the next start.
+    // If the list cannot be saved, the user has to choose the file again after a restart.
     await writeFileAtomically(listFile, JSON.stringify([...remembered].slice(-mostRemembered)), 0o600).catch(() => {});
   };
   const isOwn = (path: string): boolean => isUnder(resolve(path), (place) => place === resolve(dataRoot));

@@ -1,5 +1,5 @@
-// Runs and studies of the command line lie anywhere, and a withdrawal in the app has to look at them (registry/run-traces.ts). This
-// is what the door lets the enclave do there: never read rows, states or adapters.
+// Defines what the file broker lets the enclave do in command-line runs and studies, which can be anywhere on disk and which a withdrawal
+// in the app has to inspect (registry/run-traces.ts). The enclave may never read rows, hidden states or adapters there.
 
 import { existsSync, statSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
@@ -17,7 +17,10 @@ const isOfRun = (path: string): boolean =>
     ].some((names) => names.every((name) => existsSync(join(folder, name)))),
   );
 
-/** Its folders, who is at work in it, and which rounds it was in. @param path Without links, as for the next. */
+/**
+ * Returns true for a run's directories, its lock files and its log of study events, which shows the rounds it took part in.
+ * @param path A path with symbolic links resolved, as for the functions below.
+ */
 export const isTraceOfRun = (path: string): boolean =>
   isOfRun(path) && (isLockFile(basename(path)) || basename(path) === studyEventsFile || statSync(path).isDirectory());
 

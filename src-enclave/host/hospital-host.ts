@@ -1,5 +1,5 @@
-// Starts a hospital's enclave process and is its relay: sealed messages to and from the socket, turns, events. It sees no
-// record, key or adapter.
+// Starts a hospital's enclave process and acts as its relay. It forwards encrypted messages to and from the network, and handles
+// turn-taking and events. It sees no patient records, keys or adapters.
 
 import { fileURLToPath } from 'node:url';
 import { expectDefined } from '../base/expect.ts';
@@ -32,8 +32,8 @@ const endMs = 10_000;
 const ownProgram = fileURLToPath(ownModule(import.meta.url, '../client/hospital/hospital-process.ts', 'hospital'));
 
 /**
- * For glibc, which else keeps what a training step has freed: large blocks go back to the system at once. Several hospitals
- * on one computer then need half of the memory (docs/decisions/0009). Huge pages make asking for them anew cheap.
+ * Makes glibc return large blocks to the system immediately, instead of keeping what a training step has freed. This halves the memory that
+ * several hospitals need on one computer (docs/decisions/0009). Huge pages make it cheap to allocate the blocks again.
  */
 export const allocatorSettings = {
   MALLOC_MMAP_THRESHOLD_: '1048576',
@@ -43,63 +43,79 @@ export const allocatorSettings = {
 
 export type Turns = { readonly take: () => Promise<() => void> };
 
-/** Answers for a registered dataset; registry/dataset-access has one. What it gives is sealed for the process alone. */
+/**
+ * Controls access to a registered dataset (implemented in registry/dataset-access.ts). Its grant is encrypted so that only the enclave
+ * process can open it.
+ */
 export type DataKeeper = {
   readonly grantTo: (publicKey: string) => Promise<string>;
-  /** Before a round. @param learning What it takes of people; null: no noise hides them. @throws Failure not-permitted. */
+  /**
+   * Checks before each round that the data may still be used.
+   * @param learning The privacy budget that the round spends; null without differential privacy.
+   * @throws Failure not-permitted.
+   */
   readonly expectPermitted: (learning: Learning | null) => void | Promise<void>;
 };
 
 export type HospitalProcessOptions = {
-  /** What to do; or a study that was agreed to in the app, which the process reads itself. */
+  /** The job to run, or a reference to a study accepted in the app, whose job the process reads itself. */
   readonly job: HospitalJob | LeavingJob | AskingJob | OfficeJob | StudyStart;
   readonly onEvent?: (event: HospitalEvent, atMs: number) => void;
-  /** Of a study office. */
+  /** Receives updates when the process runs a study office's job. */
   readonly onOffice?: (news: OfficeNews) => void;
   readonly onAnswer?: (answer: ServerAnswer) => void;
-  /** Opens accelerators for the frozen layers; they end with the process. @throws Failure accelerator-failed. */
+  /**
+   * Opens accelerators for the frozen layers. They are stopped when the process exits.
+   * @throws Failure accelerator-failed.
+   */
   readonly openAccelerators?: () => Promise<Accelerators>;
   readonly turns?: Turns;
   readonly data?: DataKeeper;
-  /** Computes for the process what it asks for; engine/remote/engine-lender.ts does. */
+  /** Runs computations on the process's behalf (implemented in engine/remote/engine-lender.ts). */
   readonly compute?: (request: unknown) => Promise<unknown>;
-  /** Evidence of this machine, where the terms ask for it. */
+  /** Produces this machine's attestation evidence, if the terms require it. */
   readonly makeEvidence?: (reportData: Uint8Array) => Promise<Uint8Array>;
   readonly onConnect?: () => void;
-  /** Bytes of sealed messages, to and from the server; `use` is the enclave's word for those that leave. */
+  /**
+   * Reports the size of each encrypted message to or from the server. `use` is the enclave's category for outgoing bytes, and null for
+   * incoming ones.
+   */
   readonly onBytes?: (up: number, down: number, use: SealedClass | null) => void;
   /**
-   * Takes the enclave's and this relay's counts of what has left since the process started: with each contribution, after each round and
-   * at the end. If they come with disclosures, those are not sent unless it resolves.
+   * Receives the enclave's and the relay's counts of the bytes sent since the process started. It is called with each contribution, after
+   * each round and at the end. If the counts come with disclosures, those are sent only if this resolves.
    */
   readonly onCounted?: (counted: CountedBytes) => Promise<void>;
   readonly onOutput?: (line: string) => void;
   readonly openRelay?: typeof openRelay;
-  /** Address of the proxy to the server; empty for none. Left out: what the environment names. */
+  /** Returns the address of the proxy for a server, or an empty string for none. If omitted, the environment variables are used. */
   readonly proxyOf?: (server: string) => Promise<string>;
-  /** Left out: a Node child. */
+  /** Defaults to a Node child process. */
   readonly fork?: Fork;
   readonly modulePath?: string;
 };
 
 export type HospitalProcess = {
   readonly processId: number | null;
-  /** Resolves when the process ended in order. @throws Failure: what it said; HospitalKilled: it ended by itself. */
+  /**
+   * Resolves when the process exits normally. Rejects with the Failure that it reported, or with `HospitalKilled` if it exited
+   * unexpectedly.
+   */
   readonly ended: Promise<void>;
-  /** Asks it to stop at the next step; killed when it does not. */
+  /** Asks the process to stop at the next step, and kills it if it does not. */
   readonly stop: () => void;
   readonly wasStopped: boolean;
   readonly kill: () => void;
-  /** Cuts the connection as a network would. */
+  /** Drops the connection, as a network failure would. */
   readonly cut: () => void;
-  /** Cuts it for good: the relay opens no other for this process. */
+  /** Drops the connection permanently. The relay opens no further connection for this process. */
   readonly shut: () => void;
-  /** Has the server prove itself again now, where there is a connection. */
+  /** Requests fresh attestation evidence from the server now, if there is a connection. */
   readonly checkServer: () => void;
   readonly order: (order: OfficeOrder) => void;
 };
 
-/** The process ended without a word of its own. */
+/** The error for a process that exited without reporting a failure. */
 export class HospitalKilled extends Failure {
   constructor({ code, isOutOfMemory }: ProcessExit) {
     const how = isOutOfMemory ? 'out of memory' : code === null ? 'killed' : `code ${code}`;
@@ -110,7 +126,7 @@ export class HospitalKilled extends Failure {
   }
 }
 
-/** Where a person has put native TensorFlow: only for a process that is to load it. */
+/** Passes on the location of the user's native TensorFlow, but only to a process that will load it. */
 function librarySettings(job: HospitalProcessOptions['job']): Readonly<Record<string, string>> {
   const folder = process.env['CLOISTER_TFJS_NODE'];
   return 'engine' in job && job.engine === 'tfjs' && folder !== undefined ? { CLOISTER_TFJS_NODE: folder } : {};
@@ -170,7 +186,7 @@ export function startHospital(options: HospitalProcessOptions): HospitalProcess 
   const data = (): DataKeeper => expectDefined(options.data, 'registered dataset');
   const counted = (enclave: SealedBytes): CountedBytes => ({ enclave, relay: relayed, received });
 
-  /** Says no in the words of the failure. */
+  /** Sends the result of a request to the enclave. If the request fails, sends a refusal with the failure's code and message. */
   const answered = async (answer: () => Promise<ToEnclave>): Promise<void> => {
     try {
       post(await answer());
@@ -239,7 +255,7 @@ export function startHospital(options: HospitalProcessOptions): HospitalProcess 
           return { kind: 'round-permitted' };
         });
       case 'counted':
-        // Whoever takes the counts stops the process if they cannot be logged.
+        // The error is ignored here, because the receiver of the counts stops the process if it cannot log them.
         return await options.onCounted?.(counted(message.sent)).catch(() => {});
       case 'event':
         return onEvent(message.event, message.atMs);

@@ -1,4 +1,5 @@
-// The files that a hospital's process keeps when it confines itself. Its relay must keep them too, because a child inherits its limits.
+// Lists the files that a hospital's process can still access after it confines itself. Its relay needs access to them too, because a child
+// process inherits its parent's restrictions.
 
 import { dirname } from 'node:path';
 import { dataFolders } from '../base/data-root.ts';

@@ -1,5 +1,5 @@
-// Where on this computer studies are whose office this is: cloister study writes it down, so that the app shows them by itself.
-// Folders only; their keys stay in them.
+// Keeps the list of study office folders on this computer. `cloister study` adds to it so that the app shows those studies automatically.
+// Only the paths are stored; the keys stay in the folders.
 
 import { unwatchFile, watchFile } from 'node:fs';
 import { mkdir, readFile } from 'node:fs/promises';
@@ -12,17 +12,20 @@ const fileSchema = z.object({ schema: z.literal(1), folders: z.array(z.string().
 
 const fileOf = (dataRoot: string): string => join(dataFolders(dataRoot).app, 'offices.json');
 
-/** In the order in which they were made. */
+/** Returns the office folders in the order in which they were added. */
 export async function knownOffices(dataRoot: string): Promise<readonly string[]> {
   try {
     return fileSchema.parse(JSON.parse(await readFile(fileOf(dataRoot), 'utf8'))).folders;
   } catch {
-    // There is none yet; or it was damaged, and the folders can be opened again.
+    // The file does not exist yet or is damaged. In the latter case, the user can open the folders again.
     return [];
   }
 }
 
-/** Tells when the list may have changed; by asking, since the file need not be there yet. @returns What ends that. */
+/**
+ * Calls `onChange` when the list may have changed. It polls, because the file may not exist yet.
+ * @returns A function that stops watching.
+ */
 export function watchOffices(dataRoot: string, onChange: () => void): () => void {
   watchFile(fileOf(dataRoot), { interval: 500, persistent: false }, onChange);
   return () => unwatchFile(fileOf(dataRoot), onChange);
@@ -41,7 +44,10 @@ export async function rememberOffice(dataRoot: string, folder: string): Promise<
   if (!known.includes(path)) await write(dataRoot, [...known, path]);
 }
 
-/** The folder itself stays. @throws Failure disk-full, no-permission. */
+/**
+ * Removes a folder from the list without deleting it.
+ * @throws Failure disk-full, no-permission.
+ */
 export async function forgetOffice(dataRoot: string, folder: string): Promise<void> {
   await write(
     dataRoot,

@@ -1,4 +1,4 @@
-// Where processes of this computer meet without a network: a confined process can have no other socket.
+// Creates paths for local sockets between processes on this computer. A confined process can use no other kind of socket.
 
 import { randomBytes } from 'node:crypto';
 import { mkdtempSync, rmSync } from 'node:fs';
@@ -7,7 +7,7 @@ import { join } from 'node:path';
 
 export type LocalSocket = { readonly path: string; readonly remove: () => void };
 
-/** A name that is free to listen at, and that only this user can reach. */
+/** Returns an unused socket path that only this user can access. */
 export function localSocket(): LocalSocket {
   if (process.platform === 'win32')
     return { path: `\\\\.\\pipe\\cloister-${randomBytes(16).toString('hex')}`, remove: () => {} };

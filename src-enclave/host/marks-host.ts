@@ -1,4 +1,4 @@
-// Has a confined process compute the marks of a dataset version (registry/row-marks.ts) for a command that may not read rows itself.
+// Computes the row marks of a dataset version (registry/row-marks.ts) in a confined process, for a command that may not read rows itself.
 // This is needed once for each version that an earlier release imported.
 
 import { fileURLToPath } from 'node:url';

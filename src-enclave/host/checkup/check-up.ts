@@ -1,5 +1,5 @@
-// The check-up of a hospital's computer: all checks, in the order of the list. It reads no data, sends nothing but one GET
-// /health to a server that was named, and leaves the computer as it was.
+// Runs all checks of a hospital's computer, in the order in which they are listed. It reads no datasets and leaves the computer unchanged.
+// If a server was named, it sends it one GET /health and opens an empty WebSocket.
 
 import type { Confinement } from '../../protocol/contracts/app-records.ts';
 import type { Check } from './check.ts';
@@ -10,20 +10,20 @@ import { checkMachine, type EngineTest } from './machine-checks.ts';
 import { checkNetwork } from './network-checks.ts';
 
 type CheckUpOptions = {
-  /** Null when none was named: the checks that need one say so. */
+  /** The server to check. If null, the checks that need a server are reported as not checked. */
   readonly server: URL | null;
   readonly folder: string;
-  /** Asks the system for its proxy, as the relay will; null where the environment names it. */
+  /** Asks the operating system for its proxy, as the relay does. Null if the proxy comes from environment variables. */
   readonly proxyOf?: ((server: string) => Promise<string>) | null;
   readonly engine: EngineTest;
   readonly installation: InstallationTests;
-  /** What a process found that tried to confine itself. */
+  /** Returns the result of a process's attempt to confine itself. */
   readonly confinement: () => Promise<Confinement>;
   readonly timeoutMs: number;
   readonly now: () => number;
 };
 
-/** Never throws: a check that breaks says that it could not be made. */
+/** Never throws. A check that throws is reported as not checked. */
 export async function checkUp(options: CheckUpOptions): Promise<readonly Check[]> {
   const { server, folder, proxyOf = null, engine, installation, timeoutMs, now } = options;
   return [

@@ -1,5 +1,5 @@
-// What one check of a check-up says: plain data, so that a terminal, a program and a help desk get the same words. It
-// never carries credentials: whoever makes a sentence from an address or a variable leaves them out.
+// Defines the result of one check as plain data, so that the terminal, other programs and a help desk all get the same text. A result must
+// never contain credentials, so code that quotes an address or a variable has to remove them.
 
 import type { CheckCause, CheckLine } from '../../protocol/contracts/app-records.ts';
 import type { Catalogue } from '../../protocol/words/en/index.ts';
@@ -24,25 +24,25 @@ export const checkIds = [
   'system-keystore',
   'isolation',
   'second-program',
-  // Made by the installed app's `--check` alone, when they are asked for.
+  // These run only on request, in the installed app's `--check`.
   'updates',
   'simulation',
 ] as const;
 export type CheckId = (typeof checkIds)[number];
 
-/** What the sentences say, as data for who has words of its own: the app's window, or a program. */
+/** The finding in structured form, for consumers that produce their own text, such as the app's window. */
 export type CheckReason = { readonly cause: CheckCause; readonly args: CheckLine['args'] };
 
 export type Check<Id extends CheckId = CheckId> = {
   readonly id: Id;
   readonly title: string;
   readonly state: CheckState;
-  /** One sentence, or two, on what was found. */
+  /** One or two sentences that describe the finding. */
   readonly found: string;
   readonly why: string;
-  /** To be sent to a help desk as it is; null where nothing has to be done. */
+  /** A request that can be forwarded to a help desk unchanged. Null if no action is needed. */
   readonly fix: string | null;
-  /** Null for a check whose state says it all. */
+  /** Null if the state alone describes the result. */
   readonly reason: CheckReason | null;
 };
 
@@ -59,12 +59,12 @@ export const notChecked = (found: string, reason: CheckReason | null = null): Fi
   reason,
 });
 
-/** As the app's contract calls it. */
+/** Converts a state to the verdict that the app's contract uses. */
 export const verdictOf = (state: CheckState): CheckLine['verdict'] => (state === 'ok' ? 'proved' : state);
 
 export const machineWords = wordsOf('machineChecks').en;
 
-/** @param moreWhy What a terminal says beside the words that the app has too. */
+/** @param moreWhy Extra explanation for the terminal, appended to the text that it shares with the app. */
 export function textsOf<Id extends keyof typeof machineWords>(id: Id, moreWhy = ''): CheckTexts<Id> {
   return { id, title: machineWords[id].title, why: joined(machineWords[id].why, moreWhy) };
 }
@@ -72,7 +72,7 @@ export function textsOf<Id extends keyof typeof machineWords>(id: Id, moreWhy = 
 type More = { readonly found?: string | false; readonly fix?: string | false };
 const joined = (...parts: readonly (string | false | null | undefined)[]): string => parts.filter(Boolean).join(' ');
 
-/** A check of the way to a server, in the words that the app has too. `more` is what a terminal says beside them. */
+/** Builds the texts and findings of a network check from the catalogue that the app also uses. `more` adds text for the terminal. */
 export function worded<const Id extends keyof Catalogue['networkChecks']>(id: Id, moreWhy = '') {
   const words = (key: string, args = {}): string => wordsFor(`networkChecks.${id}.${key}`, args) ?? '';
   return {
@@ -90,8 +90,8 @@ export const noServerNamed = (before = 'No server was named'): Finding =>
   notChecked(`${before}: give --server with the address in the invitation.`, { cause: 'no-server', args: {} });
 
 /**
- * A check that breaks has proved nothing, and must not keep the others from being made. What was thrown is named by its
- * code or kind only: its message may quote anything.
+ * Runs one check. If it throws, it is reported as not checked, so that the other checks still run. Only the error's code or name is shown,
+ * because its message could contain sensitive data.
  */
 export async function makeCheck<Id extends CheckId>(
   texts: CheckTexts<Id>,
@@ -105,7 +105,7 @@ export async function makeCheck<Id extends CheckId>(
   }
 }
 
-/** The code of an error, else its kind. */
+/** Returns an error's code, or its name if it has no code. */
 export function codeOf(error: unknown): string {
   if (!(error instanceof Error)) return 'unknown';
   return 'code' in error && typeof error.code === 'string' ? error.code : error.name;

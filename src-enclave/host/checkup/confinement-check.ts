@@ -1,4 +1,4 @@
-// Whether the operating system confines a process that holds records: what one found when it tried.
+// Checks whether the operating system can confine a process that handles patient records, based on an actual attempt.
 
 import type { CheckLine, Confinement } from '../../protocol/contracts/app-records.ts';
 import { makeCheck, worded, type Check } from './check.ts';

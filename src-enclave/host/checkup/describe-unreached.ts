@@ -1,5 +1,5 @@
-// Why a server was not reached: each stage of the way (proxy, tunnel, connection, TLS, answer) fails for reasons of its own, and
-// somebody else can repair each. Proxies are named without credentials.
+// Explains why a server could not be reached. Each stage (proxy, tunnel, connection, TLS, response) has its own causes and is fixed by
+// different people. Proxies are shown without credentials.
 
 import type { CheckCause } from '../../protocol/contracts/app-records.ts';
 import { basicLogin } from '../proxy-address.ts';

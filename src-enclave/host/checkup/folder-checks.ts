@@ -1,6 +1,5 @@
-// The folder where Cloister keeps what must survive a restart: is there room, can it be written to, who can read the keys
-// in it, and does another Cloister use it. A probe file and a claim of the lock are laid down and removed; a folder that
-// does not exist is not made.
+// Checks the folder that holds Cloister's persistent state: free space, write access, who can read its keys, and whether another Cloister
+// is using it. The checks briefly create a probe file and take the lock, but do not create a missing folder.
 
 import { randomBytes } from 'node:crypto';
 import { open, readdir, rm, stat } from 'node:fs/promises';
@@ -58,7 +57,7 @@ async function lookAtDisk(folder: string) {
   }
 }
 
-/** Writes as a journal does, down to the disk, and takes it away again. */
+/** Writes a probe file and syncs it to disk, as a journal would, and then removes it. */
 async function writeProbe(folder: string): Promise<void> {
   const path = join(folder, `.cloister-check-${process.pid}-${randomBytes(6).toString('hex')}`);
   const file = await open(path, 'wx', 0o600);
@@ -127,7 +126,7 @@ async function lookAtFolder(folder: string, write: (folder: string) => Promise<v
   );
 }
 
-/** The folder itself and, in a profile, the folders of its studies, which are locked one by one. */
+/** Returns the folder itself and, in a profile, the folders of its studies, each of which has its own lock. */
 async function studyFolders(folder: string): Promise<readonly string[]> {
   const studies = join(folder, 'studies');
   const names = await readdir(studies, { withFileTypes: true }).catch(() => []);
@@ -167,7 +166,7 @@ async function lookForSecond(folder: string) {
   if (!(await nearest(folder)).isItself) return fine(`${folder} does not exist yet, so nothing uses it.`);
   for (const each of await studyFolders(folder)) {
     try {
-      // Free again at once: a program that starts meanwhile tries for longer than that.
+      // The lock is released immediately. A program that starts in the meantime retries for longer than this takes.
       (await takeFolder(each, 'in use')).release();
     } catch (error) {
       if (!(error instanceof Failure)) throw error;
@@ -182,7 +181,7 @@ async function lookForSecond(folder: string) {
   return fine(`No other Cloister uses ${folder}.`);
 }
 
-/** @param write Lays down a probe file in a folder that exists, and removes it. */
+/** @param write Creates a probe file in an existing folder and removes it again. */
 export async function checkFolder(folder: string, write = writeProbe): Promise<readonly Check[]> {
   return [
     await makeCheck(diskTexts, () => lookAtDisk(folder)),

@@ -1,14 +1,14 @@
-// Is this installation whole: can it tell a genuine server from any other, and does the system keep its secrets? What looks
-// is taken as arguments: in the desktop app another process does it, which has the parts that are looked at.
+// Checks that the installation is intact: that it can verify attestation evidence and that the system keystore works. The tests are passed
+// in because the desktop app runs them in another process, which has the components under test.
 
 import { type Check, caution, codeOf, failed, fine, machineWords, makeCheck, textsOf } from './check.ts';
 
 export type InstallationTests = {
-  /** How many roots of trust are whole. Throws where one is not. */
+  /** Returns the number of roots of trust. Throws if one is missing or was changed. */
   readonly roots: () => Promise<number>;
-  /** The day of the genuine document that was accepted. Throws where it is refused. */
+  /** Verifies the attestation test document and returns the date at which it was verified. Throws if the self-test fails. */
   readonly document: () => Promise<string>;
-  /** Whether the operating system's keystore gives back what it was given. */
+  /** Returns true if the operating system's keystore returns a secret that was stored in it. */
   readonly hasKeystore: () => Promise<boolean>;
 };
 

@@ -1,12 +1,12 @@
-// Can this computer do the work: CPU, memory, the primitives of cryptography and the engine, each by the smallest
-// thing that shows it. The engine is taken as an argument: what loads it is heavy, and must be loaded on purpose.
+// Checks that this computer can do the work, with a minimal test of its CPU, memory, cryptographic primitives and engine. The engine test
+// is passed in because the engine is expensive to load and should be loaded only deliberately.
 
 import { describeBytes } from '../../base/disk-space.ts';
 import { failedPrimitives, knownAnswers } from '../../channel/self-test.ts';
 import { type Check, caution, codeOf, failed, fine, machineWords, makeCheck, textsOf } from './check.ts';
 import { type MemoryFacts, memoryFacts, type ProcessorFacts, processorFacts } from './machine-facts.ts';
 
-/** The name of the engine, and whether its results are those of the reference. */
+/** Returns the engine's name and whether its results match the reference. */
 export type EngineTest = () => Promise<{ readonly name: string; readonly agrees: boolean }>;
 
 const processorTexts = { id: 'processor', title: 'Processor', why: 'It decides how long a round takes.' } as const;
@@ -52,7 +52,7 @@ async function lookAtEngine(test: EngineTest) {
     if (agrees) return fine(machineWords.engine.proved({ engine: name }));
     return failed(`${name} runs, and its results differ from the reference.`, fix);
   } catch (error) {
-    // Whatever keeps it from running: a library that is missing, a worker that ended, a model it refuses.
+    // This covers any reason why the engine cannot run, such as a missing library, a worker that exited or a rejected model.
     return failed(`The engine does not run (${codeOf(error)}).`, fix);
   }
 }

@@ -1,5 +1,5 @@
-// What the operating system says of this computer, and from where on it is too little. Used by the check-up of the app and
-// by that of the command line, so that both draw the same lines. Nothing here throws.
+// Reads this computer's resources from the operating system and defines when they are too low. The app and the command line share it so
+// that their checks use the same thresholds. Nothing here throws.
 
 import { readFileSync } from 'node:fs';
 import { availableParallelism, cpus, freemem, totalmem } from 'node:os';
@@ -13,7 +13,7 @@ export function diskState(freeBytes: number): CheckState {
   return freeBytes < tooLittleDiskBytes ? 'failed' : freeBytes < littleDiskBytes ? 'caution' : 'ok';
 }
 
-/** What can be had without swapping: on Linux the system says it better than `free`. */
+/** Returns the memory that is available without swapping. On Linux, MemAvailable is a better estimate than free memory. */
 function availableMemoryBytes(): number {
   try {
     const [, kilobytes] = /^MemAvailable:\s+(\d+) kB$/m.exec(readFileSync('/proc/meminfo', 'utf8')) ?? [];
@@ -30,7 +30,7 @@ export function memoryFacts(): MemoryFacts {
   return { state: freeBytes < littleMemoryBytes ? 'caution' : 'ok', freeBytes, totalBytes: totalmem() };
 }
 
-/** AVX2, which the engine is quick with; null where the system does not say. */
+/** Returns whether the CPU supports AVX2, which speeds up the engine. Null if the system does not report it. */
 function hasWideInstructions(): boolean | null {
   try {
     const [flags] = /^flags\s*:.*$/m.exec(readFileSync('/proc/cpuinfo', 'utf8')) ?? [];
@@ -43,7 +43,7 @@ function hasWideInstructions(): boolean | null {
 export type ProcessorFacts = {
   readonly state: CheckState;
   readonly cores: number;
-  /** Empty where the system does not say. */
+  /** The CPU's model name. Empty if the system does not report it. */
   readonly model: string;
   readonly avx2: 'yes' | 'no' | 'unknown';
 };

@@ -1,5 +1,5 @@
-// The way to one server of a study: proxy, server, TLS, clock. One GET /health goes out, and only to a server that was
-// named. Used by the check-up of the command line and by that of the app.
+// Checks the route to a study's server: proxy, server, TLS and clock. It contacts a server only if one was named, with one GET /health and
+// an empty WebSocket. The command line and the app both use it.
 
 import type { Check } from './check.ts';
 import { checkProxy, proxyFor, proxyOfSystem, type Proxy } from './proxy-check.ts';
@@ -10,11 +10,14 @@ export type NetworkCheckId = 'proxy' | 'server' | 'tls' | 'clock';
 type NetworkOptions = {
   readonly timeoutMs: number;
   readonly now: () => number;
-  /** Asks the system for its proxy, as the relay will; null where the environment names it. */
+  /** Asks the operating system for its proxy, as the relay does. Null if the proxy comes from environment variables. */
   readonly proxyOf?: ((server: string) => Promise<string>) | null;
 };
 
-/** Never throws. @param server Null when none was named: the checks say so. */
+/**
+ * Runs the network checks and never throws.
+ * @param server If null, the checks are reported as not checked.
+ */
 export async function checkNetwork(
   server: URL | null,
   options: NetworkOptions,
@@ -26,12 +29,12 @@ export async function checkNetwork(
 
 async function askSystem(server: URL, { proxyOf }: NetworkOptions): Promise<Proxy | null> {
   if (!proxyOf) return null;
-  // As host/hospital-host.ts: a system that does not answer names none.
+  // As in host/hospital-host.ts, a failed lookup is treated as "no proxy".
   return proxyOfSystem(await proxyOf(server.href.replace(/^http/, 'ws')).catch(() => ''));
 }
 
 async function lookAround(server: URL, proxy: Proxy, { timeoutMs, now }: NetworkOptions) {
-  // The relay would fail at it, too: a direct connection would tell of a way that is not taken.
+  // The relay would also fail with this proxy, so a direct connection would test a route that is never used.
   if (proxy.kind === 'unusable') return { server, proxy, visit: null };
   const visit = await visitServer({ server, proxy: proxy.kind === 'used' ? proxy.url : null, timeoutMs, now });
   return { server, proxy, visit };

@@ -1,7 +1,6 @@
-// Which proxy stands between this computer and a server: read from the same variables, by the same library, as the relay
-// of a hospital does (host/relay.ts), so that the check-up cannot say something else than what will happen. That library
-// reads `process.env`, and so does this file. Where the app asks the system instead, its answer counts here, too. Names and
-// passwords in a proxy's address are used and never shown.
+// Determines which proxy lies between this computer and a server. It reads the same `process.env` variables through the same library as the
+// hospital's relay (host/relay.ts), so the check matches what will really happen. If the app asks the operating system instead, that result
+// is used. Credentials in a proxy's address are used but never shown.
 
 import { getProxyForUrl } from 'proxy-from-env';
 import { readProxyAddress } from '../proxy-address.ts';
@@ -14,7 +13,7 @@ const { texts, finding } = worded(
 
 type Variable = { readonly name: string; readonly value: string };
 
-/** As the library looks it up: the lower case first, and what is empty does not count. */
+/** Looks up a variable as the proxy library does: the lower-case name comes first, and empty values are ignored. */
 function variableOf(name: string): Variable | null {
   for (const spelling of [name, name.toUpperCase()]) {
     const value = process.env[spelling];
@@ -30,10 +29,10 @@ export type Proxy =
   | {
       readonly kind: 'used';
       readonly variable: string;
-      /** With credentials: never to be shown; `shown` is. */
+      /** The proxy's URL including credentials. Never display it; display `shown` instead. */
       readonly url: URL;
       readonly shown: string;
-      /** The variable says a host only, so the library took the scheme of the server's address. */
+      /** True if the variable has no scheme, so that the library used the scheme of the server's address. */
       readonly isSchemeGuessed: boolean;
     };
 
@@ -45,7 +44,7 @@ export function proxyFor(server: URL): Proxy {
   return readProxy(applies, set.name, !set.value.includes('://'));
 }
 
-/** @param address What the system names; empty for none. */
+/** @param address The proxy that the operating system reports; empty if there is none. */
 export function proxyOfSystem(address: string): Proxy {
   return address === '' ? { kind: 'none' } : readProxy(address, 'system', false);
 }
@@ -55,10 +54,12 @@ function readProxy(address: string, variable: string, isSchemeGuessed: boolean):
   return read.kind === 'unusable' ? { ...read, variable } : { ...read, kind: 'used', variable, isSchemeGuessed };
 }
 
-/** Two spellings that differ: other programs on the same computer may take the other one. */
+/**
+ * Returns the name if its lower-case and upper-case variables differ, because other programs may then use the other value. Null otherwise.
+ */
 function contradiction(name: string): string | null {
   const [lower, upper] = [process.env[name], process.env[name.toUpperCase()]];
-  // On Windows the two are one variable.
+  // On Windows, both spellings refer to the same variable.
   return lower && upper && lower !== upper ? name : null;
 }
 
@@ -70,7 +71,7 @@ function withoutServer() {
   return noServerNamed(`${found}. Which of them applies depends on the server`);
 }
 
-/** @param ofSystem What the system says, where it is asked instead of the environment. */
+/** @param ofSystem The operating system's proxy, if it is used instead of the environment variables. */
 export async function checkProxy(server: URL | null, ofSystem: Proxy | null = null): Promise<Check<'proxy'>> {
   return await makeCheck(texts, () => {
     if (server === null) return withoutServer();

@@ -1,6 +1,6 @@
-// What a visit to the server says, in sentences: can it be reached, who signed its certificate, and how far is this
-// computer's clock from its. Cloister trusts none of it (the channel inside is attested and sealed); it decides whether a
-// connection can be made at all, and what to ask the help desk for.
+// Turns a probe of the server into findings: whether it can be reached, who signed its certificate, and how far the two clocks differ.
+// Security depends on none of this, because the channel inside is attested and encrypted. The findings show whether a connection is
+// possible and what to ask the help desk for.
 
 import { z } from 'zod';
 import { Failure } from '../../base/failure.ts';
@@ -22,7 +22,7 @@ const healthSchema = z.object({
 });
 
 /**
- * The address a person gave, as an address of HTTP: `wss:` and `https:` are the same port.
+ * Parses the server address that the user gave into an HTTP URL without credentials. `wss:` and `https:` use the same port.
  * @throws Failure option-invalid.
  */
 export function readServer(text: string): URL {
@@ -57,7 +57,7 @@ function lookAtClock({ host }: URL, _proxy: Proxy, visit: Visit): Finding {
   if (visit.kind === 'failed') return finding('not-checked', 'not-reached', { host });
   const toldMs = Date.parse(visit.date ?? '');
   if (!Number.isFinite(toldMs)) return finding('not-checked', 'no-time', { host });
-  // The header has whole seconds: on average half of one is cut off.
+  // The Date header is truncated to whole seconds, so add half a second to compensate on average.
   const aheadMs = visit.atMs - (toldMs + 500);
   const [offMs, limitMs] = [Math.round(Math.abs(aheadMs)), clockToleranceMs];
   if (offMs < 1500) return finding('ok', 'agrees', { host, limitMs });
@@ -70,7 +70,7 @@ function lookAtClock({ host }: URL, _proxy: Proxy, visit: Visit): Finding {
   );
 }
 
-/** @param target Null when no server was named; its visit is null where the proxy cannot be used. */
+/** @param target Null if no server was named. Its `visit` is null if the proxy is unusable. */
 export async function checkServer(
   target: { readonly server: URL; readonly proxy: Proxy; readonly visit: Visit | null } | null,
 ): Promise<readonly Check<'server' | 'tls' | 'clock'>[]> {

@@ -1,7 +1,7 @@
-// One visit to a server as a hospital's relay would make it: through the proxy with CONNECT if there is one, TLS if the
-// address says so, then GET /health, and a WebSocket on a connection of its own. Nothing of this computer is sent. Certificates that are not accepted do not end the
-// visit: what is wrong with them, and the server's time, are what the check-up is after. It therefore proves nothing, and
-// nothing that is to be kept secret may ever go this way.
+// Probes a server the way a hospital's relay would connect: CONNECT through the proxy if there is one, TLS if the address requires it, GET
+// /health, and then a WebSocket on a separate connection. No local data is sent.
+// The probe continues if the server's certificate is rejected, because the check needs the reason and the server's time. It therefore
+// authenticates nothing and must never carry secrets.
 
 import { randomBytes } from 'node:crypto';
 import { request as requestHttp, type IncomingMessage } from 'node:http';
@@ -20,18 +20,18 @@ export type Visit =
       readonly status: number;
       readonly body: string;
       readonly date: string | null;
-      /** The middle of the request by this computer's clock. */
+      /** The midpoint of the request, by this computer's clock. */
       readonly atMs: number;
       readonly tls: TlsFacts | null;
-      /** What was answered to the opening of a WebSocket, which a study needs: 101 where it opens. Null: not asked for. */
+      /** The HTTP status of the WebSocket upgrade, which a study needs (101 on success). Null if it was not attempted. */
       readonly webSocket: number | null;
     }
   | {
       readonly kind: 'failed';
       readonly stage: Stage;
-      /** Of the system or of OpenSSL; `TIMEOUT` when there was no answer in time. */
+      /** The system's or OpenSSL's error code, or `TIMEOUT` if there was no response in time. */
       readonly code: string;
-      /** What the proxy answered to CONNECT, and how it wants to be asked. */
+      /** The status with which the proxy refused CONNECT, and the authentication schemes that it offers. Null if it did not refuse. */
       readonly refusal: { readonly status: number; readonly schemes: readonly string[] } | null;
       readonly tls: TlsFacts | null;
     };
@@ -49,7 +49,7 @@ export const defaultPort = (url: URL): number =>
   url.port === '' ? (url.protocol === 'https:' ? 443 : 80) : Number(url.port);
 const bareHost = (url: URL): string => url.hostname.replaceAll(/^\[|\]$/g, '');
 
-/** Never throws. */
+/** Probes the server. Never throws; errors are returned as a failed visit. */
 export async function visitServer(options: VisitOptions): Promise<Visit> {
   const visit = new Visiting(options);
   const timer = setTimeout(() => visit.giveUp(), options.timeoutMs);
@@ -118,7 +118,7 @@ class Visiting {
     return { kind: 'answered', status: statusCode, body, date: headers.date ?? null, atMs, tls: this.#tls, webSocket };
   }
 
-  /** Errors after the connection was opened belong to whoever uses it then. */
+  /** Tracks a socket for clean-up and ignores its errors here. The code that uses the socket handles them. */
   #keep<Kind extends Socket>(socket: Kind): Kind {
     this.#sockets.push(socket);
     return socket.on('error', () => undefined);
@@ -171,7 +171,7 @@ class Visiting {
     });
   }
 
-  /** Opens a WebSocket as the relay does (RFC 6455, section 4.1), and says nothing in it. */
+  /** Opens a WebSocket as the relay does (RFC 6455, section 4.1) and returns the HTTP status. No messages are sent. */
   #upgrade(socket: Socket, server: URL): Promise<number> {
     this.#stage = 'answer';
     return new Promise((resolve, reject) => {
@@ -198,7 +198,7 @@ class Visiting {
   }
 }
 
-/** Its beginning: what is longer is no answer of ours. */
+/** Reads the beginning of the body. A longer response cannot come from a Cloister server. */
 async function bodyOf(response: IncomingMessage): Promise<string> {
   const chunks: Buffer[] = [];
   let bytes = 0;
@@ -209,7 +209,7 @@ async function bodyOf(response: IncomingMessage): Promise<string> {
       if (bytes > largestBodyBytes) break;
     }
   } catch {
-    // Cut off: what came before says enough.
+    // The response was cut off, but the part that arrived is enough.
   }
   return Buffer.concat(chunks).toString('utf8');
 }

@@ -1,5 +1,5 @@
-// Does somebody between this computer and the server open TLS, and is the certificate accepted? An inspecting proxy is no
-// reason not to go on: what Cloister sends is sealed inside, to a server that proved itself, whatever TLS does.
+// Checks whether the server's certificate is accepted and whether TLS is being inspected on the way. An inspecting proxy is not a reason to
+// stop, because Cloister's own channel to the attested server is encrypted independently of TLS.
 
 import { accessSync, constants } from 'node:fs';
 import { type Check, makeCheck, type Finding, noServerNamed, worded } from './check.ts';
@@ -10,7 +10,7 @@ const { texts, finding } = worded('tls');
 
 const nameCodes = new Set(['ERR_TLS_CERT_ALTNAME_INVALID', 'HOSTNAME_MISMATCH']);
 
-/** A file that is named and cannot be read is left out by Node with no more than a warning. */
+/** Works out why the certificate authority is unknown. Node only prints a warning if the NODE_EXTRA_CA_CERTS file is unreadable. */
 function whyUnknown(): 'unknown-authority' | 'authority-unreadable' | 'authority-other' {
   const path = process.env['NODE_EXTRA_CA_CERTS'];
   if (!path) return 'unknown-authority';

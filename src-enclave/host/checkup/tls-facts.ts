@@ -1,17 +1,16 @@
-// What a TLS connection says of who signed its certificate. The question is not whether it is accepted, which Node answers,
-// but whether one of the public roots that Node brings along stands behind it: where none does, an authority of the
-// hospital's or of the study's own signed, which is how a proxy that opens TLS looks from inside.
+// Determines who signed a TLS connection's certificate, and whether it chains to one of the public roots bundled with Node. If it does not,
+// the signer is the hospital's or the study's own certificate authority, which is also what a TLS-inspecting proxy looks like.
 
 import { X509Certificate } from 'node:crypto';
 import { rootCertificates, type TLSSocket } from 'node:tls';
 import { groupBy } from '../../base/group-by.ts';
 
 export type TlsFacts = {
-  /** OpenSSL's or Node's code for why the certificate is not accepted; null when it is. */
+  /** OpenSSL's or Node's code for why the certificate was rejected. Null if it was accepted. */
   readonly refusal: string | null;
-  /** A root that Node brings along stands behind it. */
+  /** True if the certificate chains to a root that is bundled with Node. */
   readonly isPublic: boolean;
-  /** The organisation, else the name, of the last authority in the chain. */
+  /** The organisation, or failing that the common name, of the topmost authority in the chain. */
   readonly signer: string;
   readonly validUntil: string;
 };
@@ -21,7 +20,7 @@ const longestNameCharacters = 80;
 
 let roots: ReadonlyMap<string, readonly X509Certificate[]> | null = null;
 
-/** By subject; made when first asked, since reading a hundred and more certificates takes a moment. */
+/** Returns Node's bundled roots by subject. They are parsed on first use, because parsing over a hundred certificates takes a moment. */
 function bundledRoots(): ReadonlyMap<string, readonly X509Certificate[]> {
   roots ??= groupBy(
     rootCertificates.map((pem) => new X509Certificate(pem)),
@@ -34,7 +33,7 @@ function isSignedBy(certificate: X509Certificate, issuer: X509Certificate): bool
   try {
     return certificate.verify(issuer.publicKey);
   } catch {
-    // A key of a kind that did not make this signature.
+    // The issuer's key is of a type that cannot have made this signature.
     return false;
   }
 }
@@ -44,7 +43,7 @@ function isBundled(certificate: X509Certificate): boolean {
   return named.some((root) => isSignedBy(certificate, root));
 }
 
-/** From the server's own upwards, as far as each was really signed by the next. */
+/** Returns the chain upwards from the server's certificate, for as long as each one is really signed by the next. */
 function chainOf(leaf: X509Certificate): readonly X509Certificate[] {
   const chain = [leaf];
   for (let last = leaf; chain.length < longestChain;) {
@@ -56,10 +55,10 @@ function chainOf(leaf: X509Certificate): readonly X509Certificate[] {
   return chain;
 }
 
-/** `O=Hospital`, else `CN=Hospital Root`, of the lines that Node makes of a name. */
+/** Extracts the organisation (`O=`), or failing that the common name (`CN=`), from a distinguished name as Node prints it. */
 function organisationOf(lines: string): string {
   const [, found] = /^O=(.+)$/m.exec(lines) ?? /^CN=(.+)$/m.exec(lines) ?? [];
-  // Whoever made the certificate chose the name: nothing in it may steer a terminal or turn the line around.
+  // The name is untrusted, so remove control and format characters, which could manipulate a terminal or reverse the text.
   const name = found?.replaceAll(/[\p{Cc}\p{Cf}]+/gu, ' ').slice(0, longestNameCharacters) ?? '';
   return name.trim() === '' ? 'an authority without a name' : name;
 }
@@ -69,18 +68,18 @@ export function factsOfCertificate(leaf: X509Certificate, refusal: string | null
   const last = chain.at(-1) ?? leaf;
   return {
     refusal,
-    // Any of the chain: a root that is also signed by an older one still is a root.
+    // Any certificate in the chain counts, because a root may be cross-signed by an older root.
     isPublic: chain.some(isBundled),
     signer: organisationOf(last.issuer),
     validUntil: leaf.validTo,
   };
 }
 
-/** Null when the other side showed no certificate. */
+/** Returns null if the peer presented no certificate. */
 export function tlsFactsOf(socket: TLSSocket): TlsFacts | null {
   const leaf = socket.getPeerX509Certificate();
   if (leaf === undefined) return null;
-  // Node's types say Error; what is there is the code.
+  // Node's types declare an Error here, but the actual value is the error code.
   const reason: unknown = socket.authorizationError;
   const refusal = socket.authorized ? null : typeof reason === 'string' ? reason : 'unknown';
   return factsOfCertificate(leaf, refusal);

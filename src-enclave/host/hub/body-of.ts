@@ -1,5 +1,5 @@
-// A response's body as the fetch standard has it, from what Node and Electron give. Readable.toWeb gives the stream type of
-// node:stream/web, which Response does not take in our types.
+// Converts a response stream from Node or Electron to a standard fetch body. Readable.toWeb is not used because it returns the stream type
+// of node:stream/web, which Response does not accept in our type definitions.
 
 import type { Readable } from 'node:stream';
 

@@ -1,5 +1,5 @@
-// Which files of a repository make a model that Cloister opens: either a folder with its weights, or one GGUF file.
-// Refuses, before anything large is downloaded, what could not be opened afterwards.
+// Selects the files of a repository that make up a model: either a folder with its weights or a single GGUF file. It rejects models that
+// Cloister could not open before anything large is downloaded.
 
 import { z } from 'zod';
 
@@ -17,10 +17,10 @@ export type ChosenFile = {
 
 type ChosenFiles = {
   readonly kind: 'folder' | 'gguf';
-  /** What is read before the weights: configuration, tokenizer, licence. */
+  /** The files that are downloaded before the weights: configuration, tokenizer and licence. */
   readonly small: readonly ChosenFile[];
   readonly weights: readonly ChosenFile[];
-  /** Lists the weight files of a model in shards; `weights` is empty then. See shardFiles. */
+  /** The index of a sharded model's weight files, in which case `weights` is empty (see `shardFiles`). Null if the model is not sharded. */
   readonly index: ChosenFile | null;
 };
 
@@ -31,7 +31,7 @@ const LICENCE = /^LICEN[CS]E[A-Za-z0-9._-]{0,40}$/i;
 const PICKLED = /\.(bin|pt|pth|ckpt|pkl|pickle|joblib)$/i;
 const GGUF_SHARD = /-\d{5}-of-\d{5}\.gguf$/i;
 
-// Larger ones are not what they are called.
+// The size limits for required files. A larger file cannot be what its name suggests.
 const LARGEST_REQUIRED_BYTES: ReadonlyMap<string, number> = new Map([
   ['config.json', 16e6],
   ['tokenizer.json', 128e6],
@@ -42,14 +42,14 @@ const LARGEST_REQUIRED_BYTES: ReadonlyMap<string, number> = new Map([
   ...weightFileNames.map(({ index }) => [index, 64e6] as const),
 ]);
 const LARGEST_TEXT_BYTES = 4e6;
-/** The files that a tokenizer is read from, the first that are there. */
+/** The alternative sets of tokenizer files. The first complete set is used. */
 const TOKENIZER_FILES = [['tokenizer.json'], ['vocab.txt'], ['vocab.json', 'merges.txt']] as const;
 
 const indexSchema = z.object({ weight_map: z.record(z.string(), z.string()) });
 
 /**
- * @param wanted Path of a .gguf file in the repository, when the person named one.
- * @throws Failure hub-missing, option-invalid (several to choose from), model-pickled, model-unsupported, hub-invalid.
+ * @param wanted The path of a .gguf file in the repository, if the user named one.
+ * @throws Failure hub-missing, option-invalid (several files to choose from), model-pickled, model-unsupported, hub-invalid.
  */
 export function chooseFiles(files: readonly HubFile[], repo: string, wanted: string | null): ChosenFiles {
   const ggufs = files.filter(({ path }) => /\.gguf$/i.test(path));
@@ -91,8 +91,8 @@ export function chooseFiles(files: readonly HubFile[], repo: string, wanted: str
 }
 
 /**
- * The weight files that an index names.
- * @param text Content of the index.
+ * Returns the weight files that an index lists.
+ * @param text The content of the index.
  * @throws Failure model-corrupt.
  */
 export function shardFiles(text: string, files: readonly HubFile[], repo: string): readonly ChosenFile[] {

@@ -1,5 +1,5 @@
-// One file of a model from the hub to disk: into NAME.part, continued where an earlier attempt stopped, and renamed to
-// NAME only when its digest is the one of the listing. Whoever finds NAME may rely on its content.
+// Downloads one model file from the hub to NAME.part, resuming any earlier attempt. The file is renamed to NAME only once its digest
+// matches the listing, so a file with the final name can be relied on.
 
 import { createHash, type Hash } from 'node:crypto';
 import { createReadStream } from 'node:fs';
@@ -17,9 +17,9 @@ type FileDownload = {
   readonly url: URL;
   readonly subject: HubSubject;
   readonly patience: Patience;
-  /** Where the file goes, under its plain name. */
+  /** The file's final path, without the .part suffix. */
   readonly path: string;
-  /** Entity tag under which the .part file came, from an earlier attempt. */
+  /** The entity tag (ETag) under which an earlier attempt downloaded the .part file. Null if there is none. */
   readonly tag: string | null;
   readonly onTag: (tag: string) => Promise<void>;
   readonly onBytes: (doneBytes: number) => void;
@@ -33,7 +33,7 @@ export async function presentBytes(path: string): Promise<number> {
   return whole ?? (await sizeOf(partOf(path))) ?? 0;
 }
 
-/** @throws Failure of the client, hub-hash-mismatch; errors of the file system pass through. */
+/** @throws Failure from the hub client, or hub-hash-mismatch. File system errors are passed on unchanged. */
 export async function downloadFile(client: HubClient, download: FileDownload): Promise<void> {
   const { file, path, patience, onBytes, signal } = download;
   const part = partOf(path);
@@ -44,7 +44,7 @@ export async function downloadFile(client: HubClient, download: FileDownload): P
   const progress = await continuePart(part, file, signal);
   onBytes(progress.done);
   if (file.sizeBytes === 0) await writeFile(part, '');
-  // Given up only when no byte has come for long: what breaks off after it gave something is always gone on with.
+  // Only attempts without any progress count towards the retry limit. A transfer that breaks off after delivering bytes is always resumed.
   for (let tries = 0; progress.done < file.sizeBytes;) {
     const before = progress.done;
     try {
@@ -89,7 +89,7 @@ async function transfer(client: HubClient, download: FileDownload, progress: Pro
   const isContinued = response.status === 206 && startsAt(response, progress.done, file.sizeBytes);
   if (!isContinued && response.status !== 200) {
     await response.discard();
-    // Its ranges cannot be used: once more for the whole file.
+    // The server's range response is unusable, so request the whole file once more.
     if (!progress.mayContinue) throw notAsListed(file);
     progress.mayContinue = false;
     await transfer(client, download, progress);
@@ -109,7 +109,7 @@ async function transfer(client: HubClient, download: FileDownload, progress: Pro
       progress.done += chunk.byteLength;
       onBytes(progress.done);
     }
-    // A body of announced length that ended well is all there is.
+    // If a body with a Content-Length ended normally, the server has no more bytes to send.
     if (progress.done < file.sizeBytes && response.headers.has('content-length')) throw notAsListed(file);
     if (progress.done < file.sizeBytes)
       throw new LostConnection(
@@ -133,7 +133,7 @@ function rangeHeaders({ tag }: FileDownload, progress: Progress): Readonly<Recor
   if (progress.done === 0 || !progress.mayContinue) return {};
   const known = progress.tag ?? tag;
   const range = { range: `bytes=${progress.done}-` };
-  // Without a tag the digest at the end still tells a mixture.
+  // Without an entity tag, the final digest still detects a mix of two versions of the file.
   return known === null ? range : { ...range, 'if-range': known };
 }
 
@@ -144,7 +144,7 @@ function startsAt({ headers }: HubResponse, offset: number, sizeBytes: number): 
   return encoding === 'identity' && range !== null && Number(range[1]) === offset && isWhole;
 }
 
-// A weak tag does not promise the same bytes, and If-Range must not carry one.
+// A weak entity tag does not guarantee identical bytes and must not be used in If-Range.
 function strongTag(tag: string | null): string | null {
   return tag !== null && /^"[\x21\x23-\x7e]{0,400}"$/.test(tag) ? tag : null;
 }

@@ -1,6 +1,6 @@
-// A model from the hub into a folder of ours, resumable: the same call continues where the last one stopped, at the same
-// commit. The network is an argument: Electron's main process and the command line each bring their own.
-// What arrives is checked against the hub's digests and nothing else: the model store decides whether it is a model.
+// Downloads a model from the hub into one of Cloister's folders. Repeating a call resumes the download at the same commit. The caller
+// supplies the fetch function, because Electron's main process and the command line each have their own. Files are checked only against the
+// hub's digests; the model store decides whether they form a valid model.
 
 import { createHash } from 'node:crypto';
 import { mkdir, readFile, rm, rmdir } from 'node:fs/promises';
@@ -20,58 +20,61 @@ import { patient, type Patience } from './patience.ts';
 import { describeMirror, parseMirror, PUBLIC_HUB } from './mirror.ts';
 
 export type HubRequest = {
-  /** `org/name`, `hf:org/name`, or the address of a page of the model. */
+  /** The model as `org/name`, `hf:org/name` or the URL of one of its pages. */
   readonly model: string;
-  /** Branch, tag or commit; without one, what the address names, else `main`. */
+  /** A branch, tag or commit. Defaults to the one in the URL, or else to `main`. */
   readonly revision?: string | null;
-  /** Path of the .gguf file to use, in a repository that holds several. */
+  /** The path of the .gguf file to use, if the repository holds several. */
   readonly file?: string | null;
   readonly mirror?: string | null;
 };
 
 type HubModelId = ModelAtHub & {
-  /** What to call the model unless the person says otherwise. */
+  /** The default name for the model. */
   readonly suggestedName: string;
-  /** Name of a download folder that no other request shares. */
+  /** A name for the download folder that is unique to this request. */
   readonly folderName: string;
 };
 
 export type HubProgress = {
-  /** Path in the repository. */
+  /** The file's path in the repository. */
   readonly file: string;
   readonly fileBytes: number;
   readonly fileTotal: number;
-  /** Over all files, with what an earlier attempt left. */
+  /** The bytes downloaded across all files, including those from earlier attempts. */
   readonly doneBytes: number;
   readonly totalBytes: number;
 };
 
 export type HubDownloadOptions = {
-  /** Made if it is not there. Nothing else may write to it. */
+  /** The download folder, which is created if necessary. Nothing else may write to it. */
   readonly folder: string;
   readonly fetch: HubFetch;
-  /** Sent to the hub's own origin only. */
+  /** The access token. It is sent only to the hub's own origin. */
   readonly token?: string | null;
-  /** Called for every piece that arrives; slow it down where that is too often. */
+  /** Called for every chunk that arrives. Throttle it if that is too often. */
   readonly onProgress?: (progress: HubProgress) => void;
-  /** Called once configuration and tokenizer are there and before the weights; what it throws ends the download. */
+  /** Called after the configuration and tokenizer have arrived, before the weights. If it throws, the download is aborted. */
   readonly beforeWeights?: (folder: string) => void | Promise<void>;
   readonly freeBytes?: FreeBytes;
-  /** How long a server may send nothing; default one minute. */
+  /** How long a server may send nothing. Defaults to one minute. */
   readonly silenceMs?: number;
-  /** How often, and how, a busy or broken connection is waited for. */
+  /** How often and how to retry when the hub is busy or the connection drops. */
   readonly patience?: Partial<Patience>;
   readonly signal?: AbortSignal;
 };
 
 export type DownloadedModel = {
-  /** What the model store takes: the folder, or the .gguf file in it. */
+  /** The path to pass to the model store: the folder, or the .gguf file in it. */
   readonly path: string;
   readonly kind: 'folder' | 'gguf';
   readonly origin: { readonly hub: string; readonly repo: string; readonly revision: string };
 };
 
-/** Checks what a person typed, without a network. @throws Failure option-invalid. */
+/**
+ * Validates the user's input without using the network.
+ * @throws Failure option-invalid.
+ */
 export function checkHubRequest({ model, revision, file, mirror }: HubRequest): HubModelId {
   const base = parseMirror(mirror ?? PUBLIC_HUB);
   const id = parseHubId(model, base);
@@ -93,10 +96,10 @@ export function checkHubRequest({ model, revision, file, mirror }: HubRequest): 
 }
 
 /**
- * Downloads what makes the model; continues a download that was stopped in the same folder.
- * @throws Failure hub-offline, hub-missing, hub-forbidden, hub-invalid, hub-hash-mismatch, model-pickled,
- * model-unsupported, model-corrupt, option-invalid (several files to choose from, a token that is none), disk-full,
- * no-permission, cancelled. All but hub-hash-mismatch and hub-invalid leave what was downloaded for the next call.
+ * Downloads a model's files, resuming an interrupted download in the same folder.
+ * @throws Failure hub-offline, hub-missing, hub-forbidden, hub-invalid, hub-hash-mismatch, model-pickled, model-unsupported, model-corrupt,
+ * option-invalid (several files to choose from, or a malformed token), disk-full, no-permission, cancelled. All except hub-hash-mismatch
+ * and hub-invalid keep the downloaded data for the next call.
  */
 export async function downloadModel(
   request: HubRequest,
@@ -127,7 +130,7 @@ export async function downloadModel(
   try {
     await mkdir(folder, { recursive: true });
     const { state, files } = await begin(client, subject, folder, id);
-    // Named after the commit: a file that lies here is of no other one.
+    // The folder is named after the commit, so that files from different commits never mix.
     const target = join(folder, state.commit);
     await mkdir(target, { recursive: true });
     const fetchFiles = createFetcher({ client, patience, subject, folder, target, state, signal, onProgress });
@@ -152,7 +155,7 @@ export async function downloadModel(
       origin: { hub: id.hub, repo: id.repo, revision: state.commit },
     };
   } catch (error) {
-    // Nothing came: nothing is left.
+    // Remove the folder if it is still empty.
     await rmdir(folder).catch(() => undefined);
     throw asFailure(error, `downloading ${id.repo}`, 'try again; what was downloaded is kept');
   }
@@ -160,7 +163,7 @@ export async function downloadModel(
 
 type Beginning = { readonly state: DownloadState; readonly files: readonly HubFile[] };
 
-/** The commit and its files: those of the download that is continued, else of what the revision is at now. */
+/** Returns the commit and its files. A resumed download keeps its commit; otherwise the revision is resolved now. */
 async function begin(client: HubClient, subject: HubSubject, folder: string, id: HubModelId): Promise<Beginning> {
   const identity = { hub: id.hub, repo: id.repo, revision: id.revision };
   const earlier = await readState(folder, identity);
@@ -168,7 +171,7 @@ async function begin(client: HubClient, subject: HubSubject, folder: string, id:
     try {
       return { state: earlier, files: await listFiles(client, subject, earlier.commit) };
     } catch (error) {
-      // History may have been rewritten since; then the commit is gone for good.
+      // The commit may no longer exist if the repository's history was rewritten. In that case, start again.
       if (!(error instanceof Failure) || error.code !== 'hub-missing') throw error;
     }
   }
@@ -193,7 +196,7 @@ type FetcherParts = {
 };
 type Fetcher = (files: readonly ChosenFile[], totalBytes: number, bytesBefore: number) => Promise<void>;
 
-/** Downloads files one after the other, and keeps their entity tags in the state. */
+/** Returns a function that downloads files one at a time and saves their entity tags in the download state. */
 function createFetcher(parts: FetcherParts): Fetcher {
   const { client, patience, subject, folder, target, state, signal, onProgress } = parts;
   let { tags } = state;
@@ -236,7 +239,7 @@ async function presentOf(target: string, files: readonly ChosenFile[]): Promise<
   return sizes.reduce((sum, size) => sum + size, 0);
 }
 
-/** @throws Failure option-invalid that does not repeat it. */
+/** @throws Failure option-invalid, with a message that does not include the token. */
 function checkedToken(token: string | null): string | null {
   if (token === null || /^[\x21-\x7e]{1,4096}$/.test(token)) return token;
   throw new Failure('option-invalid', 'The token for the model hub has characters that no token has. Copy it again.');

@@ -1,5 +1,5 @@
-// What a partial download must remember beside its .part files: the commit that was resolved at its start, and the
-// entity tags under which the parts came. A state that cannot be read, or is of another download, counts as none.
+// Stores the state of a partial download next to its .part files: the commit that was resolved at the start, and the entity tags of the
+// parts. A state that is unreadable or belongs to another download is ignored.
 
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -14,10 +14,10 @@ const stateSchema = z.object({
   version: z.literal(1),
   hub: z.string(),
   repo: z.string(),
-  /** As asked for: `main`. */
+  /** The revision as it was requested, such as `main`. */
   revision: z.string(),
   commit: z.string().regex(/^[0-9a-f]{40}$/),
-  /** By file name. */
+  /** The entity tags, by file name. */
   tags: z.record(z.string(), z.string().max(500)),
 });
 export type DownloadState = Readonly<z.infer<typeof stateSchema>>;
@@ -31,7 +31,7 @@ export async function readState(folder: string, identity: DownloadIdentity): Pro
   return isSame ? state : null;
 }
 
-/** Null for what is no state. */
+/** Returns null if the text is not a valid download state. */
 export function parseState(text: string | null): DownloadState | null {
   return text === null || text.length > 1e6 ? null : (stateSchema.safeParse(jsonOrNull(text)).data ?? null);
 }

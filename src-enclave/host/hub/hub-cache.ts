@@ -1,5 +1,5 @@
-// Models that other programs have downloaded: the cache of huggingface_hub (its guide "Understand caching"). refs/REVISION names a
-// commit; snapshots/COMMIT has the files under their names. Read, never written to.
+// Finds models that other programs have downloaded to the huggingface_hub cache (see its guide "Understand caching"), without ever writing
+// to it. In the cache, refs/REVISION names a commit and snapshots/COMMIT holds its files.
 
 import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
@@ -15,15 +15,18 @@ type Environment = Readonly<Record<string, string | undefined>>;
 
 type CachedModel = { readonly path: string; readonly commit: string };
 
-/** As huggingface_hub reads a switch (constants.py, ENV_VARS_TRUE_VALUES). */
+/** Parses a boolean variable as huggingface_hub does (constants.py, ENV_VARS_TRUE_VALUES). */
 const isOn = (value: string | undefined): boolean => /^(1|on|yes|true)$/i.test(value ?? '');
 
-/** Nothing may be asked of a hub. */
+/** Returns true if the environment forbids requests to a hub. */
 export function isHubOffline(environment: Environment): boolean {
   return isOn(environment['HF_HUB_OFFLINE']) || isOn(environment['TRANSFORMERS_OFFLINE']);
 }
 
-/** How long a hub may send nothing, where its own variables allow more than a minute: a mirror may fetch a model first. */
+/**
+ * Returns how long a hub may send nothing: one minute, or up to an hour if huggingface_hub's timeout variables say so. A mirror may need to
+ * fetch the model first.
+ */
 export function hubSilenceMs(environment: Environment): number {
   const asked = ['HF_HUB_DOWNLOAD_TIMEOUT', 'HF_HUB_ETAG_TIMEOUT'].map((name) => Number(environment[name]) || 0);
   return 1000 * Math.min(3600, Math.max(60, ...asked));
@@ -36,7 +39,7 @@ function cacheFolder(environment: Environment): string {
   return join(environment['HF_HOME'] || join(general, 'huggingface'), 'hub');
 }
 
-/** The folder, or the .gguf file in it, of a model that the cache has whole; null where it has not. */
+/** Returns the cached model's folder or .gguf file, or null unless the cache has the complete model. */
 export async function cachedModel(
   environment: Environment,
   { repo, revision, file }: { readonly repo: string; readonly revision: string; readonly file: string | null },
@@ -54,7 +57,7 @@ export async function cachedModel(
 }
 
 export type ModelAtHub = {
-  /** Address of the hub, for the manifest: `https://huggingface.co`. */
+  /** The hub's address for the manifest, such as `https://huggingface.co`. */
   readonly hub: string;
   readonly repo: string;
   readonly revision: string;
@@ -62,12 +65,12 @@ export type ModelAtHub = {
 };
 
 /**
- * The model where it need not be downloaded, with where it came from; null where it must.
- * @throws Failure hub-offline where nothing may be asked of a hub and the cache has not all of it.
+ * Returns the path and origin of a cached model, or null if it has to be downloaded.
+ * @throws Failure hub-offline if offline mode is set and the cache does not have the complete model.
  */
 export async function withoutDownload(environment: Environment, id: ModelAtHub) {
   const isOffline = isHubOffline(environment);
-  // The cache does not tell hubs apart.
+  // The cache does not record which hub a model came from, so it is used for a mirror only in offline mode.
   const cached = isOffline || id.hub === PUBLIC_HUB ? await cachedModel(environment, id) : null;
   if (cached !== null)
     return { path: cached.path, origin: { hub: id.hub, repo: id.repo, revision: cached.commit } } as const;

@@ -1,13 +1,12 @@
-// Requests to a model hub. Redirects are followed here, not by fetch: only to addresses that are allowed, at most five,
-// and the token goes to the mirror's own origin alone. A server that falls silent is given up; one that is busy is asked again when it
-// says.
+// An HTTP client for a model hub. It follows redirects itself, at most five and only to allowed addresses, and sends the token only to the
+// hub's own origin. It gives up on a server that falls silent, and retries a busy one after the delay that it requests.
 
 import { Failure, throwIfCancelled } from '../../base/failure.ts';
 import { silenceFailure, statusFailure, unreachableFailure, type HubSubject } from './hub-errors.ts';
 import { isAllowedTarget } from './mirror.ts';
 import { BUSY, patient, waitForHub, type Patience } from './patience.ts';
 
-/** What is needed of fetch. A response of status 3xx must come back as it is, with its `location`. */
+/** The subset of fetch that the client needs. A 3xx response must be returned unchanged, with its `location` header. */
 export type HubFetch = (
   url: string,
   init: {
@@ -25,16 +24,19 @@ type HubClientOptions = {
   readonly token: string | null;
   readonly signal: AbortSignal | undefined;
   readonly silenceMs: number;
-  /** Left out: as long as is usual. */
+  /** The retry policy. If omitted, the default policy is used. */
   readonly patience?: Patience;
 };
 
 export type HubResponse = {
   readonly status: number;
   readonly headers: Headers;
-  /** The body as it arrives. @throws Failure hub-offline when it breaks off, cancelled. */
+  /**
+   * Yields the body as it arrives.
+   * @throws Failure hub-offline if the connection drops, or cancelled.
+   */
   chunks(): AsyncGenerator<Uint8Array, void>;
-  /** Lets go of a body that is not read. */
+  /** Releases a body that will not be read. */
   discard(): Promise<void>;
 };
 
@@ -42,11 +44,14 @@ export type HubClient = {
   readonly hasToken: boolean;
   readonly mirror: URL;
   /**
-   * @returns A response of status 200, 206 or 416.
+   * @returns A response with status 200, 206 or 416.
    * @throws Failure hub-offline, hub-missing, hub-forbidden, hub-invalid, cancelled.
    */
   get(url: URL, subject: HubSubject, headers?: Readonly<Record<string, string>>): Promise<HubResponse>;
-  /** A JSON body of bounded size. @throws Failure as `get`. */
+  /**
+   * Fetches and parses a JSON body of limited size.
+   * @throws The same failures as `get`.
+   */
   getJson(url: URL, subject: HubSubject, largestBytes: number): Promise<{ value: unknown; headers: Headers }>;
 };
 
@@ -73,7 +78,7 @@ export function createHubClient({
     const authorization = token !== null && url.origin === mirror.origin ? { authorization: `Bearer ${token}` } : {};
     try {
       const response = await fetch(url.href, {
-        // A compressed body has another length than the listing says.
+        // Disable compression, because a compressed body would not have the length given in the listing.
         headers: { 'accept-encoding': 'identity', 'user-agent': 'cloister', ...headers, ...authorization },
         redirect: 'manual',
         credentials: 'omit',
@@ -138,11 +143,11 @@ export function createHubClient({
   };
 }
 
-/** An answer that asks for a wait. */
+/** Signals a response that asks the client to retry later. */
 class Busy extends Error {
   readonly status: number;
   readonly headers: Headers;
-  /** What is said once it has been asked often enough. */
+  /** The failure to report once the retries are used up. */
   readonly failure: Failure;
 
   constructor({ status, headers }: HubResponse, subject: HubSubject, hasToken: boolean) {
@@ -153,7 +158,10 @@ class Busy extends Error {
   }
 }
 
-/** The one wording for an answer that breaks the hub's own rules. @param what `an answer that is not JSON`. */
+/**
+ * Returns the standard failure for a response that violates the hub's API.
+ * @param what A description such as `an answer that is not JSON`.
+ */
 export function invalidAnswer(mirror: URL, what: string): Failure {
   return new Failure(
     'hub-invalid',
@@ -208,8 +216,8 @@ function watchSilence(outer: AbortSignal | undefined, silenceMs: number): Silenc
 
 function readable(response: Response, watch: SilenceWatch, explain: (error: unknown) => unknown): HubResponse {
   const { status, headers } = response;
-  // The response itself must stay reachable until its body is read: Node's fetch ends the body of one that is collected as
-  // if it were whole (a FinalizationRegistry in undici).
+  // The response must stay reachable until its body has been read. If it is garbage-collected, Node's fetch ends the body as though it were
+  // complete (a FinalizationRegistry in undici).
   return {
     status,
     headers,
@@ -224,7 +232,7 @@ function readable(response: Response, watch: SilenceWatch, explain: (error: unkn
         for (;;) {
           const { done, value } = await reader.read();
           if (done) break;
-          // What the reader does with it may take long; only waiting for the server counts.
+          // Pause the timeout while the consumer handles the chunk. Only time spent waiting for the server counts.
           watch.pause();
           yield value;
           watch.touch();
@@ -233,7 +241,7 @@ function readable(response: Response, watch: SilenceWatch, explain: (error: unkn
         throw explain(error);
       } finally {
         watch.end();
-        // Also when the reader stops early.
+        // This also runs if the consumer stops early.
         await reader.cancel().catch(() => undefined);
       }
     },

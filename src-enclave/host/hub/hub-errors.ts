@@ -1,17 +1,17 @@
-// What the hub's refusals mean, in words. Built from status codes and the header that huggingface.co adds
-// (x-error-code); the bodies of error pages are never quoted. No token and no signed address gets into a message.
+// Turns the hub's error responses into messages for the user, based on the status code and huggingface.co's x-error-code header. Messages
+// never include an error page's body, a token or a signed URL.
 
 import { Failure } from '../../base/failure.ts';
 
 export type HubSubject = {
   readonly repo: string;
-  /** As the person gave it. */
+  /** The revision as the user gave it. */
   readonly revision: string;
   readonly file?: string;
   readonly page: string;
 };
 
-/** The way to the hub was lost, which may pass. */
+/** A lost connection to the hub, which may be temporary. */
 export class LostConnection extends Failure {
   constructor(message: string, options?: { readonly cause: unknown }) {
     super('hub-offline', message, options);
@@ -27,7 +27,7 @@ export function statusFailure({ status, headers }: Refusal, subject: HubSubject,
       'hub-offline',
       'The proxy wants a name and a password. In the installed app they go into Settings › Proxy, for the command line into its address: HTTPS_PROXY=http://name:password@proxy:port, with %40 for an @ in them.',
     );
-  // The hub's own words for it: "enable access to public gated repositories in your fine-grained token settings".
+  // The hub's message for this case is "enable access to public gated repositories in your fine-grained token settings".
   if (status === 403 && /fine-grained token/i.test(headers.get('x-error-message') ?? ''))
     return new Failure(
       'hub-forbidden',
@@ -78,7 +78,7 @@ export function licenceFailure({ repo, page }: HubSubject, hasToken: boolean): F
 function forbidden(status: number, code: string | null, subject: HubSubject, hasToken: boolean): Failure {
   if (code === 'GatedRepo' || (status === 403 && code === null)) return licenceFailure(subject, hasToken);
   const { repo, page } = subject;
-  // The hub answers so for models that do not exist, too: it does not tell strangers which ones do.
+  // The hub gives the same response for models that do not exist, so as not to reveal which private ones do.
   return new Failure(
     'hub-forbidden',
     hasToken

@@ -1,15 +1,15 @@
-// Which model of the hub a person means: `org/name`, `hf:org/name` or the pasted address of a page of the model.
-// Everything that later becomes part of an address is checked here, character by character.
+// Parses a user's reference to a hub model: `org/name`, `hf:org/name` or the pasted URL of one of its pages. Everything that later becomes
+// part of a URL is strictly validated here.
 
 import { Failure } from '../../base/failure.ts';
 import { describeMirror } from './mirror.ts';
 
 type HubId = {
-  /** `org/name`. */
+  /** The repository as `org/name`. */
   readonly repo: string;
-  /** Branch, tag or commit that a pasted address names. */
+  /** The branch, tag or commit in a pasted URL. Null if there is none. */
   readonly revision: string | null;
-  /** File that a pasted address names, with its folders. */
+  /** The path of the file in a pasted URL. Null if there is none. */
   readonly file: string | null;
 };
 
@@ -18,19 +18,19 @@ const NAME = /^\w(?:[\w.-]{0,94}\w)?$/;
 const REVISION = /^\w(?:[\w./-]{0,198}[\w-])?$/;
 const PUBLIC_HOSTS: ReadonlySet<string> = new Set(['huggingface.co', 'www.huggingface.co', 'hf.co']);
 
-/** Is this meant as a model of the hub rather than as a path on this computer? */
+/** Returns true if the text refers to a hub model rather than to a local path. */
 export function isHubId(text: string): boolean {
   return /^(hf:|https?:\/\/)/i.test(text.trim());
 }
 
-/** `org/name`, which could also be a path on this computer. */
+/** Returns true if the text has the form `org/name`, which could also be a local path. */
 export function isHubName(text: string): boolean {
   const parts = text.trim().split('/');
   return parts.length === 2 && parts.every((part) => NAME.test(part)) && !/\.gguf$/i.test(text);
 }
 
 /**
- * @param mirror Hub whose addresses are understood beside those of the public one.
+ * @param mirror A hub whose URLs are accepted in addition to those of the public hub.
  * @throws Failure option-invalid.
  */
 export function parseHubId(text: string, mirror: URL): HubId {
@@ -39,7 +39,7 @@ export function parseHubId(text: string, mirror: URL): HubId {
   return { repo: checkedRepo(trimmed.replace(/^hf:/i, '').split('/')), revision: null, file: null };
 }
 
-/** @throws Failure option-invalid when it cannot be the name of a branch, a tag or a commit. */
+/** @throws Failure option-invalid if the text is not a valid branch, tag or commit name. */
 export function checkedRevision(revision: string): string {
   if (REVISION.test(revision) && !/\.\.|\/\/|\/\./.test(revision)) return revision;
   throw new Failure(
@@ -48,7 +48,7 @@ export function checkedRevision(revision: string): string {
   );
 }
 
-/** Is this a relative path that stays inside its folder, on every platform? */
+/** Returns true if this is a relative path that stays inside its folder on every platform. */
 export function isInnerPath(path: string): boolean {
   return (
     path.length <= 1024 &&

@@ -1,6 +1,5 @@
-// The two questions that are asked of a hub's API: which commit a revision is now, and which files that commit has.
-// Written here and not taken from @huggingface/hub, whose listing reads answers of any size and sends the token to
-// whatever address the server names for the next page.
+// Makes the two hub API calls that a download needs: resolving a revision to a commit, and listing that commit's files. @huggingface/hub is
+// not used because its listing reads responses of any size and sends the token to whichever URL the server gives for the next page.
 
 import { z } from 'zod';
 
@@ -8,7 +7,7 @@ import { invalidAnswer, type HubClient } from './hub-client.ts';
 import { licenceFailure, type HubSubject } from './hub-errors.ts';
 import { isInnerPath } from './hub-id.ts';
 
-/** How a file's content is named: git's own way for small files, plain SHA-256 for those kept outside of git. */
+/** A file's content hash: git's blob hash for small files, or plain SHA-256 for files stored outside git (LFS). */
 type HubDigest = { readonly kind: 'git-blob-sha1' | 'sha256'; readonly hex: string };
 
 export type HubFile = { readonly path: string; readonly sizeBytes: number; readonly digest: HubDigest };
@@ -28,7 +27,10 @@ const treeSchema = z.array(
   }),
 );
 
-/** The commit that a branch or tag is at. @throws Failure of the client. */
+/**
+ * Returns the commit that a branch or tag points to.
+ * @throws Failure from the hub client.
+ */
 export async function resolveCommit(client: HubClient, subject: HubSubject): Promise<string> {
   const url = apiUrl(client.mirror, subject.repo, 'revision', subject.revision);
   const { value } = await client.getJson(url, subject, LARGEST_ANSWER_BYTES);
@@ -38,8 +40,8 @@ export async function resolveCommit(client: HubClient, subject: HubSubject): Pro
 }
 
 /**
- * All files of a commit that can be stored under their names, also those in folders.
- * @throws Failure of the client; hub-invalid when an entry has no digest; hub-forbidden when it is hidden.
+ * Lists a commit's files recursively, skipping those whose paths are unsafe to store.
+ * @throws Failure from the hub client; hub-invalid if an entry has no digest; hub-forbidden if the digest is hidden.
  */
 export async function listFiles(client: HubClient, subject: HubSubject, commit: string): Promise<readonly HubFile[]> {
   const first = apiUrl(client.mirror, subject.repo, 'tree', commit);
@@ -56,9 +58,9 @@ export async function listFiles(client: HubClient, subject: HubSubject, commit: 
     const entries = treeSchema.safeParse(value);
     if (!entries.success) throw invalidAnswer(client.mirror, 'an answer that is no list of files');
     for (const { type, path, oid, size: sizeBytes, lfs } of entries.data) {
-      // Names that some system does not take, or that lead out of the folder, are of no file that a model needs.
+      // Skip paths that are invalid on some platform or that escape the folder. No model needs such a file.
       if (type !== 'file' || !isInnerPath(path)) continue;
-      // A gated model is listed for everybody, with stars for the digests that its licence guards.
+      // Anyone can list a gated model, but until the licence is accepted its digests are replaced with asterisks.
       if (lfs?.oid.includes('*')) throw licenceFailure(subject, client.hasToken);
       const digest = digestOf(lfs?.oid, oid);
       const bytes = lfs?.size ?? sizeBytes;
@@ -85,7 +87,8 @@ function digestOf(lfs: string | undefined, oid: string | null | undefined): HubD
   return oid && /^[0-9a-f]{40}$/.test(oid) ? { kind: 'git-blob-sha1', hex: oid } : null;
 }
 
-// Only the query of the next page is taken: a mirror may pass on addresses of the public hub, and ours stays ours.
+// Only the query of the next page's URL is used. A mirror may pass on URLs of the public hub, and requests must stay with the configured
+// hub.
 function nextPage(link: string | null, first: URL): URL | null {
   const target = /<([^<>]+)>\s*;[^<>]*\brel="?next"?/.exec(link ?? '')?.[1];
   if (target === undefined || !URL.canParse(target, first)) return null;

@@ -1,12 +1,12 @@
-// The address of a model hub: the public one, or a mirror that a hospital runs. Only https leaves this computer; plain
-// http is for servers on the loopback address. Redirects are held to the same rule.
+// Validates the address of a model hub, which is either the public hub or a hospital's mirror. Remote servers require https, and plain http
+// is allowed only on the loopback address. The same rule applies to redirects.
 
 import { Failure } from '../../base/failure.ts';
 
 export const PUBLIC_HUB = 'https://huggingface.co';
 
 /**
- * Reads the base address of a hub; its path, if it has one, ends with a slash.
+ * Parses a hub's base URL. The returned URL's path ends with a slash.
  * @throws Failure option-invalid.
  */
 export function parseMirror(text: string): URL {
@@ -23,13 +23,13 @@ export function parseMirror(text: string): URL {
   return url;
 }
 
-/** May a request that began at the mirror go on to this address? */
+/** Returns true if a request to the mirror may be redirected to this URL. */
 export function isAllowedTarget(url: URL, mirror: URL): boolean {
   if (url.protocol === 'https:') return true;
   return url.protocol === 'http:' && isLoopback(url) && isLoopback(mirror);
 }
 
-/** For people and for the manifest: without the last slash. */
+/** Formats the hub's URL for display and for the manifest, without the trailing slash. */
 export function describeMirror(mirror: URL): string {
   return `${mirror.origin}${mirror.pathname.replace(/\/$/, '')}`;
 }

@@ -1,6 +1,6 @@
-// Electron's network stack as the fetch that the hub client needs. net.fetch itself cannot be used: with redirect
-// 'manual' it fails at the first redirect, and with 'follow' it would carry the token wherever a server points.
-// Stands on the shape of net.request alone, so that it is tested without Electron.
+// Implements the hub client's fetch on Electron's network stack. net.fetch cannot be used: with redirect 'manual' it fails at the first
+// redirect, and with 'follow' it would send the token wherever a server points. This file depends only on the shape of net.request, so it
+// can be tested without Electron.
 
 import { Readable } from 'node:stream';
 
@@ -14,7 +14,7 @@ type RequestOptions = {
   readonly cache: 'no-store';
 };
 
-/** Of Electron.AuthInfo. */
+/** The part of Electron.AuthInfo that is used. */
 type WhoAsks = { readonly isProxy: boolean; readonly host: string; readonly port: number };
 type Login = { readonly name: string; readonly password: string };
 
@@ -32,15 +32,16 @@ type NetRequest = {
   end(): unknown;
 };
 
-/** The part of Electron.IncomingMessage that is used; it is a Readable, which Electron's types do not say. */
+/** The part of Electron.IncomingMessage that is used. It is also a Readable, although Electron's types do not say so. */
 type NetResponse = {
   readonly statusCode: number;
   readonly headers: Record<string, string | string[]>;
 };
 
 /**
- * @param request Electron's `net.request`, or a session's.
- * @param loginFor What a proxy may have that asks for a login; null for none. A server gets none.
+ * @param request Electron's `net.request`, or that of a session.
+ * @param loginFor Returns the credentials for a proxy that requests them, or null if there are none. Servers never receive credentials this
+ * way.
  */
 export function createNetRequestFetch(
   request: (options: RequestOptions) => NetRequest,
@@ -59,7 +60,7 @@ export function createNetRequestFetch(
       };
       signal.addEventListener('abort', onAbort, { once: true });
       outgoing.on('redirect', (status, _method, target, redirectHeaders) => {
-        // Not followed, so the request ends with an error, after this answer.
+        // The redirect is not followed, so the request ends with an error after this response has been returned.
         resolve(new Response(null, { status, headers: headersOf({ ...redirectHeaders, location: target }) }));
       });
       outgoing.on('response', (response) => {
@@ -69,7 +70,7 @@ export function createNetRequestFetch(
       });
       let isAnswered = false;
       outgoing.on('login', (who, answer) => {
-        // Asked again, it was wrong. Without an answer the request ends with 407.
+        // A second login prompt means that the credentials were wrong. Without credentials, the request ends with status 407.
         const login = who.isProxy && !isAnswered ? loginFor(who) : Promise.resolve(null);
         isAnswered = true;
         void login.then((found) => (found === null ? answer() : answer(found.name, found.password)));

@@ -1,5 +1,5 @@
-// Requests to a hub from the command line, as hospitals' networks need them: through the proxy that HTTPS_PROXY, HTTP_PROXY, ALL_PROXY
-// and NO_PROXY name, with its name and password, and with the authorities of the system's store. Node's own fetch does neither.
+// Implements the hub client's fetch for the command line. Unlike Node's own fetch, it supports what hospital networks need: the proxy from
+// HTTPS_PROXY, HTTP_PROXY, ALL_PROXY and NO_PROXY, including its credentials, and the system's certificate authorities.
 
 import { request as requestHttp, type RequestOptions } from 'node:http';
 import { request as requestHttps } from 'node:https';
@@ -11,7 +11,7 @@ import { knownAuthorities } from '../known-authorities.ts';
 import { bodyOf } from './body-of.ts';
 import type { HubFetch } from './hub-client.ts';
 
-/** Answers that have no body by definition, which Response insists on. */
+/** The statuses that have no body by definition. The Response constructor rejects a body for them. */
 const bodiless: ReadonlySet<number> = new Set([204, 205, 304]);
 
 export const nodeFetch: HubFetch = async (address, { headers, signal }) => {

@@ -1,4 +1,4 @@
-// Downloads that were stopped and wait to be gone on with: what they take, and how to be rid of them.
+// Lists interrupted downloads with their size on disk, and removes them.
 
 import { existsSync } from 'node:fs';
 import { readdir, readFile, rm, stat } from 'node:fs/promises';
@@ -26,12 +26,12 @@ const useless: ReadonlySet<string> = new Set([
   'tokenizer-invalid',
 ]);
 
-/** Clears away a download that failed with this code, where it can never become a model; what may be gone on with stays. */
+/** Deletes a failed download if the failure code means that it can never become a usable model. Resumable downloads are kept. */
 export async function discardUseless(folder: string, code: string): Promise<void> {
   if (useless.has(code)) await rm(folder, { recursive: true, force: true });
 }
 
-/** Removes what is there in part of a model of the hub; false where nothing is. */
+/** Deletes the partial downloads of a hub model. Returns false if there are none. */
 export async function removePartial(downloads: string, repo: string): Promise<boolean> {
   const parts = (await partialDownloads(downloads)).filter((part) => part.repo.toLowerCase() === repo.toLowerCase());
   for (const { folder } of parts) await rm(folder, { recursive: true, force: true });

@@ -1,22 +1,22 @@
-// How long to wait before a hub is asked again. It says so itself: `Retry-After` (RFC 9110, 10.2.3), in seconds or as a date, or
-// `RateLimit: "resolvers";r=0;t=55`, where t is seconds until it counts anew (huggingface.co, hub rate limits).
+// Decides how long to wait before retrying a hub request. The hub may specify this with `Retry-After` (RFC 9110, 10.2.3), in seconds or as
+// a date, or with `RateLimit: "resolvers";r=0;t=55`, where t is the seconds until the limit resets (huggingface.co, hub rate limits).
 
 import { setTimeout as sleep } from 'node:timers/promises';
 
 import { throwIfCancelled } from '../../base/failure.ts';
 
-/** What the hub may ask for; its windows are of five minutes. */
+/** The longest delay that the hub may request. Its rate limit windows last five minutes. */
 const longestWaitMs = 330_000;
-/** Where it says nothing: doubled each time. */
+/** The first and the maximum delay if the hub requests none. The delay doubles with each retry. */
 const [firstWaitMs, largestOwnWaitMs] = [1000, 60_000];
 
-/** Busy, or restarting: to be asked again. */
+/** The statuses of a hub that is busy or restarting. These requests are retried. */
 export const BUSY: ReadonlySet<number> = new Set([429, 500, 502, 503, 504]);
 
 type HubWait = { readonly seconds: number; readonly status: number | null };
 
 export type Patience = {
-  /** Waits without an answer in a row before it is given up. */
+  /** The maximum number of consecutive retries before giving up. */
   readonly mostTries: number;
   readonly wait: (ms: number, signal: AbortSignal | undefined) => Promise<void>;
   readonly onWait: (wait: HubWait) => void;
@@ -28,7 +28,7 @@ export const patient: Patience = {
   onWait: () => undefined,
 };
 
-/** Milliseconds until the hub wants to be asked again; null where it does not say. */
+/** Returns the delay that the hub requests, in milliseconds, or null if it requests none. */
 function askedWaitMs(headers: Headers, nowMs: number = Date.now()): number | null {
   const after = headers.get('retry-after')?.trim();
   const limit = /(?:^|;)\s*t=(\d{1,6})\b/.exec(headers.get('ratelimit') ?? '')?.[1];
@@ -39,7 +39,11 @@ function askedWaitMs(headers: Headers, nowMs: number = Date.now()): number | nul
   return limit === undefined ? null : 1000 * Number(limit);
 }
 
-/** @param tries Waits so far. @throws Failure cancelled. */
+/**
+ * Waits before the next retry.
+ * @param tries The number of retries so far.
+ * @throws Failure cancelled.
+ */
 export async function waitForHub(
   { wait, onWait }: Patience,
   tries: number,
