@@ -51,7 +51,7 @@ export type DataKeeper = {
   readonly grantTo: (publicKey: string) => Promise<string>;
   /**
    * Checks before each round that the data may still be used.
-   * @param learning The privacy budget that the round spends; null without differential privacy.
+   * @param learning The DP-SGD settings and steps to charge to the privacy budget; null without differential privacy.
    * @throws Failure not-permitted.
    */
   readonly expectPermitted: (learning: Learning | null) => void | Promise<void>;

@@ -1,4 +1,4 @@
-// An enclave process as a Node child: for the browser shell, headless servers and tests, and for the app on Windows.
+// Runs an enclave process as a Node child process. The browser shell, headless servers, tests and the app on Windows use this.
 
 import { spawn } from 'node:child_process';
 import { packedMark, packMessage, unpackMessage } from '../base/packed-messages.ts';
@@ -6,13 +6,15 @@ import { sourceEnvironment, sourceOptions } from '../base/source-program.ts';
 import type { EnclaveProcess, Fork, ForkOptions, ProcessExit } from './enclave-process.ts';
 import { readLines, saysOutOfMemory } from './printed-lines.ts';
 
-/** How long after its end a process may still be heard: what it printed last says why it ended. */
+/** How long to keep reading a process's output after it exits, because its last lines say why it ended. */
 const lastWordsMs = 1000;
 
-/** The environment is the one given, and where Node keeps compiled code; standard output goes line by line to `onOutput`. */
+/**
+ * Starts a Node child with only the given environment and the setting for Node's compile cache. Its output goes to `onOutput` line by line.
+ */
 export const nodeFork: Fork = (options) => startNode(options, null);
 
-/** In another Node than this process is. As under Electron's fuses, no debugger can be attached to it later. */
+/** Returns a fork that runs another Node executable. As with Electron's fuses, no debugger can be attached to the child later. */
 export function programFork(program: string): Fork {
   return ({ environment, nodeOptions = [], ...options }) =>
     startNode(
@@ -28,10 +30,10 @@ export function programFork(program: string): Fork {
 function startNode(options: ForkOptions, program: string | null): EnclaveProcess {
   const { modulePath, args, environment, onOutput, nodeOptions = [] } = options;
   const isOther = program !== null;
-  // Not `fork`, which Electron refuses under its fuses whatever the program is.
+  // This uses `spawn` because Electron's fuses block `fork`, whatever the executable is.
   const child = spawn(program ?? process.execPath, [...sourceOptions, ...nodeOptions, modulePath, ...args], {
     env: { ...environment, ...sourceEnvironment },
-    // Sealed messages are bytes.
+    // Encrypted messages are binary, so they need advanced serialisation or, with JSON, `packMessage`.
     serialization: isOther ? 'json' : 'advanced',
     stdio: ['ignore', 'pipe', 'pipe', 'ipc'],
     windowsHide: isOther,
@@ -52,17 +54,17 @@ function startNode(options: ForkOptions, program: string | null): EnclaveProcess
   child.on('exit', (code) => {
     const told = (): void => end({ code, isOutOfMemory: hasNoMemory && code !== 0 });
     child.on('close', told);
-    // Its pipes stay open where it has left a process of its own behind.
+    // The pipes stay open if the child left a process of its own running, so `close` may never fire.
     setTimeout(told, lastWordsMs).unref();
   });
-  // Could not be started, or could not be killed: only the first ends it here.
+  // This event means that the child could not be started or could not be killed. Only the first case counts as an exit.
   child.on('error', () => {
     if (child.pid === undefined) end({ code: null, isOutOfMemory: false });
   });
   return {
     pid: child.pid ?? null,
     send: (message) => {
-      // A child that is going away is told of by `exit`.
+      // Send errors are ignored, because the `exit` event reports a child that is terminating.
       if (child.connected) child.send(isOther ? packMessage(message) : toSendable(message), () => {});
     },
     onMessage: (listener) => {

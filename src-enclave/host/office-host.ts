@@ -1,4 +1,4 @@
-// Starts the process that makes a study for the app, or is its server (cli/office-process.ts).
+// Starts the process that creates a study for the app or runs the study's server (cli/office-process.ts).
 
 import { fileURLToPath } from 'node:url';
 import { Failure, failureCodes } from '../base/failure.ts';
@@ -11,10 +11,10 @@ const endMs = 10_000;
 const ownProgram = fileURLToPath(ownModule(import.meta.url, '../cli/office-process.ts', 'office'));
 
 export type OfficeProcess = {
-  /** What it has made, or that it listens. @throws Failure. */
+  /** Resolves with what the process created, or once its server is listening. Rejects with a Failure. */
   readonly done: Promise<Exclude<OfficeDone, { kind: 'failed' }>>;
   readonly ended: Promise<void>;
-  /** In order; killed where that takes too long. */
+  /** Stops the process gracefully, and kills it if that takes too long. */
   readonly stop: () => Promise<void>;
 };
 

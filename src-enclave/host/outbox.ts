@@ -1,4 +1,5 @@
-// Saving for an enclave that may write only in its own folder.
+// Saves files for an enclave that may write only inside its own folder. The enclave writes to an outbox, and the host moves the result to
+// the chosen folder.
 
 import { lstatSync } from 'node:fs';
 import { mkdir, rm, rmdir, stat } from 'node:fs/promises';
@@ -10,7 +11,7 @@ import { savingFailure, underFreeName } from './save-place.ts';
 
 const plainName = z.string().regex(/^(?!\.\.?$)[^/]+$/);
 const savedHere = savedSchema.extend({ fileName: plainName });
-/** What a call saved is its answer, or stands in it. */
+/** The description of the saved file is either the reply's value or its `saved` field. */
 const replySchema = z.object({
   ok: z.literal(true),
   value: z.union([savedHere, z.looseObject({ saved: savedHere })]),
@@ -34,8 +35,10 @@ async function delivered(saved: Saved, outbox: string, folder: string): Promise<
 }
 
 /**
- * What is unfinished stays in `outbox`, where the same call goes on with it.
- * @param call Saves into `outbox`, and gives the reply of the wire. @throws Failure as saving does.
+ * Runs a call that saves into `outbox`, and moves the result to `folder`. Unfinished output stays in the outbox, where repeating the call
+ * resumes it.
+ * @param call Saves into `outbox` and returns the enclave's raw reply.
+ * @throws Failure if saving fails.
  */
 export async function throughOutbox(outbox: string, folder: string, call: () => Promise<unknown>): Promise<unknown> {
   try {

@@ -1,6 +1,7 @@
-// A hospital's process for as long as its registered dataset permits, for the command and the app alike. It is asked before every round
-// or step, and once a second besides: a server that trains on hidden states needs nothing more from here. When people were withdrawn the
-// process starts anew without their rows; when permission has ended it is stopped, and the server is told to delete what it has.
+// Runs a hospital's process for as long as the use of its registered dataset is permitted, for both the command line and the app. The
+// permit is checked before every round or step, and also once a second, because a server that trains on hidden states needs nothing further
+// from the hospital. After a withdrawal, the process restarts without those people's rows. When permission ends, it is stopped and the
+// server is told to delete its hidden states.
 
 import { setTimeout as pause } from 'node:timers/promises';
 import { Failure } from '../base/failure.ts';
@@ -12,15 +13,18 @@ import { startHospital, type HospitalProcess, type HospitalProcessOptions } from
 const watchMs = 1000;
 
 export type PermitQuestion = {
-  /** What is about to be learned; null: without noise. Left out: nothing is. */
+  /**
+   * The DP-SGD settings and steps of the training that is about to happen. Null if it has no differential privacy; omitted if no training
+   * is about to happen.
+   */
   readonly learning?: Learning | null | undefined;
-  /** The study's folder tells of more than when it was last asked. */
+  /** True if the study's folder has recorded new events since the last check. */
   readonly hasNews: boolean;
 };
-/** `read-again`: the rows are not those that the process has. */
+/** `read-again` means that the permitted rows differ from those that the process has loaded. */
 export type PermitAnswer = 'go-on' | 'read-again';
 
-/** runs/study-permit.ts is one. A no is thrown, with its reason in words. */
+/** A permit to use a dataset (implemented in runs/study-permit.ts). A refusal is thrown as an error whose message gives the reason. */
 export type Permit = {
   readonly begin: () => Promise<void>;
   readonly grantTo: (publicKey: string) => Promise<string>;
@@ -31,9 +35,12 @@ export type Permit = {
 
 export type PermittedOptions = {
   readonly permit: Permit;
-  /** Called for each process that is started. @param isTakingBack It only has the server delete hidden states. */
+  /**
+   * Called for each process that is started.
+   * @param isTakingBack True if the process only asks the server to delete hidden states.
+   */
   readonly optionsFor: (isTakingBack: boolean) => HospitalProcessOptions;
-  /** Left out: a real process. */
+  /** Replaces the function that starts a process. Defaults to `startHospital`. */
   readonly start?: typeof startHospital;
 };
 
@@ -41,10 +48,10 @@ const refusals: ReadonlySet<string> = new Set(['not-permitted', 'people-withdraw
 const isRefusal = (error: unknown): error is Error =>
   (error instanceof Failure || error instanceof RemoteFailure) && refusals.has(error.code);
 
-/** Events after which rounds are to be written down, or the server has deleted something. */
+/** The events after which rounds have to be recorded, or that report a deletion at the server. */
 const news: ReadonlySet<HospitalEvent['kind']> = new Set(['announced', 'published', 'states']);
 
-/** One process after the other, as if they were one. */
+/** Presents a sequence of restarted hospital processes as a single one. */
 export class PermittedHospital implements HospitalProcess {
   readonly ended: Promise<void>;
   readonly #options: PermittedOptions;
@@ -102,12 +109,12 @@ export class PermittedHospital implements HospitalProcess {
     return this.#process;
   }
 
-  /** One process, to its end. */
+  /** Runs one process until it exits. */
   async #takePart(): Promise<PermitAnswer> {
     const { permit, optionsFor } = this.#options;
     const options = optionsFor(false);
     const over = new AbortController();
-    /** Why it is ended from here. */
+    /** Why this class stopped the process, if it did. */
     const why: { refusal?: Error; isStale?: true } = {};
     const ask = async (learning?: Learning | null): Promise<PermitAnswer> => {
       const hasNews = this.#hasNews;
@@ -121,7 +128,8 @@ export class PermittedHospital implements HospitalProcess {
     const watch = async (): Promise<void> => {
       while (await pause(watchMs, true, { signal: over.signal }).catch(() => false))
         try {
-          // Who trains here asks before anything leaves: a round that is under way at the server is not broken off for it.
+          // A hospital that trains locally checks the permit before it sends anything, so a round in progress is not interrupted. Only
+          // hidden states held by the server require an immediate restart.
           if ((await ask()) === 'read-again' && (await permit.hasStatesAtServer())) return readAgain();
         } catch (error) {
           if (!isRefusal(error)) continue;
@@ -146,7 +154,7 @@ export class PermittedHospital implements HospitalProcess {
         expectPermitted: async (learning) => {
           if ((await ask(learning)) === 'go-on') return;
           readAgain();
-          // Never answered: the process that asks is ending.
+          // This never resolves, because the process that asked is being stopped.
           await new Promise(() => undefined);
         },
       },
@@ -166,7 +174,7 @@ export class PermittedHospital implements HospitalProcess {
     return 'read-again';
   }
 
-  /** It goes on trying until the server has said so, or a person stops it. */
+  /** Tells the server to delete this hospital's hidden states. It retries until the server confirms or the user stops it. */
   async #takeBack({ message: reason }: Error): Promise<void> {
     const options = this.#options.optionsFor(true);
     const message = `${reason} The server is told to delete the hidden states of this hospital; until it has, it can learn from them.`;

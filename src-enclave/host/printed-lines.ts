@@ -1,17 +1,16 @@
-// What an enclave process prints, line by line and bounded: a process that prints without end must not fill the memory of
-// the one that reads it.
+// Reads an enclave process's output line by line. Line length is limited, so that endless output cannot exhaust the reader's memory.
 
-/** What is longer is cut. */
+/** Longer lines are truncated. */
 const mostCharacters = 2000;
 
-/** What V8, or a native library, prints before it ends the process for want of memory. */
+/** Matches what V8 or a native library prints before it aborts for lack of memory. */
 const wantOfMemory = /heap out of memory|reached heap limit|bad_alloc/i;
 
 export function saysOutOfMemory(line: string): boolean {
   return wantOfMemory.test(line);
 }
 
-/** Calls `onLine` for every line of a stream, also for the last one without an end. */
+/** Calls `onLine` for every non-empty line of a stream, including a final line without a line break. */
 export function readLines(stream: NodeJS.ReadableStream | null, onLine: (line: string) => void): void {
   if (stream === null) return;
   let rest = '';
@@ -24,6 +23,6 @@ export function readLines(stream: NodeJS.ReadableStream | null, onLine: (line: s
   stream.on('end', () => {
     if (rest !== '') onLine(rest);
   });
-  // A pipe that breaks is no news: the end of the process is told by itself.
+  // Pipe errors are ignored, because the process's exit is reported separately.
   stream.on('error', () => {});
 }

@@ -1,5 +1,5 @@
-// Finds out what computes fast on this computer, in a process of its own: a graphics driver may take that down, and what a probe
-// took of memory ends with it.
+// Probes this computer's capabilities in a separate process. A graphics driver may crash that process, and the probe's memory is released
+// when it exits.
 
 import { fileURLToPath } from 'node:url';
 import { z } from 'zod';
@@ -10,13 +10,13 @@ import type { Fork } from './enclave-process.ts';
 import { nodeFork } from './node-fork.ts';
 import { driverSettings, scrubbedEnvironment } from './scrubbed-environment.ts';
 
-/** People wait for it, once. A real device answers in a few seconds. */
+/** The time limit for a probe, which the user has to wait for once. A real device responds within a few seconds. */
 const longestMs = 20_000;
 const answerSchema = z.object({ graphics: gpuProviderSchema.nullable() });
 
 type ProbeOptions = { readonly fork?: Fork; readonly modulePath?: string; readonly milliseconds?: number };
 
-/** Null where the process ends without one, or takes too long. */
+/** Runs a probe and returns its result, or null if the process exits without one or times out. */
 async function answerOf(
   args: readonly string[],
   {
@@ -44,19 +44,25 @@ async function answerOf(
   return answer;
 }
 
-/** Once for each driver (engine/gpu-probe-result.ts); no answer is a no. Does nothing where there is no such device. */
+/**
+ * Probes the GPU once for each driver (engine/gpu-probe-result.ts). No result counts as no usable GPU. Does nothing if there is no such
+ * device.
+ */
 export async function probeGpu(storeRoot: string, threads: number, probe: ProbeOptions = {}): Promise<void> {
   if ((await knownGpu(storeRoot)) !== undefined) return;
   const answer = await answerOf(['graphics', storeRoot, String(threads)], probe);
   await keepGpu(storeRoot, answerSchema.safeParse(answer).data?.graphics ?? null);
 }
 
-/** @throws where the process gives no answer. */
+/** Tests confinement in a separate process. Throws if the process returns no result. */
 export async function tryConfinement(): Promise<Confinement> {
   return confinementSchema.parse(await answerOf(['confinement'], {}));
 }
 
-/** The process keeps its answer in the store; where it has none, whoever needs one finds it out. */
+/**
+ * Probes integer arithmetic in a separate process, which saves its result in the model store. If it fails, the code that needs the result
+ * runs the probe itself.
+ */
 export async function tryIntegersApart(storeRoot: string, probe: ProbeOptions = {}): Promise<void> {
   await answerOf(['integers', storeRoot], probe);
 }

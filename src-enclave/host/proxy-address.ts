@@ -1,11 +1,11 @@
-// The address of a proxy, whoever names it: what is wrong with one that cannot be used, and what of it may be shown. A name and a
-// password in it are used and never shown.
+// Validates a proxy address from any source and determines the part that may be displayed. Credentials in the address are used but never
+// shown.
 
 export type ProxyAddress =
   | { readonly kind: 'usable'; readonly url: URL; readonly shown: string }
   | { readonly kind: 'unusable'; readonly reason: 'address' | 'protocol' };
 
-/** They are percent-encoded in an address; a bare % makes them unreadable. */
+/** Returns true if the credentials can be decoded. They are percent-encoded, so a bare % makes them invalid. */
 function hasReadableLogin({ username, password }: URL): boolean {
   try {
     decodeURIComponent(`${username}${password}`);
@@ -22,12 +22,15 @@ export function readProxyAddress(address: string): ProxyAddress {
   return { kind: 'usable', url, shown: url.origin };
 }
 
-/** Of Basic (RFC 7617), the one scheme that Cloister knows; null where the address has no login. */
+/**
+ * Returns the header value for Basic authentication (RFC 7617), the only scheme that Cloister supports. Null if the address has no
+ * credentials.
+ */
 export function basicLogin({ username, password }: URL): string | null {
   if (username === '' && password === '') return null;
   return `Basic ${Buffer.from(`${decodeURIComponent(username)}:${decodeURIComponent(password)}`).toString('base64')}`;
 }
 
-/** How a proxy that answers 407 wants to be asked: the names of its schemes (RFC 9110, 11.7.1). */
+/** Returns the names of the authentication schemes that a proxy offers in a 407 response (RFC 9110, 11.7.1). */
 export const schemesOf = (offers: readonly string[]): readonly string[] =>
   offers.flatMap((offer) => /^[\w-]{1,20}/.exec(offer) ?? []);

@@ -1,4 +1,4 @@
 declare module 'proxy-from-env' {
-  /** The proxy for a URL by the usual environment variables; empty for none. */
+  /** Returns the proxy for a URL according to the usual environment variables, or an empty string if there is none. */
   export function getProxyForUrl(url: string): string;
 }

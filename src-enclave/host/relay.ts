@@ -1,5 +1,5 @@
-// The untrusted relay of a hospital: it owns the socket and carries sealed messages between it and the enclave process. It
-// goes through the proxy that the environment names.
+// A hospital's untrusted relay. It owns the WebSocket and forwards encrypted messages between it and the enclave process. By default it
+// uses the proxy from the environment variables.
 
 import { connect } from 'node:net';
 import { HttpsProxyAgent } from 'https-proxy-agent';
@@ -11,31 +11,31 @@ import { readProxyAddress, schemesOf } from './proxy-address.ts';
 import { explainAnswer, explainLogin, explainUnreachable, unusableProxy, type WhyUnreached } from './why-unreached.ts';
 
 const openMs = 20_000;
-/** A server or a proxy that says nothing for so long is taken for gone; the server pings every 20 seconds. */
+/** The connection is considered lost if nothing arrives for this long. The server pings every 20 seconds. */
 const silenceMs = 60_000;
 
 export type RelayListener = {
-  /** `clockSkewMs`: how far this computer's clock is ahead of the server's, where the server says its time. */
+  /** `clockSkewMs` is how far this computer's clock is ahead of the server's. It is null if the server sent no time. */
   readonly onOpen: (clockSkewMs: number | null) => void;
   readonly onMessage: (bytes: Uint8Array) => void;
-  /** Once. `code` is the server's word for why, or why there is no connection; nobody has proved it. */
+  /** Called once. `code` is the server's reason for closing, or the reason why no connection was made. It is not authenticated. */
   readonly onClose: (code: string, message: string) => void;
 };
 
 export type Relay = {
-  /** Resolves when the system has taken the bytes, or the connection is gone. */
+  /** Resolves once the operating system has accepted the bytes or the connection has closed. */
   readonly send: (bytes: Uint8Array) => Promise<void>;
   readonly close: () => void;
 };
 
-/** Address of the proxy that the environment names; empty for none. */
+/** Returns the proxy's address from the environment variables, or an empty string if there is none. */
 export function proxyOfEnvironment(server: string): string {
   return getProxyForUrl(server.replace(/^ws/, 'http'));
 }
 
 /**
- * @param proxy http:// address, with its login where it wants one; empty to connect directly.
- * @param localSocket Where a server of this computer listens in place of its address.
+ * @param proxy The proxy's URL, with credentials if it needs them; empty to connect directly.
+ * @param localSocket The local socket of a server on this computer, used instead of its address.
  */
 export function openRelay(
   server: string,
@@ -108,7 +108,7 @@ export function openRelay(
   };
 }
 
-/** One that never opens. */
+/** Returns a relay that never opens and reports the given reason. */
 export function closedRelay({ onClose }: Pick<RelayListener, 'onClose'>, { code, message }: WhyUnreached): Relay {
   setImmediate(() => onClose(code, message));
   return { send: async () => {}, close: () => {} };

@@ -1,4 +1,4 @@
-// Saving in a folder that a person chose: never over what is there, and in the words of a failure where it cannot be done.
+// Saves into a folder that the user chose, without overwriting anything. File system errors are converted to failures.
 
 import { existsSync } from 'node:fs';
 import { basename, join } from 'node:path';
@@ -7,14 +7,16 @@ import type { Saved } from '../protocol/contracts/app-records.ts';
 
 const numbered = (name: string, number: number): string => (number === 1 ? name : `${name}-${number}`);
 
-/** The first of `name`, `name-2`, `name-3` … that nothing in the folder has. */
+/** Returns the first of `name`, `name-2`, `name-3` … that does not exist in the folder. */
 export function freeName(folder: string, name: string, extension: string): string {
   let number = 1;
   while (existsSync(join(folder, numbered(name, number) + extension))) number++;
   return numbered(name, number) + extension;
 }
 
-/** Makes something under such a name, or the next where that is taken meanwhile, and says where it is. */
+/**
+ * Creates a file or folder under the first free name, trying the next one if a name is taken in the meantime. Returns where it was saved.
+ */
 export async function underFreeName(
   folder: string,
   [name, extension]: readonly [string, string],

@@ -1,6 +1,5 @@
-// The environment that an enclave process gets: what a program needs to find its home, its language and its temporary
-// folder, and where the person's keystore answers. Everything else stays out: tokens, proxies, options of Node and Electron,
-// whatever a shell has exported.
+// Builds the environment of an enclave process from an allow-list: the variables needed to find the home folder, language, temporary folder
+// and the user's keystore. Everything else is removed, including tokens, proxies and options for Node and Electron.
 
 const allowed: ReadonlySet<string> = new Set([
   'PATH',
@@ -14,13 +13,13 @@ const allowed: ReadonlySet<string> = new Set([
   'TZ',
   'CLOISTER_CONFINEMENT',
   'ProgramData',
-  // Linux: the Secret Service is reached over the session's bus.
+  // On Linux, the Secret Service is reached over the session bus.
   'DBUS_SESSION_BUS_ADDRESS',
   'XDG_RUNTIME_DIR',
   'SystemRoot',
   'SYSTEMROOT',
   'windir',
-  // A firewall rule may name its program by it.
+  // A firewall rule may use this variable in its program's path.
   'ProgramFiles',
 ]);
 
@@ -34,7 +33,7 @@ export function scrubbedEnvironment(
   );
 }
 
-/** Where Vulkan looks for drivers instead of in the system: for a process that may use a GPU. */
+/** Returns the variables that override where Vulkan looks for drivers, for a process that may use a GPU. */
 export function driverSettings(
   environment: Readonly<Record<string, string | undefined>>,
 ): Readonly<Record<string, string>> {

@@ -1,4 +1,5 @@
-// The relay of a hospital to a server that speaks TLS itself: bytes both ways, read by neither this process nor the proxy.
+// A hospital's relay to a server that terminates TLS itself, such as a Flower SuperLink. It forwards raw bytes in both directions, and
+// neither this process nor the proxy can read the TLS traffic.
 
 import { request } from 'node:http';
 import { connect, type Socket } from 'node:net';
@@ -20,7 +21,7 @@ class LoginWanted extends Error {
   }
 }
 
-/** Through a proxy by its CONNECT method (RFC 9110, 9.3.6). */
+/** Opens a tunnel through a proxy with the CONNECT method (RFC 9110, 9.3.6). */
 async function throughProxy(proxy: UsableProxy, target: string): Promise<Socket> {
   const { hostname, port } = proxy.url;
   const login = basicLogin(proxy.url);
@@ -57,7 +58,10 @@ async function directly(hostname: string, port: number): Promise<Socket> {
   });
 }
 
-/** @param server https:// address, or http:// on this computer. @param proxy As openRelay takes it. */
+/**
+ * @param server An https:// address, or an http:// address on this computer.
+ * @param proxy The proxy, as for `openRelay`.
+ */
 export function openTunnel(server: string, listener: RelayListener, proxy: string): Relay {
   const through = proxy === '' ? null : readProxyAddress(proxy);
   if (through?.kind === 'unusable') return closedRelay(listener, unusableProxy);

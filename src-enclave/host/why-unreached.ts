@@ -1,11 +1,11 @@
-// Why a hospital's relay has no connection, in a sentence with its remedy. Names and passwords of a proxy never get in.
+// Explains why a hospital's relay could not connect and how to fix it. The messages never contain proxy credentials.
 
 import { inWords, sentence } from '../protocol/words/sentence.ts';
 import { basicLogin } from './proxy-address.ts';
 
 export type WhyUnreached = { readonly code: 'server-unreachable' | 'proxy-login'; readonly message: string };
 
-/** @param status Of whoever answered instead of opening a WebSocket. */
+/** @param status The HTTP status that was returned instead of the WebSocket upgrade. */
 export function explainAnswer(status: number, server: string): WhyUnreached {
   const { host } = new URL(server);
   return {
@@ -17,7 +17,10 @@ export function explainAnswer(status: number, server: string): WhyUnreached {
 const whereLoginsGo =
   'In the installed app it goes into Settings › Proxy, for the command line into HTTPS_PROXY as http://NAME:PASSWORD@HOST:PORT';
 
-/** The proxy answered 407. @param schemes How it wants to be asked. */
+/**
+ * Explains a 407 response from the proxy.
+ * @param schemes The authentication schemes that the proxy offers.
+ */
 export function explainLogin(
   server: string,
   { url, shown }: { readonly url: URL; readonly shown: string },

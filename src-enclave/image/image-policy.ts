@@ -1,17 +1,17 @@
-// The attestation policy for what images measure as (docs/attestation.md).
+// Builds the attestation policy that accepts the measurements of given images (docs/attestation.md).
 
 import type { PolicyBody } from '../attestation/policy-file.ts';
 import type { Release } from '../base/release.ts';
 import { imagePcrs, type Image } from './unified-image.ts';
 
-/** `snp`: the launch digest; null where no firmware was named. */
+/** The measurements of an image. `snp` is the SEV-SNP launch digest, or null if no firmware was given. */
 export type Measured = { readonly release: Release; readonly pcrs: Image['pcrs']; readonly snp: string | null };
 
 type Rules = PolicyBody['accept'];
 
 const distinct = (values: readonly string[]): string[] => [...new Set(values)];
 
-/** Registers count only with the keys of the TPMs that may quote them. */
+/** PCR values are included only together with the keys of the TPMs that may quote them. */
 function rulesFor(images: readonly Measured[], tpmKeys: readonly string[], more: Rules): Rules {
   const pcrs = imagePcrs.map((index) => [index, distinct(images.map((image) => image.pcrs[index]))] as const);
   const measurement = distinct(images.flatMap(({ snp }) => snp ?? []));
@@ -28,7 +28,7 @@ function rulesFor(images: readonly Measured[], tpmKeys: readonly string[], more:
 type Machines = {
   readonly serverKeys: readonly string[];
   readonly hospitalKeys: readonly string[];
-  /** Further rules, for servers and hospitals alike. */
+  /** Additional rules that apply to both servers and hospitals. */
   readonly more: Rules;
 };
 

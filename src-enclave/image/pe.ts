@@ -1,5 +1,5 @@
-// EFI programs (Microsoft, "PE Format"): their sections, sections added to one, and the hash that firmware measures of it
-// ("Windows Authenticode Portable Executable Signature Format", Calculating the PE Image Hash).
+// Reads and appends the sections of EFI programs (Microsoft, "PE Format"), and computes the hash that firmware measures ("Windows
+// Authenticode Portable Executable Signature Format", Calculating the PE Image Hash).
 
 import { createHash } from 'node:crypto';
 
@@ -13,13 +13,13 @@ const field = {
   checksum: 64,
   signatures: 144,
 };
-/** Initialised data, to be read. */
+/** The section flags for readable, initialised data. */
 const readOnlyData = 0x40000040;
 
 type Section = { readonly name: string; readonly size: number; readonly start: number; readonly end: number };
 type Layout = { readonly optional: number; readonly table: number; readonly sections: readonly Section[] };
 
-/** @throws RangeError for what is no such program, or is cut off. */
+/** @throws RangeError if the file is not a 64-bit EFI program or is truncated. */
 function layoutOf(program: Buffer): Layout {
   const header = program.readUInt32LE(0x3c);
   const optional = header + 24;
@@ -37,14 +37,20 @@ function layoutOf(program: Buffer): Layout {
   return { optional, table, sections };
 }
 
-/** @throws RangeError unless there is exactly one of that name. */
+/**
+ * Returns a section's content.
+ * @throws RangeError unless exactly one section has that name.
+ */
 export function sectionOf(program: Buffer, name: string): Buffer {
   const [found, another] = layoutOf(program).sections.filter((section) => section.name === name);
   if (found === undefined || another !== undefined) throw new RangeError(`not one section ${name}`);
   return program.subarray(found.start, Math.min(found.end, found.start + found.size));
 }
 
-/** SHA-256 of all but its checksum and its signatures: signing a program does not change it. @throws RangeError. */
+/**
+ * Returns the SHA-256 hash of the program without its checksum and signatures, so that signing does not change it.
+ * @throws RangeError.
+ */
 export function authenticodeHash(program: Buffer): Buffer {
   const { optional, sections } = layoutOf(program);
   const [checksum, signatures] = [optional + field.checksum, optional + field.signatures];
@@ -63,7 +69,10 @@ export function authenticodeHash(program: Buffer): Buffer {
 
 export const roundUp = (value: number, step: number): number => Math.ceil(value / step) * step;
 
-/** Symbols and signatures behind the last section are left out. @throws RangeError where the headers have no room. */
+/**
+ * Appends sections to a program. Symbols and signatures after the last section are dropped.
+ * @throws RangeError if the headers have no room for another section.
+ */
 export function withSections(program: Buffer, added: Readonly<Record<string, Buffer>>): Buffer {
   const { optional, table, sections } = layoutOf(program);
   const read = (name: keyof typeof field): number => program.readUInt32LE(optional + field[name]);
@@ -85,7 +94,7 @@ export function withSections(program: Buffer, added: Readonly<Record<string, Buf
   }
   head.writeUInt16LE(count, optional - 18);
   head.writeUInt32LE(roundUp(address, read('sectionAlignment')), optional + field.imageSize);
-  // The table of symbols, the checksum, the signatures.
+  // Clear the references to the symbol table and the signatures, and the checksum.
   head.fill(0, optional - 12, optional - 4);
   head.writeUInt32LE(0, optional + field.checksum);
   head.writeBigUInt64LE(0n, optional + field.signatures);

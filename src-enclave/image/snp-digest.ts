@@ -1,12 +1,12 @@
-// The launch digest of an SEV-SNP guest that QEMU starts with `kernel-hashes=on`: a chain over the firmware's pages, the pages that it
-// asks for (one has the hashes of kernel, initrd and command line), and each processor's first state. AMD, "SEV Secure Nested Paging
-// Firmware ABI Specification", SNP_LAUNCH_UPDATE; tables and values as VirTEE's sev-snp-measure has them.
+// Computes the launch digest of an SEV-SNP guest that QEMU starts with `kernel-hashes=on`. It is a hash chain over the firmware's pages,
+// the pages that the firmware requests (one holds the hashes of the kernel, initrd and command line) and each vCPU's initial state. Source:
+// AMD, "SEV Secure Nested Paging Firmware ABI Specification", SNP_LAUNCH_UPDATE; the tables and values follow VirTEE's sev-snp-measure.
 
 import { createHash } from 'node:crypto';
 import { Failure, orFail } from '../base/failure.ts';
 import type { ImageParts } from './unified-image.ts';
 
-/** CPUID 1 EAX of QEMU's `-cpu` models. */
+/** The CPU signature (CPUID leaf 1, EAX) of each of QEMU's `-cpu` models. */
 const cpuSignatures: ReadonlyMap<string, number> = new Map([
   ['EPYC-v4', 0x800f12],
   ['EPYC-Milan', 0xa00f11],
@@ -18,7 +18,7 @@ export type SnpMachine = { readonly firmware: Buffer; readonly vcpus: number; re
 
 const pageBytes = 4096;
 const pageType = { normal: 1, vmsa: 2, zero: 3, secrets: 5, cpuid: 6 } as const;
-/** By the type of a section in OVMF's metadata (OvmfSevMetadata.asm). */
+/** The page type for each section type in OVMF's metadata (OvmfSevMetadata.asm). */
 const sectionPages = new Map([
   [1, pageType.zero],
   [2, pageType.secrets],
@@ -30,7 +30,7 @@ const largestSectionBytes = 1 << 26;
 const vmsaAddress = 0xfffffffff000;
 const resetVector = 0xfffffff0;
 
-/** As UEFI stores one: its first three fields little-endian. */
+/** Encodes a GUID as UEFI stores it, with the first three fields little-endian. */
 export function guid(text: string): Buffer {
   const fields = text.split('-').map((part) => Buffer.from(part, 'hex'));
   return Buffer.concat(fields.map((bytes, index) => (index < 3 ? bytes.reverse() : bytes)));
@@ -38,7 +38,10 @@ export function guid(text: string): Buffer {
 
 type Section = { readonly address: number; readonly size: number; readonly type: number };
 
-/** OVMF ends with a table whose entries are read backwards: data, length, GUID. @throws RangeError. */
+/**
+ * Reads the SEV metadata from OVMF. The firmware ends with a table that is read backwards, whose entries consist of data, length and GUID.
+ * @throws RangeError.
+ */
 function readFirmware(firmware: Buffer) {
   const footer = firmware.length - 32 - 18;
   if (
@@ -80,10 +83,10 @@ function hashesPage({ kernel, initrd, commandLine }: ImageParts, offset: number)
   return Buffer.concat([Buffer.alloc(offset), tagged('9438d606-4f22-4cc9-b479-a793d411fd21', entries)], pageBytes);
 }
 
-/** A processor after reset, as KVM sets it (AMD64 Architecture Programmer's Manual, volume 2, table B-4). */
+/** Builds the state (VMSA) of a vCPU after reset, as KVM sets it (AMD64 Architecture Programmer's Manual, volume 2, table B-4). */
 function vmsaPage(start: number, signature: number): Buffer {
   const page = Buffer.alloc(pageBytes);
-  // ES, CS, SS, DS, FS, GS, GDTR, LDTR, IDTR, TR: attributes and limit.
+  // Set the attributes and limits of ES, CS, SS, DS, FS, GS, GDTR, LDTR, IDTR and TR.
   for (const [index, attributes] of [0x93, 0x9b, 0x93, 0x93, 0x93, 0x93, 0, 0x82, 0, 0x8b].entries()) {
     page.writeUInt16LE(attributes, 16 * index + 2);
     page.writeUInt32LE(0xffff, 16 * index + 4);

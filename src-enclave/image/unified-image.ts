@@ -1,5 +1,5 @@
-// Cloister's image: a unified kernel image (UAPI group, "Unified Kernel Image"), which is systemd's EFI stub with a kernel, its command
-// line and an initrd as sections. What a TPM will hold once it has started follows from that one file.
+// Builds and reads Cloister's image, a unified kernel image (UAPI group, "Unified Kernel Image"): systemd's EFI stub with the kernel,
+// command line and initrd as sections. The TPM's register values after boot can be computed from this file alone.
 
 import { createHash } from 'node:crypto';
 import { Failure, orFail } from '../base/failure.ts';
@@ -14,10 +14,10 @@ export type ImageParts = {
 };
 export type Image = ImageParts & { readonly pcrs: Readonly<Record<(typeof imagePcrs)[number], string>> };
 
-/** What a policy names, and what the key of the state is sealed to. */
+/** The PCRs that a policy lists and that the state's key is sealed to. */
 export const imagePcrs = [2, 4, 9] as const;
 
-/** Others start the kernel in other ways, and PCR 4 differs. */
+/** The supported version of systemd's stub. Other versions start the kernel differently, which changes PCR 4. */
 const stubVersion = '252';
 
 const sha256 = (...parts: readonly Uint8Array[]): Buffer => createHash('sha256').update(Buffer.concat(parts)).digest();
@@ -25,16 +25,19 @@ const sha256 = (...parts: readonly Uint8Array[]): Buffer => createHash('sha256')
 const extended = (...digests: readonly Buffer[]): string =>
   digests.reduce((register, digest) => sha256(register, digest), Buffer.alloc(32)).toString('hex');
 
-/** TCG, "PC Client Platform Firmware Profile", section 3.3.4; PCR 9 as Linux' drivers/firmware/efi/libstub/efi-stub-helper.c. */
+/**
+ * Computes the expected PCR values. Sources: TCG, "PC Client Platform Firmware Profile", section 3.3.4, and for PCR 9, Linux's
+ * drivers/firmware/efi/libstub/efi-stub-helper.c.
+ */
 function pcrsOf(file: Buffer, { kernel, commandLine, initrd }: ImageParts): Image['pcrs'] {
   const separator = sha256(Buffer.alloc(4));
   const bootAttempt = sha256(Buffer.from('Calling EFI Application from Boot Option'));
   return {
-    // No driver and no option ROM ran before it.
+    // PCR 2 shows that no driver or option ROM ran before the image.
     2: extended(separator),
-    // The firmware started this file and no other, and the stub its kernel.
+    // PCR 4 shows that the firmware started only this file, and that the stub started its kernel.
     4: extended(bootAttempt, separator, authenticodeHash(file), authenticodeHash(kernel)),
-    // The kernel was given nothing else: the stub would take a command line, and more files, from outside.
+    // PCR 9 shows that the kernel received nothing else. The stub would otherwise accept a command line and extra files from outside.
     9: extended(sha256(Buffer.from(`${commandLine}\0`, 'utf16le')), sha256(initrd)),
   };
 }
@@ -49,7 +52,10 @@ export function makeImage(stub: Buffer, { release, kernel, commandLine, initrd }
   });
 }
 
-/** @param name What the file is called in a refusal. @throws Failure option-invalid. */
+/**
+ * @param name The file's name, for error messages.
+ * @throws Failure option-invalid.
+ */
 export function readImage(file: Buffer, name: string): Image {
   const sentence = `${name} is no image of Cloister, or it is cut off. Give the cloister.efi that npm run image made.`;
   const { stub, ...image } = orFail('option-invalid', sentence, () => {

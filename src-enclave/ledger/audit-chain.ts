@@ -1,7 +1,6 @@
-// The audit chain of this node, open for writing: append-only, each record hashed with the one before it, heads signed by
-// the device key. What `append` acknowledged is on disk. It may assume a disk that keeps what it said it synced, and that
-// one process writes (it takes the folder's lock). It never changes or removes a record except whole old segments, by
-// `retain`, which says so in the chain first.
+// Opens this computer's audit log for writing. The log is an append-only hash chain whose heads are signed with the device key, and an
+// entry is on disk once `append` resolves. It assumes a disk that honours syncs, and a single writer, which the folder's lock ensures.
+// Records are never changed or removed, except that `retain` deletes whole old segments after recording this in the chain.
 
 import { randomBytes } from 'node:crypto';
 import { mkdir } from 'node:fs/promises';
@@ -20,46 +19,51 @@ import { asLogFailure, SegmentWriter, type Unplaced, type Waiting } from './segm
 
 export type AuditChainOptions = {
   readonly nowMs: () => number;
-  /** A head is signed after so many records, at most 256: how many an attacker without the key could rewrite. */
+  /**
+   * The number of records after which a head is signed (at most 256). It limits how many records an attacker without the key could rewrite.
+   */
   readonly signEvery?: number;
-  /** A segment ends before it is longer, unless one record alone is. 4 KiB to 32 MiB. */
+  /** The maximum size of a segment, from 4 KiB to 32 MiB. It is exceeded only if a single record is larger. */
   readonly segmentBytes?: number;
   readonly patienceMs?: number;
-  /** For tests: a disk that is full. */
+  /** Replaces file access in tests, to simulate a full disk. */
   readonly openFile?: OpenSegmentFile;
 };
 
 export type AuditChain = {
-  /** Name of the chain, 32 hexadecimal digits. */
+  /** The chain's ID (32 hexadecimal digits). */
   readonly chain: string;
-  /** Of the device key, 64 hexadecimal digits. */
+  /** The device's public key (64 hexadecimal digits). */
   readonly publicKey: string;
-  /** Signs something of this node that names the chain; the statement says by its form what it is. */
+  /** Signs a statement with the device key. The statement must name the chain, and its form must identify its purpose. */
   sign(statement: object): string;
   /**
-   * Resolves once the entry is on disk. Calls at the same time share a sync and keep their order.
-   * @throws Failure disk-full when the log cannot be written: what must be logged must then not be done. No entry stands,
-   * and the same call may succeed later. After an error of the disk itself every further call throws until the chain is
-   * opened again, and whether that entry stands is then seen in the chain.
-   * @throws TypeError for an event that is none.
+   * Appends an entry and resolves once it is on disk. Concurrent calls share a sync and keep their order.
+   * @throws Failure disk-full if the log cannot be written; the action to be logged must then not be carried out. No entry is written, and
+   * the same call may succeed later. After an I/O error, every further call throws until the chain is reopened, and the chain then shows
+   * whether the entry was written.
+   * @throws TypeError if the event is invalid.
    */
   append(event: AuditEvent): Promise<AuditEntry>;
-  /** All that was acknowledged, signed now, for depositing elsewhere. Writes nothing. */
+  /** Returns a freshly signed head over all acknowledged entries, for depositing elsewhere. The head is not written to the log. */
   head(): Promise<Head>;
-  /** In order, from an index on. */
+  /** Returns entries in order, starting at an index. */
   entries(range: EntryRange): Promise<AuditEntry[]>;
   /**
-   * Removes whole segments whose entries are all older than a time. Null when there is none.
+   * Removes whole segments whose entries are all older than `beforeMs`. Returns null if none can be removed.
    * @throws Failure disk-full, no-permission.
    */
   retain(options: { readonly beforeMs: number }): Promise<Removed | null>;
-  /** Signs what is not signed yet and gives the folder free. Safe when called twice. @throws as append. */
+  /**
+   * Signs any unsigned entries and releases the folder's lock. It is safe to call twice.
+   * @throws The same failures as `append`.
+   */
   close(): Promise<void>;
 };
 
 const mostAtOnce = 10_000;
 
-/** All entries in order, some at a time. */
+/** Yields all entries in order, in batches. */
 export async function* everyEntry(
   chain: Pick<AuditChain, 'entries'>,
 ): AsyncGenerator<readonly AuditEntry[], void, undefined> {
@@ -79,10 +83,9 @@ export type Removed = {
 const mostInBatch = 512;
 
 /**
- * Opens the chain of a folder, and begins one where there is none. A last line that a crash left unfinished is cut, and an
- * entry says so.
- * @throws Failure data-folder-in-use, run-invalid when the newest segment is broken or the key is missing, state-newer,
- * disk-full, no-permission.
+ * Opens the chain in a folder, or creates one. A last line that a crash left incomplete is removed, and an entry records this.
+ * @throws Failure data-folder-in-use, run-invalid (the newest segment is broken or the key is missing), state-newer, disk-full,
+ * no-permission.
  */
 export async function openAuditChain(folder: string, options: AuditChainOptions): Promise<AuditChain> {
   const { nowMs, signEvery = 64, segmentBytes = 4 * 1024 * 1024, openFile = openSegmentFile } = options;
@@ -107,7 +110,7 @@ export async function openAuditChain(folder: string, options: AuditChainOptions)
     const setting = { folder, chain, key, signEvery, segmentBytes, openFile };
     const cursor = end ?? { segment: 1, records: 0, sizeBytes: 0, index: 0, hash: noHash, unsigned: 0, signEvery };
     const writer = await SegmentWriter.open(setting, cursor, tail, momentOf(nowMs()));
-    // A crash between the entry and the removal that it announces.
+    // Finish a removal that was recorded in the chain but interrupted by a crash.
     const removed = end?.retention?.segments.last ?? 0;
     if (firstSegment <= removed) await removeSegments(folder, removed);
     return chainOver({ folder, chain, key, nowMs, writer, lock });
@@ -141,7 +144,7 @@ function chainOver({ folder, chain, key, nowMs, writer, lock }: Parts): AuditCha
       await writer.append(batch);
     }
   };
-  /** All that is asked for while a sync is under way shares the next one. */
+  /** Queues a record. All records queued during one sync are written together with the next. */
   const write = (unplaced: Unplaced): Promise<AuditRecord> => {
     if (isClosed) throw new TypeError('the audit chain is closed');
     const standing = new Promise<AuditRecord>((stands, fails) => {
@@ -158,7 +161,7 @@ function chainOver({ folder, chain, key, nowMs, writer, lock }: Parts): AuditCha
 
     append: async (event) => {
       const { data, error } = auditEventSchema.safeParse(event);
-      // Never the value itself, nor the name of a member: they may be the very text that must not be logged.
+      // The message quotes neither values nor unknown keys, because they may be the very text that must not be logged.
       if (data === undefined)
         throw new TypeError(`no audit event: ${String(error.issues[0]?.path[0] ?? '')} ${error.issues[0]?.code ?? ''}`);
       return entryOf(await write({ at: now(), event: () => ({ kind: 'event', ...data }) }));

@@ -1,5 +1,5 @@
-// The audit chain for programs that write now and then: taken for each entry and given back, so that a long run, the app and a
-// command can all write to the one chain of this computer.
+// Gives access to the audit chain for programs that write only occasionally. The chain is locked for each entry and then released, so that
+// a long run, the app and a command can all write to this computer's single chain.
 
 import { createInTurn } from '../base/in-turn.ts';
 import type { AuditEvent } from '../protocol/datasets/audit-event.ts';
@@ -7,13 +7,18 @@ import { openAuditChain, type AuditChain } from './audit-chain.ts';
 import type { AuditEntry } from './read-chain.ts';
 
 export type AuditLog = {
-  /** Resolves once it is on disk. @throws as opening and appending to the chain: what cannot be logged is not done. */
+  /**
+   * Appends an entry and resolves once it is on disk.
+   * @throws The failures of opening and appending to the chain. An action that cannot be logged must not be carried out.
+   */
   append(event: AuditEvent): Promise<AuditEntry>;
-  /** For entries that belong together, and for signing. Nobody else writes meanwhile; nothing in it may call this again. */
+  /**
+   * Runs `work` with exclusive access to the chain, for related entries or for signing. `work` must not call `use` or `append` on this log.
+   */
   use<Result>(work: (chain: AuditChain) => Promise<Result>): Promise<Result>;
 };
 
-/** Another program needs the chain for some milliseconds. */
+/** How long to wait for the lock. Another program normally holds it for a few milliseconds. */
 const patienceMs = 8000;
 
 export function openAuditLog(folder: string, nowMs: () => number): AuditLog {

@@ -1,4 +1,5 @@
-// A head for depositing, made beside whoever writes the chain: of a chain that was found whole a moment ago.
+// Creates a signed head of the audit chain for depositing elsewhere. It verifies the chain first, and can run while another process is
+// writing.
 
 import { open } from 'node:fs/promises';
 import { asFailure, Failure } from '../base/failure.ts';
@@ -10,7 +11,7 @@ import { type BrokenChain, verifyChain } from './verify-chain.ts';
 
 type Deposit = { readonly kind: 'head'; readonly head: Head } | BrokenChain;
 
-/** @throws Failure run-missing, run-invalid when the key is not there or another, state-newer, no-permission, run-busy. */
+/** @throws Failure run-missing, run-invalid (the key is missing or does not match), state-newer, no-permission, run-busy. */
 export async function makeDeposit(folder: string, nowMs: () => number): Promise<Deposit> {
   const verdict = await verifyChain(folder);
   if (verdict.kind === 'broken') return verdict;
@@ -26,13 +27,15 @@ export async function makeDeposit(folder: string, nowMs: () => number): Promise<
   }
 }
 
-/** A writer may not have synced its last line yet: a head must not name what a power cut takes back. */
+/**
+ * Syncs the newest segment. A writer may not have synced its last line yet, and a head must not cover an entry that a power cut could undo.
+ */
 async function syncNewest(folder: string): Promise<void> {
   const file = await open(segmentPath(folder, (await listSegments(folder)).at(-1) ?? 1), 'r');
   try {
     await file.sync();
   } catch {
-    // A system that syncs only what is open for writing; what its writer acknowledged is synced.
+    // Some systems sync only files that are open for writing. Entries that the writer acknowledged are synced already.
   } finally {
     await file.close();
   }

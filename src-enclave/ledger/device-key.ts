@@ -1,5 +1,5 @@
-// The key that vouches for this node's audit chain: Ed25519, made at the first use, kept in the chain's folder for this
-// person alone. Who has it can write a chain that verifies; therefore heads are also deposited elsewhere.
+// Manages the Ed25519 key that signs this computer's audit chain. It is created on first use and kept in the chain's folder, readable by
+// this user only. Anyone who has it can forge a chain that verifies, which is why heads are also deposited elsewhere.
 
 import { createPrivateKey, createPublicKey, generateKeyPairSync, sign, verify, type KeyObject } from 'node:crypto';
 import { chmod, readFile, stat } from 'node:fs/promises';
@@ -9,19 +9,19 @@ import { canonicalJson } from '../base/digest.ts';
 import { Failure, hasCode } from '../base/failure.ts';
 
 const keyFileName = 'device-key.pem';
-/** DER of an Ed25519 SubjectPublicKeyInfo before its 32 bytes (RFC 8410). */
+/** The DER prefix that precedes the 32 key bytes in an Ed25519 SubjectPublicKeyInfo (RFC 8410). */
 const keyPrefix = Buffer.from('302a300506032b6570032100', 'hex');
 
 export type DeviceKey = {
-  /** The public half, 32 bytes in hexadecimal. */
+  /** The public key: 32 bytes in hexadecimal. */
   readonly publicKey: string;
   readonly sign: (statement: object) => string;
 };
 
 /**
- * The key of a folder. Rights that others have to its file are taken away.
- * @param mayCreate Only while there is no chain yet: a key that is gone must not be replaced behind its back.
- * @throws Failure run-invalid; file system errors pass through.
+ * Opens a folder's device key and removes other users' access to its file.
+ * @param mayCreate Pass true only if there is no chain yet. The lost key of an existing chain must not be silently replaced.
+ * @throws Failure run-invalid. File system errors are passed on unchanged.
  */
 export async function openDeviceKey(folder: string, mayCreate: boolean): Promise<DeviceKey> {
   const path = join(folder, keyFileName);
@@ -65,7 +65,7 @@ function keyOf(privateKey: KeyObject): DeviceKey {
   };
 }
 
-/** Checks signatures of one public key, 32 bytes in hexadecimal. */
+/** Verifies signatures for one public key, which `verifierOf` takes as 32 bytes in hexadecimal. */
 export type Verifier = (statement: object, signature: string) => boolean;
 
 export function verifierOf(publicKey: string): Verifier {

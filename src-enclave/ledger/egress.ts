@@ -1,5 +1,5 @@
-// What left this computer, in the audit log: bytes by what they were for, as the enclave counted them and as the relay did.
-// Each disclosure gets an entry of its own before it is sent. An entry of bytes holds what came since the one before it, so that sums over entries are sums over time.
+// Records in the audit log what left this computer: bytes by category, as counted by the enclave and by the relay. Each disclosure gets its
+// own entry before it is sent. A byte count covers only the time since the previous entry, so entries can be summed.
 
 import { Failure } from '../base/failure.ts';
 import { createInTurn } from '../base/in-turn.ts';
@@ -22,7 +22,10 @@ const less = (now: SealedBytes, before: SealedBytes): SealedBytes => ({
   heartbeats: now.heartbeats - before.heartbeats,
 });
 
-/** Null when nothing left since. @param now Counts of one process; `before` of the entry before it. */
+/**
+ * Returns the event for the traffic since the previous entry, or null if there was none.
+ * @param now One process's cumulative counts. `before` holds its counts at the previous entry.
+ */
 export function egressEvent(study: string, now: CountedBytes, before: CountedBytes): AuditEvent | null {
   const received = now.received - before.received;
   const [enclave, relay] = [less(now.enclave, before.enclave), less(now.relay, before.relay)];
@@ -57,21 +60,21 @@ function disclosureEvent(study: string, disclosure: LoggedDisclosure): AuditEven
   };
 }
 
-/** `received`: as the relay handed it on; what is in it, it cannot tell. */
+/** A process's cumulative byte counts. `received` has no categories, because the relay that counts it cannot read the content. */
 export type CountedBytes = {
   readonly enclave: SealedBytes;
   readonly relay: SealedBytes;
   readonly received: number;
-  /** What is about to be sent. */
+  /** The disclosures that are about to be sent. */
   readonly disclosures?: readonly LoggedDisclosure[] | undefined;
 };
 
-/** What one process of a study sends, entry by entry. */
+/** Logs what one process of a study sends. */
 export class EgressLog {
   readonly #study: string;
   readonly #log: Pick<AuditLog, 'append'>;
   readonly #inTurn = createInTurn();
-  /** What the log has. */
+  /** The counts that are already in the log. */
   #before: CountedBytes = { enclave: noBytes, relay: noBytes, received: 0 };
 
   constructor(study: string, log: Pick<AuditLog, 'append'>) {
@@ -79,7 +82,10 @@ export class EgressLog {
     this.#log = log;
   }
 
-  /** Takes the counts since the process began. Resolves once they are on disk. @throws as `append`: nothing more may leave. */
+  /**
+   * Logs the counts, which are cumulative since the process started, and resolves once they are on disk.
+   * @throws The same failures as `append`. Nothing more may be sent after a failure.
+   */
   async take(counted: CountedBytes): Promise<void> {
     await this.#inTurn(async () => {
       const event = egressEvent(this.#study, counted, this.#before);
@@ -90,7 +96,7 @@ export class EgressLog {
   }
 }
 
-/** By study, in the order in which they first sent something. */
+/** Sums the traffic by study, in the order in which the studies first sent something. */
 function sumEgress(entries: Iterable<AuditEntry>): readonly StudyEgress[] {
   const studies = new Map<string, StudyEgress>();
   for (const { event, at } of entries) {
@@ -122,7 +128,10 @@ function sumEgress(entries: Iterable<AuditEntry>): readonly StudyEgress[] {
   return [...studies.values()];
 }
 
-/** What left through studies, from the log in this folder. @throws Failure run-invalid, state-newer, no-permission. */
+/**
+ * Returns each study's traffic, from the audit log in this folder.
+ * @throws Failure run-invalid, state-newer, no-permission.
+ */
 export async function egressOf(folder: string): Promise<readonly StudyEgress[]> {
   return sumEgress(await allEntries(folder));
 }
@@ -132,7 +141,7 @@ async function allEntries(folder: string): Promise<readonly AuditEntry[]> {
   for (;;) {
     const entries = await readEntries(folder, { from: (all.at(-1)?.index ?? 0) + 1, limit: page }).catch(
       (error: unknown) => {
-        // Nothing was ever logged here.
+        // There is no log yet, so nothing was sent.
         if (error instanceof Failure && error.code === 'run-missing') return [];
         throw error;
       },

@@ -1,10 +1,10 @@
-// The entries of a chain as lines of JSON, in its own form or as FHIR R5 AuditEvent.
+// Exports a chain's entries as JSON lines, in Cloister's own format or as FHIR R5 AuditEvent resources.
 
 import { toFhir } from './fhir.ts';
 import { entryOf, readRecords } from './read-chain.ts';
 import type { IntactChain } from './verify-chain.ts';
 
-/** Up to the last entry that was verified; what is written meanwhile is left for the next time. */
+/** Yields the entries up to the last verified one. Entries written since then are left for the next export. */
 export async function* exportLines(
   folder: string,
   { chain, last }: Pick<IntactChain, 'chain' | 'last'>,

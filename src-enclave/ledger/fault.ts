@@ -1,5 +1,5 @@
-// What is wrong with the first record that does not fit, from what comes before and after it. That something is wrong is
-// certain; what was done is the simplest deed that explains it, and where two explain it, the one that trusts less.
+// Diagnoses the first record that does not fit the chain, from the records around it. The fault itself is certain, but its reason is the
+// simplest explanation. If two explanations fit, the one that trusts fewer records is chosen.
 
 import type { AuditRecord } from './record.ts';
 
@@ -8,25 +8,25 @@ export type FaultReason =
   | 'missing'
   | 'reordered'
   | 'inserted'
-  /** The device key did not sign this, or a head that must be there is not. */
+  /** A signature is not by the device key, or a required head is missing. */
   | 'bad-signature'
-  /** The chain ends before a head that was deposited: its tail was cut, or an older copy was put back. */
+  /** The chain ends before a deposited head, so it was truncated or replaced with an older copy. */
   | 'older-than-deposited'
-  /** The deposited head is of another chain: this one was begun anew. */
+  /** The deposited head belongs to another chain, so this one was started afresh. */
   | 'other-chain';
 
 export type Fault = { readonly index: number; readonly reason: FaultReason };
 
 type Misfit = {
   readonly before: AuditRecord | null;
-  /** The place that is to be filled. */
+  /** The index and previous hash that the record in this position should have. */
   readonly index: number;
   readonly previous: string;
-  /** What is there; null when it is no record. */
+  /** The record that was found instead. Null if the line is not a valid record. */
   readonly found: AuditRecord | null;
 };
 
-/** @param rest The lines after it, to the end of the chain. */
+/** @param rest The remaining lines, to the end of the chain. */
 export async function explainMisfit(
   { before, index, previous, found }: Misfit,
   rest: AsyncIterable<AuditRecord | null>,
@@ -45,12 +45,12 @@ export async function explainMisfit(
 
   if (found === null) return here(isNextWanted ? 'inserted' : 'changed');
   if (found.index === index)
-    // It names another record than the one before it: one of the two was rewritten with a hash of its own.
+    // The record links to a different predecessor, so one of the two was rewritten and rehashed.
     return next === undefined || next === null || next.previous === found.hash
       ? { index: before?.index ?? index, reason: 'changed' }
       : here('changed');
   if (before !== null && found.index === before.index && found.hash !== before.hash)
-    // Two records for one place.
+    // Two different records have the same index.
     return next?.previous === before.hash ? here('inserted') : { index: before.index, reason: 'inserted' };
   if (isNextWanted) return here(found.index < index || isFoundAgain ? 'inserted' : 'reordered');
   if (isLater) return here('reordered');

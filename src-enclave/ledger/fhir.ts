@@ -1,6 +1,5 @@
-// Entries of the chain as FHIR R5 AuditEvent, one resource a line, for a hospital's own audit repository. Each resource
-// names its place and hash in the chain, so that what is in the repository can be compared with the log. The chain stays
-// the record: a resource by itself proves nothing.
+// Converts audit entries to FHIR R5 AuditEvent resources for a hospital's own audit repository. Each resource includes its index and hash,
+// so that the repository can be compared with the log. The chain remains authoritative: a resource alone is not tamper-evident.
 
 import type {
   AuditEvent as FhirAuditEvent,
@@ -19,10 +18,10 @@ import {
 import type { AuditEntry } from './read-chain.ts';
 import type { RecordEvent } from './record.ts';
 
-/** Names of this program's own codes. A name, not an address. */
+/** The namespace of Cloister's own codes. It is an identifier, not a resolvable address. */
 const own = 'urn:cloister:audit';
 const dicom = 'http://dicom.nema.org/resources/ontology/DCM';
-/** What R5 binds the outcome of an AuditEvent to. */
+/** The code system to which R5 binds the outcome of an AuditEvent. */
 const severities = 'http://hl7.org/fhir/issue-severity';
 
 type Crud = NonNullable<FhirAuditEvent['action']>;
@@ -103,7 +102,7 @@ function isKnown(action: string): action is AuditAction {
   return auditActions.some((known) => known === action);
 }
 
-/** What the repository is told of one entry. `chain` is the id of the chain. */
+/** Converts one entry to an AuditEvent. `chain` is the chain's ID. */
 export function toFhir({ index, at, hash, event }: AuditEntry, chain: string): FhirAuditEvent {
   const { action, category, crud, outcome, role } = describe(event);
   const place: AuditEventEntity = {
@@ -167,7 +166,7 @@ function describe(event: RecordEvent): Description {
 function entitiesOf({ study, object, ids, counts, hashes }: ReadAuditEvent): AuditEventEntity[] {
   const details = [
     ...Object.entries(ids ?? {}).map(([name, value]) => detail(name, { valueString: value })),
-    // FHIR's integer has 32 bits; bytes have more.
+    // Counts are quantities, because byte counts can exceed FHIR's 32-bit integer.
     ...Object.entries(counts ?? {}).map(([name, value]) => detail(name, { valueQuantity: { value } })),
     ...Object.entries(hashes ?? {}).map(([name, value]) => detail(name, { valueString: value })),
   ];

@@ -1,6 +1,6 @@
-// Heads: what the device key says of the chain. In the chain a head stands for the record before it; deposited elsewhere,
-// the same statement shows later that the chain was cut or put back. What is signed always begins with its purpose, so that
-// a signature of one kind is none of another.
+// Signs and parses heads, which are the device key's signed statements of where the chain ends. A head inside the chain covers the record
+// before it; a head deposited elsewhere later reveals whether the chain was truncated or rolled back. Every signed statement includes its
+// purpose, so that a signature cannot be reused for another.
 
 import { z } from 'zod';
 import { parseJsonBytes } from '../base/json.ts';
@@ -19,14 +19,14 @@ import {
 const headSchema = z.strictObject({
   format: z.literal(chainFormat),
   chain: chainIdSchema,
-  /** The record that was last when this was signed, and its hash. */
+  /** The index and hash of the last record at the time of signing. */
   index: z.int().positive(),
   hash: hashSchema,
   at: momentSchema,
   key: hashSchema,
   signature: signatureSchema,
 });
-/** Everything up to a record of a chain, signed. */
+/** A signed statement that covers a chain up to one record. */
 export type Head = z.infer<typeof headSchema>;
 
 type HeadStatement = Pick<Head, 'chain' | 'index' | 'hash' | 'at'>;
@@ -60,12 +60,15 @@ export function signHead(key: DeviceKey, statement: HeadStatement): Head {
   };
 }
 
-/** Whether its own key signed it; whose key that is, is another question. */
+/** Returns true if the head is signed by the key that it names. It does not check whose key that is. */
 export function isSigned(head: Head): boolean {
   return verifierOf(head.key)(headStatement(head), head.signature);
 }
 
-/** A head that was deposited, from its file. @throws Failure option-invalid, state-newer. */
+/**
+ * Parses and verifies the file of a deposited head.
+ * @throws Failure option-invalid, state-newer.
+ */
 export function parseHead(bytes: Uint8Array): Head {
   let json: unknown;
   try {

@@ -1,5 +1,5 @@
-// Where a chain ends, for whoever goes on with it. The newest segment is checked, with its links and signatures; the ones
-// before it are left to verify-chain.ts, so that opening costs the same however long the chain is.
+// Finds the end of a chain so that a writer can continue it. Only the newest segment's links and signatures are checked. Older segments are
+// left to verify-chain.ts, so the cost of opening does not grow with the chain.
 
 import { verifierOf } from './device-key.ts';
 import { retentionStatement, statementOf } from './head.ts';
@@ -8,23 +8,23 @@ import { type AuditRecord, decodeLine, looksUnfinished, type Retention } from '.
 import { listSegments, readSegment } from './segments.ts';
 import type { Cursor } from './segment-writer.ts';
 
-/** Where the newest segment ends, whole lines only; `records` is 0 where its first was never finished. */
+/** The end of the newest segment, counting complete lines only. `records` is 0 if its first line was never completed. */
 type ChainEnd = Cursor & {
   readonly chain: string;
-  /** Public, in hexadecimal. */
+  /** The public key, in hexadecimal. */
   readonly key: string;
   readonly retention: Retention | null;
 };
 
 type FoundEnd = {
-  /** Null when there is no record at all. */
+  /** Null if the chain has no records. */
   readonly end: ChainEnd | null;
-  /** What a crash left after the last whole line. */
+  /** The bytes that a crash left after the last complete line. */
   readonly tail: Uint8Array;
   readonly firstSegment: number;
 };
 
-/** @throws Failure run-invalid, state-newer; file system errors pass through. */
+/** @throws Failure run-invalid, state-newer. File system errors are passed on unchanged. */
 export async function findEnd(folder: string): Promise<FoundEnd> {
   const segments = await listSegments(folder);
   const newest = segments.at(-1);
@@ -32,7 +32,7 @@ export async function findEnd(folder: string): Promise<FoundEnd> {
   if (newest === undefined) return { end: null, tail: new Uint8Array(), firstSegment };
   const { end, tail } = await readEnd(folder, newest);
   if (end !== null) return { end, tail, firstSegment };
-  // A crash between making a segment and its first record.
+  // A crash occurred between creating a segment and writing its first record.
   if (newest === 1) return { end: null, tail, firstSegment };
   if (segments.at(-2) !== newest - 1) throw brokenChain(1);
   const before = await readEnd(folder, newest - 1);
@@ -40,7 +40,7 @@ export async function findEnd(folder: string): Promise<FoundEnd> {
   return { end: { ...before.end, segment: newest, records: 0, sizeBytes: 0 }, tail, firstSegment };
 }
 
-/** A signature that is there must be right: a removal that the key did not sign must not be carried out. */
+/** Returns false if a record has an invalid signature. This matters because a removal that the key did not sign must not be carried out. */
 function isVouched(record: AuditRecord, { chain, key }: Pick<ChainEnd, 'chain' | 'key'>): boolean {
   const { event } = record;
   if (event.kind === 'head') return verifierOf(key)(statementOf(chain, record), event.signature);

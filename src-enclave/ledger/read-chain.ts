@@ -1,5 +1,5 @@
-// Reading entries of a chain, also while another process writes it. What is read is checked line by line only; whether
-// the chain is whole is what verify-chain.ts finds out.
+// Reads entries of a chain, even while another process is writing to it. Lines are only checked individually; verify-chain.ts checks the
+// integrity of the whole chain.
 
 import { asFailure, Failure, hasCode } from '../base/failure.ts';
 import { type AuditRecord, decodeLine, longestLineBytes, type RecordEvent } from './record.ts';
@@ -7,16 +7,16 @@ import { listSegments, readFirstLine, readSegment } from './segments.ts';
 
 export type AuditEntry = {
   readonly index: number;
-  /** UTC. */
+  /** The time of the entry, in UTC. */
   readonly at: string;
   readonly hash: string;
   readonly event: RecordEvent;
 };
 
 export type EntryRange = {
-  /** The first index wanted; entries that retention removed are passed over. */
+  /** The first index to return. Entries that retention removed are skipped. */
   readonly from?: number;
-  /** At most 10,000. */
+  /** The maximum number of entries to return, at most 10,000. */
   readonly limit?: number;
 };
 
@@ -45,7 +45,7 @@ export function brokenChain(index: number): Failure {
   );
 }
 
-/** Records in order, a segment at a time in memory. Stops quietly at a last line that is still being written. */
+/** Yields records in order, holding one segment in memory at a time. A last line that is still being written is ignored. */
 export async function* readRecords(folder: string, from = 1): AsyncGenerator<AuditRecord> {
   const segments = await listSegments(folder);
   if (segments.length === 0) throw noChain(folder);
@@ -63,7 +63,7 @@ export async function* readRecords(folder: string, from = 1): AsyncGenerator<Aud
   }
 }
 
-/** Where in the list the segment is that holds an index, by their first lines. */
+/** Returns the list position of the segment that holds `index`, by binary search over the segments' first lines. */
 async function segmentOf(folder: string, segments: readonly number[], index: number): Promise<number> {
   let low = 0;
   let high = segments.length - 1;
@@ -72,7 +72,7 @@ async function segmentOf(folder: string, segments: readonly number[], index: num
     const line = await readFirstLine(folder, segments[middle] ?? 0, longestLineBytes);
     const record = line === null ? null : decodeLine(line);
     if (record === 'newer') throw newerChain();
-    // A last segment may be there without a line yet.
+    // The last segment may exist but have no line yet.
     if (record === null || record.index > index) high = middle - 1;
     else low = middle;
   }
@@ -100,7 +100,10 @@ export function entryOf({ index, at, hash, event }: AuditRecord): AuditEntry {
   return { index, at, hash, event };
 }
 
-/** The index of the last record. @throws as readEntries. */
+/**
+ * Returns the index of the last record.
+ * @throws The same failures as `readEntries`.
+ */
 export async function readLastIndex(folder: string): Promise<number> {
   try {
     const segments = await listSegments(folder);
@@ -120,7 +123,7 @@ export async function readLastIndex(folder: string): Promise<number> {
 }
 
 export function asReadFailure(error: unknown): unknown {
-  // Retention took a segment away between the listing and the reading.
+  // Retention removed a segment after it was listed and before it was read.
   if (hasCode(error, 'ENOENT'))
     return new Failure('run-busy', 'The audit log was changing while it was read. Try again.', {
       cause: error,

@@ -1,17 +1,16 @@
-// One line of the audit chain: a record in canonical JSON, hashed with the hash of the one before it.
-// A line is good only if it is byte for byte what encoding its own content gives; so no change of a byte passes, not even
-// one that means the same JSON. The first record of a segment keeps this form in every later format, so that an older
-// program can tell a newer log from a damaged one.
+// Encodes and decodes one line of the audit chain: a record in canonical JSON whose hash covers the previous record's hash. A line is valid
+// only if it matches its canonical encoding byte for byte, so even a change that yields equivalent JSON is detected. A segment's first
+// record keeps this form in all later formats, so that an older program can tell a newer log from a damaged one.
 
 import { z } from 'zod';
 import { canonicalJson, sha256Hex } from '../base/digest.ts';
 import { readAuditEventSchema } from '../protocol/datasets/audit-event.ts';
 
 export const chainFormat = 1;
-/** The longest line that is read; what `append` accepts is far below. */
+/** The maximum length of a line that is read. Events that `append` accepts are far shorter. */
 export const longestLineBytes = 16_384;
 export const mostUnsigned = 256;
-/** `previous` of the first record. */
+/** The value of `previous` in the first record. */
 export const noHash = '0'.repeat(64);
 
 export const hashSchema = z.string().regex(/^[0-9a-f]{64}$/);
@@ -19,7 +18,10 @@ export const signatureSchema = z.string().regex(/^[A-Za-z0-9+/]{86}==$/);
 export const chainIdSchema = z.string().regex(/^[0-9a-f]{32}$/);
 export const momentSchema = z.string().regex(/^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{3}Z$/);
 
-/** UTC, as records have it. @throws RangeError for a time that is none. */
+/**
+ * Formats a time in UTC, as records store it.
+ * @throws RangeError if the time is invalid or out of range.
+ */
 export function momentOf(ms: number): string {
   const text = new Date(ms).toISOString();
   if (!momentSchema.safeParse(text).success) throw new RangeError(`no time that a record can have: ${ms}`);
@@ -34,20 +36,23 @@ const segmentStartSchema = z.strictObject({
   segment: position,
   /** The device's public key, Ed25519, in hexadecimal. */
   key: hashSchema,
-  /** In this segment a head follows after so many records; so many, and what opening adds, can be unsigned. */
+  /**
+   * The number of records after which a head follows in this segment. At most this many can be unsigned, plus those that opening the log
+   * adds.
+   */
   signEvery: z.int().min(1).max(mostUnsigned),
 });
 
-/** The device key vouches for the record before this one, and with it for all before that. */
+/** The device key's signature over the previous record, and therefore over all earlier ones. */
 const signedHeadSchema = z.strictObject({ kind: z.literal('head'), signature: signatureSchema });
 
-/** The last line was not whole when the log was opened; these bytes were cut. */
+/** Records that the last line was incomplete when the log was opened, with the size and hash of the removed bytes. */
 const tornSchema = z.strictObject({ kind: z.literal('torn'), bytes: position, sha256: hashSchema });
 
-/** Whoever wrote before did not close the log: so many entries before this one were not signed when it was opened. */
+/** Records that the previous writer did not close the log, with the number of entries that were unsigned when it was reopened. */
 const unclosedSchema = z.strictObject({ kind: z.literal('unclosed'), unsigned: position });
 
-/** Everything up to a segment was removed on purpose; what is left begins after `lastHash`. */
+/** Records that the oldest segments were removed on purpose. The remaining chain starts after `lastHash`. */
 const retentionSchema = z.strictObject({
   kind: z.literal('retention'),
   segments: z.strictObject({ first: position, last: position }),
@@ -85,11 +90,11 @@ export function encodeRecord(body: Omit<AuditRecord, 'hash'>): Encoded {
   return { record, line: Buffer.from(`${canonicalJson(record)}\n`) };
 }
 
-/** A line without its line feed: the record; null when it is no good; `newer` for the start of a segment of a newer format. */
+/** Decodes a line without its line feed. Returns null if it is invalid, and `newer` if it starts a segment in a newer format. */
 export function decodeLine(line: Uint8Array): AuditRecord | 'newer' | null {
   if (line.length > longestLineBytes) return null;
   try {
-    // A byte order mark must not vanish on the way: ignoreBOM keeps it.
+    // ignoreBOM keeps a byte order mark in the text, so that adding one is detected.
     const text = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true }).decode(line);
     const json: unknown = JSON.parse(text);
     const { data } = recordSchema.safeParse(json);
@@ -107,9 +112,9 @@ function isItself(record: z.infer<typeof newerSchema> | AuditRecord, text: strin
 }
 
 /**
- * Whether bytes after the last line feed can be what a crash leaves: the beginning of a record, or the rest of one that was
- * being written over, perhaps followed by the zeros of a file that was longer than what was written. A whole record and
- * more is none: its line feed was changed.
+ * Returns true if the bytes after the last line feed could have been left by a crash. That means the start of a record, or the rest of one
+ * that was being overwritten, optionally followed by zeros. A complete record followed by more bytes does not qualify, because its line
+ * feed must have been altered.
  */
 export function looksUnfinished(tail: Uint8Array): boolean {
   let end = tail.length;
@@ -121,7 +126,9 @@ export function looksUnfinished(tail: Uint8Array): boolean {
   return size === null || size === tail.length || decodeLine(tail.subarray(0, size)) === null;
 }
 
-/** How long the object is that a text begins with; null when it has no end. No string of a record has a quote in it. */
+/**
+ * Returns the length of the JSON object at the start of the text, or null if it is not closed. Strings in a record never contain quotes.
+ */
 function objectSize(text: string): number | null {
   let depth = 0;
   let isInString = false;

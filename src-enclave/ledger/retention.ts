@@ -1,5 +1,5 @@
-// Which old segments may go, and their removal. The chain says so first, signed: an entry without a removal does no harm, a
-// removal without an entry is a broken chain.
+// Decides which old segments may be deleted, and deletes them. A signed entry announces the removal first, because an entry without a
+// removal is harmless, whereas a removal without an entry breaks the chain.
 
 import { rm } from 'node:fs/promises';
 import { syncFolder } from '../base/atomic-file.ts';
@@ -10,9 +10,10 @@ import { listSegments, readSegment, segmentPath } from './segments.ts';
 type RetentionPlan = Omit<Retention, 'kind' | 'signature'>;
 
 /**
- * The oldest segments, all of whose entries are before a time; never the one that is written, nor the newest that tells of a
- * withdrawal: by that entry a backup is refused that would bring people's rows back (registry/backup.ts); and none from the first on
- * that tells of a privacy budget or what was spent of one (registry/privacy-account.ts). Null for none.
+ * Selects the oldest segments whose entries are all before `beforeMs`, or returns null if there are none. It keeps the open segment, and
+ * everything from each of these onwards:
+ * - the newest segment with a withdrawal, because that entry blocks restoring a backup with the withdrawn rows (registry/backup.ts);
+ * - the first segment that records a privacy budget or spending from one (registry/privacy-account.ts).
  */
 export async function planRetention(
   folder: string,
@@ -59,7 +60,7 @@ function isOfPrivacy({ event }: AuditRecord): boolean {
   return event.kind === 'event' && event.action.startsWith('privacy.');
 }
 
-/** Oldest first, so that what a crash leaves is still one run of segments. */
+/** Deletes segments oldest first, so that a crash still leaves a contiguous sequence. */
 export async function removeSegments(folder: string, last: number): Promise<void> {
   for (const segment of await listSegments(folder))
     if (segment <= last) await rm(segmentPath(folder, segment), { force: true });

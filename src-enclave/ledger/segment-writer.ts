@@ -1,5 +1,5 @@
-// Writes records: gives them their place in the chain, signs a head every so often, begins a new segment when one is full.
-// A batch stands whole or not at all for whoever waits on it; a batch that failed leaves the place where it was.
+// Writes records to the chain: it assigns their positions, signs a head at regular intervals and starts a new segment when one is full. For
+// its callers, a batch is written completely or not at all, and a failed batch leaves the cursor unchanged.
 
 import { rm } from 'node:fs/promises';
 import { syncFolder } from '../base/atomic-file.ts';
@@ -17,11 +17,11 @@ export type Cursor = {
   readonly index: number;
   readonly hash: string;
   readonly unsigned: number;
-  /** As the newest segment that has a first record says. */
+  /** The signing interval stated by the newest segment that has a first record. */
   readonly signEvery: number;
 };
 
-/** A record that has no place yet; some events are signed together with their place. */
+/** A record that has no position in the chain yet. `event` is a function because some events sign their position. */
 export type Unplaced = {
   readonly at: string;
   readonly event: (place: RecordPlace) => RecordEvent;
@@ -43,16 +43,16 @@ type WriterSetting = {
 
 type Placed = { readonly record: AuditRecord; readonly line: Buffer; readonly cursor: Cursor };
 
-/** Room that is kept for the head that ends a segment. */
+/** The space reserved for the head that ends a segment. */
 const headBytes = 512;
 
 export class SegmentWriter {
   readonly #setting: WriterSetting;
   #cursor: Cursor;
   #file: SegmentFile;
-  /** What the segment that is written promises; a new setting holds from the next segment on. */
+  /** The signing interval that the current segment declares. A new setting applies from the next segment. */
   #signEvery: number;
-  /** After an error of the disk nobody knows what is on it, until the chain is opened again. */
+  /** The I/O error after which the disk's content is unknown, or null. It blocks writes until the chain is reopened. */
   #broken: unknown = null;
 
   private constructor(setting: WriterSetting, cursor: Cursor, file: SegmentFile) {
@@ -62,7 +62,10 @@ export class SegmentWriter {
     this.#signEvery = cursor.records === 0 ? setting.signEvery : cursor.signEvery;
   }
 
-  /** Goes on at a cursor; `tail` is what follows it in the file, to be cut. File system errors pass through. */
+  /**
+   * Resumes writing at a cursor. `tail` holds the bytes that follow it in the file, which are removed. File system errors are passed on
+   * unchanged.
+   */
   static async open(setting: WriterSetting, cursor: Cursor, tail: Uint8Array, at: string): Promise<SegmentWriter> {
     const file = await setting.openFile(segmentPath(setting.folder, cursor.segment));
     const writer = new SegmentWriter(setting, cursor, file);
@@ -73,7 +76,8 @@ export class SegmentWriter {
       const { unsigned } = cursor;
       const unclosed: Unplaced[] = unsigned === 0 ? [] : [{ at, event: () => ({ kind: 'unclosed', unsigned }) }];
       const found = [...start, ...torn, ...unclosed];
-      // Over the torn line, and only then is the rest cut: a crash in between leaves a torn line again, never none.
+      // Overwrite the torn line first and truncate afterwards. A crash in between then leaves a torn line again, so the evidence is never
+      // lost.
       await writer.#commit(writer.#placeAll(found.length === 0 ? [] : [...found, writer.#head(at)]), true);
       if (start.length > 0) await syncFolder(setting.folder);
     } catch (error) {
@@ -87,7 +91,7 @@ export class SegmentWriter {
     return this.#cursor;
   }
 
-  /** Writes and tells each one who waits. Never throws. One call at a time. */
+  /** Writes the records and notifies each waiting caller. It never throws, and calls must not overlap. */
   async append(waiting: readonly Waiting[]): Promise<void> {
     let done = 0;
     try {
@@ -119,7 +123,7 @@ export class SegmentWriter {
     }
   }
 
-  /** As many as the segment takes, with the heads that fall due. */
+  /** Places as many records as fit into the segment, together with any heads that become due. */
   #fit(waiting: readonly Unplaced[]): { readonly placed: readonly Placed[]; readonly count: number } {
     const { segmentBytes } = this.#setting;
     const placed: Placed[] = [];
@@ -147,7 +151,7 @@ export class SegmentWriter {
       await this.#file.write(Buffer.concat(placed.map(({ line }) => line)), sizeBytes);
       if (isCutting) await this.#file.truncate(cursor.sizeBytes);
     } catch (error) {
-      // What a crash left must not vanish without an entry that says so.
+      // Do not roll back over a torn line, because it must not vanish without an entry that records it.
       if (!isCutting) await this.#undo(sizeBytes, error);
       throw error;
     }
@@ -183,7 +187,7 @@ export class SegmentWriter {
       await syncFolder(folder);
     } catch (error) {
       await file.close().catch(() => undefined);
-      // An empty segment would do no harm; one less is clearer.
+      // An empty segment would be harmless, but removing it is tidier.
       await rm(path, { force: true }).catch(() => undefined);
       throw error;
     }
@@ -238,7 +242,7 @@ export class SegmentWriter {
   }
 }
 
-/** A full disk in the words of the log; other refusals of the operating system as elsewhere. */
+/** Converts a full disk to a failure specific to the log. Other file system errors are converted as usual. */
 export function asLogFailure(error: unknown): unknown {
   if (hasCode(error, 'ENOSPC', 'EDQUOT'))
     return new Failure('disk-full', 'The log cannot be written, so nothing that must be logged can be done.', {

@@ -1,11 +1,11 @@
-// The files of a chain: `segment-000001.ndjson` and so on, one record a line, each file of bounded size. Here they are
-// found, read and written; what their lines mean is not known here.
+// Lists, reads and writes a chain's segment files (`segment-000001.ndjson` and so on), which hold one record per line and are limited in
+// size. This file does not interpret the lines.
 
 import { open, readdir, readFile, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { hasCode } from '../base/failure.ts';
 
-/** No segment that this program wrote is longer; a longer file is not read. */
+/** This program never writes a larger segment, so larger files are not read. */
 export const largestSegmentBytes = 64 * 1024 * 1024;
 
 const namePattern = /^segment-(\d{6}|[1-9]\d{6,9})\.ndjson$/;
@@ -14,7 +14,7 @@ export function segmentPath(folder: string, segment: number): string {
   return join(folder, `segment-${String(segment).padStart(6, '0')}.ndjson`);
 }
 
-/** The numbers of the segments that are there, ascending; none when there is no such folder. */
+/** Returns the numbers of the existing segments in ascending order, or an empty list if the folder does not exist. */
 export async function listSegments(folder: string): Promise<readonly number[]> {
   let names: readonly string[];
   try {
@@ -27,13 +27,13 @@ export async function listSegments(folder: string): Promise<readonly number[]> {
 }
 
 type SegmentLines = {
-  /** Without their line feeds. */
+  /** The complete lines, without their line feeds. */
   readonly lines: readonly Uint8Array[];
-  /** What follows the last line feed. */
+  /** The bytes after the last line feed. */
   readonly tail: Uint8Array;
 };
 
-/** A segment as it is now; null when it is longer than any segment may be. File system errors pass through. */
+/** Reads a segment. Returns null if it exceeds the maximum size. File system errors are passed on unchanged. */
 export async function readSegment(folder: string, segment: number): Promise<SegmentLines | null> {
   const path = segmentPath(folder, segment);
   if ((await stat(path)).size > largestSegmentBytes) return null;
@@ -47,7 +47,7 @@ export async function readSegment(folder: string, segment: number): Promise<Segm
   return { lines, tail: bytes.subarray(start) };
 }
 
-/** The first line of a segment, without reading all of it; null when there is none of that length. */
+/** Reads only the first line of a segment. Returns null if no line ends within `mostBytes`. */
 export async function readFirstLine(folder: string, segment: number, mostBytes: number): Promise<Uint8Array | null> {
   const file = await open(segmentPath(folder, segment), 'r');
   try {
@@ -61,15 +61,15 @@ export async function readFirstLine(folder: string, segment: number, mostBytes: 
 }
 
 export type SegmentFile = {
-  /** All of the bytes, at a place. */
+  /** Writes all of the bytes at an offset. */
   readonly write: (bytes: Uint8Array, offset: number) => Promise<void>;
   readonly truncate: (size: number) => Promise<void>;
-  /** Resolves when what was written would survive a power cut. */
+  /** Resolves once the written data would survive a power cut. */
   readonly sync: () => Promise<void>;
   readonly close: () => Promise<void>;
 };
 
-/** Opens a segment for writing, and makes it when it is not there. Tests put a disk here that is full. */
+/** Opens a segment for writing, creating it if necessary. Tests replace this to simulate a full disk. */
 export type OpenSegmentFile = (path: string) => Promise<SegmentFile>;
 
 export const openSegmentFile: OpenSegmentFile = async (path) => {

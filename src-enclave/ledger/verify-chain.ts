@@ -1,6 +1,6 @@
-// Is this log whole? Every line, link, head and segment is checked, and a deposited head if there is one. It reads only, so
-// it also runs beside a writer and on a copy. Without a deposited head a cut tail, an older copy and a chain written anew
-// with the stolen key cannot be seen: no file can show what is no longer in it.
+// Verifies the integrity of an audit log: every line, link, head and segment, and optionally a deposited head. It only reads, so it can run
+// alongside a writer or on a copy. Without a deposited head, it cannot detect truncation, a rollback to an older copy, or a chain rewritten
+// with a stolen key.
 
 import { hasCode } from '../base/failure.ts';
 import { type Verifier, verifierOf } from './device-key.ts';
@@ -20,13 +20,13 @@ export type IntactChain = {
   readonly last: number;
   readonly lastHash: string;
   readonly entries: number;
-  /** The newest record that the device key vouches for, with all before it. */
+  /** The newest record that a signature by the device key covers, along with all earlier ones. Null if there is no head. */
   readonly lastSigned: Signed | null;
-  /** Records after the last head: these could be rewritten without the key. */
+  /** The number of records after the last head. These could be rewritten without the key. */
   readonly unsigned: number;
-  /** Of a last line that a crash, or a writer at this moment, has not finished. */
+  /** The length of an incomplete last line, left by a crash or still being written. */
   readonly unfinishedBytes: number;
-  /** How the deposited head compared: `too-old` when retention removed what it names. */
+  /** The result of the comparison with the deposited head. `too-old` means that retention removed the record that it names. */
   readonly deposited: 'none' | 'contained' | 'too-old';
 };
 
@@ -36,7 +36,7 @@ export type BrokenChain = {
   readonly segment: number;
   readonly reason: FaultReason;
   readonly intactBefore: number;
-  /** Those of them that the device key vouches for. */
+  /** How many of the intact records are covered by a signature. */
   readonly signedBefore: number;
   readonly lastSigned: Signed | null;
 };
@@ -50,17 +50,17 @@ type VerifyOptions = {
 };
 
 const mostAttempts = 3;
-/** A torn line and an unclosed log are told before the next head. */
+/** Opening the log can add two records before the next head: one for a torn line and one for an unclosed log. */
 const addedByOpening = 2;
 
-/** @throws Failure run-missing, state-newer, no-permission, run-busy; the reason of the signal. */
+/** @throws Failure run-missing, state-newer, no-permission, run-busy, or the signal's abort reason. */
 export async function verifyChain(folder: string, options: VerifyOptions = {}): Promise<ChainVerdict> {
   try {
     for (let attempt = 1; ; attempt++)
       try {
         return await new ChainWalk(folder, options).walk();
       } catch (error) {
-        // Retention removed a segment between the listing and the reading.
+        // Retry if retention removed a segment after it was listed and before it was read.
         if (!hasCode(error, 'ENOENT') || attempt === mostAttempts) throw error;
       }
   } catch (error) {
@@ -122,7 +122,7 @@ class ChainWalk {
     return this.#conclude(segments, unfinishedBytes);
   }
 
-  /** What the last checks of all need to have seen everything. */
+  /** Makes the final checks, which need the whole chain to have been read. */
   #conclude(segments: readonly number[], unfinishedBytes: number): ChainVerdict {
     const { deposited } = this.#options;
     const origin = this.#origin;
@@ -163,12 +163,12 @@ class ChainWalk {
     };
   }
 
-  /** Whether a signed entry names what is missing at the beginning. */
+  /** Returns true if a signed retention entry accounts for the segments that are missing at the start. */
   #isRemovalSaid(firstSegment: number, { first, previous }: { first: number; previous: string }): boolean {
     const said = this.#retention;
     if (said === null || said.segments.last < firstSegment - 1) return false;
     if (said.segments.last === firstSegment - 1) return said.entries.last === first - 1 && said.lastHash === previous;
-    // The removal was cut short: some of what was to go is still there.
+    // The removal was interrupted, so some of its segments still exist.
     const end = this.#ends.get(said.segments.last);
     return end?.index === said.entries.last && end.hash === said.lastHash;
   }
@@ -225,7 +225,7 @@ class ChainWalk {
     return null;
   }
 
-  /** The lines after one, to the end: only looked at when something is wrong. */
+  /** Yields the remaining lines from a given position. It is used only to diagnose a fault. */
   async *#rest(segments: readonly number[], fromLine: number): AsyncGenerator<AuditRecord | null> {
     for (const [position, segment] of segments.entries()) {
       const lines = (await readSegment(this.#folder, segment))?.lines ?? [];
@@ -248,7 +248,7 @@ class ChainWalk {
   #broken({ index, reason }: Fault, segment: number): BrokenChain {
     const first = this.#origin?.first ?? 1;
     const signedBefore = Math.max(0, Math.min(this.#lastSigned?.index ?? 0, index - 1) - first + 1);
-    // A head that does not fit accuses everything since the last one that did.
+    // A bad signature casts doubt on every record since the last valid head.
     const intactBefore = reason === 'bad-signature' ? signedBefore : Math.max(0, index - first);
     const known = index >= first && index <= (this.#last?.index ?? 0) ? this.#segmentOf(index, segment) : segment;
     return {

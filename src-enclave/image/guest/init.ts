@@ -1,5 +1,5 @@
-// The first process of the image, and the only one of root. It loads the drivers, reads the study disk, opens the state, runs
-// `cloister serve` or `cloister join` as nobody, and switches the machine off. Nothing reads the console.
+// The image's init process, and its only root process. It loads the drivers, reads the study disk, opens the state, runs `cloister serve`
+// or `cloister join` as the user nobody, and powers the machine off. Nothing reads input from the console.
 
 import { spawn } from 'node:child_process';
 import { cpSync, existsSync, lchownSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
@@ -18,7 +18,7 @@ const nobody = 65_534;
 const forKernel = mountFlags.noSetuid | mountFlags.noDevices | mountFlags.noPrograms;
 const forData = forKernel | mountFlags.noLinks;
 const state = '/state/study';
-/** As the exit codes of `cloister` have it: starting again would not help. */
+/** The exit code with which `cloister` signals that a person has to act, so that restarting would not help. */
 const forAPerson = 2;
 const mostStarts = 5;
 
@@ -35,7 +35,10 @@ function prepareSystem(): void {
   for (const [name, value] of Object.entries(settings)) writeFileSync(`/proc/sys/kernel/${name}`, value);
 }
 
-/** Some drivers find their disks a moment after the start. @throws Failure option-invalid. */
+/**
+ * Finds and unpacks the study disk. It retries because some drivers detect their disks shortly after boot.
+ * @throws Failure option-invalid.
+ */
 async function readStudyDisk(): Promise<Machine> {
   for (let attempt = 0; attempt < 5; attempt++) {
     const disks = readdirSync('/sys/block').filter((name) => diskBytes(name) > 0);
@@ -72,7 +75,10 @@ async function openState(machine: Machine): Promise<void> {
   handOver('/state');
 }
 
-/** @returns Its exit code; null where it was killed. */
+/**
+ * Runs `cloister` as the user nobody.
+ * @returns Its exit code, or null if it was killed.
+ */
 async function cloister(args: readonly string[], home: string): Promise<number | null> {
   const child = spawn(process.execPath, [join(import.meta.dirname, 'cloister.js'), ...args], {
     cwd: '/study',
@@ -84,7 +90,10 @@ async function cloister(args: readonly string[], home: string): Promise<number |
   return await new Promise((resolve, reject) => child.once('exit', resolve).once('error', reject));
 }
 
-/** Of its state only the adapter leaves: the device key and what was computed of records stay. */
+/**
+ * Joins a study as a hospital. Only the adapter is exported from the state; the device key and everything else computed from records stay
+ * inside.
+ */
 async function takePart(machine: Extract<Machine, { join: string }>): Promise<void> {
   const { homeDisk, nameserver } = machine;
   orFail('option-invalid', `The home disk ${homeDisk} is not there, or has no ext4 file system.`, () =>

@@ -1,5 +1,5 @@
-// The system calls that the first process of the image needs and Node has not, on x86-64. Numbers and layouts are those of Linux'
-// headers, which each function names.
+// Wraps the x86-64 Linux system calls that the image's init process needs and Node does not provide. Numbers and layouts come from the
+// Linux headers or manual pages that the comments name.
 
 import { closeSync, mkdirSync, openSync } from 'node:fs';
 import { getSystemErrorName } from 'node:util';
@@ -8,7 +8,10 @@ import { Failure } from '../../base/failure.ts';
 
 const libc = koffi.load('libc.so.6');
 
-/** @throws Failure server-failed, whose cause is the name of the error. */
+/**
+ * Calls a libc function.
+ * @throws Failure server-failed, with the errno name as its cause.
+ */
 function call(name: string, ...values: readonly (number | string | Buffer)[]): number {
   const types = values.map((value) =>
     typeof value === 'number' ? 'long' : typeof value === 'string' ? 'str' : 'void *',
@@ -19,7 +22,7 @@ function call(name: string, ...values: readonly (number | string | Buffer)[]): n
   throw new Failure('server-failed', `The kernel refused ${name} with ${cause}.`, { cause });
 }
 
-/** <linux/mount.h> */
+/** The mount flags, from <linux/mount.h>. */
 export const mountFlags = { readOnly: 1, noSetuid: 2, noDevices: 4, noPrograms: 8, again: 32, noLinks: 256 } as const;
 
 export function mount(source: string, target: string, type: string, flags: number, options = ''): void {
@@ -27,7 +30,7 @@ export function mount(source: string, target: string, type: string, flags: numbe
   call('mount', source, target, type, flags, options);
 }
 
-/** finit_module(2). A driver for hardware that is not there is passed over. */
+/** Loads a kernel module with finit_module(2). A driver whose hardware is absent is skipped. */
 export function loadModule(path: string): void {
   const file = openSync(path, 'r');
   try {
@@ -46,25 +49,28 @@ export function powerOff(): void {
   call('reboot', 0x4321fedc);
 }
 
-/** Programs that this one starts as another user keep CAP_DAC_OVERRIDE, and no other right of root (capabilities(7)). */
+/** Lets programs that this process starts as another user keep CAP_DAC_OVERRIDE, but no other capability (capabilities(7)). */
 export function handOnFileOverride(): void {
   const capability = 1;
   const header = Buffer.from(Uint32Array.of(0x20080522, 0).buffer);
   const sets = Buffer.alloc(24);
   call('capget', header, sets);
-  // Inheritable.
+  // Add the capability to the inheritable set.
   sets.writeUInt32LE(1 << capability, 8);
   call('capset', header, sets);
-  // PR_CAP_AMBIENT_RAISE; then SECBIT_NO_SETUID_FIXUP, without which the change of user would drop it.
+  // PR_CAP_AMBIENT_RAISE makes it ambient, and SECBIT_NO_SETUID_FIXUP stops the change of user from dropping it.
   call('prctl', 47, 2, capability, 0, 0);
   call('prctl', 28, 1 << 2, 0, 0, 0);
 }
 
-/** struct sockaddr_in */
+/** Builds a `struct sockaddr_in`. */
 const socketAddress = (bytes: readonly number[]): Buffer => Buffer.concat([Buffer.of(2, 0, 0, 0, ...bytes)], 16);
 const bytesOf = (address: string): readonly number[] => address.split('.').map(Number);
 
-/** netdevice(7) and <linux/route.h>. @param network Such as 10.0.2.15/24. */
+/**
+ * Configures a network interface and its default route (netdevice(7) and <linux/route.h>).
+ * @param network An address with its prefix length, such as 10.0.2.15/24.
+ */
 export function bringUp(device: string, network: string, gateway?: string): void {
   const socket = call('socket', 2, 2, 0);
   const set = (request: number, value: Buffer): void =>
@@ -74,7 +80,7 @@ export function bringUp(device: string, network: string, gateway?: string): void
   try {
     set(0x8916, socketAddress(bytesOf(address)));
     set(0x891c, socketAddress([mask >>> 24, mask >> 16, mask >> 8, mask]));
-    // IFF_UP
+    // Set the IFF_UP flag.
     set(0x8914, Buffer.of(1));
     if (gateway === undefined) return;
     const [anywhere, upThroughGateway] = [socketAddress([]), Buffer.of(3)];
@@ -85,7 +91,10 @@ export function bringUp(device: string, network: string, gateway?: string): void
   }
 }
 
-/** <linux/dm-ioctl.h>: the one mapped device of this machine, with one target. @returns Its path. */
+/**
+ * Creates this machine's only device-mapper device, with a single target (<linux/dm-ioctl.h>).
+ * @returns The device's path.
+ */
 export function mapDevice(target: string, sectors: number, parameters: string): string {
   const [headerBytes, targetBytes, wipesAfterUse] = [312, 40, 1 << 15];
   const control = openSync('/dev/mapper/control', 'r+');

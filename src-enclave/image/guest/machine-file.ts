@@ -1,5 +1,5 @@
-// machine.json: all that an operator can tell the image. It is not measured, so it is a closed list: nothing in it starts a program,
-// names a path outside of the study disk, or puts state where the operator can read it.
+// Defines machine.json, which holds everything that an operator can configure in the image. The file is not measured, so it allows only a
+// fixed set of options. None of them can start a program, name a path outside the study disk, or put state where the operator can read it.
 
 import { z } from 'zod';
 import { Failure, orFail } from '../../base/failure.ts';
@@ -17,7 +17,7 @@ const common = {
   gateway: z.ipv4().optional(),
   evidence: z.enum(['tpm', 'tsm']),
   collateral: z.array(file).optional(),
-  /** Left out: the state lives in memory. */
+  /** The disk for the encrypted state. If omitted, the state is kept in memory. */
   stateDisk: disk.optional(),
 };
 const serverSchema = z.strictObject({ ...common, serve: file, metricsPort: z.int().min(1024).max(65_535).optional() });
@@ -39,7 +39,7 @@ const hospitalSchema = z.strictObject({
   ...common,
   join: file,
   nameserver: z.ipv4().optional(),
-  /** The hospital's data folder, on ext4. */
+  /** The ext4 disk that holds the hospital's data folder. */
   homeDisk: disk,
   passphraseFile: file,
   flags: z.partialRecord(joinFlags, value),
@@ -65,12 +65,12 @@ export function readMachineFile(bytes: Uint8Array): Machine {
   return machine;
 }
 
-/** The file of the office that says which study it is. */
+/** Returns the name of the study office's file that identifies the study. */
 export const studyFileOf = (machine: Machine): string => ('join' in machine ? machine.join : machine.serve);
 
 export const serverPort = 7443;
 
-/** The arguments of `cloister`, in the folder of the study disk. */
+/** Builds the arguments for `cloister`, which runs in the study disk's folder. */
 export function commandOf(machine: Machine, state: string): readonly string[] {
   const { evidence, collateral = [] } = machine;
   const [command, own] =

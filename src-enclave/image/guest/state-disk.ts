@@ -1,6 +1,6 @@
-// The state on a disk that the operator holds and cannot read: ext4 inside dm-crypt (Linux, admin-guide/device-mapper/dm-crypt), under
-// a key that the TPM gives to this image alone. The key also depends on the file of the study: else the operator would start the same
-// image with an office key of his own, and ask it for the results.
+// Keeps the state on a disk that the operator holds but cannot read: ext4 inside dm-crypt (Linux, admin-guide/device-mapper/dm-crypt),
+// under a key that the TPM releases only to this image. The key also depends on the study file. Otherwise the operator could boot the same
+// image with their own office key and request the results.
 
 import { execFileSync } from 'node:child_process';
 import { createHash, hkdfSync } from 'node:crypto';
@@ -15,14 +15,21 @@ import { claimDisk, headerSectors, writeHeader } from './state-header.ts';
 const sectorBytes = 512;
 const leastBytes = 1 << 26;
 
-/** @throws Failure option-invalid where the machine has no such disk. */
+/**
+ * Returns the size of a disk in bytes.
+ * @throws Failure option-invalid if the machine has no such disk.
+ */
 export function diskBytes(name: string): number {
   const size = `/sys/block/${name}/size`;
   if (existsSync(size)) return Number(readFileSync(size, 'utf8')) * sectorBytes;
   throw new Failure('option-invalid', `This machine has no disk ${name}. Attach one, or name another.`);
 }
 
-/** Formats a blank disk, and no other. @returns The device with the file system. @throws Failure. */
+/**
+ * Opens the encrypted state disk. Only a blank disk is ever formatted.
+ * @returns The device that holds the file system.
+ * @throws Failure.
+ */
 export async function openStateDisk(name: string, studyFile: Uint8Array): Promise<string> {
   const [disk, bytes] = [`/dev/${name}`, diskBytes(name)];
   if (bytes < leastBytes) throw new Failure('option-invalid', `The state disk ${name} must have 64 MiB at least.`);

@@ -1,5 +1,4 @@
-// The first sectors of the state disk, which are in the clear: a mark, a salt and, once the disk is formatted, a value by which its
-// key is recognised.
+// Reads and writes the state disk's unencrypted header: a magic string, a salt and, once the disk is formatted, a key check value.
 
 import { randomBytes } from 'node:crypto';
 import { writeFileSync } from 'node:fs';
@@ -8,7 +7,9 @@ import { readAt } from './tar.ts';
 
 export const headerSectors = 8;
 const mark = Buffer.from('cloister state 1');
-/** File systems and partition tables begin with zeros, but not with so many. */
+/**
+ * A disk counts as blank if it starts with this many zero bytes. File systems and partition tables may start with zeros, but with fewer.
+ */
 const blankBytes = 1 << 20;
 
 const isZero = (bytes: Buffer): boolean => bytes.equals(Buffer.alloc(bytes.length));
@@ -17,7 +18,10 @@ export function writeHeader(disk: string, salt: Buffer, check: Buffer = Buffer.a
   writeFileSync(disk, Buffer.concat([mark, salt, check]), { flag: 'r+', flush: true });
 }
 
-/** Marks a blank disk. `check` is null until it is formatted. @throws Failure option-invalid for one that holds something else. */
+/**
+ * Writes a header to a blank disk and returns the disk's header. `check` is null until the disk is formatted.
+ * @throws Failure option-invalid if the disk holds something else.
+ */
 export function claimDisk(disk: string): { readonly salt: Buffer; readonly check: Buffer | null } {
   if (isZero(readAt(disk, 0, blankBytes))) writeHeader(disk, randomBytes(32));
   if (!readAt(disk, 0, mark.length).equals(mark))

@@ -1,5 +1,5 @@
-// The study disk is an archive (POSIX, "ustar Interchange Format"), which an operator can make anywhere. It is his, and he
-// is not trusted: plain files only, and none outside of the folder.
+// Reads the study disk, which is a tar archive (POSIX, "ustar Interchange Format") that an operator can create anywhere. The operator is
+// not trusted, so only regular files inside the target folder are extracted.
 
 import { closeSync, mkdirSync, openSync, readSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
@@ -9,7 +9,7 @@ import { roundUp } from '../pe.ts';
 const blockBytes = 512;
 const chunkBytes = 1 << 24;
 
-/** Shorter where the disk ends before. */
+/** Reads bytes at a position. The result is shorter if the disk ends first. */
 export function readAt(path: string, position: number, length: number): Buffer {
   const [file, bytes] = [openSync(path, 'r'), Buffer.alloc(length)];
   try {
@@ -27,7 +27,10 @@ const damaged = (what: string): Failure =>
 
 type Entry = { readonly name: string; readonly start: number; readonly size: number };
 
-/** Its files; none where it is no archive. @throws Failure option-invalid. */
+/**
+ * Lists the files in the archive. Returns an empty list if the disk is not an archive.
+ * @throws Failure option-invalid.
+ */
 export function listArchive(disk: string): readonly Entry[] {
   const entries: Entry[] = [];
   for (let at = 0; ;) {

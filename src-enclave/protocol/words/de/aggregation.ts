@@ -1,3 +1,5 @@
+// German descriptions of the methods that combine the hospitals' updates.
+
 export const aggregation = {
   steps:
     'ein Optimierer in der Enklave des Servers nimmt das Mittel aller Gradienten (FedSGD); jedes Krankenhaus bekommt die neuen Werte',

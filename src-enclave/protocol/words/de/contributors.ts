@@ -1,3 +1,5 @@
+// German text on the limits of secure aggregation and on the minimum number of contributing hospitals.
+
 export const contributors = {
   office:
     'die sichere Aggregation schützt Sie nicht, wenn Studienleitung und Server zusammenarbeiten. Die Studienleitung stellt die Schlüssel der Krankenhäuser aus und könnte sich in einer Summe als die anderen Krankenhäuser ausgeben',

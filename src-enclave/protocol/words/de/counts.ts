@@ -1,3 +1,5 @@
+// German text for a study's pooled counts: feasibility, test results and validation.
+
 export const counts = {
   terms: {
     validators:

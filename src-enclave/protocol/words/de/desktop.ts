@@ -1,3 +1,5 @@
+// German text for the desktop app's menus, native dialogs and notifications.
+
 const menu = {
   label: 'Menüs',
   groups: { file: 'Datei', edit: 'Bearbeiten', run: 'Lauf', view: 'Ansicht', trust: 'Vertrauen', help: 'Hilfe' },

@@ -1,4 +1,4 @@
-// Was ein Krankenhaus in einer Studie sendet und wer es lesen kann.
+// German descriptions of what a hospital sends in a study and who can read it.
 
 export const disclosures = {
   presence:
