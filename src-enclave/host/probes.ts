@@ -60,8 +60,8 @@ export async function tryConfinement(): Promise<Confinement> {
 }
 
 /**
- * Probes integer arithmetic in a separate process, which saves its result in the model store. If it fails, the code that needs the result
- * runs the probe itself.
+ * Measures in a separate process whether integer arithmetic is faster, and saves the result in the model store. If that fails, the code
+ * that needs the result measures it itself.
  */
 export async function tryIntegersApart(storeRoot: string, probe: ProbeOptions = {}): Promise<void> {
   await answerOf(['integers', storeRoot], probe);

@@ -1,10 +1,10 @@
-// A record is written to the audit log, then kept.
+// Adds a governance record. It is written to the audit log first and stored afterwards.
 
 import type { AuditEvent } from '../protocol/datasets/audit-event.ts';
 import type { GovernanceRecord } from '../protocol/datasets/records.ts';
 import type { HospitalData } from './hospital-data.ts';
 
-/** @throws Failure record-invalid, record-missing, disk-full when it cannot be logged; nothing is kept then. */
+/** @throws Failure record-invalid, record-missing, or disk-full if it cannot be logged. The record is not stored in any of these cases. */
 export async function addRecord({ records, log }: HospitalData, body: unknown, nowMs: number) {
   const { record } = records.check(body);
   await log.append(auditOf(record));

@@ -1,6 +1,6 @@
-// Backups that forget neither who was withdrawn nor what was spent. The audit log of this computer is in no backup, and says which
-// withdrawals the copy must know; only its privacy accounts travel with the rows, and are added to the log where they are restored.
-// Pad books are in no backup, so that none is used twice.
+// Creates and restores backups without losing withdrawals or spent privacy budget. The audit log is never backed up, and it determines
+// which withdrawals a backup must contain. Only its privacy accounts are copied, and they are added to the log of the computer that
+// restores them. Pad books are never backed up, so that none is used twice.
 
 import { z } from 'zod';
 import { dataFolders } from '../base/data-root.ts';
@@ -13,11 +13,11 @@ import type { VaultDatabase } from '../storage/vault-database.ts';
 import type { Passphrase, Unlock } from '../storage/vault-key.ts';
 import { accountEntries } from './privacy-account.ts';
 
-/** Of an entry of an account: the hash that it had in the log where it was first written. */
+/** Returns the hash that a privacy account entry had in the log where it was first written. */
 const originOf = ({ hash, event }: { readonly hash: string; readonly event: ReadAuditEvent }): string =>
   event.hashes?.['origin'] ?? hash;
 
-/** @throws Failure as copyVault. */
+/** @throws The same failures as `copyVault`. */
 export async function makeBackup(
   dataRoot: string,
   { unlock, to, passphrase }: { readonly unlock: Unlock; readonly to: string; readonly passphrase: string },
@@ -32,7 +32,7 @@ export async function makeBackup(
   );
 }
 
-/** Adds what this log does not have yet. */
+/** Appends the backup's privacy account entries that this log does not have yet. */
 async function carryAccounts(database: VaultDatabase, chain: AuditChain): Promise<void> {
   const known = new Set((await accountEntries(chain)).map(originOf));
   const row = z.object({ hash: z.string(), event: z.string() });
@@ -41,7 +41,7 @@ async function carryAccounts(database: VaultDatabase, chain: AuditChain): Promis
       await chain.append({ ...auditEventSchema.parse(JSON.parse(event)), hashes: { origin: hash } });
 }
 
-/** @throws Failure not-permitted when people were withdrawn after the backup was made, and those of restoreVault. */
+/** @throws Failure not-permitted if people were withdrawn after the backup was made, and the failures of `restoreVault`. */
 export async function restoreBackup(
   dataRoot: string,
   from: string,
@@ -64,7 +64,7 @@ export async function restoreBackup(
           'not-permitted',
           `People were withdrawn after this backup was made (${forgotten.slice(0, 5).join(', ')}), and it would bring their rows back. Restore a newer backup, or import the data again.`,
         );
-      // Before the rows are there: they are never without their account.
+      // Do this before the rows are restored, so that they never exist without their privacy account.
       await carryAccounts(database, chain);
     });
     await chain.append({ action: 'data.restored', role: 'steward', outcome: 'done' });

@@ -1,8 +1,8 @@
-// What follows from a card.
+// Derives simple facts from a dataset card.
 
 import type { DatasetCard } from '../protocol/datasets/dataset.ts';
 
-/** Where identifiers were kept, a second steward signs. */
+/** Returns true if identifiers were kept in the data, which requires a second steward's signature. */
 export function needsSecondSignatureOf({ identifiers }: Pick<DatasetCard, 'identifiers'>): boolean {
   return identifiers.verdict.kind === 'override';
 }
@@ -11,7 +11,7 @@ export function rowsOf({ rows }: Pick<DatasetCard, 'rows'>): number {
   return rows.train + rows.validation + rows.test;
 }
 
-/** By the first readers, which changed some keys and texts without a word. */
+/** Returns true if the first version of the file readers imported the dataset. Those readers silently altered some keys and texts. */
 export function wasMisread({ source }: Pick<DatasetCard, 'source'>): boolean {
   return source.readers === undefined;
 }

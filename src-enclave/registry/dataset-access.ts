@@ -1,6 +1,6 @@
-// The one door from a registered dataset to whatever learns from it or is measured on it: a command, the app, a hospital's
-// process. It asks whether the use is permitted, leaves out who was withdrawn, and writes down what was used by whom. It is
-// asked again all along, so that what ends in the meantime ends the run.
+// The only way for a command, the app or a hospital's process to train or evaluate on a registered dataset. It checks that the use is
+// permitted, excludes withdrawn people and records who used what. Permission is checked repeatedly, so a run stops when its permission
+// ends.
 
 import { Failure, hasCode } from '../base/failure.ts';
 import type { TaskDataset } from '../data/task-data.ts';
@@ -22,66 +22,75 @@ import { certifyRetraining } from './withdrawal.ts';
 import { confirmedCertificates } from './withdrawal-confirmation.ts';
 
 export type AccessRequest = {
-  /** `letters`, or `letters@2`. */
+  /** The dataset's name, optionally with a version: `letters` or `letters@2`. */
   readonly dataset: string;
   readonly study: string;
   readonly kind: 'simulate' | 'train' | 'evaluate' | 'join';
-  /** Of the study that is joined: the record must be for these terms. */
+  /** When joining a study, the hash of its terms. The consent must be for these terms. */
   readonly termsHash?: string;
 };
 
 type BegunRun = {
   readonly run: string;
-  /** Of its files; null where it has none. */
+  /** The run's folder. Null if it has none. */
   readonly folder: string | null;
   readonly isResumed: boolean;
-  /** The run that it is trained instead of, after a withdrawal: once it has ended, the certificate says so. */
+  /** The run that this one replaces after a withdrawal. The certificate records the retraining once this run has finished. */
   readonly again?: Retraining | undefined;
 };
 
 export type UseEnd = 'done' | 'cancelled' | 'failed';
 
 export type OpenDataset = {
-  /** `letters@2`: what a run keeps, so that it goes on with the same version. */
+  /** The name with its version, such as `letters@2`. A run stores it in order to resume with the same version. */
   readonly name: string;
   readonly card: DatasetCard;
   readonly permission: Extract<Permission, { kind: 'permitted' }>;
-  /** The rows, without those of people who were withdrawn. @throws Failure dataset-damaged, data-empty. */
+  /**
+   * Loads the rows, excluding those of withdrawn people.
+   * @throws Failure dataset-damaged, data-empty.
+   */
   read(): Promise<TaskDataset>;
   /**
-   * Writes down that a run uses it. Called after `read`, before anything is learned. Returns what the records call it: a
-   * new run never gets the name, and with it the account, of an earlier one.
-   * @throws Failure not-permitted or run-invalid when people were withdrawn since it began.
+   * Records that a run uses the dataset. Call it after `read` and before any training. Returns the name under which the run is recorded: a
+   * new run never reuses an earlier run's name, which would give it that run's privacy account.
+   * @throws Failure not-permitted or run-invalid if people were withdrawn since the run began.
    */
   begin(run: BegunRun): Promise<string>;
   /**
-   * Lets a part in a study go on that a withdrawal had stopped: a person says so, and the rows that were taken out are in no load.
-   * Nothing to do where none had. @throws Failure not-permitted, disk-full when it cannot be logged.
+   * Lets a hospital resume a study that a withdrawal had stopped, at the user's request and without the withdrawn rows. Does nothing if the
+   * run was not stopped.
+   * @throws Failure not-permitted, or disk-full if it cannot be logged.
    */
   goOnWithout(run: string): Promise<void>;
   /**
-   * The one question that a use asks while it goes on. It is cheap, so ask it at every step.
-   * @param learning The DP-SGD steps that will have been taken after the next one: they are written to the privacy account first. With
-   * zero steps, the budget must last for all planned ones, and nothing is spent. Null means that the rows are about to be used without
-   * differential privacy, which any budget forbids. If it is left out, only the permission is checked.
-   * @throws Failure not-permitted, people-withdrawn, with the reason in words; disk-full when it cannot be logged.
+   * Checks that an ongoing use is still permitted. It is cheap, so call it at every step.
+   * @param learning The DP-SGD steps that will have been taken after the next one, which are first written to the privacy account. With
+   * zero steps, the budget must cover all planned steps, and nothing is spent. Null means that the rows are about to be used without
+   * differential privacy, which any budget forbids. If it is omitted, only the permission is checked.
+   * @throws Failure not-permitted or people-withdrawn, with the reason in the message; disk-full if it cannot be logged.
    */
   expectPermitted(learning?: Learning | null): Promise<void>;
-  /** Before a run begins to learn; null: without noise. @throws Failure not-permitted when the privacy budget does not last to its end. */
+  /**
+   * Checks before training that the privacy budget covers the whole run. `planned` is null without differential privacy.
+   * @throws Failure not-permitted if the budget is insufficient.
+   */
   expectBudget(planned: readonly Learning[] | null): Promise<void>;
   /** Returns true if this dataset, or one about the same people, has a privacy budget. */
   hasBudget(): Promise<boolean>;
-  /** People were withdrawn since the rows were last read or granted, and the run goes on: read them again. */
+  /** Returns true if people were withdrawn since the rows were last read or granted. A run that continues must then read them again. */
   hasLostPeople(): boolean;
-  /** A round of a study begins: it learns from the rows, and cannot be taken back once they are sent. */
+  /** Records that a round of a study has begun. The rows count as used from then on, because what has been sent cannot be recalled. */
   roundBegun(round: number): void;
-  /** A round was combined, and the rows are in it. `sha256` of the adapter. */
+  /** Records that a round that used the rows has been aggregated. `sha256` is the hash of the resulting adapter. */
   roundTrained(round: number, sha256: string): void;
-  /** Of a part in a study: writes down the rounds that its folder tells of, and what that confirms of withdrawals. */
+  /** For a hospital in a study, records the rounds logged in its folder and updates the withdrawal certificates that this confirms. */
   catchUp(): Promise<void>;
-  /** Safe when it was not begun. */
+  /** Records the end of the use. It is safe to call even if `begin` was never called. */
   end(how: UseEnd): Promise<void>;
-  /** For a process that reads the rows itself: sealed for the key pair that it made. See storage/key-grant. */
+  /**
+   * Grants access to a process that reads the rows itself. The grant is encrypted to that process's public key (see storage/key-grant.ts).
+   */
   grantTo(publicKey: string): Promise<string>;
 };
 
@@ -92,12 +101,15 @@ const budgetLookMs = 10_000;
 
 type Registry = Pick<HospitalData, 'vault' | 'datasets' | 'records' | 'log'>;
 
-/** @param allowsTrials For the app's own runs: a trial names `trialStudy`, which no record is needed for. */
+/** @param allowsTrials True for the app's own runs. A test run then names `trialStudy` as its study and needs no study record. */
 export function datasetAccess(data: Registry, nowMs: () => number, allowsTrials = false): OpenDatasets {
   return async (request) => await openDataset(request, data, nowMs, allowsTrials && request.study === trialStudy);
 }
 
-/** The version that a name stands for. @throws Failure dataset-missing. */
+/**
+ * Returns the card of the version that `name` or `name@version` refers to.
+ * @throws Failure dataset-missing.
+ */
 export function findDataset({ datasets }: Pick<Registry, 'datasets'>, name: string): DatasetCard {
   const [dataset = '', version] = name.split('@');
   return datasets.version(dataset, version === undefined ? null : Number(version)).card;
@@ -155,16 +167,16 @@ async function openDataset(
     run: name,
     ...(datasets.placeOf(name)?.hasOwnAccount !== true && { related }),
   });
-  /** Steps by party, as far as this opening knows. */
+  /** The steps that have been charged to the privacy account since the dataset was opened, by party. */
   const paid = new Map<string, number>();
   const spend = async (name: string, learning: Learning | null): Promise<void> => {
-    // Without noise, a budget that is set meanwhile is looked for every few seconds.
+    // Without differential privacy, time stands in for steps, so that a newly set budget is checked for every few seconds.
     const [party, steps] =
       learning === null ? ['', Math.floor(nowMs() / budgetLookMs)] : [learning.party, learning.steps];
     const before = paid.get(party);
     if (before !== undefined && steps <= before) return;
     const learner = learnerOf(name);
-    // The others of a study would wait for one that cannot go on to the end.
+    // Check the budget for the whole study first, because the other hospitals would be left waiting for one that cannot finish.
     if (kind === 'join' && (before ?? 0) === 0 && !(await hasPaid(log, name)))
       await expectBudgetFor(log, learner, learning && [{ ...learning, steps: learning.planned ?? steps }]);
     await spendPrivacy(log, learner, learning);
@@ -178,7 +190,7 @@ async function openDataset(
     if (place?.kind !== 'join') return;
     await catchUp(place, datasets);
     await confirmedCertificates(data).catch((error: unknown) => {
-      // A confined relay cannot look into a study that began after it. Whoever reads the certificates next confirms them.
+      // A confined relay cannot read the folder of a study that began after it started. The next reader of the certificates confirms them.
       if (!hasCode(error, 'EACCES')) throw error;
     });
   };
@@ -196,7 +208,7 @@ async function openDataset(
       const name = isResumed || !isLearnedFrom ? wanted : await unusedName(wanted, data);
       expectNotStopped(data, name, request);
       rowsUsed ??= rowsOf(card) - rowsOf(await datasets.countRows(card, leftOut()));
-      // A study of several hospitals goes on with fewer rows; what trains on this computer alone must end with the same bits.
+      // A study with several hospitals resumes with fewer rows, but a local run must end with bit-identical results.
       const before = isResumed && kind !== 'join' ? datasets.rowsUsedBy(name, dataset) : null;
       if (before !== null && before !== rowsUsed) {
         await withdrawSecrets({ run: name }, datasets);
@@ -215,7 +227,7 @@ async function openDataset(
       ask();
       const certificate = datasets.stoppedBy(name);
       if (certificate === null) return;
-      // That it had stopped, while that can be seen.
+      // Confirm in the certificate that the run had stopped, before resuming hides this.
       await heard(name);
       await log.append({ ...audit('run.resumed', 'done', name), ids: { dataset, kind, certificate } });
       datasets.stopRun(name, null);
@@ -250,7 +262,7 @@ async function openDataset(
         await catchUp(place, datasets);
         if (kind !== 'join' && !isPermitted(ended)) await removeStates(place);
         datasets.endUse(ended, nowMs());
-        // A run that finishes deletes them itself.
+        // A run that finishes deletes its secrets itself.
         if (how === 'done') datasets.setSecrets(ended, 'deleted');
         await deleteDueSecrets(data, nowMs());
       }
@@ -288,7 +300,7 @@ function expectNotStopped({ datasets }: Registry, run: string, { dataset, kind }
   );
 }
 
-/** What may be used on this computer may not be sent from it for that. */
+/** Checks that the consent covers these study terms. Permission to use data locally does not permit sending anything derived from it. */
 function expectSameTerms(data: Registry, question: Parameters<typeof permissionFor>[0]): void {
   const forTerms = permissionFor(question, data);
   if (forTerms.kind === 'permitted' || forTerms.reason !== 'consent-missing') return;

@@ -1,4 +1,4 @@
-// A dataset as lists show it: its newest version without the people who were taken out, and where it was used.
+// Builds the summary of a dataset for lists: its newest version without withdrawn people, and where it was used.
 
 import { z } from 'zod';
 import type { DatasetView } from '../protocol/datasets/dataset.ts';
@@ -20,7 +20,7 @@ export async function datasetView(dataset: string, registry: Registry): Promise<
   return { ...version, ...(await leftOf(version, registry)), uses: [...registry.datasets.usesOf(dataset)], misread };
 }
 
-/** Counts the rows once after each withdrawal. */
+/** Returns the number of withdrawn people and the rows that remain. The result is cached until the next withdrawal. */
 async function leftOf({ card, state }: RegisteredVersion, { vault, datasets }: Registry): Promise<Left> {
   const all = { withdrawn: 0, rowsLeft: card.rows };
   const onList = leftOutOf(vault, card.dataset);
@@ -51,7 +51,7 @@ async function leftOf({ card, state }: RegisteredVersion, { vault, datasets }: R
     ]);
     return { withdrawn: people, rowsLeft };
   } catch (error) {
-    // A damaged copy gives no rows to anybody. Whoever uses or checks it is told.
+    // A damaged copy cannot be loaded anyway, and the damage is reported when it is used or verified.
     return nullIfUnreadable(error) ?? all;
   }
 }

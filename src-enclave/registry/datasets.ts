@@ -1,5 +1,5 @@
-// The registered datasets: cards in the vault's database, rows in its content store. A version is written once; what was done
-// with it (uses, removal) stands beside it. Loading checks every byte against the version's hash.
+// Stores registered datasets, with their cards in the vault's database and their rows in its content store. A version is immutable, and its
+// uses and removal are recorded separately. Loading verifies every byte against the version's hash.
 
 import { z } from 'zod';
 import { Failure } from '../base/failure.ts';
@@ -35,32 +35,32 @@ const registered = ({ state, card }: z.infer<typeof versionRow>): RegisteredVers
   card: datasetCardSchema.parse(JSON.parse(card)),
 });
 
-/** Rows that are read to take some of them. */
+/** The maximum number of rows that are scanned for a sample. */
 const mostLookedAt = 5000;
 
-/** The people of a version, each as `countedAs` has the hash. */
+/** The people in a version, identified by their shortened hashes (`countedAs`). */
 export type People = {
-  /** How many rows of each are in loads. */
+  /** The number of each person's rows that are still loaded, which is 0 after a withdrawal. */
   readonly rows: ReadonlyMap<number, number>;
-  /** The hash of a key as a cell shows it, by the key as the cell stores it. */
+  /** Maps the shortened hash of a key as a spreadsheet cell stores it to the hash of the key as the cell displays it. */
   readonly byStored: ReadonlyMap<number, string>;
 };
 
 type BegunUse = Omit<DatasetUse, 'models' | 'firstRound' | 'lastRound'> & {
-  /** Of the run's files. */
+  /** The run's folder, or null if it has none. */
   readonly folder: string | null;
   readonly again: Retraining | null;
 };
 
-/** Where a use keeps its files, and whether it ended in order: else its program is at work, or was killed. */
+/** Where a use keeps its files, and whether it ended normally. If it has not, its process is still running or was killed. */
 const usePlace = z.object({
   run: z.string(),
   study: z.string(),
   kind: datasetUseSchema.shape.kind,
-  /** Null for what was used before this was written down. */
+  /** Null if the use has no folder or predates the recording of folders. */
   folder: z.string().nullable(),
   hasEnded: yesOrNo,
-  /** It began in a release in which no datasets shared a privacy account. */
+  /** True if the use began in a release in which datasets did not share privacy accounts. */
   hasOwnAccount: yesOrNo,
 });
 export type UsePlace = z.infer<typeof usePlace>;
@@ -76,7 +76,7 @@ export class DatasetRegistry {
     this.#vault = vault;
   }
 
-  /** The number that the next version of a dataset gets; 1 for a new one. */
+  /** Returns the next version number of a dataset, which is 1 for a new one. */
   nextVersion(dataset: string): number {
     const row = z.object({ newest: z.number().nullable() });
     const sql = 'select max(version) as newest from dataset_version where dataset = ?';
@@ -102,7 +102,10 @@ export class DatasetRegistry {
       .map(({ dataset }) => dataset);
   }
 
-  /** @param version Null: the newest. @throws Failure dataset-missing. */
+  /**
+   * @param version Null for the newest version.
+   * @throws Failure dataset-missing.
+   */
   version(dataset: string, version: number | null): RegisteredVersion {
     const found = this.find(dataset, version);
     if (found === null)
@@ -133,7 +136,7 @@ export class DatasetRegistry {
     ]);
   }
 
-  /** Whether the stored rows are those of the card; a copy that is not is marked. */
+  /** Returns whether the stored rows match the card's hash, and marks the version as damaged if they do not. */
   async verify(dataset: string, version: number | null): Promise<boolean> {
     const { card, state } = this.version(dataset, version);
     if (state === 'removed') return true;
@@ -149,15 +152,15 @@ export class DatasetRegistry {
   }
 
   /**
-   * A version as training takes it. Rows of people who are left out are not in it.
-   * @throws Failure dataset-missing, dataset-damaged, data-empty when nobody is left.
+   * Loads a version for training, without the rows of the people in `leftOut`.
+   * @throws Failure dataset-missing, dataset-damaged, or data-empty if no training rows remain.
    */
   async load(dataset: string, version: number | null, leftOut: LeftOut): Promise<TaskDataset> {
     const { card } = this.version(dataset, version);
     return await taskDatasetOf(card, this.rows(card), leftOut);
   }
 
-  /** Rows spread over the beginning of a version, enough to measure them. They stay in this process. */
+  /** Returns up to `most` rows, spread evenly over the start of a version, for taking measurements. They stay in this process. */
   async someRows(card: DatasetCard, most: number, leftOut: LeftOut = new Set()): Promise<readonly Example[]> {
     const every = Math.max(1, Math.floor(Math.min(rowsOf(card), mostLookedAt) / most));
     const some: Example[] = [];
@@ -171,7 +174,7 @@ export class DatasetRegistry {
     return some;
   }
 
-  /** What a process of its own needs to read one version, and nothing else of the store. */
+  /** Returns what a separate process needs to read one version. It gives no access to the rest of the store. */
   async grantOf(
     {
       dataset,
@@ -203,7 +206,7 @@ export class DatasetRegistry {
     return { path, fileKey: Buffer.from(fileKey).toString('base64'), card, leftOut: [...leftOut] };
   }
 
-  /** Returns how many rows and people a version has of the given people. It reads marks, not rows. */
+  /** Counts a version's rows and people that belong to the given hashes. It reads row marks, not the rows themselves. */
   async countRows(
     card: DatasetCard,
     hashes: ReadonlySet<string>,
@@ -230,12 +233,15 @@ export class DatasetRegistry {
     return { rows, byStored };
   }
 
-  /** All that are stored, those of people who are left out too. */
+  /** Yields all stored rows, including those of withdrawn people. */
   async *rows(card: DatasetCard): AsyncGenerator<DatasetRow, void, undefined> {
     yield* rowsOfContent(card, this.#vault.content.read(card.contentSha256));
   }
 
-  /** Gives up the rows and labels of all versions; the cards stay. `eraseRemoved` erases them, at the next opening at the latest. */
+  /**
+   * Marks all versions as removed and deletes their labels, but keeps the cards. `eraseRemoved` erases the rows, at the latest when the
+   * data is next opened.
+   */
   remove(dataset: string): void {
     const { database } = this.#vault;
     database.transaction(() => {
@@ -256,7 +262,7 @@ export class DatasetRegistry {
     }
   }
 
-  /** A run begins to use a version, or goes on; then only the rows may be others. */
+  /** Records that a run starts or resumes using a version. Resuming updates the row count and folder, and reopens the use. */
   recordUse(dataset: string, { run, version, kind, study, startedAtMs, rowsUsed, folder, again }: BegunUse): void {
     const { run: againFor = null, certificate = null } = again ?? {};
     this.#vault.database.run(
@@ -269,7 +275,7 @@ export class DatasetRegistry {
     );
   }
 
-  /** Where the files of a run lie, and which command made it. Null: not known. */
+  /** Returns a run's folder and the command that created it, or null if the run is unknown. */
   placeOf(run: string): UsePlace | null {
     return this.#vault.database.one(`${places} where run = ? order by hasEnded`, [run], usePlace);
   }
@@ -280,7 +286,7 @@ export class DatasetRegistry {
     return this.#vault.database.one(sql, [run], z.object(retrainingSchema.shape));
   }
 
-  /** Null: this run has not begun to use it. */
+  /** Returns the number of rows that a run used, or null if it has not started using the dataset. */
   rowsUsedBy(run: string, dataset: string): number | null {
     const sql = 'select rows_used from dataset_use where run = ? and dataset = ?';
     return this.#vault.database.one(sql, [run, dataset], z.object({ rows_used: z.number() }))?.rows_used ?? null;
@@ -294,12 +300,12 @@ export class DatasetRegistry {
     return this.#vault.database.all(`${places} where dataset = ? order by started_at_ms`, [dataset], usePlace);
   }
 
-  /** Runs that began to use a dataset and did not end in order: those that work, and those that were killed. */
+  /** Returns the runs that started using a dataset and have not ended normally, whether they are still running or were killed. */
   underWay(dataset: string): readonly UsePlace[] {
     return this.placesOf(dataset).filter(({ hasEnded }) => !hasEnded);
   }
 
-  /** Ends a run before its next round. Null: it may go on. */
+  /** Marks a run as stopped by a withdrawal certificate, which ends it before its next round. Passing null lets it continue. */
   stopRun(run: string, certificate: string | null): void {
     this.#vault.database.run('update dataset_use set stopped_by = ? where run = ?', [certificate, run]);
   }
@@ -309,7 +315,10 @@ export class DatasetRegistry {
     return this.#vault.database.one(sql, [run], z.object({ stopped_by: z.string() }))?.stopped_by ?? null;
   }
 
-  /** Returns false, and changes nothing, if they are deleted already. The folder may belong to another run by now. */
+  /**
+   * Sets the state of a run's secrets. Returns false and changes nothing if they are already deleted, because the folder may belong to
+   * another run by now.
+   */
   setSecrets(run: string, secrets: 'due' | 'deleted'): boolean {
     const sql = `update dataset_use set secrets = ? where run = ? and secrets != 'deleted'`;
     return this.#vault.database.run(sql, [secrets, run]) > 0;
@@ -321,7 +330,7 @@ export class DatasetRegistry {
     return this.#vault.database.all(sql, [], secretsRow);
   }
 
-  /** The rows are in a round from its start, whether or not an adapter comes of it. */
+  /** Records that a round has begun. The rows count as used from its start, whether or not it produces an adapter. */
   recordRoundBegun(run: string, round: number): void {
     this.#vault.database.run(
       `update dataset_use set first_round = min(coalesce(first_round, ?), ?), last_round = max(coalesce(last_round, ?), ?)
@@ -330,7 +339,7 @@ export class DatasetRegistry {
     );
   }
 
-  /** A round of a run was trained; `sha256` of the adapter that came of it. */
+  /** Records a completed round. `sha256` is the hash of the resulting adapter. */
   recordRound(run: string, round: number, sha256: string): void {
     const { database } = this.#vault;
     database.transaction(() => {

@@ -32,7 +32,7 @@ async function loggedDescents(chain: Chain): Promise<readonly Descent[]> {
 
 const plannedParentSchema = z.object({ adapter: z.object({ from: z.string() }) });
 
-/** Earlier releases logged no descent, but their plans name the parent by the beginning of its hash. */
+/** Returns the parent's hash prefix from a run's plan. Earlier releases did not log descent, so this is the only link for their runs. */
 async function plannedParentHash(folder: string | null): Promise<string | null> {
   // The app's confined process cannot read the folder of a run that the command line made elsewhere.
   const plan = folder === null ? null : await readTextIfThere(join(folder, 'plan.json')).catch(() => null);

@@ -1,4 +1,4 @@
-// Whom the keys of a withdrawal name, version by version of each dataset, and which keys name nobody. Changes nothing.
+// Matches the person keys of a withdrawal against each dataset version, and reports the keys that match nobody. It changes nothing.
 
 import { createSecretKey, type KeyObject } from 'node:crypto';
 import { Failure } from '../base/failure.ts';
@@ -12,27 +12,27 @@ import { misreadWritings, paddedWritings, roundedWritings, sameWritings } from '
 import { nearKeys } from './near-keys.ts';
 
 const mostKeys = 1_000_000;
-/** Keys for which near ones are looked for; each takes hundreds of hashes. */
+/** The maximum number of unmatched keys that get suggestions. Each one costs hundreds of hashes. */
 const mostSuggested = 100;
 const longestKey = 300;
 
 type Asked = {
-  /** As it was given, and its place among the keys, from 1. */
+  /** The key as it was given. `place` is its position in the list, starting at 1. */
   readonly key: string;
   readonly place: number;
   readonly plain: string;
-  /** Of the writings that are the same key wherever they stand. */
+  /** The hashes of the spellings that denote this key in every dataset. */
   readonly hashes: readonly string[];
   isKnown: boolean;
-  /** The writing that a dataset has in its place. */
+  /** The different spelling under which a dataset has this key, or null. */
   foundAs: string | null;
 };
 
 type Found = {
-  /** Keys with rows that were in loads until now, by their places. */
+  /** The list positions of the keys whose rows were still being loaded until now. */
   readonly places: readonly number[];
   readonly rows: number;
-  /** Hashes that stand for these people in this version, and not wherever they stand. */
+  /** The hashes that identify these people in this version only, not in every dataset. */
   readonly hashes: readonly string[];
 };
 
@@ -41,7 +41,7 @@ export class PeopleSearch {
   readonly #asked: readonly Asked[];
   readonly #everyone = new Set<number>();
 
-  /** @throws Failure option-invalid where no key is given, or too many. */
+  /** @throws Failure option-invalid if there are no keys or too many. */
   constructor(vault: Pick<Vault, 'subkey'>, keys: readonly string[]) {
     if (keys.length > mostKeys)
       throw new Failure('option-invalid', 'More than 1,000,000 keys. Withdraw the dataset instead.');
@@ -58,7 +58,7 @@ export class PeopleSearch {
     this.#asked = [...asked.values()];
   }
 
-  /** What goes on the list whoever is found: it holds for datasets to come. */
+  /** The hashes to add to the exclusion list whether or not they matched, so that they also apply to future datasets. */
   get hashes(): readonly string[] {
     return this.#asked.flatMap(({ hashes }) => hashes);
   }
@@ -85,7 +85,7 @@ export class PeopleSearch {
     return { places: [...places], rows: counted, hashes: [...hashes] };
   }
 
-  /** After all versions were looked through. */
+  /** Returns the unmatched keys and those found under another spelling. Call it after all versions have been searched. */
   outcome(): Pick<WithdrawalEffect, 'unmatched' | 'foundAs'> {
     const isKnown = (key: string): boolean => this.#everyone.has(countedAs(this.#hash(key)));
     const nearOf = (key: string): string[] =>
@@ -105,9 +105,12 @@ export class PeopleSearch {
   }
 }
 
-/** @param isThere The version has the key as it was given. */
+/**
+ * Returns other spellings under which this version may hold the key.
+ * @param isThere True if the version has the key as it was given.
+ */
 function otherWritings(key: string, card: DatasetCard, isThere: boolean): readonly string[] {
-  // One cell may have held the key as a text and another as a number; but "A-12" is not 12 where "A-12" is somebody.
+  // One cell may have held the key as text and another as a number. But "A-12" must not match 12 if "A-12" itself is in the data.
   const misread = wasMisread(card) && (!isThere || /^-?\d+$/.test(key)) ? misreadWritings(key, card.source) : [];
   return [...misread, ...(isThere ? [] : paddedWritings(key))].filter((writing) => writing !== key);
 }

@@ -1,5 +1,5 @@
-// The data of this hospital, open: datasets, records and imports in the vault, and the audit log that says what was done with
-// them. What puts them together; the rules are in the files beside this one.
+// Opens this hospital's data: the datasets, records and imports in the vault, and the audit log of what was done with them. This file only
+// wires them together; the rules are in the other files of this folder.
 
 import { dataFolders } from '../base/data-root.ts';
 import { openAuditLog, type AuditLog } from '../ledger/audit-log.ts';
@@ -22,11 +22,14 @@ export type HospitalData = {
   readonly records: Records;
   readonly imports: Imports;
   readonly log: AuditLog;
-  /** Safe when called twice. */
+  /** Closes the vault. It is safe to call twice. */
   close(): void;
 };
 
-/** Takes over the vault: it is closed with this. @throws Failure disk-full, no-permission. */
+/**
+ * Takes ownership of the vault, which is closed together with the result.
+ * @throws Failure disk-full, no-permission.
+ */
 export async function openHospitalData(
   dataRoot: string,
   vault: Vault,
@@ -37,7 +40,7 @@ export async function openHospitalData(
   const datasets = new DatasetRegistry(vault, markElsewhere);
   const records = new Records(vault);
   try {
-    // A certificate may say so already, of a process that was killed before it was done.
+    // Finish any erasure that a killed process left incomplete. A certificate may already state that it was done.
     if (vault.isAlone) await datasets.eraseRemoved();
     if (vault.isAlone) await deleteDueSecrets({ datasets, records }, nowMs());
   } catch (error) {
@@ -72,7 +75,7 @@ function importRecords(records: Records, nowMs: () => number): ImportRecords {
   };
 }
 
-/** The consent that a sign-off gives: by the same people, from the same day. */
+/** Builds the consent that an import's sign-off implies, with the same signatories and valid from the same day. */
 function consentOf(card: DatasetCard, permission: PermissionNow, atMs: number): Consent {
   const id = `${card.dataset.slice(0, 30)}-v${card.version}-${permission.study.slice(0, 24)}`.replace(/-+$/, '');
   const { hospital, study, approval, agreement, lawfulBasis, validUntil, permittedUse } = permission;

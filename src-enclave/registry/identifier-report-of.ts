@@ -1,4 +1,4 @@
-// What a card keeps of the identifiers check: counts by class and what was decided.
+// Builds the part of a dataset card that reports the identifier check: the findings by class and the decisions on them.
 
 import { identifierCheckVersion } from '../data/identifiers/identifier-class.ts';
 import type { DatasetCard, SinglyDecided } from '../protocol/datasets/dataset.ts';
@@ -8,9 +8,9 @@ import type { ImportAnswer } from '../protocol/datasets/import-steps.ts';
 type Report = Omit<DatasetCard['identifiers'], 'sample'>;
 
 /**
- * @param singly What was decided for single findings.
- * @param undecided Classes with findings that nobody decided.
- * @param at Of the second signature, where there is one.
+ * @param singly The decisions made on individual findings.
+ * @param undecided The classes that have findings but no decision.
+ * @param at The time of the second signature, if there is one.
  */
 export function identifierReportOf(
   reading: ReadingFacts,

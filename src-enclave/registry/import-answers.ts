@@ -1,4 +1,5 @@
-// What was answered of an import: checked against what only this floor knows, and as a screen or a terminal shows it.
+// Validates an import's answers against the identifier classes, which the protocol layer does not know, and builds the import's view for a
+// screen or terminal.
 
 import { Failure } from '../base/failure.ts';
 import { identifierClasses } from '../data/identifiers/identifier-class.ts';
@@ -8,7 +9,7 @@ import type { ImportView } from '../protocol/datasets/import-view.ts';
 import { labellingSplit } from '../protocol/datasets/labelling.ts';
 import type { Draft } from './import-draft.ts';
 
-/** @throws Failure option-invalid: a class that is spelt wrongly would decide nothing. */
+/** @throws Failure option-invalid for an unknown identifier class, because a decision on a misspelt class would have no effect. */
 export function expectKnownClasses(answer: ImportAnswer<'identifiers'> | undefined): void {
   const named = [...Object.keys(answer?.decisions ?? {}), ...(answer?.sitePatterns ?? []).map((one) => one.class)];
   const unknown = named.find((name) => !identifierClasses.some((known) => known === name));

@@ -1,4 +1,4 @@
-// The card of a signed import: what was answered, counted and decided.
+// Builds the dataset card of a signed import from its answers, counts and decisions.
 
 import { expectDefined } from '../base/expect.ts';
 import type { WrittenContent } from '../data/import/build-content.ts';

@@ -1,5 +1,5 @@
-// An import under way, as it is kept: answers and facts in a sealed file, staged rows in another. Written at each answer, so
-// that whatever ends the process loses no input.
+// Stores an import in progress: its answers and facts in one encrypted file, and its staged rows in another. The draft is saved after every
+// answer, so no input is lost if the process ends.
 
 import { randomBytes } from 'node:crypto';
 import { existsSync } from 'node:fs';
@@ -21,17 +21,17 @@ import type { Vault } from '../storage/vault.ts';
 const draftSchema = z.strictObject({
   schema: z.literal(1),
   id: importIdSchema,
-  /** Of the source; stays in the enclave. */
+  /** The path of the source file. It never leaves the enclave. */
   path: z.string(),
   fileName: z.string(),
   createdAtMs: z.number(),
   answers: importAnswersSchema,
   facts: importFactsSchema,
-  /** Of the answers that the staged rows were read by; null: none are staged. */
+  /** The hash of the answers with which the staged rows were read. Null if no rows are staged. */
   stagedBy: z.string().nullable(),
-  /** Of the answers that the split was reckoned by. */
+  /** The hash of the answers from which the split was computed. Null if there is no split yet. */
   splitBy: z.string().nullable(),
-  /** When the card was made that it is being registered with. */
+  /** The creation time of the card with which the import is being registered. */
   signedAtMs: z.number().optional(),
   trial: runIdSchema.optional(),
 });
@@ -58,7 +58,10 @@ export class ImportDrafts {
     return join(this.#folder, importIdSchema.parse(id), 'source', basename(path));
   }
 
-  /** @throws Failure disk-full, no-permission; the source stays where it was. */
+  /**
+   * Moves the source file into the import's folder.
+   * @throws Failure disk-full, no-permission. The source then stays where it was.
+   */
   async takeSource(id: string, path: string): Promise<void> {
     try {
       await moveInto(dirname(this.sourcePath(id, path)), path);
@@ -86,20 +89,23 @@ export class ImportDrafts {
     return draftSchema.parse(parseJsonBytes(bytes));
   }
 
-  /** Beside the answers: it is written at each key press, whatever else goes on. @throws Failure import-missing. */
+  /**
+   * Saves the form contents. They are kept apart from the answers because they are written on every key press, even during other work.
+   * @throws Failure import-missing.
+   */
   async writeForms(id: string, forms: ImportForms): Promise<void> {
     const folder = join(this.#folder, importIdSchema.parse(id));
     if (!existsSync(join(folder, 'draft'))) throw missing();
     await writeSealedFile(join(folder, 'forms'), this.#key, Buffer.from(JSON.stringify(forms), 'utf8'));
   }
 
-  /** Null where nothing was filled in, or by a version that filled in something else. */
+  /** Returns the saved form contents, or null if there are none or another version of Cloister saved them in a different format. */
   async readForms(id: string): Promise<ImportForms | null> {
     const bytes = await readSealedFile(join(this.#folder, importIdSchema.parse(id), 'forms'), this.#key);
     return bytes === null ? null : (importFormsSchema.safeParse(parseJsonBytes(bytes)).data ?? null);
   }
 
-  /** Oldest first. */
+  /** Returns all drafts, oldest first. */
   async list(): Promise<readonly Draft[]> {
     const names = await readdir(this.#folder).catch(() => []);
     const drafts: Draft[] = [];
@@ -120,10 +126,10 @@ function missing(): Failure {
   return new Failure('import-missing', 'This import is not on this computer any more. Start it again from the file.');
 }
 
-/** Of everything that decides what is staged. */
+/** Returns a hash of all answers that determine the staged rows. */
 export function stagingHash({ answers }: Draft): string {
   const { task, fields, minimise, identifiers } = answers;
-  // To leave hidden rows out is what was read before anybody was asked.
+  // Skipping hidden rows was the behaviour before this option existed, so that choice does not change the hash.
   const { hiddenRows, ...asRead } = answers.source ?? {};
   const source = hiddenRows === 'read' ? answers.source : asRead;
   const model = identifiers?.model ?? null;
@@ -137,7 +143,7 @@ export function stagingHash({ answers }: Draft): string {
   });
 }
 
-/** Of everything that decides the split. */
+/** Returns a hash of everything that determines the split. */
 export function splitHash(draft: Draft): string {
   const { split, identifiers } = draft.answers;
   const left = leftOf(draft);
@@ -150,7 +156,7 @@ export function splitHash(draft: Draft): string {
   });
 }
 
-/** What a steward saw left in masked texts, as long as they are the texts that are staged. */
+/** Returns the identifiers that a steward found left in redacted texts, provided that those texts are still the staged ones. */
 export function leftOf({ answers, facts }: Draft): readonly string[] {
   const sample = answers.identifiers?.sample ?? null;
   return sample !== null && sample.of === facts.sample?.of ? sample.left : [];

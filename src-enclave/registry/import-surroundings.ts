@@ -1,4 +1,5 @@
-// What surrounds imports: records to check against, the log, and what a caller may say of each piece of work.
+// Defines what imports depend on: the governance records to check against, the audit log, and the controls that a caller can pass to each
+// operation.
 
 import type { DatasetCard } from '../protocol/datasets/dataset.ts';
 import type { RecordDates } from '../protocol/datasets/import-facts.ts';
@@ -8,11 +9,14 @@ import type { Vault } from '../storage/vault.ts';
 import type { OpenDetector } from './with-detector.ts';
 
 export type ImportRecords = {
-  /** The dates that a warning speaks of; null where a record is missing. */
+  /** Returns the dates that warnings refer to. A date is null if its record is missing. */
   readonly datesOf: (permission: PermissionNow) => RecordDates;
-  /** @throws Failure record-missing, record-invalid; nothing was kept then. */
+  /**
+   * Validates the consent without storing it.
+   * @throws Failure record-missing, record-invalid.
+   */
   readonly check: (card: DatasetCard, permission: PermissionNow) => void;
-  /** Keeps the consent, and tells its id. */
+  /** Stores the consent and returns its ID. */
   readonly consent: (card: DatasetCard, permission: PermissionNow) => string;
 };
 export type PermissionNow = Extract<ImportAnswer<'permission'>, { when: 'now' }>;
@@ -20,7 +24,7 @@ export type PermissionNow = Extract<ImportAnswer<'permission'>, { when: 'now' }>
 export type ImportsOptions = {
   readonly vault: Vault;
   readonly records: ImportRecords;
-  /** Written before what it tells is done. */
+  /** Logs an event. It is called before the result of the action is stored or shown. */
   readonly audit: (event: ImportAuditEvent) => Promise<void>;
   readonly nowMs: () => number;
 };

@@ -1,5 +1,5 @@
-// From a file to a registered dataset, step by step: keeps the answers, does the work that the next step needs, and signs at the
-// end. The steps and their rules are in protocol/datasets/import-steps.ts.
+// Turns a file into a registered dataset step by step: it stores the answers, does the work that the next step needs, and finally signs.
+// The steps and their rules are in protocol/datasets/import-steps.ts.
 
 import { basename } from 'node:path';
 import { expectDefined } from '../base/expect.ts';
@@ -47,7 +47,7 @@ export class Imports {
   readonly #options: ImportsOptions;
   readonly #drafts: ImportDrafts;
   readonly #registry: DatasetRegistry;
-  /** Where the rows go as it was last reckoned, so that signing need not reckon it again. */
+  /** The most recently computed split, cached so that signing does not have to compute it again. */
   #planned: { readonly id: string; readonly splitBy: string; readonly arrangement: Arrangement } | null = null;
 
   constructor(options: ImportsOptions) {
@@ -65,8 +65,9 @@ export class Imports {
   }
 
   /**
-   * Looks at a source and keeps the import. `isOwned`: the source was made for this call, is kept with the import and is gone
-   * with it. @throws Failure of inspecting it; then nothing is kept.
+   * Inspects a source and creates a draft. `isOwned` means that the source was created for this call, so it is stored and deleted with the
+   * import.
+   * @throws Failure if the inspection fails. Nothing is stored in that case.
    */
   async begin(
     path: string,
@@ -93,8 +94,8 @@ export class Imports {
   }
 
   /**
-   * Keeps an answer. What was worked out by an answer that changed is worked out again; no other answer is lost.
-   * @throws Failure option-invalid for an answer of the wrong shape; then nothing is kept.
+   * Stores an answer. Results that depend on a changed answer are discarded for recomputation, but other answers are kept.
+   * @throws Failure option-invalid if the answer has the wrong shape. Nothing is stored in that case.
    */
   async answer(id: string, step: ImportStepId, value: unknown, signal?: AbortSignal): Promise<ImportView> {
     const draft = await this.#drafts.read(id);
@@ -138,8 +139,8 @@ export class Imports {
   }
 
   /**
-   * Does what can be done with the answers so far: reads the source once its fields are known, reckons the split once the
-   * identifiers are decided. An import that was stopped in the middle of it does that part again.
+   * Does the work that the answers so far allow: it reads the source once its fields are known, and computes the split once the identifiers
+   * are decided. A part that was interrupted is repeated.
    */
   async work(id: string, controls: WorkControls = {}): Promise<ImportView> {
     let draft = await this.#drafts.read(id);
@@ -228,7 +229,7 @@ export class Imports {
       : new FindingDecisions(identifiers, secret, await LeftWords.of(this.#staged(draft), left, secret));
   }
 
-  /** Masked texts of a random sample, for a steward who reads whether something was left. */
+  /** Returns a random sample of redacted texts, which a steward reads to find missed identifiers. */
   async sample(id: string, request: SampleRequest, signal?: AbortSignal): Promise<SamplePage> {
     const draft = await this.#drafts.read(id);
     const staged = this.#staged(draft);
@@ -238,7 +239,7 @@ export class Imports {
     return page;
   }
 
-  /** Findings in clear, for a steward who decides them one by one. */
+  /** Returns unredacted findings for a steward who decides on them individually. */
   async findings(id: string, request: FindingsRequest, signal?: AbortSignal): Promise<FindingsPage> {
     const draft = await this.#drafts.read(id);
     const page = await (await this.#decisions(draft)).page(this.#staged(draft), request, signal);
@@ -246,7 +247,10 @@ export class Imports {
     return page;
   }
 
-  /** Tries a few steps of training on the rows, and keeps what they took. @throws Failure of trying it, cancelled. */
+  /**
+   * Runs a few training steps on a sample and stores their cost.
+   * @throws Any failure of `tryTraining`, or cancelled.
+   */
   async estimate(id: string, tryTraining: TryTraining, signal?: AbortSignal): Promise<ImportView> {
     const draft = await this.#drafts.read(id);
     const { reading } = draft.facts;
@@ -261,8 +265,8 @@ export class Imports {
   }
 
   /**
-   * Three rows for a steward who asked for them: masked as it is decided so far; before the source is read, as these uses of
-   * columns would have them, with everything masked that is found.
+   * Returns three rows, redacted according to the decisions so far. If `columns` is given, as it is before the source is read, the rows
+   * come from the source with those column uses, and every finding is redacted.
    */
   async preview(id: string, columns: ImportAnswer<'fields'>['columns'] | null = null): Promise<PreviewRows> {
     const draft = await this.#drafts.read(id);
@@ -293,7 +297,7 @@ export class Imports {
     return { rows };
   }
 
-  /** The first rows as the source is read now: whether letters and columns are right is seen before anything else is asked. */
+  /** Returns the source's first rows under the current reading options, so that the encoding and columns can be checked first. */
   async firstRows(id: string): Promise<FirstRows> {
     const { path, answers } = await this.#drafts.read(id);
     const rows = await firstRows(path, readOptionsOf(importAnswerSchemas.source.parse(answers.source ?? {})));
@@ -301,7 +305,7 @@ export class Imports {
     return rows;
   }
 
-  /** As it was filled in last, answered or not. */
+  /** Returns the latest form contents, whether or not they were submitted. */
   async forms(id: string): Promise<ImportForms | null> {
     return await this.#drafts.readForms(id);
   }
@@ -316,8 +320,8 @@ export class Imports {
   }
 
   /**
-   * Writes the rows, registers the version, keeps the consent, removes what was staged.
-   * @throws Failure option-invalid naming the first step that is open; nothing is registered then.
+   * Writes the rows, registers the version, stores the consent and removes the staged data.
+   * @throws Failure option-invalid, naming the first incomplete step. Nothing is registered in that case.
    */
   async sign(id: string, controls: WorkControls = {}): Promise<DatasetCard> {
     const registered = this.#registeredFrom(await this.#drafts.read(id));
@@ -374,7 +378,7 @@ export class Imports {
     return card;
   }
 
-  /** Of an import that was registered and not removed yet, because the program ended in between. */
+  /** Returns the card of an import that was registered but whose draft remains because the program ended in between, or else null. */
   #registeredFrom({ answers, signedAtMs }: Draft): DatasetCard | null {
     const versions = signedAtMs === undefined ? [] : this.#registry.versionsOf(answers.task?.dataset ?? '');
     return versions.find(({ card }) => card.createdAtMs === signedAtMs)?.card ?? null;

@@ -1,5 +1,5 @@
-// The ways in which one key of a person may stand in a dataset. Only keyed hashes are stored, so each writing is made from the key
-// that was given, and looked up.
+// Generates the spellings under which a person's key may appear in a dataset. Only keyed hashes are stored, so each spelling has to be
+// derived from the given key and looked up.
 
 import { dateText } from '../data/readers/cell-format.ts';
 import type { DatasetCard } from '../protocol/datasets/dataset.ts';
@@ -8,7 +8,7 @@ const isNumber = (key: string): boolean => /^\d+$/.test(key);
 const withoutZeros = (digits: string): string => digits.replace(/^0+(?=\d)/, '');
 const widestNumber = 20;
 
-/** Without what a list puts around it: quotes of CSV, a last separator, signs that nobody sees. */
+/** Strips what a list may add to a key: CSV quotes, a trailing separator and invisible characters. */
 function bare(key: string): string {
   const seen = key.replaceAll(/[\p{Cf}\p{Cc}]/gu, '').trim();
   return seen
@@ -19,13 +19,19 @@ function bare(key: string): string {
 
 const plain = (key: string): string => key.replace(/^(\d+)\.0+$/, '$1');
 
-/** The key itself first. Where a cell of a column is empty, many programs write all others as "1234.0". */
+/**
+ * Returns the equivalent spellings of a key, with the normalised key first. They include "1234.0", because many programs write numbers that
+ * way if a column has an empty cell.
+ */
 export function sameWritings(key: string): readonly string[] {
   const keys = bare(key) === '' ? [] : [plain(bare(key)), plain(key.trim()), key.trim()];
   return [...new Set(keys.flatMap((one) => (isNumber(one) ? [one, `${one}.0`] : [one])))];
 }
 
-/** With more or fewer leading zeros, as spreadsheets take and add them. Where a dataset has the key itself, these are other people. */
+/**
+ * Returns the key with more or fewer leading zeros, which spreadsheets add and remove. If a dataset has the exact key, these spellings
+ * denote other people.
+ */
 export function paddedWritings(key: string): readonly string[] {
   if (!isNumber(key)) return [];
   const digits = withoutZeros(key);
@@ -34,8 +40,8 @@ export function paddedWritings(key: string): readonly string[] {
 }
 
 /**
- * What the first readers made of a key. Of a workbook they read a number without its format, with 15 digits, and as a date where the
- * format was Text; of JSON and of Parquet's decimals, as the nearest float64.
+ * Returns what the first version of the file readers made of a key. In workbooks they read a number without its format, to 15 digits, and
+ * as a date if its format was Text. In JSON and Parquet decimals they read it as the nearest float64.
  */
 export function misreadWritings(key: string, { kind }: DatasetCard['source']): readonly string[] {
   const writings: string[] = [];
@@ -48,7 +54,9 @@ export function misreadWritings(key: string, { kind }: DatasetCard['source']): r
   return writings;
 }
 
-/** What a program that has no 64-bit integers leaves of a long number: it may be another person's, so it is only suggested. */
+/**
+ * Returns a long number as rounded by programs without 64-bit integers. The result may be another person's key, so it is only suggested.
+ */
 export function roundedWritings(key: string): readonly string[] {
   if (!/^\d{16,}$/.test(key)) return [];
   return [String(Number(key)), String(Number(Number(key).toPrecision(15))), key.slice(0, 15).padEnd(key.length, '0')];

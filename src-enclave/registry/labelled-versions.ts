@@ -1,5 +1,5 @@
-// From a version without answers and the labels that people gave, to a version like any other: the labelled rows, each on the side of
-// the split where the import put it. Training, studies and privacy accounts never meet a row without a label.
+// Creates an ordinary dataset version from an unlabelled version and the labels that users assigned. It holds only the labelled rows, each
+// in the split that the import gave it. Training, studies and privacy accounts therefore never see an unlabelled row.
 
 import { createHash } from 'node:crypto';
 import { Failure } from '../base/failure.ts';
@@ -20,7 +20,10 @@ type Registry = Pick<HospitalData, 'vault' | 'datasets' | 'records'>;
 export type UnlabelledCard = DatasetCard & { readonly toLabel: ToLabel };
 export type PooledRow = DatasetRow & { readonly row: number };
 
-/** Returns the version whose rows are labelled now, if that is permitted. @throws Failure dataset-missing, option-invalid, not-permitted. */
+/**
+ * Returns the version whose rows are being labelled, if that is permitted.
+ * @throws Failure dataset-missing, option-invalid, not-permitted.
+ */
 export function cardToLabel({ datasets, records }: Registry, dataset: string, atMs: number): UnlabelledCard {
   const newest = datasets.version(dataset, null).card;
   const { card, state } = datasets.version(dataset, newest.labelled?.of ?? newest.version);
@@ -28,17 +31,18 @@ export function cardToLabel({ datasets, records }: Registry, dataset: string, at
   if (toLabel === undefined)
     throw new Failure('option-invalid', `${card.title} came with its answers. Import it without them to label it.`);
   if (state !== 'ready') throw new Failure('not-permitted', `${card.title} cannot be labelled: it is ${state}.`);
-  // A consent may name a labelled version. It covers the later ones, so the newest decides.
+  // A consent may name a labelled version and also covers later ones, so the newest version is the one to check.
   requireLocalUse(newest, { records }, atMs);
   return { ...card, toLabel };
 }
 
-/** Rows that are held beside the answered ones. */
+/** The approximate number of unlabelled rows that the pool holds in addition to the labelled ones. */
 const mostOpen = 5000;
 
 /**
- * The rows to label, without those of people who were taken out, in a random order that is the same each time: all that were answered,
- * and the first thousands of the others. `rows`: how many there are in all. @throws Failure dataset-damaged.
+ * Returns the rows to label in a reproducible random order, excluding withdrawn people. `pool` has every row that was already handled and
+ * the first few thousand others, and `rows` is the total number available.
+ * @throws Failure dataset-damaged.
  */
 export async function poolOf(registry: Registry, card: DatasetCard, answered: ReadonlyMap<number, unknown>) {
   const leftOut = leftOutOf(registry.vault, card.dataset);
@@ -55,15 +59,15 @@ export async function poolOf(registry: Registry, card: DatasetCard, answered: Re
   return { rows, pool: drawn.toSorted((a, b) => a.lot - b.lot).map((one) => one.row) };
 }
 
-/** Something to tell apart, and something to measure on. */
+/** Returns true if the training rows have at least two different label sets and at least one test row is labelled. */
 export function isEnough(given: readonly Pick<GivenLabel & DatasetRow, 'labels' | 'part'>[]): boolean {
   const kinds = new Set(given.filter(({ part }) => part === 'train').map(({ labels }) => labels.join()));
   return kinds.size >= 2 && given.some(({ part }) => part === 'test');
 }
 
 /**
- * The version with all labels that were given: a new one, unless the newest has them.
- * @throws Failure data-empty where they are too few, disk-full, and those of `cardToLabel`.
+ * Returns the version that contains all assigned labels, creating a new one unless the newest already has them.
+ * @throws Failure data-empty if there are too few labels, disk-full, and the failures of `cardToLabel`.
  */
 export async function keepLabels(
   data: Registry & Pick<HospitalData, 'log'>,
@@ -116,7 +120,7 @@ export async function keepLabels(
       counts: { version, ...rows, proposed: labelled.proposed, labellers: labelled.by.length },
       hashes: { content: sealed.sha256 },
     });
-    // It may have been erased meanwhile.
+    // Check again, because the dataset may have been erased in the meantime.
     cardToLabel(data, dataset, atMs);
     datasets.register(card, 'ready');
   } catch (error) {

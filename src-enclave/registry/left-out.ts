@@ -1,4 +1,4 @@
-// Who is left out of the loads of a dataset, by hashes.
+// Reads the exclusion list: the keyed hashes of the withdrawn people whose rows are not loaded from a dataset.
 
 import { z } from 'zod';
 import type { Vault } from '../storage/vault.ts';

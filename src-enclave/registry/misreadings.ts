@@ -1,5 +1,5 @@
-// What may be wrong in a stored dataset, by the readers that read it and the kind of its source. Its rows were signed and are never
-// changed, and the source is not kept: only a new import mends it.
+// Lists the known reader bugs that may affect a stored dataset, based on its reader version and source format. Signed rows are never
+// changed and the source is not kept, so only a new import can fix them.
 
 import type { DatasetCard } from '../protocol/datasets/dataset.ts';
 import type { Catalogue } from '../protocol/words/en/index.ts';
@@ -8,7 +8,7 @@ import type { SourceKind } from '../protocol/datasets/source-kinds.ts';
 
 type Fault = {
   readonly code: keyof Catalogue['notes'];
-  /** The first `readersVersion` without it. */
+  /** The first `readersVersion` that does not have this bug. */
   readonly mendedIn: number;
   readonly kinds: readonly SourceKind[];
 };
@@ -25,7 +25,7 @@ const faults: readonly Fault[] = [
   { code: 'misread-exports', mendedIn: 2, kinds: tables },
 ];
 
-/** Empty where no fault is known. */
+/** Returns a note for each known bug that may affect the dataset, or an empty list. */
 export function misreadingsOf({ source }: Pick<DatasetCard, 'source'>): DataNote[] {
   const { kind, readers = 1 } = source;
   return faults
@@ -33,7 +33,7 @@ export function misreadingsOf({ source }: Pick<DatasetCard, 'source'>): DataNote
     .map(({ code }) => noteOf(code));
 }
 
-/** For whoever learns from it or tests on it: one note, or none. */
+/** Returns a single warning for anyone who trains or tests on an affected dataset, or an empty list. */
 export function misreadWarning(card: Pick<DatasetCard, 'source' | 'dataset'>): readonly DataNote[] {
   return misreadingsOf(card).length === 0 ? [] : [noteOf('misread', { dataset: card.dataset })];
 }

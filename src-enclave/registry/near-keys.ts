@@ -1,10 +1,13 @@
-// “Did you mean …”: keys of people that differ in one place from one that nobody has. Only keyed hashes are stored, so what a slip
-// of the hand could have made of a key is made again, and each is looked up. Nothing is kept.
+// Generates "Did you mean …" candidates for a person key that matches nobody. Only keyed hashes are stored, so each possible typo is
+// generated and then looked up. Nothing is saved.
 
 const digits = '0123456789';
 const letters = 'abcdefghijklmnopqrstuvwxyz';
 
-/** What one slip may have changed: two signs that changed places, one too many, one missing, one wrong; capitals; or a file's place as Windows writes it. */
+/**
+ * Returns the keys that are one typo away: two characters swapped, or one added, missing or wrong. It also tries a different case, no
+ * leading zeros, no spaces, and slashes for a Windows path's backslashes.
+ */
 export function nearKeys(key: string): ReadonlySet<string> {
   const given = key.normalize('NFC').trim();
   const isUpper = given !== given.toLowerCase();

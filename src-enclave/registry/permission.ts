@@ -1,5 +1,5 @@
-// May this dataset be used in this study now? The one answer that every door asks for: commands, the app, a run that goes on, a
-// round that begins. Everything that it rests on must be there and in force; the first thing that is not is the reason.
+// Decides whether a dataset may be used in a study right now. Commands, the app, resumed runs and every new round all use this check. Each
+// required record must exist and be in force, and the first one that is not gives the reason for refusal.
 
 import { assertNever } from '../base/expect.ts';
 import { Failure } from '../base/failure.ts';
@@ -12,13 +12,13 @@ import type { Records } from './records.ts';
 
 type PermissionQuestion = {
   readonly dataset: string;
-  /** Null: the newest. */
+  /** Null for the newest version. */
   readonly version: number | null;
   readonly study: string;
   readonly atMs: number;
-  /** Of a federation: only consents for these terms count. */
+  /** The hash of a federated study's terms. If it is given, only consents for these terms count. */
   readonly termsHash?: string | undefined;
-  /** Of the app, on this computer: labels that were given here can be tried before there is any record. */
+  /** True for a test run in the app, which may use locally assigned labels before any governance record exists. */
   readonly isTrial?: boolean;
 };
 
@@ -57,7 +57,7 @@ export function permissionFor(question: PermissionQuestion, { datasets, records 
   const permitted = outcomes.find((outcome) => outcome.kind === 'permitted');
   if (permitted === undefined) return outcomes.at(-1) ?? refuse('consent-missing', study.id);
   const untilMs = Math.min(permitted.untilMs, endOf(study.endsOn));
-  // A dataset that was imported without a permission says nothing; its consent does.
+  // A dataset that was imported without a permission has no restrictions of its own, so only its consent applies.
   const { permittedUse } = version.card;
   const conflict =
     permittedUse.length === 0
@@ -68,8 +68,8 @@ export function permissionFor(question: PermissionQuestion, { datasets, records 
 }
 
 /**
- * Decides about a use outside any study: labelling, a test run in the app, or measuring the length of texts. These need no consent, but
- * they end with it: when all consents of the dataset are withdrawn, or all consents for this version have ended.
+ * Returns the reason to refuse a use outside any study (labelling, a test run in the app, or measuring text lengths), or null to allow it.
+ * Such uses need no consent, but they end when all the dataset's consents are withdrawn or all consents for this version have ended.
  */
 function refusalOfLocalUse(card: DatasetCard, records: Registry['records'], atMs: number): Refused | null {
   const consents = records.consentsOf(card.dataset);
@@ -81,14 +81,17 @@ function refusalOfLocalUse(card: DatasetCard, records: Registry['records'], atMs
       if (study?.kind === 'study' && endOf(study.endsOn) <= atMs)
         return refuse('study-ended', study.id, endOf(study.endsOn));
       const outcome = ofConsent(consent, atMs, records);
-      // A consent that is not in force yet is like none at all.
+      // A consent that is not yet in force is treated like no consent, so it does not block local use.
       const hasEnded = consent.withdrawnAtMs !== null || (outcome.untilMs ?? Infinity) <= atMs;
       return outcome.kind === 'refused' && hasEnded ? outcome : null;
     });
   return endings.includes(null) ? null : (endings.at(-1) ?? null);
 }
 
-/** Call it before rows are used outside any study. @throws Failure not-permitted with the reason in words. */
+/**
+ * Call this before rows are used outside any study.
+ * @throws Failure not-permitted, with the reason in the message.
+ */
 export function requireLocalUse(card: DatasetCard, { records }: Pick<Registry, 'records'>, atMs: number): void {
   const refusal = refusalOfLocalUse(card, records, atMs);
   if (refusal !== null) throw notUsable(card.dataset, refusal);
@@ -111,7 +114,7 @@ function ofConsent(consent: Consent, atMs: number, records: Registry['records'])
   if (consent.withdrawnAtMs !== null) return refuse('consent-withdrawn', consent.id, consent.withdrawnAtMs);
   if (consent.needsSecondSignature && consent.signatures.length < 2) return refuse('consent-unsigned', consent.id);
   const approval = records.find(consent.approval);
-  // A consent never outlasts its approval: where both have ended, the approval is what has to be renewed.
+  // A consent never outlasts its approval. If both have expired, report the approval, because it must be renewed first.
   if (approval?.kind === 'approval' && endOf(approval.validUntil) <= atMs)
     return refuse('approval-expired', approval.number, endOf(approval.validUntil));
   if (startOf(consent.validFrom) > atMs || endOf(consent.validUntil) <= atMs)
@@ -140,7 +143,7 @@ function ofConsent(consent: Consent, atMs: number, records: Registry['records'])
   return { kind: 'permitted', consent: consent.id, approval: approval.id, untilMs: Math.min(...ends), endsSoon: false };
 }
 
-/** @throws Failure not-permitted with the reason in words. */
+/** @throws Failure not-permitted, with the reason in the message. */
 export function requirePermission(
   question: PermissionQuestion,
   registry: Registry,
@@ -154,7 +157,7 @@ const notUsable = (dataset: string, refusal: Refused): Failure =>
   new Failure('not-permitted', `${dataset} is not usable: ${describeRefusal(refusal)}`);
 
 /**
- * Files are for trials. Whatever hospitals train together for real is registered, and so has its approval and consent.
+ * Requires a registered dataset, which has an approval and a consent, for a real study. Plain files are allowed only in simulated studies.
  * @throws Failure not-permitted.
  */
 export function expectRegistered({ isSimulated }: { readonly isSimulated: boolean }, dataset: string | null): void {
@@ -167,7 +170,7 @@ export function expectRegistered({ isSimulated }: { readonly isSimulated: boolea
 
 type Refused = Extract<Permission, { kind: 'refused' }>;
 
-/** A whole sentence about records, and what to do; no name of a person. */
+/** Explains a refusal and its remedy. The text refers to records and never names a person. */
 export function describeRefusal({ reason, record, untilMs }: Refused): string {
   const on = untilMs === null ? '' : ` on ${longDay(untilMs - 1)}`;
   switch (reason) {
@@ -212,7 +215,7 @@ function refuse(reason: PermissionRefusal, record: string | null, untilMs: numbe
   return { kind: 'refused', reason, record, untilMs };
 }
 
-/** A day begins and ends in the time of this computer. */
+/** Days begin and end in this computer's local time. */
 const startOf = (day: string): number => new Date(`${day}T00:00:00`).getTime();
 function endOf(day: string): number {
   const date = new Date(`${day}T00:00:00`);

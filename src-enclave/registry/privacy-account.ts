@@ -1,6 +1,5 @@
-// What single people of a dataset have been exposed to by all trainings with noise together, and the most that may be. It stands in the
-// audit log, so nothing that is restored sets it back; datasets about the same people have one together. What is about to be learned is
-// written down first.
+// Tracks the total privacy loss (ε) of a dataset's people across all DP-SGD runs, and enforces its privacy budget. The account lives in the
+// audit log, so restoring a backup cannot reset it, and datasets about the same people share one. Steps are recorded before they are taken.
 
 import { z } from 'zod';
 import { Failure } from '../base/failure.ts';
@@ -14,10 +13,13 @@ import type { ReadAuditEvent } from '../protocol/datasets/audit-event.ts';
 import { usualDelta, type Learning, type PrivacyAccount, type WantedPrivacy } from '../protocol/dp/dp-plan.ts';
 import type { Related } from './same-people.ts';
 
-/** ε is told with two digits. */
+/** The tolerance when comparing with a budget, because ε is shown to two decimal places. */
 const rounding = 0.005;
 
-/** The log holds whole numbers; rounded so that no noise is made up. */
+/**
+ * The scale factors for storing values as integers in the log. `take` rounds the noise down and the sampling rate up, so that privacy is
+ * never overstated.
+ */
 const units = { noise: 1e6, rate: 1e9, epsilon: 1e6, delta: 1e12 } as const;
 
 const spentSchema = z.object({
@@ -32,7 +34,7 @@ const spentSchema = z.object({
 });
 const budgetSchema = z.object({ counts: z.object({ epsilon: z.int().positive(), delta: z.int().positive() }) });
 
-/** `planned`: steps of the whole training as it was planned then; earlier releases did not write it down. */
+/** `planned` is the total number of steps that were planned at the time. Earlier releases did not record it. */
 type Phase = NoisySteps & { readonly planned?: number | undefined };
 type Party = { readonly phases: Phase[]; readonly sharesPeople: boolean };
 
@@ -44,12 +46,12 @@ const datasetOf = ({ action, object, ids }: ReadAuditEvent): string | undefined 
 const stepsOf = (phases: readonly NoisySteps[]): number => phases.reduce((sum, { steps }) => sum + steps, 0);
 
 class Spending {
-  /** By run, then party. */
+  /** The recorded steps, by run and then by party. */
   readonly runs = new Map<string, Map<string, Party>>();
-  /** The newest of each dataset. */
+  /** The most recent budget of each dataset. */
   readonly #budgets = new Map<string, WantedPrivacy>();
   readonly #learned = new Set<string>();
-  /** A refusal shows that a run has learned nothing only if it comes at the run's first start. */
+  /** The runs that were resumed. A refusal proves that a run has not trained only if it occurs at the run's first start. */
   readonly #resumed = new Set<string>();
   readonly #dataset: string;
   readonly sharedWith: readonly string[];
@@ -87,7 +89,10 @@ class Spending {
     this.take(run, { party: of.party, sharesPeople: shared > 0 }, phase);
   }
 
-  /** How far a party has paid, in the steps of its present plan: with fewer people a round may have fewer steps. */
+  /**
+   * Returns how many steps a party has already been charged, converted to the steps of its current plan. With fewer people, a round may
+   * have fewer steps.
+   */
   paidBy(run: string, party: string, now: Pick<Phase, 'sampleRate' | 'planned'>): number {
     const worth = ({ steps, planned, sampleRate }: Phase): number =>
       steps *
@@ -109,7 +114,10 @@ class Spending {
     this.runs.set(run, parties.set(party, own));
   }
 
-  /** What the people who were exposed most have been exposed to by a run. */
+  /**
+   * Returns the steps of a run that apply to its most exposed people: those of all parties if they share people, and otherwise those of the
+   * party with the largest ε.
+   */
   ofRun(run: string, delta: number): readonly NoisySteps[] {
     const parties = [...(this.runs.get(run)?.values() ?? [])];
     if (parties.some(({ sharesPeople }) => sharesPeople)) return parties.flatMap(({ phases }) => phases);
@@ -118,8 +126,8 @@ class Spending {
   }
 
   /**
-   * One run is planned before anything is seen of it, and is reckoned as tightly as can be. What is run after seeing what others gave
-   * needs an account that holds for such choices too.
+   * The total ε. A single run is fixed in advance, so the tight privacy loss accountant applies. Later runs may be chosen after seeing
+   * earlier results, so several runs use the Rényi accountant, which also holds for adaptive choices.
    */
   get epsilon(): number {
     const delta = this.budget?.delta ?? usualDelta;
@@ -165,17 +173,17 @@ async function entriesOf(chain: Chain, isWanted: (event: ReadAuditEvent) => bool
   return found;
 }
 
-/** Budgets and spendings of all datasets, oldest first. */
+/** Returns the budget and spending entries of all datasets, oldest first. */
 export async function accountEntries(chain: Chain): Promise<readonly Entry[]> {
   return await entriesOf(chain, ({ action, outcome }) => action.startsWith('privacy.') && outcome === 'done');
 }
 
-/** Those with a budget, or of which something is spent. */
+/** Returns the datasets that have a privacy budget or recorded spending. */
 export async function datasetsWithAccount(chain: Chain): Promise<readonly string[]> {
   return [...new Set((await accountEntries(chain)).flatMap(({ event }) => datasetOf(event) ?? []))];
 }
 
-/** Whether a run of this name has paid: the log outlasts stored data that was lost. */
+/** Returns true if the log records privacy spending for a run of this name. The log survives even if the stored data is lost. */
 export async function hasPaid(log: AuditLog, run: string): Promise<boolean> {
   return (await log.use(accountEntries)).some(({ event }) => event.object?.kind === 'run' && event.object.id === run);
 }
@@ -188,7 +196,7 @@ async function withSpending<Result>(
   related: Related,
   work: (spending: Spending, chain: AuditChain) => Result | Promise<Result>,
 ): Promise<Result> {
-  // Comparing datasets can take a while, so the log is not held during it.
+  // Comparing datasets can take a while, so the log is not locked during it.
   const spending = new Spending(dataset, await related(dataset, await log.use(datasetsWithAccount)));
   return await log.use(async (chain) => {
     const entries = await entriesOf(chain, ({ action }) => /^(privacy\.|run\.(started|resumed)$)/.test(action));
@@ -205,7 +213,10 @@ export async function hasBudget(log: AuditLog, { dataset, related = unrelated }:
   return await withSpending(log, dataset, related, ({ budget }) => budget !== null);
 }
 
-/** The most that single people may be exposed to from now on. @throws Failure disk-full. */
+/**
+ * Sets a dataset's privacy budget: the limit on its total ε that applies from now on.
+ * @throws Failure disk-full.
+ */
 export async function limitPrivacy(log: AuditLog, dataset: string, { epsilon, delta }: WantedPrivacy): Promise<void> {
   await log.append({
     action: 'privacy.limited',
@@ -219,9 +230,9 @@ export async function limitPrivacy(log: AuditLog, dataset: string, { epsilon, de
 export const toldEpsilon = (epsilon: number): string => String(Number(epsilon.toFixed(2)));
 
 /**
- * Counts steps as taken, and returns those that are new. A run pays for each part of its course once: after a crash it takes the same
- * steps with the same noise, and after a withdrawal only what is left is planned anew.
- * @throws Failure not-permitted when that is more than the budget has.
+ * Adds steps to the account and returns those not charged before, or null if there are none. A run is charged once for each step: after a
+ * crash it repeats the same steps with the same noise, and after a withdrawal only the remainder is planned again.
+ * @throws Failure not-permitted if the steps would exceed the budget.
  */
 function take(spending: Spending, { dataset, run }: Learner, learning: Learning): Phase | null {
   const noiseMultiplier = Math.floor(learning.noiseMultiplier * units.noise) / units.noise;
@@ -258,8 +269,10 @@ function withoutNoise(dataset: string, { epsilon }: WantedPrivacy): Failure {
 }
 
 /**
- * Before a run begins to learn: it is refused at once where it could not reach its end, and the log says that it learned nothing.
- * @param planned Null: no noise. @throws Failure not-permitted.
+ * Checks before training that the budget covers the whole run. If it does not, the run is refused and the log records that it did not
+ * train.
+ * @param planned Null without differential privacy.
+ * @throws Failure not-permitted.
  */
 export async function expectBudgetFor(
   log: AuditLog,
@@ -285,8 +298,8 @@ export async function expectBudgetFor(
 }
 
 /**
- * Before steps are taken: writes them down, unless a budget forbids them. Null: there is no noise.
- * @throws Failure not-permitted; disk-full where it cannot be logged.
+ * Logs steps before they are taken, unless a budget forbids them. `learning` is null without differential privacy.
+ * @throws Failure not-permitted, or disk-full if they cannot be logged.
  */
 export async function spendPrivacy(log: AuditLog, learner: Learner, learning: Learning | null): Promise<void> {
   const { dataset, run, related = unrelated } = learner;

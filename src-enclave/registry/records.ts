@@ -1,5 +1,5 @@
-// The records of this hospital: studies, approvals, agreements, consents. A record is kept as it was signed and never changed;
-// a consent can be withdrawn, everything else ends by its date or is followed by another one.
+// Stores this hospital's governance records: studies, approvals, agreements and consents. A record is kept as it was signed, except that a
+// consent can receive a second signature or be withdrawn. Other records expire or are superseded.
 
 import { z } from 'zod';
 import { Failure } from '../base/failure.ts';
@@ -17,7 +17,7 @@ const row = z.object({ body: z.string() });
 type Kind = GovernanceRecord['kind'];
 type OfKind<K extends Kind> = Extract<GovernanceRecord, { kind: K }>;
 
-/** Told to the steward; the record is kept. */
+/** A warning for the steward. The record is stored anyway. */
 type RecordWarning = {
   readonly code: 'approval-ends-before-study';
   readonly approval: string;
@@ -31,7 +31,11 @@ export class Records {
     this.#database = vault.database;
   }
 
-  /** @throws Failure record-invalid (what is wrong in words), record-missing for one it names; nothing is kept then. */
+  /**
+   * Validates and stores a record.
+   * @throws Failure record-invalid, with the reason in the message, or record-missing if it refers to an unknown record. Nothing is stored
+   * in either case.
+   */
   add(
     given: unknown,
     nowMs: number,
@@ -46,7 +50,7 @@ export class Records {
     return { record, warnings };
   }
 
-  /** What `add` would say, without keeping anything. */
+  /** Validates a record as `add` does, without storing it. */
   check(given: unknown): { readonly record: GovernanceRecord; readonly warnings: readonly RecordWarning[] } {
     const parsed = recordSchema.safeParse(given);
     if (!parsed.success) {
@@ -101,7 +105,7 @@ export class Records {
     return found === null ? null : recordSchema.parse(JSON.parse(found.body));
   }
 
-  /** @throws Failure record-missing where there is none of this id and kind. */
+  /** @throws Failure record-missing if there is no record with this ID and kind. */
   get<K extends Kind>(id: string, kind: K): OfKind<K> {
     const found = this.find(id);
     if (found === null || !isOfKind(found, kind))
@@ -123,7 +127,10 @@ export class Records {
     return this.list('consent').filter((consent) => consent.dataset === dataset);
   }
 
-  /** The second steward's. @throws Failure record-missing, record-invalid. */
+  /**
+   * Adds the second steward's signature to a consent.
+   * @throws Failure record-missing, record-invalid.
+   */
   signSecond(id: string, name: string, atMs: number): Consent {
     const consent = this.get(id, 'consent');
     const [first] = consent.signatures;
@@ -132,7 +139,7 @@ export class Records {
     return this.#replace({ ...consent, signatures: [...consent.signatures, { name, role: 'second-steward', atMs }] });
   }
 
-  /** What was signed on top of it for the terms of a federation goes with it. A second time changes nothing. */
+  /** Withdraws a consent, along with the consents for a federated study's terms that build on it. Calling it again has no effect. */
   withdrawConsent(id: string, atMs: number): Consent {
     const consent = this.get(id, 'consent');
     if (consent.withdrawnAtMs !== null) return consent;

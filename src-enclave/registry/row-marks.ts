@@ -19,7 +19,7 @@ export type RowMark = {
   readonly text: number;
 };
 
-/** The file of one version with its key, which opens no other file. */
+/** The file of one version together with its key, which opens no other file. */
 export const sealedRowsSchema = z.strictObject({ path: z.string(), fileKey: z.base64(), contentSha256: z.string() });
 export type SealedRows = z.infer<typeof sealedRowsSchema>;
 

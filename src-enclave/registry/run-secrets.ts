@@ -1,5 +1,5 @@
-// Deletes the secrets in a run's folder once they have no purpose. Whoever has a noise key can subtract the noise of DP-SGD again, so it
-// must not outlive the run, nor the permission for the rows that it hid.
+// Deletes the secrets in a run's folder once they are no longer needed. Anyone with a noise key can subtract the DP-SGD noise again, so the
+// key must outlive neither the run nor the permission to use its rows.
 
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
@@ -21,9 +21,9 @@ export async function deleteNoiseKeys(folder: string): Promise<void> {
 }
 
 /**
- * Deletes the noise keys of a run whose rows were withdrawn. A study that resumes without those rows makes a new key, and its journals
- * still refuse to answer a step or a round twice. A folder that is out of reach does not hold up the withdrawal: `deleteDueSecrets` tries
- * it again.
+ * Deletes the noise keys of a run whose rows were withdrawn. A study that resumes without those rows creates a new key, and its journals
+ * still refuse to respond to a step or round twice. An inaccessible folder does not block the withdrawal, because `deleteDueSecrets`
+ * retries it.
  */
 export async function withdrawSecrets({ run }: Pick<UsePlace, 'run'>, datasets: DatasetRegistry): Promise<void> {
   if (!datasets.setSecrets(run, 'due')) return;

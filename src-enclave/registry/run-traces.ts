@@ -1,5 +1,5 @@
-// What the folder of a run, or of a part in a study, shows of it: whether a program is at it, which rounds it was in, and whether hidden
-// states of its rows are anywhere. A certificate rests on these, not on what a run was told to do.
+// Inspects the folder of a run, or of a hospital's part in a study: whether a process is using it, which rounds it took part in, and
+// whether hidden states of its rows still exist. Withdrawal certificates rely on these observations, not on what a run was told to do.
 
 import { existsSync } from 'node:fs';
 import { readdir } from 'node:fs/promises';
@@ -17,7 +17,7 @@ import {
 import { eventsOfFolder } from '../storage/study-events.ts';
 import type { DatasetRegistry, UsePlace } from './datasets.ts';
 
-/** Where the folder is not known, until it has ended in order. */
+/** Returns true if a process is still running this use. If its folder is unknown, it counts as running until it has ended normally. */
 export async function isAtWork({ folder, hasEnded }: UsePlace): Promise<boolean> {
   if (hasEnded || folder === null) return !hasEnded;
   return await isFolderTaken(folder).catch((error: unknown) => !hasCode(error, 'ENOENT', 'ENOTDIR'));
@@ -31,13 +31,19 @@ export function hasStatesAtServer(use: UsePlace): boolean {
   return states !== null && maybeAtServer(states);
 }
 
-/** After `voidStates`: whether the server has said that they are gone. A folder that was moved or deleted shows nothing. */
+/**
+ * Returns true if, after `voidStates`, the server has confirmed that the hidden states are deleted. A moved or deleted folder is no
+ * confirmation.
+ */
 export function areStatesDeleted(use: UsePlace): boolean {
   const states = statesOf(use);
   return states !== null && existsSync(use.folder ?? '') && !areVoided(states);
 }
 
-/** Rows behind its hidden states were withdrawn. A program that is at work deletes them itself. */
+/**
+ * Invalidates a use's hidden states after their rows were withdrawn. Local copies are deleted here, unless a running process will delete
+ * them itself.
+ */
 export async function voidStates(use: UsePlace): Promise<void> {
   const states = statesOf(use);
   if (states !== null && maybeAtServer(states)) await markVoided(states);
@@ -45,7 +51,7 @@ export async function voidStates(use: UsePlace): Promise<void> {
   await (states === null ? removeStates(use) : removeParts(states));
 }
 
-/** Of a run on this computer: its own, and those of its virtual hospitals and their server. */
+/** Deletes the hidden states of a local run, including those of its virtual hospitals and their server. */
 export async function removeStates({ folder }: UsePlace): Promise<void> {
   if (folder === null || !existsSync(folder)) return;
   for (const holder of await foldersOfParties(folder)) await removeOfStates(join(holder, hiddenStatesFolder));
@@ -58,7 +64,7 @@ export async function foldersOfParties(folder: string): Promise<readonly string[
   return [folder, ...parties.filter((one) => one.isDirectory()).map(({ name }) => join(federation, name))];
 }
 
-/** Writes down the rounds that a part in a study has told of. Returns whether the study may have gone on since. */
+/** Records the rounds that a hospital's part in a study has logged. Returns true if the study may have continued since. */
 export async function catchUp({ run, kind, folder }: UsePlace, datasets: DatasetRegistry): Promise<boolean> {
   if (kind !== 'join' || folder === null) return false;
   const events = (await eventsOfFolder(folder)).map(({ event }) => event);

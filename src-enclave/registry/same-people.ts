@@ -1,23 +1,23 @@
-// Which datasets are about the same people, whatever they are called: one that is imported again, in whole or in part, must not get a
-// fresh privacy account. Told by the hashes of person keys, and where there are none in common by texts that are the same.
+// Detects which datasets are about the same people, whatever their names, so that data imported again does not get a fresh privacy account.
+// It compares the hashes of person keys and, if none match, the hashes of the texts.
 
 import { z } from 'zod';
 import type { Vault } from '../storage/vault.ts';
 import type { DatasetRegistry } from './datasets.ts';
 
-/** Fewer equal texts are chance: "No findings." stands in many files. */
+/** Fewer identical texts may be a coincidence, because "No findings." appears in many files. */
 const leastSameTexts = 10;
-/** Of each kind, that outlast the rows. */
+/** The number of person hashes, and of text hashes, that are kept after the rows are erased. */
 const marksKept = 256;
 
 type Registry = { readonly vault: Pick<Vault, 'database'>; readonly datasets: DatasetRegistry };
-/** 52 bits of a hash each. */
+/** The hashes of a dataset's people and texts, shortened to 52 bits each. */
 type Marks = { readonly person: Set<number>; readonly text: Set<number> };
 
-/** Those of `others` that have people in common with a dataset, or with one that has. */
+/** Returns those of `others` that share people with the dataset, directly or through other datasets. */
 export type Related = (dataset: string, others: readonly string[]) => Promise<readonly string[]>;
 
-/** Compares two datasets once. */
+/** Returns a `Related` function that caches the comparison of each pair of datasets. */
 export function relatedIn(registry: Registry): Related {
   const compared = new Map<string, boolean>();
   return async (dataset, others) => {
@@ -38,7 +38,7 @@ export function relatedIn(registry: Registry): Related {
   };
 }
 
-/** Before the rows of a dataset are erased: a sample of marks by which they are known if they come again. */
+/** Saves a sample of a dataset's marks before its rows are erased, so that they are recognised if they are imported again. */
 export async function keepMarks(dataset: string, registry: Registry): Promise<void> {
   const marks = await marksOf(dataset, registry);
   const { database } = registry.vault;

@@ -1,4 +1,4 @@
-// What can be told of a source before it is read.
+// Inspects a source file for the facts that are available before it is read in full.
 
 import { basename } from 'node:path';
 import { readOptionsOf } from '../data/import/read-source.ts';
@@ -6,7 +6,7 @@ import { inspectSource } from '../data/readers/inspect-source.ts';
 import type { SourceFacts } from '../protocol/datasets/import-facts.ts';
 import type { ImportAnswer } from '../protocol/datasets/import-steps.ts';
 
-/** @throws Failure of inspecting it. */
+/** @throws Any failure of `inspectSource`. */
 export async function sourceFacts(
   path: string,
   answer: ImportAnswer<'source'>,

@@ -1,4 +1,4 @@
-// The rows of a version as they are stored, checked against its hash, and as training takes them.
+// Reads a version's stored rows, verifies them against its hash, and converts them to a dataset for training.
 
 import { createHash } from 'node:crypto';
 import { Failure } from '../base/failure.ts';
@@ -19,13 +19,16 @@ import { noteOf } from '../protocol/words/note-words.ts';
 import { readSealedWithFileKey } from '../storage/sealed-stream.ts';
 import { misreadWarning } from './misreadings.ts';
 
-/** People whose rows are left out, by their hashes. */
+/** The keyed hashes of the people whose rows are excluded. */
 export type LeftOut = { readonly has: (person: string) => boolean };
 
 export const isAmong = ({ person, stored }: DatasetRow, people: LeftOut): boolean =>
   person !== null && (people.has(person) || (stored !== undefined && people.has(stored)));
 
-/** The rows of a version's content, each checked; all of them are only given when their hash is the card's. */
+/**
+ * Yields a version's rows, validating each one. The content hash is checked after the last row, so iteration completes only if it matches
+ * the card.
+ */
 export async function* rowsOfContent(
   card: Pick<DatasetCard, 'contentSha256'>,
   pieces: AsyncIterable<Uint8Array>,
@@ -46,13 +49,16 @@ export async function* rowsOfContent(
     );
 }
 
-/** The rows that a grant is for. @throws Failure dataset-damaged, data-empty when nobody is left. */
+/**
+ * Loads the rows that a grant gives access to.
+ * @throws Failure dataset-damaged, or data-empty if no training rows remain.
+ */
 export async function loadGranted({ path, fileKey, card, leftOut }: DatasetGrant): Promise<TaskDataset> {
   const pieces = readSealedWithFileKey(path, Buffer.from(fileKey, 'base64'));
   return await taskDatasetOf(card, rowsOfContent(card, pieces), new Set(leftOut));
 }
 
-/** @throws Failure dataset-damaged, data-empty when nobody is left. */
+/** @throws Failure dataset-damaged, or data-empty if no training rows remain. */
 export async function taskDatasetOf(
   card: DatasetGrant['card'],
   rows: AsyncIterable<DatasetRow>,

@@ -1,4 +1,4 @@
-// Some texts of an import, as training would read them: to try how long it takes. They stay in this process.
+// Samples an import's texts as training would see them, in order to estimate the training time. They stay in this process.
 
 import { throwIfCancelled } from '../base/failure.ts';
 import type { FindingDecisions } from '../data/import/finding-decisions.ts';
@@ -14,14 +14,20 @@ type TrainingSample = {
   readonly examples: readonly Example[];
 };
 
-/** Trains a few steps. @throws Failure model-missing, engine-failed, cancelled. */
+/**
+ * Trains for a few steps on a sample.
+ * @throws Failure model-missing, engine-failed, cancelled.
+ */
 export type TryTraining = (sample: TrainingSample, signal?: AbortSignal) => Promise<TrainingProbe>;
 
 const sampleRows = 512;
-/** A sample of a large source is taken from its beginning. */
+/** A large source is sampled from this many rows at its start. */
 const mostRead = 50_000;
 
-/** Rows evenly spread over the first fifty thousand. @throws Failure cancelled, dataset-damaged. */
+/**
+ * Returns rows spread evenly over the first 50,000.
+ * @throws Failure cancelled, dataset-damaged.
+ */
 export async function trainingSample(
   staged: Staged,
   decisions: FindingDecisions,

@@ -1,12 +1,18 @@
-// A language model that looks for identifiers beside the rules, for as long as an import is read.
+// Keeps a language model open while an import is read, to detect identifiers in addition to the rules.
 
 import type { SecondDetector } from '../data/identifiers/second-detector.ts';
 import { Failure } from '../base/failure.ts';
 
-/** Opens a model of this computer that labels words. @throws Failure model-missing, model-unsupported. */
+/**
+ * Opens a local token classification model.
+ * @throws Failure model-missing, model-unsupported.
+ */
 export type OpenDetector = (model: string) => Promise<SecondDetector>;
 
-/** @param model Null where none was chosen. @throws Failure option-invalid where none can be opened here. */
+/**
+ * @param model Null if no model was chosen.
+ * @throws Failure option-invalid if this process cannot open models.
+ */
 export async function withDetector<T>(
   model: string | null,
   open: OpenDetector | undefined,

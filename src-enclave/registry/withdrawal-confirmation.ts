@@ -1,5 +1,5 @@
-// A certificate says "stopped" and "deleted" only of what has been seen to be so. What was open when it was signed is looked at again
-// whenever certificates are read, and it is signed again with what has been confirmed, and with the models that have come of it since.
+// Keeps withdrawal certificates up to date, because they state "stopped" and "deleted" only once this has been observed. Unconfirmed items
+// are checked whenever certificates are read, and a certificate is signed again with new confirmations and any models produced since.
 
 import { isDeepStrictEqual } from 'node:util';
 import { unconfirmedOf, type Certificate, type SignedCertificate } from '../protocol/datasets/records.ts';
@@ -10,13 +10,16 @@ import { certificateOf, listCertificates, signAnew } from './withdrawal.ts';
 
 type Registry = Pick<HospitalData, 'vault' | 'datasets' | 'log'>;
 
-/** All certificates, as things stand now. @throws Failure disk-full when a change cannot be logged. */
+/**
+ * Updates all certificates and returns them.
+ * @throws Failure disk-full if a change cannot be logged.
+ */
 export async function confirmedCertificates({ vault, datasets, log }: Registry): Promise<readonly SignedCertificate[]> {
   for (const { certificate } of listCertificates(vault)) {
     const now = await asItStands(certificate, datasets);
     if (isDeepStrictEqual(now, certificate)) continue;
     await log.use(async (chain) => {
-      // Another program may have been quicker.
+      // Another program may have updated the certificate first.
       if (certificateOf(vault, certificate.id).certificate.audit.hash === certificate.audit.hash)
         await signAnew(now, { vault, log: chain });
     });
@@ -33,12 +36,12 @@ async function asItStands(certificate: Certificate, datasets: DatasetRegistry): 
   const stopping: string[] = [];
   for (const run of runsStopping) {
     const place = datasets.placeOf(run);
-    // One that a person has let go on has read its rows anew.
+    // A run that the user allowed to resume has reloaded its rows, so it counts as having stopped.
     const isAtIt = place === null || (datasets.stoppedBy(run) !== null && (await isAtWork(place)));
     if (isAtIt || states?.some((one) => one.run === run && !one.isDeleted) === true) stopping.push(run);
     else if (place.kind !== 'join') await removeStates(place);
   }
-  /** These have had the rows since the certificate was last signed. */
+  /** The runs that may still have used the rows since the certificate was last signed. */
   const open = new Set(Object.values(unconfirmedOf(certificate)).flat());
   const notUndone: Certificate['notUndone'] = [];
   for (const used of certificate.notUndone) {

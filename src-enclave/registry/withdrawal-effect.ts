@@ -1,5 +1,5 @@
-// What taking people or datasets out does and cannot undo: counted before it is done, for the person who decides and for the
-// certificate. Takes nothing out.
+// Works out what withdrawing people or datasets would do and what it cannot undo, for the user's decision and for the certificate. It does
+// not withdraw anything.
 
 import type { WithdrawalEffect } from '../protocol/datasets/data-view.ts';
 import type { DatasetUse } from '../protocol/datasets/dataset.ts';
@@ -14,19 +14,19 @@ import type { Records } from './records.ts';
 import { catchUp, hasStatesAtServer, isAtWork } from './run-traces.ts';
 
 export type WithdrawalRequest =
-  /** Keys as the hospital writes them; `dataset` null: out of all datasets, those to come too. */
+  /** `keys` are person keys as the hospital writes them. A null `dataset` means all datasets, including future ones. */
   | { readonly scope: 'person' | 'list'; readonly keys: readonly string[]; readonly dataset: string | null }
   | { readonly scope: 'dataset'; readonly dataset: string }
   | { readonly scope: 'hospital' };
 
 type Effect = WithdrawalEffect & {
-  /** All runs that did not end in order, those whose program was killed too: none of them goes on. */
+  /** The runs that may not continue. Unlike `runsStopped`, this includes unfinished runs whose process was killed. */
   readonly runsBarred: readonly string[];
-  /** Every use of the rows. */
+  /** Every use of the affected rows. */
   readonly touched: readonly UsePlace[];
-  /** Split studies whose server has hidden states of them. */
+  /** The split-learning studies whose server may hold hidden states of the affected rows. */
   readonly statesOut: readonly string[];
-  /** What goes on the list of those who are left out; `dataset` null: of all. */
+  /** The hashes to add to the exclusion list. A null `dataset` means all datasets. */
   readonly listed: readonly { readonly dataset: string | null; readonly hashes: readonly string[] }[];
 };
 
@@ -78,9 +78,9 @@ async function effectOnPeople(
   let rows = 0;
   for (const name of datasetsOf(request, datasets)) {
     const before = leftOutOf(vault, name);
-    /** Of the newest version that has some: older ones can be loaded too. */
+    /** The number of matching rows in the newest version that has any, because older versions can still be loaded. */
     let newestRows = 0;
-    /** Versions with rows that were in loads until now: whatever used another has not learned from these people. */
+    /** The versions from which these people's rows were loaded until now. Runs on other versions did not train on them. */
     const versions = new Set<number>();
     for (const { card, state } of datasets.versionsOf(name)) {
       if (state === 'removed') continue;
@@ -90,13 +90,13 @@ async function effectOnPeople(
       listed.push({ dataset: name, hashes: found.hashes });
       if (found.rows > 0) versions.add(card.version);
       for (const place of found.places) people.add(place);
-      // A labelled version has some of the rows of an earlier one.
+      // Labelled versions are not counted, because they hold a subset of an earlier version's rows.
       if (found.rows > 0 && card.labelled === undefined) newestRows = found.rows;
     }
     rows += newestRows;
     meant.push({ dataset: name, hasRows: (version) => versions.has(version) });
   }
-  // What trains on this computer alone is begun again without them; a study of several hospitals says what it wants.
+  // A local run always stops and has to be started again without these people. For a study with several hospitals, its record decides.
   const stops = ({ study, kind }: UsePlace): boolean => {
     const record = records.find(study);
     return kind !== 'join' || record?.kind !== 'study' || record.onWithdrawal === 'stop';

@@ -1,5 +1,5 @@
-// Taking people, datasets or the whole hospital out again. From then on no load gives their rows; what models have learned
-// stays learned, and the certificate says so. Who it was is kept as keyed hashes and told to nobody.
+// Withdraws people, a dataset or the whole hospital. Their rows are never loaded again, but models keep what they have already learned, and
+// the certificate says so. The people are recorded only as keyed hashes and are never disclosed.
 
 import { z } from 'zod';
 import { canonicalJson } from '../base/digest.ts';
@@ -40,7 +40,10 @@ type WithdrawalOptions = {
 
 const mostCertified = 100;
 
-/** @throws Failure option-invalid (no key), dataset-missing, disk-full when it cannot be logged; nothing was done then. */
+/**
+ * Carries out a withdrawal and issues its certificate.
+ * @throws Failure option-invalid (no keys), dataset-missing, or disk-full if it cannot be logged. Nothing is withdrawn in these cases.
+ */
 export async function withdraw(request: WithdrawalRequest, options: WithdrawalOptions): Promise<Withdrawn> {
   const { vault, datasets, records, hospital } = options;
   const isOfPeople = 'keys' in request;
@@ -78,7 +81,7 @@ export async function withdraw(request: WithdrawalRequest, options: WithdrawalOp
     notUndone: [...notUndone],
     retrained: [],
   });
-  // Before anybody can read the certificate: it is confirmed by these being gone.
+  // Invalidate the hidden states before the certificate becomes readable, because their absence is what confirms it.
   for (const use of touched) await voidStates(use);
   vault.database.transaction(() => {
     if (isOfPeople) {
@@ -99,7 +102,10 @@ export async function withdraw(request: WithdrawalRequest, options: WithdrawalOp
   return { ...found, signed };
 }
 
-/** A run was trained again without the rows: the same certificate, signed anew. @throws Failure record-missing. */
+/**
+ * Records in a certificate that a run was retrained without the withdrawn rows, and signs it again.
+ * @throws Failure record-missing.
+ */
 export async function certifyRetraining(
   { certificate: id, run }: Retraining,
   by: string,
@@ -110,7 +116,10 @@ export async function certifyRetraining(
   return await signAnew({ ...certificate, retrained }, options);
 }
 
-/** In the place of the one with its number. @throws Failure disk-full when it cannot be logged. */
+/**
+ * Signs a certificate again, replacing the stored one with the same ID.
+ * @throws Failure disk-full if it cannot be logged.
+ */
 export async function signAnew(
   { audit: _audit, ...body }: Certificate,
   options: Pick<WithdrawalOptions, 'vault' | 'log'>,
@@ -123,9 +132,10 @@ export async function signAnew(
 export type Retrainable = { readonly run: string; readonly kind: 'simulate' | 'train'; readonly folder: string };
 
 /**
- * Runs that had used withdrawn rows and that this computer can train again: not parts of studies, and none twice. They are in the
- * order in which they started, so a parent comes before the runs that started from it.
- * @param run Only this one; null: all. @throws Failure record-missing, run-missing where there is none.
+ * Returns the runs that used withdrawn rows and that this computer can retrain. Parts of studies, test runs and runs that were already
+ * retrained are excluded. The runs are in start order, so a parent comes before the runs based on it.
+ * @param run Limits the result to this run; null for all.
+ * @throws Failure record-missing, or run-missing if there is no such run.
  */
 export function runsToRetrain(
   { certificate: id, run: asked }: { readonly certificate: string; readonly run: string | null },
@@ -164,7 +174,7 @@ export function certificateOf(vault: Pick<Vault, 'database'>, id: string): Signe
   return found;
 }
 
-/** As a file: in the order of its schema, which begins with what was not found. */
+/** Formats a certificate as a file. Fields follow the schema's order, which puts what was not found first. */
 export const certificateText = (signed: SignedCertificate): string =>
   `${JSON.stringify(signedCertificateSchema.parse(signed), null, 2)}\n`;
 
@@ -175,9 +185,10 @@ type CertificateVerdict = {
 };
 
 /**
- * @param key 64 hexadecimal digits: the key of the hospital that is known from elsewhere; null: the file's own, which then
- * only says that nothing was changed.
- * @throws Failure record-invalid for a file that is no certificate.
+ * Verifies a certificate's signature.
+ * @param key The hospital's public key (64 hexadecimal digits), obtained independently. If null, the file's own key is used, which shows
+ * only that the content matches that key's signature.
+ * @throws Failure record-invalid if the file is not a certificate.
  */
 export function verifyCertificate(bytes: Uint8Array, key: string | null): CertificateVerdict {
   const signed = orFail('record-invalid', 'This file is no certificate of a withdrawal.', () =>
@@ -189,7 +200,7 @@ export function verifyCertificate(bytes: Uint8Array, key: string | null): Certif
     isGenuine =
       (key === null || key === signature.key) && verifierOf(signature.key)(statementOf(certificate), signature.value);
   } catch {
-    // A key that is none signs nothing.
+    // A malformed key means that the certificate is not genuine.
   }
   return { isGenuine, certificate, key: signature.key };
 }
@@ -207,7 +218,7 @@ async function certify(
     ...(body.unmatched === undefined ? {} : { unmatched: body.unmatched.keys }),
   };
   const object = body.dataset === null ? {} : { object: { kind: 'dataset', id: body.dataset } };
-  // What cannot be logged is not done.
+  // Log first, because an action that cannot be logged must not be carried out.
   await log.append({
     action,
     role: 'steward',
@@ -232,7 +243,7 @@ function keepCertificate(vault: Vault, signed: SignedCertificate): void {
   ]);
 }
 
-/** What is signed: nothing else that the device key signs has this form. */
+/** Returns the statement to sign. Nothing else that the device key signs has this form. */
 function statementOf(certificate: Certificate): object {
   return { statement: 'cloister certificate of withdrawal', certificate };
 }

@@ -1,4 +1,4 @@
-// An adapter in a few words: for the report, the terminal, the terms of a study and the card beside an exported one.
+// Gives an adapter a short description for the report, the terminal, study terms and the model card of an export.
 
 import { adapterSentence } from '../protocol/options/recorded.ts';
 import type { RunPlan } from '../protocol/results/run-events.ts';
@@ -10,7 +10,7 @@ type NamedAdapter = Pick<RunPlan['adapter'], 'kind' | 'rank' | 'virtualTokens' |
 export const adapterName = (adapter: NamedAdapter, language?: ResultLanguage): string =>
   inWords(adapterSentence({ ...adapter, adapter: adapter.kind }), language);
 
-/** The same, with the layers that it acts on. */
+/** Returns the adapter's name together with the layers that it targets. */
 export function adapterWithTargets(adapter: RunPlan['adapter']): string {
   return [adapterName(adapter), adapter.targets.join(', ')].filter((part) => part !== '').join(' on ');
 }

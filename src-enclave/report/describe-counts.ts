@@ -1,4 +1,4 @@
-// What came of adding up the counts of hospitals, in lines of text.
+// Formats the hospitals' pooled counts as lines of text for the terminal.
 
 import type { CountView } from '../protocol/study/counts.ts';
 import type { StudyTerms } from '../protocol/study/study.ts';

@@ -1,4 +1,4 @@
-// How a study stands, for its office, in lines of text: hospitals, rounds, who contributed how much, what was refused and why.
+// Formats a study's status for the study office as lines of text: hospitals, rounds, contributions, and refusals with their reasons.
 
 import type { OfficeHospital, OfficeRound, OfficeView } from '../protocol/study/office.ts';
 import { toldLoss } from '../protocol/dp/dp-plan.ts';
@@ -32,15 +32,15 @@ function describeRound({ round, hospitals, examples, loss, completedAt, contribu
   return `  Round ${round}, complete ${completedAt}: ${who}${shares === '' ? '' : ` (${shares})`}${toldLoss(loss) === null ? '' : `, mean loss ${loss.toPrecision(4)}`}`;
 }
 
-/** Shorter waits are part of ordinary work. */
+/** Waits shorter than this are normal and are not reported. */
 const worthTellingMs = 60_000;
-/** Whoever follows a study wants to see that it lives. */
+/** After this long without news, the status is repeated to show that the study is still running. */
 const quietMs = 600_000;
 
 const isLong = ({ waitingSince, hospitals }: OfficeView, nowMs: number): boolean =>
   hospitals.some(({ isAwaited }) => isAwaited) && nowMs - Date.parse(waitingSince) >= worthTellingMs;
 
-/** Follows a study: what a person wants to hear of between two looks at it, and not each step. */
+/** Reports the notable changes between successive views of a study, rather than every step. */
 export class StudyNews {
   #last: OfficeView | null = null;
   #toldWait = '';
@@ -108,7 +108,10 @@ export function describeView(view: OfficeView): readonly string[] {
   ];
 }
 
-/** After its results were fetched. @param saved Folders that were written just now. */
+/**
+ * Describes a study after its results were fetched.
+ * @param saved The folders that were just written.
+ */
 export function describeStudy(view: OfficeView, saved: readonly string[]): readonly string[] {
   const { completed, state } = view;
   const last = completed.at(-1);

@@ -1,5 +1,5 @@
-// What noise on a training means for a person in the data, for the terminal, in words that need no Greek letters; the letters follow for
-// who wants them. Always against whom, and how much.
+// Explains in the terminal what differential privacy means for a person in the data. Plain language comes first and ε and δ follow. The
+// text always says against whom the guarantee holds and how strong it is.
 
 import { usualGuesses } from '../protocol/dp/gaussian-noise.ts';
 import { formatIn } from '../protocol/words/number-format.ts';
@@ -9,7 +9,7 @@ import { en } from './words/en.ts';
 
 const { epsilon: written } = formatIn('en');
 
-/** A run that starts from an earlier adapter can promise nothing about the finished model by itself. */
+/** Describes a run's guarantee. If the run starts from an earlier adapter (`from`), its ε alone does not cover the finished model. */
 export const describePrivacy = (privacy: PlannedPrivacy, from: string | undefined, { people } = en): string =>
   from === undefined ? people.says(privacy) : people.continues(privacy, from);
 

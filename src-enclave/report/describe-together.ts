@@ -1,9 +1,9 @@
-// A proposal of how hospitals train together, as one sentence.
+// Describes in one sentence whether hospitals should use synchronous training or training in rounds, and why.
 
 import type { Proposal } from '../training/federated/choose-together.ts';
 import { formatBytes, formatCount, formatDuration } from './format.ts';
 
-/** @param stepSeconds What a hospital computes in a step, on a computer like this one; null where the run itself will say. */
+/** @param stepSeconds A hospital's computing time per step on a computer like this one. Null if the run will report it itself. */
 export function describeTogether(
   { reason, steps, bytesEachWay, lineSeconds }: Proposal,
   megabitsPerSecond: number,

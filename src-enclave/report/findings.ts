@@ -1,5 +1,5 @@
-// What the run showed, in one figure and one sentence that its numbers support (protocol/results/run-finding.ts decides which); nothing is
-// claimed about patients or care.
+// Summarises a run in one figure and one sentence that its numbers support, as chosen by protocol/results/run-finding.ts. It makes no
+// claims about patients or care.
 
 import { caseWords, largeFigures } from '../protocol/words/case-words.ts';
 import { findingLines } from '../protocol/words/finding-words.ts';
@@ -12,7 +12,7 @@ export type Finding = {
   readonly figureLabel: string;
   readonly sentence: string;
   readonly detail: string;
-  /** A paragraph each: the baseline, cross-validation, what was cut. */
+  /** Further paragraphs, on the baseline, cross-validation and truncated text. */
   readonly more?: readonly string[];
 };
 
@@ -49,7 +49,7 @@ function figureOf(
   }
 }
 
-/** The headline of a run; never stronger than its numbers. */
+/** Returns a run's headline, which never claims more than its numbers support. */
 export function findMain(view: RunView): Finding {
   const { findings: say } = view.say;
   const main = mainTest(view);
@@ -68,7 +68,7 @@ export function findMain(view: RunView): Finding {
   const said = { sentence, detail, more };
   const [large] = largeFigures(main.metrics, view.language) ?? [];
   const figure = figureOf(found, view);
-  // A gain of a rare finding stands behind the cases that were found.
+  // For a rare finding, the number of cases found takes precedence over the gain as the headline figure.
   if (large === undefined || ('difference' in found && found.cases === undefined && found.labelled === undefined))
     return { ...figure, ...said };
   const written = large.unit === undefined ? large.figure : `${large.figure} ${large.unit}`;

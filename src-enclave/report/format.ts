@@ -1,15 +1,15 @@
-// How the terminal writes numbers, in English: decimal units, and a dash for what is no number. Pages and screens have their language
-// (protocol/words/number-format.ts).
+// Formats numbers for the terminal, in English, with decimal units and a dash for values that are not numbers. Pages and screens use
+// localised formats instead (protocol/words/number-format.ts).
 
 import { createFormat, formatIn } from '../protocol/words/number-format.ts';
 
 const { count, number, percent, perplexity } = formatIn('en');
 
 export const formatCount = count;
-/** Fraction of 1 as a percentage with one digit. */
+/** Formats a fraction of 1 as a percentage with one decimal place. */
 export const formatPercent = (share: number): string => percent(share);
 export const formatWholePercent = (share: number): string => percent(share, 0);
-/** For losses and scores. */
+/** Formats a loss or score with three decimal places. */
 export const formatScore = (value: number): string => number(value, 3);
 export const formatPerplexity = perplexity;
 
@@ -18,7 +18,7 @@ export function formatBytes(bytes: number): string {
   if (bytes < 1000) return `${formatCount(bytes)} B`;
   let value = bytes / 1000;
   let unit = 0;
-  // 999.95 is where one digit would round up to the next unit.
+  // From 999.95 upwards, rounding to one decimal place would give 1000, so use the next unit.
   while (value >= 999.95 && unit < units.length - 1) {
     value /= 1000;
     unit += 1;
@@ -34,7 +34,7 @@ export function formatDuration(seconds: number): string {
   return `${formatCount(Math.floor(whole / 3600))} h ${Math.floor((whole % 3600) / 60)} min`;
 }
 
-/** ISO 8601 UTC as `14 Jan 2026, 09:30 UTC`; text that is no date comes back as it is. */
+/** Formats an ISO 8601 time as `14 Jan 2026, 09:30 UTC`. Text that is not a date is returned unchanged. */
 export function formatMoment(iso: string, language = 'en'): string {
   const milliseconds = Date.parse(iso);
   return Number.isNaN(milliseconds) ? iso : `${createFormat(language, 'UTC').dateTime(milliseconds)} UTC`;
@@ -42,7 +42,7 @@ export function formatMoment(iso: string, language = 'en'): string {
 
 const graphemes = new Intl.Segmenter('en');
 
-/** Cuts a name for a chart, where it cannot wrap. */
+/** Truncates a name for a chart, where it cannot wrap. */
 export function shorten(text: string, maxCharacters: number): string {
   const characters = Array.from(graphemes.segment(text), (part) => part.segment);
   return characters.length > maxCharacters ? `${characters.slice(0, maxCharacters - 1).join('')}…` : text;

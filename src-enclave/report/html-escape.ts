@@ -1,7 +1,7 @@
-// The only way text becomes markup in the report: the `html` tag escapes every value that is not markup already.
-// Hospital names, labels and file names are typed by people, so nothing may be joined into markup without it.
+// Provides the `html` template tag, the only way in which text becomes markup in a report. It escapes every value that is not already
+// markup. Hospital names, labels and file names are user input, so nothing may be concatenated into markup without it.
 
-/** Markup that is safe to place in element content and in quoted attributes. Made by `html` alone. */
+/** Markup that is safe in element content and in quoted attributes. Create it with `html`, unless the content is a trusted constant. */
 export class Html {
   readonly markup: string;
   constructor(markup: string) {
@@ -21,7 +21,7 @@ const entities: Readonly<Record<string, string>> = {
   "'": '&#39;',
 };
 
-// Control characters break markup; the bidirectional ones let a name rewrite how its neighbours read.
+// Control characters break markup, and bidirectional ones let a name change how the surrounding text reads.
 const unsafeCharacters = /(?![\t\n])[\p{Cc}\p{Cs}\p{Bidi_Control}]/gu;
 
 /** Escapes text for element content and quoted attributes; control and direction characters become U+FFFD. */
@@ -37,10 +37,12 @@ function markupOf(value: HtmlValue): string {
   return value.map((item) => markupOf(item)).join('');
 }
 
-/** Indentation of the source is not part of the page. */
+/** Matches source indentation, which is removed from the page. */
 const lineBreak = /\s*\n\s*/gu;
 
-/** Template tag: literal parts are markup, values are escaped unless they are `Html`; lists are joined, null is empty. */
+/**
+ * A template tag whose literal parts are markup. Values are escaped unless they are `Html`, arrays are concatenated, and null is omitted.
+ */
 export function html(parts: TemplateStringsArray, ...values: readonly HtmlValue[]): Html {
   let markup = '';
   for (const [index, part] of parts.entries())

@@ -1,5 +1,5 @@
-// The HTML document around the report: no script, no request, one style element that the policy names by its hash.
-// Whatever reaches this file is markup made by `html`, so the policy is a second wall, not the first.
+// Renders the HTML document around a report. It has no scripts, makes no requests, and has one style element that the Content Security
+// Policy allows by its hash. All content is already escaped by `html`, so the policy is a second line of defence.
 
 import { createHash } from 'node:crypto';
 import { html, Html } from './html-escape.ts';
@@ -15,7 +15,7 @@ export type Page = {
   readonly main: Html;
   readonly mainClass?: string;
   readonly footer: Html;
-  /** Beside what all pages have. */
+  /** CSS in addition to the styles that all pages share. */
   readonly css?: string;
 };
 
@@ -24,7 +24,7 @@ function policyFor(css: string): string {
   return `default-src 'none'; style-src 'sha256-${hash}'; font-src data:; base-uri 'none'; form-action 'none'`;
 }
 
-/** One self-contained HTML file. */
+/** Returns one self-contained HTML file. */
 export function renderPage(page: Page): string {
   const css = [tokensCss, fontFace(), layoutCss, contentCss, page.css ?? ''].join('\n');
   const { markup } = html`<!doctype html>

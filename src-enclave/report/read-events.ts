@@ -1,14 +1,14 @@
-// Reads a run folder's metrics.jsonl back into events, each line checked against the schema.
-// A torn last line is what a killed run leaves and is dropped; any other bad line is a Failure with its number.
+// Reads a run's metrics.jsonl into events, validating each line. An incomplete last line, which a killed run can leave, is dropped. Any
+// other invalid line causes a Failure with its line number.
 
 import { readFile, stat } from 'node:fs/promises';
 import { asFailure, Failure, hasCode } from '../base/failure.ts';
 import { runEventSchema, type RunEvent } from '../protocol/results/run-events.ts';
 
-/** An event is some hundred bytes; a million steps stay below this. */
+/** An event has a few hundred bytes, so a million steps stay below this limit. */
 const maxFileBytes = 512 * 1024 * 1024;
 
-/** The event that a line holds, or null when it holds none. */
+/** Returns the event in a line, or null if the line is not a valid event. */
 function parseLine(line: string): RunEvent | null {
   try {
     const parsed = runEventSchema.safeParse(JSON.parse(line));
@@ -39,10 +39,10 @@ async function readBounded(path: string): Promise<string> {
 }
 
 /**
- * @param path metrics.jsonl of a run.
- * @param isWanted Lines to read at all; the others are skipped unread.
- * @throws Failure run-missing when the file is not there; run-invalid for a line that is no event, unless it is the last
- * line and no newline ends it: then the run was stopped while it wrote that line.
+ * @param path The metrics.jsonl file of a run.
+ * @param isWanted Selects the lines to parse; the others are skipped.
+ * @throws Failure run-missing if the file does not exist, or run-invalid for an invalid line. A last line without a newline is exempt,
+ * because the run was stopped while writing it.
  */
 export async function readEvents(
   path: string,

@@ -1,4 +1,4 @@
-// The page of a recovery sheet, in the language of the app. To be printed, kept where keys are kept, and deleted.
+// Renders the recovery sheet in the app's language. The user prints it, stores it with the hospital's keys and deletes the file.
 
 import { formatIn } from '../protocol/words/number-format.ts';
 import type { ResultLanguage } from '../protocol/words/result-numbers.ts';

@@ -1,4 +1,4 @@
-// From the events of a run to one HTML file: the order of the page, and nothing else.
+// Renders a run's events as one HTML report. This file only arranges the sections on the page.
 
 import type { ResultLanguage } from '../protocol/words/result-numbers.ts';
 import type { RunEvent } from '../protocol/results/run-events.ts';
@@ -34,7 +34,10 @@ function header(view: RunView): Html {
   </header>`;
 }
 
-/** Inside and outside, as the app's boundary bar says it: a run has no connection to anywhere but to accelerators that a person chose. */
+/**
+ * Shows what is inside and outside this computer, like the app's boundary bar. A run connects to nothing except accelerators that the user
+ * chose.
+ */
 function footer({ say: { page }, plan }: RunView): Html {
   const { inside, outside } = page;
   const { insideText, gate, outsideText } = plan.shielding === undefined ? page : page.shielded;
@@ -60,9 +63,9 @@ function confusionRows(view: RunView): Html {
 }
 
 /**
- * The report of a run: deterministic, self-contained, without script.
- * @param events a run's events from its start; it may have stopped before its result.
- * @throws Failure run-invalid when there is no `started` event.
+ * Renders a run's report, which is deterministic, self-contained and free of scripts.
+ * @param events A run's events from its start. The run may have stopped before its result.
+ * @throws Failure run-invalid if there is no `started` event.
  */
 export function renderReport(events: readonly RunEvent[], language: ResultLanguage = 'en'): string {
   const view = viewRun(events, language);

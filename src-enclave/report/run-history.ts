@@ -1,5 +1,5 @@
-// What a run has told: the app's record and the report are read from it. A run that is gone on with repeats events: the last of each
-// place counts. Steps are most of a run, and are not kept.
+// Accumulates a run's events, from which the app's record and the report are built. A resumed run repeats events, and the latest one for
+// each position wins. Step events make up most of a run and are not kept.
 
 import { isDeepStrictEqual } from 'node:util';
 import { withConfusion } from '../protocol/results/case-figures.ts';
@@ -7,7 +7,10 @@ import type { RunEvent, RunPlan, RunResult } from '../protocol/results/run-event
 
 export type EventOf<Kind extends RunEvent['kind']> = Extract<RunEvent, { kind: Kind }>;
 
-/** `afterStep`: one training alone is measured at several steps; everything else once a round, where it is 0. */
+/**
+ * `afterStep` distinguishes the evaluations that a single training run makes at several steps. Everything else is evaluated once per round
+ * and has 0.
+ */
 export type EvaluationEvent = EventOf<'evaluation'> & { readonly afterStep: number };
 
 type Place = Pick<EvaluationEvent, 'setting' | 'hospital' | 'round' | 'split'>;
@@ -18,18 +21,18 @@ const placeOf = ({ setting, hospital, round, split }: Place, afterStep = 0): str
 export class RunHistory {
   startedAt: string | null = null;
   plan: RunPlan | null = null;
-  /** Some part of the run was continued after a stop. */
+  /** True if any part of the run was resumed after a stop. */
   isResumed = false;
   roundsDone = 0;
   result: RunResult | null = null;
   readonly evaluations = new Map<string, EvaluationEvent>();
-  /** By round and hospital. */
+  /** The contributions, by round and then by hospital. */
   readonly contributions = new Map<number, Map<string, EventOf<'contribution'>>>();
   readonly rounds = new Map<number, EventOf<'round'>>();
   readonly warnings = new Map<string, EventOf<'warning'>>();
-  /** Counts the changes of these four. */
+  /** Counts the changes to the four maps above. */
   version = 0;
-  /** The version that last put something in the place of what was there. */
+  /** The last version at which an existing entry was replaced. */
   replacedVersion = 0;
   #step = 0;
 
@@ -68,14 +71,14 @@ export class RunHistory {
     }
   }
 
-  /** The model that the run is about, on test rows: the shared one, or the one that was trained. */
+  /** The test set evaluation of the run's main model, which is the federated one or the single trained one. Null if there is none. */
   get test(): EvaluationEvent | null {
     const isMain = ({ setting, hospital, split }: EvaluationEvent): boolean =>
       (setting === 'federated' || setting === 'train') && hospital === null && split === 'test';
     return [...this.evaluations.values()].findLast(isMain) ?? null;
   }
 
-  /** Results of older versions lack what follows from the confusion matrices, which their evaluations have. */
+  /** Adds the confusion-based metrics that the results of older versions lack, using the matrices in their evaluations. */
   #withConfusions(result: RunResult): RunResult {
     const pooled = [...this.evaluations.values()].findLast(({ setting }) => setting === 'centralised');
     const { federated, test, centralised } = result;

@@ -18,7 +18,7 @@ const nobody = 65_534;
 const forKernel = mountFlags.noSetuid | mountFlags.noDevices | mountFlags.noPrograms;
 const forData = forKernel | mountFlags.noLinks;
 const state = '/state/study';
-/** The exit code with which `cloister` signals that a person has to act, so that restarting would not help. */
+/** The exit code of `cloister` for invalid input (`exitCodes.badInput`), after which restarting would not help. */
 const forAPerson = 2;
 const mostStarts = 5;
 

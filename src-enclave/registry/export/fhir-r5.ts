@@ -1,5 +1,6 @@
-// Records as FHIR R5 resources (https://hl7.org/fhir/R5): study → ResearchStudy, approval and agreement → DocumentReference,
-// consent → Consent with its provision. Patients are not named: a consent here is a hospital's permission for a dataset.
+// Exports governance records as FHIR R5 resources (https://hl7.org/fhir/R5): a study as ResearchStudy, an approval or agreement as
+// DocumentReference, and a consent as Consent with its provision. No patients are named, because a consent here is a hospital's permission
+// for a dataset.
 
 import type { Consent as FhirConsent, DocumentReference, FhirResource, ResearchStudy } from 'fhir/r5.js';
 import { assertNever } from '../../base/expect.ts';
@@ -84,11 +85,11 @@ function documentResource(
         attachment:
           record.document === null
             ? { title: facts.title }
-            : // FHIR has a place for a SHA-1 only; the hash of the file is said in its title.
+            : // FHIR's attachment hash must be SHA-1, so the SHA-256 goes into the title.
               { title: `${record.document.fileName} (SHA-256 ${record.document.sha256})` },
       },
     ],
-    // `context` is for a patient's encounters; an event may be anything.
+    // `context` is reserved for a patient's encounters, whereas `event` may refer to anything.
     event: record.studies.map((study) => ({ reference: { reference: `ResearchStudy/${study}` } })),
   };
 }
@@ -131,9 +132,9 @@ function consentResource(consent: Consent): FhirConsent {
       {
         period: { start: consent.validFrom, end: consent.validUntil },
         action: [{ text: 'train adapters on this computer' }],
-        // FHIR has no empty lists.
+        // FHIR does not allow empty lists.
         ...(purpose.length === 0 ? {} : { purpose }),
-        // A study is no actor in FHIR: it is what the data is permitted for.
+        // FHIR does not allow a study as an actor, so it is listed as related data.
         data: [
           { meaning: 'instance', reference: { display: `${consent.dataset} version ${consent.version}` } },
           { meaning: 'related', reference: { reference: `ResearchStudy/${consent.study}` } },

@@ -1,5 +1,5 @@
-// A consent as a consent record after ISO/IEC TS 27560:2023: its sections and field names, as the W3C Data Privacy Vocabulary's
-// guide lists them. A structure for exchange; it claims no conformity.
+// Exports a consent as a consent record modelled on ISO/IEC TS 27560:2023, with the sections and field names listed in the W3C Data Privacy
+// Vocabulary's guide. It is an exchange format and makes no claim of conformity.
 
 import { duoTerms, type DatasetCard } from '../../protocol/datasets/dataset.ts';
 import type { Approval, Consent, StudyEntry } from '../../protocol/datasets/records.ts';

@@ -1,5 +1,5 @@
-// Horizontal bars: groups of bars side by side, and bars made of parts. Names stand to the left, values at the end.
-// Values must be finite and not negative.
+// Draws grouped and stacked horizontal bar charts, with names on the left and values at the ends of the bars. Values must be finite and
+// non-negative.
 
 import { scaleLinear } from 'd3-scale';
 import { shorten } from '../format.ts';
@@ -72,7 +72,7 @@ type BarPart = { readonly style: SeriesStyle; readonly value: number };
 export type StackedRow = {
   readonly name: string;
   readonly parts: readonly BarPart[];
-  /** Stands after the bar: the total. */
+  /** The text after the bar, which gives the total. */
   readonly note: string;
 };
 
@@ -96,7 +96,7 @@ export function stackedBars(chart: StackedBars): Html | null {
     const parts = row.parts.map((part) => {
       const start = x(from);
       from += part.value;
-      // One unit of ground between parts keeps neighbours apart without a drawn border.
+      // A one-unit gap separates neighbouring parts without a border.
       return part.value > 0
         ? filledBar(part.style, start, y, Math.max(x(from) - start - 1, 0.8), stackedBarHeight)
         : null;

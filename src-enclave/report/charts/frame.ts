@@ -1,14 +1,14 @@
-// What every drawing shares: the image with its name and description for readers, axes, and labels that do not collide.
-// Sizes are in the drawing's own units, which the page shows at about one pixel each.
+// Provides the parts that all charts share: the SVG element with its accessible name and description, the axes, and label placement without
+// overlaps. Sizes are in SVG units, which the page shows at about one pixel each.
 
 import { html, type Html } from '../html-escape.ts';
 import { round1 } from './series-style.ts';
 
 export type ChartText = {
-  /** Unique in the page. */
+  /** An ID that is unique within the page. */
   readonly id: string;
   readonly title: string;
-  /** What a reader hears: first, last, lowest, highest. */
+  /** The text for screen readers, such as the first, last, lowest and highest values. */
   readonly description: string;
 };
 
@@ -25,7 +25,7 @@ export function drawing(text: ChartText, height: number, content: Html): Html {
 
 export type Tick = { readonly at: number; readonly label: string };
 
-/** Horizontal grid lines with their labels to the left of `left`. */
+/** Draws horizontal grid lines, with their labels to the left of `left`. */
 export function leftAxis(ticks: readonly Tick[], left: number, right: number): Html {
   return html`${ticks.map(
     (tick) =>
@@ -47,7 +47,7 @@ export function bottomAxis(ticks: readonly Tick[], left: number, right: number, 
     >`;
 }
 
-/** Vertical grid lines for horizontal bars, labels below. */
+/** Draws vertical grid lines for horizontal bars, with their labels below. */
 export function valueAxis(ticks: readonly Tick[], top: number, bottom: number): Html {
   return html`${ticks.map(
     (tick) =>
@@ -61,8 +61,8 @@ export function valueAxis(ticks: readonly Tick[], top: number, bottom: number): 
 }
 
 /**
- * Moves wanted positions apart so that each keeps `gap` to the next and all stay within [top, bottom] where they fit.
- * The order of the result is that of the argument.
+ * Moves positions apart so that neighbours are at least `gap` apart and, if they fit, all lie within [top, bottom]. The result is in the
+ * same order as the input.
  */
 export function spread(wanted: readonly number[], gap: number, top: number, bottom: number): readonly number[] {
   const order = wanted.map((at, index) => ({ at, index })).toSorted((a, b) => a.at - b.at || a.index - b.index);

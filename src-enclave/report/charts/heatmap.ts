@@ -1,5 +1,5 @@
-// The confusion matrix as a table whose cells are shaded by their share of the true label's row.
-// A table, not a drawing: every count can be read, copied and heard; the diagonal has a border as well as a shade.
+// Renders the confusion matrix as a table whose cells are shaded by their share of the true label's row. Unlike an image, a table lets
+// every count be copied and read aloud. The diagonal has a border as well as a shade.
 
 import { html, type Html } from '../html-escape.ts';
 import type { Confusion } from '../../protocol/results/run-events.ts';

@@ -1,5 +1,4 @@
-// Line chart with the names at the line ends and horizontal reference lines.
-// Points must be finite and in order of x.
+// Draws a line chart with series names at the line ends and horizontal reference lines. Points must be finite and sorted by x.
 
 import { scaleLinear } from 'd3-scale';
 import { curveMonotoneX, line } from 'd3-shape';
@@ -15,7 +14,7 @@ export type LineSeries = {
   readonly style: SeriesStyle;
   readonly points: readonly Point[];
   readonly hasMarkers: boolean;
-  /** Its name stands at its end without the last value, which says nothing. */
+  /** True for a curve whose last value is meaningless, so that its end label shows only the name. */
   readonly isCurve?: boolean;
 };
 
@@ -27,9 +26,9 @@ export type LineChart = ChartText & {
   readonly xLabel: string;
   readonly formatX: (value: number) => string;
   readonly formatY: (value: number) => string;
-  /** Tick format when it needs fewer digits than the labels at the line ends. */
+  /** Formats axis ticks, which may need fewer digits than the labels at the line ends. */
   readonly formatTick: (value: number) => string;
-  /** Smallest and largest value that can occur, or null where there is none. */
+  /** The smallest and largest possible values. Null means unbounded. */
   readonly bounds: readonly [number | null, number | null];
 };
 
@@ -39,7 +38,7 @@ const right = 360;
 const top = 14;
 const bottom = 222;
 const labelGap = 16;
-/** More lines than this are named in the table only. */
+/** With more lines than this, only the shared model's line is labelled, and the others are named in the table. */
 const maxNamedLines = 9;
 const nameCharacters = 12;
 
@@ -47,7 +46,7 @@ type EndLabel = {
   readonly at: number;
   readonly from: number;
   readonly text: Html;
-  /** A short piece of the line, so that its name can be told by dash as well as color. */
+  /** Draws a short piece of the line, so that a label can be matched by dash pattern as well as by colour. */
   readonly sample: (x: number, y: number) => Html;
 };
 

@@ -1,5 +1,5 @@
-// How series are told apart: colour from the page's chart tokens, and always a dash, marker and texture as well.
-// The first six differ in everything; later ones repeat a colour with another dash and marker.
+// Styles chart series with a colour from the page's chart tokens plus a dash pattern, marker and texture. The first six series differ in
+// all of these; later ones repeat a colour with a different dash and marker.
 
 import {
   symbol,
@@ -14,11 +14,11 @@ import {
 import { html, type Html } from '../html-escape.ts';
 
 export type SeriesStyle = {
-  /** Class that sets the colour. */
+  /** The CSS class that sets the colour. */
   readonly className: string;
   readonly dash: string | null;
   readonly marker: SymbolType;
-  /** Index of the texture laid over filled areas; 0 is plain. */
+  /** The index of the texture drawn over filled areas; 0 means none. */
   readonly texture: number;
 };
 
@@ -27,7 +27,7 @@ const dashes = [null, '7 4', '2 3', '11 4', '8 3 2 3', '4 3'];
 const markers = [symbolCircle, symbolTriangle, symbolSquare, symbolDiamond, symbolTimes, symbolStar];
 const markerArea = 36;
 
-/** Style of the series at `index` (from 0) of a chart. */
+/** Returns the style of a chart's series by its zero-based index. */
 export function seriesStyle(index: number): SeriesStyle {
   const colour = index % colours;
   const shifted = (index + Math.floor(index / colours)) % colours;
@@ -39,7 +39,7 @@ export function seriesStyle(index: number): SeriesStyle {
   };
 }
 
-/** The model that is shared by all: ink, solid. */
+/** The style of the shared model: a solid line in the text colour. */
 export const sharedStyle: SeriesStyle = {
   className: 'series-all',
   dash: null,
@@ -47,7 +47,7 @@ export const sharedStyle: SeriesStyle = {
   texture: 0,
 };
 
-/** Time or bytes that belong to no hospital. */
+/** The style for time or bytes that belong to no hospital. */
 export const restStyle: SeriesStyle = { ...sharedStyle, className: 'series-quiet' };
 
 export function round1(value: number): number {
@@ -64,12 +64,12 @@ export function markerAt(style: SeriesStyle, x: number, y: number): Html {
   />`;
 }
 
-/** Path data with one digit after the point: half the size, no visible difference. */
+/** Rounds the numbers in path data to one decimal place, which halves its size with no visible difference. */
 export function rounded(pathData: string): string {
   return pathData.replaceAll(/-?\d+\.\d+(?:e-?\d+)?/gu, (number) => String(round1(Number(number))));
 }
 
-/** Line and marker as they stand in a chart, for tables and legends; decoration, so hidden from readers. */
+/** Draws a series' line and marker for tables and legends. It is decorative, so it is hidden from screen readers. */
 export function lineSwatch(style: SeriesStyle): Html {
   return html`<svg class="swatch" width="26" height="12" viewBox="0 0 26 12" aria-hidden="true">
     <path class="line ${style.className}" d="M1 6H25" ${dashAttribute(style)} />
@@ -87,7 +87,7 @@ export function dashAttribute(style: SeriesStyle): Html | null {
   return style.dash === null ? null : html` stroke-dasharray="${style.dash}"`;
 }
 
-/** A bar in the series' colour with its texture over it. */
+/** Draws a bar in the series' colour, overlaid with its texture. */
 export function filledBar(style: SeriesStyle, x: number, y: number, width: number, height: number): Html {
   const place = html`x="${round1(x)}" y="${round1(y)}" width="${round1(Math.max(width, 0))}" height="${round1(height)}"
   rx="1.5"`;
@@ -95,7 +95,7 @@ export function filledBar(style: SeriesStyle, x: number, y: number, width: numbe
   return html`<rect class="fill ${style.className}" ${place} />${texture}`;
 }
 
-/** The textures, once in the page; other drawings refer to them. */
+/** Defines the textures that the charts refer to. Include it once in a page. */
 export function textureDefinitions(): Html {
   const strokes = [
     'M0 6L6 0M-1 1L1 -1M5 7L7 5',

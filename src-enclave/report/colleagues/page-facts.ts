@@ -1,5 +1,5 @@
-// What the page for colleagues and the ethics board says, before it is said: facts of a run or of a study, each taken from what was
-// written down. Counts and names of settings only.
+// Defines the facts about a run or study that the page for colleagues and the ethics board presents. They come from recorded data and
+// consist of counts and settings only.
 
 import { isReadWhole } from '../../protocol/options/reading.ts';
 import type { Confusion, Metrics, RunPlan, Task } from '../../protocol/results/run-events.ts';
@@ -7,13 +7,13 @@ import type { RowsUsed } from '../../protocol/study/rows-used.ts';
 import type { ResultLanguage } from '../../protocol/words/result-numbers.ts';
 import type { Sentence } from '../../protocol/words/sentence.ts';
 
-/** People or datasets that were taken out and had been used: counts, never who. */
+/** A withdrawal of people or datasets whose rows had been used. It holds counts, never identities. */
 export type TakenOut = {
   readonly certificate: string;
   readonly atMs: number;
   readonly rows: number;
   readonly rounds: { readonly first: number; readonly last: number } | null;
-  /** That the run has stopped, or its server has deleted hidden states, has not been seen yet. */
+  /** True if it has not yet been observed that the run stopped or that its server deleted the hidden states. */
   readonly isUnconfirmed: boolean;
 };
 
@@ -22,17 +22,20 @@ export type PageFacts = {
   readonly title: string;
   readonly madeAtMs: number;
   readonly finishedAtMs: number | null;
-  /** `sample`: nobody's rows. `own`: of this hospital, dealt to virtual ones. `study`: each hospital's own. `trial`: a file to try. */
+  /**
+   * The source of the data. `sample` has no real patients, `own` is this hospital's data divided among virtual hospitals, `study` is each
+   * hospital's own data, and `trial` is a file used for a test run.
+   */
   readonly kind: 'sample' | 'own' | 'trial' | 'study';
   readonly isSimulated: boolean;
   readonly task: Task;
   readonly labels: readonly string[];
-  /** Of a study: in the round that had most; 0 where it was trained in one place; null where that is not known. */
+  /** The number of hospitals; for a study, in the round that had the most. It is 0 for centralised training and null if unknown. */
   readonly hospitals: number | null;
   readonly rounds: { readonly done: number; readonly planned: number };
   readonly data: {
     readonly name: string;
-    /** Null on a page that states ε. */
+    /** The number of training rows. Null on a page that states ε. */
     readonly train: number | null;
     readonly validation: number | null;
     readonly test: number;
@@ -40,27 +43,27 @@ export type PageFacts = {
   };
   readonly metrics: Metrics | null;
   readonly localOnly: Metrics | null;
-  /** Names of those that the shared model serves clearly worse than their own would. */
+  /** The hospitals for which the shared model is clearly worse than their local-only model. */
   readonly worseOff: readonly string[];
   readonly confusion: Confusion | null;
-  /** Of a study: what it did with this hospital's rows. */
+  /** How a study used this hospital's rows. Null if this is not known or it is not a study. */
   readonly used: RowsUsed | null;
-  /** What left this computer for it; null: nothing. */
+  /** What left this computer for the study. Null if nothing did. */
   readonly left: {
     readonly bytes: number;
     /** What the terms disclose, from the table of disclosures. */
     readonly disclosures: readonly Sentence[];
-    /** Its server proves nothing, and its operator reads what arrives. */
+    /** True for a Flower server, which is not attested and whose operator can read what it receives. */
     readonly isFlower: boolean;
   } | null;
-  /** Null: the stored data is locked, and nobody can say. */
+  /** The withdrawals that affect the data. Null if they are unknown because the stored data is locked. */
   readonly takenOut: readonly TakenOut[] | null;
-  /** How the server proved itself; null: there was none. */
+  /** The class and time of the server's attestation. Null if there was no server. */
   readonly server: { readonly class: string; readonly atMs: number } | null;
   readonly model: { readonly name: string; readonly sha256: string | null };
   readonly adapter: Pick<RunPlan['adapter'], 'kind' | 'rank' | 'virtualTokens' | 'dora'>;
   readonly trainedNumbers: number | null;
-  /** Null where no text is cut. */
+  /** The length at which texts are truncated. Null if no text is truncated. */
   readonly maxTokens: number | null;
   readonly seed: number;
   /** The privacy guarantee of the model. Null without differential privacy, and if the model builds on an earlier adapter. */
@@ -69,8 +72,8 @@ export type PageFacts = {
 };
 
 /**
- * A page that states ε gives no hash or count of the training rows, and no baseline that was fitted on them. It keeps the test results,
- * which are its purpose, and says that ε does not cover them.
+ * Removes what a page that states ε must not show: the hash and counts of the training rows, and any baseline fitted on them. The test
+ * results remain, because they are the page's purpose, and the page says that ε does not cover them.
  */
 export function factsToShow(facts: PageFacts): PageFacts {
   if (facts.hiding === null) return facts;

@@ -1,4 +1,5 @@
-// What the page for colleagues says (../words/page-en.ts, page-de.ts). Short, for people who know medicine and not this program.
+// Defines the text of the page for colleagues, which ../words/page-en.ts and page-de.ts provide. The text is brief and written for people
+// who know medicine but not this program.
 
 import { formatIn } from '../../protocol/words/number-format.ts';
 import type { ResultLanguage } from '../../protocol/words/result-numbers.ts';

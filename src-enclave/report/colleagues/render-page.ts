@@ -1,5 +1,5 @@
-// One page for colleagues and the ethics board: what was learned, on whose data, how good it is, what left, who was withdrawn, and
-// what is not proved; with the facts of a model card (Mitchell et al. 2019, arXiv 1810.03993).
+// Renders a one-page summary for colleagues and the ethics board: what was trained on whose data, how good it is, what left the hospital,
+// any withdrawals, and what is not proven. It includes the facts of a model card (Mitchell et al. 2019, arXiv 1810.03993).
 
 import { accuracyOf, findingOf } from '../../protocol/results/run-finding.ts';
 import { rareFinding } from '../../protocol/results/case-figures.ts';
@@ -18,10 +18,10 @@ import { de } from '../words/page-de.ts';
 import { en } from '../words/page-en.ts';
 import type { PageWords } from './page-words.ts';
 
-/** So many kinds of mistakes are told. */
+/** The maximum number of kinds of misclassification to list. */
 const mostMixes = 3;
 
-/** Small enough for one sheet of A4. */
+/** Compact styles, so that the page fits on one A4 sheet. */
 const pageCss = `
 .sheet { max-width: 860px; gap: 12px; }
 .sheet section h2 { margin-bottom: 4px; }
@@ -118,7 +118,7 @@ function modelCard(facts: PageFacts, words: PageWords): Html {
   return section(words.heads.card, html`<div class="columns">${definitions(known)}</div>`);
 }
 
-/** A self-contained page without script, in the language of the facts. */
+/** Renders a self-contained page without scripts, in the language given in the facts. */
 export function renderColleaguesPage(gathered: PageFacts): string {
   const facts = factsToShow(gathered);
   const words = { en, de }[facts.language];

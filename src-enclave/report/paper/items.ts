@@ -1,4 +1,4 @@
-// The items of TRIPOD+AI by their numbers in the checklist (Collins et al., BMJ 2024;385:e078378, table 2), under its sections.
+// Lists the item numbers of the TRIPOD+AI checklist by section (Collins et al., BMJ 2024;385:e078378, table 2).
 
 export const sections = {
   front: ['1', '2'],
@@ -12,6 +12,6 @@ export const sections = {
 export type Section = keyof typeof sections;
 export type Item = (typeof sections)[Section][number];
 
-/** For studies that develop a model alone, and for those that evaluate one alone. */
+/** The items that apply only to model development, and those that apply only to model evaluation. */
 export const ofDevelopment: readonly Item[] = ['9a', '12a', '12b', '12c', '15', '22', '27a', '27b'];
 export const ofEvaluation: readonly Item[] = ['12f', '12g', '20c', '24'];

@@ -1,5 +1,5 @@
-// The report of a study for its paper: the pooled figures, then the items of TRIPOD+AI with what a program can know of them, and an open
-// field wherever authors have something to add. From the terms and what the server told the office alone.
+// Renders a study's report for a paper: the pooled metrics, followed by the TRIPOD+AI checklist. Each item has what the program knows, and
+// an editable field if the authors must add more. It uses only the terms and what the server reported to the study office.
 
 import type { Figures } from '../../protocol/study/counts.ts';
 import type { OfficeView } from '../../protocol/study/office.ts';
@@ -26,7 +26,7 @@ export type PaperFacts = {
   readonly atMs: number;
 };
 
-/** What is known of an item. `isWhole`: authors need add nothing. */
+/** What is known about a checklist item. `isWhole` is true if the authors need to add nothing. */
 type Known = { readonly says: readonly (string | false | undefined)[]; readonly isWhole?: boolean };
 
 const paperCss = `
@@ -139,7 +139,7 @@ function checklist(facts: PaperFacts, say: PaperWords): Html {
     )}`;
 }
 
-/** A self-contained page without script. */
+/** Renders a self-contained page without scripts. */
 export function renderPaper(facts: PaperFacts): string {
   const { terms, view, language, atMs } = facts;
   const say = { en, de }[language];

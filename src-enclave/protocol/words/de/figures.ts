@@ -1,3 +1,5 @@
+// German text for metrics, their tables and charts, and prediction results.
+
 export const numbers = {
   of: 'von',
   to: 'bis',

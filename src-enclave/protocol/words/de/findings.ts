@@ -1,3 +1,5 @@
+// German text for a run's main finding, its verdict and the accompanying remarks.
+
 const ofPerplexity =
   'Weniger ist besser: Sie sagt, zwischen wie vielen Wörtern oder Wortteilen es im Mittel schwankt. Ein Intervall wird dafür nicht berechnet.';
 

@@ -1,4 +1,4 @@
-// Was an einem Import nicht stimmen kann, und an einer Zeile darin.
+// German messages for problems with an import and with its individual rows.
 
 export const importProblems = {
   rows: {

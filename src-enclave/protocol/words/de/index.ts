@@ -1,4 +1,4 @@
-// The catalogue in German: the compiler names what it lacks of the English one.
+// Assembles the German message catalogue. Its type makes the compiler report any key of the English catalogue that is missing.
 
 import type { Catalogue } from '../en/index.ts';
 import { aggregation } from './aggregation.ts';

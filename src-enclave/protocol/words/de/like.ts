@@ -1,4 +1,4 @@
-// Wie sich eine Studie zu dem Lauf verhält, auf dem sie beruht.
+// German text on how a study differs from the run that it is based on.
 
 export const like = {
   same: 'Die Studie hat dieselbe Aufgabe, dieselben Labels, dasselbe Modell und dieselben Trainingseinstellungen wie der Lauf.',

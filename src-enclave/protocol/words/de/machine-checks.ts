@@ -1,3 +1,5 @@
+// German text for the check-up of the engine, memory, roots of trust and attestation.
+
 export const machineChecks = {
   engine: {
     title: 'Rechenwerk',

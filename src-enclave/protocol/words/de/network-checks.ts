@@ -1,5 +1,5 @@
-// Zeilen der Prüfung zum Weg zu den Servern der Studien: Proxy, Server, TLS, Uhr. Unter jedem Urteil stehen seine Ursachen
-// mit den Namen aus `checkCauses`; was zu tun ist, steht mit denselben Namen unter `fix`.
+// German text for the check-up of the proxy, server, TLS, clock and confinement. Each verdict lists its causes under the names from
+// `checkCauses`, and `fix` holds the remedies under the same names.
 
 const unasked = {
   'no-server': 'Dieses Krankenhaus nimmt an keiner Studie teil; deshalb wird kein Server angesprochen.',

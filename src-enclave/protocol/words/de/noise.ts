@@ -1,3 +1,5 @@
+// German text on the accuracy cost of differential privacy and the number of people that it needs.
+
 export const noise = {
   cost: 'Bei {{people}} Personen sind etwa {{points}} Prozentpunkte weniger Genauigkeit zu erwarten als ohne Rauschen, wie bei öffentlichen Daten dieser Art.',
   costBySize:

@@ -1,3 +1,5 @@
+// German notes and warnings about source files, datasets and models, keyed by note code.
+
 export const notes = {
   'hidden-sheets_one': 'Das Blatt {{sheets}} ist ausgeblendet und wird nicht gelesen.',
   'hidden-sheets_other': 'Diese Blätter sind ausgeblendet und werden nicht gelesen: {{sheets}}.',

@@ -1,3 +1,5 @@
+// German names of training options and adapters, and templates for their values.
+
 export const options = {
   from: 'Beginnt mit',
   system: 'Systemanweisung',

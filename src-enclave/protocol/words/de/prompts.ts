@@ -1,3 +1,5 @@
+// German prompts and messages for importing data and for the passphrase.
+
 export const prompts = {
   licence: 'Lizenz oder Quelle, falls es eine gibt',
   noOther: 'Mir ist keine andere Angabe darin bekannt, die eine Person erkennbar machen könnte.',

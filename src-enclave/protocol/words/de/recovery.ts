@@ -1,3 +1,5 @@
+// German text for the printable recovery sheet.
+
 export const recovery = {
   title: 'Wiederherstellungsblatt',
   for: 'Öffnet die gespeicherten Daten von Cloister auf dem Computer dieses Krankenhauses, wenn die Passphrase vergessen ist.',

@@ -1,3 +1,5 @@
+// German reasons for which the coordinator rejects a hospital's contribution.
+
 export const refusals = {
   late: 'Das kam zu spät: Runde {{round}} ging ohne diesen Beitrag weiter.',
   duplicate: 'Ein anderer Beitrag zu Runde {{round}} ist schon gezählt.',

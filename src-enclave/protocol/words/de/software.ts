@@ -1,3 +1,5 @@
+// German descriptions of the server software that an attestation policy accepts.
+
 export const software = {
   own: 'Cloister {{version}} ({{digest}}): die Version auf diesem Computer.',
   other: 'Cloister {{version}} ({{digest}}): nicht die Version auf diesem Computer.',

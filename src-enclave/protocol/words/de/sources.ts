@@ -1,3 +1,5 @@
+// German names of source file formats and text encodings.
+
 import { encodings as english } from '../en/sources.ts';
 
 export const sourceKinds = {

@@ -1,3 +1,5 @@
+// German text for the study terms that a hospital reads before it joins.
+
 export const terms = {
   topics: {
     office: 'Studienleitung',
