@@ -1,4 +1,4 @@
-// A run as the report draws it, in one language. Holds no markup.
+// Prepares a run's data for the report, in one language. It contains no markup.
 
 import { Failure } from '../base/failure.ts';
 import { measureOf, scoreBy } from '../protocol/results/case-figures.ts';
@@ -20,22 +20,22 @@ export type Hospital = {
 
 export type RunView = {
   readonly language: ResultLanguage;
-  /** Of that language. */
+  /** The report's text in that language. */
   readonly say: ReportWords;
   readonly numbers: Format;
   readonly plan: RunPlan;
   readonly startedAt: string;
-  /** True when any part of the run was continued after a stop. */
+  /** True if any part of the run was resumed after a stop. */
   readonly isResumed: boolean;
   readonly hospitals: readonly Hospital[];
-  /** In order of round, then step. */
+  /** The training steps, sorted by round and then by step. */
   readonly steps: readonly EventOf<'step'>[];
   readonly evaluations: readonly EvaluationEvent[];
-  /** On test rows, of the model that the run is about. */
+  /** The test set evaluation of the run's main model. Null if there is none. */
   readonly test: EvaluationEvent | null;
-  /** In order of round. */
+  /** The contributions, sorted by round. */
   readonly contributions: readonly EventOf<'contribution'>[];
-  /** By round and hospital: with what a round's adapter cost, once it was published. */
+  /** The bytes exchanged by round and hospital. Once a round is complete, they include the adapter that was sent back. */
   readonly exchanged: readonly (Exchanged & { readonly round: number })[];
   readonly rounds: readonly EventOf<'round'>[];
   readonly warnings: readonly EventOf<'warning'>[];
@@ -43,7 +43,7 @@ export type RunView = {
   readonly result: RunResult | null;
 };
 
-/** In order of round, then step; of those that a resumed run repeats, the last. */
+/** Returns the steps sorted by round and then by step. If a resumed run repeated a step, the latest one is kept. */
 function stepsOf(events: readonly RunEvent[]): readonly EventOf<'step'>[] {
   const steps = events.filter((event) => event.kind === 'step');
   const places = steps.map(
@@ -52,7 +52,7 @@ function stepsOf(events: readonly RunEvent[]): readonly EventOf<'step'>[] {
   return [...new Map(places).values()].toSorted((a, b) => (a.round ?? 0) - (b.round ?? 0) || a.step - b.step);
 }
 
-/** @throws Failure run-invalid when no event says what was started. */
+/** @throws Failure run-invalid if there is no `started` event. */
 export function viewRun(events: readonly RunEvent[], language: ResultLanguage = 'en'): RunView {
   const told = new RunHistory();
   for (const event of events) told.apply(event);
@@ -82,7 +82,7 @@ export function viewRun(events: readonly RunEvent[], language: ResultLanguage = 
   };
 }
 
-/** Contributions are told before the adapter that they led to was sent back. */
+/** Prefers a round's final byte counts to those of its contributions, which are logged before the resulting adapter is sent back. */
 function exchangedIn(
   rounds: readonly EventOf<'round'>[],
   contributions: readonly EventOf<'contribution'>[],
@@ -92,7 +92,7 @@ function exchangedIn(
   return [...whole, ...contributions.filter(({ round }) => !known.has(round))].toSorted((a, b) => a.round - b.round);
 }
 
-/** From the hospitals, and back to them. */
+/** Sums the bytes sent by the hospitals (`up`) and to them (`down`). */
 export function bytesOf(exchanged: RunView['exchanged']): { readonly up: number; readonly down: number } {
   return exchanged.reduce((sum, one) => ({ up: sum.up + one.bytesUp, down: sum.down + one.bytesDown }), {
     up: 0,
@@ -100,13 +100,13 @@ export function bytesOf(exchanged: RunView['exchanged']): { readonly up: number;
   });
 }
 
-/** What hospitals send to be trained with. */
+/** Returns what the hospitals send for training. */
 export function sentIn({ plan: { federation } }: Pick<RunView, 'plan'>): 'adapters' | 'gradients' | 'states' {
   if (federation?.split !== undefined) return 'states';
   return federation?.together === 'steps' ? 'gradients' : 'adapters';
 }
 
-/** How what hospitals sent became one adapter; null where there were none. */
+/** Describes how the hospitals' contributions were aggregated into one adapter. Null for a run without hospitals. */
 export function combinedBy({ plan, say }: Pick<RunView, 'plan' | 'say'>): string | null {
   if (plan.federation === null) return null;
   const sent = sentIn({ plan });
@@ -118,11 +118,11 @@ export function combinedBy({ plan, say }: Pick<RunView, 'plan' | 'say'>): string
 type MainTest = {
   readonly metrics: Metrics;
   readonly confusion: Confusion | null;
-  /** What always naming the commonest label of the test rows would score; null without labels. */
+  /** The accuracy of always predicting the test set's most common label. Null if there are no labels. */
   readonly guessing: number | null;
 };
 
-/** Metrics on the test rows of the model that the run is about: the shared one, or the one that was trained. */
+/** Returns the test set metrics of the run's main model, which is the federated one or the single trained one. Null if there are none. */
 export function mainTest(view: RunView): MainTest | null {
   const metrics = view.result?.federated ?? view.result?.test ?? view.test?.metrics;
   const confusion = view.test?.confusion ?? null;
@@ -135,12 +135,18 @@ function guessingShare(confusion: Confusion | null): number | null {
   return total > 0 ? Math.max(...rows) / total : null;
 }
 
-/** What the classifiers of this run are judged by: it goes by the test rows, and before them by the last that were measured. */
+/**
+ * Returns the metric by which this run's classifiers are compared. It is chosen from the test results or, until they exist, from the latest
+ * evaluation.
+ */
 export function measureIn(view: RunView): Measure {
   return measureOf(mainTest(view)?.metrics ?? view.evaluations.findLast(({ hospital }) => hospital === null)?.metrics);
 }
 
-/** The number by which models of this run are compared, as drawn: that measure, or perplexity where text is generated. */
+/**
+ * Returns the score by which this run's models are compared: `measure`, or perplexity for generative tasks. Null if it is missing or not
+ * finite.
+ */
 export function scoreOf(view: RunView, metrics: Metrics, measure = measureIn(view)): number | null {
   const score = writes(view.plan.data.task) ? (metrics.perplexity ?? null) : scoreBy(measure, metrics);
   return Number.isFinite(score) ? score : null;

@@ -1,4 +1,4 @@
-// Tables and legends of the report: the numbers behind each drawing, for reading, copying and screen readers.
+// Renders the report's tables, legends and cards. Tables give the numbers behind each chart for reading, copying and screen readers.
 
 import { html, nothing, type Html } from './html-escape.ts';
 import type { RunView } from './run-view.ts';
@@ -10,7 +10,7 @@ export type Cell = string | Html;
 export const textColumn = (head: string): Column => ({ head, isNumber: false });
 export const numberColumn = (head: string): Column => ({ head, isNumber: true });
 
-/** The first cell of each row heads it. `caption` is heard, not seen. */
+/** Renders a table in which the first cell of each row is its header. `caption` is for screen readers only. */
 export function dataTable(
   caption: string,
   columns: readonly Column[],
@@ -45,7 +45,7 @@ export function dataTable(
   return scrollable(caption, table);
 }
 
-/** Wide content scrolls in its own box, which the keyboard can reach. */
+/** Wraps wide content in a scrolling box that can receive keyboard focus. */
 export function scrollable(name: string, content: Html): Html {
   return html`<div class="scroll" role="group" tabindex="0" aria-label="${name}">${content}</div>`;
 }
@@ -95,7 +95,7 @@ export function card(one: Card): Html {
   </section>`;
 }
 
-/** Cards side by side where there is room; null cards are left out. */
+/** Lays out cards side by side if there is room. Null cards are omitted. */
 export function cardRow(cards: readonly (Html | null)[]): Html {
   const shown = cards.filter((one) => one !== null);
   if (shown.length === 0) return nothing;

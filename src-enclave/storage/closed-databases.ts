@@ -1,11 +1,12 @@
-// libsql's `close` drops one hold on the connection; each statement that was prepared has another, and no call to drop it
-// (libsql-js 0.5, src/statement.rs). So the files stay open until the statements are collected as garbage.
+// Forces closed databases to release their files. libsql's `close` drops only one reference to the connection, and each prepared statement
+// holds another that cannot be released (libsql-js 0.5, src/statement.rs). The files therefore stay open until the statements are
+// garbage-collected.
 
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 
-/** Before a folder with a closed database in it is renamed or removed: Windows does neither while a file in it is open. */
+/** Call this before renaming or deleting a folder that holds a closed database. Windows allows neither while a file in it is open. */
 export async function releaseClosedDatabases(): Promise<void> {
   setFlagsFromString('--expose-gc');
   runInNewContext('gc()');

@@ -1,5 +1,5 @@
-// Sealed files by the hash of what they hold: a dataset's rows, written once and never changed. Names are keyed hashes, so the
-// folder tells nothing but how many files there are and how large.
+// A content-addressed store of immutable encrypted files, which hold the rows of datasets. File names are keyed hashes, so the folder
+// reveals only the number and sizes of the files.
 
 import { createHmac, randomBytes } from 'node:crypto';
 import { existsSync } from 'node:fs';
@@ -11,21 +11,27 @@ import { rename } from '../base/rename.ts';
 import { createSealed, fileKeyOfFile, readSealed, type SealedWriter } from './sealed-stream.ts';
 
 export type ContentStore = {
-  /** A new file; it is in the store once `finish` resolves. What a crash leaves unfinished is removed at the next opening. */
+  /**
+   * Starts a new file, which is in the store once `finish` resolves. Files that a crash left unfinished are removed when the store is next
+   * opened.
+   */
   create(): Promise<SealedWriter>;
-  /** In order, each piece checked. @throws Failure dataset-missing, dataset-damaged. */
+  /**
+   * Yields a file's content in order, authenticating each chunk.
+   * @throws Failure dataset-missing, dataset-damaged.
+   */
   read(sha256: string): AsyncIterable<Uint8Array>;
   has(sha256: string): boolean;
-  /** Overwrites and removes. An SSD or a copy-on-write file system may keep the old blocks: they are sealed. */
+  /** Overwrites and deletes a file. An SSD or a copy-on-write file system may keep the old blocks, but they are encrypted. */
   remove(sha256: string): Promise<void>;
-  /** Where a file is and the key of it alone, for a process that may read nothing else. */
+  /** Returns a file's path and a key for that file only, for a process that may read nothing else. */
   grantOf(sha256: string): Promise<ContentGrant>;
 };
 
 type ContentGrant = { readonly path: string; readonly fileKey: Uint8Array };
 
 /**
- * @param isAlone No other process writes here, so what is unfinished is nobody's.
+ * @param isAlone True if no other process writes here, so that unfinished files can be deleted.
  * @throws Failure no-permission, disk-full.
  */
 export async function openContentStore(

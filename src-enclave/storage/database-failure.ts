@@ -1,4 +1,4 @@
-// SQLite's codes for what a person can put right, as failures.
+// Converts the SQLite errors that a user can fix into failures with helpful messages.
 
 import { z } from 'zod';
 import { asFailure, Failure } from '../base/failure.ts';
@@ -7,12 +7,12 @@ type DatabaseWords = {
   readonly full: string;
   readonly locked: string;
   readonly damaged: string;
-  /** “writing the stored data”, “try again”: of anything else. */
+  /** The action and remedy in the message for any other error, such as "writing the stored data" and "try again". */
   readonly doing: string;
   readonly again: string;
 };
 
-/** For work on a database: what goes wrong in it is thrown in these words. */
+/** Returns a wrapper that runs database work and converts its errors to failures with these messages. */
 export function databaseGuard(words: DatabaseWords): <Result>(work: () => Result) => Result {
   return (work) => {
     try {

@@ -1,7 +1,6 @@
-// Hands a key from one enclave process to another through a process that must not read it. The receiver makes a key pair for
-// this once (X25519, RFC 7748); the giver makes another and seals the bytes to the shared secret (HKDF-SHA256, AES-256-GCM),
-// both public keys bound in. Whoever passes it on sees sealed bytes. It does not prove who the receiver is: the process in
-// between started both, and could start others.
+// Passes a key from one enclave process to another through a process that must not read it. Both sides create an ephemeral X25519 key pair
+// (RFC 7748), and the sender encrypts with AES-256-GCM under a key that HKDF-SHA256 derives from the shared secret and both public keys.
+// The receiver is not authenticated: the process in between started both, and could start others.
 
 import {
   createCipheriv,
@@ -14,17 +13,20 @@ import {
 } from 'node:crypto';
 import { Failure } from '../base/failure.ts';
 
-/** DER of an X25519 SubjectPublicKeyInfo before its 32 bytes (RFC 8410). */
+/** The DER prefix that precedes the 32 key bytes in an X25519 SubjectPublicKeyInfo (RFC 8410). */
 const keyPrefix = Buffer.from('302a300506032b656e032100', 'hex');
 const publicBytes = 32;
 const tagBytes = 16;
-/** One key seals one message. */
+/** A constant nonce is safe because each key encrypts only one message. */
 const nonce = Buffer.alloc(12);
 
 type GrantRequest = {
-  /** 32 bytes in base64, for the giver. */
+  /** The receiver's public key, to be given to the sender (32 bytes in base64). */
   readonly publicKey: string;
-  /** What `sealGrant` sealed to this request. @throws Failure message-invalid. */
+  /**
+   * Decrypts what `sealGrant` encrypted for this request.
+   * @throws Failure message-invalid.
+   */
   open(sealed: string): Buffer;
 };
 
@@ -51,7 +53,10 @@ export function openGrantRequest(): GrantRequest {
   };
 }
 
-/** In base64. @throws Failure message-invalid for a public key that is none. */
+/**
+ * Encrypts content for a receiver's public key and returns it in base64.
+ * @throws Failure message-invalid if the public key is invalid.
+ */
 export function sealGrant(publicKey: string, content: Uint8Array): string {
   const receiver = Buffer.from(publicKey, 'base64');
   if (receiver.length !== publicBytes) throw invalid();

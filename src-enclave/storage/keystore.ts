@@ -1,12 +1,12 @@
-// The operating system's keystore: Keychain, Credential Manager, Secret Service. Every failure of it means that there is none
-// here; then a passphrase is asked for. It is never assumed: what it says it keeps is written and read once before.
+// Gives access to the operating system's keystore (Keychain, Credential Manager or Secret Service). Its availability is tested by writing a
+// secret and reading it back. Any failure of that test counts as having no keystore, and a passphrase is used instead.
 
 import { randomBytes } from 'node:crypto';
 
 export type Keystore = {
-  /** Whether what is written can be read again. */
+  /** Returns true if a stored secret can be read back. */
   isAvailable(): Promise<boolean>;
-  /** Null where there is no such entry. */
+  /** Returns null if there is no such entry. */
   read(name: string): Promise<Uint8Array | null>;
   write(name: string, bytes: Uint8Array): Promise<void>;
   remove(name: string): Promise<void>;
@@ -14,7 +14,7 @@ export type Keystore = {
 
 const service = 'Cloister';
 
-/** A computer without one, and tests. */
+/** A stand-in for computers without a keystore, and for tests. */
 export const noKeystore: Keystore = {
   isAvailable: async () => false,
   read: async () => null,
@@ -24,10 +24,10 @@ export const noKeystore: Keystore = {
   remove: async () => undefined,
 };
 
-/** On Linux the library would otherwise take the kernel's key ring where there is no Secret Service: gone at the next start. */
+/** Requires the Secret Service on Linux. Otherwise the library would fall back to the kernel keyring, which is lost on reboot. */
 const lasting = { linux: { store: 'secret-service' } } as const;
 
-/** The system's. Its native part is loaded at the first call. */
+/** Returns the system's keystore. Its native module is loaded on first use. */
 export function systemKeystore(): Keystore {
   let known: Promise<boolean> | null = null;
   const entryOf = async (name: string) => {
@@ -65,7 +65,7 @@ export function systemKeystore(): Keystore {
       try {
         (await entryOf(name)).deletePassword();
       } catch {
-        // It is gone, or there is no keystore: either way nothing of it can be read here.
+        // The entry is already gone or there is no keystore. Either way, it cannot be read here.
       }
     },
   };

@@ -1,9 +1,9 @@
-// The tables of a vault, in numbered steps. A step that was in a release is never changed: the next one mends it.
+// The numbered schema migrations of the vault's database. A released migration is never changed; a later one corrects it.
 
 export type Migration = { readonly version: number; readonly sql: string };
 
 export const migrations: readonly Migration[] = [
-  // Datasets, their versions, where they were used.
+  // Dataset versions, their uses and the models trained on them.
   {
     version: 1,
     sql: `
@@ -16,7 +16,7 @@ export const migrations: readonly Migration[] = [
   create table run_model (run text not null, round integer not null, sha256 text not null, primary key (run, round)) without rowid;
 `,
   },
-  // Studies, approvals, agreements, consents; who is left out; certificates.
+  // Governance records (studies, approvals, agreements, consents), the exclusion list and withdrawal certificates.
   {
     version: 2,
     sql: `
@@ -26,7 +26,7 @@ export const migrations: readonly Migration[] = [
   create table certificate (id text primary key, body text not null) without rowid;
 `,
   },
-  // When a use ended, and which withdrawal ends it: a run under way asks before each round.
+  // When a use ended, and which withdrawal stops it. A running job checks the latter before each round.
   {
     version: 3,
     sql: `
@@ -34,7 +34,7 @@ export const migrations: readonly Migration[] = [
   alter table dataset_use add column stopped_by text;
 `,
   },
-  // Where a run lies, so that one whose program was killed is told from one at work; and which run it was trained again for.
+  // A run's folder, which distinguishes a killed run from a running one, and the run that it retrains.
   {
     version: 4,
     sql: `
@@ -43,8 +43,8 @@ export const migrations: readonly Migration[] = [
   alter table dataset_use add column again_certificate text;
 `,
   },
-  // How many rows of a version loads still give, so that they are counted once after each withdrawal. `on_list`: how long the
-  // list of people was then.
+  // A cache of each version's remaining rows, so that they are counted once per withdrawal. `on_list` is the length of the exclusion list
+  // at the time of counting.
   {
     version: 5,
     sql: `
@@ -53,7 +53,7 @@ export const migrations: readonly Migration[] = [
     primary key (dataset, version)) without rowid;
 `,
   },
-  // What keeps a privacy account from being lost: marks of rows that were erased, and in a backup the account's entries of the audit log.
+  // Tables that preserve privacy accounts: the marks of erased rows and, in a backup, the accounts' audit log entries.
   {
     version: 6,
     sql: `
@@ -62,7 +62,7 @@ export const migrations: readonly Migration[] = [
   create table account_entry (place integer primary key, hash text not null unique, event text not null);
 `,
   },
-  // Runs that began before datasets about the same people had one account go on under the budget of their own dataset alone.
+  // Runs that began before datasets about the same people shared a privacy account continue under their own dataset's budget only.
   {
     version: 7,
     sql: `
@@ -70,7 +70,7 @@ export const migrations: readonly Migration[] = [
   update dataset_use set has_own_account = 1;
 `,
   },
-  // Labels that people give the rows of a version without answers.
+  // The labels that users assign to the rows of an unlabelled version.
   {
     version: 8,
     sql: `

@@ -1,4 +1,4 @@
-// Small sealed files, read and written whole: the state of an import under way.
+// Reads and writes small encrypted files in one piece, such as the state of an import in progress.
 
 import { rm } from 'node:fs/promises';
 import { dirname } from 'node:path';
@@ -7,7 +7,10 @@ import { asFailure, Failure } from '../base/failure.ts';
 import { rename } from '../base/rename.ts';
 import { createSealed, readSealed } from './sealed-stream.ts';
 
-/** Replaces the file; after a crash the old or the new one is there, whole. @throws Failure disk-full, no-permission. */
+/**
+ * Replaces the file atomically, so that a crash leaves either the old or the new version.
+ * @throws Failure disk-full, no-permission.
+ */
 export async function writeSealedFile(path: string, key: Uint8Array, bytes: Uint8Array): Promise<void> {
   const temporary = `${path}.tmp`;
   await rm(temporary, { force: true });
@@ -23,7 +26,10 @@ export async function writeSealedFile(path: string, key: Uint8Array, bytes: Uint
   }
 }
 
-/** Null where there is none. @throws Failure dataset-damaged. */
+/**
+ * Returns null if the file does not exist.
+ * @throws Failure dataset-damaged.
+ */
 export async function readSealedFile(path: string, key: Uint8Array): Promise<Buffer | null> {
   const pieces: Uint8Array[] = [];
   try {

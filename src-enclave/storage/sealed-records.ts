@@ -1,6 +1,6 @@
-// Many records sealed in one file, each of which can be read alone: AES-256-GCM under a key of the file's own, made of the given
-// key and a random salt; a record's nonce is its number. The sizes of records, and whatever describes them, are sealed in front.
-// A record that was changed or moved is refused. How large the file is can be seen.
+// Stores many encrypted records in one file so that each can be read separately. It uses AES-256-GCM under a per-file key derived from the
+// given key and a random salt, with each record's number as its nonce. An encrypted header holds the record sizes and metadata. A modified
+// or moved record is rejected, but the file's size is not hidden.
 
 import { createCipheriv, createDecipheriv, createHmac, randomBytes } from 'node:crypto';
 import { open } from 'node:fs/promises';
@@ -18,7 +18,7 @@ const largestHeadBytes = 1 << 24;
 const headSchema = z.strictObject({ sizes: z.array(z.int().nonnegative()), about: z.unknown() });
 
 export type SealedRecords = {
-  /** What was said of the records when they were sealed. */
+  /** The metadata that was stored with the records. */
   readonly about: unknown;
   readonly count: number;
   /** @throws Failure dataset-damaged, dataset-missing. */
@@ -54,7 +54,10 @@ function damaged(options?: ErrorOptions): Failure {
   );
 }
 
-/** The bytes of a file. @param about Anything that JSON can say. */
+/**
+ * Encrypts records and returns the bytes of the file.
+ * @param about Metadata, which can be any JSON value.
+ */
 export function sealRecords(key: Uint8Array, about: unknown, records: readonly Uint8Array[]): Uint8Array {
   const salt = randomBytes(saltBytes);
   const fileKey = fileKeyOf(key, salt);
@@ -70,12 +73,12 @@ export function sealRecords(key: Uint8Array, about: unknown, records: readonly U
   ]);
 }
 
-/** What such a file is called: a keyed hash, which tells nothing of what is in it. */
+/** Returns the name for such a file: a keyed hash, which reveals nothing about its content. */
 export function nameOfSealed(key: Uint8Array, bytes: Uint8Array): string {
   return createHmac('sha256', key).update('part').update(bytes).digest('hex');
 }
 
-/** Whether bytes begin as such a file does. */
+/** Returns true if the bytes start like a file of sealed records. */
 export function areSealedRecords(bytes: Uint8Array): boolean {
   return bytes.length > fixedBytes && magic.equals(bytes.subarray(0, magic.length));
 }
@@ -105,7 +108,10 @@ async function openWith(readAt: ReadAt, key: Uint8Array): Promise<SealedRecords>
   };
 }
 
-/** Of bytes in memory. @throws Failure dataset-damaged. */
+/**
+ * Opens records that are held in memory.
+ * @throws Failure dataset-damaged.
+ */
 export async function openRecords(bytes: Uint8Array, key: Uint8Array): Promise<SealedRecords> {
   return await openWith(async (position, length) => {
     if (position + length > bytes.length) throw damaged();
@@ -113,7 +119,10 @@ export async function openRecords(bytes: Uint8Array, key: Uint8Array): Promise<S
   }, key);
 }
 
-/** Of a file, which is opened anew for each record. @throws Failure dataset-damaged. */
+/**
+ * Opens records in a file, which is reopened for each read.
+ * @throws Failure dataset-damaged.
+ */
 export async function openRecordsFile(path: string, key: Uint8Array): Promise<SealedRecords> {
   return await openWith(async (position, length) => {
     const file = await open(path, 'r');

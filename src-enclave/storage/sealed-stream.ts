@@ -14,15 +14,15 @@ const chunkBytes = 65_536;
 const tagBytes = 16;
 
 export type Sealed = {
-  /** Of the plaintext, hexadecimal. */
+  /** The hash of the plaintext, in hexadecimal. */
   readonly sha256: string;
   readonly bytes: number;
 };
 
 export type SealedWriter = {
-  /** Rejects with Failure disk-full or no-permission; then discard. */
+  /** Rejects with Failure disk-full or no-permission, after which the caller must call `discard`. */
   write(bytes: Uint8Array): Promise<void>;
-  /** All of it is on disk when this resolves. */
+  /** Completes the file, which is on disk once this resolves. */
   finish(): Promise<Sealed>;
   discard(): Promise<void>;
 };
@@ -31,7 +31,10 @@ export function fileKeyOf(key: Uint8Array, salt: Uint8Array): Buffer {
   return Buffer.from(hkdfSync('sha256', key, salt, 'cloister sealed file v1', 32));
 }
 
-/** Begins a new file. @throws Failure disk-full, no-permission; run-exists where the path is taken. */
+/**
+ * Starts a new file.
+ * @throws Failure disk-full, no-permission, or run-exists if the path is taken.
+ */
 export async function createSealed(path: string, key: Uint8Array): Promise<SealedWriter> {
   const salt = randomBytes(saltBytes);
   const fileKey = fileKeyOf(key, salt);
@@ -58,7 +61,7 @@ export async function createSealed(path: string, key: Uint8Array): Promise<Seale
       bytes += added.length;
       const sealed: Buffer[] = [];
       for (let start = 0; start < added.length;) {
-        // The last chunk is never empty unless the file is: a full one waits until more comes.
+        // A full chunk is held back until more data arrives, so the last chunk is empty only if the whole file is.
         if (filled === chunkBytes) {
           sealed.push(seal(rest, false));
           filled = 0;
@@ -91,8 +94,8 @@ export async function createSealed(path: string, key: Uint8Array): Promise<Seale
 }
 
 /**
- * The plaintext in order. A chunk is given out only after it was checked; what came before a bad one is genuine, so whoever
- * needs all of it waits for the end.
+ * Yields the plaintext in order, authenticating each chunk first. Chunks before a damaged one are genuine, so a caller that needs the whole
+ * file must read to the end before using it.
  * @throws Failure dataset-damaged, dataset-missing.
  */
 export async function* readSealed(path: string, key: Uint8Array): AsyncGenerator<Buffer, void, undefined> {
@@ -104,7 +107,7 @@ export async function* readSealed(path: string, key: Uint8Array): AsyncGenerator
   }
 }
 
-/** The same with the key of this one file, for a process that may read no other. */
+/** Like `readSealed`, but takes this file's own key, for a process that may read no other file. */
 export async function* readSealedWithFileKey(
   path: string,
   fileKey: Uint8Array,
@@ -117,7 +120,10 @@ export async function* readSealedWithFileKey(
   }
 }
 
-/** The key of one file, to be given to a process that may read no other. @throws Failure dataset-damaged, dataset-missing. */
+/**
+ * Returns one file's own key, for a process that may read no other file.
+ * @throws Failure dataset-damaged, dataset-missing.
+ */
 export async function fileKeyOfFile(path: string, key: Uint8Array): Promise<Buffer> {
   const file = await openToRead(path);
   try {

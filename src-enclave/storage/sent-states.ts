@@ -1,5 +1,5 @@
-// The folder in which a hospital keeps the hidden states of a split study. It is also the record of what the server may have: it is
-// removed, or marked as served, only when the server has said that it has nothing.
+// Manages the folder in which a hospital keeps the hidden states of a split-learning study. The folder also records that the server may
+// hold them, so it is removed or marked as served only once the server has confirmed that it holds none.
 
 import { existsSync } from 'node:fs';
 import { readdir, rm } from 'node:fs/promises';
@@ -10,16 +10,19 @@ import { orAtDoor } from '../confinement/through-door.ts';
 export const hiddenStatesFolder = 'hidden-states';
 
 export const statesFiles = {
-  /** What decides the states. */
+  /** The file that records the inputs that determine the hidden states. */
   madeFor: 'made-for',
   partSuffix: '.part',
-  /** In the place of the parts once the study is over: their names, one a line. */
+  /** The file that replaces the parts once the study is over. It lists their names, one per line. */
   served: 'served',
-  /** Rows behind the states were withdrawn. */
+  /** The marker file showing that rows behind the hidden states were withdrawn. */
   voided: 'voided',
 } as const;
 
-/** @param states The folder of the states. */
+/**
+ * Returns true if the server may still hold these hidden states.
+ * @param states The folder of the hidden states.
+ */
 export const maybeAtServer = (states: string): boolean =>
   existsSync(states) && !existsSync(join(states, statesFiles.served));
 
@@ -35,7 +38,7 @@ export async function markVoided(states: string): Promise<void> {
   await writeFileAtomically(path, '', 0o600).catch((error: unknown) => orAtDoor(error, 'mark', path));
 }
 
-/** Leaves what says that the server may have them. */
+/** Deletes the local hidden states, but keeps the files that record that the server may hold them. */
 export async function removeParts(states: string): Promise<void> {
   for (const name of existsSync(states) ? await readdir(states) : [])
     if (name.includes(statesFiles.partSuffix)) await removeOfStates(join(states, name));

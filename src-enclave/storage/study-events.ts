@@ -1,4 +1,4 @@
-// What a hospital's folder of a study holds of all that its process has told, a line each.
+// Reads the event log in a hospital's study folder, which holds one line for each event that its process has reported.
 
 import { join } from 'node:path';
 import { z } from 'zod';
@@ -9,7 +9,7 @@ export const studyEventsFile = 'events.jsonl';
 
 const timeSchema = z.looseObject({ atMs: z.number().default(0) });
 
-/** What a hospital's processes have told of a study, as far as it is whole; of a folder that nobody need hold. */
+/** Returns the valid events in a study's folder. It does not need the folder's lock. */
 export async function eventsOfFolder(path: string): Promise<readonly TimedEvent[]> {
   const text = (await readTextIfThere(join(path, studyEventsFile))) ?? '';
   return text.split('\n').flatMap((line) => {
@@ -17,7 +17,7 @@ export async function eventsOfFolder(path: string): Promise<readonly TimedEvent[
       const value: unknown = JSON.parse(line);
       return [{ event: hospitalEventSchema.parse(value), atMs: timeSchema.parse(value).atMs }];
     } catch {
-      // The last line of a process that was killed.
+      // Skip an invalid line, such as the incomplete last line of a killed process.
       return [];
     }
   });

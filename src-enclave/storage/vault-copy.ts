@@ -1,5 +1,5 @@
-// A copy of the stored data in a folder of its own, for a backup, and back. What is in it is encrypted already; its key is
-// wrapped by a passphrase, since the keystore of a lost computer is lost with it.
+// Copies the vault to a backup folder and restores it. The content is already encrypted, and the backup's key is wrapped with a passphrase,
+// because a lost computer's keystore is lost with it.
 
 import { cp, mkdir, rm } from 'node:fs/promises';
 import { asFailure, Failure, hasCode } from '../base/failure.ts';
@@ -13,9 +13,9 @@ import { databaseKeyOf, inUse, pathsIn, vaultFolder } from './vault.ts';
 
 /**
  * Copies the stored data into a new folder.
- * @param complete Writes into the copy what belongs to it and is kept elsewhere.
- * @throws Failure run-exists where the folder is taken, data-folder-in-use, run-busy while a run writes, and those of
- * opening it; then the folder is not there.
+ * @param complete Adds data to the copy that belongs in it but is stored elsewhere.
+ * @throws Failure run-exists if the folder exists, data-folder-in-use, run-busy while a run is writing, and the failures of opening the
+ * vault. No partial copy is left behind.
  */
 export async function copyVault(
   dataRoot: string,
@@ -61,9 +61,9 @@ export async function copyVault(
 }
 
 /**
- * Puts a copy in the place of stored data that is lost.
- * @param expectUsable Looks into the copy and throws when it may not be used; then nothing was restored.
- * @throws Failure run-exists where there is stored data; passphrase-wrong, run-invalid, state-newer, disk-full, no-permission.
+ * Restores a backup on a computer whose stored data is lost.
+ * @param expectUsable Inspects the copy and throws if it may not be used, in which case nothing is restored.
+ * @throws Failure run-exists if there is stored data; passphrase-wrong, run-invalid, state-newer, disk-full, no-permission.
  */
 export async function restoreVault(
   dataRoot: string,
@@ -93,7 +93,7 @@ export async function restoreVault(
       database.close();
     }
     await releaseClosedDatabases();
-    // Folders that an opening made before there was a key.
+    // Remove any folders that an attempt to open the vault created before it had a key.
     await rm(folder, { recursive: true, force: true });
     await rename(staged, folder);
   } catch (error) {

@@ -1,6 +1,6 @@
-// The one database of a vault: SQLite, encrypted page by page, its write-ahead log too (SQLite3MultipleCiphers by way of
-// libsql). A write is on disk before the call returns. The cipher hides and does not authenticate: a changed page reads as
-// damage or as garbage; what must be genuine is in sealed files and in the audit log.
+// The vault's SQLite database. It is encrypted page by page, including its write-ahead log (SQLite3MultipleCiphers, through libsql), and a
+// write is on disk before the call returns. The cipher is not authenticated, so a modified page reads as damage or garbage. Data that must
+// be tamper-evident is kept in sealed files and the audit log.
 
 import { copyFileSync, statSync } from 'node:fs';
 import { createRequire } from 'node:module';
@@ -14,25 +14,28 @@ type Value = string | number | bigint | Uint8Array | null;
 
 export type VaultDatabase = {
   all<Row>(sql: string, parameters: readonly Value[], row: z.ZodType<Row>): Row[];
-  /** The first row, or null. */
+  /** Returns the first row, or null if there is none. */
   one<Row>(sql: string, parameters: readonly Value[], row: z.ZodType<Row>): Row | null;
   run(sql: string, parameters?: readonly Value[]): number;
-  /** All of it or nothing. Calls inside another one belong to that one. */
+  /** Runs `work` atomically. A nested call joins the outer transaction. */
   transaction<Result>(work: () => Result): Result;
-  /** As it is now, into a new file under the same key. Nobody writes meanwhile. @throws Failure run-busy. */
+  /**
+   * Copies the database to a new file under the same key, blocking writes in the meantime.
+   * @throws Failure run-busy.
+   */
   copyTo(path: string): void;
   close(): void;
 };
 
-/** At the first opening, so that the enclave starts where a library is missing, and can say so. */
+/** Loads libsql on first use, so that the enclave can start and report the problem if the library is missing. */
 function loadSqlite(): typeof Database {
   const require = createRequire(import.meta.url);
   return require('libsql');
 }
 
 /**
- * Opens or makes the database and brings its tables up to date, each step in one transaction.
- * @throws Failure state-newer (nothing is touched), run-invalid, disk-full, no-permission, library-missing.
+ * Opens or creates the database and applies pending migrations, each in its own transaction.
+ * @throws Failure state-newer (the database is left unchanged), run-invalid, disk-full, no-permission, library-missing.
  */
 export function openVaultDatabase(
   path: string,
@@ -40,7 +43,7 @@ export function openVaultDatabase(
   steps: readonly Migration[] = migrations,
 ): VaultDatabase {
   const guarded = databaseGuard(words);
-  // The library's types do not list the last two.
+  // The library's types do not declare the two encryption options.
   const options = { timeout: 5000, encryptionCipher: 'aes256cbc', encryptionKey: Buffer.from(key).toString('base64') };
   const database = guarded(() => new (loadSqlite())(path, options));
   try {
@@ -68,7 +71,7 @@ export function openVaultDatabase(
           database.exec('commit');
           return result;
         } catch (error) {
-          // A full disk may have ended it already.
+          // A full disk may have ended the transaction already.
           if (database.inTransaction) database.exec('rollback');
           throw error;
         } finally {
@@ -78,7 +81,7 @@ export function openVaultDatabase(
     copyTo: (to) =>
       guarded(() => {
         for (let attempt = 0; attempt < 20; attempt++) {
-          // Everything into the one file; a run may write again before it is held still.
+          // Move the write-ahead log into the main file. A run may write again before the lock is taken, in which case this is retried.
           database.pragma('wal_checkpoint(TRUNCATE)');
           database.exec('begin immediate');
           try {

@@ -1,6 +1,6 @@
-// How the data key of a vault is kept: wrapped by a key in the operating system's keystore, or by a passphrase. The data key
-// itself is random, never changes and is never written. Without keystore or passphrase nobody can read the vault, Cloister's
-// makers included.
+// Protects the vault's data key by wrapping it with a passphrase or with a key in the operating system's keystore. The data key is random,
+// never changes and is never written unwrapped. Without the keystore, the passphrase or a recovery code, nobody can read the vault,
+// including Cloister's makers.
 
 import { createCipheriv, createDecipheriv, randomBytes, scrypt } from 'node:crypto';
 import { z } from 'zod';
@@ -11,14 +11,14 @@ import { readIfThere } from '../base/read-if-there.ts';
 import type { Keystore } from './keystore.ts';
 import { prompts } from '../protocol/words/en/prompts.ts';
 
-/** 128 MiB and about half a second (RFC 7914; the values that OWASP gives for interactive use). */
+/** The scrypt parameters, which take 128 MiB and about half a second (RFC 7914; OWASP's values for interactive use). */
 const scryptCost = { N: 131_072, r: 8, p: 1 } as const;
 export const shortestPassphrase = 12;
 const longestPassphrase = 1024;
 
 const sealedKeySchema = z.strictObject({
   nonce: z.base64().length(16),
-  /** 32 bytes and a tag of 16. */
+  /** The encrypted 32-byte key and its 16-byte tag. */
   sealed: z.base64().length(64),
 });
 
@@ -31,7 +31,7 @@ const scryptSchema = z.strictObject({
 
 const vaultFileSchema = z.strictObject({
   schema: z.literal(1),
-  /** The same key by the code of a recovery sheet; absent where none was made. */
+  /** The same data key, wrapped with the code of a recovery sheet. Absent if no sheet was created. */
   recovery: z.strictObject({ scrypt: scryptSchema, key: sealedKeySchema }).exactOptional(),
   protection: z.discriminatedUnion('kind', [
     z.strictObject({
@@ -50,27 +50,33 @@ type VaultFile = z.infer<typeof vaultFileSchema>;
 
 export type Protection = VaultFile['protection']['kind'];
 export type Passphrase = { readonly passphrase: string; readonly otherReadings?: readonly string[] };
-/** A passphrase, or null for the keystore. */
+/** The means of unlocking a vault. A null `passphrase` selects the keystore. */
 export type Unlock = {
   readonly passphrase: string | null;
-  /** What else the file with the passphrase may say: tried when opening, never set. */
+  /** Alternative readings of the passphrase file. They are tried when unlocking, but never set as the passphrase. */
   readonly otherReadings?: readonly string[];
   readonly keystore: Keystore;
 };
 
-/** Null where there is no vault yet. @throws Failure state-newer, run-invalid. */
+/**
+ * Returns how the vault is protected, or null if there is no vault yet.
+ * @throws Failure state-newer, run-invalid.
+ */
 export async function protectionOf(path: string): Promise<Protection | null> {
   return (await readVaultFile(path))?.protection.kind ?? null;
 }
 
-/** A new data key, wrapped and written. @throws Failure option-invalid for a passphrase that is too short; vault-locked. */
+/**
+ * Creates a data key and writes it in wrapped form.
+ * @throws Failure option-invalid if the passphrase is too short or too long; vault-locked.
+ */
 export async function createDataKey(path: string, unlock: Unlock): Promise<Buffer> {
   const dataKey = randomBytes(32);
   await wrapDataKey(path, dataKey, unlock);
   return dataKey;
 }
 
-/** Wraps the key anew; the old way ends. */
+/** Wraps the data key again, replacing the previous passphrase or keystore entry. A recovery code stays valid. */
 export async function wrapDataKey(path: string, dataKey: Uint8Array, { passphrase, keystore }: Unlock): Promise<void> {
   const before = await readVaultFile(path);
   const protection =
@@ -104,22 +110,25 @@ export async function openDataKey(path: string, { passphrase, otherReadings = []
   throw new Failure('passphrase-wrong', prompts.passphraseWrong);
 }
 
-/** Letters and digits that nobody mistakes for each other. */
+/** The alphabet of recovery codes, which omits letters and digits that are easily confused. */
 const codeAlphabet = '23456789ABCDEFGHJKLMNPQRSTUVWXYZ';
 const codeLength = 28;
 const codePattern = new RegExp(`^[${codeAlphabet}]{${codeLength}}$`);
 
-/** As it is typed off a sheet: without dashes and spaces, in capitals. Null: it is no code. */
+/** Normalises a typed recovery code to capitals without dashes or spaces. Returns null if it does not have the form of a code. */
 function plainCode(typed: string): string | null {
   const code = typed.toUpperCase().replaceAll(/[\s-]/g, '');
   return codePattern.test(code) ? code : null;
 }
 
-/** A new code that opens the vault as well, in groups of four; the one before ends. It is written nowhere. */
+/**
+ * Creates a recovery code that also opens the vault, and invalidates the previous one. The code is returned in groups of four characters
+ * and is not stored.
+ */
 export async function makeRecoveryCode(path: string, dataKey: Uint8Array): Promise<string> {
   const file = await readVaultFile(path);
   if (file === null) throw new Failure('vault-locked', 'There is no stored data on this computer yet.');
-  // 32 signs: five bits of each byte, none more likely than another.
+  // The alphabet has 32 characters, so five bits of each byte select one without bias.
   const code = Array.from(randomBytes(codeLength), (byte) => codeAlphabet[byte & 31]).join('');
   const { scrypt: parameters, key } = await wrappedBy(code, dataKey);
   await writeVaultFile(path, { ...file, recovery: { scrypt: parameters, key } });
@@ -156,7 +165,7 @@ async function wrappedBy(secret: string, dataKey: Uint8Array): Promise<NonNullab
 
 type Cost = { readonly N: number; readonly r: number; readonly p: number };
 
-/** 32 bytes of a passphrase, as it is typed on any keyboard: Unicode form NFKC. */
+/** Derives a 32-byte key from a passphrase with scrypt. The passphrase is normalised to NFKC, so that it matches on any keyboard. */
 export async function derive(passphrase: string, salt: Uint8Array, { N, r, p }: Cost): Promise<Buffer> {
   return await new Promise((resolve, reject) => {
     const maxmem = 256 * N * r;

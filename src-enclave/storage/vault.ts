@@ -1,5 +1,5 @@
-// Everything of this computer that is kept at rest under a key: the registry's database, the rows of datasets, imports under
-// way. One process has it open at a time.
+// Opens the vault, which holds the data that this computer encrypts at rest: the registry's database, dataset rows and imports in progress.
+// Only one process holds its lock at a time, though runs can open it alongside that process.
 
 import { hkdfSync } from 'node:crypto';
 import { mkdir } from 'node:fs/promises';
@@ -21,30 +21,30 @@ import {
 } from './vault-key.ts';
 
 type VaultStatus = {
-  /** `absent`: nothing was stored yet. */
+  /** `absent` means that no vault has been created yet. */
   readonly state: 'absent' | 'locked';
   readonly protection: Protection | null;
   readonly isKeystoreAvailable: boolean;
 };
 
 export type Vault = {
-  /** False beside a process that may be adding rows. */
+  /** False if the vault was opened without its lock, so that another process may be adding rows. */
   readonly isAlone: boolean;
   readonly database: VaultDatabase;
   readonly content: ContentStore;
-  /** For sealed files of imports under way; `subkey('drafts')` is their key. */
+  /** The folder for the encrypted files of imports in progress. Their key is `subkey('drafts')`. */
   readonly draftsFolder: string;
-  /** 32 bytes for one purpose: `person-key`, `drafts`. */
+  /** Derives a 32-byte key for one purpose, such as `person-key` or `drafts`. */
   subkey(purpose: string): Uint8Array;
-  /** Wraps the data key anew: with a passphrase, or null for the keystore. */
+  /** Wraps the data key again, with a passphrase or, if that is null, with the keystore. */
   protect(unlock: Unlock): Promise<void>;
-  /** A new code for a recovery sheet, which opens the vault like a passphrase; the one before ends. */
+  /** Creates a code for a recovery sheet, which opens the vault like a passphrase. The previous code stops working. */
   makeRecoveryCode(): Promise<string>;
-  /** Safe when called twice. */
+  /** Closes the vault. It is safe to call twice. */
   close(): void;
 };
 
-/** Another command may be about to end. */
+/** How long to wait for the lock, because another command may be about to finish. */
 const patienceMs = 2000;
 export const inUse = 'Another Cloister has the stored data open. Close it, then try again.';
 
@@ -75,7 +75,10 @@ export async function vaultStatus(dataRoot: string, keystore: Keystore): Promise
   };
 }
 
-/** A new vault, open. @throws Failure option-invalid, vault-locked, data-folder-in-use, disk-full, no-permission. */
+/**
+ * Creates and opens a vault, or opens the existing one.
+ * @throws Failure option-invalid, vault-locked, data-folder-in-use, disk-full, no-permission.
+ */
 export async function createVault(dataRoot: string, unlock: Unlock): Promise<Vault> {
   return await openWith(dataRoot, async (path) =>
     (await protectionOf(path)) === null ? await createDataKey(path, unlock) : await openDataKey(path, unlock),
@@ -88,14 +91,15 @@ export async function openVault(dataRoot: string, unlock: Unlock): Promise<Vault
 }
 
 /**
- * For a run, which takes long: beside whoever has it open, so that people can be taken out meanwhile. Reads rows and writes
- * the database; makes no dataset and no import. @throws Failure as openVault, without data-folder-in-use.
+ * Opens the vault without its lock for a long run, so that another process can withdraw people in the meantime. The caller may read rows
+ * and write to the database, but must not create datasets or imports.
+ * @throws The same failures as `openVault`, except data-folder-in-use.
  */
 export async function openVaultBeside(dataRoot: string, unlock: Unlock): Promise<Vault> {
   return await openWith(dataRoot, async (path) => await openDataKey(path, unlock), { release: () => undefined });
 }
 
-/** @param beside What stands for the lock of a process that does not take the folder. */
+/** @param beside A stand-in for the lock, for a process that opens the vault without taking it. */
 async function openWith(
   dataRoot: string,
   dataKeyOf: (path: string) => Promise<Buffer>,

@@ -46,7 +46,7 @@ export type PageFacts = {
   /** The hospitals for which the shared model is clearly worse than their local-only model. */
   readonly worseOff: readonly string[];
   readonly confusion: Confusion | null;
-  /** How a study used this hospital's rows. Null if this is not known or it is not a study. */
+  /** How a study used this hospital's rows. Null for a run. */
   readonly used: RowsUsed | null;
   /** What left this computer for the study. Null if nothing did. */
   readonly left: {
@@ -58,7 +58,7 @@ export type PageFacts = {
   } | null;
   /** The withdrawals that affect the data. Null if they are unknown because the stored data is locked. */
   readonly takenOut: readonly TakenOut[] | null;
-  /** The class and time of the server's attestation. Null if there was no server. */
+  /** The class and time of the server's attestation. Null if no server was verified. */
   readonly server: { readonly class: string; readonly atMs: number } | null;
   readonly model: { readonly name: string; readonly sha256: string | null };
   readonly adapter: Pick<RunPlan['adapter'], 'kind' | 'rank' | 'virtualTokens' | 'dora'>;

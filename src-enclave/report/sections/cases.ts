@@ -1,5 +1,5 @@
-// How well the finding is found, where there are two labels: its figures beside those of counting words, and its two curves. Where a
-// text may have several labels, how well each is.
+// Renders how well the model detects a finding. For two labels, it shows the metrics next to the word-count baseline, with the ROC and
+// precision-recall curves. For multi-label tasks, it shows the metrics of each label.
 
 import {
   caseWords,

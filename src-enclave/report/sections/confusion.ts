@@ -1,4 +1,4 @@
-// Where the model is wrong: the confusion matrix on test rows and, per label, how often it is found and how often right.
+// Renders where the model is wrong: the confusion matrix on the test set, and each label's recall and precision.
 
 import { confusionTable } from '../charts/heatmap.ts';
 import { html, type Html } from '../html-escape.ts';
@@ -29,7 +29,7 @@ function perLabel(confusion: Confusion, { say: { confusion: say }, numbers }: Ru
   );
 }
 
-/** Of what no test row has, the numbers say nothing. */
+/** Warns about labels that have no test rows, for which the metrics are meaningless. */
 function untestedNote({ labels, counts }: Confusion, { say: { confusion: say } }: RunView): Html | null {
   const untested = labels.filter((_, index) => (counts[index] ?? []).every((count) => count === 0));
   return untested.length === 0 ? null : html`<p>${say.untested(untested)}</p>`;

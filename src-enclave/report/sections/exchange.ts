@@ -1,5 +1,5 @@
-// What went between hospitals and coordinator in each round, and how long each round took.
-// Many rounds are drawn as neighbours together, so that the drawing stays readable; the tables keep every round.
+// Renders the bytes exchanged between the hospitals and the coordinator in each round, and each round's duration. With many rounds, the
+// charts group consecutive ones to stay readable, while the tables list every round.
 
 import { stackedBars, type StackedRow } from '../charts/bars.ts';
 import { areaSwatch, seriesStyle, restStyle } from '../charts/series-style.ts';
@@ -12,7 +12,7 @@ const maxRows = 14;
 
 type Span = { readonly first: number; readonly last: number };
 
-/** Rounds 1 to `last` in at most `maxSpans` spans of equal length. */
+/** Groups consecutive rounds into at most `maxSpans` spans of equal length. The last one may be shorter. */
 export function spansOfRounds(rounds: readonly number[], maxSpans: number): readonly Span[] {
   const size = Math.ceil(rounds.length / maxSpans);
   const spans: Span[] = [];
@@ -31,7 +31,7 @@ function hospitalItems(view: RunView): { readonly swatch: Html; readonly name: s
   return view.hospitals.map((hospital, index) => ({ swatch: areaSwatch(seriesStyle(index)), name: hospital.id }));
 }
 
-/** Bytes per round and hospital, both ways; null when nothing was exchanged. */
+/** Renders the bytes per round and hospital, in both directions. Returns null if nothing was exchanged. */
 export function bytesCard(view: RunView): Html | null {
   if (view.exchanged.length === 0) return null;
   const { numbers } = view;
@@ -69,7 +69,7 @@ export function bytesCard(view: RunView): Html | null {
     ]),
   );
   const what = sentIn(view);
-  // Noise that hides people hides their words too.
+  // Differential privacy also protects the text behind the gradients, so the warning is omitted with it.
   const isHidden = what === 'adapters' || (what === 'gradients' && view.plan.privacy !== undefined);
   const readable = isHidden ? [] : [say.readable[what]];
   return card({
@@ -80,7 +80,10 @@ export function bytesCard(view: RunView): Html | null {
   });
 }
 
-/** Seconds of each round by hospital, and the rest (combining, testing); null without a finished round. */
+/**
+ * Renders each round's duration, split into the hospitals' training and the rest (aggregation, testing). Returns null if no round has
+ * finished.
+ */
 export function timelineCard(view: RunView): Html | null {
   if (view.rounds.length === 0) return null;
   const { numbers } = view;

@@ -1,4 +1,4 @@
-// The hospitals side by side: together against alone, how their labels differ, and one row of numbers each.
+// Compares the hospitals: federated against local-only results, their label distributions, and one row of numbers for each.
 
 import { groupedBars, stackedBars, type Bar, type BarGroup } from '../charts/bars.ts';
 import { areaSwatch, lineSwatch, seriesStyle, sharedStyle } from '../charts/series-style.ts';
@@ -16,7 +16,7 @@ type Score = { readonly alone: number | null; readonly together: number | null; 
 
 type Compared = { readonly alone: number | null; readonly together: number | null; readonly difference: string };
 
-/** On the same test rows, for one hospital or, with null, for their mean. */
+/** Compares the federated and local-only models on the same test set, for one hospital or, if `hospital` is null, for their mean. */
 function compared(view: RunView, hospital: string | null): Compared {
   const alone = hospital === null ? (view.result?.localOnly ?? null) : aloneMetrics(view, hospital);
   const together = mainTest(view)?.metrics ?? null;
@@ -36,7 +36,7 @@ function compared(view: RunView, hospital: string | null): Compared {
   };
 }
 
-/** Of perplexities. */
+/** Formats a difference of perplexities with its sign. */
 function signed(difference: number, { numbers: { perplexity } }: RunView): string {
   const size = perplexity(Math.abs(difference));
   if (size === perplexity(0)) return size;
@@ -48,7 +48,7 @@ function differenceWords({ difference }: Comparison, { language }: RunView): str
   return `${points(difference.difference)} (${pointsBetween(difference)})`;
 }
 
-/** Runs of older versions compared by accuracy, whatever their labels. */
+/** Returns the metric of the comparison. Runs of older versions always compared by accuracy, whatever their labels. */
 function comparedBy(view: RunView): Measure {
   const comparison = compareWithAlone(mainTest(view)?.metrics, view.result?.localOnly);
   return comparison === null ? measureIn(view) : (comparison.measure ?? 'accuracy');
@@ -86,7 +86,7 @@ function barsOf(score: Score, format: (value: number) => string): readonly Bar[]
   });
 }
 
-/** Bars of every hospital and their mean; null when nothing was trained alone or on pooled data. */
+/** Renders bars for each hospital and for their mean. Returns null if there is neither a local-only nor a centralised result. */
 export function comparisonCard(view: RunView): Html | null {
   const mean = meanScores(view);
   if (mean.alone === null && mean.pooled === null) return null;
@@ -138,7 +138,7 @@ export function comparisonCard(view: RunView): Html | null {
   });
 }
 
-/** Share of each label at each hospital: shows how unlike each other they are. */
+/** Renders each hospital's label distribution, which shows how much the hospitals differ. */
 export function labelsCard(view: RunView): Html | null {
   const { numbers } = view;
   const { hospitals: say } = view.say;
@@ -188,7 +188,7 @@ export function labelsCard(view: RunView): Html | null {
   });
 }
 
-/** One row a hospital and one for all. */
+/** Renders a table with one row for each hospital and one for all of them. */
 export function hospitalsCard(view: RunView): Html | null {
   if (view.hospitals.length === 0) return null;
   const { numbers } = view;

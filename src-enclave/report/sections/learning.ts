@@ -1,5 +1,5 @@
-// How the model learned: score per round (or step) with reference lines, and loss per step for each hospital and for all.
-// Hospitals are drawn over rounds, because they take different numbers of steps and meet at the end of each round.
+// Renders the learning curves: the score per round or step with reference lines, and the loss per step for each hospital and overall.
+// Hospitals are plotted against rounds, because they take different numbers of steps and synchronise at the end of each round.
 
 import { groupBy } from '../../base/group-by.ts';
 import { scoreBy } from '../../protocol/results/case-figures.ts';
@@ -17,7 +17,7 @@ import { writes } from '../../protocol/tasks/index.ts';
 const maxPointsPerLine = 150;
 const maxPointsInAll = 4000;
 
-/** Centred moving average over `window` points, then means of neighbours until at most `maxPoints` are left. */
+/** Applies a centred moving average over `window` points, then averages neighbouring points so that at most `maxPoints` remain. */
 export function smooth(points: readonly Point[], window: number, maxPoints: number): readonly Point[] {
   const half = Math.floor(window / 2);
   const averaged = points.map((point, index) => {
@@ -37,12 +37,12 @@ export function smooth(points: readonly Point[], window: number, maxPoints: numb
   return thinned;
 }
 
-/** Steps within one averaged point: a twentieth of the line, at most 25. */
+/** Returns the moving average's window: a twentieth of the steps, and at most 25. */
 export function smoothingWindow(steps: number): number {
   return Math.min(25, Math.max(1, Math.round(steps / 20)));
 }
 
-/** Losses over rounds: the k-th of n steps of round r lies at r - 1 + k/n. Without rounds, over steps. */
+/** Converts losses to chart points. The k-th of n steps in round r lies at r - 1 + k/n; without rounds, x is the step number. */
 function lossPoints(steps: readonly EventOf<'step'>[]): readonly Point[] {
   const perRound = groupBy(steps, (step) => step.round);
   const points: Point[] = [];
@@ -64,7 +64,7 @@ function evaluationPoints(
     .toSorted((a, b) => a.x - b.x);
 }
 
-/** The held-out rows that were measured most often: they make the line. */
+/** Chooses the validation set or the test set for the curve, whichever was evaluated more often. */
 function followedSplit(view: RunView): 'validation' | 'test' {
   const count = (split: 'validation' | 'test'): number =>
     view.evaluations.filter(
@@ -103,7 +103,7 @@ function hasRounds(view: RunView): boolean {
   return view.plan.federation !== null;
 }
 
-/** The line of the score on held-out rows; null with fewer than two measurements. */
+/** Renders the score curve on the validation or test set. Returns null if there are fewer than two measurements. */
 export function scoreCard(view: RunView): Html | null {
   const { numbers } = view;
   const { learning: say, figures } = view.say;
@@ -180,7 +180,7 @@ function lossTable(view: RunView, heldOut: readonly Point[]): Html {
     (step) => JSON.stringify([step.round, step.hospital]),
   );
   const order = view.hospitals.map(({ id }) => id);
-  // Whoever takes few steps would stand first in later rounds.
+  // Sort by the hospitals' own order. Otherwise a hospital that takes fewer steps would come first in later rounds.
   const inOrder = [...groups.values()].toSorted(
     ([a], [b]) =>
       (a?.round ?? 0) - (b?.round ?? 0) || order.indexOf(a?.hospital ?? '') - order.indexOf(b?.hospital ?? ''),
@@ -220,7 +220,9 @@ function meanLosses({ rounds }: RunView): readonly Point[] {
   return rounds.flatMap(({ round, loss }) => (toldLoss(loss) === null ? [] : [{ x: round, y: loss }]));
 }
 
-/** Training loss of each hospital (or of the one model) and held-out loss; null without a step. */
+/**
+ * Renders the training loss of each hospital (or of the single model) and the validation or test loss. Returns null if there are no steps.
+ */
 export function lossCard(view: RunView): Html | null {
   const { numbers } = view;
   const { learning: say } = view.say;

@@ -1,4 +1,4 @@
-// The top of the report: what was run, whether it was simulated, what federation gained, and the key figures.
+// Renders the top of the report: what was run, whether it was simulated, the gain from federated training, and the key figures.
 
 import { adapterName } from '../adapter-name.ts';
 import { largeFigures, sayScore } from '../../protocol/words/case-words.ts';
@@ -16,7 +16,7 @@ const hatchMark = html`<svg width="16" height="16" viewBox="0 0 16 16" aria-hidd
   <path class="mark-lines" d="M2 7.5 7.5 2M2.3 12.7 12.7 2.3M5.5 14 14 5.5M10.5 14l3.5-3.5" />
 </svg>`;
 
-/** Title, what was run, and the mark that a simulation carries. */
+/** Renders the title, a summary of the run and, for a simulation, its tag. */
 export function titleBlock(view: RunView): Html {
   const { plan, say, language } = view;
   const { title } = say;
@@ -89,7 +89,7 @@ function scoreFigures(view: RunView): readonly KeyFigure[] {
       value: numbers.percent(metrics.accuracy),
       note: `${resultNumbers(language).interval(intervalOf({ share: metrics.accuracy, examples: metrics.examples }))} · ${rows}`,
     });
-  // Older versions wrote down one that counts 0 for labels without a row.
+  // Recompute macro-F1, because older versions stored one that counted 0 for labels without any row.
   const f1 = main.confusion === null ? metrics.macroF1 : macroF1OfOccurring(main.confusion.counts);
   if (f1 !== undefined) figures.push({ name: say.macroF1, value: numbers.percent(f1), note: say.macroF1Note });
   return figures;

@@ -1,4 +1,4 @@
-// What the model may say about single people: against whom, and how much.
+// Renders the differential privacy guarantee: how much the model can reveal about individual people, and to whom.
 
 import { costSentence, plannedNoise } from '../../protocol/dp/noise-costs.ts';
 import { inWords, sentence } from '../../protocol/words/sentence.ts';
@@ -7,7 +7,7 @@ import { html, type Html } from '../html-escape.ts';
 import type { RunView } from '../run-view.ts';
 import { card, dataTable, numberColumn, tableUnder, textColumn } from '../tables.ts';
 
-/** Null for a run without noise. */
+/** Returns null for a run without differential privacy. */
 export function privacyCard(view: RunView): Html | null {
   const { plan, say, numbers } = view;
   const { privacy } = plan;

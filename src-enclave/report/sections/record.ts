@@ -1,4 +1,4 @@
-// What decided the numbers: the plan as approved, warnings, the machine and the versions. Enough to run it again.
+// Renders what determined the results: the approved plan, warnings, the machine and software versions. This is enough to repeat the run.
 
 import { integerBits, plannedRecipe } from '../../protocol/results/run-events.ts';
 import { noteInWords } from '../../protocol/words/note-words.ts';
@@ -105,9 +105,9 @@ function trainingGroup(view: RunView): Html {
       [say.frozen, training.cut === undefined ? null : say.frozenValue(training.cut)],
       ...optionsOf(view, 'training', {
         ...plannedRecipe(plan),
-        // Noise is for steps that draw people, of whom another card has the numbers.
+        // DP-SGD samples people instead of using a fixed batch size, and the privacy card shows those numbers.
         ...(plan.privacy && { batch: null }),
-        // A model that writes answers has no head of its own.
+        // A generative model has no separate head.
         ...(writes(plan.data.task) && { headLearningRate: null }),
       }),
       [say.norm, say.atMost(numbers.significant(training.maxGradientNorm))],
@@ -126,7 +126,7 @@ export function planCard(view: RunView): Html {
   });
 }
 
-/** Machine, versions, time and memory; null while the run has not finished. */
+/** Renders the machine, versions, time and memory. Returns null if the run has not finished. */
 export function machineCard({ result, numbers, say: { machine: say }, isResumed }: RunView): Html | null {
   if (result === null) return null;
   const { environment, seconds, peakMemoryBytes } = result;
@@ -154,9 +154,12 @@ const cautionMark = html`<svg width="18" height="18" viewBox="0 0 16 16" aria-hi
   <path class="caution-sign" d="M8 6v3.6M8 11.8v.2" />
 </svg>`;
 
-/** Warnings are written down as English sentences. The page's language has its own for the codes that it knows. */
+/**
+ * Renders the run's warnings. They are stored as English sentences, and the page's language supplies its own text for the codes that it
+ * knows.
+ */
 export function warningNotes({ warnings: all, plan, language, say: { page } }: RunView): Html | null {
-  // A report is passed on and states ε. This warning names a rare label with its exact number of patients, so it stays on the screen.
+  // A report is shared with others and states ε. This warning gives a rare label's exact number of patients, so it is shown only on screen.
   const warnings = all.filter(({ code }) => code !== 'positives-few');
   if (warnings.length === 0) return null;
   const items = warnings.map(({ code, message, note }) => {

@@ -1,4 +1,5 @@
-// What a model that writes answered to test rows, in figures. The answers themselves are record text, and no part of a report.
+// Renders the metrics of a generative model's responses on the test set. The generated text itself counts as patient data and is never part
+// of a report.
 
 import { writtenRows, writtenWords } from '../../protocol/words/written-words.ts';
 import { resultNumbers } from '../../protocol/words/result-numbers.ts';

@@ -1,4 +1,4 @@
-// What stands in the cards: drawings, tables, the shaded matrix, legends and definition lists.
+// Styles for the content of cards: charts, tables, the confusion matrix, legends and definition lists.
 
 export const contentCss = `
 svg.chart { display: block; width: 100%; height: auto; max-width: 700px; overflow: visible; margin: 0 auto; }

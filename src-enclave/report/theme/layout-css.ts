@@ -1,4 +1,4 @@
-// The page's frame: head, title, rows of cards, key figures, boundary bar, and how they fold on narrow screens and paper.
+// Styles for the page layout: the header, title, rows of cards, key figures and boundary bar, with variants for narrow screens and print.
 
 export const layoutCss = `
 *, *::before, *::after { box-sizing: border-box; }

@@ -1,5 +1,5 @@
-// Colors and type of the report: the product's design tokens, as far as the page uses them, plus the shades of the
-// confusion matrix. Every ink passes 4.5:1 on its ground. On paper the light values hold.
+// The report's colours and typography: the design tokens that it shares with the app, plus the shades of the confusion matrix. Every text
+// colour has a contrast of at least 4.5:1 on its background. Print always uses the light theme.
 
 export const tokensCss = `:root {
   color-scheme: light dark;

@@ -1,4 +1,4 @@
-// Der Bericht auf Deutsch.
+// The German text of the run report.
 
 import { formatIn } from '../../protocol/words/number-format.ts';
 import { wordsFor } from '../../protocol/words/sentence.ts';

@@ -1,4 +1,4 @@
-// The report in English. What the German one says is typed after it.
+// The English text of the run report. Its type defines what the German version must provide.
 
 import { formatIn } from '../../protocol/words/number-format.ts';
 import { wordsFor } from '../../protocol/words/sentence.ts';
@@ -13,12 +13,12 @@ const counted =
   (value: number): string =>
     `${count(value)} ${value === 1 ? one : many}`;
 
-/** Size of a difference of two shares. */
+/** Formats the absolute difference between two shares in percentage points. */
 const points = (difference: number): string => {
   const size = number(Math.abs(difference) * 100, 1);
   return `${size} ${size === '1.0' ? 'point' : 'points'}`;
 };
-/** A few by name, many by their number. */
+/** Lists up to five labels by name, and gives only their number if there are more. */
 const someOf = (labels: readonly string[]): string =>
   labels.length > 5
     ? `any of ${count(labels.length)} labels`
@@ -30,7 +30,7 @@ const masks: Readonly<Record<MaskMode, string>> = {
   'two-accelerators': 'frozen layers, one-time masks; two accelerators that must not share what they see',
 };
 
-/** What was said of how things stood while the run went on. */
+/** The codes of warnings that described an intermediate state while the run was in progress. */
 const earlier = new Set(['learns-nothing-yet', 'worse-than-alone-yet']);
 
 export const en = {
@@ -42,7 +42,7 @@ export const en = {
     gate: 'Gate closed',
     outside: 'Outside',
     outsideText: 'nothing was sent by this run',
-    /** Accelerators may be on another computer. */
+    /** The variant for shielded runs, whose accelerators may be on another computer. */
     shielded: {
       insideText: 'all training data and all adapters of this run',
       gate: 'Open to accelerators',
@@ -52,7 +52,7 @@ export const en = {
     table: 'Table',
     warnings: 'Warnings',
     note: 'Note.',
-    /** What a run warned of, by its code; null: the sentence that was written down, which is English. */
+    /** Returns the text for a warning code, or null to use the English message that the run stored. */
     warned: (code: string, _data: RunPlan['data']): string | null =>
       earlier.has(code) ? wordsFor(`remarks.${code}`) : null,
   },
@@ -91,7 +91,7 @@ export const en = {
     macroF1Note: 'every label that occurs counts the same',
     pooled: 'Trained on pooled data',
     together: (value: string) => `together ${value}`,
-    /** Of the pooled model above the shared one. */
+    /** `difference` is the centralised model's score minus the federated model's. */
     besideTogether: (difference: number) => `${points(difference)} ${difference < 0 ? 'below' : 'above'} together`,
     loss: 'Loss on test rows',
     lossNote: 'mean, in nats',
@@ -201,7 +201,7 @@ export const en = {
       states: (up: number, down: number) =>
         `Hidden states of texts from the hospitals, ${bytes(up)}; adapters back to them, ${bytes(down)}.`,
     },
-    /** Who sees them can read the texts. */
+    /** Warnings that whoever sees gradients or hidden states may recover the texts. */
     readable: {
       gradients: 'Text can be worked out from gradients of few rows.',
       states: 'Nearly every word can be recovered from hidden states.',
@@ -251,7 +251,7 @@ export const en = {
     labels: 'Labels',
     longest: 'Length of texts',
     whole: 'every text is read whole',
-    /** @param cut Texts that were. */
+    /** @param cut The number of texts that were truncated. */
     tokens: (tokens: number, cut: number) =>
       `at most ${count(tokens)} tokens; cut: ${cut === 0 ? 'none' : counted('text', 'texts')(cut)}`,
     kind: 'Kind',
@@ -265,7 +265,7 @@ export const en = {
     states: 'none: the server trains on the hidden states of all hospitals',
     epochs: 'Epochs',
     epochsPerRound: 'Epochs per round',
-    /** Behind their number, where hospitals that train in steps go on or end sooner. */
+    /** Appended to the number of epochs if synchronous training may run longer or stop earlier. */
     openLength: '; more or fewer in later rounds, as there is to learn',
     split: 'Split',
     splitValue: ({ cut, format, noise }: Split) =>

@@ -1,4 +1,4 @@
-// The page for colleagues in English.
+// The English text of the page for colleagues.
 
 import { rightOfHundred } from '../../protocol/dp/dp-plan.ts';
 import { hasPair, specOf } from '../../protocol/tasks/index.ts';

@@ -1,4 +1,4 @@
-// The report of a study for its paper, in German.
+// The German text of a study's report for a paper.
 
 import type { PaperWords } from './paper-en.ts';
 

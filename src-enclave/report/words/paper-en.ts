@@ -1,4 +1,5 @@
-// The report of a study for its paper, in English. What an item asks for is said in our own words; the checklist has the binding ones.
+// The English text of a study's report for a paper. The checklist items are paraphrased; the TRIPOD+AI checklist itself has the
+// authoritative wording.
 
 import type { Item, Section } from '../paper/items.ts';
 
