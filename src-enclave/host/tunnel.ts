@@ -1,9 +1,11 @@
 // A hospital's relay to a server that terminates TLS itself, such as a Flower SuperLink. It forwards raw bytes in both directions, and
 // neither this process nor the proxy can read the TLS traffic.
 
-import { request } from 'node:http';
-import { connect, type Socket } from 'node:net';
+import { request as plainRequest } from 'node:http';
+import { request as tlsRequest } from 'node:https';
+import { connect, isIP, type Socket } from 'node:net';
 import { asError } from '../base/failure.ts';
+import { knownAuthorities } from './known-authorities.ts';
 import { basicLogin, readProxyAddress, schemesOf, type ProxyAddress } from './proxy-address.ts';
 import { closedRelay, type Relay, type RelayListener } from './relay.ts';
 import { explainLogin, explainUnreachable, unusableProxy } from './why-unreached.ts';
@@ -23,13 +25,16 @@ class LoginWanted extends Error {
 
 /** Opens a tunnel through a proxy with the CONNECT method (RFC 9110, 9.3.6). */
 async function throughProxy(proxy: UsableProxy, target: string): Promise<Socket> {
-  const { hostname, port } = proxy.url;
+  const { hostname, port, protocol } = proxy.url;
+  const isTls = protocol === 'https:';
   const login = basicLogin(proxy.url);
   return await new Promise((resolve, reject) => {
-    const call = request({
+    const call = (isTls ? tlsRequest : plainRequest)({
+      // Without a name of its own, TLS would check the certificate against the `host` header, which names the target.
+      ...(isTls && { ...knownAuthorities(), servername: isIP(hostname) === 0 ? hostname : '' }),
       method: 'CONNECT',
       host: hostname,
-      port: port === '' ? 80 : Number(port),
+      ...(port !== '' && { port: Number(port) }),
       path: target,
       timeout: openMs,
       headers: { host: target, ...(login === null ? {} : { 'proxy-authorization': login }) },

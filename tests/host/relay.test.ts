@@ -2,9 +2,10 @@
 // one; to a server of ours, and to one that speaks TLS itself.
 
 import { once } from 'node:events';
-import type { AddressInfo } from 'node:net';
+import { createServer, type AddressInfo } from 'node:net';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { WebSocketServer } from 'ws';
+import { z } from 'zod';
 import { openRelay, type RelayListener } from '../../src-enclave/host/relay.ts';
 import { openTunnel } from '../../src-enclave/host/tunnel.ts';
 import { healthy, startHttp, startProxy } from './checkup/servers.ts';
@@ -64,4 +65,15 @@ describe.each([
     for (const address of ['http://', 'http://anna:100%@127.0.0.1:1', 'socks5://127.0.0.1:1'])
       expect(await outcome(open, server, address)).toMatch(/^server-unreachable: The address of the proxy/);
   });
+});
+
+it('a tunnel never sends its login to an https proxy without TLS', async () => {
+  const heard: Buffer[] = [];
+  const proxy = createServer((socket) => socket.once('data', (bytes: Buffer) => heard.push(bytes) && socket.destroy()));
+  onTestFinished(() => void proxy.close());
+  await once(proxy.listen(0, '127.0.0.1'), 'listening');
+  const { port } = z.object({ port: z.int() }).parse(proxy.address());
+  expect(await outcome(openTunnel, 'http://127.0.0.1:1', `https://anna:s3cret@127.0.0.1:${port}`)).not.toBe('opened');
+  // 22 begins a TLS handshake record (RFC 8446, 5.1).
+  expect(heard.map((bytes) => bytes[0])).toEqual([22]);
 });
