@@ -40,13 +40,13 @@ export async function firstRows(path: string, options: ReadOptions): Promise<Fir
   const records = await readFirst(path, options, mostRows);
   const columns = [...new Set(records.flatMap(({ fields }) => [...fields.keys()]))];
   const shown = (value: string): string => {
-    // The cell is shortened after redaction, because a name that is cut in half might not be detected.
     const text = masked(value).replaceAll(/\s+/g, ' ');
     return text.length > longestCell ? `${text.slice(0, longestCell)}…` : text;
   };
   return { columns, rows: records.map(({ fields }) => columns.map((name) => shown(fields.get(name) ?? ''))) };
 }
 
+/** The text is shortened after redaction, because an identifier that is cut in half might not be detected. */
 function masked(value: string): string {
-  return defaultMasked(value.trim().slice(0, longestText));
+  return defaultMasked(value.trim()).slice(0, longestText);
 }

@@ -1,0 +1,14 @@
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, it } from 'vitest';
+import { sampleRows } from '../../../src-enclave/data/import/sample-rows.ts';
+import { temporaryFolder } from '../../support/temporary-folder.ts';
+
+it('redacts an identifier that lies across the end of the preview', async () => {
+  const file = join(temporaryFolder(), 'notes.jsonl');
+  const note = `${'The wound has healed. '.repeat(90)}ottilie.quernheim@example.org wrote again.`;
+  writeFileSync(file, `${JSON.stringify({ note, ward: 'north' })}\n`);
+  const [row] = await sampleRows(file, {}, { note: 'text', ward: 'answer' });
+  expect(row?.first).toContain('The wound has healed.');
+  expect(row?.first).not.toContain('quernheim');
+});
