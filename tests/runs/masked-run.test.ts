@@ -2,11 +2,18 @@
 
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { text } from 'node:stream/consumers';
 import { expect, it } from 'vitest';
 import { identifierCheckVersion } from '../../src-enclave/data/identifiers/identifier-class.ts';
 import type { RunEvent } from '../../src-enclave/protocol/results/run-events.ts';
-import { resolveRunOptions, trainSchema, type TrainOptions } from '../../src-enclave/protocol/options/run-options.ts';
+import {
+  generateSchema,
+  resolveRunOptions,
+  trainSchema,
+  type TrainOptions,
+} from '../../src-enclave/protocol/options/run-options.ts';
 import { openAdapter } from '../../src-enclave/runs/open-adapter.ts';
+import { writeAnswer } from '../../src-enclave/runs/predict/write-answer.ts';
 import { train } from '../../src-enclave/runs/train.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 import { writeTinyModel } from '../support/tiny-model.ts';
@@ -34,7 +41,11 @@ async function setUp() {
       JSON.stringify(said, (key, value: unknown) => (/^mask(?:Style|ing)$/.test(key) ? undefined : value)),
     );
   };
-  return { out, options, masking, unsay };
+  const generated = async (question: string): Promise<string> => {
+    const asked = { ...generateSchema.parse({ adapter: out, model }), storeRoot, threads: 1 };
+    return await text(writeAnswer(question, asked, new AbortController().signal, () => {}));
+  };
+  return { out, options, masking, unsay, generated };
 }
 
 async function run(options: TrainOptions, lastStep = Infinity): Promise<readonly RunEvent[]> {
@@ -74,5 +85,18 @@ it.each([
     expect(events.at(-1)).toMatchObject({ kind: 'result', resumed: true });
     expect(events.filter((event) => event.kind === 'warning' && event.code === 'masked-anew')).toHaveLength(told);
     expect(await masking()).toMatchObject({ style: 'padded' });
+  },
+);
+
+it.each([true, false])(
+  'generate redacts its question if the training texts were redacted: %s',
+  async (maskIdentifiers) => {
+    const { options, generated } = await setUp();
+    await run(options({ maskIdentifiers, learningRate: 0.05 }));
+    const [one, other] = [
+      await generated('Write to anna@example.org'),
+      await generated('Write to okafor.j.1961@clinic.example.com'),
+    ];
+    expect(one === other).toBe(maskIdentifiers);
   },
 );

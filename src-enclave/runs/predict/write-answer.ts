@@ -28,7 +28,7 @@ import { decide as decideEach } from '../../tasks/multi-label/decision.ts';
  * opening the model and the adapter.
  */
 export async function* writeAnswer(
-  question: string,
+  typed: string,
   options: GenerateOptions,
   signal: AbortSignal,
   warn: (message: string) => void,
@@ -36,6 +36,11 @@ export async function* writeAnswer(
   const answerer = await openAnswerer(options);
   const { checkpoint, definition, parameters } = answerer;
   try {
+    // A model that has learned from redacted texts gets its question redacted too, as in `predict`.
+    const masking = answerer.sidecar?.masking;
+    const question = masking
+      ? (await import('../../data/identifiers/default-masked.ts')).editedAs(masking, typed).text
+      : typed;
     // A classifier uses float32, because classifying one text takes less time than quantising the weights would.
     const arithmetic = await suitingArithmetic(
       checkpoint,
