@@ -29,7 +29,7 @@ const numberBytes = 48;
 /** Converts a zero-padded little-endian signature field to 48 big-endian bytes. Returns null if the number does not fit. */
 function numberOf(field: Uint8Array): Uint8Array | null {
   if (field.subarray(numberBytes).some((byte) => byte !== 0)) return null;
-  return field.slice(0, numberBytes).reverse();
+  return field.subarray(0, numberBytes).toReversed();
 }
 
 /** Parses a report. Throws an ordinary error if the bytes are not a supported report. */
