@@ -1,4 +1,4 @@
-// The neighbour graph of SecAgg+ (Bell et al., arXiv 2005.02095), which decides who shares masks and secrets with whom. With few hospitals
+// The neighbour graph of SecAgg+ (Bell et al., IACR ePrint 2020/704), which decides who shares masks and secrets with whom. With few hospitals
 // the graph is complete; with many, each is linked to its nearest neighbours on a ring ordered by a hash, so nobody chooses the order. A
 // hospital and its neighbours hold the shares of its two secrets, and more than half are needed to recover one. A server that tells only
 // some holders that the hospital has dropped out therefore obtains at most one of the two.
