@@ -1,5 +1,5 @@
-// The files of one folder as answers to requests of a page: which file a URL's path stands for, and with what type. Both
-// shells serve dist/renderer with it. It reads inside `root` only, follows no link out of it, and lists no folder.
+// Serves static files from one folder by mapping a URL path to a file and its MIME type. Both shells use it for dist/renderer. It reads
+// only inside `root`, does not follow links that lead outside, and never lists folders.
 
 import { readFile, realpath } from 'node:fs/promises';
 import { extname, join, sep } from 'node:path';
@@ -28,17 +28,17 @@ const mimeTypes: Readonly<Record<string, string>> = {
   '.woff2': 'font/woff2',
 };
 
-/** The type of a file by its name; null for one that the app does not serve. */
+/** Returns the MIME type for a file name, or null if the app does not serve that type. */
 function mimeType(fileName: string): string | null {
   return mimeTypes[extname(fileName).toLowerCase()] ?? null;
 }
 
-/** Letters, digits and `.-_~@+` only, and no leading dot: nothing that any file system reads as more than a name. */
+/** Allows only letters, digits and `.-_~@+`, with no leading dot, so that no file system gives a segment special meaning. */
 const safeSegment = /^[\w~@+-][\w.~@+-]*$/;
 
 /**
- * The parts of a URL's path below the root, decoded once; null for one that no file of ours has: traversal, backslashes,
- * drive letters, control characters, what is encoded twice.
+ * Decodes a URL path once and splits it into segments. Returns null for an unsafe path, such as one with traversal, backslashes, drive
+ * letters, control characters or double encoding.
  */
 function safeSegments(urlPath: string): readonly string[] | null {
   if (!urlPath.startsWith('/') || urlPath.length > 1000) return null;
@@ -54,12 +54,12 @@ function safeSegments(urlPath: string): readonly string[] | null {
 
 const notFound: StaticAnswer = { status: 404, headers: {}, body: new Uint8Array() };
 
-/** Names that the bundler gives after the content: such a file never changes. */
+/** Matches the content-hashed names that the bundler generates. Such files never change. */
 const hashedName = /-[\w-]{8}\.\w+$/;
 
 /**
- * @param root The served folder.
- * @param urlPath The path of the URL as it came, still encoded, without the query; `/` stands for index.html.
+ * @param root The folder being served.
+ * @param urlPath The URL's path as received, still percent-encoded and without the query. `/` maps to index.html.
  */
 export async function readStaticFile(root: string, urlPath: string): Promise<StaticAnswer> {
   const segments = safeSegments(urlPath);

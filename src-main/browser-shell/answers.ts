@@ -1,5 +1,5 @@
-// What the browser shell answers with, and the headers on all of it. The content policy is the one of the Electron window,
-// but that the page may connect to its own origin: calls go there.
+// Writes the browser shell's HTTP responses and adds the security headers to each. The content security policy is the same as the Electron
+// window's, except that the page may connect to its own origin to make API calls.
 
 import { createHash } from 'node:crypto';
 import type { ServerResponse } from 'node:http';
@@ -44,7 +44,7 @@ const commonHeaders: Readonly<Record<string, string>> = {
 
 type Body = Uint8Array | string;
 
-/** Answers; to HEAD without the body. Does nothing when the answer has begun. */
+/** Sends a response, omitting the body for a HEAD request. Does nothing if the headers were already sent or the response was destroyed. */
 export function answer(
   response: ServerResponse,
   status: number,
@@ -66,7 +66,7 @@ export function answerJson(response: ServerResponse, status: number, reply: Repl
   answer(response, status, { 'content-type': 'application/json; charset=utf-8' }, JSON.stringify(reply));
 }
 
-/** The head of an event stream; what follows is written by its owner. */
+/** Writes the headers of a server-sent event stream. The caller writes the events. */
 export function openEventStream(response: ServerResponse): void {
   response.writeHead(200, {
     ...commonHeaders,
@@ -81,7 +81,7 @@ const plainPolicy = `default-src 'none'; style-src 'sha256-${styleHash}'; base-u
 
 export type PlainPage = { readonly title: string; readonly sentences: readonly string[] };
 
-/** A page of fixed words for a person who came without being let in. Nothing of the request is shown in it. */
+/** Sends a static HTML page to a visitor who was refused. The page never echoes any part of the request. */
 export function answerPage(response: ServerResponse, status: number, { title, sentences }: PlainPage): void {
   const paragraphs = sentences.map((sentence) => `<p>${sentence}</p>`).join('\n');
   answer(

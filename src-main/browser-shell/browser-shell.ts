@@ -1,5 +1,5 @@
-// What the services get where there is no Electron: no dialogs, no window, no keystore, Node's own network access, and an
-// enclave that is a Node child. Also where the parts of the product lie, built or in a checkout.
+// Implements `Shell` without Electron: there are no dialogs, window or keystore, requests use Node's `fetch`, and the enclave is a Node
+// child process. Also locates the product's entry points, in a build or in a source checkout.
 
 import { mkdir } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
@@ -15,7 +15,7 @@ type ProductFiles = {
   readonly rendererFolder: string;
 };
 
-/** @param moduleFile This program's own file: in `dist`, or a source in src-main/browser-shell. */
+/** @param moduleFile The path of the running entry file: a bundle in `dist`, or a source file in src-main/browser-shell. */
 export function productFiles(moduleFile: string): ProductFiles {
   const folder = dirname(moduleFile);
   if (moduleFile.endsWith('.ts')) {
@@ -53,7 +53,7 @@ export function browserShell({ fork, exportsFolder, ...modules }: BrowserShellOp
       locale: new Intl.DateTimeFormat().resolvedOptions().locale,
       isPackaged: false,
       versions: { node: process.versions.node },
-      // The browser's frame is around the page.
+      // The browser provides the window frame.
       hasNativeFrame: true,
     },
     fork,
@@ -78,7 +78,9 @@ export function browserShell({ fork, exportsFolder, ...modules }: BrowserShellOp
   };
 }
 
-/** As Electron's shell writes what it cannot encrypt, so that both can use one data folder. */
+/**
+ * The first byte of a secret that is stored unencrypted. The Electron shell uses the same marker, so both shells can share a data folder.
+ */
 const plainMark = 0;
 
 const fileSecrets: Shell['secrets'] = {

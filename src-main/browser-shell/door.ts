@@ -1,5 +1,5 @@
-// Who may come in: whoever holds the one-time token of a printed link gets the session of this program, a cookie. There is
-// one session; the next link that is used ends it. Holds digests only, so no token can be read out of it again.
+// Authenticates the browser by exchanging the one-time token of a printed link for a session cookie. There is only one session, and using a
+// newer link ends it. Only SHA-256 digests are kept, so no token can be recovered from this object.
 
 import { createHash, randomBytes, timingSafeEqual } from 'node:crypto';
 
@@ -18,19 +18,19 @@ export class Door {
   #token: Buffer | null = null;
   #session: Buffer | null = null;
 
-  /** @param port Browsers keep one jar for all ports of a computer. */
+  /** @param port Becomes part of the cookie's name, because browsers share cookies between all ports of a host. */
   constructor(port: number) {
     this.#cookieName = `cloister-session-${port}`;
   }
 
-  /** A token that opens the door once; the one before it no longer does. */
+  /** Creates a single-use sign-in token and invalidates the previous one. */
   newToken(): string {
     const token = randomBytes(sessionBytes).toString('base64url');
     this.#token = digestOf(token);
     return token;
   }
 
-  /** Spends a token: the `Set-Cookie` of the new session, or null when it is not the token or was spent. */
+  /** Redeems a token and returns the `Set-Cookie` value of the new session. Returns null if the token is wrong or already used. */
   enter(token: string): string | null {
     if (!isSame(token, this.#token)) return null;
     this.#token = null;
@@ -39,7 +39,7 @@ export class Door {
     return `${this.#cookieName}=${session}; Path=/; HttpOnly; SameSite=Strict`;
   }
 
-  /** @param cookies The `Cookie` header. */
+  /** Returns true if the given `Cookie` header carries the current session. */
   isInside(cookies: string | undefined): boolean {
     return (cookies ?? '')
       .split(';')

@@ -1,12 +1,12 @@
-// The notifications of the services as server-sent events, one JSON `{name, payload}` a message, to every open page. Holds
-// little for a page that reads too slowly: it is cut off, connects again by itself and reads everything again.
+// Broadcasts the services' notifications to every open page as server-sent events, one JSON `{name, payload}` per message. A page that
+// reads too slowly is disconnected to bound the buffer; it then reconnects and reloads its state.
 
 import type { ServerResponse } from 'node:http';
 import type { AppServices } from '../services/app-services.ts';
 import { openEventStream } from './answers.ts';
 
 export type EventStreamLimits = {
-  /** Browsers open six connections to one address; each page keeps one, and calls need the rest. */
+  /** The maximum number of open streams. Browsers allow six connections per host; each page holds one, and API calls need the rest. */
   readonly mostStreams: number;
   readonly mostWaitingBytes: number;
   readonly heartbeatMs: number;
@@ -18,7 +18,7 @@ export const eventStreamLimits: EventStreamLimits = {
   heartbeatMs: 15_000,
 };
 
-/** When a page connects again after its stream broke. */
+/** How long a page waits before it reconnects a broken stream. */
 const reconnectMs = 1000;
 
 export class EventStreams {
@@ -40,7 +40,7 @@ export class EventStreams {
     return this.#streams.size;
   }
 
-  /** False when there are as many as may be. */
+  /** Starts an event stream on the response. Returns false if the maximum number of streams is already open. */
   open(response: ServerResponse): boolean {
     if (this.#streams.size >= this.#limits.mostStreams) return false;
     this.#streams.add(response);
@@ -52,7 +52,7 @@ export class EventStreams {
     return true;
   }
 
-  /** Ends all streams that are open; new ones may come. */
+  /** Ends all open streams. New streams can still be opened afterwards. */
   endAll(): void {
     for (const stream of this.#streams) stream.end();
   }

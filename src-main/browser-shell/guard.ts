@@ -1,5 +1,5 @@
-// Which requests the browser shell looks at, at all: decided on the head of a request, before anything of it is used. Keeps
-// out what a web page elsewhere can make a browser send: another Host (DNS rebinding), another Origin, another site. Pure.
+// Pure checks that the browser shell applies to each request's method, URL and headers before doing anything else with it. They reject
+// requests that another website could make the browser send: a foreign Host (DNS rebinding), a foreign Origin or a cross-site fetch.
 
 import type { IncomingHttpHeaders } from 'node:http';
 
@@ -12,7 +12,7 @@ type RequestHead = {
 
 export type Refusal = {
   readonly status: 400 | 403 | 405 | 421;
-  /** For the person, who may have come here by a link. */
+  /** The explanation shown to the user, who may have arrived by following a link. */
   readonly sentence: string;
 };
 
@@ -23,13 +23,13 @@ function countOf(rawHeaders: readonly string[], name: string): number {
   return rawHeaders.filter((header, index) => index % 2 === 0 && header.toLowerCase() === name).length;
 }
 
-/** The path of a request's target, still encoded, without the query. */
+/** Returns the path of a request URL, still percent-encoded, without the query or fragment. */
 export function pathOf(url: string): string {
   const end = url.search(/[?#]/);
   return end === -1 ? url : url.slice(0, end);
 }
 
-/** Null for a request that may be looked at; who asks is decided after that. */
+/** Returns why the request must be rejected, or null if it passes. Authentication happens afterwards. */
 export function refusalOf({ method, url, headers, rawHeaders }: RequestHead, port: number): Refusal | null {
   const { host, origin } = headers;
   const isOurHost = host === `127.0.0.1:${port}` || host === `localhost:${port}`;
@@ -43,7 +43,7 @@ export function refusalOf({ method, url, headers, rawHeaders }: RequestHead, por
       status: 403,
       sentence: 'Cloister cannot be opened from another page. Copy the address into the address bar.',
     };
-  // Browsers leave the origin out only where a page reads from its own site.
+  // Browsers omit the Origin header only on reads, so it is required for writes, and for `/events` unless the fetch is marked same-origin.
   const needsOrigin = (method !== 'GET' && method !== 'HEAD') || (pathOf(url) === '/events' && site !== 'same-origin');
   if (origin === undefined ? needsOrigin : origin !== `http://${host}`)
     return { status: 403, sentence: 'Cloister answers only its own page.' };

@@ -1,5 +1,5 @@
-// The browser shell as a program: opens the services and the server, prints the address that lets one browser in, prints a
-// new one when a person presses Enter, and ends in an orderly way. The token is printed to the terminal and nowhere else.
+// The entry point of the browser shell. It starts the services and the HTTP server, prints a single-use sign-in link (and a new one
+// whenever the user presses Enter), and shuts down cleanly on a signal. The token is printed only to the terminal.
 
 import { homedir } from 'node:os';
 import { join, resolve } from 'node:path';
@@ -13,9 +13,9 @@ import { openAddress } from './open-address.ts';
 import { parseShellOptions, usage, type ShellOptions } from './options.ts';
 import { startBrowserServer, type BrowserServer } from './server.ts';
 
-/** How long the services may take to end; they end the enclave within less. */
+/** The time limit for shutting down the services. Their own limit for stopping the enclave is shorter. */
 const disposeMs = 20_000;
-/** One press of Ctrl-C can come more than once: from the terminal, and passed on by a parent. */
+/** Signals within this interval count as one Ctrl-C, which can arrive twice: from the terminal and forwarded by a parent process. */
 const samePressMs = 500;
 
 const say = (text: string): void => void process.stdout.write(`${text}\n`);
@@ -30,10 +30,10 @@ function sentenceOf(error: unknown, port: number): string {
   return 'Cloister could not start: a part of the installation is missing or broken. CL-APP-001';
 }
 
-/** Says in the terminal, too, what keeps the page from working; clears away what an earlier run left behind if nothing does. */
+/** Reports in the terminal if the data folder cannot be used. Otherwise, deletes uploads left over from an earlier launch. */
 async function checkDataFolder(services: AppServices, server: BrowserServer): Promise<void> {
   const reply = await services.dispatch('runs.list', undefined);
-  // What cannot be removed now is tried again next time.
+  // Anything that cannot be deleted now is retried at the next launch.
   if (reply.ok) await server.removeLeftovers().catch(() => {});
   else if (reply.code === 'data-folder-in-use')
     complain(
@@ -62,7 +62,7 @@ function endOnSignals(services: AppServices, server: BrowserServer): void {
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.on(signal, onSignal);
 }
 
-/** Returns the address, which works once, wherever it is opened. */
+/** Prints a sign-in link, and a new one each time the user presses Enter. Returns the first link, which works only once. */
 function printLinks(server: BrowserServer): string {
   const link = server.newLink();
   say(`Cloister: ${link}`);

@@ -1,5 +1,5 @@
-// Opens an address in the person's browser, by the program that the system has for it. The address is then in the list of
-// processes for a moment; it works once, so whoever else used it first is noticed.
+// Opens a URL in the user's browser with the system's launcher. The URL is briefly visible in the process list, but it works only once, so
+// the user notices if someone else used it first.
 
 import { spawn } from 'node:child_process';
 
@@ -14,7 +14,7 @@ function opener(platform: string): readonly [program: string, ...args: string[]]
   }
 }
 
-/** Resolves with whether there was such a program; what it does then is its own. */
+/** Resolves to true if the launcher could be started. It does not check that a browser actually opened. */
 export async function openAddress(address: string, platform: string): Promise<boolean> {
   const [program, ...args] = opener(platform);
   return await new Promise((resolve) => {

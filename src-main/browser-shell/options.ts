@@ -1,4 +1,4 @@
-// The command line of the browser shell, in words: what may be asked for, and why something else is refused.
+// Parses the browser shell's command line, and holds its usage text and error messages.
 
 import { parseArgs } from 'node:util';
 

@@ -1,4 +1,4 @@
-// The body of a call as JSON, with a bound on its size. What it means is decided by the contract.
+// Reads the JSON body of an API call, up to a size limit. The contract validates the content afterwards.
 
 import type { IncomingMessage } from 'node:http';
 
@@ -7,14 +7,14 @@ export const mostCallBytes = 1024 * 1024;
 type ReadJson =
   { readonly ok: true; readonly value: unknown } | { readonly ok: false; readonly status: 400 | 413 | 415 };
 
-/** Exactly JSON: a type that a form can send would let other sites post. */
+/** Accepts only `application/json`. Allowing a content type that an HTML form can send would let other sites post requests (CSRF). */
 function isJsonType(type: string | undefined): boolean {
   return /^application\/json\s*(;\s*charset="?utf-8"?\s*)?$/i.test(type ?? '');
 }
 
 /**
- * `null` and no body at all stand for no input.
- * @throws Error when the connection breaks.
+ * Reads and parses the request body. An empty body and `null` both mean that the call has no input.
+ * @throws Error if the connection breaks.
  */
 export async function readJson(request: IncomingMessage, mostBytes: number = mostCallBytes): Promise<ReadJson> {
   const { headers } = request;
@@ -29,7 +29,7 @@ export async function readJson(request: IncomingMessage, mostBytes: number = mos
       bytes += chunk.length;
       if (bytes > mostBytes) isTooLarge = true;
       else chunks.push(chunk);
-      // What still comes is thrown away, so that the other side gets to read the answer.
+      // The rest of the body is read and discarded, so that the client can still receive the error response.
       if (isTooLarge) resolve();
     });
     request.on('end', resolve);

@@ -1,6 +1,6 @@
-// The HTTP server of the browser shell: the renderer's files, the contract's calls, its notifications and uploads, on the
-// loopback address and for the one session only. Every request passes the guard, then the door, then its route. It never
-// shows anything of a request in an answer.
+// The browser shell's HTTP server. It serves the renderer's files, API calls, notifications and uploads, on the loopback address and to the
+// signed-in session only. Every request passes the header checks (guard.ts) and authentication (door.ts) before it is routed, and responses
+// never echo any part of a request.
 
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
 import { hasCode } from '../../src-enclave/base/failure.ts';
@@ -14,26 +14,26 @@ import { readJson } from './read-json.ts';
 import { createUploadDispatch, isUploadCall } from './upload-calls.ts';
 import { Uploads, type UploadsOptions } from './uploads.ts';
 
-/** The only address it listens on. */
+/** The only address that the server listens on. */
 export const loopback = '127.0.0.1';
 
 export type BrowserServerOptions = {
   readonly services: AppServices;
   readonly rendererFolder: string;
   readonly uploads: UploadsOptions;
-  /** 0: any free one. */
+  /** The port to listen on, or 0 for any free port. */
   readonly port: number;
   readonly eventStreamLimits?: EventStreamLimits;
-  /** A connection that brings no request for so long is closed. */
+  /** A connection that sends no request headers within this time is closed. */
   readonly headersTimeoutMs?: number;
 };
 
 export type BrowserServer = {
   readonly port: number;
   readonly origin: string;
-  /** An address that opens the app once. The one before it no longer does. */
+  /** Returns a new single-use sign-in link and invalidates the previous one. */
   readonly newLink: () => string;
-  /** When no other program uses the data folder. */
+  /** Deletes uploads left over from earlier launches. Call it only if no other process is using the data folder. */
   readonly removeLeftovers: () => Promise<void>;
   readonly close: () => Promise<void>;
 };
@@ -105,7 +105,7 @@ class BrowserRequests {
     else await this.#route(request, response, method, path);
   }
 
-  /** Only a person's own visit spends the token; not a preview of the address. */
+  /** Signs the browser in. Only a real visit redeems the token; a prefetch or link preview does not. */
   #enter({ method, headers }: IncomingMessage, response: ServerResponse, token: string): void {
     const isVisit = method === 'GET' && headers['sec-purpose'] === undefined;
     const cookie = isVisit ? this.#door.enter(token) : null;
@@ -113,7 +113,7 @@ class BrowserRequests {
       answerPage(response, 403, spentPage);
       return;
     }
-    // They belong to the session that ended.
+    // The open event streams belong to the previous session, which has just ended.
     this.#streams.endAll();
     answer(response, 303, { location: '/', 'set-cookie': cookie });
   }
@@ -144,13 +144,16 @@ class BrowserRequests {
       answerJson(response, body.status, { ok: false, ...callFailures[body.status] });
       return;
     }
-    // Some answers take their time.
+    // Some calls take a long time, so the idle timeout is disabled.
     request.socket.setTimeout(0);
     const dispatch = isUploadCall(name) ? this.#dispatchUpload : this.#options.services.dispatch;
     answerJson(response, 200, await dispatch(name, body.value));
   }
 
-  /** The reason of a refusal is for `upload.end` to tell: the page may not get to read this answer. */
+  /**
+   * Receives one uploaded file. The response gives no reason for a failure, because the page may never read it; `upload.end` reports the
+   * reason.
+   */
   async #receive(request: IncomingMessage, response: ServerResponse, id: string, index: number): Promise<void> {
     const { 'content-type': type, 'content-length': length, 'content-encoding': encoding } = request.headers;
     if (type !== 'application/octet-stream' || encoding !== undefined) {
@@ -166,7 +169,7 @@ class BrowserRequests {
   }
 }
 
-/** Words for a person, a failed reply for a page that was signed in before. */
+/** Rejects a request without a valid session: with a JSON error for API calls and the event stream, and otherwise with an HTML page. */
 function refuseOutsider(response: ServerResponse, method: string, path: string): void {
   if (method === 'POST' || path === '/events')
     answerJson(response, 401, {
@@ -178,14 +181,14 @@ function refuseOutsider(response: ServerResponse, method: string, path: string):
 }
 
 function limit(server: Server): void {
-  // An upload may take long; what stands still is cut off by the idle time.
+  // Uploads can be slow, so requests have no overall time limit. The idle timeout closes stalled connections.
   server.requestTimeout = 0;
   server.timeout = idleMs;
   server.maxConnections = 100;
   server.maxRequestsPerSocket = 0;
 }
 
-/** @throws Error with code EADDRINUSE or EACCES when the port cannot be had. */
+/** @throws Error with code EADDRINUSE or EACCES if the port cannot be bound. */
 export async function startBrowserServer(options: BrowserServerOptions): Promise<BrowserServer> {
   const { headersTimeoutMs = 15_000 } = options;
   const server = createServer({
@@ -208,7 +211,8 @@ export async function startBrowserServer(options: BrowserServerOptions): Promise
     });
   });
   server.on('clientError', (error, socket) => {
-    // Browsers open connections ahead, and would take an answer on an unused one for that of their next request.
+    // Browsers open connections in advance and would mistake a response on an unused one for the response to their next request. A
+    // timed-out connection is therefore closed silently.
     if (hasCode(error, 'ERR_HTTP_REQUEST_TIMEOUT') || !socket.writable) socket.destroy();
     else socket.end('HTTP/1.1 400 Bad Request\r\nConnection: close\r\nContent-Length: 0\r\n\r\n');
   });

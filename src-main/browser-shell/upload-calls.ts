@@ -1,4 +1,4 @@
-// The upload contract (src-main/contract/uploads.ts) over the uploads of this program.
+// Implements the calls of the upload contract (src-main/contract/uploads.ts) on top of `Uploads`.
 
 import { Failure } from '../../src-enclave/base/failure.ts';
 import { createDispatch, type Dispatch, type Handlers } from '../../src-enclave/protocol/contracts/contract.ts';

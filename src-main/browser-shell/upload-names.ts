@@ -1,5 +1,5 @@
-// Which names files may be uploaded under: plain names, on every file system that Cloister runs on, inside the folder of
-// their upload. Decides on the names alone; what the files hold is checked when the model is added.
+// Validates the file names of an upload: they must be safe on every supported file system and stay inside the upload's folder. Only names
+// are checked here; the contents are checked when the model is added.
 
 import { Failure } from '../../src-enclave/base/failure.ts';
 import type { UploadBegin } from '../contract/uploads.ts';
@@ -7,9 +7,12 @@ import type { UploadBegin } from '../contract/uploads.ts';
 const mostDepth = 8;
 const mostNameBytes = 200;
 
-/** Letters and digits of any script and the marks that names of models have; no leading dot or space, no percent sign. */
+/**
+ * Matches letters and digits of any script, plus the punctuation found in model names. A leading dot or space is not allowed, nor is a
+ * percent sign.
+ */
 const plainName = /^[\p{L}\p{M}\p{N}_(+@#[][\p{L}\p{M}\p{N} ._()+@#[\],=~&!'-]*$/u;
-/** What Windows takes for a device, whatever follows the first dot. */
+/** Matches Windows' reserved device names, which are reserved whatever their extension. */
 const deviceName = /^(?:con|prn|aux|nul|com\d|lpt\d)(?:\.|$)/i;
 
 function isPlainName(name: string): boolean {
@@ -19,8 +22,8 @@ function isPlainName(name: string): boolean {
 }
 
 /**
- * The names of an upload, each in its parts.
- * @throws Failure option-invalid, which does not repeat the name.
+ * Validates the file names of an upload and returns each as a list of path segments.
+ * @throws Failure option-invalid. The message does not echo the name.
  */
 export function uploadSegments({ kind, files }: UploadBegin): readonly (readonly string[])[] {
   const all = files.map(({ name }) => name.normalize('NFC').split('/'));
@@ -39,7 +42,7 @@ export function uploadSegments({ kind, files }: UploadBegin): readonly (readonly
   return all;
 }
 
-/** No name twice, also where upper and lower case are one, and none that is a folder of another. */
+/** Throws if two names are equal, ignoring case, or if one file's name is also the folder of another file. */
 function expectDistinct(all: readonly (readonly string[])[]): void {
   const names = all.map((segments) => segments.join('/').toLowerCase());
   const folders = new Set(

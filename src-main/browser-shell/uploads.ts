@@ -1,6 +1,6 @@
-// Models on their way from a page to this program: each upload has a folder of its own under downloads/uploads, gets the
-// files that it named and no others, and is gone when it fails, is aborted or is left alone. Whoever gets the path at the
-// end owns what lies there. Knows no HTTP.
+// Receives files that the browser page uploads, independently of HTTP. Each upload gets its own folder under downloads/uploads, accepts
+// only the files it declared, and is deleted if it fails, is aborted or goes idle. Whoever receives the path of a completed upload owns its
+// files.
 
 import { randomBytes } from 'node:crypto';
 import { createWriteStream } from 'node:fs';
@@ -14,7 +14,7 @@ import type { UploadBegin } from '../contract/uploads.ts';
 import { uploadSegments } from './upload-names.ts';
 
 export type UploadsOptions = {
-  /** Made when it is needed. */
+  /** The parent folder of all uploads. It is created on demand. */
   readonly folder: string;
   readonly freeBytes?: FreeBytes;
   readonly idleMs?: number;
@@ -40,7 +40,7 @@ export class Uploads {
   readonly #idleMs: number;
   readonly #mostAtOnce: number;
   readonly #uploads = new Map<string, Upload>();
-  /** Ended; somebody else's now, and not ours to clear away. */
+  /** The IDs of completed uploads. Their files have a new owner and must not be deleted as leftovers. */
   readonly #handedOver = new Set<string>();
 
   constructor({ folder, freeBytes = freeDiskBytes, idleMs = 120_000, mostAtOnce = 4 }: UploadsOptions) {
@@ -85,8 +85,8 @@ export class Uploads {
   }
 
   /**
-   * Writes one file of an upload. When that fails, the whole upload is removed, and `end` says why.
-   * @param declaredBytes What the request says it brings.
+   * Writes one file of an upload. If that fails, all files of the upload are deleted and `end` reports the reason.
+   * @param declaredBytes The size that the request declares, or null if it declares none.
    * @throws Failure
    */
   async receive(id: string, index: number, bytes: Readable, declaredBytes: number | null): Promise<void> {
@@ -116,8 +116,8 @@ export class Uploads {
   }
 
   /**
-   * Hands what was uploaded over to its new owner; it is removed when the owner does not take it.
-   * @throws Failure when it is not whole, and what `handOver` throws.
+   * Completes an upload and passes its path to `handOver`, the new owner. The files are deleted if `handOver` throws.
+   * @throws Failure if the upload failed or is incomplete, and whatever `handOver` throws.
    */
   async end<T>(id: string, handOver: (path: string) => Promise<T>): Promise<T> {
     const upload = this.#find(id);
@@ -142,13 +142,13 @@ export class Uploads {
     }
   }
 
-  /** Also for one that is no longer known. */
+  /** Cancels an upload and deletes its files. An unknown ID is ignored. */
   async abort(id: string): Promise<void> {
     const upload = this.#uploads.get(id);
     if (upload !== undefined) await this.#forget(upload);
   }
 
-  /** Removes what earlier runs of the program left behind. To be called when no other one uses the data folder. */
+  /** Deletes uploads left over from earlier launches. Call it only if no other process is using the data folder. */
   async removeLeftovers(): Promise<void> {
     const names = await readdir(this.#folder).catch(() => []);
     const old = names.filter((name) => !this.#uploads.has(name) && !this.#handedOver.has(name));
@@ -166,7 +166,10 @@ export class Uploads {
     return upload;
   }
 
-  /** Still to come, of all uploads: what is on the disk already is not free any more. */
+  /**
+   * Returns the total size of the files that all uploads have yet to finish. Finished files are excluded, because the free disk space
+   * already reflects them.
+   */
   #awaitedBytes(): number {
     const parts = [...this.#uploads.values()].flatMap((upload) => (upload.failure === null ? upload.parts : []));
     return parts.reduce((sum, { state, sizeBytes }) => sum + (state === 'done' ? 0 : sizeBytes), 0);

@@ -1,7 +1,7 @@
-// What the renderer may ask of the main process (or of the browser shell), and what it is told. One entry a call; the
-// handlers, the preload's bridge, the browser's client and the test double are derived from it. No path, key, token,
-// record text or adapter has a place in any of these shapes, but for what a person asks to see: three rows (imports.preview),
-// findings in a few words around them (imports.findings), masked texts of a sample (imports.sample) or of mistakes (models.mistakes).
+// The API between the renderer and the main process (or the browser shell): its calls and notifications, from which the handlers, the
+// preload bridge, the browser client and the test double are derived. No path, key, token, record text or adapter is sent to the renderer,
+// except for text that the user asks to see: three rows (imports.preview), identifier findings with a few words of context
+// (imports.findings), and redacted texts of a sample (imports.sample), of the model's mistakes (models.mistakes) or for labelling.
 
 import { z } from 'zod';
 import {
@@ -58,20 +58,23 @@ const appInfoSchema = z.object({
   version: z.string(),
   shell: z.enum(['electron', 'browser']),
   platform: z.string(),
-  /** BCP 47, of the system. */
+  /** The system locale, as a BCP 47 tag. */
   locale: z.string(),
   isPackaged: z.boolean(),
   cores: count,
   memoryBytes: count,
   startedAtMs: z.number(),
   versions: z.record(z.string(), z.string()),
-  /** The window has its own frame: the title bar draws no window buttons. */
+  /** True if the system or browser provides the window buttons, so the title bar does not draw them. */
   hasNativeFrame: z.boolean(),
   canPrintToPdf: z.boolean(),
 });
 export type AppInfo = z.infer<typeof appInfoSchema>;
 
-/** starting → ready; stopped by us; crashed → restarting → ready, or failed after too many crashes. */
+/**
+ * The enclave's status. It goes from `starting` to `ready`, and to `stopped` when the app stops it. After a crash it goes through
+ * `restarting` back to `ready`, or to `failed` after too many crashes.
+ */
 const enclaveStatusSchema = z.object({
   state: z.enum(['starting', 'ready', 'restarting', 'stopped', 'failed']),
   processId: z.int().nullable(),
@@ -125,10 +128,10 @@ export const activityEntrySchema = z.object({
     'update-refused',
     'update-installed',
   ]),
-  /** Name of the run, the model or the setting; never contents. */
+  /** The name of the run, model or setting concerned. It never holds their contents. */
   object: z.string().max(300),
   outcome: z.enum(['done', 'failed', 'cancelled']),
-  /** A failure's code; empty when there is none. */
+  /** The failure code, or an empty string if nothing failed. */
   code: z.string().max(64),
 });
 export type ActivityEntry = z.infer<typeof activityEntrySchema>;
@@ -143,12 +146,12 @@ export const trafficClasses = [
   'hub',
 ] as const;
 
-/** What crossed the wall since the start of the app and in all. */
+/** The network traffic of this computer, both since the app was launched and before. */
 const egressSchema = z.object({
   sinceLaunch: z.array(z.object({ kind: z.enum(trafficClasses), connections: count, bytesOut: count, bytesIn: count })),
   lastAtMs: z.number().nullable(),
   destinations: z.array(z.string()),
-  /** What studies sent before the start, from the audit log; null until it is read. */
+  /** The bytes that studies sent before this launch, according to the audit log. Null until the log has been read. */
   earlier: z.object({ bytesOut: count, activations: count }).nullable(),
 });
 export type Egress = z.infer<typeof egressSchema>;
@@ -164,7 +167,7 @@ export const appContract = {
     egressChanged: notify(egressSchema),
   },
   window: {
-    /** Title of the window: main adds the product's name, and SIMULATED. */
+    /** Sets the window title. The main process adds the product name and, for a simulation, "SIMULATED". */
     setTitle: invoke(z.object({ title: z.string().max(200), isSimulated: z.boolean() }), z.void()),
     minimise: invoke(z.void(), z.void()),
     toggleMaximised: invoke(z.void(), z.void()),
@@ -174,7 +177,7 @@ export const appContract = {
       z.object({ answer: z.enum(['background', 'pause', 'cancel']), isRemembered: z.boolean() }),
       z.void(),
     ),
-    /** A person closes the window while a run is on: ask. */
+    /** Tells the renderer to ask for confirmation, because the user is closing the window or quitting during a run. */
     closeRequested: notify(z.object({ reason: z.enum(['close', 'quit']) })),
     menu: notify(z.object({ action: z.enum(menuActions) })),
   },
@@ -185,9 +188,9 @@ export const appContract = {
     setProxyLogin: invoke(z.object({ login: proxyLoginSchema.nullable() }), z.void()),
     changed: notify(settingsViewSchema),
   },
-  /** New versions. Nothing is downloaded or installed unless it is asked for, and nothing of it happens during a run. */
+  /** Software updates. Nothing is downloaded or installed unless the user asks, and never during a run. */
   updates: {
-    /** Null: this shell is started by a program that others keep up to date. */
+    /** Returns the update status, or null if this shell cannot update itself (the browser shell). */
     get: invoke(z.void(), updatesSchema.nullable()),
     check: invoke(z.void(), z.void()),
     download: invoke(z.void(), z.void()),
@@ -201,29 +204,35 @@ export const appContract = {
   },
   runs: {
     ...runCalls,
-    /** Two clicks to a result: the sample, the built-in model, a budget of time. */
+    /** Starts a quick first simulation with the sample dataset, the built-in model and a time budget. */
     startSample: invoke(z.void(), id),
     remove: invoke(id, z.void()),
-    /** Asks where to (Electron), or saves under the app's exports folder (browser). Null: the person changed their mind. */
+    /**
+     * Saves the adapter in a folder that the user chooses (Electron) or in the app's exports folder (browser). Returns null if the user
+     * cancels.
+     */
     exportAdapter: invoke(id.extend(exportedAs), savedSchema.nullable()),
     exportReport: invoke(id.extend({ ...format, ...reportRequestSchema.shape }), savedSchema.nullable()),
-    /** The page for colleagues and the ethics board. */
+    /** Saves the summary page for colleagues and the ethics board. */
     exportPage: invoke(id.extend({ ...format, ...pageRequestSchema.shape }), savedSchema.nullable()),
   },
   shielding: {
-    /** What a step with an accelerator costs here; null until it was measured. */
+    /** Returns the cost of a training step with an accelerator on this computer, or null if it has not been measured. */
     cost: invoke(z.void(), shieldingCostSchema.nullable()),
     measure: invoke(z.void(), shieldingCostSchema),
   },
   models: {
     list: invoke(z.void(), z.array(modelSummarySchema)),
-    /** Opens the system's dialog. Null: cancelled, or a shell without dialogs, where the renderer uploads instead. */
+    /**
+     * Opens the system's file dialog. Returns null if the user cancels or the shell has no dialogs, in which case the renderer uploads
+     * instead.
+     */
     choose: invoke(z.object({ kind: z.enum(['folder', 'gguf']) }), chosenFileSchema.nullable()),
     add: invoke(
       z.object({ ticket: z.string().max(100), name: modelNameSchema.nullable() }),
       z.object({ jobId: z.string() }),
     ),
-    /** Downloads from the hub (or the mirror of the settings), checks and adds. Continues a partial download. */
+    /** Downloads a model from the hub (or the configured mirror), checks it and adds it. A partial download is resumed. */
     addFromHub: invoke(
       z.object({
         repo: z.string().trim().min(1).max(300),
@@ -249,14 +258,20 @@ export const appContract = {
   },
   vault: {
     ...vaultCalls,
-    /** The code goes from the enclave into the file alone. Null: the person changed their mind. */
+    /**
+     * Saves the recovery sheet. The enclave writes the recovery code directly to the file and sends it nowhere else. Returns null if the
+     * user cancels.
+     */
     saveRecoverySheet: invoke(pageRequestSchema.pick({ language: true }), savedSchema.nullable()),
   },
   datasets: datasetCalls,
   records: recordCalls,
   withdrawals: {
     ...withdrawalCalls,
-    /** Asks where to (Electron), or saves under the app's exports folder (browser). Null: the person changed their mind. */
+    /**
+     * Saves a withdrawal certificate in a folder that the user chooses (Electron) or in the app's exports folder (browser). Returns null if
+     * the user cancels.
+     */
     save: invoke(z.object({ id: certificateIdSchema }), savedSchema.nullable()),
   },
   audit: {
@@ -265,27 +280,30 @@ export const appContract = {
   },
   imports: {
     ...importCalls,
-    /** Opens the system's dialog. Null: cancelled, or a shell without dialogs, where the renderer uploads instead. */
+    /**
+     * Opens the system's file dialog. Returns null if the user cancels or the shell has no dialogs, in which case the renderer uploads
+     * instead.
+     */
     choose: invoke(z.object({ kind: z.enum(['file', 'folder']) }), chosenFileSchema.nullable()),
     begin: invoke(z.object({ ticket }), importViewSchema),
   },
   labelling: labellingCalls,
-  /** First runs on a file of the person's own, without records. */
+  /** Test runs on the user's own file, which need no governance records. */
   trials: {
     look: invoke(z.object({ ticket, reading: trialReadingSchema }), trialViewSchema),
     lengths: invoke(trialTextsSchema.extend({ ticket }), textLengthsSchema),
-    /** The ticket is spent when it has started. */
+    /** Starts a test run. The ticket is redeemed only once the run has started. */
     start: invoke(startTrialSchema.extend({ ticket }), id),
-    /** On a version that was labelled here. */
+    /** Starts a test run on a dataset version that was labelled in the app. */
     onLabels: invoke(labelledTrialSchema, id),
     import: invoke(id, importViewSchema),
   },
   pads: {
     list: invoke(z.void(), z.array(padBookSchema)),
-    /** Opens the system's dialog. Null: cancelled, or a shell without dialogs: a pad book is never uploaded. */
+    /** Opens the system's folder dialog. Returns null if the user cancels or the shell has no dialogs; a pad book is never uploaded. */
     choose: invoke(z.void(), chosenFileSchema.nullable()),
     add: invoke(z.object({ ticket: z.string().max(100) }), padIdSchema),
-    /** Off the list; the book is untouched. */
+    /** Removes a pad book from the list without touching its files. */
     forget: invoke(padIdSchema, z.void()),
   },
 } as const;

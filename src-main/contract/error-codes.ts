@@ -1,7 +1,9 @@
-// Every failure that can reach the screen: its public code (`CL-AREA-NNN`, never renumbered) and its i18n key. A code that
-// is not here is shown as a bug of ours, CL-APP-001.
+// Maps every failure that can reach the screen to its public code (`CL-AREA-NNN`), which is never renumbered. An unlisted failure is shown
+// as an internal error, CL-APP-001.
 
-/** By the code of Failure or of the contract. The i18n keys are `errors.<code>.title` and `errors.<code>.todo`. */
+/**
+ * The public codes, keyed by the code of a `Failure` or a contract error. The i18n keys are `errors.<code>.title` and `errors.<code>.todo`.
+ */
 export const publicCodes = {
   internal: 'CL-APP-001',
   'call-unknown': 'CL-APP-002',

@@ -1,8 +1,8 @@
-// Files that a person chooses, and forms in which pages are saved.
+// Schemas for files that the user chooses and for the formats in which pages are saved.
 
 import { z } from 'zod';
 
-/** Stands for a chosen file or folder: the renderer never learns its path. */
+/** An opaque handle for a chosen file or folder, so that the renderer never learns its path. */
 export const ticket = z.string().max(100);
 export const format = { format: z.enum(['html', 'pdf']) };
 

@@ -1,4 +1,5 @@
-// The only door of the renderer: the contract, its machinery, and the records that cross it.
+// The only module that the renderer imports from outside its own folder. It re-exports the contract, its helpers and the data types that it
+// carries.
 
 export * from './app-contract.ts';
 export * from './error-codes.ts';

@@ -1,5 +1,5 @@
-// The menus, once: the native menu bar, the title bar's menus and the keyboard all read this table. The words:
-// protocol/words/en/desktop.ts. `Mod` is Ctrl, or ⌘ on macOS.
+// The single definition of the menus, shared by the native menu bar, the title bar's menus and the keyboard shortcuts. The labels are in
+// src-enclave/protocol/words/en/desktop.ts. `Mod` means Ctrl, or ⌘ on macOS.
 
 export type MenuAction =
   | 'start-simulation'
@@ -41,7 +41,7 @@ export type MenuAction =
   | 'known-limits'
   | 'about';
 
-/** Roles of the edit menu, which the platform knows by itself. */
+/** The Edit menu's commands, which the platform implements itself. */
 export type EditRole = 'undo' | 'redo' | 'cut' | 'copy' | 'paste' | 'selectAll';
 
 export type MenuEntry =

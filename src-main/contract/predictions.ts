@@ -1,4 +1,4 @@
-// A file of new texts that a trained model answers, as the window sees it.
+// The calls and state for batch prediction, in which a trained model processes a file of new texts.
 
 import { z } from 'zod';
 import { invoke, notify } from '../../src-enclave/protocol/contracts/contract.ts';
@@ -16,7 +16,7 @@ const predictionStateSchema = z.object({
   tried: triedModelSchema,
   fileName: z.string(),
   state: z.enum(['working', 'stopped', 'failed', 'done']),
-  /** Null while the file is read through. */
+  /** Null while the file is still being scanned, before predictions begin. */
   progress: predictionProgressSchema.nullable(),
   failure: failureSchema.nullable(),
   result: predictedSchema.nullable(),
@@ -27,11 +27,14 @@ const ofFile = triedModelSchema.extend({ ticket: z.string().max(100) });
 
 export const predictionCalls = {
   fileColumns: invoke(ofFile.extend({ reading: trialReadingSchema }), fileColumnsSchema),
-  /** Asks where the table goes, and begins. False: the person changed their mind. The ticket is spent when the table is whole. */
+  /**
+   * Asks where to save the output table and starts predicting. Returns false if the user cancels. The ticket is redeemed once the table is
+   * complete.
+   */
   predict: invoke(ofFile.extend({ request: predictionRequestSchema }), z.boolean()),
-  /** With the file that was stopped, by `stopTrying` or otherwise. */
+  /** Resumes the last file after it was stopped, whether by `stopTrying` or by a failure. */
   predictOn: invoke(z.void(), z.void()),
-  /** Of the last file. */
+  /** Returns the state of the most recent file, or null if there has been none. */
   prediction: invoke(z.void(), predictionStateSchema.nullable()),
   predictionChanged: notify(predictionStateSchema),
 } as const;

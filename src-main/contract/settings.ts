@@ -1,8 +1,9 @@
-// What a person sets once. Kept by the main process in settings.json; secrets are kept apart and never come back.
+// The user's settings, which the main process stores in settings.json. Secrets are stored separately and are never returned to the
+// renderer.
 
 import { z } from 'zod';
 
-/** An https address without name, password or query, or one on this computer for a mirror under test. */
+/** Returns true for an HTTPS URL without credentials, query or fragment. Plain HTTP is allowed only on loopback, for testing a mirror. */
 function isPlainAddress(text: string): boolean {
   if (!URL.canParse(text)) return false;
   const { protocol, hostname, username, password, search, hash } = new URL(text);
@@ -17,17 +18,17 @@ export const mirrorSchema = z
 
 export const defaultMirror = 'https://huggingface.co';
 
-/** A whole path of Linux, macOS or Windows, or a share. */
+/** Returns true for an absolute Linux, macOS or Windows path, or a UNC network share. */
 const isFolder = (text: string): boolean => /^(\/|[A-Za-z]:[\\/]|\\\\[^\\])/.test(text) && !text.includes('\0');
 
-/** Where IT puts new versions: an address, or a folder. Empty: nobody looks for any. */
+/** The URL or folder where the IT department publishes updates. An empty string turns update checks off. */
 export const updateSourceSchema = z
   .string()
   .trim()
   .max(500)
   .refine((text) => text === '' || isFolder(text) || isPlainAddress(text), 'must be an https address or a whole path');
 
-/** What the hospital's proxy wants before it connects: for that proxy alone, whatever other one a network names. */
+/** The credentials for the hospital's proxy. They are sent only to this proxy, even if another network advertises a different one. */
 export const proxyLoginSchema = z.strictObject({
   proxy: z
     .string()
@@ -43,17 +44,17 @@ export type ProxyLogin = z.infer<typeof proxyLoginSchema>;
 
 export const settingsSchema = z.object({
   theme: z.enum(['system', 'light', 'dark']).default('system'),
-  /** `pseudo` is for tests of the layout. */
+  /** `pseudo` is a pseudo-locale for layout tests. */
   language: z.enum(['system', 'en', 'de', 'pseudo']).default('system'),
-  /** 1 is actual size. */
+  /** The zoom factor, where 1 is actual size. */
   zoom: z.number().min(0.5).max(3).default(1),
   charts: z.enum(['chart', 'table']).default('chart'),
   notifications: z.boolean().default(true),
   hubMirror: mirrorSchema.default(defaultMirror),
   updateSource: updateSourceSchema.default(''),
-  /** The proxy that a login is kept for; empty: none. Set with the login alone. */
+  /** The proxy for which credentials are stored, or an empty string if there is none. It is only set together with the credentials. */
   proxyWithLogin: z.string().max(300).default(''),
-  /** Closing the window while a run is on: ask, or do what was chosen before. */
+  /** What closing the window does during a run: ask the user, or apply the remembered choice. */
   onCloseDuringRun: z.enum(['ask', 'background', 'pause']).default('ask'),
 });
 export type Settings = z.infer<typeof settingsSchema>;
@@ -70,11 +71,11 @@ export const settingsChangeSchema = z.strictObject({
 });
 export type SettingsChange = z.infer<typeof settingsChangeSchema>;
 
-/** What the window knows of them: a secret only as there or not. */
+/** The settings as the renderer sees them. For a secret, it learns only whether one is set. */
 export const settingsViewSchema = z.object({
   settings: settingsSchema,
   hasHubToken: z.boolean(),
-  /** Secrets are: the hub's token, and the login. */
+  /** True if the system keystore encrypts the secrets. This covers both the hub token and the proxy credentials. */
   isTokenEncrypted: z.boolean(),
 });
 export type SettingsView = z.infer<typeof settingsViewSchema>;

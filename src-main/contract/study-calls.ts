@@ -1,4 +1,5 @@
-// Calls and notices of the app about studies: those that this hospital takes part in, and those whose office this computer is.
+// The calls and notifications for studies: both those that this hospital takes part in and those for which this computer is the study
+// office.
 
 import { z } from 'zod';
 import { savedSchema } from '../../src-enclave/protocol/contracts/app-records.ts';
@@ -29,15 +30,18 @@ const office = z.object({ id: officeIdSchema });
 
 export const studyCalls = {
   list: invoke(z.void(), z.array(studyViewSchema)),
-  /** Names of folders of studies that cannot be read; opening the invitation again mends one. */
+  /** Returns the folder names of studies that cannot be read. Reopening a study's invitation repairs it. */
   damaged: invoke(z.void(), z.array(z.string())),
-  /** Opens the system's dialog. Null: cancelled, or a shell without dialogs, where the renderer uploads instead. */
+  /**
+   * Opens the system's file dialog. Returns null if the user cancels or the shell has no dialogs, in which case the renderer uploads
+   * instead.
+   */
   choose: invoke(z.object({ what: z.enum(['invitation', 'data']) }), chosenFileSchema.nullable()),
   open: invoke(z.object({ ticket }), studyViewSchema),
-  /** Names of the columns of a chosen table; the ticket stays good. */
+  /** Returns the column names of a chosen table. The ticket remains valid. */
   columns: invoke(z.object({ ticket }), z.array(z.string())),
   labels: invoke(study.extend({ ticket, columns: columnChoiceSchema }), columnLabelsSchema),
-  /** By the hash of the terms that the person read. Null data: the embedded sample, in a simulated study. */
+  /** Accepts the terms that the user read, identified by their hash. Null `data` selects the built-in sample, in a simulated study. */
   agree: invoke(
     z.object({
       id: studyIdSchema,
@@ -50,32 +54,35 @@ export const studyCalls = {
     }),
     studyViewSchema,
   ),
-  /** What computes the frozen layers from the next step on; null: the study's own process. */
+  /** Sets the accelerator that computes the frozen layers from the next step on. With null, the study's own process computes them. */
   setAccelerator: invoke(study.extend({ accelerator: studyAcceleratorSchema.nullable() }), z.void()),
   pause: invoke(study, z.void()),
-  /** Goes on with one that was paused or stands still. */
+  /** Resumes a study that is paused or has stopped on a failure. */
   resume: invoke(study, z.void()),
-  /** Goes on with one that a withdrawal stopped, without the rows that were taken out. */
+  /** Resumes a study that was stopped by a withdrawal, without the withdrawn rows. */
   goOnWithout: invoke(study, z.void()),
-  /** Goes on with one whose office accepts other software. `digest`: of what the person was shown. */
+  /**
+   * Approves the changed server software that the study office accepts, and resumes the study. `digest` identifies the software that the
+   * user was shown.
+   */
   approveSoftware: invoke(study.extend({ digest: z.string().max(64) }), z.void()),
   leave: invoke(study, z.void()),
-  /** Of an invitation that was not taken, or a study that was left. */
+  /** Removes an invitation that was not accepted, or a study that this hospital has left. */
   remove: invoke(study, z.void()),
   checkServer: invoke(study, z.void()),
   closeGate: invoke(z.void(), z.void()),
-  /** Asks the model that the server keeps; one question at a time. The text is for the study's process alone. */
+  /** Queries the model that the server hosts, one question at a time. The main process passes the text only to the study's process. */
   ask: invoke(
     study.extend({ question: z.string().min(1).max(20_000), pair: z.string().min(1).max(20_000).nullable() }),
     studyAnswerSchema,
   ),
-  /** With what this hospital reaches alone, once the study is over: resolves when it is known. `stopAsking` stops it. */
+  /** Compares a finished study with local-only training, and resolves when the result is known. `stopAsking` cancels it. */
   compare: invoke(study, z.void()),
   stopAsking: invoke(study, z.void()),
   answering: notify(study.extend({ answer: studyAnswerSchema })),
   exportAdapter: invoke(study.extend(exportedAs), savedSchema.nullable()),
   exportPage: invoke(study.extend({ ...format, ...pageRequestSchema.shape }), savedSchema.nullable()),
-  /** Raw evidence, collateral, policy, verdict and time: can be verified again without a network. */
+  /** Saves the raw attestation evidence with its collateral, policy, verdict and time, so that it can be verified again offline. */
   saveEvidence: invoke(study, savedSchema.nullable()),
   changed: notify(studyViewSchema),
   removed: notify(study),
@@ -83,16 +90,22 @@ export const studyCalls = {
 
 export const officeCalls = {
   list: invoke(z.void(), z.array(officeRecordSchema)),
-  /** Opens the system's dialog. Null: cancelled, or a shell without dialogs: the folder has the key of the office, and is never uploaded. */
+  /**
+   * Opens the system's folder dialog. Returns null if the user cancels or the shell has no dialogs. The folder holds the study office's
+   * key, so it is never uploaded.
+   */
   choose: invoke(z.void(), chosenFileSchema.nullable()),
   open: invoke(z.object({ ticket }), officeRecordSchema),
-  /** The terms that a form would give; nothing is written. */
+  /** Previews the terms that the form would produce, without writing anything. */
   draft: invoke(studyFormSchema, studyDraftSchema),
-  /** Makes the study and its files, and starts its server where the form says so. */
+  /** Creates the study and its files, and starts its server if the form asks for that. */
   make: invoke(studyFormSchema, officeRecordSchema),
-  /** Whether this computer runs the server of the study: from now on, whenever the app is open. */
+  /** Sets whether this computer runs the study's server. If so, the server runs whenever the app is open. */
   serve: invoke(office.extend({ isOn: z.boolean() }), z.void()),
-  /** A copy where the person says: of one file to send, of all, or of the adapters that are there. Null: cancelled. */
+  /**
+   * Copies one file to be sent, all such files, the results or a report to a folder that the user chooses. Returns null if the user
+   * cancels.
+   */
   save: invoke(
     office.extend({
       what: z.union([
@@ -103,18 +116,18 @@ export const officeCalls = {
     }),
     savedSchema.nullable(),
   ),
-  /** Opens the invitation of a hospital on this computer, which is that hospital too. */
+  /** Opens a hospital's invitation on this computer, for a study office that is also that hospital. */
   takePart: invoke(office.extend({ hospital: z.string().max(128) }), studyViewSchema),
-  /** Resolves when the server has done it. */
+  /** Sends a command to the study's server, and resolves when the server has carried it out. */
   order: invoke(office.extend({ wish: officeWishSchema }), z.void()),
   renewPolicy: invoke(office.extend({ ticket }), z.void()),
-  /** Into the folder `send` of the study. */
+  /** Creates an invitation in the study's `send` folder. */
   invite: invoke(
     office.extend({ hospital: z.string().trim().min(1).max(128), validates: z.boolean().optional() }),
     savedSchema,
   ),
   tryAgain: invoke(office, z.void()),
-  /** Off the list; its folder stays. */
+  /** Removes the study from the list without deleting its folder. */
   remove: invoke(office, z.void()),
   changed: notify(officeRecordSchema),
   removed: notify(office),

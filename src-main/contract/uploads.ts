@@ -1,7 +1,9 @@
-// How a page in a browser hands a model, an invitation or a table over, where there is no system dialog. `upload.begin` names the files and their
-// sizes; then each is sent by itself, `PUT /upload/<id>/<index in the list>` with the bytes as its body (204, or a refusal
-// whose reason `upload.end` gives); `upload.end` answers with a ticket, as `models.choose` does in Electron. An upload
-// that is aborted, cut off or left alone is removed. Served by the browser shell only.
+// The upload API, which only the browser shell serves. It lets a page without system dialogs hand over a model, an invitation or a table:
+// 1. `upload.begin` declares the files and their sizes.
+// 2. Each file is sent as the body of `PUT /upload/<id>/<index in the list>`. The response is 204, or an error whose reason `upload.end`
+// reports.
+// 3. `upload.end` returns a ticket, as `models.choose` does in Electron.
+// An upload that is aborted, interrupted or left idle is deleted.
 
 import { z } from 'zod';
 import { invoke } from '../../src-enclave/protocol/contracts/contract.ts';
@@ -12,9 +14,9 @@ const mostUploadFiles = 1000;
 const upload = z.object({ id: z.string().max(64) });
 
 const uploadBeginSchema = z.object({
-  /** `file`: an invitation or a table. */
+  /** `file` is used for an invitation or a table. */
   kind: z.enum(['gguf', 'folder', 'file']),
-  /** For a folder, names below and with the folder: `my-model/config.json`. */
+  /** For a folder, each name is a relative path that starts with the folder's name, such as `my-model/config.json`. */
   files: z
     .array(z.object({ name: z.string().min(1).max(1000), sizeBytes: z.int().nonnegative() }))
     .min(1)

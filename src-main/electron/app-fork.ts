@@ -1,5 +1,5 @@
-// How the app starts its processes: as utility processes, but those that hold records in the enclave's own program, where the
-// package has one (docs/decisions/0021-the-enclave-is-a-program-of-its-own-on-windows.md).
+// Chooses how the app starts its child processes. They are Electron utility processes, except that processes which hold patient records run
+// in the enclave's own executable if the package has one (docs/decisions/0021-the-enclave-is-a-program-of-its-own-on-windows.md).
 
 import { existsSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
@@ -15,7 +15,7 @@ export function appFork(utilityFork: Fork, appProgram = process.execPath): Fork 
   const ownFork = programFork(program);
   return (options) => {
     if (!holdingRecords.has(basename(options.modulePath))) return utilityFork(options);
-    // Node reads no archive.
+    // Plain Node cannot read from an asar archive, so it gets the unpacked copy.
     const modulePath = options.modulePath.replace(/app\.asar(?=[\\/]dist[\\/][^\\/]+$)/, 'app.asar.unpacked');
     return ownFork({ ...options, modulePath });
   };

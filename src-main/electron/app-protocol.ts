@@ -1,11 +1,11 @@
-// `cloister://app/…`: the only addresses the window loads. They stand for the files in dist/renderer and nothing else;
-// every answer carries the content policy.
+// Serves `cloister://app/…`, the only origin that the window loads. Its URLs map to the files in dist/renderer or to a generated page, and
+// every response carries the content security policy.
 
 import type { CustomScheme, Session } from 'electron';
 import { readStaticFile } from '../static-files.ts';
 import { ownPath, responseHeaders, scheme } from './security.ts';
 
-/** Must be registered before the app is ready. */
+/** The app's URL scheme. It must be registered before the app is ready. */
 export const privilegedScheme: CustomScheme = {
   scheme,
   privileges: { standard: true, secure: true, codeCache: true },
@@ -15,7 +15,7 @@ function refuse(status: number): Response {
   return new Response(null, { status, headers: responseHeaders });
 }
 
-/** Serves the renderer of `folder`, and single pages made on the spot, to the pages of a session. */
+/** Serves the renderer's files from `folder` to a session. `made` maps additional URLs to functions that generate a page on demand. */
 export function serveRenderer(session: Session, folder: string, made: Readonly<Record<string, () => string>>): void {
   session.protocol.handle(scheme, async ({ method, url }) => {
     if (method !== 'GET') return refuse(405);

@@ -1,10 +1,8 @@
-// electron-updater, which knows how a new version takes the place of an old one on each platform, with our own way to the
-// files: from a folder or an address, nothing taken without a signature of the release key, and no identifier sent along.
-//
-// What is checked before anything is installed:
-//   everywhere  the release key's signature of the description, and the SHA-512 that it gives for the installer
-//   Windows     also the publisher of the installer, where the installed program names its own (electron-updater)
-//   macOS       also that the new app is signed as the running one is (Squirrel.Mac)
+// Wraps electron-updater, which installs updates on each platform, with our own way of fetching them: from a folder or a URL, only if
+// signed with the release key, and without sending any identifier. These checks precede an installation:
+// - On all platforms: the release key's signature on the manifest, and the installer's SHA-512 from that manifest.
+// - On Windows, also the installer's publisher, if the installed app names its own (checked by electron-updater).
+// - On macOS, also that the new app has the same signer as the running one (checked by Squirrel.Mac).
 
 import { createPublicKey, type KeyObject } from 'node:crypto';
 import { readFileSync } from 'node:fs';
@@ -21,11 +19,11 @@ const fileSchema = z.object({ url: z.string().min(1), sha512: z.string().min(1),
 const descriptionSchema = z.object({ version: z.string(), files: z.array(fileSchema).min(1) });
 type ReleaseFile = z.infer<typeof fileSchema>;
 
-/** Files are known by name alone; electron-updater wants addresses. */
+/** Builds a placeholder URL. Release files are identified by name only, but electron-updater requires URLs. */
 const addressOf = ({ url }: ReleaseFile): URL => new URL(`release://files/${encodeURIComponent(basename(url))}`);
 const nameAt = (address: URL): string => decodeURIComponent(address.pathname.slice(1));
 
-/** The public half of the key that releases are signed with; null in a build that was made without one. */
+/** Reads the public key that verifies releases. Returns null in a build that was made without one. */
 export function readReleaseKey(path: string): KeyObject | null {
   try {
     return createPublicKey(readFileSync(path));
@@ -35,14 +33,14 @@ export function readReleaseKey(path: string): KeyObject | null {
 }
 
 type AppUpdaterOptions = {
-  /** Of electron-updater, for the platform. */
+  /** electron-updater's implementation for this platform. */
   readonly updater: AppUpdater;
   readonly key: KeyObject | null;
-  /** What else keeps it from working here. */
+  /** Returns any reason, other than a missing key, why this installation cannot update itself. */
   readonly obstacle: () => ReturnType<Updater['obstacle']>;
-  /** Ends everything in order but the process, then does this. */
+  /** Shuts the app down cleanly without exiting the process, and then calls `then`. */
   readonly leave: (then: () => void) => void;
-  /** Starts the old version again, where the new one could not be installed. */
+  /** Relaunches the old version if the new one could not be installed. */
   readonly comeBack: () => void;
 };
 
@@ -51,7 +49,7 @@ export function appUpdater({ updater, key, obstacle, leave, comeBack }: AppUpdat
   updater.autoInstallOnAppQuit = false;
   updater.disableDifferentialDownload = true;
   updater.disableWebInstaller = true;
-  // It would name paths.
+  // electron-updater's log would contain file paths.
   updater.logger = null;
 
   let source: ReleaseSource | null = null;
@@ -79,7 +77,7 @@ export function appUpdater({ updater, key, obstacle, leave, comeBack }: AppUpdat
     }
   }
 
-  // Its own would speak HTTP only, past our count of what leaves.
+  // The default executor supports only HTTP and would bypass the egress meter, so it is replaced.
   Reflect.set(updater, 'httpExecutor', {
     download: async (address: URL, destination: string) => {
       const file = files.find((each) => addressOf(each).href === address.href);

@@ -1,7 +1,7 @@
-// The channels between renderer and main process. Which call or notification it is stands in the message, checked
-// against the contract; the third is for what only the preload knows. No other channel exists.
+// The only IPC channels between the renderer and the main process. On the first two, each message names its call or notification and is
+// validated against the contract. The third carries file paths, which only the preload script knows.
 
 export const callChannel = 'cloister:call';
 export const notifyChannel = 'cloister:notify';
-/** A file that was dropped on the window, by the path that the preload knows of it. */
+/** Carries the path of a file dropped on the window from the preload script to the main process. */
 export const dropChannel = 'cloister:drop';

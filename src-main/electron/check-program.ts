@@ -1,5 +1,5 @@
-// The installed app as a program without a window: `cloister --check` looks at the installation, prints one JSON object and
-// ends. Exit codes: 0 nothing failed, 2 something did, 1 it could not be looked at, or a flag is wrong.
+// Implements `cloister --check` for the installed app: it checks the installation without opening a window, prints one JSON object and
+// exits. The exit code is 0 if nothing failed, 2 if a check failed, and 1 if the checks could not run or a flag is invalid.
 
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
@@ -23,11 +23,11 @@ const flags = {
   check: { type: 'boolean' },
   simulation: { type: 'boolean' },
   server: { type: 'string' },
-  /** Looks for new versions there: an address or a folder. */
+  /** The URL or folder to check for updates. */
   updates: { type: 'string' },
 } as const;
 
-/** Chromium's own switches may stand among ours. */
+/** Parses the flags leniently, because Chromium's own switches may be mixed in with ours. */
 function readFlags(args: readonly string[]) {
   return parseArgs({ args: [...args], options: flags, strict: false, allowPositionals: true }).values;
 }
@@ -37,8 +37,8 @@ export function isCheckAsked(args: readonly string[]): boolean {
 }
 
 /**
- * Linux ends a program of Chromium's that finds no display, soon after it began; without one it must be told so at its
- * start. Servers, and tools that roll software out, have none.
+ * On Linux without a display, reruns this process in headless mode and returns its exit code; otherwise returns null. Chromium exits soon
+ * after starting if it finds no display, unless it was launched as headless. Servers and deployment tools have no display.
  */
 function startWithoutDisplay(args: readonly string[]): number | null {
   const { DISPLAY, WAYLAND_DISPLAY } = process.env;
@@ -60,13 +60,16 @@ function write(stream: NodeJS.WriteStream, text: string): Promise<void> {
   });
 }
 
-/** @param root The data folder of whoever runs it. Ends this process. */
+/**
+ * Runs the checks and exits the process.
+ * @param root The current user's data folder.
+ */
 export async function runCheck(args: readonly string[], root: string): Promise<void> {
   const status = startWithoutDisplay(args);
   if (status !== null) return app.exit(status);
   app.disableHardwareAcceleration();
   app.dock?.hide();
-  // Chromium keeps something wherever it runs; a Cloister that is open has a folder of its own.
+  // Chromium always writes a profile. A temporary folder keeps it apart from that of a running Cloister.
   const chromiumFolder = mkdtempSync(join(tmpdir(), 'cloister-check-'));
   for (const name of ['userData', 'sessionData'] as const) app.setPath(name, chromiumFolder);
   process.on('exit', () => rmSync(chromiumFolder, { recursive: true, force: true }));

@@ -1,5 +1,5 @@
-// Switches off what Chromium brings and Cloister never uses, before it starts: everything that would talk to somebody, or
-// store what a page shows. Crash dumps hold memory, so no crash reporter is started anywhere.
+// Disables, before Chromium starts, the features that Cloister never uses and that would contact a server or store page content. No crash
+// reporter is started anywhere, because crash dumps contain process memory.
 
 import type { App } from 'electron';
 
@@ -23,7 +23,7 @@ const switches: readonly (readonly [name: string, value?: string])[] = [
   ['no-pings'],
 ];
 
-/** Would open the processes to whoever can start the app with arguments. The fuses forbid more. */
+/** Switches that would expose the app's processes to anyone who can launch it with arguments. Electron's fuses block further ones. */
 const forbiddenWhenPackaged = [
   'remote-debugging-port',
   'remote-debugging-pipe',

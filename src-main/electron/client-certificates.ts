@@ -1,5 +1,5 @@
-// Nobody is told who sits at this computer. A server may ask who connects, and Electron 44 and newer would answer with the
-// first certificate of the system's store, which in a hospital can be a member of staff's (older ones ended such a request).
+// Stops TLS client certificates from revealing who uses this computer. If a server requests one, Electron 44 and newer send the first
+// certificate in the system store, which in a hospital may be a staff member's. (Older versions aborted such a request.)
 
 type Certificates = {
   on(
@@ -14,7 +14,10 @@ type Certificates = {
   ): unknown;
 };
 
-/** @param app Electron's. Connections go on without a certificate. */
+/**
+ * Makes connections continue without a client certificate.
+ * @param app Electron's `app` object.
+ */
 export function refuseClientCertificates(app: Certificates): void {
   app.on('select-client-certificate', (event, _contents, _url, _certificates, answer) => {
     event.preventDefault();

@@ -1,5 +1,5 @@
-// The app from ready to quit: the services, the one window, and what closing, quitting, a second start and the end of the
-// system's session do. The services open while the window loads; the window is shown when both are there.
+// Manages the Electron app's lifecycle from ready to quit: the services, the single window, and the handling of close, quit, a second
+// launch and system log-off. The services start while the window loads, and the window is shown when both are ready.
 
 import { join } from 'node:path';
 import { app, Menu, nativeTheme, powerMonitor, powerSaveBlocker, utilityProcess } from 'electron';
@@ -21,7 +21,7 @@ import { awakeWhile, leaveWithSession } from './power.ts';
 import { guardUtilityProcesses, guardContents } from './session-guard.ts';
 import { wordsFor, type Words } from './words.ts';
 
-/** The services bound their own end; this only holds where they do not keep to it. */
+/** A fallback time limit for shutdown. The services have their own limits, so it applies only if they overrun them. */
 const disposeLimitMs = 20_000;
 const isMac = process.platform === 'darwin';
 
@@ -73,7 +73,7 @@ export class CloisterApp {
     const services = await opening;
     this.#services = services;
     const adjustAwake = awakeWhile(powerSaveBlocker, hasRunUnderWay);
-    // A change is told before it is taken in.
+    // A notification can be emitted before the services have recorded the change, so the check is deferred.
     services.listen(() => queueMicrotask(adjustAwake));
     this.#apply(services.settings());
     services.onSettings((settings) => this.#apply(settings));
@@ -164,8 +164,8 @@ export class CloisterApp {
   }
 
   /**
-   * Journals, ends the enclave, quits: within a bounded time, whatever the services do.
-   * @param end Ends the process in another way, once nothing of ours runs.
+   * Journals the running work, stops the enclave and quits, within a time limit even if the services hang.
+   * @param end Ends the process once the services have stopped. The default quits the app.
    */
   async #leave(end: () => void = () => app.quit()): Promise<void> {
     if (this.#isLeaving) return;
@@ -183,7 +183,7 @@ export class CloisterApp {
   }
 }
 
-/** As BCP 47; some systems name one that is none, like `C`. */
+/** Returns the system locale as a valid BCP 47 tag. Some systems report an invalid one, such as `C`. */
 function systemLocale(): string {
   const isLocale = (text: string): boolean => {
     try {

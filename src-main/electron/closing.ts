@@ -1,5 +1,5 @@
-// What closing the window or quitting does, while a run is on and without one. Pure: events in, what to do out; the window
-// and the services are moved by lifecycle.ts.
+// Pure functions that decide what closing the window or quitting does, with or without a run in progress. cloister-app.ts carries out the
+// decision.
 
 import type { Settings } from '../contract/settings.ts';
 
@@ -7,18 +7,18 @@ export type CloseReason = 'close' | 'quit';
 
 export type CloseAction =
   | 'ask'
-  /** The window goes, everything else stays. */
+  /** Hide the window and keep everything else running. */
   | 'hide'
-  /** Journal what runs, end the enclave, quit. */
+  /** Journal the running work, stop the enclave and quit. */
   | 'leave'
-  /** Nothing: the person changed their mind. */
+  /** Do nothing, because the user cancelled. */
   | 'stay';
 
 type CloseCircumstances = {
   readonly hasRunUnderWay: boolean;
   readonly preference: Settings['onCloseDuringRun'];
   readonly isMac: boolean;
-  /** The window can show a question: it did not crash, it answers, it can be seen. */
+  /** True if the window can show a confirmation dialog: the app's page is loaded, responsive and has not crashed. */
   readonly canAsk: boolean;
 };
 
@@ -26,7 +26,7 @@ export function decideClose(reason: CloseReason, circumstances: CloseCircumstanc
   const { hasRunUnderWay, preference, isMac, canAsk } = circumstances;
   if (!hasRunUnderWay) return reason === 'close' && isMac ? 'hide' : 'leave';
   if (preference === 'pause') return 'leave';
-  // Quitting is more than closing: that it keeps training was never chosen for it.
+  // The preference to keep training in the background applies only to closing the window, not to quitting.
   if (preference === 'background' && reason === 'close') return 'hide';
   return canAsk ? 'ask' : 'leave';
 }

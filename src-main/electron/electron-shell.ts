@@ -1,5 +1,5 @@
-// Electron as the services see it. Paths that a person chooses go to the services and no further; what the system is told
-// (notifications, dialogs) is fixed words without content.
+// Implements `Shell` with Electron. Paths that the user chooses go only to the services, and system notifications and dialogs contain only
+// fixed text, never user content.
 
 import { app, dialog, Notification, safeStorage, type BrowserWindow } from 'electron';
 import type { Fork } from '../../src-enclave/host/enclave-process.ts';
@@ -20,7 +20,7 @@ type ElectronShellOptions = {
   readonly probeModule: string;
   readonly locale: string;
   readonly words: () => Words;
-  /** Null before it is open and after it closed. */
+  /** Returns the main window, or null before it opens and after it closes. */
   readonly window: () => BrowserWindow | null;
   readonly bringToFront: () => void;
   readonly requestQuit: () => void;

@@ -1,5 +1,5 @@
-// Bugs and crashes of the shell's own processes, in the redacting log. Nothing is sent anywhere, and the app goes on: runs
-// live in another process, and the window can be opened again.
+// Writes uncaught errors and crashes of Electron's processes to the redacted log. Nothing is sent anywhere. The app keeps going, because
+// runs live in another process and the window can be reloaded.
 
 import type { App } from 'electron';
 import type { Log } from '../log/log.ts';

@@ -1,12 +1,15 @@
-// The system's dialogs for files and folders. Each kind opens where it was used last: Electron 43 and newer would begin in
-// Downloads every time. The place is known until the app ends, and to nobody else.
+// Opens the system's file and folder dialogs, each kind in the folder where it was last used; Electron 43 and newer would otherwise start
+// in Downloads every time. These folders are remembered only in memory.
 
 import { dirname } from 'node:path';
 import type { OpenDialogOptions, OpenDialogReturnValue } from 'electron';
 
 type Choice = OpenDialogOptions & { readonly title: string };
 
-/** @param show Opens a dialog over the window that there is. Returns the path that the person chose; null when cancelled. */
+/**
+ * Returns a function that shows a dialog and resolves to the chosen path, or to null if the user cancels.
+ * @param show Opens a dialog over the current window.
+ */
 export function fileDialogs(
   show: (options: OpenDialogOptions) => Promise<OpenDialogReturnValue>,
 ): (kind: string, options: Choice) => Promise<string | null> {

@@ -1,5 +1,5 @@
-// The window's calls, to the services. A call that does not come from our own page in the main frame of our own window is
-// refused before anything looks at it.
+// Routes the window's IPC calls to the services. A call is rejected unread unless it comes from our own page in the main frame of our own
+// window.
 
 import { ipcMain, type BrowserWindow, type IpcMainInvokeEvent } from 'electron';
 import type { Reply } from '../../src-enclave/protocol/contracts/contract.ts';
@@ -20,8 +20,8 @@ function isFrom(window: BrowserWindow | null, { sender, senderFrame }: IpcMainIn
 }
 
 /**
- * Serves calls from now on; those that come before the services are open wait for them.
- * @returns Passes the services' notifications on.
+ * Starts serving the window's calls and forwarding the services' notifications to it. Calls that arrive before the services are ready wait
+ * for them.
  */
 export function serveWindow(currentWindow: () => BrowserWindow | null, services: Promise<AppServices>): void {
   ipcMain.handle(callChannel, async (event, name: unknown, input: unknown): Promise<Reply> => {
@@ -30,7 +30,7 @@ export function serveWindow(currentWindow: () => BrowserWindow | null, services:
   });
   ipcMain.handle(dropChannel, async (event, path: unknown): Promise<Reply> => {
     if (!isFrom(currentWindow(), event)) return refusal;
-    // What was made by the page itself has no path.
+    // A `File` that the page constructed itself has no path.
     if (typeof path !== 'string' || path === '') return noFile;
     try {
       return { ok: true, value: await (await services).issueTicket(path, false) };

@@ -1,5 +1,6 @@
-// The one window: sandboxed, isolated, on our own protocol, without network. It remembers its place, comes back once when
-// its page crashes and says so when that happens again. Whether it may close is decided by its owner.
+// Opens the app's single window, which is sandboxed, context-isolated, served by our own protocol and has no network access. The window
+// remembers its position, reloads after a renderer crash, and shows an error page if it soon crashes again. Its owner decides whether it
+// may close.
 
 import { BrowserWindow, nativeTheme, screen, session } from 'electron';
 import { serveRenderer } from './app-protocol.ts';
@@ -14,7 +15,7 @@ const stoppedUrl = `${appOrigin}/stopped.html`;
 const crashWindowMs = 60_000;
 const titleBarHeight = 40;
 
-/** The tokens `canvas`, `sidebar` and `text` of the two themes, which the page paints over. */
+/** The `canvas`, `sidebar` and `text` design tokens of both themes, for the window's background and frame. */
 const colours = {
   light: { canvas: '#f4f6f6', sidebar: '#e8eded', text: '#132022' },
   dark: { canvas: '#111718', sidebar: '#0c1112', text: '#e8eeee' },
@@ -29,21 +30,24 @@ type MainWindowOptions = {
   readonly iconPath: string;
   readonly hasDevTools: boolean;
   readonly words: () => Words;
-  /** The person closes the window. It closes only when this says so. */
+  /** Called when the user closes the window. The window closes only if this returns true. */
   readonly mayClose: () => boolean;
 };
 
 export type MainWindow = {
   readonly window: BrowserWindow;
-  /** The page is ours, runs and answers. */
+  /** Returns true if the app's page is loaded and responsive, so that it can show a dialog. */
   readonly canAsk: () => boolean;
   readonly bringToFront: () => void;
   readonly rememberPlace: () => void;
-  /** Settles when the page has drawn itself for the first time. */
+  /** Resolves when the page has been painted for the first time. */
   readonly isDrawn: Promise<void>;
 };
 
-/** Linux has no overlay of window buttons in every version we run on, so the page draws its own there. */
+/**
+ * Returns the platform's window frame options. On Linux the page draws its own window buttons, because the native overlay is not available
+ * in every version that we support.
+ */
 function frameOf(platform: string): Electron.BrowserWindowConstructorOptions {
   const { sidebar, text } = currentColours();
   switch (platform) {
@@ -66,7 +70,7 @@ export function hasNativeFrame(platform: string): boolean {
 }
 
 export function openMainWindow(options: MainWindowOptions): MainWindow {
-  // Without `persist:` it keeps nothing on disk: no cache, no storage, no cookies.
+  // A partition without the `persist:` prefix keeps no cache, storage or cookies on disk.
   const pages = session.fromPartition('window', { cache: false });
   const guarded = guardSession(pages, options.hasDevTools);
   serveRenderer(pages, options.rendererFolder, { [stoppedUrl]: () => stoppedPage(options.words().windowStopped) });
@@ -112,7 +116,7 @@ export function openMainWindow(options: MainWindowOptions): MainWindow {
   const health = watchHealth(window);
   const isDrawn = new Promise<void>((resolve) => {
     window.once('ready-to-show', () => resolve());
-    // A hidden window is not always painted, and would then never be shown.
+    // A hidden window is not always painted, so without this fallback it might never be shown.
     window.webContents.once('did-finish-load', () => setTimeout(resolve, unpaintedMs));
   });
   void guarded.then(() => window.loadURL(startUrl));
@@ -134,7 +138,10 @@ function paintFrame(window: BrowserWindow): void {
     window.setTitleBarOverlay({ color: sidebar, symbolColor: text, height: titleBarHeight });
 }
 
-/** Loads the page again after a first crash, and a plain page after a second one soon after it. */
+/**
+ * Reloads the page after a crash, or shows a static error page if it crashes again soon afterwards. Returns a function that tells whether
+ * the app's page is loaded and responsive.
+ */
 function watchHealth(window: BrowserWindow): () => boolean {
   let lastCrashMs = Number.NEGATIVE_INFINITY;
   let isUnresponsive = false;

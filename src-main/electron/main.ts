@@ -1,5 +1,5 @@
-// Electron's main process: puts the parts together and decides when the app ends. One instance for each person; a second
-// one brings the first window to the front. Nothing here knows what a run is.
+// The entry point of Electron's main process. Each user can run one instance; launching a second brings the first one's window to the
+// front.
 
 import { mkdirSync } from 'node:fs';
 import { join, resolve } from 'node:path';
@@ -15,16 +15,16 @@ import { refuseClientCertificates } from './client-certificates.ts';
 import { watchFaults } from './faults.ts';
 import { wordsFor } from './words.ts';
 
-/** As in electron-builder.yml. */
+/** Must match `appId` in electron-builder.yml. */
 const appId = 'org.cloister.app';
 
 protocol.registerSchemesAsPrivileged([privilegedScheme]);
 limitChromium(app);
 refuseClientCertificates(app);
-// The installer's shortcuts have the same: by it Windows knows whose notifications and windows these are.
+// The installer's shortcuts use the same ID. Windows uses it to associate notifications and windows with the app.
 app.setAppUserModelId(appId);
 
-/** Tells the person in a system dialog, because there is no window, and ends. */
+/** Shows a startup error in a system dialog, since there is no window yet, and exits. */
 function giveUp(error: unknown): void {
   const sentence =
     error instanceof Failure ? error.message : 'A part of the installation is missing or broken. CL-APP-001';

@@ -1,12 +1,12 @@
-// Which utility processes ended because memory ran out. Electron tells of it apart from the process's own exit, without its
-// process id, so the news is kept until it is asked for; the enclave is the only process of ours of this kind.
+// Detects utility processes that ran out of memory. Electron reports this separately from the process's exit event and without a process
+// ID, so each report is stored until the exit handler asks for it.
 
 import type { App } from 'electron';
 
-/** Electron's name for what utilityProcess.fork starts. */
+/** Electron's service name for processes started by `utilityProcess.fork`. */
 const nodeService = 'node.mojom.NodeService';
 
-/** Call before anything is forked. The answer is given once for each such end. */
+/** Returns a function that returns true once for each out-of-memory exit. Call this before forking any process. */
 export function watchMemoryDeaths(app: App): () => boolean {
   let deaths = 0;
   app.on('child-process-gone', (_event, { type, reason, serviceName }) => {

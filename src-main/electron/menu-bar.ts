@@ -1,5 +1,5 @@
-// The native menu bar, from the contract's table. On macOS it is what people see. Elsewhere the title bar draws the menus
-// and the page reads the keyboard, so this one is hidden and holds only the keys that must work when the page does not.
+// Builds the native menu bar from the contract's menu table. It is visible only on macOS. Elsewhere the title bar draws the menus and the
+// page handles the keyboard, so the hidden native menu registers only the shortcuts that must work when the page does not.
 
 import type { MenuItemConstructorOptions } from 'electron';
 import { menus, type MenuAction, type MenuEntry } from '../contract/menu.ts';
@@ -12,10 +12,12 @@ type MenuBarOptions = {
   readonly onAction: (action: MenuAction) => void;
 };
 
-/** Done by the main process itself, so they work whatever the page does. */
+/** The actions that the main process handles itself, so that they work even if the page has hung. */
 const ownActions: ReadonlySet<MenuAction> = new Set(['close-window', 'quit']);
 
-/** `Mod` is what Electron calls CommandOrControl; a letter alone would take that letter from every text field. */
+/**
+ * Converts a shortcut to an Electron accelerator. Returns null for a single letter, which text fields could otherwise no longer receive.
+ */
 function accelerator(shortcut: string | null): string | null {
   if (shortcut === null || shortcut.length === 1) return null;
   return shortcut.replace('Mod', 'CommandOrControl').replace('+=', '+Plus');

@@ -1,4 +1,4 @@
-// The updater of this installation: which of electron-updater's it is, and whether it can work here.
+// Selects electron-updater's implementation for this platform and determines whether this installation can update itself.
 
 import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
@@ -18,21 +18,21 @@ function updaterOf(platform: string): AppUpdater {
   }
 }
 
-/** Then it takes rights to replace it that the person at the computer should not have. */
+/** Returns true for a system-wide installation. Replacing one needs administrator rights, which the user should not have. */
 function isForAllUsers(platform: string): boolean {
   switch (platform) {
     case 'win32':
-      // The installer's mark (build/installer.nsh): it may be told any folder.
+      // The installer writes this marker file (build/installer.nsh). The path is no guide, because the app can be installed in any folder.
       return existsSync(join(dirname(process.execPath), 'for-all-users'));
     case 'linux':
-      // An AppImage is a file of the person's, and says where it is; a deb or an rpm is the system's.
+      // An AppImage belongs to the user and sets APPIMAGE. A deb or rpm package is installed system-wide.
       return process.env['APPIMAGE'] === undefined;
     default:
       return false;
   }
 }
 
-/** @param leave Ends the app in order but for its process, then does what it is given. */
+/** @param leave Shuts the app down cleanly without exiting the process, and then calls its argument. */
 export function platformUpdater(leave: (then: () => void) => void): Updater {
   return appUpdater({
     updater: updaterOf(process.platform),
@@ -40,7 +40,7 @@ export function platformUpdater(leave: (then: () => void) => void): Updater {
     obstacle: () => (app.isPackaged ? (isForAllUsers(process.platform) ? 'for-all-users' : null) : 'not-installed'),
     leave: (then) =>
       leave(() => {
-        // The new version starts before this process is gone.
+        // The new version starts before this process has exited, so it needs the lock to be free.
         app.releaseSingleInstanceLock();
         then();
       }),

@@ -1,20 +1,20 @@
-// What a run needs of the computer's power and session: it stays awake while one is under way, and a log-off or a shutdown
-// waits until it is journalled. Sleep waits for no step, so runs journal beforehand (training/resumable-training.ts).
+// Keeps the computer awake during a run, and delays log-off or shutdown until the run is journalled. Sleep cannot be delayed, so runs
+// journal in advance (src-enclave/training/resumable-training.ts).
 
 import type { PowerSaveBlocker } from 'electron';
 
 type Delayable = { preventDefault(): void };
 
 type SessionOptions = {
-  /** Tells of a shutdown on Linux and macOS. Its types leave the event out; its documents have it. */
+  /** Reports a shutdown on Linux and macOS. Electron's types omit the event argument, but its documentation lists it. */
   readonly monitor: { on(name: 'shutdown', listener: (event?: Delayable) => void): unknown };
-  /** Windows tells the windows instead. */
+  /** On Windows, the end of the session is reported to each window instead. */
   readonly window: {
     on(name: 'query-session-end', listener: (event: Delayable) => void): unknown;
     on(name: 'session-end', listener: () => void): unknown;
   };
   readonly hasRunUnderWay: () => boolean;
-  /** Journals and quits, within a bounded time. */
+  /** Journals the running work and quits, within a time limit. */
   readonly leave: () => void;
 };
 
@@ -23,8 +23,8 @@ export function leaveWithSession({ monitor, window, hasRunUnderWay, leave }: Ses
     event?.preventDefault();
     leave();
   });
-  // After `session-end` Windows may end the process at any moment, so a run is saved while it still asks. Without a run the
-  // app stays: another program may call the log-off off.
+  // Windows may kill the process at any time after `session-end`, so a run is saved at the earlier query. Without a run the app stays open,
+  // because another program may still cancel the log-off.
   window.on('query-session-end', (event) => {
     if (!hasRunUnderWay()) return;
     event.preventDefault();
@@ -33,7 +33,10 @@ export function leaveWithSession({ monitor, window, hasRunUnderWay, leave }: Ses
   window.on('session-end', leave);
 }
 
-/** Returns what is to be called whenever `isNeeded` may have changed. The screen may still go dark. */
+/**
+ * Prevents sleep while `isNeeded` returns true; the display may still turn off. Returns a function to call whenever `isNeeded` may have
+ * changed.
+ */
 export function awakeWhile(blocker: Pick<PowerSaveBlocker, 'start' | 'stop'>, isNeeded: () => boolean): () => void {
   let id: number | null = null;
   return () => {

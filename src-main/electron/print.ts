@@ -1,5 +1,5 @@
-// Prints a page of our own making to a PDF file, in a window that is never shown: no script, no network, no disk, its
-// own session that ends with it.
+// Prints HTML that the app generated to a PDF file. It uses a hidden window with a temporary in-memory session and no scripts, network or
+// disk access.
 
 import { randomUUID } from 'node:crypto';
 import { writeFile } from 'node:fs/promises';
@@ -9,7 +9,7 @@ import { appOrigin, scheme } from './security.ts';
 
 const pageUrl = `${appOrigin}/print.html`;
 
-/** @throws What the file system throws when `path` cannot be written. */
+/** @throws The file system's error if `path` cannot be written. */
 export async function printToPdf(html: string, path: string): Promise<void> {
   const printing = session.fromPartition(`print-${randomUUID()}`, { cache: false });
   await guardSession(printing, false);

@@ -1,5 +1,5 @@
-// What the window may load and who may call. Pure decisions: no Electron, no disk, so
-// that each refusal is tested by itself. Everything that is not named here is refused.
+// The allowlists that decide what the window may load and who may call the main process. Anything not listed here is denied. The functions
+// use neither Electron nor the disk, so each denial can be unit-tested.
 
 import { extname } from 'node:path';
 
@@ -7,10 +7,10 @@ export const scheme = 'cloister';
 export const appOrigin = `${scheme}://app`;
 export const startUrl = `${appOrigin}/index.html`;
 
-/** The one style sheet that react-aria puts into the page by itself, by its hash. */
+/** The CSP hash of the one inline style sheet that react-aria injects into the page. */
 const pressableStyle = "'sha256-38RhXrc7EdReTKsOm23ZPOCUgniTUUcjky8QOOrQx6o='";
 
-/** Everything from the window's own origin, and nothing by the network. */
+/** The content security policy. Resources come from the window's own origin, and the page can open no connections. */
 export const contentPolicy = [
   "default-src 'none'",
   "script-src 'self'",
@@ -44,13 +44,16 @@ function parseUrl(text: string): URL | null {
   return URL.canParse(text) ? new URL(text) : null;
 }
 
-/** The origin of a `cloister:` address, which the URL standard calls opaque. */
+/**
+ * Returns true if the URL belongs to the app's origin. The parts are compared directly, because the URL standard treats a `cloister:`
+ * origin as opaque.
+ */
 function isOwnAddress(text: string): boolean {
   const url = parseUrl(text);
   return url !== null && `${url.protocol}//${url.host}` === appOrigin && url.username === '' && url.port === '';
 }
 
-/** May the window's session load this at all? `devtools:` only where the tools can be opened. */
+/** Returns true if the window's session may load this URL. `devtools:` is allowed only if the developer tools are enabled. */
 export function isAllowedRequest(text: string, hasDevTools: boolean): boolean {
   const url = parseUrl(text);
   switch (url?.protocol) {
@@ -67,26 +70,26 @@ export function isAllowedRequest(text: string, hasDevTools: boolean): boolean {
   }
 }
 
-/** The window stays where it is: it may only load its own page again. */
+/** Returns true only for the app's start page, so the window can reload but cannot navigate away. */
 export function isAllowedNavigation(text: string): boolean {
   return text === startUrl || text.startsWith(`${startUrl}#`);
 }
 
 type Sender = {
-  /** The message came through the web contents of our window. */
+  /** True if the message came from our window's web contents. */
   readonly isOwnWindow: boolean;
-  /** Not a frame inside a page. */
+  /** True if the message came from the top-level frame rather than an iframe. */
   readonly isMainFrame: boolean;
-  /** Null when the frame is gone already. */
+  /** The sending frame's URL, or null if the frame no longer exists. */
   readonly url: string | null;
 };
 
-/** Only our own page, in the main frame of our window, is answered. */
+/** Returns true only for our own page in the main frame of our own window. */
 export function isTrustedSender({ isOwnWindow, isMainFrame, url }: Sender): boolean {
   return isOwnWindow && isMainFrame && url !== null && isOwnAddress(url);
 }
 
-/** The one thing a page may do beside showing itself: put text on the clipboard when a person presses Copy. */
+/** Grants the page a single permission: writing to the clipboard, which the Copy buttons need. */
 export function isAllowedPermission(permission: string, url: string | null): boolean {
   return permission === 'clipboard-sanitized-write' && url !== null && isOwnAddress(url);
 }
@@ -99,7 +102,7 @@ const savedKinds: Readonly<Record<string, readonly string[]>> = {
   'text/plain': ['.txt'],
 };
 
-/** What the page has made itself and may save: a chart or its numbers. */
+/** Allows downloads only of blobs that the page created itself and whose extension matches an allowed type, such as a chart or its data. */
 export function isAllowedDownload(url: string, mime: string, fileName: string): boolean {
   const kind = mime.split(';', 1)[0] ?? '';
   const extensions = Object.hasOwn(savedKinds, kind) ? savedKinds[kind] : undefined;
@@ -110,7 +113,10 @@ export function isAllowedDownload(url: string, mime: string, fileName: string): 
   );
 }
 
-/** The path of an address of our own origin, still encoded, for the folder of the renderer; null for any other address. */
+/**
+ * Returns the path of one of the app's own URLs, still percent-encoded, for lookup in the renderer's folder. Returns null for a foreign URL
+ * or one with a query.
+ */
 export function ownPath(address: string): string | null {
   const url = isOwnAddress(address) ? parseUrl(address) : null;
   return url === null || url.search !== '' ? null : url.pathname;

@@ -1,20 +1,20 @@
-// Takes from the pages of a session everything but showing themselves: network, permissions, devices, navigation, windows
-// and downloads of what they did not make. Works beside the content policy, not instead of it.
+// Locks down an Electron session by denying its pages network access, permissions, devices, navigation, new windows and downloads of
+// anything they did not create. This adds to the content security policy and does not replace it.
 
 import { join } from 'node:path';
 import { app, type Session, type WebContents } from 'electron';
 import { isAllowedDownload, isAllowedNavigation, isAllowedPermission, isAllowedRequest } from './security.ts';
 
-/** The discard port: nothing answers there. */
+/** A proxy setting that leads nowhere: it points at the discard port, where nothing listens. */
 const deadEnd = { mode: 'fixed_servers', proxyRules: 'socks5://127.0.0.1:9', proxyBypassRules: '<-loopback>' } as const;
 
 /**
- * Before an enclave is started. A utility process has no session: what it asks of Chromium's network service goes by the app's own
- * proxy (Electron's docs/api/app.md, setProxy), which nothing else of ours uses.
+ * Blocks utility processes from using Chromium's network service. Call it before starting an enclave. A utility process has no session, so
+ * its requests use the app-level proxy (see `app.setProxy` in Electron's documentation), which nothing else in Cloister uses.
  */
 export const guardUtilityProcesses = async (): Promise<void> => await app.setProxy(deadEnd);
 
-/** Settles when the session has no way out; load nothing before. */
+/** Resolves once the session is cut off from the network. Do not load anything before then. */
 export async function guardSession(session: Session, hasDevTools: boolean): Promise<void> {
   session.setPermissionRequestHandler((_contents, permission, answer, details) =>
     answer(details.isMainFrame && isAllowedPermission(permission, details.requestingUrl)),
@@ -35,11 +35,14 @@ export async function guardSession(session: Session, hasDevTools: boolean): Prom
       item.setSaveDialogOptions({ defaultPath: join(app.getPath('downloads'), fileName) });
     else event.preventDefault();
   });
-  // What asks no request handler, like the connections of WebRTC, finds only this.
+  // Traffic that bypasses the request handler, such as WebRTC connections, ends at this unreachable proxy.
   await session.setProxy(deadEnd);
 }
 
-/** Guards whatever shows pages, also what nobody meant to open. */
+/**
+ * Blocks navigation, redirects, webviews, new windows and unproxied WebRTC. It is applied to all web contents, including any opened
+ * unintentionally.
+ */
 export function guardContents(contents: WebContents): void {
   contents.on('will-navigate', (event) => {
     if (!isAllowedNavigation(event.url)) event.preventDefault();

@@ -1,4 +1,4 @@
-// The page in place of one that crashed twice: no script and no style, so that nothing in it can crash.
+// The error page shown after the renderer has crashed twice. It has no scripts or styles, so that it cannot crash as well.
 
 import { startUrl } from './security.ts';
 import type { Words } from './words.ts';

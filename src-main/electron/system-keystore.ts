@@ -1,9 +1,9 @@
-// The keystore of the operating system for a secret that main keeps. Newer versions of Electron answer later, and Electron 46
-// has nothing else; older ones answer at once and know nothing else. What either has encrypted, both can read.
+// Protects the main process's secrets with the operating system's keystore. Newer Electron versions have an asynchronous API (the only one
+// in Electron 46), and older ones have only a synchronous API. Each can decrypt what the other encrypted.
 
 import type { Shell } from '../services/shell.ts';
 
-/** The part of Electron's safeStorage that is used, whichever half there is. */
+/** The parts of Electron's `safeStorage` that are used. Either the synchronous or the asynchronous methods may be missing. */
 export type SafeStorage = {
   isEncryptionAvailable?(): boolean;
   encryptString?(text: string): Buffer;
@@ -13,14 +13,17 @@ export type SafeStorage = {
   decryptStringAsync?(bytes: Buffer): Promise<{ readonly result: string }>;
 };
 
-/** The first byte says how the rest is kept, so that a keystore which comes or goes is noticed. */
+/** The first byte of a stored secret records whether the rest is encrypted, because the keystore may appear or disappear later. */
 const plainMark = 0;
 const encryptedMark = 1;
 
-/** Linux without a keyring "encrypts" with a key that everybody knows, and marks it so: that is none. */
+/** The prefix of ciphertext that Linux produces without a keyring. It uses a publicly known key, so it does not count as encryption. */
 const knownKeyMark = 'v10';
 
-/** Asked for only when a secret is at hand: on macOS the system may ask the person. */
+/**
+ * Returns functions that protect secrets with the keystore. The keystore is accessed only when one is called, because macOS may prompt the
+ * user.
+ */
 export function systemSecrets(storage: SafeStorage, platform: string): Shell['secrets'] {
   const encrypt = async (text: string): Promise<Buffer | null> => {
     const isAvailable = (await storage.isAsyncEncryptionAvailable?.()) ?? storage.isEncryptionAvailable?.() ?? false;

@@ -1,4 +1,4 @@
-// The system's network as the main process uses it: its proxy and its certificate authorities.
+// Gives the main process network access through the system's proxy settings and certificate authorities.
 
 import { net, session } from 'electron';
 import { createNetRequestFetch } from '../../src-enclave/host/hub/net-request-fetch.ts';
@@ -6,8 +6,8 @@ import type { ProxyLogin } from '../contract/settings.ts';
 import type { Shell } from '../services/shell.ts';
 
 /**
- * It never follows a redirect and sends nothing by itself.
- * @param loginOf What was stored for the hospital's proxy.
+ * Returns a `fetch` that uses the system's network settings. It never follows redirects and sends no cookies or other ambient credentials.
+ * @param loginOf Returns the stored credentials for the hospital's proxy.
  */
 export function systemFetch(loginOf: () => Promise<ProxyLogin | null> = async () => null): Shell['fetch'] {
   const netFetch = createNetRequestFetch(
@@ -32,7 +32,10 @@ function isAt(proxy: string, host: string, port: number): boolean {
   return url.hostname === host && Number(url.port || (url.protocol === 'https:' ? 443 : 80)) === port;
 }
 
-/** The first that the system names: `PROXY host:port; DIRECT`. A proxy that only speaks SOCKS is not gone through. */
+/**
+ * Returns the URL of the first proxy in the system's list for a server (`PROXY host:port; DIRECT`). Returns an empty string for a direct
+ * connection or a SOCKS proxy, which is not used.
+ */
 export async function proxyOf(server: string): Promise<string> {
   const [first = 'DIRECT'] = (await session.defaultSession.resolveProxy(server.replace(/^ws/, 'http'))).split(';');
   const [kind = '', address = ''] = first.trim().split(/\s+/);

@@ -1,4 +1,4 @@
-// Keeps where the window was in a small file of the app's folder. Losing it costs a person one drag, so nothing here fails.
+// Stores the window's position in a small file in the app's folder. Errors are ignored, because losing the position is harmless.
 
 import { readFileSync, writeFileSync } from 'node:fs';
 import { windowPlacesSchema, type WindowPlaces } from './window-state.ts';
@@ -11,11 +11,11 @@ export function readWindowPlaces(path: string): WindowPlaces {
   }
 }
 
-/** Written at once: it is called when the window goes. */
+/** Writes synchronously, because it is called while the window is closing. */
 export function writeWindowPlaces(path: string, places: WindowPlaces): void {
   try {
     writeFileSync(path, JSON.stringify(places), { mode: 0o600 });
   } catch {
-    // The next window opens in the middle.
+    // The position is lost, which only affects where the next window opens.
   }
 }

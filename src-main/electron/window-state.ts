@@ -1,5 +1,5 @@
-// Where the window was, kept for every set of displays, so that a laptop finds it in the office and at home. Pure: what is
-// read is checked, and a place that no display shows any more is brought back into view.
+// Pure functions that remember the window's position for each display configuration, so that a laptop restores it both in the office and at
+// home. Stored positions are validated, and an off-screen position is moved back into view.
 
 import { z } from 'zod';
 
@@ -13,7 +13,7 @@ export const windowPlacesSchema = z.object({ places: z.record(z.string().max(100
 export type WindowPlaces = z.infer<typeof windowPlacesSchema>;
 
 export type Display = {
-  /** The part that task bars leave free. */
+  /** The area of the display that task bars do not cover. */
   readonly workArea: Rectangle;
   readonly scaleFactor: number;
 };
@@ -22,7 +22,7 @@ export const defaultSize = { width: 1280, height: 832 } as const;
 export const minimumSize = { width: 1024, height: 680 } as const;
 const maxPlaces = 12;
 
-/** The same for the same displays in whatever order. */
+/** Returns a key that identifies a set of displays, regardless of their order. */
 export function displaysKey(displays: readonly Display[]): string {
   return displays
     .map(({ workArea: { x, y, width, height }, scaleFactor }) => `${width}x${height}+${x}+${y}@${scaleFactor}`)
@@ -43,7 +43,7 @@ function overlap(a: Rectangle, b: Rectangle): number {
 
 const clamp = (value: number, low: number, high: number): number => Math.max(low, Math.min(value, high));
 
-/** Wholly inside `area`, no larger than it. */
+/** Moves and, if necessary, shrinks `bounds` to fit entirely inside `area`. */
 function moveInto(bounds: Rectangle, area: Rectangle): Rectangle {
   const width = Math.min(bounds.width, area.width);
   const height = Math.min(bounds.height, area.height);
@@ -55,7 +55,10 @@ function moveInto(bounds: Rectangle, area: Rectangle): Rectangle {
   };
 }
 
-/** Where the window opens: where it was, moved onto the display that shows most of it, else in the middle of the first. */
+/**
+ * Returns where the window opens: at its saved position, moved onto the display that shows most of it, or otherwise centred on the first
+ * display.
+ */
 export function placeWindow(
   places: WindowPlaces,
   displays: readonly Display[],

@@ -1,5 +1,5 @@
-// The few words that the system shows and not the window: native menus, dialogs, notifications, the page of a crashed
-// window. English and German; any other language gets English. Nothing here takes an argument but the product's own code.
+// Selects the language of the text shown outside the renderer: native menus, dialogs, notifications and the crash page. Any language other
+// than German gets English. These texts never include user content.
 
 import { catalogues } from '../../src-enclave/protocol/words/sentence.ts';
 import type { Settings } from '../contract/settings.ts';

@@ -1,5 +1,5 @@
-// The program's own log: a line of time, level, event and counts, redacted, in a file that is kept small. It never holds the
-// message of a bug, which may quote what was being read: only where it happened.
+// The app's diagnostic log, a size-limited file of redacted lines that hold a time, a level, an event and counts. For an unexpected error
+// it records only the location, never the message, which might quote the data being read.
 
 import { mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -13,7 +13,7 @@ type Level = 'info' | 'warn' | 'error';
 export type Log = {
   info(event: string, values?: Readonly<Record<string, Value>>): void;
   warn(event: string, values?: Readonly<Record<string, Value>>): void;
-  /** Something that should not have been thrown: its kind and the functions it came through. */
+  /** Logs an unexpected error by its type and the function names in its stack. */
   bug(where: string, error: unknown): void;
   close(): Promise<void>;
 };
@@ -21,8 +21,8 @@ export type Log = {
 const mostBytes = 1_000_000;
 
 /**
- * @param folder The app's folder; the log goes to `logs/cloister.log` in it, one older file is kept.
- * @throws Failure no-permission, disk-full when the folder cannot be made.
+ * @param folder The app's folder. The log is `logs/cloister.log` inside it, and one rotated file is kept.
+ * @throws Failure no-permission, disk-full if the folder cannot be created.
  */
 export async function openLog(folder: string): Promise<Log> {
   const logs = join(folder, 'logs');
@@ -50,12 +50,12 @@ export async function openLog(folder: string): Promise<Log> {
         kind: error instanceof Error ? error.name : typeof error,
         frames: error instanceof Error ? functionNames(error.stack ?? '') : '',
       }),
-    // Every line is written before its call returns.
+    // Lines are written synchronously, so there is nothing to flush.
     close: async () => {},
   };
 }
 
-/** `at handler (file:///…:12:3)` → `handler`. */
+/** Extracts up to eight function names from a stack trace. For example, `at handler (file:///…:12:3)` gives `handler`. */
 function functionNames(stack: string): string {
   return [...stack.matchAll(/^\s+at (?:async )?([\w.#<>$ ]+) \(/gm)]
     .slice(0, 8)

@@ -1,4 +1,5 @@
-// The bridge on the window, in Electron. Sandboxed, in its own world; it carries and knows nothing.
+// Electron's preload script. It runs in a sandboxed, isolated context and exposes a bridge that forwards calls and notifications without
+// interpreting them.
 
 import { contextBridge, ipcRenderer, webUtils } from 'electron';
 import type { Bridge } from '../contract/index.ts';
@@ -19,7 +20,7 @@ const bridge: Bridge = {
 };
 
 contextBridge.exposeInMainWorld('cloister', bridge);
-// The page hands over the file that was dropped on it and gets a ticket; the path goes from here to main alone.
+// The page exchanges a dropped file for a ticket. The file's path goes only to the main process.
 contextBridge.exposeInMainWorld('cloisterFiles', {
   ticket: (file: File): Promise<unknown> => ipcRenderer.invoke(dropChannel, webUtils.getPathForFile(file)),
 });

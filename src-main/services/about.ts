@@ -1,5 +1,5 @@
-// What the services know of this computer, of the isolation of the enclave and of the way to the servers of its studies. Only
-// what is known is said to be so; only a check-up asks anybody, and only those servers.
+// Reports on this computer, the enclave's isolation and the network routes to its study servers. Only known facts are reported as true.
+// Only the check-up contacts anyone, and only those servers.
 
 import { availableParallelism, totalmem } from 'node:os';
 import { isDeepStrictEqual } from 'node:util';
@@ -25,7 +25,7 @@ export function appInfo(shell: Shell, startedAtMs: number): AppInfo {
   };
 }
 
-/** @param hasStudies This hospital has agreed to a study: it has a device key in a file. */
+/** @param hasStudies True if this hospital has joined a study and therefore has a device key stored in a file. */
 export function isolationOf(
   shell: Shell,
   processId: number | null,
@@ -46,7 +46,7 @@ export function isolationOf(
   };
 }
 
-/** Nothing where no place for new versions is set: then nobody wants to know. */
+/** Returns the check-up line about updates, or no line if no update source is set. */
 export function versionLine(updates: Updates | null): readonly CheckLine[] {
   switch (updates?.state) {
     case undefined:
@@ -64,14 +64,14 @@ export function versionLine(updates: Updates | null): readonly CheckLine[] {
   }
 }
 
-/** Addresses of the servers of all studies that this hospital has joined, `ws:` or `wss:`. */
+/** Returns the `ws:` or `wss:` URLs of the servers of all studies that this hospital has joined. */
 type StudyServers = () => Promise<readonly string[]>;
 
 const answerMs = 10_000;
 
 /**
- * The lines of a check-up that main can speak to; the enclave has the others. Nobody but `servers` is contacted, each by one
- * GET /health. Never throws.
+ * Runs the main process's part of the check-up; the enclave runs the rest. It contacts only `servers`, each with one GET /health, and never
+ * throws.
  */
 export async function checkupOfMain(
   shell: Pick<Shell, 'secrets' | 'proxyOf'>,
@@ -97,11 +97,11 @@ async function checkWays(
   }
   if (addresses.length === 0) return notChecked('no-server');
   const urls = addresses.map(serverAt);
-  // Two studies may have one server.
+  // Two studies may share a server, which is checked only once.
   const distinct = new Map(urls.flatMap((url) => (url === null ? [] : [[url.origin, url] as const])));
   const found = await Promise.all([...distinct.values()].map(look));
   const lines = [...found.flat().map(lineOf), ...(urls.includes(null) ? notChecked('server-address') : [])];
-  // Two servers on one host have the same proxy.
+  // Two servers on the same host have the same proxy, so duplicate lines are dropped.
   return lines.filter((line, index) => lines.findIndex((other) => isDeepStrictEqual(line, other)) === index);
 }
 
@@ -117,7 +117,7 @@ function lineOf({ id, state, reason }: Check<NetworkCheckId>): CheckLine {
   return { id, verdict: verdictOf(state), args: {}, ...reason };
 }
 
-/** Of every line that needs a server. */
+/** Returns a "not checked" line for each check that needs a server. */
 function notChecked(cause: 'no-server' | 'studies-unread' | 'server-address'): readonly CheckLine[] {
   return (['proxy', 'server', 'tls', 'clock'] as const).map((id) => ({ id, verdict: 'not-checked', cause, args: {} }));
 }

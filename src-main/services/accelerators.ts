@@ -1,5 +1,5 @@
-// Accelerator processes for the shielded runs of the enclave, which starts no process itself. They are told an address and
-// nothing else; main sees neither what they are sent nor what they answer.
+// Starts accelerator processes for the enclave's shielded runs, because the enclave cannot start processes itself. The main process only
+// passes on an address; it sees neither the accelerators' inputs nor their outputs.
 
 import { startAccelerators, type Accelerators } from '../../src-enclave/host/accelerator-host.ts';
 import { asError } from '../../src-enclave/base/failure.ts';
@@ -17,7 +17,7 @@ export class AcceleratorProcesses {
     this.#enclave = enclave;
   }
 
-  /** Starts what the enclave asks for and tells it where that listens, or why there is nothing. */
+  /** Starts the requested accelerators and sends the enclave their addresses, or the reason why they could not start. */
   async start({ request, count, threads }: AcceleratorRequest): Promise<void> {
     const { fork, acceleratorModule: modulePath } = this.#shell;
     const starting = startAccelerators(count, threads, { fork, modulePath });
@@ -26,7 +26,7 @@ export class AcceleratorProcesses {
       ({ addresses }) => ({ addresses: [...addresses], problem: null }),
       (error: unknown) => ({ addresses: [], problem: asError(error).message }),
     );
-    // An enclave that has ended meanwhile asks again.
+    // If the enclave has exited in the meantime, it will ask again after restarting.
     await this.#enclave.started({ request, ...answer }).catch(() => undefined);
   }
 

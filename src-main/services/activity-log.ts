@@ -1,5 +1,5 @@
-// What happened, for the Activity page: one line of JSON each in activity.jsonl. Names only. It is a list for people, neither
-// signed nor chained; the audit chain is another thing. It is kept small: one older file, and only the end of each is read.
+// Stores the entries of the Activity page in activity.jsonl, one JSON line each, with names but no content. Unlike the audit log, it is
+// informational and neither signed nor hash-chained. One rotated file is kept, and only the end of each file is read.
 
 import { appendFile, mkdir, open } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -8,15 +8,15 @@ import { rename } from '../../src-enclave/base/rename.ts';
 import { activityEntrySchema, type ActivityEntry } from '../contract/app-contract.ts';
 
 const mostEntries = 2000;
-/** More than so many entries of the longest kind need. */
+/** How much is read from the end of a file. This is enough for `mostEntries` entries of the longest kind. */
 const mostTailBytes = 1_500_000;
 
 type ActivityLogOptions = {
-  /** Made if it is not there. */
+  /** The folder of the log. It is created if it does not exist. */
   readonly folder: string;
   readonly onAppended: (entry: ActivityEntry) => void;
   readonly nowMs?: () => number;
-  /** A file that is larger makes way for a new one. */
+  /** The file is rotated once it exceeds this size. */
   readonly mostBytes?: number;
 };
 
@@ -43,7 +43,7 @@ export class ActivityLog {
     this.#isTorn = isTorn;
   }
 
-  /** @throws Failure no-permission, disk-full when the folder cannot be made. */
+  /** @throws Failure no-permission, disk-full if the folder cannot be created. */
   static async open(options: ActivityLogOptions): Promise<ActivityLog> {
     try {
       await mkdir(options.folder, { recursive: true, mode: 0o700 });
@@ -56,12 +56,12 @@ export class ActivityLog {
     return new ActivityLog(path, options, [...older, ...tail.entries].slice(-mostEntries), tail);
   }
 
-  /** The newest ones, oldest first. */
+  /** The most recent entries, in chronological order. */
   get entries(): readonly ActivityEntry[] {
     return this.#entries;
   }
 
-  /** A list that cannot be written stops nobody: what must be recorded is not this log's business. */
+  /** Adds an entry. Write errors are ignored, because anything that must be recorded belongs in the audit log. */
   add(kind: ActivityEntry['kind'], object: string, outcome: ActivityEntry['outcome'] = 'done', code = ''): void {
     const { nowMs = Date.now, onAppended } = this.#options;
     const entry: ActivityEntry = { atMs: nowMs(), kind, object: object.slice(0, 300), outcome, code };
@@ -82,7 +82,7 @@ export class ActivityLog {
       this.#sizeBytes = 0;
       this.#isTorn = false;
     }
-    // What a crash tore ends here: this line must not become a part of it.
+    // If a crash left a partial last line, it is terminated first so that the new entry does not merge with it.
     const text = this.#isTorn ? `\n${line}` : line;
     await appendFile(this.#path, text, { mode: 0o600 });
     this.#isTorn = false;
@@ -94,7 +94,10 @@ function olderPath(path: string): string {
   return `${path}.old`;
 }
 
-/** The end of a file; nothing when there is none. Lines that are no entries are left out: a crash may have torn one. */
+/**
+ * Reads the entries at the end of a file, or none if the file is missing. Invalid lines are skipped, because a crash may have truncated
+ * one.
+ */
 async function readTail(path: string): Promise<Tail> {
   const file = await open(path, 'r').catch(() => null);
   if (file === null) return { entries: [], sizeBytes: 0, isTorn: false };

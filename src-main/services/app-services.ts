@@ -1,5 +1,5 @@
-// Everything behind the app's contract, the same in Electron and in the browser shell: settings, activity, what left, the
-// enclave and its calls. Owns what it opens and ends it in `dispose`.
+// Assembles the services behind the app's contract: settings, the activity log, the egress meter, the enclave and the call handlers. They
+// are the same in Electron and in the browser shell. `dispose` closes everything that is opened here.
 
 import { homedir } from 'node:os';
 import { systemClock } from '../../src-enclave/base/clock.ts';
@@ -44,31 +44,34 @@ import { Tickets } from './tickets.ts';
 import { AppUpdates } from './updates/app-updates.ts';
 
 export type AppServices = {
-  /** Serves a call of the contract; input and answer are checked. */
+  /** Handles a contract call, validating both its input and its result. */
   readonly dispatch: Dispatch;
-  /** All notifications of the contract. Returns the function that ends the subscription. */
+  /** Subscribes to all of the contract's notifications. Returns a function that unsubscribes. */
   readonly listen: (listener: (name: string, payload: unknown) => void) => () => void;
-  /** Gives a file or folder that the person chose or uploaded a ticket; `isOwned`: it may be moved and is removed after. */
+  /**
+   * Issues a ticket for a file or folder that the user chose or uploaded. If `isOwned` is true, the app may move it and deletes it after
+   * use.
+   */
   readonly issueTicket: (path: string, isOwned: boolean) => Promise<ChosenFile>;
   readonly settings: () => Settings;
   readonly proxyLogin: () => Promise<ProxyLogin | null>;
   readonly onSettings: (listener: (settings: Settings) => void) => () => void;
   readonly hasRunUnderWay: () => boolean;
-  /** Tells the renderer that the person closes the window while a run is on. */
+  /** Asks the renderer to confirm, because the user is closing the window or quitting during a run. */
   readonly requestClose: (reason: 'close' | 'quit') => void;
   readonly emitMenu: (action: MenuAction) => void;
-  /** Journals what runs, ends the enclave within a bounded time, and writes what is to be written. */
+  /** Journals the running work, stops the enclave within a time limit and flushes pending writes. */
   readonly dispose: () => Promise<void>;
 };
 
 type AppServicesOptions = { readonly shell: Shell; readonly dataRoot: string };
 
-/** What an enclave prints, or sends without rights, fills so many lines of the log a minute and no more. */
+/** The maximum number of log lines per minute for each kind of child-process output or rejected message. */
 const mostReportsAMinute = 60;
 
 /**
- * Opens the data folder and starts the enclave, without waiting for it: calls wait.
- * @throws Failure no-permission, disk-full when the data folder cannot be used.
+ * Opens the data folder and starts the enclave without waiting for it. Calls wait until the enclave is ready.
+ * @throws Failure no-permission, disk-full if the data folder cannot be used.
  */
 export async function openAppServices({ shell: given, dataRoot }: AppServicesOptions): Promise<AppServices> {
   const startedAtMs = Date.now();
@@ -132,7 +135,7 @@ export async function openAppServices({ shell: given, dataRoot }: AppServicesOpt
       if (job.state === 'failed') activity.add('model-refused', job.title, 'failed', job.failure?.code ?? '');
       if (job.state !== 'done') return;
       activity.add('model-added', job.model ?? job.title);
-      // Where it cannot be told now, whoever looks next asks.
+      // If the list cannot be fetched now, the renderer gets it the next time it asks.
       void supervisor.client.models.list().then(
         (models) => emit('models.changed', models),
         () => {},
@@ -176,7 +179,7 @@ export async function openAppServices({ shell: given, dataRoot }: AppServicesOpt
       return earlier;
     },
     countEgress: async (counted) => await supervisor.client.audit.countEgress(counted),
-    // What arrives is one stream of sealed messages: the relay cannot tell what is in them.
+    // Incoming traffic is a single encrypted stream, so the relay cannot classify it.
     onTraffic: (host, use, up, down) => egress.sealed(use ?? 'adapters', host, up, down),
     onOutput: bounded('study-output', 'line'),
     describe: (error) => describe(error, 'studies.run'),

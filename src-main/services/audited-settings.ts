@@ -1,5 +1,5 @@
-// Which settings the audit log is told of: those that change whom this computer talks to or believes. How the window looks, and
-// whether it asks before it closes, changes neither. A secret is told of as there or not.
+// Decides which setting changes go into the audit log: those that affect whom this computer contacts or trusts. Appearance and close
+// behaviour are not audited. For a secret, only whether it is set is recorded.
 
 import { auditName } from '../../src-enclave/protocol/datasets/audit-event.ts';
 import { settingsSchema, type Settings } from '../contract/settings.ts';
@@ -21,7 +21,7 @@ const isAudited: Readonly<Record<keyof Settings, boolean>> = {
 
 const nameOf = (value: Settings[keyof Settings]): string => auditName(String(value)) || 'none';
 
-/** @param change What somebody asks for; a setting that stays as it is, is left out. */
+/** Returns the audit entries for a requested change, omitting settings whose value stays the same. */
 export function auditedChanges(before: Settings, change: Asked): readonly AuditedChange[] {
   return settingsSchema.keyof().options.flatMap((setting) => {
     const after = change[setting];
@@ -30,7 +30,7 @@ export function auditedChanges(before: Settings, change: Asked): readonly Audite
   });
 }
 
-/** Of the hub's token; one that replaces another is told of too. */
+/** Returns the audit entry for a change of the hub token. Replacing one token with another is recorded too. */
 export function auditedToken(wasThere: boolean, isThere: boolean): readonly AuditedChange[] {
   const word = (isSet: boolean): string => (isSet ? 'set' : 'none');
   return wasThere || isThere ? [{ setting: 'hubToken', before: word(wasThere), after: word(isThere) }] : [];

@@ -1,5 +1,5 @@
-// Keeps what is reported again and again from filling the log: the first reports of each window pass, the rest is counted and
-// told in one report when the next window begins.
+// Rate-limits repeated reports so that they cannot flood the log. The first reports in each time window pass through; the rest are counted,
+// and the count is reported when the next window begins.
 
 import type { Clock } from '../../src-enclave/base/clock.ts';
 
@@ -10,7 +10,7 @@ type BoundedReports = {
   readonly onLeftOut: (count: number) => void;
 };
 
-/** The same report, at most so many times in a window. */
+/** Wraps `report` so that it is called at most `mostInWindow` times per window. */
 export function boundReports<T>(
   report: (value: T) => void,
   { clock, windowMs, mostInWindow, onLeftOut }: BoundedReports,

@@ -1,10 +1,10 @@
-// What of an error may reach the page: the code and the sentence of an expected failure, unless the sentence names a folder
-// of this computer or advises the command line; of a bug only that it happened.
+// Sanitises errors before they reach the renderer. An expected failure keeps its code and message, unless the message contains a local path
+// or a command-line flag. For an unexpected error, the renderer learns only that one occurred.
 
 import { describeCallError } from '../../src-enclave/host/enclave-host.ts';
 import type { DescribeError } from '../../src-enclave/protocol/contracts/contract.ts';
 
-/** An absolute path of either kind; not the slashes of an address or of `org/name`. */
+/** Matches an absolute POSIX or Windows path, but not the slashes in a URL or in `org/name`. */
 const path = /(^|[\s"'`(])(?:[A-Za-z]:\\|\\\\|~?\/)\S/;
 const commandLine = /(^|[\s`])--[a-z]/;
 
@@ -14,7 +14,7 @@ const sentences: Readonly<Record<string, string>> = {
 };
 const otherSentence = 'It could not be done. Try again.';
 
-/** @param folders Whole paths that a sentence may name, for names with spaces, which no pattern finds. */
+/** @param folders Absolute paths that are also searched for literally, because the pattern can miss paths that contain spaces. */
 export function describeFailure(error: unknown, folders: readonly string[]): ReturnType<DescribeError> {
   const { code, detail } = describeCallError(error);
   const isRevealing =

@@ -1,6 +1,6 @@
-// Counts what crosses the wall: every connection that this program makes goes through here. Bytes are an estimate from
-// above this program's network code: request lines, headers and bodies as they are handed over. What is added below (headers
-// of the network code's own, TLS, TCP, retries) is not seen. A request that fails is counted as if it had gone out.
+// Counts the app's network traffic; every connection that the app makes is reported here. Byte counts are application-level estimates of
+// request lines, headers and bodies, and exclude headers that the network stack adds, TLS, TCP and retries. A failed request is counted as
+// sent.
 
 import type { StudyEgress } from '../../src-enclave/protocol/datasets/data-view.ts';
 import type { Egress } from '../contract/app-contract.ts';
@@ -35,7 +35,7 @@ export class EgressMeter {
     };
   }
 
-  /** What the audit log has of the time before this program was started. */
+  /** Sets the totals from before this launch, as recorded in the audit log. */
   setEarlier(studies: readonly StudyEgress[]): void {
     const sum = (bytesOf: (study: StudyEgress) => number): number =>
       studies.reduce((total, study) => total + bytesOf(study), 0);
@@ -64,12 +64,12 @@ export class EgressMeter {
     };
   }
 
-  /** A connection whose bytes are not counted, or are counted by themselves. */
+  /** Counts a connection without any bytes. Its bytes are counted separately or not at all. */
   connected(kind: TrafficClass, host: string): void {
     this.#count(kind, host, { connections: 1, bytesOut: 0, bytesIn: 0 });
   }
 
-  /** Sealed messages of a study, as the relay hands them on; without what WebSocket, TLS and TCP add. */
+  /** Counts a study's encrypted messages as the relay forwards them, excluding WebSocket, TLS and TCP overhead. */
   sealed(kind: TrafficClass, host: string, bytesOut: number, bytesIn: number): void {
     this.#count(kind, host, { connections: 0, bytesOut, bytesIn });
   }
@@ -96,7 +96,7 @@ export class EgressMeter {
   }
 }
 
-/** Of the kinds of body whose size can be told before they are sent; nothing in Cloister sends another. */
+/** Returns the size of a request body, or 0 if it is not known in advance. Cloister sends only bodies of known size. */
 function bodyBytes(body: RequestInit['body']): number {
   if (typeof body === 'string') return Buffer.byteLength(body);
   if (ArrayBuffer.isView(body) || body instanceof ArrayBuffer) return body.byteLength;
@@ -105,7 +105,10 @@ function bodyBytes(body: RequestInit['body']): number {
   return 0;
 }
 
-/** The same response with its body counted as it is read. Properties that a constructed Response loses are kept. */
+/**
+ * Wraps a response so that its body is counted as it is read. A proxy preserves the properties that a newly constructed `Response` would
+ * lose.
+ */
 function countingBody(response: Response, body: ReadableStream<Uint8Array>, count: (bytes: number) => void): Response {
   const counted = body.pipeThrough(
     new TransformStream<Uint8Array, Uint8Array>({

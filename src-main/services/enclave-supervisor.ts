@@ -1,5 +1,5 @@
-// Owns the enclave: starts it, starts it again when it ended by itself, gives up when it keeps ending, and answers calls
-// made meanwhile once it is there. The run that was on is the enclave's own business: it continues it from its journal.
+// Supervises the enclave process: it starts it, restarts it after an unexpected exit, gives up after repeated crashes, and holds calls
+// until it is ready. The enclave itself resumes an interrupted run from its journal.
 
 import { systemClock, type Clock } from '../../src-enclave/base/clock.ts';
 import { EnclaveHost, launchFailed, stopped, type EnclaveExit } from '../../src-enclave/host/enclave-host.ts';
@@ -16,7 +16,7 @@ import type { EnclaveStatus } from '../contract/app-contract.ts';
 import { residentBytes } from './resident-memory.ts';
 import type { Shell } from './shell.ts';
 
-/** Ends within this window count; more than `mostCrashes` of them and the enclave is left alone. */
+/** The supervisor stops restarting the enclave after more than `mostCrashes` exits within this time. */
 const crashWindowMs = 60_000;
 const mostCrashes = 5;
 const firstRetryMs = 200;
@@ -28,7 +28,7 @@ export type Later = (work: () => void, delayMs: number) => () => void;
 type SupervisorOptions = {
   readonly shell: Pick<Shell, 'fork' | 'enclaveModule'>;
   readonly dataRoot: string;
-  /** Without one, a confined enclave has its own files only. */
+  /** Gives a confined enclave access to files outside its own folders. Without it, the enclave can reach only its own files. */
   readonly door?: FileDoor | null;
   readonly onOutput: (line: string) => void;
   readonly onStatus: (status: EnclaveStatus) => void;
@@ -44,7 +44,7 @@ const crashing = (): RemoteFailure =>
   new RemoteFailure('enclave-crashing', 'The isolated process keeps ending and was left alone.');
 
 export class EnclaveSupervisor {
-  /** The enclave's calls; they wait while it starts, and reject with the reason when it cannot. */
+  /** The client for the enclave's API. Calls wait while the enclave starts, and reject with the reason if it cannot start. */
   readonly client: Client<EnclaveContract>;
   readonly #host: EnclaveHost;
   readonly #options: SupervisorOptions;
@@ -52,11 +52,11 @@ export class EnclaveSupervisor {
   readonly #later: Later;
   readonly #waiting = new Set<Waiting>();
   #status: EnclaveStatus;
-  /** Why calls are refused while it is `failed` or `stopped`. */
+  /** The error with which calls are rejected while the state is `failed` or `stopped`. */
   #refusal: RemoteFailure = stopped();
   #endsMs: number[] = [];
   #cancelRetry: (() => void) | null = null;
-  /** We end it, so that its end is no crash. */
+  /** True while the enclave is being stopped on purpose, so that its exit does not count as a crash. */
   #isEnding = false;
   #isOver = false;
 
@@ -96,14 +96,14 @@ export class EnclaveSupervisor {
     return { ...this.#status, memoryBytes: residentBytes(this.#host.processId) };
   }
 
-  /** Starts it; what goes wrong shows in the status and in calls, never here. */
+  /** Starts the enclave. It never throws; failures appear in the status and in rejected calls. */
   async start(): Promise<void> {
     try {
       await this.#host.start();
     } catch (error) {
-      // An end before the first answer is told by its exit, and tried again there.
+      // An exit before the first response is handled by `#onExit`, which retries.
       if (error instanceof RemoteFailure && error.code === 'enclave-launch-failed') return;
-      // A refusal of the enclave's own (the data folder is in use) is final.
+      // An error that the enclave itself reports, such as the data folder being in use, is not retried.
       await this.#endHost();
       if (!this.#isOver) this.#refuse('failed', error instanceof RemoteFailure ? error : launchFailed());
       return;
@@ -123,7 +123,7 @@ export class EnclaveSupervisor {
     if (!this.#isOver) await this.start();
   }
 
-  /** For good. Bounded. */
+  /** Stops the enclave permanently, within a time limit. */
   async end(): Promise<void> {
     this.#isOver = true;
     this.#takeBackRetry();
@@ -173,7 +173,7 @@ export class EnclaveSupervisor {
     this.#options.onEnded(exit);
     if (this.#isEnding || this.#isOver) return;
     const elapsed = this.#clock.elapsed();
-    // One that never gets as far as an answer may take longer than the window each time.
+    // Launch failures always count, because each failed launch may take longer than the crash window.
     const isCounted = (moment: number): boolean => reason === 'launch-failed' || elapsed - moment < crashWindowMs;
     this.#endsMs = [...this.#endsMs.filter(isCounted), elapsed];
     if (this.#endsMs.length > mostCrashes) {

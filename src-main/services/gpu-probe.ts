@@ -1,4 +1,5 @@
-// The GPU is tried before the first simulation with its driver. The enclave, which starts no process, reads the answer.
+// Tests the GPU and its driver in a separate process before the first simulation. The enclave, which cannot start processes, reads the
+// result.
 
 import { availableParallelism } from 'node:os';
 import { createInTurn } from '../../src-enclave/base/in-turn.ts';
@@ -10,7 +11,7 @@ export function gpuProbe(
   { fork, probeModule }: Pick<Shell, 'fork' | 'probeModule'>,
   storeRoot: string,
 ): () => Promise<void> {
-  // Two at once would each find the device slow.
+  // Probes run one at a time, because concurrent probes would each measure the device as slow.
   const inTurn = createInTurn();
   return async () => {
     if (probeModule === undefined) return;

@@ -1,5 +1,5 @@
-// What answers each call of the app's contract. Most runs' calls go on to the enclave; what main adds is the dialog, the
-// activity entry, the count of bytes.
+// Implements each call of the app's contract. Most calls are forwarded to the enclave, and the main process adds the dialogs, activity
+// entries and traffic counts.
 
 import { rm, writeFile } from 'node:fs/promises';
 import { basename, join } from 'node:path';
@@ -33,7 +33,7 @@ export type Parts = {
   readonly predictions: Predictions;
   readonly studies: StudyRuns;
   readonly offices: OfficeRuns;
-  /** Null where the shell replaces no program. */
+  /** Null if the shell cannot update the app. */
   readonly updates: AppUpdates | null;
   readonly probeGpu: () => Promise<void>;
   readonly emit: Emit<AppContract>;
@@ -44,7 +44,7 @@ export function createHandlers(parts: Parts): Handlers<AppContract> {
   const { shell, supervisor, settings, activity, egress, tickets, jobs, predictions, studies, offices, emit } = parts;
   const enclave: Client<EnclaveContract> = supervisor.client;
 
-  /** Records how it went, and passes on what it gave. */
+  /** Awaits `work`, records its outcome in the activity log and returns its result. */
   const recorded = async <T>(kind: ActivityEntry['kind'], object: string, work: Promise<T>): Promise<T> => {
     try {
       const value = await work;
@@ -55,7 +55,7 @@ export function createHandlers(parts: Parts): Handlers<AppContract> {
       throw error;
     }
   };
-  /** Before it is done: what cannot be logged is refused. */
+  /** Writes setting changes to the audit log. It is called before they are applied, so a change that cannot be logged is refused. */
   const logged = async (changes: ReturnType<typeof auditedChanges>): Promise<void> => {
     for (const change of changes) await enclave.audit.settingChanged(change);
   };
@@ -63,12 +63,12 @@ export function createHandlers(parts: Parts): Handlers<AppContract> {
     const folder = await shell.chooseSaveFolder();
     return folder === null ? null : await save(folder);
   };
-  /** What a person picks, as a ticket; null when cancelled. */
+  /** Returns a ticket for the path that the user picks, or null if the user cancels. */
   const picked = async (choice: Promise<string | null>): Promise<ChosenFile | null> => {
     const path = await choice;
     return path === null ? null : await tickets.issue(path, false);
   };
-  /** Of a file that is read once, a copy that was uploaded does not stay. */
+  /** Redeems a ticket and reads its file. An uploaded copy is deleted afterwards. */
   const readOnce = async <T>(ticket: string, read: (path: string) => Promise<T>): Promise<T> => {
     const { path, isOwned } = tickets.redeem(ticket);
     try {
@@ -81,7 +81,7 @@ export function createHandlers(parts: Parts): Handlers<AppContract> {
     await parts.probeGpu();
     return await enclave.runs.start(choice);
   };
-  /** Saves a page of our own making where the person says. */
+  /** Saves a generated page as HTML or PDF in a folder that the user chooses. */
   const savePage = async (
     name: string,
     format: 'html' | 'pdf',
@@ -332,13 +332,13 @@ export function createHandlers(parts: Parts): Handlers<AppContract> {
   };
 }
 
-/** What was uploaded is a copy, and the key of an office is in one place. */
+/** Deletes an uploaded study folder and throws. An upload is a copy, and the study office's key must exist in only one place. */
 async function refuseStudyCopy(path: string): Promise<never> {
   await rm(path, { recursive: true, force: true });
   throw new Failure('study-invalid', 'The folder of a study cannot be uploaded: it holds the key of its office.');
 }
 
-/** What was uploaded is a copy, and a copy of a pad book is never used. */
+/** Deletes an uploaded pad book and throws. An upload is a copy, and a copy of a pad book must never be used. */
 async function refuseCopy(path: string): Promise<never> {
   await rm(path, { recursive: true, force: true });
   throw new Failure(
@@ -347,7 +347,7 @@ async function refuseCopy(path: string): Promise<never> {
   );
 }
 
-/** What only the enclave can check. Where there is none, that is what a check-up has to say, instead of failing. */
+/** Runs the enclave's part of the check-up. If the enclave is unavailable, its checks are reported as not checked instead of throwing. */
 async function checkupOfEnclave(enclave: Client<EnclaveContract>): Promise<readonly CheckLine[]> {
   try {
     return await enclave.process.checkup();

@@ -1,6 +1,6 @@
-// What `--check` answers: the check-up of an installed app, as JSON for IT departments after a rollout. The checks are those
-// of `cloister doctor`; what only the enclave can look at, an enclave of its own looks at, in a folder that is removed after.
-// The data folder is looked at and left as it was, so that a Cloister which is open there is not disturbed.
+// Builds the JSON report of `--check`, with which IT departments verify an installation after a rollout. It runs the checks of `cloister
+// doctor`, using a separate enclave in a temporary folder where one is needed. The real data folder is inspected but left as it was, so a
+// running Cloister is not disturbed.
 
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
@@ -22,13 +22,13 @@ import { type Updater } from './updates/updater.ts';
 type ReportOptions = {
   readonly shell: Pick<Shell, 'fork' | 'enclaveModule' | 'proxyOf' | 'fetch' | 'updater'>;
   readonly dataRoot: string;
-  /** The server of a study, to look at the way to it; null: nobody is asked anything. */
+  /** A study server whose network route is checked. If null, no study server is contacted. */
   readonly server: URL | null;
-  /** Where new versions are to be looked for; null: nowhere. */
+  /** The URL or folder to check for updates, or null to skip that check. */
   readonly updateSource: string | null;
-  /** Trains, too: the sample, on the built-in model. */
+  /** If true, the check also trains the built-in model on the sample dataset. */
   readonly hasSimulation: boolean;
-  /** What the enclave prints when something breaks in it: it has seen no data but the sample. */
+  /** Receives the enclave's error output. This enclave sees no data other than the sample. */
   readonly onOutput: (line: string) => void;
 };
 
@@ -36,7 +36,7 @@ type InstallationReport = {
   readonly kind: 'result';
   readonly command: 'check';
   readonly version: string;
-  /** Nothing failed. */
+  /** True if no check failed. */
   readonly passed: boolean;
   readonly checks: readonly Check[];
 };
@@ -71,7 +71,7 @@ export async function reportOnInstallation(options: ReportOptions): Promise<Inst
   });
   try {
     const lines = enclave.start().then(async () => await enclave.client.process.checkup());
-    // Whoever needs a line is told.
+    // This prevents an unhandled rejection. Each check that awaits `lines` still gets the error.
     lines.catch(() => {});
     const checks: Check[] = [
       ...(await checkUp({
@@ -145,13 +145,13 @@ async function simulate(enclave: EnclaveHost) {
     });
     enclave.onExit(({ reason }) => reject(new RemoteFailure('enclave-stopped', reason)));
   });
-  // It may end before anybody waits.
+  // The promise may reject before it is awaited.
   ended.catch(() => {});
   try {
     await enclave.client.runs.start(shortSimulation);
     const { state, hospitals, roundsDone, seconds, federated, failure } = await ended;
     if (state === 'failed' || federated === null) return failed(`It failed (${failure?.code ?? 'unknown'}).`, fix);
-    // Of texts that are cut so short, an accuracy would only alarm.
+    // No accuracy is reported, because on texts truncated this much it would be alarmingly low.
     return fine(
       `${hospitals} virtual hospitals trained for ${roundsDone} round in ${Math.round(seconds ?? 0)} s; their adapter answered ${federated.examples} rows that none of them had.`,
     );

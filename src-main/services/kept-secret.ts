@@ -1,4 +1,5 @@
-// One secret of the person in a file of its own, as the shell protects it. It never goes into a setting, an answer or a log.
+// Stores one of the user's secrets in its own file, protected by the shell. The secret never appears in the settings, in a response to the
+// renderer or in a log.
 
 import { rm } from 'node:fs/promises';
 import { writeFileAtomically } from '../../src-enclave/base/atomic-file.ts';
@@ -32,7 +33,10 @@ export class KeptSecret {
     this.#bytes = bytes;
   }
 
-  /** @throws Failure option-invalid when this shell cannot read it. */
+  /**
+   * Returns the secret, or null if none is set.
+   * @throws Failure option-invalid if this shell cannot decrypt it.
+   */
   async reveal(): Promise<string | null> {
     return this.#bytes === null ? null : await this.#secrets.reveal(this.#bytes);
   }

@@ -1,5 +1,5 @@
-// Models on their way in: from a file the person chose, or from a hub. A download is main's (it has the network), checking
-// and copying the enclave's (it opens foreign files). Partial downloads stay for the next try.
+// Runs the background jobs that add a model from a chosen file or from a hub. The main process downloads, because it has network access;
+// the enclave checks and copies, because it is the one that opens untrusted files. Partial downloads are kept for the next attempt.
 
 import { randomUUID } from 'node:crypto';
 import { rm } from 'node:fs/promises';
@@ -22,7 +22,7 @@ type ModelJobsOptions = {
   readonly downloads: string;
   readonly fetch: typeof fetch;
   readonly onJob: (job: Job) => void;
-  /** The hub has answered, for the first time in this job. */
+  /** Called when the hub responds for the first time in a job. */
   readonly onHubAnswered: (repo: string) => void;
   readonly describe: (error: unknown) => FailureRecord;
   readonly onEnded: (job: Job) => void;
@@ -42,7 +42,7 @@ export class ModelJobs {
   readonly #jobs = new Map<string, Job>();
   readonly #aborts = new Map<string, AbortController>();
   readonly #running = new Set<Promise<void>>();
-  /** The job that writes to each download folder. */
+  /** Maps each download folder's name to the ID of the job that writes to it. */
   readonly #downloading = new Map<string, string>();
   #toldAtMs = -Infinity;
 
@@ -65,8 +65,9 @@ export class ModelJobs {
   }
 
   /**
-   * Asked twice for the same, it is the same job: two would write to one folder.
-   * @throws Failure option-invalid for what is no model of a hub.
+   * Starts a download and returns its job ID. A duplicate request returns the existing job, because two jobs would write to the same
+   * folder.
+   * @throws Failure option-invalid if the request does not name a valid hub model.
    */
   addFromHub({ repo, revision, file, name, mirror, token }: HubChoice): string {
     const request: HubRequest = { model: repo, revision, file, mirror };
@@ -99,7 +100,7 @@ export class ModelJobs {
         throw error;
       }
     });
-    // Its work has not begun: it begins in a later turn.
+    // Registering the job after `#start` is safe, because the job can only finish in a later turn of the event loop.
     this.#downloading.set(folderName, id);
     return id;
   }
@@ -117,7 +118,7 @@ export class ModelJobs {
 
   onEnclaveJob(job: Job): void {
     const known = this.#jobs.get(job.id);
-    // How it ended is told when its call answers.
+    // Final states are ignored here. They are reported when the enclave's call returns.
     if (known === undefined || ['done', 'failed', 'cancelled'].includes(job.state)) return;
     this.#change(job.id, { state: job.state, file: job.file, doneBytes: job.doneBytes, totalBytes: job.totalBytes });
   }
@@ -126,7 +127,7 @@ export class ModelJobs {
     const abort = this.#aborts.get(jobId);
     if (abort === undefined) return;
     abort.abort();
-    // Not waited for: the enclave may be starting.
+    // This is not awaited, because the enclave may still be starting.
     void this.#options.enclave.models.cancelAdd({ jobId }).catch(() => {});
   }
 
@@ -134,7 +135,7 @@ export class ModelJobs {
     if (!this.#aborts.has(jobId)) this.#jobs.delete(jobId);
   }
 
-  /** Asks all to stop: downloads do by themselves, the enclave's part when the enclave ends. */
+  /** Aborts all jobs. Downloads stop on the signal, and work inside the enclave stops when the enclave exits. */
   stop(): void {
     for (const abort of this.#aborts.values()) abort.abort();
   }
@@ -191,7 +192,7 @@ export class ModelJobs {
     if (job !== undefined) this.#options.onEnded(job);
   }
 
-  /** Movement is told at most ten times a second; a new state at once. */
+  /** Updates a job. Progress is reported at most ten times a second, and a change of state immediately. */
   #change(id: string, change: Partial<Job>): void {
     const before = this.#jobs.get(id);
     if (before === undefined) return;

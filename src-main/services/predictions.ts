@@ -1,5 +1,5 @@
-// The file of new texts that a trained model answers: one at a time, in the enclave. Main keeps how far it is and where its table goes,
-// so that the page may be left or reloaded, and the work goes on after a stop or after the enclave was started again.
+// Runs batch prediction in the enclave, one file at a time. The main process keeps the progress and the output location, so the user can
+// leave or reload the page, and the job can resume after a stop or an enclave restart.
 
 import { rm } from 'node:fs/promises';
 import { Failure } from '../../src-enclave/base/failure.ts';
@@ -29,7 +29,7 @@ export class Predictions {
     this.#options = options;
   }
 
-  /** Of the last file; null before the first. */
+  /** The state of the most recent file, or null if there has been none. */
   get state(): PredictionState | null {
     return this.#state;
   }
@@ -47,7 +47,10 @@ export class Predictions {
     void this.#work(order);
   }
 
-  /** With the file that was stopped or has failed. @throws as `start`. */
+  /**
+   * Resumes the file that was stopped or failed.
+   * @throws The same errors as `start`.
+   */
   goOn(): void {
     if (this.#order !== null) this.start(this.#order);
   }
@@ -61,7 +64,7 @@ export class Predictions {
     try {
       const result = await tickets.use(ticket, async ({ path, isOwned }) => {
         const answered = await predict({ ...order, path });
-        // A copy that was made for this.
+        // An uploaded copy is no longer needed.
         if (isOwned) await rm(path, { recursive: true, force: true }).catch(() => {});
         return answered;
       });

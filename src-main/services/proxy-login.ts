@@ -1,10 +1,10 @@
-// The system names a hospital's proxy without the login that it wants. A person gives that once, and it goes to that proxy alone: a
-// laptop in another network may be told of another one.
+// Adds the user's stored credentials to the proxy that the system settings name. They are added only for the proxy they were entered for,
+// because a laptop on another network may be given a different one.
 
 import type { ProxyLogin } from '../contract/settings.ts';
 import type { Shell } from './shell.ts';
 
-/** @param address What the system names; empty for none. */
+/** @param address The proxy URL from the system settings, or an empty string if there is none. */
 function withLogin(address: string, login: ProxyLogin | null): string {
   const url = URL.parse(address);
   if (url === null || login === null || url.origin !== login.proxy) return address;
@@ -13,7 +13,10 @@ function withLogin(address: string, login: ProxyLogin | null): string {
   return url.href;
 }
 
-/** What the shell names, with the login; null where the environment names proxies, logins and all. */
+/**
+ * Wraps the shell's proxy lookup so that it adds the credentials. Returns null if proxies come from environment variables, which carry
+ * their own credentials.
+ */
 export function proxyWithLogin(
   { proxyOf }: Pick<Shell, 'proxyOf'>,
   loginOf: () => Promise<ProxyLogin | null>,

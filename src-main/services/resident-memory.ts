@@ -1,4 +1,4 @@
-// How much memory a process holds, where the system says so in a file; null elsewhere.
+// Reads a process's resident memory from /proc. The result is null on systems other than Linux.
 
 import { readFileSync } from 'node:fs';
 

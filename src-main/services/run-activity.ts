@@ -1,5 +1,5 @@
-// What a run's change of state means for the people: an entry of the activity list, and a notification. Pure: remembers the
-// last state of each run and nothing else.
+// Translates changes of run state into activity kinds, which drive the activity log and notifications. It does no I/O and remembers only
+// each run's last state.
 
 import type { RunState, RunSummary } from '../../src-enclave/protocol/results/run-record.ts';
 import type { ActivityEntry } from '../contract/app-contract.ts';
@@ -9,7 +9,7 @@ type Kind = ActivityEntry['kind'];
 const underWay: ReadonlySet<RunState> = new Set(['preparing', 'running', 'pausing']);
 const atRest: ReadonlySet<RunState> = new Set(['paused', 'stopped', 'interrupted', 'failed']);
 
-/** What a state is called in the activity list, whatever came before. */
+/** The activity kind of each state that does not depend on the previous state. */
 const endings: Partial<Record<RunState, Kind>> = {
   paused: 'run-paused',
   stopped: 'run-stopped',
@@ -24,7 +24,7 @@ export class RunActivity {
     return [...this.#states.values()].some((state) => underWay.has(state));
   }
 
-  /** Takes the change in; returns what to list, or null when there is nothing to say. */
+  /** Records a run's new state. Returns the activity kind to log, or null if the change needs no entry. */
   changed({ id, state, isResumed }: Pick<RunSummary, 'id' | 'state' | 'isResumed'>): Kind | null {
     const before = this.#states.get(id);
     this.#states.set(id, state);
@@ -38,7 +38,7 @@ export class RunActivity {
     this.#states.delete(id);
   }
 
-  /** What was under way is interrupted until the next enclave says otherwise. */
+  /** Marks all active runs as interrupted, until the restarted enclave reports their state. */
   enclaveEnded(): void {
     for (const [id, state] of this.#states) if (underWay.has(state)) this.#states.set(id, 'interrupted');
   }

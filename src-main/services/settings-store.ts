@@ -1,5 +1,5 @@
-// What a person sets, in settings.json. What cannot be read of it is put aside, not lost, and the defaults serve. Secrets are kept
-// beside it, each in a file of its own.
+// Stores the user's settings in settings.json. If the file is invalid, a backup is kept and defaults replace the invalid values. Each
+// secret is stored in its own file next to it.
 
 import { mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -31,14 +31,14 @@ export class SettingsStore {
     this.#folder = folder;
     this.#secrets = secrets;
     this.#settings = settings;
-    // The system may ask the person first; nothing else waits for that.
+    // The system may prompt the user before it answers, so startup does not wait for this.
     void isEncrypted.then((is) => {
       this.#isTokenEncrypted = is;
       if (is) this.#tell();
     });
   }
 
-  /** @throws Failure no-permission, disk-full when the folder cannot be used. */
+  /** @throws Failure no-permission, disk-full if the folder cannot be used. */
   static async open(folder: string, secrets: Shell['secrets']): Promise<SettingsStore> {
     try {
       await mkdir(folder, { recursive: true, mode: 0o700 });
@@ -69,9 +69,12 @@ export class SettingsStore {
     return () => this.#listeners.delete(listener);
   }
 
-  /** Names of the settings that are now different. @throws Failure disk-full, no-permission. */
+  /**
+   * Applies a change and returns the names of the settings whose values changed.
+   * @throws Failure disk-full, no-permission.
+   */
   async change(change: SettingsChange): Promise<readonly string[]> {
-    // A value may be there and undefined where a shell passes objects instead of JSON.
+    // A key can be present with the value undefined if the shell passes objects rather than JSON.
     const given = Object.fromEntries(Object.entries(change).filter(([, value]) => value !== undefined));
     let changed: readonly string[] = [];
     await this.#inTurn(async () => {
@@ -99,7 +102,10 @@ export class SettingsStore {
     });
   }
 
-  /** For a download, and nothing else. @throws Failure option-invalid when this shell cannot read it. */
+  /**
+   * Returns the hub token, which must be used only for downloads.
+   * @throws Failure option-invalid if this shell cannot decrypt it.
+   */
   async hubToken(): Promise<string | null> {
     return await this.#secrets.hubToken.reveal();
   }
@@ -112,13 +118,16 @@ export class SettingsStore {
     });
   }
 
-  /** For the proxy that it names, and no other. Null also where this shell cannot read it: the proxy then asks again. */
+  /**
+   * Returns the proxy credentials, which must be sent only to the proxy that they name. Returns null if none are stored or this shell
+   * cannot decrypt them; the proxy then asks for them again.
+   */
   async proxyLogin(): Promise<ProxyLogin | null> {
     const text = await this.#secrets.proxyLogin.reveal().catch(() => null);
     return proxyLoginSchema.safeParse(parsedRecord(text ?? '')).data ?? null;
   }
 
-  /** One change after another: each builds on what the one before has left. */
+  /** Serialises writes, so that each change builds on the result of the previous one. */
   async #inTurn(work: () => Promise<void>): Promise<void> {
     const done = this.#writing.then(work);
     this.#writing = done.catch(() => {});
@@ -135,7 +144,10 @@ function differences(before: Settings, after: Settings): readonly string[] {
   return Object.entries(after).flatMap(([name, value]) => (old.get(name) === value ? [] : [name]));
 }
 
-/** Every setting that is valid, and the default for each that is not: a version's new value spoils no other one. */
+/**
+ * Reads the settings, using the default for each invalid value. An unknown value from a newer version therefore does not reset the other
+ * settings.
+ */
 async function readSettings(path: string): Promise<Settings> {
   const bytes = await readIfThere(path);
   if (bytes === null) return settingsSchema.parse({});

@@ -1,50 +1,53 @@
-// What the services need of the shell they run in: Electron's main process, or the Node process of the browser shell.
-// The services themselves import neither.
+// The interface that the services need from their host: Electron's main process, or the Node process of the browser shell. The services
+// import neither directly.
 
 import type { Fork } from '../../src-enclave/host/enclave-process.ts';
 import type { AppInfo } from '../contract/app-contract.ts';
 import type { Updater } from './updates/updater.ts';
 
 export type Shell = {
-  /** What app.info answers, but for what the services know themselves. */
+  /** The fields of `app.info` that the services cannot determine themselves. */
   readonly info: Pick<AppInfo, 'shell' | 'locale' | 'isPackaged' | 'versions' | 'hasNativeFrame'>;
   readonly fork: Fork;
   readonly enclaveModule: string;
   readonly hospitalModule: string;
   readonly acceleratorModule: string;
-  /** Without one, no GPU is tried. */
+  /** The entry point of the GPU probe. If it is absent, the GPU is not probed. */
   readonly probeModule?: string;
-  /** Address of the proxy that the system names for a server; empty for none. Null: what the environment names. */
+  /**
+   * Returns the system's proxy URL for a server, or an empty string if there is none. If this is null, proxies come from environment
+   * variables.
+   */
   readonly proxyOf: ((server: string) => Promise<string>) | null;
   readonly fetch: typeof fetch;
-  /** A path the person chose; null when cancelled or where there are no dialogs. */
+  /** Asks the user for a model's path. Returns null if the user cancels or the shell has no dialogs. */
   readonly chooseModel: (kind: 'folder' | 'gguf') => Promise<string | null>;
-  /** The folder of a pad book that the person chose; null when cancelled or where there are no dialogs. */
+  /** Asks the user for a pad book's folder. Returns null if the user cancels or the shell has no dialogs. */
   readonly choosePad: () => Promise<string | null>;
-  /** The folder that cloister study made; null when cancelled or where there are no dialogs. */
+  /** Asks the user for a folder created by `cloister study`. Returns null if the user cancels or the shell has no dialogs. */
   readonly chooseStudyFolder: () => Promise<string | null>;
-  /** An invitation file that the person chose; null when cancelled or where there are no dialogs. */
+  /** Asks the user for an invitation file. Returns null if the user cancels or the shell has no dialogs. */
   readonly chooseInvitation: () => Promise<string | null>;
   readonly chooseTable: () => Promise<string | null>;
-  /** What a dataset is imported from: one file, or a folder of them. */
+  /** Asks the user for the file or folder to import a dataset from. */
   readonly chooseSource: (kind: 'file' | 'folder') => Promise<string | null>;
-  /** A folder to save in; null when cancelled. The browser shell answers with the app's exports folder. */
+  /** Asks the user for a folder to save in, and returns null if the user cancels. The browser shell returns the app's exports folder. */
   readonly chooseSaveFolder: () => Promise<string | null>;
-  /** Prints an HTML page to a PDF file; null where the shell cannot. */
+  /** Prints an HTML page to a PDF file. Null if the shell cannot print. */
   readonly printToPdf: ((html: string, path: string) => Promise<void>) | null;
-  /** The person looks at the app right now, so that a notification would say what the page says. Left out: not known. */
+  /** Returns true if the app's window has focus, which makes a system notification redundant. Absent if the shell cannot tell. */
   readonly isFocused?: () => boolean;
-  /** One of two fixed sentences, without content. */
+  /** Shows one of two fixed system notifications, which contain no user content. */
   readonly notify: (what: 'run-finished' | 'run-needs-attention') => void;
-  /** Puts a new version in the place of this one; null where others do that. */
+  /** Installs updates. Null if the shell is updated by other means. */
   readonly updater: Updater | null;
   readonly secrets: {
-    /** The system keystore protects it; else file permissions only. */
+    /** Resolves to true if the system keystore encrypts secrets. Otherwise, only file permissions protect them. */
     readonly isEncrypted: () => Promise<boolean>;
     readonly protect: (text: string) => Promise<Uint8Array>;
     readonly reveal: (bytes: Uint8Array) => Promise<string>;
   };
-  /** The window, in Electron; null in the browser shell. */
+  /** Controls the Electron window. Null in the browser shell. */
   readonly window: {
     setTitle(title: string, isSimulated: boolean): void;
     minimise(): void;

@@ -1,5 +1,5 @@
-// Tickets stand for paths that a person chose or uploaded: the renderer holds a ticket, never a path. One is good for one
-// use, and only so many are kept; what was uploaded for one that is forgotten is removed.
+// Issues tickets: opaque handles for paths that the user chose or uploaded, so that the renderer never holds a path. A ticket can be
+// redeemed once. Only a limited number are kept, and an evicted ticket's uploaded files are deleted.
 
 import { randomBytes } from 'node:crypto';
 import { rm, stat } from 'node:fs/promises';
@@ -14,7 +14,7 @@ export type TicketedPath = { readonly path: string; readonly isOwned: boolean; r
 export class Tickets {
   readonly #paths = new Map<string, TicketedPath>();
 
-  /** @throws RemoteFailure ticket-unknown when there is nothing at the path. */
+  /** @throws RemoteFailure ticket-unknown if the path does not exist. */
   async issue(path: string, isOwned: boolean): Promise<ChosenFile> {
     const found = await stat(path).catch(() => null);
     if (found === null) throw new RemoteFailure('ticket-unknown', 'The chosen file is not there any more.');
@@ -31,7 +31,10 @@ export class Tickets {
     };
   }
 
-  /** What it stands for; it stays good. @throws RemoteFailure ticket-unknown. */
+  /**
+   * Returns a ticket's path without redeeming the ticket.
+   * @throws RemoteFailure ticket-unknown.
+   */
   peek(ticket: string): TicketedPath {
     const found = this.#paths.get(ticket);
     if (found === undefined) throw new RemoteFailure('ticket-unknown', 'Choose the file again.');
@@ -45,14 +48,17 @@ export class Tickets {
     return found;
   }
 
-  /** Redeems it when `work` is done: what was refused can be tried again once it is put right. @throws as `peek`, and what `work` does. */
+  /**
+   * Runs `work` on a ticket's path and redeems the ticket only on success, so that the user can fix a problem and retry.
+   * @throws The same errors as `peek`, and whatever `work` throws.
+   */
   async use<T>(ticket: string, work: (file: TicketedPath) => Promise<T>): Promise<T> {
     const value = await work(this.peek(ticket));
     this.redeem(ticket);
     return value;
   }
 
-  /** Removes what was uploaded and never used. */
+  /** Deletes the uploaded files of all tickets that were never redeemed. */
   async dispose(): Promise<void> {
     await Promise.all([...this.#paths].map(([ticket, found]) => this.#forget(ticket, found)));
   }

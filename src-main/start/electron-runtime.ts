@@ -1,5 +1,5 @@
-// Where an Electron runtime is, without fetching one: the folder that ELECTRON_OVERRIDE_DIST_PATH names, else the one that
-// `npx install-electron` filled.
+// Finds an Electron runtime without downloading one. It looks in ELECTRON_OVERRIDE_DIST_PATH first, and then where `npx install-electron`
+// installs it.
 
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
@@ -9,7 +9,7 @@ const programs: Readonly<Record<string, string>> = {
   win32: 'electron.exe',
 };
 
-/** The folder of a runtime, and its program; null when there is none. */
+/** Returns the runtime's folder and executable, or null if none is installed. */
 export function findElectron(
   environment: Readonly<Record<string, string | undefined>>,
   platform: string,
@@ -24,7 +24,7 @@ export function findElectron(
   return null;
 }
 
-/** What a person is told who has none: how to get it, and what works without it. */
+/** The message shown if Electron is missing: how to install it, and what works without it. */
 export const missingElectron = [
   'Electron is not installed: run `npx install-electron` (set ELECTRON_MIRROR where GitHub cannot be reached), then `npm start`.',
   'Without it, `npm run start:browser` opens the same app in your browser.',

@@ -1,4 +1,4 @@
-// Whether `dist` was built after the last change of what it is made of. Compares times of files, nothing else.
+// Checks whether `dist` is newer than its sources, by comparing modification times only.
 
 import { readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
@@ -15,7 +15,7 @@ function modifiedMs(path: string): number {
   }
 }
 
-/** Folders count too: their time tells of a file that was removed. */
+/** Returns the latest modification time under a path. Folders count too, because deleting a file updates its folder's time. */
 function newestMs(path: string): number {
   const own = modifiedMs(path);
   if (own === Number.NEGATIVE_INFINITY || !statSync(path).isDirectory()) return own;

@@ -1,5 +1,5 @@
-// `npm start` and `npm run start:browser`: builds when the sources are newer than what was built, then starts the app in
-// Electron, or the browser shell. Arguments are passed on. Exit code 2: there is no Electron runtime.
+// Implements `npm start` and `npm run start:browser`. It rebuilds if the sources have changed, and then launches Electron or the browser
+// shell with the given arguments. It exits with code 2 if Electron is not installed.
 
 import { spawn } from 'node:child_process';
 import { join } from 'node:path';
@@ -9,7 +9,7 @@ import { isBuildFresh } from './freshness.ts';
 const rootFolder = join(import.meta.dirname, '../..');
 const [shell, ...passed] = process.argv.slice(2);
 
-/** Runs a program to its end; signals reach it by the terminal's process group, or are passed on. */
+/** Runs a program, forwarding termination signals to it, and resolves to its exit code. */
 function run(program: string, args: readonly string[]): Promise<number> {
   return new Promise((resolve, reject) => {
     const child = spawn(program, args, { stdio: 'inherit', cwd: rootFolder });

@@ -1,4 +1,4 @@
-// The one client of the contract in this window. Features import `api` and `listen`; nothing else knows a bridge.
+// The window's single client for the app's contract. Features import `api` and `listen` from here rather than using a bridge directly.
 
 import {
   appContract,
@@ -26,10 +26,10 @@ const bridge: Bridge = window.cloister ?? browserBridge(onLink);
 
 export const api: Client<AppContract> = createClient(appContract, bridge);
 
-/** A notification that does not fit the contract is dropped: the next full read puts the screen right. */
+/** Subscribes to a notification. One that fails validation is dropped, and the next full reload of the state corrects the screen. */
 export const listen: Listen<AppContract> = createListen(appContract, bridge, () => {});
 
-/** Whether the program behind the window answers; always in Electron. */
+/** Subscribes to changes in the connection to the main process. In Electron it is always connected. */
 export function listenToLink(listener: LinkListener): () => void {
   linkListeners.add(listener);
   return () => linkListeners.delete(listener);

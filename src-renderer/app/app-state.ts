@@ -1,5 +1,5 @@
-// What this window knows of the app, in one store: mirrors of what the program behind it says, nothing derived. Written
-// only by app-sync.ts and run-sync.ts; screens read it with selectors and derive the rest.
+// The renderer's single store, which mirrors the main process's state and holds nothing derived. Only app-sync.ts and run-sync.ts write to
+// it; screens read it with selectors and derive the rest.
 
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type {
@@ -24,20 +24,20 @@ import type {
 
 export type Link = {
   readonly isConnected: boolean;
-  /** When it came or went. */
+  /** The time at which the connection was last established or lost. */
   readonly sinceMs: number;
 };
 
-/** Null: not read yet. */
+/** The mirrored state. A null value has not been loaded yet, except that a null `…Failure` means no error. */
 export type AppState = {
   readonly link: Link;
   readonly info: AppInfo | null;
   readonly settings: SettingsView | null;
   readonly enclave: EnclaveStatus | null;
-  /** Newest first. */
+  /** The run summaries, newest first. */
   readonly runs: readonly RunSummary[] | null;
   readonly runsFailure: FailureRecord | null;
-  /** Of the runs that a screen shows now; others are let go. */
+  /** The full records of the runs currently on screen, by run ID. Other records are dropped. */
   readonly records: Readonly<Record<string, RunRecord>>;
   readonly recordFailures: Readonly<Record<string, FailureRecord>>;
   readonly models: readonly ModelRecord[] | null;
@@ -45,19 +45,19 @@ export type AppState = {
   readonly jobs: readonly Job[];
   readonly datasets: readonly Dataset[] | null;
   readonly datasetsFailure: FailureRecord | null;
-  /** The stored data of this hospital, and what is in it while it is open. */
+  /** The state of the vault, which holds this hospital's encrypted data. Its contents are listed only while it is unlocked. */
   readonly vault: VaultState | null;
   readonly vaultFailure: FailureRecord | null;
   readonly registered: readonly DatasetEntry[] | null;
-  /** Studies, approvals, agreements and consents that datasets are used under. */
+  /** The studies, approvals, agreements and consents that govern the use of datasets. */
   readonly governanceRecords: readonly GovernanceRecord[] | null;
-  /** Under way, and signed since the window was opened. */
+  /** The imports in progress, and those signed since the window was opened. */
   readonly imports: readonly ImportView[] | null;
   readonly studies: readonly StudyView[] | null;
   readonly studiesFailure: FailureRecord | null;
   readonly offices: readonly OfficeRecord[] | null;
   readonly egress: Egress | null;
-  /** Null also where the shell replaces no program. */
+  /** The update status. It is also null if the shell cannot update the app. */
   readonly updates: Updates | null;
 };
 
@@ -93,7 +93,7 @@ export function createAppStore(nowMs: number): AppStore {
 
 type Entry = { readonly id: string };
 
-/** The entry takes the place of the one with its id; a new one comes last. */
+/** Returns the list with `entry` replacing the one that has the same ID, or appended if it is new. */
 export function withEntry<T extends Entry>(known: readonly T[] | null, entry: T): readonly T[] {
   const entries = known ?? [];
   return entries.some(({ id }) => id === entry.id)

@@ -1,5 +1,5 @@
-// All subscriptions of the window, in one place: what notifications say goes into the store, and everything is read anew
-// when the program behind the window, or its isolated process, was away.
+// Keeps the store in sync with the main process. It holds all of the window's subscriptions, and reloads the state after a reconnection or
+// an enclave restart.
 
 import type { AppContract, Client, EnclaveStatus, ImportView, Listen } from '../../src-main/contract/index.ts';
 import type { LinkListener } from './api.ts';
@@ -24,12 +24,12 @@ type AppSync = {
   readonly stop: () => void;
 };
 
-/** Starts to listen, and reads everything once. */
+/** Subscribes to all notifications and loads the initial state. */
 export function startAppSync({ store, api, listen, listenToLink, nextFrame, now }: AppSyncParts): AppSync {
   const runs = new RunSync(store, api.runs, nextFrame);
   const reads = new LatestReads();
 
-  /** Without an answer the window stays as it is; the banner says that nothing answers. */
+  /** Wraps a read so that a failure leaves the state unchanged. The banner already reports a lost connection. */
   const quiet = (read: () => Promise<void>) => async (): Promise<void> => await read().catch(() => undefined);
   const readSettings = quiet(
     async () => await reads.read('settings', api.settings.get, (settings) => store.setState({ settings })),
@@ -41,7 +41,7 @@ export function startAppSync({ store, api, listen, listenToLink, nextFrame, now 
   });
   const readEnclave = quiet(async () => {
     const read = await api.enclave.status();
-    // A notice of a newer state may have overtaken the answer.
+    // A notification with a newer status may have arrived before this response.
     store.setState(({ enclave }) => ({
       enclave: enclave !== null && enclave.sinceMs > read.sinceMs ? enclave : read,
     }));
@@ -81,7 +81,7 @@ export function startAppSync({ store, api, listen, listenToLink, nextFrame, now 
       store.setState({ vaultFailure: failureOf(error) });
     }
   };
-  /** The state first: what the keystore opens is opened by asking for it. */
+  /** Reads the vault's status before its contents, because that request unlocks a vault whose key is in the system keystore. */
   const readVault = async (): Promise<void> => {
     try {
       await reads.read('vault', api.vault.status, (vault) => store.setState({ vault, vaultFailure: null }));
@@ -103,7 +103,7 @@ export function startAppSync({ store, api, listen, listenToLink, nextFrame, now 
     store.setState({ enclave });
     if (enclave.state === 'ready' && !wasReady) void readEnclaveSide();
   };
-  /** An answer to a call and a notification may overtake each other. */
+  /** Keeps the newest revision of an import, because responses and notifications can arrive out of order. */
   const onImport = (view: ImportView): void => {
     const known = store.getState().imports?.find(({ id }) => id === view.id);
     if (known === undefined || known.revision < view.revision)

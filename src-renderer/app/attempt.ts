@@ -1,17 +1,16 @@
-// Calls that a person started: what fails is said in a message at the edge of the window, with words of its code. What
-// succeeds says nothing here.
+// Wraps calls that the user triggered, so that a failure is shown as a toast with the message for its code. Success shows nothing.
 
 import i18next from 'i18next';
 import { toasts } from '../components/toast.tsx';
 import { describeFailure, failureOf } from './failures.ts';
 import { go } from './places.ts';
 
-/** Whether it was done; where it was not, the person has been told. */
+/** Resolves to true if the call succeeded. Otherwise it shows a toast and resolves to false. */
 export async function succeeds(call: Promise<unknown>): Promise<boolean> {
   return (await attempt(call.then(() => true))) === true;
 }
 
-/** Undefined when it failed; the person has been told then. */
+/** Resolves to the call's result. If the call fails, it shows a toast and resolves to undefined. */
 export async function attempt<T>(call: Promise<T>): Promise<T | undefined> {
   try {
     return await call;

@@ -1,25 +1,25 @@
-// The way to the main process: Electron's preload has put a bridge on the window; in a browser the same calls go over
-// HTTP to the browser shell, and notifications come as server-sent events. Everything is parsed above this.
+// The transport to the main process. In Electron, the preload script puts a bridge on `window`. In a browser, calls go to the browser shell
+// over HTTP and notifications arrive as server-sent events. Messages are validated by the layer above.
 
 import type { Bridge } from '../../src-main/contract/index.ts';
 
 declare global {
   // eslint-disable-next-line typescript/consistent-type-definitions
   interface Window {
-    /** Put there by the preload; absent in a browser. */
+    /** Set by Electron's preload script. It is absent in a browser. */
     readonly cloister?: Bridge;
-    /** Beside it: a ticket for a file that was dropped on the window. */
+    /** Also set by the preload script. It exchanges a file dropped on the window for a ticket. */
     readonly cloisterFiles?: { readonly ticket: (file: File) => Promise<unknown> };
   }
 }
 
-/** After the shell refused the stream (not signed in, too many tabs), when EventSource itself gives up. */
+/** The delay before reconnecting when EventSource has given up, because the shell refused the stream (not signed in, or too many tabs). */
 const retryMs = 3000;
 
-/** What a person typed last arrives although the page is gone. */
+/** The calls sent with `keepalive`, so that the user's last input is saved even if the page is closed. */
 const outlivesPage: ReadonlySet<string> = new Set(['imports.keepForms']);
 
-/** One call of the browser shell. `null` stands for no input. Never rejects: no answer is a failed reply, too. */
+/** Makes one call to the browser shell, sending `null` for no input. It never rejects: a network error becomes a failed reply. */
 export async function callBrowserShell(name: string, input: unknown): Promise<unknown> {
   try {
     const body = JSON.stringify(input ?? null);
@@ -27,7 +27,7 @@ export async function callBrowserShell(name: string, input: unknown): Promise<un
       method: 'POST',
       headers: { 'content-type': 'application/json' },
       body,
-      // Browsers let 64 KiB of bodies outlive their page (Fetch standard, "inflight keepalive bytes").
+      // Browsers allow at most 64 KiB of keepalive request bodies (Fetch standard, "inflight keepalive bytes").
       keepalive: outlivesPage.has(name) && body.length < 30_000,
     });
     return await response.json();
@@ -37,9 +37,9 @@ export async function callBrowserShell(name: string, input: unknown): Promise<un
 }
 
 /**
- * Calls by POST, notifications by EventSource. No call goes out before the stream is open (or was refused), so that
- * nothing is told between the first reading and the first notification.
- * @param onLink Hears when the link comes and goes; after it came again, everything must be read anew.
+ * Creates a bridge that sends calls by POST and receives notifications by EventSource. Calls wait until the stream has opened or been
+ * refused, so that no notification is missed after the first read.
+ * @param onLink Called when the connection is established or lost. After a reconnection, all state must be reloaded.
  */
 export function browserBridge(onLink: (isConnected: boolean) => void): Bridge {
   const listeners = new Set<(name: string, payload: unknown) => void>();

@@ -1,9 +1,9 @@
-// Puts text on the clipboard and says how it went. Only for text that is free of records, paths and keys (ux.md §6).
+// Copies text to the clipboard and shows a toast with the outcome. Use it only for text that contains no patient records, paths or keys.
 
 import i18next from 'i18next';
 import { toasts } from '../components/toast.tsx';
 
-/** @param message What to say when it is there. */
+/** @param message The toast to show on success. */
 export async function copyText(text: string, message: string): Promise<void> {
   try {
     await navigator.clipboard.writeText(text);

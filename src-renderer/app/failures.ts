@@ -1,5 +1,5 @@
-// From a failure as it crosses to what a person reads: words by code, and the public code. Every screen and toast that
-// shows a failure goes through here, so that no code is shown raw and no unknown one without words.
+// Converts a failure into its translated message and public code. Every screen and toast that shows a failure uses this, so that users
+// never see a raw code and unknown codes still get a message.
 
 import type { TFunction } from 'i18next';
 import {
@@ -14,13 +14,13 @@ import {
 type FailureWords = {
   readonly title: string;
   readonly todo: string;
-  /** `CL-…` */
+  /** The public error code, such as `CL-APP-001`. */
   readonly code: string;
-  /** What the program said, in English; for the details. */
+  /** The original English message, shown in the details. */
   readonly detail: string;
 };
 
-/** The code that has words: unknown ones are bugs of ours. */
+/** Returns the code if it has a translation, and otherwise `internal`, because an unknown code is a bug. */
 export function knownCode(code: string): ErrorCode {
   return isErrorCode(code) ? code : 'internal';
 }
@@ -36,7 +36,7 @@ export function describeFailure(t: TFunction, failure: FailureRecord): FailureWo
   };
 }
 
-/** Any rejection of a call as code and sentence. */
+/** Converts any error from a call into a failure code and message. */
 export function failureOf(error: unknown): FailureRecord {
   return error instanceof RemoteFailure
     ? { code: error.code, detail: error.message }

@@ -1,15 +1,15 @@
-// An answer and a notice travel on ways of their own and may overtake each other. What was noticed while a part of the state
-// was being read is taken again after the answer, and of two reads of a part the later one counts.
+// Resolves races between responses and notifications, which can arrive out of order. Notifications received while a part of the state is
+// being read are replayed after the response. Of two overlapping reads of the same part, the later one wins.
 
 import type { AppState } from './app-state.ts';
 
 type Part = keyof AppState;
 
 export class LatestReads {
-  /** Of the latest read of each part that is under way: what was noticed since it began. */
+  /** For each part with a read in progress, the notifications received since its latest read began. */
   readonly #noticed = new Map<Part, (() => void)[]>();
 
-  /** Asks for a part and keeps the answer, unless the part was asked for again in the meantime. */
+  /** Fetches a part and stores the response, unless a newer read of that part has started in the meantime. */
   async read<T>(part: Part, ask: () => Promise<T>, keep: (answer: T) => void): Promise<void> {
     const noticed: (() => void)[] = [];
     this.#noticed.set(part, noticed);
@@ -24,7 +24,7 @@ export class LatestReads {
     }
   }
 
-  /** What takes a notice of a part into the state, now and after an answer that is under way. */
+  /** Wraps a notification handler so that it runs immediately, and again after the response of any read in progress. */
   noticed<T>(part: Part, take: (notice: T) => void): (notice: T) => void {
     return (notice) => {
       take(notice);

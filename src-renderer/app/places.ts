@@ -1,5 +1,5 @@
-// Where the person is: seven places, their details, and the pages beside them. Kept in the address's hash, so that back,
-// forward and reload work in every shell.
+// The router. A `Place` is a route: one of the seven main sections, a detail view or a standalone page. It is stored in the URL hash, so
+// that back, forward and reload work in every shell.
 
 import { create } from 'zustand';
 import { importPages, type ImportPage } from '../../src-main/contract/index.ts';
@@ -17,27 +17,27 @@ export type Place =
   | { readonly kind: 'data' }
   | { readonly kind: 'dataset'; readonly name: string }
   | { readonly kind: 'labelling'; readonly dataset: string }
-  /** Null id: nothing is chosen yet; null page: where it stands. */
+  /** `id` is null if no file has been chosen yet. A null `page` opens the import's current page. */
   | { readonly kind: 'import'; readonly id: string | null; readonly page: ImportPage | null }
-  /** Null: no dataset is chosen yet. */
+  /** `dataset` is null if none has been chosen yet. */
   | { readonly kind: 'withdraw'; readonly dataset: string | null }
   | { readonly kind: 'studies' }
   | { readonly kind: 'study'; readonly id: string; readonly tab: StudyTab | null }
-  /** A study whose office this computer is. */
+  /** A study for which this computer is the study office. */
   | { readonly kind: 'office'; readonly id: string }
-  /** `from`: what fills in the form. */
+  /** `from` names the dataset or run that prefills the form. */
   | { readonly kind: 'new-study'; readonly from: { readonly dataset: string } | { readonly run: string } | null }
   | { readonly kind: 'runs' }
   | { readonly kind: 'run'; readonly id: string }
   | { readonly kind: 'compare'; readonly ids: readonly string[] }
-  /** `dataset`: chosen already. */
+  /** `dataset` preselects a dataset. */
   | { readonly kind: 'new-simulation'; readonly dataset?: string }
-  /** A file is chosen, or will be. */
+  /** The setup of a test run on the user's own file, which may not have been chosen yet. */
   | { readonly kind: 'trial' }
   | { readonly kind: 'import-trial'; readonly run: string }
   | { readonly kind: 'models' }
   | { readonly kind: 'add-model' }
-  /** `isStudy`: of a study instead of a run. */
+  /** If `isStudy` is set, `runId` identifies a study instead of a run. */
   | { readonly kind: 'try'; readonly runId: string | null; readonly isStudy?: true }
   | { readonly kind: 'trust'; readonly tab: TrustTab }
   | { readonly kind: 'activity' }
@@ -47,7 +47,7 @@ export type Place =
 const oneOf = <T extends string>(known: readonly T[], text: string | undefined): T | null =>
   known.find((one) => one === text) ?? null;
 
-/** `#/runs/ID` and the like; anything unknown is home. */
+/** Parses a URL hash such as `#/runs/ID`. An unknown route leads to the home page. */
 export function parsePlace(hash: string): Place {
   const parts = hash
     .replace(/^#?\/?/, '')
@@ -143,7 +143,7 @@ export const usePlace = create<PlaceStore>(() => ({ place: parsePlace(window.loc
 
 window.addEventListener('hashchange', () => usePlace.setState({ place: parsePlace(window.location.hash) }));
 
-/** Goes somewhere; the browser's history remembers where from. */
+/** Navigates to a place and adds an entry to the browser's history. */
 export function go(place: Place): void {
   window.location.hash = formatPlace(place);
 }

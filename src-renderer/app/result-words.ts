@@ -1,4 +1,4 @@
-// How results are written on screen: the same sentences and intervals as in the report and the terminal.
+// Formats results for the screen, with the same wording and confidence intervals as the report and the terminal.
 
 import {
   caseWords,
@@ -18,14 +18,20 @@ import {
 import { useTexts } from '../i18n/use-texts.ts';
 
 export type ResultWords = ReturnType<typeof resultNumbers> & {
-  /** 95.0% of 600 (93–97%): accuracy never stands without the rows that it rests on. */
+  /**
+   * Formats a proportion with its sample size and interval, such as "95.0% of 600 (93–97%)". Accuracy is never shown without its number of
+   * rows.
+   */
   readonly share: (measured: MeasuredShare) => string;
-  /** The same, or cases found and false alarms where a finding is rare; null for a model that writes. */
+  /**
+   * Summarises metrics briefly: like `share`, or as cases found and false positives for a rare finding. Returns null for a generative
+   * model.
+   */
   readonly brief: (metrics: Metrics | null) => string | null;
-  /** Null: accuracy may stand in large type. */
+  /** Returns the headline figures to show instead of accuracy, or null if accuracy is a suitable headline. */
   readonly large: (metrics: Metrics | null) => readonly LargeFigure[] | null;
   readonly measure: (measure: Measure) => string;
-  /** A bare percentage is accuracy; any other has its name. */
+  /** Formats a score. Accuracy is a bare percentage, and any other metric is shown with its name. */
   readonly score: (measure: Measure | undefined, score: number) => string;
   readonly finding: (finding: Finding, whose?: 'each' | 'own') => ReturnType<typeof sayFinding>;
 };

@@ -1,5 +1,5 @@
-// The root. Everything else is loaded after zod has been told not to make code of text, which the page's policy forbids:
-// schemas look at that when they are made, and a bundler puts the modules that make them before this one's body.
+// The root component. It turns off zod's code generation, which the content security policy forbids, and only then loads the rest of the
+// app. Schemas read that setting when they are created, and static imports would create them before this module's body runs.
 
 import { lazy, Suspense, type ReactElement } from 'react';
 import { z } from 'zod';

@@ -1,10 +1,10 @@
-// Small truths about runs that several screens need: which is under way, what may be done with it, what it is called.
+// Helpers about runs that several screens share, such as which run is active and which actions its state allows.
 
 import type { Dataset, RunState, RunSummary } from '../../src-main/contract/index.ts';
 
 const liveStates: ReadonlySet<RunState> = new Set(['preparing', 'running', 'pausing', 'paused']);
 
-/** A process is at it; `paused` too: it holds the place. */
+/** Returns true if a process is working on the run. A paused run counts too, because it still occupies the slot for a run. */
 export function isLive(state: RunState): boolean {
   return liveStates.has(state);
 }
@@ -27,13 +27,13 @@ export function canDelete(state: RunState): boolean {
   return !isLive(state);
 }
 
-/** An adapter is there once a round has been combined. */
+/** Returns true if the run has finished, or is no longer active and has completed at least one round. */
 export function hasAdapter(run: Pick<RunSummary, 'state' | 'roundsDone'>): boolean {
   if (run.state === 'finished') return true;
   return run.roundsDone > 0 && !isLive(run.state);
 }
 
-/** What a trial has learned stays on this computer. */
+/** Returns true if the run has an adapter and is not a test run. A test run's adapter stays on this computer. */
 export function canExportAdapter(run: Pick<RunSummary, 'state' | 'roundsDone' | 'trial'>): boolean {
   return run.trial === null && hasAdapter(run);
 }
@@ -46,7 +46,7 @@ export function liveRun(runs: readonly RunSummary[]): RunSummary | null {
   );
 }
 
-/** Before a run has read its rows, those of the sample are known; null: nobody has counted them yet. */
+/** Returns a run's number of rows. Until the run has read them, the count is known only for a sample dataset and is otherwise null. */
 export function rowsOfRun(
   { rows, dataset, trial }: Pick<RunSummary, 'rows' | 'dataset' | 'trial'>,
   datasets: readonly Dataset[] | null,
@@ -56,9 +56,9 @@ export function rowsOfRun(
 }
 
 /**
- * The run that Home is about: one under way; else the newest, when it waits for a person or ended since the program was
- * started. Null: nothing is going on.
- * @param runs newest first.
+ * Returns the run to feature on the home page: an active run, or else the newest run if it is unfinished or finished since the app was
+ * launched. Returns null if there is none.
+ * @param runs The runs, newest first.
  */
 export function homeRun(runs: readonly RunSummary[], startedAtMs: number | null): RunSummary | null {
   const live = liveRun(runs);

@@ -1,6 +1,6 @@
-// Keeps summaries and open records of runs up to date from notifications. A run may report ten times a second for hours:
-// what arrives is collected and written once a frame, in one change of the store. A patch that does not attach to the
-// record that is here means that something was missed: the record is read anew. Records that no screen shows are let go.
+// Keeps run summaries and open run records up to date from notifications. A run may report ten times a second for hours, so updates are
+// batched into one store change per frame. If a patch does not apply to the local record, an update was missed and the record is reloaded.
+// Records that no screen shows are dropped.
 
 import {
   applyPatch,
@@ -13,7 +13,7 @@ import {
 import { sortRuns, type AppStore } from './app-state.ts';
 import { failureOf } from './failures.ts';
 
-/** Calls back once, soon; for a window, before its next frame. */
+/** Schedules a callback to run once, soon. In a window, it runs before the next frame. */
 export type NextFrame = (callback: () => void) => void;
 
 type Opened = { uses: number; isReading: boolean; waiting: RunPatch[] };
@@ -29,7 +29,7 @@ export class RunSync {
   readonly #opened = new Map<string, Opened>();
   #updates: Update[] = [];
   #isScheduled = false;
-  /** Updates that arrived while the list was being read: they may be newer than it. */
+  /** The updates that arrived while the list was being loaded, which may be newer than the list. */
   #sinceListRead: Update[] | null = null;
   #listReads = 0;
 
@@ -55,7 +55,7 @@ export class RunSync {
     await Promise.all([this.#readList(), ...[...this.#opened.keys()].map((id) => this.#readRecord(id))]);
   }
 
-  /** Keeps the record of a run here until the returned function is called. */
+  /** Loads a run's record and keeps it in the store until the returned function is called. */
   open(id: string): () => void {
     const opened = this.#opened.get(id) ?? { uses: 0, isReading: false, waiting: [] };
     opened.uses += 1;
@@ -120,7 +120,7 @@ export class RunSync {
       opened.waiting.push(patch);
       return;
     }
-    // Older than the record: it was read after this was sent.
+    // This patch is stale: the record was loaded after it was sent.
     if (patch.version < record.version) return;
     const next = applyPatch(record, patch);
     if (next !== null) changed.set(patch.id, next);

@@ -1,5 +1,5 @@
-// The studies whose office this computer is: a process for each holds the key, follows the study to its end and keeps its results.
-// Main is its relay, as for a hospital, and hands on what it tells.
+// Manages the studies for which this computer is the study office. Each has its own process, which holds the key, follows the study to its
+// end and saves the results. The main process relays that process's traffic, as for a hospital, and forwards its events.
 
 import { createHash } from 'node:crypto';
 import { cp, readdir, readFile, stat } from 'node:fs/promises';
@@ -43,7 +43,7 @@ type Office = {
   readonly server: OfficeServer;
   record: OfficeRecord;
   process: HospitalProcess | null;
-  /** Orders that the server has not answered yet, in their order. */
+  /** The pending promises of commands that the server has not answered yet, oldest first. */
   asked: Answer[];
 };
 
@@ -60,20 +60,23 @@ export class OfficeRuns {
   constructor(options: OfficeRunsOptions) {
     this.#options = options;
     this.#loaded = this.#load();
-    // cloister study writes there too.
+    // `cloister study` also adds studies to this list, so it is watched for changes.
     this.#unwatch = watchOffices(options.dataRoot, () => {
       this.#loaded = this.#loaded.then(async () => await this.#load());
     });
   }
 
-  /** A study that has not ended. */
+  /** True if this computer is running the server of a study that has not ended. */
   get isServing(): boolean {
     return [...this.#offices.values()].some(
       ({ record }) => record.serving?.state === 'listening' && record.state !== 'over',
     );
   }
 
-  /** @throws Failure: what `cloister study` would say. */
+  /**
+   * Drafts the terms from a form. If `folder` is given, the study is also created there.
+   * @throws Failure with the same errors as `cloister study`.
+   */
   async draft(form: StudyForm, folder: string | null = null): Promise<StudyDraft> {
     const { shell, dataRoot, onOutput } = this.#options;
     const { models: storeRoot, runs: runsRoot } = dataFolders(dataRoot);
@@ -84,7 +87,7 @@ export class OfficeRuns {
     return done.draft;
   }
 
-  /** @throws Failure as `draft`; option-invalid for a form that has a problem. */
+  /** @throws Failure as for `draft`, or option-invalid if the form is invalid. */
   async make(form: StudyForm): Promise<OfficeRecord> {
     const { offices } = dataFolders(this.#options.dataRoot);
     const folder = resolve(offices, freeName(offices, slugOf(form.title) || 'study', ''));
@@ -104,19 +107,22 @@ export class OfficeRuns {
       throw new Failure('option-invalid', 'This study needs a server that an operator runs: cloister serve.');
     await office.server.setWanted(isOn);
     if (!isOn || office.record.state === 'over') return;
-    // Not only at its next try.
+    // The office process is restarted so that it connects now rather than at its next retry.
     await this.#stop(office);
     this.#start(office);
   }
 
-  /** @throws Failure option-invalid for what is none of them. */
+  /**
+   * Returns the path of a file in the study's `send` folder.
+   * @throws Failure option-invalid if there is no such file to send.
+   */
   async fileToSend(id: string, file: string): Promise<string> {
     const { folder } = await this.#find(id);
     if ((await filesIn(folder)).includes(file)) return join(folder, officeFolders.send, file);
     throw new Failure('option-invalid', `There is no ${file} in the folder of the study. Make a new invitation.`);
   }
 
-  /** A copy in `target`, under a name that is free. */
+  /** Copies the requested file or folder into `target`, under a name that is not yet taken. */
   async save(
     id: string,
     what: 'send' | 'results' | { readonly file: string } | { readonly report: keyof typeof reportFiles },
@@ -148,7 +154,10 @@ export class OfficeRuns {
     return [...this.#offices.values()].map(({ record }) => record);
   }
 
-  /** @param path The folder that cloister study made. @throws Failure study-invalid, and why it cannot be read. */
+  /**
+   * @param path A folder created by `cloister study`.
+   * @throws Failure study-invalid, with the reason why the folder cannot be read.
+   */
   async open(path: string): Promise<OfficeRecord> {
     await this.#loaded;
     const office = this.#add(resolve(path));
@@ -165,7 +174,7 @@ export class OfficeRuns {
     return record;
   }
 
-  /** Off the list; its folder stays. */
+  /** Removes the study from the list without deleting its folder. */
   async remove(id: string): Promise<void> {
     const office = await this.#find(id);
     await Promise.all([this.#stop(office), office.server.stop()]);
@@ -178,7 +187,10 @@ export class OfficeRuns {
     await this.#begin(await this.#find(id));
   }
 
-  /** Resolves when the server has done it. @throws Failure server-unreachable, and why the server refused it. */
+  /**
+   * Sends a command to the server, and resolves when the server has carried it out.
+   * @throws Failure server-unreachable, or the server's reason for refusing the command.
+   */
   async order(id: string, wish: OfficeWish): Promise<void> {
     await this.#order(
       await this.#find(id),
@@ -192,7 +204,7 @@ export class OfficeRuns {
     await this.#order(await this.#find(id), { kind: 'policy', renewal: await readFile(path, 'utf8') });
   }
 
-  /** Into `send`, in the folder of the study. */
+  /** Creates an invitation in the study's `send` folder. */
   async invite(id: string, hospital: string, validates = false): Promise<Saved> {
     const office = await this.#find(id);
     const { folder } = office;
@@ -207,7 +219,7 @@ export class OfficeRuns {
     const made = file as string | null;
     if (made === null) throw new TypeError('the office process made no invitation');
     this.#change(office, { files: await filesIn(folder) });
-    // A study that had ended waits for it.
+    // A study that had ended now waits for the invited hospital, so the office follows it again.
     if (office.record.state === 'over' && office.process === null) this.#start(office);
     return { folderName: basename(dirname(made)), fileName: basename(made), checkedAccuracy: null };
   }
@@ -234,7 +246,7 @@ export class OfficeRuns {
     }
   }
 
-  /** Its server first, where this computer runs that. */
+  /** Starts the study's server, if this computer runs it, and then the office process. */
   async #begin(office: Office): Promise<void> {
     this.#change(office, { files: await filesIn(office.folder) });
     if (!this.#isOver) await office.server.resume();
@@ -289,7 +301,7 @@ export class OfficeRuns {
       .catch(() => {});
   }
 
-  /** A task of its own, or following the study to its end. */
+  /** Starts an office process that performs `order` or, if that is null, follows the study to its end. */
   #run(folder: string, order: OfficeTask | null, onOffice: (news: OfficeNews) => void): HospitalProcess {
     const { shell, dataRoot, onTraffic, onConnect, onOutput } = this.#options;
     let host = '';
@@ -355,7 +367,7 @@ export class OfficeRuns {
     if (this.#offices.get(record.id) === office) this.#options.onChanged(office.record);
   }
 
-  /** Until its folder has been read, or could not be. */
+  /** Waits until the office process has read the study's folder or has exited. */
   async #hasBegun(office: Office): Promise<void> {
     while (office.record.study === null && office.process !== null)
       await new Promise((resolve_) => setTimeout(resolve_, 50));

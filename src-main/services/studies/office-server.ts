@@ -1,4 +1,5 @@
-// The server of a study on its office's own computer: a process of its own, which runs whenever the app does until a person stops it.
+// Runs a study's server on the study office's own computer. The server is a separate process that runs whenever the app does, until the
+// user turns it off.
 
 import { existsSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
@@ -10,7 +11,7 @@ import type { FailureRecord } from '../../../src-enclave/protocol/results/run-re
 import type { OfficeRecord } from '../../../src-enclave/protocol/study/office-record.ts';
 
 type OfficeServerOptions = {
-  /** Of the study. */
+  /** The study's folder. */
   readonly folder: string;
   readonly start: () => OfficeProcess;
   readonly onChanged: (serving: OfficeRecord['serving']) => void;
@@ -19,7 +20,7 @@ type OfficeServerOptions = {
 
 export class OfficeServer {
   readonly #options: OfficeServerOptions;
-  /** An empty file: while it is there, the app serves the study. */
+  /** The path of an empty marker file. While it exists, the app runs the study's server. */
   readonly #mark: string;
   #process: OfficeProcess | null = null;
 
@@ -33,7 +34,7 @@ export class OfficeServer {
     await (isWanted ? this.resume() : this.stop());
   }
 
-  /** Starts it where it is wanted; resolves when it listens or has failed. */
+  /** Starts the server if it is turned on. Resolves when it is listening or has failed. */
   async resume(): Promise<void> {
     if (this.#process !== null || !existsSync(this.#mark)) return;
     const { start, onChanged, describe } = this.#options;
@@ -54,7 +55,7 @@ export class OfficeServer {
     void running.ended.then(() => fail(new Failure('engine-failed', 'The server ended by itself. Nothing is lost.')));
   }
 
-  /** Until it is resumed, or the app is started again. */
+  /** Stops the server until `resume` is called or the app is restarted. */
   async stop(): Promise<void> {
     const running = this.#process;
     this.#process = null;

@@ -1,4 +1,4 @@
-// The accelerator of a study's process, as a person chose it: started here, or one that listens elsewhere.
+// Provides the accelerator that the user chose for a study: either a process started on this computer or one at a remote address.
 
 import { availableParallelism } from 'node:os';
 import { startAccelerators, type Accelerators } from '../../../src-enclave/host/accelerator-host.ts';
@@ -7,7 +7,7 @@ import type { EnclaveContract } from '../../../src-enclave/protocol/contracts/en
 import type { StudyRecord } from '../../../src-enclave/protocol/study/study-record.ts';
 import type { Shell } from '../shell.ts';
 
-/** For `startHospital`; nothing where the study's process computes all layers itself. */
+/** Returns the accelerator option for `startHospital`, or an empty object if the study's process computes all layers itself. */
 export function acceleratorOf(
   { id, agreement, leftAtMs }: Pick<StudyRecord, 'id' | 'agreement' | 'leftAtMs'>,
   { fork, acceleratorModule: modulePath }: Pick<Shell, 'fork' | 'acceleratorModule'>,

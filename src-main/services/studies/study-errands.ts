@@ -1,5 +1,5 @@
-// What the process of a finished study is started for once more: a question to the model that its server keeps, or the comparison with
-// what this hospital reaches alone. One at a time; whoever asked is told what went wrong.
+// Runs follow-up tasks, for which a finished study's process is started again: querying the model that the server hosts, or comparing with
+// local-only training. Each study runs one at a time, and errors are thrown to the caller.
 
 import { Failure } from '../../../src-enclave/base/failure.ts';
 import type { HospitalProcess } from '../../../src-enclave/host/hospital-host.ts';
@@ -7,11 +7,11 @@ import type { ServerAnswer } from '../../../src-enclave/protocol/study/hospital-
 import type { StudyAnswer } from '../../../src-enclave/protocol/study/study-record.ts';
 import { stateOf, withAnswer, type Errand, type Study } from './study-state.ts';
 
-/** For the model that a server keeps. */
+/** A question for the model that a study's server hosts. */
 export type Question = NonNullable<Errand['asks']>;
 type Start = (onAnswer?: (answer: ServerAnswer) => void) => HospitalProcess;
 
-/** @throws Failure run-busy, cancelled, and what the process says. */
+/** @throws Failure run-busy, cancelled, or the failure that the process reports. */
 async function runErrand(study: Study, errand: Errand, start: () => HospitalProcess): Promise<void> {
   if (study.errand !== null)
     throw new Failure(
@@ -22,7 +22,7 @@ async function runErrand(study: Study, errand: Errand, start: () => HospitalProc
     );
   study.errand = errand;
   try {
-    // The process that took part may still be ending.
+    // The process that did the training may still be shutting down.
     await study.over;
     const running = start();
     await running.ended;
@@ -33,7 +33,10 @@ async function runErrand(study: Study, errand: Errand, start: () => HospitalProc
   }
 }
 
-/** What is said goes to the caller alone. @throws Failure option-invalid, and as runErrand. */
+/**
+ * Queries the model on the server. The response goes only to the caller.
+ * @throws Failure option-invalid, or as for `runErrand`.
+ */
 export async function askModel(
   study: Study,
   asks: Question,
@@ -52,7 +55,7 @@ export async function askModel(
   return answer;
 }
 
-/** @throws Failure option-invalid, and as runErrand. */
+/** @throws Failure option-invalid, or as for `runErrand`. */
 export async function compareWithAlone(study: Study, start: Start): Promise<void> {
   if (study.record.terms.recipe.split?.keepsModel === true || stateOf(study) !== 'finished')
     throw new Failure('option-invalid', 'Only a study that is over, and whose model hospitals have, can be compared.');

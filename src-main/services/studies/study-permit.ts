@@ -1,11 +1,12 @@
-// Who answers for the registered dataset of a study in the app: the client enclave, which has the stored data open.
+// Builds the `Permit` through which a study's process accesses a registered dataset. In the app the client enclave grants that access,
+// because it has the vault open.
 
 import type { Permit } from '../../../src-enclave/host/permitted-hospital.ts';
 import type { Client } from '../../../src-enclave/protocol/contracts/contract.ts';
 import type { EnclaveContract } from '../../../src-enclave/protocol/contracts/enclave-contract.ts';
 import type { Study } from './study-state.ts';
 
-/** Null where the process that is to start reads no registered dataset. */
+/** Returns null if the process about to start will not read a registered dataset. */
 export function permitOf({ record, errand }: Study, enclave: Client<EnclaveContract>['studies']): Permit | null {
   const { id, agreement, leftAtMs } = record;
   const isCompared = errand?.compares === true;
@@ -15,7 +16,7 @@ export function permitOf({ record, errand }: Study, enclave: Client<EnclaveContr
     grantTo: async (publicKey) => (await enclave.openData({ id, publicKey, isCompared })).sealed,
     ask: async (question) => await enclave.askPermit({ id, ...question }),
     hasStatesAtServer: async () => await enclave.hasStatesAtServer({ id }),
-    // An enclave that has ended holds nothing.
+    // The error can be ignored: an enclave that has exited holds no data open.
     end: async (how) => await enclave.closeData({ id, how }).catch(() => {}),
   };
 }

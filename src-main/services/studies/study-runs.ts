@@ -1,5 +1,5 @@
-// The studies of this hospital as main runs them: a process of its own for each that is agreed to, with main as its untrusted
-// relay. Main sees sealed bytes, terms, counts and verdicts; what was agreed to is kept by the client enclave.
+// Runs the studies that this hospital has joined, each in its own process, with the main process as an untrusted relay. The main process
+// sees only encrypted bytes, terms, counts and verdicts. The client enclave stores the agreements.
 
 import { availableParallelism } from 'node:os';
 import { Failure } from '../../../src-enclave/base/failure.ts';
@@ -41,12 +41,12 @@ type StudyRunsOptions = {
     code?: string,
   ) => void;
   readonly onNeedsAttention: (what: 'run-finished' | 'run-needs-attention') => void;
-  /** Sealed bytes that cross the wall. */
+  /** Reports the encrypted bytes sent and received over the network. */
   readonly onTraffic: (host: string, use: SealedClass | null, up: number, down: number) => void;
   readonly onConnect: (host: string) => void;
-  /** What studies sent before this program was started, from the audit log. */
+  /** Reads from the audit log what studies sent before this launch. */
   readonly sentBefore: Client<EnclaveContract>['audit']['egress'];
-  /** Writes down what was sent; where that fails, nothing more is. */
+  /** Records sent bytes in the audit log. If that fails, the study stops sending. */
   readonly countEgress: Client<EnclaveContract>['audit']['countEgress'];
   readonly onOutput: (line: string) => void;
   readonly describe: (error: unknown) => FailureRecord;
@@ -62,7 +62,7 @@ export class StudyRuns {
 
   constructor(options: StudyRunsOptions) {
     this.#options = options;
-    // Whoever asks for the studies is told what is wrong.
+    // A load error is reported later, to the callers that ask for the studies.
     this.#loaded().catch(() => {});
   }
 
@@ -71,20 +71,20 @@ export class StudyRuns {
     return [...this.#studies.values()].map(viewOf);
   }
 
-  /** Studies that cannot be read; opening the invitation again mends one. */
+  /** Lists the studies that cannot be read. Reopening a study's invitation repairs it. */
   async damaged(): Promise<string[]> {
     await this.#loaded();
     return [...this.#damaged];
   }
 
-  /** What a person would be asked about before the program ends; a study that was left is told of at the next start. */
+  /** True if quitting would interrupt a study. A study that was left does not count: its server is told at the next launch. */
   get hasStudyUnderWay(): boolean {
     return [...this.#studies.values()].some(
       ({ process, errand, record }) => process !== null && errand === null && record.leftAtMs === null,
     );
   }
 
-  /** Addresses of the servers of studies that this hospital takes part in, as far as they are known by now. */
+  /** Returns the server URLs of the studies that this hospital takes part in, among those loaded so far. */
   readonly servers = (): readonly string[] => {
     const taken = [...this.#studies.values()].filter(
       ({ record }) => record.agreement !== null && record.leftAtMs === null,
@@ -108,7 +108,7 @@ export class StudyRuns {
   async agree(request: Parameters<Client<EnclaveContract>['studies']['agree']>[0]): Promise<StudyView> {
     const study = this.#find(request.id);
     const record = await this.#options.enclave.agree(request);
-    // Other rows, for one that takes part already.
+    // The study may already be running with other rows.
     await this.#stop(study);
     study.record = record;
     this.#options.onActivity('study-agreed', study.record.terms.title);
@@ -133,7 +133,7 @@ export class StudyRuns {
     else this.#changed(study);
   }
 
-  /** Used from the next step on; a study that stands still because of the one before goes on. */
+  /** Sets the accelerator from the next step on. A study that failed because of the previous accelerator resumes. */
   async setAccelerator(id: string, accelerator: StudyAccelerator | null): Promise<void> {
     const study = this.#find(id);
     study.record = await this.#options.enclave.setAccelerator({ id, accelerator });
@@ -150,7 +150,7 @@ export class StudyRuns {
     await this.#stop(study);
     study.record = await this.#options.enclave.leave({ id });
     this.#options.onActivity('study-left', study.record.terms.title);
-    // Tells the server, and ends.
+    // The process starts only to tell the server that this hospital has left.
     this.#start(study);
   }
 
@@ -164,18 +164,18 @@ export class StudyRuns {
     this.#options.onRemoved(id);
   }
 
-  /** Asks the server for fresh evidence, or connects anew where a check failed. */
+  /** Requests fresh attestation evidence from the server, or reconnects if the study had failed. */
   async checkServer(id: string): Promise<void> {
     const study = this.#find(id);
     if (study.process !== null) return study.process.checkServer();
     if (stateOf(study) === 'failed') await this.resume(id);
   }
 
-  /** Ends all connections at once, and opens no other; what is under way waits until it is resumed. */
+  /** Closes all study connections at once and opens no new ones. Running studies are paused until resumed. */
   async closeGate(): Promise<void> {
     const open = [...this.#studies.values()].filter(({ process, restart }) => process !== null || restart !== null);
     for (const { process } of open) process?.shut();
-    // Before anything is awaited: none of them may start again meanwhile.
+    // All are stopped before anything is awaited, so that none can restart in the meantime.
     const stopped = open.map(async (study) => await this.#stop(study));
     if (open.length > 0) this.#options.onActivity('gate-closed', String(open.length));
     await Promise.all(
@@ -184,13 +184,13 @@ export class StudyRuns {
     await Promise.all(stopped);
   }
 
-  /** Asks the model that the server of a finished study keeps. @throws Failure as askModel. */
+  /** Queries the model that a finished study's server hosts. @throws Failure as for `askModel`. */
   async ask(id: string, asks: Question, onAnswer: (answer: StudyAnswer) => void): Promise<StudyAnswer> {
     const study = this.#find(id);
     return await askModel(study, asks, (onTold) => this.#start(study, onTold), onAnswer);
   }
 
-  /** Finds out what this hospital would have without a finished study. @throws Failure as compareWithAlone. */
+  /** Compares a finished study with local-only training. @throws Failure as for `compareWithAlone`. */
   async compare(id: string): Promise<void> {
     const study = this.#find(id);
     try {
@@ -205,27 +205,27 @@ export class StudyRuns {
     if (study.errand !== null) await this.#stop(study);
   }
 
-  /** Studies that learn from a registered dataset wait for it. */
+  /** Restarts the studies that were waiting for the vault to be unlocked. */
   vaultOpened(): void {
     for (const study of this.#studies.values())
       if (study.process === null && study.failure?.code === 'vault-locked') this.#start(study);
   }
 
-  /** Stops every process at its next step; they go on when the program starts again. */
+  /** Stops every study's process at its next step. The studies resume at the next launch. */
   async dispose(): Promise<void> {
     this.#isOver = true;
     await Promise.all([...this.#studies.values()].map(async (study) => await this.#stop(study)));
     for (const { notice } of this.#studies.values()) if (notice !== null) clearTimeout(notice);
   }
 
-  /** The threshold of its model was moved. */
+  /** Reloads a study's evaluation after its model's decision threshold was changed. */
   async rereadResult(id: string): Promise<void> {
     const last = (await this.#options.enclave.events({ id })).at(-1);
     const study = this.#studies.get(id);
     if (study !== undefined && last?.event.kind === 'evaluation') this.#heard(study, last.event, last.atMs, false);
   }
 
-  /** Once; again where it could not be done. */
+  /** Loads the studies once. If loading fails, the next call retries. */
   async #loaded(): Promise<void> {
     this.#loading ??= this.#load().catch((error: unknown) => {
       this.#loading = null;
@@ -307,7 +307,7 @@ export class StudyRuns {
         () => null,
         (error: unknown) => error,
       )
-      // Whoever asked is told what went wrong.
+      // A follow-up task's error goes to its caller and does not fail the study.
       .then((error) => this.#ended(study, running, errand === null ? error : null));
     this.#changed(study);
     return running;
@@ -366,13 +366,13 @@ export class StudyRuns {
     if (study.failure.code === 'accelerator-wrong')
       void this.#options.enclave.noteAccelerator({ id: study.record.id, isWrong: true }).catch(() => {});
     if (study.failure.code === 'software-not-approved') void this.#reread(study).catch(() => {});
-    // It goes on by itself when a person has unlocked it.
+    // The study resumes automatically when the user unlocks the vault.
     if (study.failure.code === 'vault-locked') return;
     this.#options.onActivity('study-failed', study.record.terms.title, 'failed', study.failure.code);
     this.#options.onNeedsAttention('run-needs-attention');
   }
 
-  /** Its process has fetched another policy. */
+  /** Reloads a study's record after its process has fetched a new attestation policy. */
   async #reread(study: Study): Promise<void> {
     const { studies } = await this.#options.enclave.list();
     study.record = studies.find(({ id }) => id === study.record.id) ?? study.record;

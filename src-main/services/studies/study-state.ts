@@ -1,4 +1,4 @@
-// A study as main holds it: its record, what is known of it now, and its process. Pure, but for the type.
+// The main process's in-memory state of a study (its record, progress and process), with pure functions that derive views from it.
 
 import type { HospitalProcess } from '../../../src-enclave/host/hospital-host.ts';
 import type { StudyEgress } from '../../../src-enclave/protocol/datasets/data-view.ts';
@@ -14,7 +14,7 @@ import type {
 } from '../../../src-enclave/protocol/study/study-record.ts';
 import { noProgress } from '../../../src-enclave/protocol/study/study-progress.ts';
 
-/** What the process of a finished study is started for once more: a question to the model that its server keeps, or a comparison. */
+/** A follow-up task of a finished study: a question for the model that the server hosts, or a comparison with local-only training. */
 export type Errand = Pick<StudyStart, 'asks' | 'compares'>;
 
 export type Study = {
@@ -22,22 +22,22 @@ export type Study = {
   progress: StudyProgress;
   failure: FailureRecord | null;
   process: HospitalProcess | null;
-  /** Of `process`; null: it takes part. */
+  /** The follow-up task that `process` is running, or null if it is taking part in training. */
   errand: Errand | null;
-  /** Resolves when the process is gone and what it held is closed. */
+  /** Resolves when the process has exited and its resources are closed. */
   over: Promise<void>;
-  /** What computes for it has changed: it starts again when it has stopped. */
+  /** True if the process must restart once it has stopped, because its accelerator was changed. */
   startsAgain: boolean;
   bytesOut: number;
   bytesIn: number;
-  /** From the audit log, before that; `in` null: an older version did not write it down. */
+  /** The bytes sent and received before this launch, from the audit log. `in` is null if an older version did not record it. */
   before: { readonly out: number; readonly in: number | null };
   deathsMs: number[];
   restart: NodeJS.Timeout | null;
   notice: NodeJS.Timeout | null;
 };
 
-/** @param earlier What the audit log had when this program was started. */
+/** @param earlier The traffic totals in the audit log when the app was launched. */
 export function newStudy(record: StudyRecord, earlier: readonly StudyEgress[]): Study {
   const logged = earlier.find(({ study }) => study === record.terms.id);
   return {
@@ -65,7 +65,7 @@ export function stateOf({ record, progress, failure }: Study): StudyState {
   return failure === null ? 'running' : 'failed';
 }
 
-/** It takes part, or the server does not know yet that it has left. */
+/** Returns true if the study needs a process: it is running, or the server has yet to be told that this hospital left. */
 export function hasWork(study: Study): boolean {
   const { record, progress } = study;
   return stateOf(study) === 'running' || (record.leftAtMs !== null && progress.leftToldAtMs === null);

@@ -1,5 +1,5 @@
-// New versions, from the place that the hospital's IT has set: looked for once a day, downloaded and installed when a person
-// asks for it, and none of that during a run.
+// Manages software updates from the source that the hospital's IT department has configured. It checks once a day, downloads and installs
+// only when the user asks, and does none of this during a run.
 
 import { Failure } from '../../../src-enclave/base/failure.ts';
 import type { ActivityEntry } from '../../contract/app-contract.ts';
@@ -9,7 +9,7 @@ import { type Updater } from './updater.ts';
 
 type AppUpdatesOptions = {
   readonly updater: Updater;
-  /** The setting, as it is now. */
+  /** Returns the current value of the update source setting. */
   readonly place: () => string;
   readonly fetch: typeof fetch;
   readonly hasRunUnderWay: () => boolean;
@@ -26,7 +26,7 @@ const unknown = { problem: null, version: null, checkedAtMs: null, fraction: nul
 export class AppUpdates {
   readonly #options: AppUpdatesOptions;
   #updates: Omit<Updates, 'obstacle'>;
-  /** Of the place that was asked last; an answer about another one is dropped. */
+  /** The current update source. A result that arrives for a different source is discarded. */
   #place: string;
   #download: AbortController | null = null;
   readonly #timer: NodeJS.Timeout;
@@ -42,7 +42,7 @@ export class AppUpdates {
     return { ...this.#updates, obstacle: this.#options.updater.obstacle() };
   }
 
-  /** The setting may be another one now: what was found at the old place counts no more. */
+  /** Call this when the settings change. If the update source is different, results from the old source are discarded. */
   placeChanged(): void {
     const place = this.#options.place();
     if (place === this.#place) return;
@@ -51,7 +51,10 @@ export class AppUpdates {
     this.#set({ ...unknown, state: place === '' ? 'off' : 'idle' });
   }
 
-  /** Asks the place that is set. What comes of it is in `updates`. @throws Failure run-busy. */
+  /**
+   * Checks the update source and stores the result in `updates`.
+   * @throws Failure run-busy.
+   */
   async check(): Promise<void> {
     const { updater, fetch: fetchFile, now } = this.#options;
     const place = this.#place;
@@ -87,7 +90,7 @@ export class AppUpdates {
       onActivity('update-downloaded', version, 'done');
       this.#set({ state: 'ready', fraction: null });
     } catch (error) {
-      // Another place was set meanwhile.
+      // The state is left alone if the update source was changed during the download.
       if (this.#download === download && this.#updates.state === 'downloading') {
         const problem = download.signal.aborted ? null : this.#problemOf(error, version);
         this.#set({ state: 'available', fraction: null, problem });
@@ -98,7 +101,10 @@ export class AppUpdates {
     }
   }
 
-  /** Ends the app. @throws Failure run-busy. */
+  /**
+   * Quits the app and installs the downloaded update.
+   * @throws Failure run-busy.
+   */
   install(): void {
     const { state, version } = this.#updates;
     if (state !== 'ready' || version === null) return;
@@ -122,7 +128,7 @@ export class AppUpdates {
     if (this.#options.hasRunUnderWay()) throw busy();
   }
 
-  /** What is wrong with a release is an entry of the activity list; what is wrong with the way to it is not. */
+  /** Classifies an error. An unsigned or damaged release is recorded in the activity log; a problem reaching the source is not. */
   #problemOf(error: unknown, object: string): NonNullable<Updates['problem']> {
     const problem = error instanceof UpdateFailure ? error.problem : 'unreachable';
     if (problem === 'not-signed' || problem === 'damaged') this.#options.onActivity('update-refused', object, 'failed');

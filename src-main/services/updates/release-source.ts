@@ -1,5 +1,5 @@
-// The files of releases, as IT has put them somewhere: a folder, or an address that serves one. Asked for by name alone, so
-// that what a release says can lead nowhere else.
+// Reads release files from the folder or URL where the IT department publishes them. Files are requested by bare name only, so a release
+// manifest cannot point anywhere else.
 
 import { createReadStream } from 'node:fs';
 import { basename, join } from 'node:path';
@@ -8,7 +8,7 @@ import type { Updates } from '../../contract/updates.ts';
 
 type Problem = NonNullable<Updates['problem']>;
 
-/** Why there is no new version: told of by its problem, whose words the window has. */
+/** A failed update check or download. The renderer translates its `problem` code into a message. */
 export class UpdateFailure extends Error {
   override readonly name = 'UpdateFailure';
   readonly problem: Problem;
@@ -20,11 +20,14 @@ export class UpdateFailure extends Error {
 }
 
 export type ReleaseSource = {
-  /** @throws UpdateFailure unreachable, nothing-there; also while it is read. */
+  /**
+   * Streams a file by name.
+   * @throws UpdateFailure unreachable, nothing-there, also during iteration.
+   */
   readonly read: (name: string, signal: AbortSignal) => AsyncIterable<Uint8Array>;
 };
 
-/** @param place As the setting has it: not empty. */
+/** @param place The update source setting: a URL or a folder. It must not be empty. */
 export function releaseSource(place: string, fetchFile: typeof fetch): ReleaseSource {
   const isAddress = /^https?:\/\//i.test(place);
   return {

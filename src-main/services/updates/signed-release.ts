@@ -1,6 +1,6 @@
-// What a release is, in the words of whoever made it: the file that electron-builder writes beside the installers, with their
-// names and hashes, and beside that an Ed25519 signature of its bytes. The key that it must be made with came with the
-// program that is installed, so nobody between the makers and this computer can put another program in its place.
+// Verifies releases. A release has a manifest, in which electron-builder lists the installers' names and hashes, and a detached Ed25519
+// signature of that manifest. The public key ships with the installed app, so nobody between the publisher and this computer can substitute
+// another program.
 
 import { createHash, verify, type KeyObject } from 'node:crypto';
 import { createWriteStream } from 'node:fs';
@@ -11,10 +11,10 @@ import { UpdateFailure } from './release-source.ts';
 
 const signatureEnding = '.sig';
 
-/** A description has a few hundred bytes. */
+/** The size limit for a manifest or signature. A real manifest has a few hundred bytes. */
 const largestBytes = 100_000;
 const answerMs = 30_000;
-/** A download that says nothing for so long is taken for lost. */
+/** A download that receives no data for this long is aborted. */
 const silenceMs = 60_000;
 
 async function readSmall(source: ReleaseSource, name: string): Promise<Buffer> {
@@ -28,7 +28,10 @@ async function readSmall(source: ReleaseSource, name: string): Promise<Buffer> {
   return Buffer.concat(chunks);
 }
 
-/** The text of a file whose signature is right. @throws UpdateFailure. */
+/**
+ * Reads a file, verifies its signature and returns its text.
+ * @throws UpdateFailure.
+ */
 export async function readSigned(source: ReleaseSource, name: string, key: KeyObject): Promise<string> {
   const bytes = await readSmall(source, name);
   const signature = await readSmall(source, name + signatureEnding).catch((error: unknown) => {
@@ -41,12 +44,15 @@ export async function readSigned(source: ReleaseSource, name: string, key: KeyOb
 
 type Wanted = {
   readonly name: string;
-  /** As the description has it: base64. */
+  /** The expected SHA-512 from the manifest, in base64. */
   readonly sha512: string;
   readonly sizeBytes: number;
 };
 
-/** Saves a file whose hash is that of the description. @throws UpdateFailure; what the signal's reason is. */
+/**
+ * Downloads a file to `path` and verifies its hash against the manifest's.
+ * @throws UpdateFailure, or the signal's abort reason.
+ */
 export async function saveRelease(
   source: ReleaseSource,
   { name, sha512, sizeBytes }: Wanted,

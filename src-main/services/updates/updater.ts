@@ -1,15 +1,21 @@
-// What the services ask of a shell that can replace the program it belongs to.
+// The interface of a shell that can install updates of the app.
 
 import type { Updates } from '../../contract/updates.ts';
 import type { ReleaseSource } from './release-source.ts';
 
 export type Updater = {
-  /** What keeps it from working here; null: nothing. */
+  /** Returns why this installation cannot update itself, or null if it can. */
   readonly obstacle: () => Updates['obstacle'];
-  /** The newer version that is there; null: this one is the newest. @throws UpdateFailure. */
+  /**
+   * Returns the newer version that is available, or null if the app is up to date.
+   * @throws UpdateFailure.
+   */
   readonly check: (source: ReleaseSource) => Promise<string | null>;
-  /** Gets what `check` found. @throws UpdateFailure; what the signal's reason is. */
+  /**
+   * Downloads the version that `check` found.
+   * @throws UpdateFailure, or the signal's abort reason.
+   */
   readonly download: (onFraction: (fraction: number) => void, signal: AbortSignal) => Promise<void>;
-  /** Ends the app in order, puts what was downloaded in its place, and starts that. */
+  /** Shuts the app down cleanly, installs the downloaded version and launches it. */
   readonly install: () => void;
 };
