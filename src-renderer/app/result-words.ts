@@ -24,8 +24,8 @@ export type ResultWords = ReturnType<typeof resultNumbers> & {
    */
   readonly share: (measured: MeasuredShare) => string;
   /**
-   * Summarises metrics briefly: like `share`, or as cases found and false positives for a rare finding. Returns null for a generative
-   * model.
+   * Summarises metrics briefly, as accuracy, an F1 score, or cases found and false positives for a rare finding. Returns null if there is
+   * no such metric, as for a generative model.
    */
   readonly brief: (metrics: Metrics | null) => string | null;
   /** Returns the headline figures to show instead of accuracy, or null if accuracy is a suitable headline. */

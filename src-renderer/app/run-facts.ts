@@ -4,7 +4,7 @@ import type { Dataset, RunState, RunSummary } from '../../src-main/contract/inde
 
 const liveStates: ReadonlySet<RunState> = new Set(['preparing', 'running', 'pausing', 'paused']);
 
-/** Returns true if a process is working on the run. A paused run counts too, because it still occupies the slot for a run. */
+/** Returns true if the run is in progress. A paused run counts too, because it remains the current run. */
 export function isLive(state: RunState): boolean {
   return liveStates.has(state);
 }

@@ -1,18 +1,20 @@
-// What runs and their parts are called on screen.
+// Provides the display names of runs, their datasets, hospitals, adapters and states.
 
 import { hospitalName, sampleOfFile, type RunPlan, type RunSummary } from '../../src-main/contract/index.ts';
 import { useTexts } from '../i18n/use-texts.ts';
 import { useApp } from './use-app.ts';
 
 export type RunWords = {
-  /** What its person called it; else its data and its time, which tells it from others on the same data. */
+  /**
+   * The name that the user gave the run, or else its dataset and creation time, which distinguishes it from other runs on the same data.
+   */
   readonly name: (run: Pick<RunSummary, 'name' | 'dataset' | 'createdAtMs'>) => string;
-  /** The same without the time, where it stands alone. */
+  /** Like `name`, but without the time after the dataset. It is for places that show only one run. */
   readonly title: (run: Pick<RunSummary, 'name' | 'dataset' | 'createdAtMs'>) => string;
   readonly data: (dataset: string) => string;
   readonly hospital: (id: string) => string;
   readonly adapter: (run: Pick<RunSummary, 'adapter' | 'rank'>, plan: RunPlan | null) => string;
-  /** “Finished”, “Paused” … */
+  /** The translated state, such as "Finished" or "Paused". */
   readonly state: (state: RunSummary['state']) => string;
 };
 
@@ -22,7 +24,7 @@ export function useRunWords(): RunWords {
   const data = (dataset: string): string => {
     const sample = sampleOfFile(dataset);
     if (sample !== null) return t(`data.samples.${sample}`);
-    // `letters version 2`: how a run names a registered dataset.
+    // A run refers to a registered dataset in the form `letters version 2`.
     const [name] = dataset.split(' version ');
     return registered?.find(({ card }) => card.dataset === name)?.card.title ?? dataset;
   };

@@ -1,10 +1,10 @@
-// Keys of the menu table, read in the window: which item a pressed key means. Pure.
+// Pure functions that map key presses to the menu table's actions and format shortcuts for display.
 
 import { menus, type MenuAction } from '../../src-main/contract/index.ts';
 
 export type PressedKey = {
   readonly key: string;
-  /** Of the key's place on the keyboard: `Period` stays itself with Shift. */
+  /** The physical key. Unlike `key`, it does not change with Shift: `Period` stays `Period`. */
   readonly code: string;
   readonly ctrlKey: boolean;
   readonly metaKey: boolean;
@@ -21,15 +21,15 @@ function matches(shortcut: string, pressed: PressedKey, isMac: boolean): boolean
   const hasMod = isMac ? pressed.metaKey : pressed.ctrlKey;
   const hasOther = isMac ? pressed.ctrlKey : pressed.metaKey;
   if (needsMod !== hasMod || hasOther || pressed.altKey) return false;
-  // Zooming in is Mod and + on keyboards where + needs Shift.
+  // Zoom in accepts both + and =, with or without Shift, because + needs Shift on some keyboards.
   if (key === '=' && needsMod) return pressed.key === '+' || pressed.key === '=';
   if (parts.includes('Shift') !== pressed.shiftKey) return false;
   return pressed.key.toUpperCase() === key.toUpperCase() || (needsMod && codes[key] === pressed.code);
 }
 
 /**
- * The item of the menus that a pressed key means; null for none. Keys of the edit menu are the system's own, and F6 is the
- * frame's. A letter alone is only for keys pressed outside of text fields.
+ * Returns the menu action for a key press, or null if there is none. The system handles the Edit menu's shortcuts and `AppFrame` handles
+ * F6. Single-letter shortcuts are ignored while the user is typing.
  */
 export function actionOfKey(pressed: PressedKey, isMac: boolean, isTyping: boolean): MenuAction | null {
   for (const { entries } of menus)
@@ -41,7 +41,7 @@ export function actionOfKey(pressed: PressedKey, isMac: boolean, isTyping: boole
   return null;
 }
 
-/** `Mod+Shift+E` as it stands in a menu: `Ctrl+Shift+E`, or `⇧⌘E`. */
+/** Formats a shortcut for a menu: `Mod+Shift+E` becomes `Ctrl+Shift+E`, or `⇧⌘E` on macOS. */
 export function shortcutText(shortcut: string, isMac: boolean): string {
   if (!isMac) return shortcut.replace('Mod', 'Ctrl');
   return shortcut.replace('Shift+', '⇧').replace('Mod+', '⌘').replace(/^⌘⇧/, '⇧⌘');

@@ -1,4 +1,5 @@
-// What the window derives of studies: which one Home shows, and the state of the gate. Pure.
+// Pure helpers that derive facts from the list of studies, such as which one the home page shows and the overall state of the network
+// connection.
 
 import type { OfficeRecord, RunSummary, StudyState, StudyView } from '../../src-main/contract/index.ts';
 import { isLive } from './run-facts.ts';
@@ -13,11 +14,14 @@ const trainingPhases: ReadonlySet<StudyView['progress']['phase']> = new Set([
   'sending-states',
 ]);
 
-/** Whether this computer is at work for the study, rather than waiting for others. */
+/** Returns true if this computer is computing for the study rather than waiting for others. */
 export const isTrainingHere = ({ isRunning, isComparing, progress }: StudyView): boolean =>
   isRunning && (isComparing || trainingPhases.has(progress.phase));
 
-/** The study that is going on; else one that was finished while the window was open. */
+/**
+ * Returns the study to feature on the home page: an ongoing one, or else one that finished since the app was launched. Returns null if
+ * there is none.
+ */
 export function homeStudy(studies: readonly StudyView[], startedAtMs: number | null): StudyView | null {
   const order: readonly StudyState[] = ['running', 'failed', 'paused'];
   for (const wanted of order) {
@@ -28,7 +32,10 @@ export function homeStudy(studies: readonly StudyView[], startedAtMs: number | n
   return studies.find(({ state, progress }) => state === 'finished' && progress.phaseSinceMs >= startedAtMs) ?? null;
 }
 
-/** Whether Home shows the study rather than the run: what goes on first, then what is newer. */
+/**
+ * Returns true if the home page should show the study rather than the run. An active run wins, then a running or failed study, and
+ * otherwise the more recent of the two.
+ */
 export function isBeforeRun(study: StudyView, run: Pick<RunSummary, 'state' | 'createdAtMs'>): boolean {
   if (isLive(run.state)) return false;
   if (study.state === 'running' || study.state === 'failed') return true;
@@ -40,7 +47,10 @@ export type Gate =
   | { readonly state: 'open' | 'openSimulated'; readonly servers: number }
   | { readonly state: 'failed'; readonly atMs: number };
 
-/** One gate for all studies: a refusal is shown before anything else, a simulated server before a verified one. */
+/**
+ * Combines the network connections of all studies into one state. A refused server takes precedence over everything else, and a simulated
+ * server over an attested one.
+ */
 export function gateOf(studies: readonly StudyView[], offices: readonly OfficeRecord[] = []): Gate {
   const active = studies.filter(isTakingPart);
   const refused = active.filter(({ progress }) => progress.link.state === 'refused');
@@ -57,7 +67,10 @@ export function gateOf(studies: readonly StudyView[], offices: readonly OfficeRe
   return { state: active.some(({ progress }) => progress.link.state === 'checking') ? 'opening' : 'closed' };
 }
 
-/** The study that menus and the Trust page mean: the one on screen, else the one that needs somebody, else any. */
+/**
+ * Returns the study that the menus and the Trust page act on: the one on screen, or else one whose server was refused, or else another
+ * active or previously checked one.
+ */
 export function chosenStudy(studies: readonly StudyView[], shownId: string | null): StudyView | null {
   const shown = studies.find(({ id }) => id === shownId);
   const active = studies.filter(isTakingPart);
@@ -71,7 +84,10 @@ export function chosenStudy(studies: readonly StudyView[], shownId: string | nul
   );
 }
 
-/** What a refusal is called: by the check that failed, and for some by the code of the verifier. */
+/**
+ * Returns the error code for a refused attestation. It is based on the verifier's code in a few special cases, and otherwise on the check
+ * that failed.
+ */
 export function refusalCode({ code, checks }: NonNullable<StudyView['progress']['refusal']>): string {
   if (code === 'simulated-not-allowed') return 'server-simulated';
   if (code.startsWith('crl-')) return 'server-revocation-list';

@@ -1,5 +1,4 @@
-// A file that was dropped on the window, or picked in a browser, for a ticket: in Electron the preload knows its path, in a
-// browser its bytes are uploaded.
+// Exchanges a dropped or picked file for a ticket. In Electron the preload script passes on its path; in a browser the file is uploaded.
 
 import { chosenFileSchema, RemoteFailure, replySchema, type ChosenFile } from '../../src-main/contract/index.ts';
 import { uploadFiles } from './upload.ts';

@@ -1,4 +1,4 @@
-// Says where a file lies that a person saved.
+// Shows a toast that tells the user where a file was saved.
 
 import i18next from 'i18next';
 import type { Saved } from '../../src-main/contract/index.ts';
@@ -6,7 +6,7 @@ import { toasts } from '../components/toast.tsx';
 
 type SavedText = 'common.savedTo' | 'runs.exported.report' | 'settings.stored.sheetSaved' | 'trust.server.saved';
 
-/** @param saved Null: no place was chosen; undefined: it failed, which the person has been told. */
+/** @param saved Null if the user cancelled, or undefined if saving failed and the error was already shown. Neither shows a toast. */
 export function tellSaved(saved: Saved | null | undefined, text: SavedText, timeoutMs = 0): void {
   if (saved === undefined || saved === null) return;
   toasts.show({ message: i18next.t(text, { file: saved.fileName, folder: saved.folderName }), timeoutMs });

@@ -1,5 +1,5 @@
-// What is typed into fields that belong to no answer yet, such as those of a dialog: kept by the page around them where that keeps
-// what is filled in, else gone with the field.
+// Holds draft text for fields that are not yet part of a saved form, such as those in a dialog. If the surrounding page provides
+// `TypedTextContext`, it preserves the drafts; otherwise they are lost when the field unmounts.
 
 import { createContext, useContext, useState } from 'react';
 
@@ -10,14 +10,17 @@ type TypedText = {
 
 export const TypedTextContext = createContext<TypedText | null>(null);
 
-/** As `useState`, for the text of a field. @param key Names the field among all those of the page. */
+/**
+ * Works like `useState` for a field's text.
+ * @param key Identifies the field uniquely within the page.
+ */
 export function useTypedText(key: string, initial = ''): readonly [string, (text: string) => void] {
   const kept = useContext(TypedTextContext);
   const own = useState(initial);
   return kept === null ? own : [kept.typed[key] ?? initial, (text) => kept.onType({ [key]: text })];
 }
 
-/** Empties what begins so: the record that it was for is there. */
+/** Returns a function that clears all drafts whose key starts with a prefix. Call it once their record has been created. */
 export function useForgetTyped(): (prefix: string) => void {
   const kept = useContext(TypedTextContext);
   return (prefix) => {

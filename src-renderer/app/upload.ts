@@ -1,5 +1,5 @@
-// Hands files of a browser's file picker to the browser shell, for a ticket (src-main/contract/uploads.ts says how). Only
-// where there is no preload: in Electron `models.choose` opens the system's dialog.
+// Uploads files from the browser's file picker to the browser shell in exchange for a ticket (see src-main/contract/uploads.ts). It is not
+// used in Electron, where `models.choose` opens the system's dialog.
 
 import { createClient, RemoteFailure, type ChosenFile } from '../../src-main/contract/index.ts';
 import { uploadContract, type UploadKind } from '../../src-main/contract/uploads.ts';
@@ -9,19 +9,19 @@ export type UploadProgress = { readonly doneBytes: number; readonly totalBytes: 
 
 const { upload } = createClient(uploadContract, { call: callBrowserShell });
 
-/** The name with its folder, where a folder was chosen. */
+/** Returns the file's name, including its relative path if a folder was chosen. */
 function relativeName(file: File): string {
   return file.webkitRelativePath === '' ? file.name : file.webkitRelativePath;
 }
 
-/** What lies hidden in a chosen folder (`.git`, `.DS_Store`) is no part of a model. */
+/** Returns true for hidden files and folders (`.git`, `.DS_Store`), which are not part of a model. */
 function isHidden(name: string): boolean {
   return name.split('/').some((part) => part.startsWith('.'));
 }
 
 /**
- * Sends one GGUF file, or the files of one folder, one after the other.
- * @throws RemoteFailure with what the shell says; `cancelled` when `signal` was aborted.
+ * Uploads a single file, or the files of one folder in sequence.
+ * @throws RemoteFailure with the shell's error, or `cancelled` if `signal` was aborted.
  */
 export async function uploadFiles(
   files: readonly File[],
@@ -47,7 +47,7 @@ export async function uploadFiles(
       await upload.abort({ id }).catch(() => {});
       throw new RemoteFailure('cancelled', 'Stopped on request.');
     }
-    // The shell knows why it stopped, and says so at the end.
+    // `upload.end` reports why the upload failed.
     if (!isDone) break;
     doneBytes += file.size;
     onProgress({ doneBytes, totalBytes });
@@ -55,7 +55,7 @@ export async function uploadFiles(
   return await upload.end({ id });
 }
 
-/** Resolves with whether the file has arrived. XMLHttpRequest, because fetch tells nothing of how far a body is sent. */
+/** Uploads one file and resolves to true on success. It uses XMLHttpRequest because `fetch` does not report upload progress. */
 function putFile(path: string, file: File, onProgress: (bytes: number) => void, signal: AbortSignal): Promise<boolean> {
   return new Promise((resolve) => {
     const request = new XMLHttpRequest();

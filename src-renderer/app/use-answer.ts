@@ -1,18 +1,18 @@
-// What a call answers, for a component that shows it: asked when it appears, and anew when what it depends on has changed.
+// A hook that fetches the result of a call when a component mounts, and again whenever its key changes.
 
 import { useEffect, useState } from 'react';
 import type { FailureRecord } from '../../src-main/contract/index.ts';
 import { failureOf } from './failures.ts';
 
 type Answer<T> = {
-  /** Null until there is one. */
+  /** The call's result, or null until it arrives. */
   readonly answer: T | null;
   readonly failure: FailureRecord | null;
 };
 
 /**
- * @param key All that the question depends on.
- * @param keepsBefore Whether the answer to the question before is shown until the next one is there.
+ * @param key Encodes everything that the call depends on. The call is repeated when it changes.
+ * @param keepsBefore If true, the previous result is returned until the next one arrives.
  */
 export function useAnswer<T>(ask: () => Promise<T>, key = '', keepsBefore = false): Answer<T> {
   const [answered, setAnswered] = useState<Answer<T> & { readonly key: string }>({ key, answer: null, failure: null });

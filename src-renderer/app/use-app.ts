@@ -1,5 +1,5 @@
-// The window's store and its hooks. Screens: `const runs = useApp((state) => state.runs)`; a run's page:
-// `const record = useRunRecord(id)`, which keeps the record here while it is shown.
+// The window's store and its hooks. Screens select state with `useApp((state) => state.runs)`. A run's page calls `useRunRecord(id)`, which
+// keeps that record loaded while it is shown.
 
 import { useEffect } from 'react';
 import { useStore } from 'zustand';
@@ -10,7 +10,7 @@ import { startAppSync } from './app-sync.ts';
 
 export const appStore = createAppStore(Date.now());
 
-/** Before the next frame; within a second where the window is hidden and draws none. */
+/** Runs the callback before the next frame, or after one second if the window is hidden and draws no frames. */
 function nextFrame(callback: () => void): void {
   let isDone = false;
   const once = (): void => {
@@ -30,7 +30,7 @@ export const readAll = sync.readAll;
 
 export const keepImport = sync.keepImport;
 
-/** Keeps the record of a run in the store until the returned function is called; for screens with several. */
+/** Keeps a run's record in the store until the returned function is called. It is for screens that show several runs. */
 export function keepRecord(id: string): () => void {
   return sync.runs.open(id);
 }
@@ -40,13 +40,13 @@ export function useApp<T>(selector: (state: AppState) => T): T {
 }
 
 type RecordView = {
-  /** Null while it is read, and when it cannot be. */
+  /** Null while the record is loading, or if it cannot be loaded. */
   readonly record: RunRecord | null;
   readonly failure: FailureRecord | null;
   readonly retry: () => void;
 };
 
-/** The record of a run, kept up to date while the calling component is mounted. Null id: none. */
+/** Returns a run's record and keeps it up to date while the calling component is mounted. A null `id` loads nothing. */
 export function useRunRecord(id: string | null): RecordView {
   useEffect(() => (id === null ? undefined : sync.runs.open(id)), [id]);
   const record = useApp(({ records }) => (id === null ? null : (records[id] ?? null)));

@@ -1,5 +1,5 @@
-// Theme, language and size of the window, from the settings. In Electron the main process also tells the system and sets
-// the size; in a browser the size of the root's letters does, which everything else is measured in.
+// Applies the theme, language and zoom from the settings. In Electron, the main process also sets the native theme and applies the zoom. In
+// a browser, zooming changes the root font size, to which all other sizes are relative.
 
 import { useEffect } from 'react';
 import { changeLocale } from '../i18n/init.ts';
@@ -33,7 +33,7 @@ async function applyLanguage(language: Settings['language'], systemLocales: read
   await changeLocale(localeOf(language, systemLocales));
 }
 
-/** Keeps them as the settings say; once, at the root. */
+/** Keeps the theme, language and zoom in line with the settings. Call it once, in the root component. */
 export function useAppearance(): void {
   const theme = useApp(({ settings }) => settings?.settings.theme ?? 'system');
   const language = useApp(({ settings }) => settings?.settings.language ?? 'system');
@@ -45,7 +45,7 @@ export function useAppearance(): void {
     if (shell !== null) applyZoom(zoom, shell);
   }, [zoom, shell]);
   useEffect(() => {
-    // Electron knows the system's language; a browser knows its person's.
+    // Electron reports the system's language, whereas a browser reports the user's preferred languages.
     const system = shell === 'electron' && systemLocale !== null ? [systemLocale] : navigator.languages;
     void applyLanguage(language, system);
   }, [language, shell, systemLocale]);

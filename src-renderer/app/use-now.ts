@@ -1,4 +1,5 @@
-// The time, in a component that shows how long something takes. Only such small components tick; their page does not.
+// A hook that returns the current time and updates it at an interval. Use it only in small components that show elapsed time, so that the
+// whole page does not re-render.
 
 import { useEffect, useState } from 'react';
 

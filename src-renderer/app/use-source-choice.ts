@@ -1,5 +1,5 @@
-// Choosing a file or a folder of one's own, in either shell: by the system's dialog where there is one, else by handing it to the
-// program behind the page. What is chosen is a ticket; the window holds no path.
+// A hook with which the user chooses a file or folder, through the system's dialog in Electron or by uploading in a browser. The result is
+// a ticket, so the renderer never holds a path.
 
 import { useRef, useState } from 'react';
 import type { ChosenFile, FailureRecord } from '../../src-main/contract/index.ts';
@@ -11,16 +11,16 @@ import { uploadFiles, type UploadProgress } from './upload.ts';
 export type SourceKind = 'file' | 'folder';
 
 export type SourceChoice = {
-  /** What is being handed over or looked at; null: nothing is. */
+  /** The file that is being uploaded or inspected, or null if there is none. */
   readonly doing: { readonly fileName: string; readonly progress: UploadProgress | null } | null;
   readonly failure: FailureRecord | null;
   readonly browse: (kind: SourceKind) => void;
-  /** What a page's own dialog gave, or what was dropped. */
+  /** Takes files that were dropped or picked with the browser's file picker. */
   readonly take: (files: readonly File[], kind: SourceKind) => void;
   readonly stop: () => void;
 };
 
-/** @param onChosen Its failure is shown as one of choosing. */
+/** @param onChosen Called with the chosen file. If it throws, the error is reported in `failure`. */
 export function useSourceChoice(onChosen: (file: ChosenFile) => Promise<void>): SourceChoice {
   const [failure, setFailure] = useState<FailureRecord | null>(null);
   const [doing, setDoing] = useState<SourceChoice['doing']>(null);

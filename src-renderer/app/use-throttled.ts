@@ -1,8 +1,11 @@
-// A value that changes at most once in an interval: what is dear to draw need not follow every report.
+// A hook that throttles a value, so that expensive components do not re-render on every update.
 
 import { useEffect, useRef, useState } from 'react';
 
-/** 0: at once. A value of another `subject` is shown at once, too. */
+/**
+ * Returns `value`, updated at most once per interval. An interval of 0 disables throttling, and a change of `subject` shows the new value
+ * immediately.
+ */
 export function useThrottled<T>(value: T, intervalMs: number, subject: string): T {
   const key = `${intervalMs} ${subject}`;
   const [shown, setShown] = useState(() => ({ value, key }));

@@ -1,4 +1,4 @@
-// The window: words, theme, language, and the frame around every place.
+// Sets up translations, the theme and the error boundary around the app's window.
 
 import type { ReactElement } from 'react';
 import { AppWindow } from '../features/frame/app-window.tsx';
@@ -8,7 +8,7 @@ import { LocaleProvider } from '../i18n/locale-provider.tsx';
 import { chooseLocale } from '../i18n/locale.ts';
 import { useAppearance } from './use-appearance.ts';
 
-// Before the settings are read, the language of the person's system.
+// The system's language is used until the settings have loaded.
 initI18n(chooseLocale(navigator.languages));
 
 export function WindowRoot(): ReactElement {

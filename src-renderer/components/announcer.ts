@@ -1,11 +1,11 @@
-// Decides what screen readers are told and when: polite messages at most one in 15 seconds (the newest wins), unless the
-// topic changed; assertive ones at once. Knows no DOM: time and timers are arguments, live-regions.tsx listens.
+// Schedules screen reader announcements. Polite messages are limited to one per 15 seconds (the newest wins) unless the topic changes;
+// assertive ones are immediate. The clock is injected and the DOM is left to live-regions.tsx.
 
 export type Announcement = { readonly text: string; readonly isAssertive: boolean; readonly id: number };
 
 export type AnnounceOptions = {
   readonly isAssertive?: boolean;
-  /** What the message is about: a verdict, a step. A new topic does not wait. */
+  /** What the message is about, such as a verdict or a step. A message on a new topic skips the rate limit. */
   readonly topic?: string;
 };
 
@@ -16,7 +16,7 @@ type Announcer = {
 
 type AnnouncerClock = {
   readonly now: () => number;
-  /** Runs once after the delay; returns how to cancel it. */
+  /** Runs the callback once after the delay. Returns a function that cancels it. */
   readonly later: (run: () => void, delayMs: number) => () => void;
 };
 

@@ -1,5 +1,5 @@
-// The window: title bar, sidebar, content, boundary bar. The bar is there in every state of the app, wizards included: it is
-// what the product promises. Holds the live regions and the toasts, and moves the focus between regions with F6.
+// The window's layout: title bar, sidebar, content and boundary bar. The boundary bar shows what has left this computer, so it is always
+// visible, even in wizards. The frame also hosts the live regions and toasts, and moves focus between regions on F6.
 
 import { useRef, type ReactElement, type ReactNode } from 'react';
 import '../styles/base.css';
@@ -12,22 +12,22 @@ import { ToastRegion } from './toast.tsx';
 
 type AppFrameProps = {
   readonly titleBar: ReactNode;
-  /** None on the welcome page. */
+  /** Omitted on the welcome page. */
   readonly sidebar?: ReactNode;
   readonly boundary: ReactNode;
   readonly children: ReactNode;
-  /** The narrow sidebar of wizards; below 1180 px it is narrow anyway. */
+  /** Collapses the sidebar to icons, as in wizards. Below 1180 px it collapses regardless. */
   readonly isRail?: boolean;
 };
 
-/** Stands once, around everything. */
+/** Render this once, around the whole app. */
 export function AppFrame(props: AppFrameProps): ReactElement {
   const { titleBar, sidebar, boundary, children, isRail = false } = props;
   const root = useRef<HTMLDivElement>(null);
   useRegionKeys(root);
   return (
     <div className={classNames('app-frame', isRail && 'rail', sidebar === undefined && 'no-sidebar')} ref={root}>
-      {/* Keeps react-aria from putting a style element into the page, which the policy would refuse; base.css has its rule. */}
+      {/* This ID stops react-aria from injecting a style element that the content security policy would block. base.css has its rule. */}
       <span id="react-aria-pressable-style" hidden />
       {titleBar}
       {sidebar}

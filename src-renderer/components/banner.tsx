@@ -1,4 +1,4 @@
-// The simulation banner: plum, hatched, never dismissed. Everything under it is simulated, and says so before it is read.
+// The plum, hatched banner that marks everything below it as simulated. It cannot be dismissed.
 
 import type { ReactElement, ReactNode } from 'react';
 import '../styles/card.css';
@@ -12,7 +12,7 @@ type BannerProps = {
   readonly action?: { readonly label: string; readonly onPress: () => void };
 };
 
-/** Stands first on every page of a simulation. */
+/** Render this at the top of every page that shows a simulation. */
 export function Banner({ title, children, action }: BannerProps): ReactElement {
   return (
     <div className="banner" role="note" aria-label={title}>

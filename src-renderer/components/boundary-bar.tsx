@@ -1,5 +1,5 @@
-// The wall: what is inside this computer, the gate and to whom it is open, what left. Always in sight. The gate opens
-// Trust › What left.
+// The always-visible status bar that shows what data is on this computer, the state of the network connection and what has been sent.
+// Pressing the connection indicator opens the Trust page's tab on outgoing traffic.
 
 import type { ReactElement, ReactNode } from 'react';
 import { Button as AriaButton } from 'react-aria-components/Button';

@@ -1,8 +1,8 @@
-// What comes of a press may stand outside the window: it is brought into sight when it appears.
+// Scrolls its content into view when it mounts, for results of an action that may appear off screen.
 
 import type { ReactElement, ReactNode } from 'react';
 
-/** Once the page has settled: what goes away at the same time moves it. */
+/** Waits two frames before scrolling, because elements removed at the same time shift the layout. */
 const show = (element: HTMLElement | null): void =>
   void requestAnimationFrame(() => requestAnimationFrame(() => element?.scrollIntoView({ block: 'nearest' })));
 

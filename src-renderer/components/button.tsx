@@ -1,5 +1,5 @@
-// The button. When it is blocked, by a rule or by a role, it stays focusable, says so (`aria-disabled`) and gives the reason
-// beside it: a control that vanishes or goes dumb teaches nothing.
+// The standard button. When a rule or role blocks it, it stays visible and focusable, is marked `aria-disabled` and shows the reason, so
+// the user learns why it is unavailable.
 
 import { useId, type ReactElement, type ReactNode, type Ref } from 'react';
 import { Button as AriaButton } from 'react-aria-components/Button';
@@ -14,19 +14,19 @@ export type ButtonSize = 'sm' | 'md' | 'lg';
 
 export type ButtonProps = {
   readonly children: ReactNode;
-  /** One primary button per screen. */
+  /** Use at most one primary button per screen. */
   readonly variant?: ButtonVariant | undefined;
   readonly size?: ButtonSize;
   readonly icon?: IconName | undefined;
   readonly onPress?: () => void;
   readonly type?: 'button' | 'submit';
-  /** Its work runs: it keeps focus and takes no second press. */
+  /** True while the button's action is running. The button keeps focus but ignores further presses. */
   readonly isPending?: boolean;
-  /** Why it cannot be used now, as a sentence. */
+  /** Blocks the button, with a sentence that explains why. */
   readonly blockedReason?: string | undefined;
   readonly reasonPlacement?: 'beside' | 'below' | 'hidden';
   readonly autoFocus?: boolean;
-  /** Replaces the visible words for screen readers: “Remove Discharge letters”. */
+  /** An accessible name that replaces the visible text for screen readers, such as "Remove Discharge letters". */
   readonly label?: string;
   readonly buttonRef?: Ref<HTMLButtonElement>;
 };

@@ -1,4 +1,4 @@
-// A surface with a hairline: the unit of every page. With a title it is a named region of the page.
+// A bordered panel, the basic building block of every page. With a title, it is a labelled region.
 
 import { useId, type ReactElement, type ReactNode } from 'react';
 import '../styles/card.css';
@@ -8,16 +8,16 @@ export type CardProps = {
   readonly children: ReactNode;
   readonly title?: ReactNode;
   readonly tag?: ReactNode;
-  /** A quiet line after the title. */
+  /** Muted text shown after the title. */
   readonly help?: ReactNode;
-  /** At the end of the head: a toggle, a link. */
+  /** Content at the end of the header, such as a toggle or a link. */
   readonly end?: ReactNode;
-  /** A line under a hairline. */
+  /** Footer content, shown below a divider. */
   readonly foot?: ReactNode;
-  /** `none` for tables and strips that reach the edges. */
+  /** Use `none` for tables and strips that extend to the card's edges. */
   readonly padding?: 'normal' | 'none';
   readonly tone?: 'plain' | 'danger' | 'caution';
-  /** Names the region when there is no title. */
+  /** The region's accessible name if there is no title. */
   readonly label?: string;
   readonly className?: string;
 };

@@ -1,4 +1,4 @@
-// The chain of checks down the Trust page: what was proved, in the order checked, with the evidence beside it.
+// The vertical list of checks on the Trust page, in the order in which they ran, each with its verdict and evidence.
 
 import type { ReactElement, ReactNode } from 'react';
 import '../styles/checks.css';
@@ -8,7 +8,7 @@ type ChainStep = {
   readonly id: string;
   readonly title: string;
   readonly text: ReactNode;
-  /** A short value in mono: “policy 0x30000”. */
+  /** A short value shown in monospace, such as "policy 0x30000". */
   readonly evidence?: ReactNode;
   readonly verdict: VerdictKind;
 };

@@ -1,4 +1,5 @@
-// A chain of checks across a card, in the order they run. After a failed one the line is broken: nothing after it was checked.
+// A horizontal sequence of numbered checks, in the order in which they run. The connecting line breaks after a failed check, because later
+// ones were not run.
 
 import type { ReactElement, ReactNode } from 'react';
 import '../styles/checks.css';
@@ -13,7 +14,6 @@ export type CheckStep = {
 
 type CheckStripProps = { readonly label: string; readonly steps: readonly CheckStep[] };
 
-/** An ordered list; its numbers come from the order. */
 export function CheckStrip({ label, steps }: CheckStripProps): ReactElement {
   return (
     <ol className="check-strip" aria-label={label}>

@@ -1,4 +1,4 @@
-// A statement to tick. Never pre-ticked where it confirms something.
+// A checkbox with optional help text. One that confirms a statement must never be ticked by default.
 
 import { useId, type ReactElement, type ReactNode } from 'react';
 import { Checkbox as AriaCheckbox } from 'react-aria-components/Checkbox';

@@ -1,4 +1,4 @@
-// Asks once before something that cannot be taken back. The buttons name the acts; the safe one has the focus.
+// Asks for confirmation before an irreversible action. The buttons name their actions, and the safe one has the focus.
 
 import type { ReactElement, ReactNode } from 'react';
 import { useTexts } from '../i18n/use-texts.ts';
@@ -9,7 +9,7 @@ type ConfirmDialogProps = {
   readonly isOpen?: boolean;
   readonly title: string;
   readonly children: ReactNode;
-  /** The act itself: “Remove and write certificate”. */
+  /** The confirm button's label, which names the action, such as "Remove and write certificate". */
   readonly confirmLabel: string;
   readonly cancelLabel?: string;
   readonly isDanger?: boolean;

@@ -1,5 +1,5 @@
-// The table of every list: sort, filter, row action by Enter or click, a head that stays in sight, pages of 25 so that
-// thousands of rows stay fast. Built on react-aria's grid: arrow keys move by cell.
+// The interactive table for lists, with sorting, filtering, row actions and a sticky header. Pages of 25 rows keep long lists fast. It is
+// built on react-aria's grid, so the arrow keys move between cells.
 
 import { useMemo, useState, type ReactElement, type ReactNode } from 'react';
 import { Collection } from 'react-aria-components/Collection';
@@ -19,11 +19,11 @@ type DataTableProps<Row> = {
   readonly columns: readonly DataColumn<Row>[];
   readonly rows: readonly Row[];
   readonly rowKey: (row: Row) => string;
-  /** Enter or a click on a row. */
+  /** Called when the user clicks a row or presses Enter on it. */
   readonly onRowAction?: (row: Row) => void;
   readonly filter?: { readonly label: string; readonly text: (row: Row) => string } | undefined;
   readonly defaultSort?: SortOrder;
-  /** Instead of the rows when there are none at all. */
+  /** Shown instead of the table if there are no rows even before filtering. */
   readonly empty?: ReactNode;
   readonly density?: 'comfortable' | 'compact';
   readonly toolbar?: ReactNode;
@@ -146,7 +146,7 @@ export function DataTable<Row extends object>(props: DataTableProps<Row>): React
               <div className="table-empty">{t('components.table.noMatch', { text: filterText })}</div>
             )}
           >
-            {/* Rows are built once per row object; a new order only moves them. */}
+            {/* Each row is rendered once per row object, so sorting only moves the rows. */}
             <Collection items={shown} dependencies={[columns, droppedLevels]}>
               {(row) => renderRow(row, rowKey(row))}
             </Collection>

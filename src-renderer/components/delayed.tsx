@@ -1,4 +1,4 @@
-// Shows its children only when the wait is long enough to be noticed: what is there within 300 ms needs no placeholder.
+// Renders its children after a delay (300 ms by default), so that placeholders do not flash for content that loads quickly.
 
 import { useEffect, useState, type ReactElement, type ReactNode } from 'react';
 

@@ -1,4 +1,4 @@
-// A modal dialog: a title, a body, its acts. Escape closes it; focus goes back to where it came from.
+// A modal dialog with a title, a body and action buttons. Escape closes it, and focus returns to the element that had it before.
 
 import type { ReactElement, ReactNode } from 'react';
 import { Dialog as AriaDialog } from 'react-aria-components/Dialog';
@@ -16,13 +16,13 @@ export type DialogProps = {
   readonly children: ReactNode;
   readonly actions?: ReactNode;
   readonly size?: 'sm' | 'md' | 'lg';
-  /** An alert dialog asks for a decision: no click beside it closes it, and it shows no cross. */
+  /** An alert dialog requires a decision: it has no close button, and clicking outside does not dismiss it. */
   readonly role?: 'dialog' | 'alertdialog';
 };
 
 const widths = { sm: 'narrow', md: false, lg: 'wide' } as const;
 
-/** Rendered where it is opened; shown over the whole window. */
+/** Render this in the component that opens it. It is displayed over the whole window. */
 export function Dialog(props: DialogProps): ReactElement {
   const { isOpen = true, onClose, title, children, actions, size = 'md', role = 'dialog' } = props;
   const { t } = useTexts();

@@ -1,4 +1,4 @@
-// What few need, behind a click. Its content stays mounted, so that closing it loses no input.
+// A collapsible section for rarely needed content. The content stays mounted, so collapsing it loses no input.
 
 import type { ReactElement, ReactNode } from 'react';
 import '../styles/card.css';
@@ -6,7 +6,7 @@ import { Icon } from './icon.tsx';
 
 type DisclosureProps = {
   readonly title: string;
-  /** A quiet line after the title: what is inside, or what is chosen there. */
+  /** Muted text after the title that summarises the content or the current choice. */
   readonly help?: string;
   readonly children: ReactNode;
 };

@@ -1,4 +1,4 @@
-// What a list says when nothing is in it: what will be here, that it is safe, and the first step.
+// Shown in place of an empty list. It explains what will appear there and how to get started.
 
 import type { ReactElement, ReactNode } from 'react';
 import '../styles/card.css';
@@ -11,7 +11,6 @@ type EmptyStateProps = {
   readonly actions?: ReactNode;
 };
 
-/** Stands in the place of the list. */
 export function EmptyState({ title, icon = 'arch', children, actions }: EmptyStateProps): ReactElement {
   return (
     <div className="empty-state">

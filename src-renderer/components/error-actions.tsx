@@ -1,4 +1,4 @@
-// “What you can do”: at most three acts, each with who may do it.
+// The "What you can do" list of an error panel: up to three actions, each labelled with who can take it.
 
 import type { ReactElement } from 'react';
 import '../styles/checks.css';
@@ -7,7 +7,7 @@ import type { IconName } from './icon.tsx';
 
 export type ErrorAction = {
   readonly id: string;
-  /** “IT officer”, “Anyone”. */
+  /** Who can take the action, such as "IT officer" or "Anyone". */
   readonly who: string;
   readonly title: string;
   readonly text?: string;

@@ -1,5 +1,5 @@
-// The one pattern of every error (ux.md §3.8): what happened in a sentence, which check and when, your data, what you can do,
-// details to copy, a code with a help page. No stack traces, no apologies, no blame, no patient text.
+// The standard layout for errors: what happened, which check failed and when, what it means for the data, what to do, copyable details and
+// a code that links to help. It must not contain stack traces, apologies, blame or patient text.
 
 import type { ReactElement, ReactNode } from 'react';
 import { useTexts } from '../i18n/use-texts.ts';
@@ -17,15 +17,15 @@ import '../styles/layout.css';
 
 type ErrorPanelProps = {
   readonly headline: string;
-  /** Which check, when, what Cloister did about it. */
+  /** Explains which check failed, when, and what Cloister did about it. */
   readonly explanation?: ReactNode;
-  /** CL-AREA-NNN. */
+  /** The public error code, in the form CL-AREA-NNN. */
   readonly code: string;
   readonly steps?: readonly CheckStep[] | undefined;
-  /** What left, what is safe, what was used up. */
+  /** The consequences for the user's data: what was sent, what is safe and what was used up. */
   readonly facts: readonly Fact[];
   readonly actions: readonly ErrorAction[];
-  /** Free of patient text. */
+  /** Technical details that the user can copy. They must not contain patient text. */
   readonly details: readonly KeyValue[];
   readonly onCopyDetails?: () => void;
   readonly onHelp?: () => void;

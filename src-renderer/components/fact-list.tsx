@@ -1,4 +1,4 @@
-// Short statements, each with its verdict: “Nothing left. 0 letters, 0 adapter bytes.”
+// A list of short statements, each with a verdict icon, a bold title and optional text.
 
 import type { ReactElement, ReactNode } from 'react';
 import '../styles/checks.css';
@@ -12,7 +12,7 @@ export type Fact = {
 
 type FactListProps = {
   readonly facts: readonly Fact[];
-  /** The text on its own line: longer explanations. */
+  /** Puts each text on its own line below the title, which suits longer explanations. */
   readonly isStacked?: boolean;
 };
 

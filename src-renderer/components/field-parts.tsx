@@ -1,4 +1,4 @@
-// What every field has around its control: label, hint, error. Errors carry the failed shape, so that red is not all they say.
+// The label, hint and error message that all form fields share. Errors include an icon, so that they do not rely on colour alone.
 
 import type { ReactElement, ReactNode } from 'react';
 import { FieldError } from 'react-aria-components/FieldError';

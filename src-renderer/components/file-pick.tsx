@@ -1,5 +1,5 @@
-// Takes a file by a button or by dropping it. With `onBrowse` the main process shows its own dialog and the renderer never
-// holds the file; the drop stays a convenience, never the only way.
+// A file picker with a button and a drop zone; dropping is never the only way. With `onBrowse`, the button opens the main process's dialog,
+// and the renderer never holds the file chosen there.
 
 import type { ReactElement, ReactNode } from 'react';
 import { DropZone } from 'react-aria-components/DropZone';
@@ -17,11 +17,11 @@ type FilePickProps = {
   readonly onPick: (files: readonly File[]) => void;
   /** Opens the system's dialog instead of the browser's. */
   readonly onBrowse?: (() => void) | undefined;
-  /** Extensions or media types. */
+  /** The accepted file extensions or media types. */
   readonly accept?: readonly string[];
   readonly help?: ReactNode;
   readonly error?: string | undefined;
-  /** The name of the file that is chosen already; never its path. */
+  /** The name, never the path, of the file already chosen. */
   readonly chosen?: string | undefined;
   readonly buttonLabel?: string;
 };

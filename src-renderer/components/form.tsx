@@ -1,4 +1,4 @@
-// A form that hands what was typed to its page, and sends nothing. What is wrong with a field stands beside the field.
+// A form that calls `onSubmit` instead of sending a request. Native validation is off, because each field shows its own error.
 
 import type { ReactElement, ReactNode } from 'react';
 

@@ -1,4 +1,4 @@
-// A button that is an icon alone. Its label is its name for screen readers and its tooltip.
+// An icon-only button. Its label serves as both its accessible name and its tooltip.
 
 import { useId, type ReactElement } from 'react';
 import { Button as AriaButton, type ButtonProps as AriaButtonProps } from 'react-aria-components/Button';
@@ -18,7 +18,7 @@ type IconButtonProps = {
   readonly tooltipPlacement?: 'top' | 'bottom' | 'start' | 'end';
 };
 
-/** An icon with a tooltip; 32 px, or 28 px in tables. */
+/** The button is 32 px square, or 28 px in the small size used in tables. */
 export function IconButton(props: IconButtonProps): ReactElement {
   const { icon, label, onPress, size = 'md', blockedReason, isCurrent } = props;
   const reasonId = useId();

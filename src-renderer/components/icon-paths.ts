@@ -1,5 +1,5 @@
-// The line icons: one path in a 16 px square, 1.5 px stroke, round ends. Circles and rectangles are written as paths so that
-// an icon is one string.
+// The line icons, each a single SVG path in a 16 px square with a 1.5 px stroke and round caps. Circles and rectangles are written as paths
+// too, so that each icon is one string.
 
 export const iconPaths = {
   home: 'M2.5 13.5V7.2a5.5 5.5 0 0 1 11 0v6.3zM6 13.5V9.7a2 2 0 0 1 4 0v3.8',

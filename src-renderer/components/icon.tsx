@@ -1,4 +1,4 @@
-// One line icon. It takes the colour of the text around it, and is hidden from screen readers: beside words it says nothing new.
+// Renders a line icon in the current text colour. It is decorative and hidden from screen readers.
 
 import type { CSSProperties, ReactElement } from 'react';
 import '../styles/icon.css';
@@ -8,11 +8,11 @@ export type { IconName } from './icon-paths.ts';
 
 type IconProps = {
   readonly name: IconName;
-  /** CSS pixels at the usual size of text. */
+  /** The size in CSS pixels at the default text size. */
   readonly size?: number;
 };
 
-/** In rem, so that a drawing grows with the size that a person has set. */
+/** Returns a square size in rem, so that the icon scales with the user's text size. */
 export const squareOf = (size: number): CSSProperties => ({ width: `${size / 16}rem`, height: `${size / 16}rem` });
 
 export function Icon({ name, size = 16 }: IconProps): ReactElement {

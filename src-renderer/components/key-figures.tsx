@@ -1,4 +1,5 @@
-// The strip of figures at the head of a run: label, figure, what it rests on. Never a figure without its detail.
+// The strip of key figures at the top of a page. Each has a label and a value, and should have a detail line that says what the value is
+// based on.
 
 import type { ReactElement, ReactNode } from 'react';
 import '../styles/card.css';
@@ -9,10 +10,10 @@ import { Meter } from './meter.tsx';
 export type KeyFigure = {
   readonly id: string;
   readonly label: string;
-  /** What the label means, for whoever asks. */
+  /** An explanation of the label, shown on request in a popover. */
   readonly meaning?: string;
   readonly figure: string;
-  /** Small, after the figure: “of 8”. */
+  /** Small text after the value, such as "of 8". */
   readonly unit?: string;
   readonly detail?: ReactNode;
   readonly meter?: { readonly value: number; readonly max: number; readonly label: string };
@@ -21,7 +22,7 @@ export type KeyFigure = {
 
 type KeyFiguresProps = { readonly label: string; readonly figures: readonly (KeyFigure | false)[] };
 
-/** Three to six figures; they wrap when the window is narrow. */
+/** Designed for three to six figures, which wrap in a narrow window. */
 export function KeyFigures({ label, figures }: KeyFiguresProps): ReactElement {
   return (
     <section className="card" aria-label={label}>

@@ -1,4 +1,4 @@
-// Terms and their values, for details, records and hashes.
+// A description list of terms and values, used for details, records and hashes.
 
 import type { ReactElement, ReactNode } from 'react';
 import '../styles/card.css';
@@ -6,13 +6,13 @@ import { Meaning } from './meaning.tsx';
 
 export type KeyValue = {
   readonly term: string;
-  /** What the term means, for whoever asks. */
+  /** An explanation of the term, shown on request in a popover. */
   readonly meaning?: string;
   readonly value: ReactNode;
   readonly isMono?: boolean;
 };
 
-/** `false`: there is nothing to say. */
+/** A list of entries in which `false` is skipped, so that entries can be conditional. */
 export type KeyValueList = readonly (KeyValue | false)[];
 
 export function KeyValues({ items }: { readonly items: KeyValueList }): ReactElement {

@@ -1,4 +1,4 @@
-// A link within the app. An address outside of it is never opened from here: the main process does that, after asking.
+// A link to another page of the app. It never opens external URLs.
 
 import type { ReactElement, ReactNode } from 'react';
 import { Link as AriaLink } from 'react-aria-components/Link';
@@ -8,10 +8,10 @@ import { present } from './present.ts';
 
 type LinkProps = {
   readonly children: ReactNode;
-  /** An address in the app, such as `#/trust/left`. */
+  /** A route within the app, such as `#/trust/left`. */
   readonly href?: string | undefined;
   readonly onPress?: (() => void) | undefined;
-  /** Looks like the text around it until it is hovered: breadcrumbs, table cells. */
+  /** Styles the link like the surrounding text until it is hovered, as in breadcrumbs and table cells. */
   readonly isQuiet?: boolean;
   readonly label?: string;
 };

@@ -1,9 +1,10 @@
-// The two live regions of the window. They must be in the page before anything is said, so AppFrame holds them always.
+// The window's polite and assertive ARIA live regions. They must be in the DOM before anything is announced, so `AppFrame` always renders
+// them.
 
 import { useEffect, useState, type ReactElement } from 'react';
 import { announcer, type Announcement } from './announcer.ts';
 
-/** Hidden from sight; read by screen readers. */
+/** The regions are visually hidden and read only by screen readers. */
 export function LiveRegions(): ReactElement {
   const [polite, setPolite] = useState<Announcement | null>(null);
   const [assertive, setAssertive] = useState<Announcement | null>(null);

@@ -1,4 +1,4 @@
-// The mark: an arch with a door. Decoration only; the name of the app stands beside it as text.
+// The logo, an arch with a door. It is decorative, because the app's name appears next to it as text.
 
 import type { ReactElement } from 'react';
 import '../styles/icon.css';

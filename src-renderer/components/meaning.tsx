@@ -1,4 +1,4 @@
-// What a word means, where the word stands: a small question mark that opens one or two plain sentences.
+// A small question-mark button next to a term, which opens a one- or two-sentence explanation.
 
 import type { ReactElement } from 'react';
 import { Button } from 'react-aria-components/Button';
@@ -8,7 +8,7 @@ import { useTexts } from '../i18n/use-texts.ts';
 import '../styles/overlay.css';
 
 type MeaningProps = {
-  /** The word as it stands beside it. */
+  /** The term being explained, as it appears next to the button. */
   readonly of: string;
   readonly text: string;
 };

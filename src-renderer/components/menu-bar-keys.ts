@@ -1,12 +1,13 @@
-// The keys of a menu bar as a pure function of where the focus is (WAI-ARIA menu bar pattern). menu-bar.tsx draws the result.
+// The menu bar's keyboard handling as a pure function of the focus position, following the WAI-ARIA menu bar pattern. menu-bar.tsx renders
+// the result.
 
 import { isSeparator, type MenuEntry, type MenuList } from './menu-entry.ts';
 
 export type MenuBarState = {
-  /** The menu whose name has the tab stop. */
+  /** The index of the menu whose button has the tab stop. */
   readonly menu: number;
   readonly isOpen: boolean;
-  /** The item with the focus, as an index into the entries; null: the menu's name has it. */
+  /** The index of the focused entry, or null if the menu's button has the focus. */
   readonly item: number | null;
 };
 
@@ -15,7 +16,7 @@ type MenuBarStep =
   | { readonly kind: 'run'; readonly id: string }
   | { readonly kind: 'ignore' };
 
-/** What a key does. `isRightToLeft` turns the arrow keys round. */
+/** Returns the effect of a key press. `isRightToLeft` swaps the left and right arrow keys. */
 export function menuBarKey(
   menus: readonly MenuList[],
   state: MenuBarState,
@@ -61,7 +62,7 @@ function runItem(entry: MenuEntry | undefined): MenuBarStep {
   return { kind: 'run', id: entry.id };
 }
 
-/** A letter goes to the next item that begins with it. */
+/** Implements typeahead: a letter moves the focus to the next item that starts with it. */
 function typed(
   items: readonly MenuEntry[],
   state: MenuBarState,
@@ -92,7 +93,7 @@ function lastItem(items: readonly MenuEntry[]): number | null {
   return index === -1 ? null : index;
 }
 
-/** Disabled items keep their place: a person reads that they exist. */
+/** Returns the next item in the given direction, skipping separators. Disabled items are included, so that users can discover them. */
 function nextItem(items: readonly MenuEntry[], from: number, step: number): number | null {
   for (let moved = 1; moved <= items.length; moved += 1) {
     const index = (from + step * moved + items.length * moved) % items.length;

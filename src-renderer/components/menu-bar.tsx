@@ -1,5 +1,5 @@
-// The menus in the title bar, where the system shows none. One tab stop; F10 goes to it; left and right change the menu, and so
-// does the pointer while one is open.
+// The menu bar in the title bar, for platforms without a visible native one. It is a single tab stop that F10 focuses. The left and right
+// arrow keys switch menus, and so does hovering while a menu is open.
 
 import { useEffect, useLayoutEffect, useRef, useState, type KeyboardEvent, type ReactElement } from 'react';
 import '../styles/frame.css';
@@ -19,10 +19,10 @@ const closed: MenuBarState = { menu: 0, isOpen: false, item: null };
 export function MenuBar({ label, menus, onAction }: MenuBarProps): ReactElement {
   const bar = useRef<HTMLDivElement>(null);
   const [state, setState] = useState(closed);
-  // Where the focus was before the menu took it: an act returns it there.
+  // The element that had the focus before the menu. Running an action returns the focus to it.
   const origin = useRef<Element | null>(null);
 
-  // The focus follows in the same frame: a quick second key must find it here.
+  // Focus moves in a layout effect, within the same frame, so that a quick second key press reaches the right element.
   const hasToFocus = useRef(false);
   const moveTo = (next: MenuBarState): void => {
     hasToFocus.current = true;

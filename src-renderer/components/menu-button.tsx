@@ -1,4 +1,4 @@
-// A button that opens a menu of acts.
+// A button that opens a menu of actions.
 
 import type { ReactElement } from 'react';
 import { Menu, MenuItem as AriaMenuItem, MenuTrigger } from 'react-aria-components/Menu';
@@ -12,7 +12,7 @@ import { isSeparator, type MenuEntry } from './menu-entry.ts';
 
 type MenuButtonProps = {
   readonly label: string;
-  /** Shows the icon alone; the label is its name. */
+  /** If set, the button shows only this icon, and `label` becomes its accessible name. */
   readonly icon?: IconName;
   readonly variant?: ButtonVariant | undefined;
   readonly size?: ButtonSize;

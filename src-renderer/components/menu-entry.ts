@@ -1,12 +1,12 @@
-// What stands in a menu: an act or a line between groups.
+// The types of menu entries: an action or a separator.
 
 export type MenuItem = {
   readonly id: string;
   readonly label: string;
-  /** Same as system writes it: “Ctrl+O”, “⌘O”. */
+  /** The shortcut in the platform's notation, such as "Ctrl+O" or "⌘O". */
   readonly shortcut?: string;
   readonly isDisabled?: boolean;
-  /** A tick: the one of several that is on. */
+  /** Shows a tick, which marks the active option in a group. */
   readonly isSelected?: boolean;
 };
 

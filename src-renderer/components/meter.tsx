@@ -1,4 +1,5 @@
-// How much of a limit is used: privacy budget, pad, disk. A number always stands with the bar.
+// A bar that shows how much of a limit is used, such as a privacy budget, a pad book or a disk. It should always be accompanied by a
+// number.
 
 import type { ReactElement } from 'react';
 import { Meter as AriaMeter } from 'react-aria-components/Meter';
@@ -10,14 +11,14 @@ export type MeterProps = {
   readonly label: string;
   readonly value: number;
   readonly max?: number;
-  /** “3.1 of 8”. Read instead of a percentage, and shown with the label. */
+  /** The value as text, such as "3.1 of 8". It is shown next to the label and read out instead of a percentage. */
   readonly valueText?: string;
   readonly tone?: 'accent' | 'caution' | 'danger';
-  /** The label and the number stand elsewhere on screen. */
+  /** Hides the label and the value, for when they already appear elsewhere on screen. */
   readonly isLabelHidden?: boolean;
 };
 
-/** A bar from 0 to `max`. */
+/** The bar ranges from 0 to `max`, which defaults to 1. */
 export function Meter(props: MeterProps): ReactElement {
   const { label, value, max = 1, valueText, tone = 'accent', isLabelHidden = false } = props;
   return (

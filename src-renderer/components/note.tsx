@@ -1,4 +1,4 @@
-// A remark inside a page, in one of six tones. Each tone has its shape, so that it does not hang on colour.
+// An inline notice in one of six tones. Each tone has its own icon, so that it does not rely on colour alone.
 
 import type { ReactElement, ReactNode } from 'react';
 import '../styles/card.css';
@@ -13,7 +13,7 @@ type NoteProps = {
   readonly title?: ReactNode;
   readonly children?: ReactNode;
   readonly action?: ReactNode;
-  /** Came up while the person works here: read at once. */
+  /** Makes screen readers announce the note immediately. Use it for notes that appear while the user is on the page. */
   readonly isAlert?: boolean;
 };
 

@@ -1,4 +1,4 @@
-// A number, read and written in the person's own notation, with steppers and a unit. Empty is null.
+// A number input in the user's locale, with stepper buttons and a unit. An empty field has the value null.
 
 import type { ReactElement, ReactNode } from 'react';
 import { Button as AriaButton } from 'react-aria-components/Button';
@@ -18,7 +18,7 @@ type NumberFieldProps = {
   readonly min?: number;
   readonly max?: number;
   readonly step?: number;
-  /** Inside the field, after the number: “rounds”. */
+  /** A unit shown inside the field after the number, such as "rounds". */
   readonly unit?: string;
   readonly format?: Intl.NumberFormatOptions;
   readonly help?: ReactNode;
@@ -26,7 +26,7 @@ type NumberFieldProps = {
   readonly name?: string;
 };
 
-/** Arrow keys step; Page Up and Down step further. */
+/** The arrow keys, Page Up and Page Down change the value. */
 export function NumberField(props: NumberFieldProps): ReactElement {
   const { label, value, onChange, min, max, step, unit, format, help, error } = props;
   const { t } = useTexts();

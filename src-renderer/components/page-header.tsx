@@ -1,4 +1,4 @@
-// The head of a place: where it stands, its one h1, a line of help, its actions. The h1 takes focus when the page opens.
+// A page's header: its breadcrumb, its only h1, a line of help and its actions. The h1 receives the focus when the page opens.
 
 import type { ReactElement, ReactNode } from 'react';
 import { useTexts } from '../i18n/use-texts.ts';
@@ -20,7 +20,7 @@ type PageHeaderProps = {
   readonly actions?: ReactNode;
 };
 
-/** One per page. */
+/** Use one per page. */
 export function PageHeader({ title, breadcrumb, tag, help, actions }: PageHeaderProps): ReactElement {
   const { t } = useTexts();
   return (

@@ -1,4 +1,4 @@
-// A named progress line: what is being done, count, rate, time left, and a way to stop. Never a spinner without a subject.
+// A labelled progress bar with a count, a rate, the time left and a stop button. It always names the task, unlike a bare spinner.
 
 import type { ReactElement } from 'react';
 import { ProgressBar } from 'react-aria-components/ProgressBar';
@@ -8,11 +8,11 @@ import { classNames } from './class-names.ts';
 import '../styles/progress.css';
 
 type ProgressLineProps = {
-  /** “Reading discharge_letters.csv”. */
+  /** The task, such as "Reading discharge_letters.csv". */
   readonly label: string;
-  /** Without it the length is not known. */
+  /** The progress from 0 to 1. If it is absent, the bar is indeterminate. */
   readonly value?: number | undefined;
-  /** “9,400 of about 18,000 rows”. */
+  /** The progress as text, such as "9,400 of about 18,000 rows". */
   readonly count?: string | undefined;
   readonly rate?: string | undefined;
   readonly timeLeft?: string | undefined;

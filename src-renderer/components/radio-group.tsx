@@ -1,4 +1,4 @@
-// Chooses one of a few, each with a title and a line of help; as cards or as a list.
+// A radio group whose options each have a title and a line of help, laid out as cards or as a list.
 
 import type { ReactElement, ReactNode } from 'react';
 import { Radio, RadioGroup as AriaRadioGroup } from 'react-aria-components/RadioGroup';
@@ -11,7 +11,7 @@ export type RadioOption<Id extends string> = {
   readonly title: string;
   readonly help?: ReactNode;
   readonly tag?: ReactNode;
-  /** Why it cannot be chosen; shown in place of the help. */
+  /** Blocks the option. The reason is shown instead of the help text. */
   readonly blockedReason?: string | undefined;
 };
 
@@ -25,7 +25,7 @@ type RadioGroupProps<Id extends string> = {
   readonly isLabelHidden?: boolean;
 };
 
-/** Arrow keys move and choose. */
+/** The arrow keys move between the options and select them. */
 export function RadioGroup<Id extends string>(props: RadioGroupProps<Id>): ReactElement {
   const { label, options, value, onChange, layout = 'cards', help } = props;
   return (
@@ -34,7 +34,7 @@ export function RadioGroup<Id extends string>(props: RadioGroupProps<Id>): React
       value={value}
       onChange={(key) => {
         const option = options.find(({ id }) => id === key);
-        // A blocked one can be reached and read, not chosen.
+        // A blocked option can be focused and read, but not selected.
         if (option !== undefined && option.blockedReason === undefined) onChange(option.id);
       }}
     >

@@ -1,8 +1,11 @@
-// F6 and Shift+F6 go round the regions of the window: sidebar, content, boundary bar.
+// Makes F6 and Shift+F6 cycle the focus through the window's regions: the sidebar, the content and the boundary bar.
 
 import { useEffect, type RefObject } from 'react';
 
-/** The next region, in order; from outside of all it is the first, or the last going back. */
+/**
+ * Returns the index of the next region. If none has the focus (`current` is -1), that is the first one, or the last one when going
+ * backwards.
+ */
 export function nextRegion(current: number, count: number, isBackward: boolean): number {
   if (count === 0) return -1;
   if (current === -1) return isBackward ? count - 1 : 0;
@@ -11,7 +14,7 @@ export function nextRegion(current: number, count: number, isBackward: boolean):
 
 const focusable = 'a[href], button, input, select, textarea, [tabindex]:not([tabindex="-1"])';
 
-/** Listens while mounted. The root's `[data-region]` elements are the regions. */
+/** Handles F6 while the component is mounted. The regions are the `[data-region]` elements inside `root`. */
 export function useRegionKeys(root: RefObject<HTMLElement | null>): void {
   useEffect(() => {
     const onKeyDown = (event: KeyboardEvent): void => {

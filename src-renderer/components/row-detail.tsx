@@ -1,4 +1,4 @@
-// The columns that did not fit, as a quiet line under the row's name: nothing is cut, whatever the width.
+// Shows the table columns that do not fit as a muted line below the row's header cell, so that nothing is cut off at any width.
 
 import type { ReactElement, ReactNode } from 'react';
 import type { DataColumn } from './table-rows.ts';
@@ -9,7 +9,7 @@ type RowDetailProps<Row> = {
   readonly children: ReactNode;
 };
 
-/** The cell that names the row, with the dropped columns under it; those that say nothing are left out. */
+/** Renders the row's header content with the dropped columns below it. Empty cells are omitted. */
 export function RowDetail<Row>({ row, columns, children }: RowDetailProps<Row>): ReactElement {
   if (columns.length === 0) return <>{children}</>;
   return (

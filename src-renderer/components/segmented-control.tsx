@@ -1,4 +1,4 @@
-// Two to four views of the same thing, side by side: always one chosen.
+// A segmented control for switching between two to four options. Exactly one is always selected.
 
 import type { ReactElement } from 'react';
 import { ToggleButton } from 'react-aria-components/ToggleButton';

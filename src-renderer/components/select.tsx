@@ -1,4 +1,4 @@
-// Chooses one of a list that is too long for radio buttons.
+// A drop-down for choosing from a list that is too long for radio buttons.
 
 import type { ReactElement, ReactNode } from 'react';
 import { Button as AriaButton } from 'react-aria-components/Button';
@@ -28,7 +28,7 @@ type SelectProps<Id extends string> = {
   readonly name?: string;
 };
 
-/** A select; type to find an option. */
+/** Typing jumps to the matching option. */
 export function Select<Id extends string>(props: SelectProps<Id>): ReactElement {
   const { label, options, value, onChange, placeholder, help, error, size = 'md' } = props;
   const { t } = useTexts();

@@ -1,5 +1,5 @@
-// The seven places in work order, then oversight; who is signed in and the settings at the foot. As a rail it shows icons and
-// keeps the names as accessible names and tooltips.
+// The navigation sidebar: the sections in workflow order, then the oversight sections, and a footer with a status and the settings button.
+// When collapsed to a rail it shows only icons, and the labels become accessible names and tooltips.
 
 import type { ReactElement } from 'react';
 import { Link as AriaLink } from 'react-aria-components/Link';
@@ -17,10 +17,10 @@ type SidebarItem = {
   readonly id: string;
   readonly icon: IconName;
   readonly label: string;
-  /** An address in the app; without it the item is a button in a link's clothes. */
+  /** A route within the app. Without it, the item looks like a link but acts as a button. */
   readonly href?: string;
   readonly isCurrent?: boolean;
-  /** “1 problem”. */
+  /** A status icon with a label for screen readers, such as "1 problem". */
   readonly badge?: { readonly kind: VerdictKind; readonly label: string };
   readonly group?: 'work' | 'oversight';
 };

@@ -1,5 +1,5 @@
-// A table that only shows: a native one, so that screen readers read it with their own table keys. Narrow windows move the least
-// important columns under the row's name.
+// A static table. It uses native elements, so that screen readers can use their own table navigation. In a narrow window, the least
+// important columns move below the row's header.
 
 import type { ReactElement, ReactNode } from 'react';
 import '../styles/table.css';
@@ -13,7 +13,7 @@ type SimpleTableProps<Row> = {
   readonly columns: readonly DataColumn<Row>[];
   readonly rows: readonly Row[];
   readonly rowKey: (row: Row) => string;
-  /** The sum, on sunken ground. */
+  /** A totals row, shown in the footer on a shaded background. */
   readonly foot?: Row | undefined;
   readonly density?: 'comfortable' | 'compact' | 'tight';
   readonly isRowMarked?: (row: Row) => boolean;

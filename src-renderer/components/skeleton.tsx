@@ -1,5 +1,5 @@
-// A quiet placeholder in the shape of what comes; shown only after 300 ms, never moving. After two seconds the screen shows
-// a ProgressLine instead.
+// A static loading placeholder in the shape of the expected content. It appears only after 300 ms, and screens add a `ProgressLine` after
+// two seconds.
 
 import type { ReactElement } from 'react';
 import '../styles/progress.css';
@@ -11,7 +11,7 @@ export type SkeletonProps = {
   readonly lines?: number;
 };
 
-/** Hidden from screen readers: nothing is there yet. */
+/** The placeholder is hidden from screen readers, because it has no content. */
 export function Skeleton({ shape = 'lines', lines = 3 }: SkeletonProps): ReactElement {
   const count = shape === 'chart' ? 1 : lines;
   return (

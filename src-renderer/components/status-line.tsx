@@ -1,5 +1,5 @@
-// “Broken or just slow?” in two lines: verdict, who, what; then since when, last sign of life, what is usual, what happens
-// next. The first line is read out when it changes; the second ticks and is not.
+// A two-line status that tells the user whether a run is broken or just slow. The first line gives the verdict and is announced when it
+// changes. The second gives timings and what happens next; it updates constantly and is not announced.
 
 import type { ReactElement, ReactNode } from 'react';
 import { useTexts } from '../i18n/use-texts.ts';
@@ -41,7 +41,7 @@ const icons: Readonly<Record<Exclude<StatusTone, 'broken' | 'learnedNothing'>, I
   idle: 'dot',
 };
 
-/** One per run. */
+/** Use one per run. */
 export function StatusLine({ tone, firstLine, secondLine, action }: StatusLineProps): ReactElement {
   const { t } = useTexts();
   useAnnounce(firstLine, { isAssertive: tone === 'broken', topic: `status ${tone}` });

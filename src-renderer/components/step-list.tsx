@@ -1,4 +1,5 @@
-// The vertical steps of a wizard: done, now, to do. Takes long words; a done step can be gone back to.
+// A wizard's vertical list of completed, current and upcoming steps. It has room for long titles, and the user can return to a completed
+// step.
 
 import type { ReactElement, ReactNode } from 'react';
 import { Button as AriaButton } from 'react-aria-components/Button';
@@ -9,7 +10,7 @@ import '../styles/tabs.css';
 export type Step = {
   readonly id: string;
   readonly title: string;
-  /** What was decided: “2 of 11 columns”. */
+  /** A summary of what was decided in the step, such as "2 of 11 columns". */
   readonly detail?: string | undefined;
   readonly state: 'done' | 'now' | 'todo';
 };
@@ -17,7 +18,7 @@ export type Step = {
 type StepListProps = {
   readonly label: string;
   readonly steps: readonly Step[];
-  /** Makes done steps into buttons. */
+  /** If set, completed steps become buttons that call this. */
   readonly onSelect?: ((id: string) => void) | undefined;
 };
 

@@ -1,4 +1,4 @@
-// Turns a setting on or off at once. What needs a decision and a Save is a check box instead.
+// A switch for a setting that takes effect immediately. Use a checkbox for a choice that has to be saved.
 
 import { useId, type ReactElement, type ReactNode } from 'react';
 import { Switch as AriaSwitch } from 'react-aria-components/Switch';

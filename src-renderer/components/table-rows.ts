@@ -1,4 +1,4 @@
-// Sorting, filtering and paging of rows, and which columns fit: the pure part of the tables.
+// The tables' pure logic: sorting, filtering, pagination and choosing which columns to drop.
 
 import type { ReactNode } from 'react';
 
@@ -9,18 +9,18 @@ export type DataColumn<Row> = {
   readonly header: string;
   readonly cell: (row: Row) => ReactNode;
   readonly align?: 'start' | 'end';
-  /** Makes the column sortable. Null goes last in either direction. */
+  /** Makes the column sortable by the returned value. Null sorts last in both directions. */
   readonly sortBy?: (row: Row) => SortValue;
   /**
-   * 1, the default, always stays. Of the others the highest number moves first into the row's detail line when the table
-   * is too narrow.
+   * Columns with the default priority, 1, always stay. If the table is too narrow, the others move into the row's detail line, highest
+   * number first.
    */
   readonly priority?: 1 | 2 | 3 | 4 | 5;
-  /** The column that names the row; the first one when none says so. */
+  /** Marks the column that identifies the row. The default is the first column. */
   readonly isRowHeader?: boolean;
-  /** Long text: breaks into lines rather than drive other columns out. */
+  /** Wraps long text instead of pushing other columns out. */
   readonly isWrapping?: boolean;
-  /** The head has no words on screen: a column of buttons. */
+  /** Hides the header visually, as for a column of buttons. */
   readonly isHeaderHidden?: boolean;
 };
 
@@ -61,20 +61,20 @@ export function filterRows<Row>(rows: readonly Row[], text: (row: Row) => string
 
 export type Page<Row> = { readonly rows: readonly Row[]; readonly page: number; readonly pageCount: number };
 
-/** A page number outside of the pages is the nearest one. */
+/** Returns one page of rows. An out-of-range page number is clamped. */
 export function pageOf<Row>(rows: readonly Row[], page: number, pageSize: number): Page<Row> {
   const pageCount = Math.max(1, Math.ceil(rows.length / pageSize));
   const nearest = Math.min(Math.max(page, 0), pageCount - 1);
   return { rows: rows.slice(nearest * pageSize, (nearest + 1) * pageSize), page: nearest, pageCount };
 }
 
-/** The columns that move into the detail line when `droppedLevels` priorities are dropped, the least important first. */
+/** Returns the IDs of the columns that move into the detail line when the `droppedLevels` least important priorities are dropped. */
 export function droppedColumns<Row>(columns: readonly DataColumn<Row>[], droppedLevels: number): ReadonlySet<string> {
   const levels = new Set(priorityLevels(columns).slice(0, droppedLevels));
   return new Set(columns.filter(({ priority = 1 }) => levels.has(priority)).map(({ id }) => id));
 }
 
-/** The priorities that may be dropped, the least important first. */
+/** Returns the priorities that can be dropped, least important first. */
 export function priorityLevels<Row>(columns: readonly DataColumn<Row>[]): readonly number[] {
   const levels = new Set(columns.map(({ priority = 1 }) => priority).filter((priority) => priority > 1));
   return [...levels].sort((left, right) => right - left);

@@ -1,4 +1,4 @@
-// The filter box over a table and the pager under it.
+// The filter box above a table and the pagination controls below it.
 
 import type { ReactElement, ReactNode } from 'react';
 import { useTexts } from '../i18n/use-texts.ts';
@@ -60,7 +60,7 @@ type PagerProps = {
   readonly onPage: (page: number) => void;
 };
 
-/** Shown only when there is more than one page. */
+/** Renders nothing if there is only one page. */
 export function Pager({ page, pageCount, onPage }: PagerProps): ReactElement | null {
   const { t, format } = useTexts();
   if (pageCount < 2) return null;

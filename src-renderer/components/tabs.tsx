@@ -1,4 +1,4 @@
-// Tabs of a place. Only the selected panel is built.
+// A page's tabs. Only the selected panel's content is rendered.
 
 import type { ReactElement, ReactNode } from 'react';
 import { Tab, TabList, TabPanel, Tabs as AriaTabs } from 'react-aria-components/Tabs';
@@ -18,7 +18,7 @@ type TabsProps<Id extends string> = {
   readonly children: ReactNode;
 };
 
-/** Arrow keys move and select. */
+/** The arrow keys move between the tabs and select them. */
 export function Tabs<Id extends string>(props: TabsProps<Id>): ReactElement {
   const { label, tabs, selected, onSelect, children } = props;
   return (

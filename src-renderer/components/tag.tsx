@@ -1,4 +1,4 @@
-// A small fact beside a title or in a cell. Its tone never stands alone: words say the same.
+// A small badge next to a title or in a table cell. Its text must convey the same meaning as its colour.
 
 import type { ReactElement, ReactNode } from 'react';
 import '../styles/tag.css';
@@ -23,7 +23,7 @@ export function Tag({ children, tone = 'neutral', verdict }: TagProps): ReactEle
   );
 }
 
-/** Beside the name of what was only simulated. */
+/** The badge shown next to the name of something simulated. */
 export function SimulatedTag(): ReactElement {
   const { t } = useTexts();
   return (

@@ -1,4 +1,4 @@
-// Several lines of text; as text-field.tsx otherwise.
+// A multi-line text input that otherwise behaves like text-field.tsx.
 
 import type { ReactElement } from 'react';
 import { TextArea as AriaTextArea } from 'react-aria-components/TextArea';

@@ -1,4 +1,4 @@
-// One line of text. Spell check and autofill are off everywhere: what is typed here must not reach another service.
+// A single-line text input. Spell checking and autofill are always off, because typed text must not reach another service.
 
 import type { ReactElement, ReactNode, Ref } from 'react';
 import { Input } from 'react-aria-components/Input';
@@ -15,7 +15,7 @@ export type TextFieldProps = {
   readonly help?: ReactNode;
   readonly error?: string | undefined;
   readonly isRequired?: boolean;
-  /** Hashes, addresses, codes. */
+  /** Uses a monospace font, for hashes, addresses and codes. */
   readonly isMono?: boolean;
   readonly autoFocus?: boolean;
   readonly name?: string;

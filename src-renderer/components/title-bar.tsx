@@ -1,4 +1,4 @@
-// The bar at the top: mark, menus, where the person is, and SIMULATED when what is shown is simulated. Moves the window.
+// The title bar, with the logo, the menus, the current page's name and a SIMULATED mark where it applies. Dragging it moves the window.
 
 import type { ReactElement, ReactNode } from 'react';
 import { Button as AriaButton } from 'react-aria-components/Button';
@@ -12,7 +12,7 @@ type TitleBarProps = {
   readonly place?: string;
   readonly isSimulated?: boolean;
   readonly menuBar?: ReactNode;
-  /** Only where the system draws none. */
+  /** The handlers of the window buttons. Set them only if the system does not draw its own buttons. */
   readonly windowControls?:
     { readonly onMinimise: () => void; readonly onMaximise: () => void; readonly onClose: () => void } | undefined;
 };
@@ -31,7 +31,7 @@ export function TitleBar({
         className="skip-link btn"
         href="#main"
         onClick={(event) => {
-          // The address's hash holds the place: a jump must not change it.
+          // The URL hash holds the current route, so the skip link must not change it.
           event.preventDefault();
           document.querySelector('main')?.focus();
         }}

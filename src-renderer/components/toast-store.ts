@@ -1,5 +1,5 @@
-// Short confirmations: at most three at a time, at least six seconds each, kept while somebody reads them. What a person must
-// act on is not a toast. Time is an argument; toast.tsx shows them.
+// The store of toasts, which toast.tsx renders. At most three are shown, each times out after no less than six seconds, and none times out
+// while hovered or focused. Do not use a toast for something the user must act on.
 
 type ToastTone = 'done' | 'info' | 'caution';
 
@@ -7,7 +7,7 @@ type ToastRequest = {
   readonly message: string;
   readonly tone?: ToastTone;
   readonly action?: { readonly label: string; readonly onPress: () => void };
-  /** Never under six seconds. */
+  /** How long the toast stays. Values below six seconds are raised to six. */
   readonly timeoutMs?: number;
 };
 
@@ -16,7 +16,7 @@ export type ToastItem = ToastRequest & { readonly id: number; readonly tone: Toa
 type ToastStore = {
   readonly show: (toast: ToastRequest) => number;
   readonly dismiss: (id: number) => void;
-  /** While the pointer or the focus is on them, none goes. */
+  /** Suspends all timeouts until `release` is called. It is used while the toasts are hovered or focused. */
   readonly hold: () => void;
   readonly release: () => void;
   readonly items: () => readonly ToastItem[];

@@ -1,4 +1,4 @@
-// Shows short confirmations above the boundary bar's end, and reads them out.
+// Renders toasts above the end of the boundary bar and announces them to screen readers.
 
 import { useEffect, useRef, useSyncExternalStore, type ReactElement } from 'react';
 import { useTexts } from '../i18n/use-texts.ts';
@@ -10,13 +10,13 @@ import { createToastStore, type ToastItem } from './toast-store.ts';
 import { VerdictShape } from './verdict-shape.tsx';
 import '../styles/overlay.css';
 
-/** The window's toasts: `toasts.show({ message })`. */
+/** The window's toast store. Show a toast with `toasts.show({ message })`. */
 export const toasts = createToastStore((run, delayMs) => {
   const timer = setTimeout(run, delayMs);
   return () => clearTimeout(timer);
 });
 
-/** Stands once, in AppFrame. */
+/** `AppFrame` renders this once. */
 export function ToastRegion(): ReactElement {
   const { t } = useTexts();
   const items = useSyncExternalStore(toasts.subscribe, toasts.items, toasts.items);

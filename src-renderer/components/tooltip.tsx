@@ -1,5 +1,5 @@
-// A short text on hover and keyboard focus. Repeats a label or adds a number; never holds what a person must know, and never
-// patient text.
+// A tooltip shown on hover and keyboard focus. It may repeat a label or add a number, but must never hold essential information or patient
+// text.
 
 import type { ReactElement, ReactNode } from 'react';
 import { Tooltip as AriaTooltip, TooltipTrigger } from 'react-aria-components/Tooltip';
@@ -7,7 +7,7 @@ import '../styles/overlay.css';
 
 type TooltipProps = {
   readonly text: ReactNode;
-  /** One focusable react-aria element: Button, IconButton, Link. */
+  /** A single focusable react-aria element, such as `Button`, `IconButton` or `Link`. */
   readonly children: ReactNode;
   readonly placement?: 'top' | 'bottom' | 'start' | 'end';
   readonly isDisabled?: boolean;

@@ -1,10 +1,10 @@
-// Tells screen readers a message whenever it changes. For a whole sentence that a sighted person sees change; never for a
-// counter that ticks.
+// A hook that announces a message to screen readers whenever it changes. Use it for whole sentences that change visibly, never for a
+// ticking counter.
 
 import { useEffect } from 'react';
 import { announcer, type AnnounceOptions } from './announcer.ts';
 
-/** Null says nothing. */
+/** A null message announces nothing. */
 export function useAnnounce(message: string | null, options: AnnounceOptions = {}): void {
   const { isAssertive = false, topic } = options;
   useEffect(() => {

@@ -1,16 +1,16 @@
-// Finds out how many columns fit: when the table is wider than its box, the least important priority is dropped; when there is
-// room again for what it needed, it comes back. Measures after layout, so no column is ever cut.
+// A hook that works out how many table columns fit. It drops the least important priority when the table overflows its container and
+// restores it when there is room again. It measures after layout, so no column is ever clipped.
 
 import { useLayoutEffect, useRef, useState, type RefObject } from 'react';
 
 type ColumnFit = {
   readonly boxRef: RefObject<HTMLDivElement | null>;
   readonly droppedLevels: number;
-  /** It is still too wide with nothing left to drop: the box scrolls and must take the focus. */
+  /** True if the table still overflows with nothing left to drop. The container then scrolls and must be focusable. */
   readonly isOverflowing: boolean;
 };
 
-/** @param levelCount how many priorities may be dropped. */
+/** @param levelCount The number of priority levels that can be dropped. */
 export function useColumnFit(levelCount: number): ColumnFit {
   const boxRef = useRef<HTMLDivElement>(null);
   const needed = useRef<readonly number[]>([]);

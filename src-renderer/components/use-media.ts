@@ -1,4 +1,4 @@
-// Follows a media query. For what CSS cannot do by itself, such as turning a tooltip on.
+// A hook that tracks a media query, for behaviour that CSS alone cannot provide, such as enabling a tooltip.
 
 import { useSyncExternalStore } from 'react';
 

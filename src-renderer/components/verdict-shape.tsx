@@ -1,5 +1,5 @@
-// The six verdicts as shapes that differ without colour: filled circle, dashed ring, ring with bar, triangle, octagon,
-// hatched square. A word always goes with a shape: spoken here, or shown beside it.
+// The icons of the six verdicts, which are distinguishable without colour: filled circle, dashed ring, ring with a bar, triangle, octagon
+// and hatched square. Each always has a text label, either hidden for screen readers or visible next to it.
 
 import type { ReactElement, ReactNode } from 'react';
 import { useTexts } from '../i18n/use-texts.ts';
@@ -11,7 +11,7 @@ export type VerdictKind = 'proved' | 'unproved' | 'notChecked' | 'caution' | 'fa
 type VerdictShapeProps = {
   readonly kind: VerdictKind;
   readonly size?: number;
-  /** The word stands beside the shape already. */
+  /** Omits the hidden label, because visible text next to the icon already says the same. */
   readonly isDecorative?: boolean;
 };
 

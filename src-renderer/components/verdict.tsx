@@ -1,4 +1,4 @@
-// A verdict in a sentence or a table cell: its shape, its word for screen readers, and what was judged.
+// An inline verdict for a sentence or table cell: its icon, its name for screen readers and a description of what was judged.
 
 import type { ReactElement, ReactNode } from 'react';
 import { useTexts } from '../i18n/use-texts.ts';

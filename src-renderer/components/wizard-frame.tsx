@@ -1,21 +1,21 @@
-// The page of a wizard: steps at the start, one step's content, and a foot with Back and the next act. Fills the content area;
-// the boundary bar stays.
+// The layout of a wizard page: the step list at the side, the current step's content, and a footer with the navigation buttons. It fills
+// the content area and leaves the boundary bar visible.
 
 import type { ReactElement, ReactNode } from 'react';
 import '../styles/tabs.css';
 import { StepList, type Step } from './step-list.tsx';
 
 type WizardFrameProps = {
-  /** “New dataset”. */
+  /** Small text above the title, such as "New dataset". */
   readonly overline?: string;
-  /** What is being made: “Discharge letters 2021–24”. */
+  /** The name of what is being created, such as "Discharge letters 2021–24". */
   readonly title: string;
   readonly stepsLabel: string;
   readonly steps: readonly Step[];
   readonly onSelectStep?: ((id: string) => void) | undefined;
-  /** Under the steps: “Saved as you go.” */
+  /** A note below the step list, such as "Saved as you go." */
   readonly note?: ReactNode;
-  /** The step itself, with its PageHeader. */
+  /** The current step's content, including its `PageHeader`. */
   readonly children: ReactNode;
   readonly footStart?: ReactNode;
   readonly footEnd: ReactNode;

@@ -1,11 +1,14 @@
-// The numbers of a chart in the shapes its parts need: columns for uPlot, the range of y, first, last and lowest for words.
+// Derives what a chart needs from its series: columns for uPlot, the y range, and the first, last and lowest values for the text summary.
 
 import type { ChartSeries } from './series-style.ts';
 import { niceRange } from './ticks.ts';
 
 type PlotColumns = [Float64Array, ...(Float64Array | (number | null)[])[]];
 
-/** x and the series, in drawing order. Typed arrays where there is no gap; uPlot knows a gap only as null. */
+/**
+ * Returns the x column followed by the series in drawing order. Series without gaps use typed arrays; the others cannot, because uPlot
+ * represents a gap only as null.
+ */
 export function plotColumns(
   x: readonly number[],
   series: readonly ChartSeries[],
@@ -19,10 +22,10 @@ export function plotColumns(
   return [Float64Array.from(x), ...columns];
 }
 
-/** Of the bounds: nearer values would look far apart. */
+/** The minimum y range, as a fraction of the bounds. A narrower range would exaggerate small differences. */
 const leastShare = 0.1;
 
-/** The given range, or a round one around all values and reference lines that does not leave `bounds`. */
+/** Returns `given` if it is set. Otherwise returns a rounded range that covers all values and reference lines, clamped to `bounds`. */
 export function yRangeOf(
   series: readonly ChartSeries[],
   references: readonly { readonly value: number }[],
@@ -48,7 +51,7 @@ export function yRangeOf(
 
 type SeriesFacts = { readonly first: number; readonly last: number; readonly lowest: number };
 
-/** Null when the series has no value yet. */
+/** Returns the first, last and lowest values of a series, or null if it has no values yet. */
 export function seriesFacts(values: readonly (number | null)[]): SeriesFacts | null {
   const known = values.filter((value) => value !== null);
   const [first] = known;
@@ -59,7 +62,7 @@ export function seriesFacts(values: readonly (number | null)[]): SeriesFacts | n
   return { first, last, lowest };
 }
 
-/** Where the last value stands; −1 when there is none. */
+/** Returns the index of the last non-null value, or -1 if there is none. */
 export function lastIndex(values: readonly (number | null)[]): number {
   return values.findLastIndex((value) => value !== null);
 }

@@ -1,4 +1,4 @@
-// A chart as a PNG that stands by itself: ground, title, the drawing with its labels, and SIMULATED on hatch when it is.
+// Exports a chart as a self-contained PNG with a background, title and labels, plus a hatched SIMULATED badge for simulated data.
 
 import type { ChartModel } from './chart-model.ts';
 
@@ -6,14 +6,14 @@ type ChartImageParts = {
   readonly title: string;
   readonly canvas: HTMLCanvasElement;
   readonly model: ChartModel;
-  /** The word to draw; absent when nothing is simulated. */
+  /** The badge's text. It is absent if the data is not simulated. */
   readonly simulatedMark?: string | undefined;
 };
 
 const padding = 20;
 const titleHeight = 34;
 
-/** Null when the browser gives no picture. */
+/** Resolves to the PNG, or to null if the browser cannot produce one. */
 export function chartImage({ title, canvas, model, simulatedMark }: ChartImageParts): Promise<Blob | null> {
   const { theme } = model;
   const ratio = canvas.height / model.height;

@@ -1,5 +1,5 @@
-// Where the parts of a line chart go: axis width from its longest label, room at the end for line labels, tick positions. Pure:
-// measuring text is an argument.
+// Computes a line chart's layout: the axis width, the space for end-of-line labels and the tick positions. It is pure, because the caller
+// supplies the function that measures text.
 
 import { lastIndex } from './chart-data.ts';
 import { placeLabels } from './label-placement.ts';
@@ -11,7 +11,7 @@ export type EndLabel = {
   readonly seriesIndex: number;
   readonly text: string;
   readonly isBold: boolean;
-  /** Where its swatch begins; the text follows it. */
+  /** The x position at which the label starts. The text comes first, followed by its swatch. */
   readonly x: number;
   readonly y: number;
 };
@@ -31,10 +31,13 @@ export type ChartLayout = {
 export type MeasureText = (text: string, isBold: boolean) => number;
 
 const labelGap = 10;
-/** A piece of the line with its marker: says whose label it is where that stands beside others. */
+/**
+ * The width reserved for a label's swatch: a short piece of the line with its marker, which identifies the series when labels are close
+ * together.
+ */
 export const swatchWidth = 22;
 
-/** All in CSS pixels. */
+/** Lays out a chart. All sizes are in CSS pixels. */
 export function layoutChart(model: ChartModel, width: number, measure: MeasureText): ChartLayout {
   const { fontSize } = model.theme;
   const line = fontSize * 1.3;
@@ -52,7 +55,7 @@ export function layoutChart(model: ChartModel, width: number, measure: MeasureTe
   const reach = xMax === xMin ? 1 : (endX - xMin) / (xMax - xMin);
   const inner = width - left;
   const need = labelGap + swatchWidth + labelWidth + 4;
-  // Lines that end early leave room inside the plot; late ones need it beside the plot.
+  // Labels of lines that end early fit inside the plot. Lines that end near the right edge need a margin beside it.
   const beside = ends.length === 0 || reach <= 0 ? 0 : inner - (inner - need) / reach;
   const right = Math.round(Math.max(measure(String(xMax), false) / 2 + 2, beside, 8));
 

@@ -1,4 +1,4 @@
-// Everything that decides how a line chart looks, resolved: what chart-layout.ts measures and chart-paint.ts draws.
+// Resolves a line chart's props and theme into the model that chart-layout.ts measures and chart-paint.ts draws.
 
 import { yRangeOf } from './chart-data.ts';
 import type { ChartTheme } from './chart-theme.ts';
@@ -7,38 +7,38 @@ import { chooseStyles, type ChartSeries, type SeriesStyle } from './series-style
 type ChartBand = {
   readonly from: number;
   readonly to: number;
-  /** “round 6”. */
+  /** The band's label, such as "round 6". */
   readonly label: string;
 };
 
 export type ChartReference = {
   readonly id: string;
-  /** “Guessing 20%”. */
+  /** The reference line's label, such as "Guessing 20%". */
   readonly label: string;
   readonly value: number;
 };
 
 export type LineChartData = {
   readonly title: string;
-  /** What the numbers are: “Combined adapter, tested on each hospital's held-out letters”. */
+  /** Describes the numbers, such as "Combined adapter, tested on each hospital's held-out letters". */
   readonly caption?: string;
-  /** “round”. */
+  /** The name of the x axis, such as "round". */
   readonly xLabel: string;
   readonly yFormat: (value: number) => string;
-  /** For the axis, where fewer digits do. */
+  /** Formats the y axis ticks, which need fewer digits. The default is `yFormat`. */
   readonly yTickFormat?: (value: number) => string;
   readonly x: readonly number[];
   readonly series: readonly ChartSeries[];
-  /** The planned last round. */
+  /** The last planned round, up to which the x axis extends. */
   readonly xMax?: number;
   readonly yRange?: readonly [number, number];
-  /** No axis shows values that cannot be: a share ends at 1. */
+  /** The limits of the y axis, so that it shows no impossible values, such as a proportion above 1. */
   readonly yBounds?: readonly [number, number] | undefined;
-  /** The round in progress. */
+  /** Highlights the round in progress. */
   readonly band?: ChartBand | undefined;
   readonly references?: readonly ChartReference[];
   readonly hasEndLabels?: boolean;
-  /** Without, labels at line ends are names alone. */
+  /** If false, the labels at the ends of lines show only names and no values. */
   readonly hasEndValues?: boolean;
   readonly height?: number;
 };

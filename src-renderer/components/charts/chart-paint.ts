@@ -1,5 +1,5 @@
-// Draws on the canvas what uPlot does not: the band of the round in progress, reference lines, markers, labels at line ends with
-// their swatches, caption and axis name. All sizes are CSS pixels; the context is scaled once.
+// Draws the parts of a chart that uPlot does not: the band of the current round, reference lines, markers, end-of-line labels with
+// swatches, the caption and the axis name. All sizes are in CSS pixels.
 
 import type uPlot from 'uplot';
 import { swatchWidth, type ChartLayout } from './chart-layout.ts';
@@ -9,7 +9,7 @@ import { paintMarker } from './markers.ts';
 
 type ChartScene = { readonly model: ChartModel; readonly layout: ChartLayout };
 
-/** A context in CSS pixels; restore it afterwards. */
+/** Calls `paint` with the canvas context scaled to CSS pixels, and restores the context afterwards. */
 function withPixels(plot: uPlot, paint: (context: CanvasRenderingContext2D, ratio: number) => void): void {
   const { ctx } = plot;
   const ratio = ctx.canvas.width / plot.width;
@@ -31,7 +31,7 @@ function font({ theme }: ChartModel, weight: number): string {
   return `${weight} ${theme.fontSize}px ${theme.fontFamily}`;
 }
 
-/** Under the lines. */
+/** Draws what lies beneath the data: the current round's band, the x axis and the reference lines. */
 export function paintGround(plot: uPlot, { model, layout }: ChartScene): void {
   withPixels(plot, (context, ratio) => {
     const { theme, band, references } = model;
@@ -78,7 +78,7 @@ export function paintGround(plot: uPlot, { model, layout }: ChartScene): void {
   });
 }
 
-/** On one line, after it was drawn. */
+/** Draws the markers of one series. Call it after that series' line has been drawn. */
 export function paintMarkers(plot: uPlot, { model }: ChartScene, seriesIndex: number): void {
   const style = model.styles[seriesIndex];
   const values = model.series[seriesIndex]?.values ?? [];
@@ -89,14 +89,14 @@ export function paintMarkers(plot: uPlot, { model }: ChartScene, seriesIndex: nu
     let lastX = Number.NEGATIVE_INFINITY;
     const final = values.length - 1;
     const isDense = values.length > 40;
-    // A dense global line is thick already.
+    // The global line is thick enough to need no markers when its points are dense.
     if (isDense && marker === 'dot') return;
     const gap = isDense ? 44 : 16;
     values.forEach((value, index) => {
       const at = model.x[index];
       if (value === null || at === undefined) return;
       const x = xOf(plot, at, ratio);
-      // Markers nearer than this would hide the line they mark.
+      // Markers closer together than `gap` would hide the line.
       if (x - lastX < gap && index !== final) return;
       if (index === 0 && at === 0) return;
       lastX = x;
@@ -105,7 +105,7 @@ export function paintMarkers(plot: uPlot, { model }: ChartScene, seriesIndex: nu
   });
 }
 
-/** Over everything. */
+/** Draws the labels, caption and axis name on top of everything else. */
 export function paintLabels(plot: uPlot, { model, layout }: ChartScene): void {
   withPixels(plot, (context) => {
     const { theme } = model;
@@ -117,7 +117,7 @@ export function paintLabels(plot: uPlot, { model, layout }: ChartScene): void {
       const colour = hueColour(theme, style.hue);
       context.font = font(model, isBold ? 680 : 560);
       const width = context.measureText(text).width + swatchWidth;
-      // A line that ends early has its label among the data: there it stands on a tag of its own.
+      // The label of a line that ends early lies inside the plot, so it gets its own background box.
       if (x + width < plot.width - layout.right) {
         context.fillStyle = theme.surface;
         context.strokeStyle = theme.axis;
@@ -130,7 +130,7 @@ export function paintLabels(plot: uPlot, { model, layout }: ChartScene): void {
       context.fillStyle = isBold ? theme.text : theme.text2;
       context.textAlign = 'left';
       context.fillText(text, x, y + 0.5);
-      // Behind the words: beside the line's end it would look like more data.
+      // The swatch goes after the text, because next to the end of the line it would look like more data.
       const from = x + context.measureText(text).width + 6;
       context.strokeStyle = colour;
       context.lineWidth = style.width;
@@ -155,7 +155,7 @@ export function paintLabels(plot: uPlot, { model, layout }: ChartScene): void {
   });
 }
 
-/** With a halo of the ground. */
+/** Draws the reference lines' labels with a halo in the background colour. */
 function paintReferenceLabels(context: CanvasRenderingContext2D, { model, layout }: ChartScene): void {
   const { theme } = model;
   context.font = font(model, 420);

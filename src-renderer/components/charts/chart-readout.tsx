@@ -1,5 +1,5 @@
-// The box beside the pointer, or beside the round that the arrow keys are on: every series' value, highest first. With many
-// series only those that stand out.
+// The tooltip that lists each series' value, highest first, at the round selected by the pointer or the arrow keys. Greyed-out series are
+// omitted.
 
 import type { ReactElement } from 'react';
 import type { SeriesStyle, ChartSeries } from './series-style.ts';
@@ -12,7 +12,7 @@ type ReadoutRow = {
   readonly value: number | null;
 };
 
-/** The rows at an index of x, highest value first. */
+/** Returns the tooltip's rows for an index into x, highest value first. */
 export function readoutRows(
   series: readonly ChartSeries[],
   styles: readonly SeriesStyle[],
@@ -31,12 +31,12 @@ type ChartReadoutProps = {
   readonly rows: readonly ReadoutRow[];
   readonly yFormat: (value: number) => string;
   readonly noValue: string;
-  /** CSS pixels from the left of the chart. */
+  /** The distance from the chart's left edge, in CSS pixels. */
   readonly left: number;
   readonly isAfter: boolean;
 };
 
-/** Hidden from screen readers, who hear the same sentence. */
+/** The tooltip is hidden from screen readers, which get the same values from a live region. */
 export function ChartReadout({ at, rows, yFormat, noValue, left, isAfter }: ChartReadoutProps): ReactElement {
   return (
     <div

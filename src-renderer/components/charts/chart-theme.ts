@@ -1,4 +1,4 @@
-// The resolved colours and fonts of a chart: a canvas knows no CSS variables. Read again when the theme changes.
+// Resolves a chart's colours and fonts from CSS, because a canvas cannot use CSS variables. They must be read again when the theme changes.
 
 import type { SeriesHue } from './series-style.ts';
 
@@ -17,14 +17,14 @@ export type ChartTheme = {
   readonly simulatedSoft: string;
   readonly simulatedHatch: string;
   readonly fontFamily: string;
-  /** CSS pixels: 0.75rem, whatever the person's text size. */
+  /** The size of 0.75rem in CSS pixels, so that it follows the user's text size. */
   readonly fontSize: number;
 };
 
 export function readChartTheme(element: Element): ChartTheme {
   const style = getComputedStyle(element);
   const isForced = window.matchMedia('(forced-colors: active)').matches;
-  // A token has two colours; that of an element is the one that counts.
+  // Each token holds a light and a dark colour, so it is resolved through the computed style of a temporary element.
   const probe = element.appendChild(document.createElement('i'));
   const token = (name: string, forced = 'CanvasText'): string => {
     if (isForced) return forced;
@@ -58,7 +58,7 @@ export function hueColour(theme: ChartTheme, hue: SeriesHue): string {
   return theme.hues[hue] ?? theme.global;
 }
 
-/** Calls back when the theme, the contrast or the font may have changed; returns how to stop. */
+/** Calls `onChange` when the theme, contrast or fonts may have changed. Returns a function that stops watching. */
 export function watchTheme(onChange: () => void): () => void {
   const observer = new MutationObserver(onChange);
   observer.observe(document.documentElement, { attributes: true, attributeFilter: ['data-theme', 'dir'] });

@@ -1,5 +1,5 @@
-// A chart and the table of the same numbers in one card. The toggle, or the key T, swaps them in place; which one is shown is the
-// screen's to remember. Copy and exports carry SIMULATED when the numbers are simulated.
+// A card that shows either a chart or a table of the same numbers. A button or the T key switches between them, and the parent stores the
+// choice. Copied and exported data is marked SIMULATED if it is simulated.
 
 import { useMemo, useRef, type ReactElement, type ReactNode } from 'react';
 import { useTexts } from '../../i18n/use-texts.ts';
@@ -22,9 +22,9 @@ type ChartWithTableProps = LineChartData & {
   readonly view: ChartView;
   readonly onViewChange: (view: ChartView) => void;
   readonly isSimulated?: boolean;
-  /** Of exports, without ending; simulated ones begin with SIMULATED-. */
+  /** The file name for exports, without an extension. Simulated exports get the prefix `SIMULATED-`. */
   readonly fileName: string;
-  /** Beside the title: “All hospitals 71.3% after round 5”. */
+  /** Shown next to the title, such as "All hospitals 71.3% after round 5". */
   readonly tag?: ReactNode;
 };
 
@@ -109,7 +109,7 @@ export function ChartWithTable(props: ChartWithTableProps): ReactElement {
   );
 }
 
-/** The chart's own props, without the card's. */
+/** Picks the chart's props, leaving out the card's. */
 function lineChartData(props: ChartWithTableProps): LineChartData {
   const { title, caption, xLabel, yFormat, yTickFormat, x, series, xMax, yRange } = props;
   const { band, references, hasEndLabels, hasEndValues, height, yBounds } = props;

@@ -1,11 +1,11 @@
-// Writes CSV as RFC 4180 says: CRLF, quotes doubled. A simulated table says so in every row, in its first column, so that the
-// word cannot be lost with one line. Text that a spreadsheet would run as a formula is disarmed.
+// Writes CSV according to RFC 4180, with CRLF and doubled quotes. Simulated data is marked in the first column of every row, so deleting a
+// line cannot remove the mark. Text that a spreadsheet would run as a formula is escaped.
 
 import type { ChartSeries } from './series-style.ts';
 
 type CsvCell = string | number | null;
 
-/** Rows of one length as CSV. Numbers are written with a point, whatever the language. */
+/** Formats rows of equal length as CSV. Numbers use a decimal point in every language. */
 export function toCsv(rows: readonly (readonly CsvCell[])[]): string {
   return rows.map((row) => `${row.map(csvCell).join(',')}\r\n`).join('');
 }
@@ -14,11 +14,11 @@ type ChartCsv = {
   readonly xLabel: string;
   readonly x: readonly number[];
   readonly series: readonly Pick<ChartSeries, 'label' | 'values'>[];
-  /** The word, in the person's language; absent when nothing is simulated. */
+  /** The translated word SIMULATED. It is absent if the data is not simulated. */
   readonly simulatedMark?: string | undefined;
 };
 
-/** A chart's numbers: one row per x, one column per series. */
+/** Formats a chart's data as CSV, with one row per x value and one column per series. */
 export function chartCsv({ xLabel, x, series, simulatedMark }: ChartCsv): string {
   const mark: readonly string[] = simulatedMark === undefined ? [] : [simulatedMark];
   const head = [...mark, xLabel, ...series.map(({ label }) => label)];

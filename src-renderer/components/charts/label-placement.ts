@@ -1,9 +1,9 @@
-// Places labels at the ends of lines so that none overlaps: each as near to its line's end as it can be, in the order of the
-// ends, inside the plot. (Pool adjacent violators: the least squares answer, in one pass.)
+// Positions end-of-line labels so that they do not overlap, keep their order, stay inside the plot and lie as close to their lines as
+// possible. It uses the pool adjacent violators algorithm, which gives the least-squares solution in one pass.
 
 type LabelWish = {
   readonly id: string;
-  /** Where the line ends, in pixels from the top. */
+  /** The y position of the line's end, in pixels from the top. */
   readonly y: number;
 };
 
@@ -11,7 +11,7 @@ type PlacedLabel = { readonly id: string; readonly y: number };
 
 type Block = { readonly members: readonly LabelWish[]; readonly offsetSum: number };
 
-/** @param gap from one label's middle to the next. */
+/** @param gap The minimum distance between the centres of adjacent labels. */
 export function placeLabels(
   wishes: readonly LabelWish[],
   top: number,
@@ -19,7 +19,7 @@ export function placeLabels(
   gap: number,
 ): readonly PlacedLabel[] {
   const sorted = [...wishes].sort((left, right) => left.y - right.y);
-  // Labels that do not fit at this gap move closer rather than out of the plot.
+  // If the labels do not fit at this gap, they move closer together rather than leave the plot.
   const room = sorted.length < 2 ? gap : Math.min(gap, (bottom - top) / (sorted.length - 1));
   const blocks: Block[] = [];
   for (const wish of sorted) {
@@ -34,7 +34,7 @@ export function placeLabels(
   return spread(blocks, top, bottom, room);
 }
 
-/** Where the block's first label wants to be: the mean of what its members want. */
+/** Returns the position of a block's first label, such that the block is centred on the mean of its members' preferred positions. */
 function start({ members, offsetSum }: Block, gap: number): number {
   return offsetSum / members.length - ((members.length - 1) * gap) / 2;
 }
@@ -43,7 +43,7 @@ function join(left: Block, right: Block): Block {
   return { members: [...left.members, ...right.members], offsetSum: left.offsetSum + right.offsetSum };
 }
 
-/** Pushes the blocks inside the plot, then one from the other. */
+/** Moves the labels inside the plot while keeping them `gap` apart. */
 function spread(blocks: readonly Block[], top: number, bottom: number, gap: number): readonly PlacedLabel[] {
   const wanted = blocks.flatMap((block) => {
     const first = start(block, gap);

@@ -1,5 +1,5 @@
-// Lines by round, one per hospital and one for all. The drawing is a canvas and hidden; to a screen reader the chart is one image
-// with first, last and lowest value of each line, and the arrow keys read every round.
+// A line chart by round, with one line per hospital and one for the global model. Screen readers get a single image described by each
+// line's first, last and lowest value, and the arrow keys read out each round.
 
 import { useEffect, useImperativeHandle, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import type { KeyboardEvent, ReactElement, Ref } from 'react';
@@ -115,7 +115,7 @@ export function LineChart(props: LineChartProps): ReactElement {
   );
 }
 
-/** Undefined: not a key of the chart. */
+/** Returns the index that a key selects, null to clear the selection, or undefined if the chart does not handle the key. */
 function keyIndex(key: string, index: number | null, count: number): number | null | undefined {
   if (count === 0) return undefined;
   switch (key) {
@@ -134,7 +134,7 @@ function keyIndex(key: string, index: number | null, count: number): number | nu
   }
 }
 
-/** First, last and lowest of each line, the global one first; of many lines the first seven. */
+/** Builds the screen reader summary: the first, last and lowest value of up to seven lines, starting with the global one. */
 function useSummary({ series, yFormat }: LineChartData): string {
   const { t } = useTexts();
   return useMemo(() => {

@@ -1,8 +1,8 @@
-// The six markers and the global dot, on a canvas and as the paths of an SVG swatch.
+// Defines the six hospital markers and the global model's dot, for both the canvas and SVG swatches.
 
 import type { Marker } from './series-style.ts';
 
-/** Centred on x, y. Filled with the ground, so that the line does not run through. */
+/** Draws a marker centred on (x, y). Outlined markers are filled with the background colour, so the line does not show through. */
 export function paintMarker(
   context: CanvasRenderingContext2D,
   marker: Marker | 'dot',
@@ -24,7 +24,7 @@ export function paintMarker(
   context.restore();
 }
 
-/** Around 0, 0. */
+/** Returns a marker's SVG path, centred on the origin. */
 export function markerPath(marker: Marker | 'dot'): string {
   switch (marker) {
     case 'dot':

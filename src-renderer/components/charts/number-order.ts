@@ -1,8 +1,8 @@
-// Sorts the rows of a chart's table by one of its columns, without moving the numbers.
+// Sorts the rows of a chart's table by one column, without reordering the underlying data.
 
 import type { SortOrder } from '../table-rows.ts';
 
-/** Row numbers in order: null values last, whatever the direction. */
+/** Returns the row indices in sorted order. Null values come last in both directions. */
 export function sortedIndices(
   x: readonly number[],
   columns: readonly { readonly id: string; readonly values: readonly (number | null)[] }[],

@@ -1,5 +1,5 @@
-// The table behind a chart: the same numbers, sortable, in pages, so that 500 rounds of 50 hospitals stay quick. A native table:
-// react-aria's grid would build an object per cell.
+// The table view of a chart: the same numbers, sortable and paginated so that 500 rounds of 50 hospitals stay fast. It uses a native table,
+// because react-aria's grid would create an object per cell.
 
 import { useMemo, useState, type ReactElement } from 'react';
 import { useTexts } from '../../i18n/use-texts.ts';
@@ -28,7 +28,7 @@ type NumberTableProps = {
 
 const mostCellsOnPage = 900;
 
-/** Click a head to sort; again to turn round. */
+/** Clicking a column header sorts by it, and clicking again reverses the order. */
 export function NumberTable({ label, xLabel, x, columns, yFormat, noValue }: NumberTableProps): ReactElement {
   const [order, setOrder] = useState<SortOrder>({ column: 'x', direction: 'ascending' });
   const [pageNumber, setPageNumber] = useState(0);

@@ -1,5 +1,5 @@
-// One uPlot on an element: made once per set of series, updated with setData, resized, redrawn on a new theme. React never
-// touches what is inside. The canvas is decoration; words and keys are line-chart.tsx's.
+// Wraps a uPlot instance outside React's control. The instance is rebuilt when the set of series or the theme changes, and otherwise
+// updated in place. Accessible text and keyboard handling are in line-chart.tsx.
 
 import uPlot from 'uplot';
 import { layoutChart, type ChartLayout, type MeasureText } from './chart-layout.ts';
@@ -12,14 +12,14 @@ import { drawingOrder } from './series-style.ts';
 export type Plot = {
   readonly update: (model: ChartModel) => void;
   readonly resize: (width: number) => void;
-  /** Shows the cursor at an index of x; null hides it. */
+  /** Shows the cursor at an index into x, or hides it if the index is null. */
   readonly point: (index: number | null) => void;
   readonly leftOf: (index: number) => number;
   readonly canvas: () => HTMLCanvasElement;
   readonly destroy: () => void;
 };
 
-/** @param onHover the index of x under the pointer, or null. */
+/** @param onHover Called with the index of the x value under the pointer, or null if there is none. */
 export function createPlot(
   element: HTMLElement,
   firstModel: ChartModel,
@@ -95,7 +95,7 @@ export function createPlot(
     return new uPlot(options, plotColumns(model.x, model.series, order), element);
   }
 
-  /** uPlot takes dashes in pixels of the screen, and every other length in pixels of the page. */
+  /** Scales the dash patterns, because uPlot expects them in device pixels although it takes every other length in CSS pixels. */
   function setDashes(self: uPlot): void {
     for (const [index, seriesIndex] of order.entries()) {
       const series = self.series[index + 1];
@@ -122,7 +122,7 @@ export function createPlot(
       layout = layoutChart(model, width, measureWith(model));
       if (!isSame) return rebuild();
       plot.setData(plotColumns(model.x, model.series, order));
-      // uPlot asks for the room around the plot only where a scale changed.
+      // uPlot recomputes the margins only when a scale changes, so a redraw is forced.
       if (!hasSameRoom(before, layout)) plot.redraw(true, true);
     },
     resize: (next) => {
@@ -145,7 +145,7 @@ function hasSameRoom(a: ChartLayout, b: ChartLayout): boolean {
   return a.left === b.left && a.right === b.right && a.top === b.top && a.bottom === b.bottom;
 }
 
-/** What cannot change without a new uPlot. */
+/** Serialises the properties whose change requires a new uPlot instance. */
 function signature({ series, styles, height, theme }: ChartModel): string {
   return JSON.stringify([series.map(({ id }) => id), styles, height, theme]);
 }

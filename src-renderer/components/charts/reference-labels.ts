@@ -1,11 +1,11 @@
-// Finds a place for the name of each reference line where it covers no line of data and no other name. Pure: sizes are given.
+// Positions each reference line's label where it covers no data line and no other label. It is pure, because the caller supplies all sizes.
 
 type Box = { readonly left: number; readonly right: number; readonly top: number; readonly bottom: number };
 
-/** One line of data, from left to right. */
+/** The points of one data line, from left to right. */
 type Trace = readonly { readonly x: number; readonly y: number }[];
 
-type ReferenceWish = { readonly text: string; readonly width: number; /** Of its line. */ readonly y: number };
+type ReferenceWish = { readonly text: string; readonly width: number; /** The y position of the reference line. */ readonly y: number };
 
 export type ReferenceLabel = { readonly text: string; readonly x: number; readonly baseline: number };
 
@@ -16,10 +16,10 @@ type Ground = {
   readonly taken: readonly Box[];
 };
 
-/** Parts of the free width, the usual places first. */
+/** The candidate positions as fractions of the free width, in order of preference. */
 const places = [1, 0, 0.5, 0.25, 0.75] as const;
 
-/** In the order of the wishes. */
+/** Returns one positioned label per reference line, in the input order. */
 export function placeReferences(wishes: readonly ReferenceWish[], ground: Ground): readonly ReferenceLabel[] {
   const { plot, fontSize } = ground;
   const taken = [...ground.taken];
@@ -53,7 +53,7 @@ function gapToBox(box: Box, other: Box): number {
   return Math.max(0, other.left - box.right, box.left - other.right, other.top - box.bottom, box.top - other.bottom);
 }
 
-/** How far a line passes above or below a box; 0 where it crosses it. */
+/** Returns the vertical distance between a line and a box, or 0 if the line crosses the box. */
 function gapToTrace(box: Box, trace: Trace): number {
   let gap = Number.POSITIVE_INFINITY;
   for (const [index, to] of trace.entries()) {

@@ -1,5 +1,5 @@
-// The round in progress, a lane per hospital: what each has done and how long it took, and who waits. Left of
-// “now” is fact; right of it is dashed. Its table holds the same times.
+// A timeline of the current round with one lane per hospital, showing what each did, how long it took and who is waiting. Everything left
+// of "now" is measured, and the remaining work is dashed. A table view shows the same times.
 
 import type { ReactElement, ReactNode } from 'react';
 import { useTexts } from '../../i18n/use-texts.ts';
@@ -17,7 +17,7 @@ import '../../styles/chart.css';
 export type { TimelineRow } from './timeline-scale.ts';
 
 type RoundTimelineProps = TimelineData & {
-  /** “Round 6”. */
+  /** The card's title, such as "Round 6". */
   readonly title: string;
   readonly help?: ReactNode;
   readonly view: ChartView;

@@ -1,12 +1,13 @@
-// Hands a file that was made in the window to the person, by the browser's own download; the main process decides where it may go.
+// Saves a file generated in the renderer as a browser download. In Electron, the main process decides whether to allow it and where it
+// goes.
 
-/** @param name without folder; the main process checks the ending. */
+/** @param name A file name without a folder. The main process checks its extension. */
 export function saveFile(name: string, content: Blob): void {
   const url = URL.createObjectURL(content);
   const anchor = document.createElement('a');
   anchor.href = url;
   anchor.download = name;
   anchor.click();
-  // The download has its own hold on the data once it has begun.
+  // Once the download has started it holds its own reference to the data, so the URL can be revoked.
   setTimeout(() => URL.revokeObjectURL(url), 10_000);
 }

@@ -1,25 +1,25 @@
-// Which hue, dash and marker each series of a chart has. Six hospitals differ in all three, so that the chart reads without
-// colour; with more than six the global one stands out, and the rest is grey.
+// Assigns each series a colour, dash pattern and marker. Up to six hospitals differ in all three, so the chart is readable without colour.
+// With more than six, only the global line is highlighted and the rest are grey.
 
 export type ChartSeries = {
   readonly id: string;
   readonly label: string;
-  /** One per x; null where there is no value. */
+  /** One value per x, or null where there is none. */
   readonly values: readonly (number | null)[];
-  /** All hospitals together: ink, thick, on top. */
+  /** True for the series of all hospitals together, which is drawn thick, in the neutral ink colour and on top. */
   readonly isGlobal?: boolean;
-  /** 0 to 5: keeps a hospital's look the same on every chart. Its place among the hospitals when absent. */
+  /** A style from 0 to 5 that keeps a hospital's appearance the same on every chart. The default is its position among the hospitals. */
   readonly styleIndex?: number;
 };
 
 export type Marker = 'circle' | 'triangle' | 'square' | 'diamond' | 'cross' | 'ring';
 
-/** A colour by its role; chart-theme.ts knows the value. */
+/** A colour role, which chart-theme.ts resolves to an actual colour. */
 export type SeriesHue = 'global' | 'grey' | 0 | 1 | 2 | 3 | 4 | 5;
 
 export type SeriesStyle = {
   readonly hue: SeriesHue;
-  /** CSS pixels on, off, …; empty is a solid line. */
+  /** Alternating dash and gap lengths in CSS pixels. An empty array is a solid line. */
   readonly dash: readonly number[];
   readonly marker: Marker | 'dot' | null;
   readonly width: number;
@@ -30,7 +30,7 @@ export const mostStyledSeries = 6;
 
 type Look = { readonly hue: 0 | 1 | 2 | 3 | 4 | 5; readonly dash: readonly number[]; readonly marker: Marker };
 
-// tokens.css names the same six beside --chart-1 … --chart-6.
+// tokens.css lists the same six styles next to --chart-1 … --chart-6.
 const looks: readonly [Look, ...Look[]] = [
   { hue: 0, dash: [], marker: 'circle' },
   { hue: 1, dash: [7, 4], marker: 'triangle' },
@@ -59,7 +59,7 @@ export function chooseStyles(series: readonly ChartSeries[]): readonly SeriesSty
   });
 }
 
-/** Drawn last lies on top: grey, then hospitals, then the global one. */
+/** Returns the series indices in drawing order: grey lines first, then the hospitals, and the global line on top. */
 export function drawingOrder(styles: readonly SeriesStyle[]): readonly number[] {
   const rank = ({ hue }: SeriesStyle): number => (hue === 'grey' ? 0 : hue === 'global' ? 2 : 1);
   return styles

@@ -1,4 +1,4 @@
-// A sample of a series' line for tables and read-outs: the same hue, dash and marker as on the chart.
+// A legend swatch for tables and tooltips, with the same colour, dash pattern and marker as the series has on the chart.
 
 import type { ReactElement } from 'react';
 import '../../styles/chart.css';
@@ -9,13 +9,13 @@ type SeriesSwatchProps =
   | { readonly styleIndex: number; readonly isGlobal?: false }
   | { readonly isGlobal: true; readonly styleIndex?: undefined };
 
-/** Hidden from screen readers: the name stands beside it. */
+/** The swatch is hidden from screen readers, because the series' name is next to it. */
 function SeriesSwatch(props: SeriesSwatchProps): ReactElement {
   return <StyleSwatch style={props.isGlobal === true ? globalStyle : seriesLook(props.styleIndex)} />;
 }
 
 type SeriesNameProps = {
-  /** Null for the global model. */
+  /** The hospital's style index, or null for the global model. */
   readonly styleIndex: number | null;
   readonly name: string;
 };

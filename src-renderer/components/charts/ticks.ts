@@ -1,8 +1,9 @@
-// Round numbers for axes: steps of 1, 2, 2.5 or 5 times a power of ten, whole numbers for rounds, clock steps for seconds.
+// Chooses axis ticks: steps of 1, 2, 2.5 or 5 times a power of ten for values, integers for training rounds, and clock intervals for
+// seconds.
 
 const steps = [1, 2, 2.5, 5, 10] as const;
 
-/** The smallest round step that gives at most `mostCount` intervals. */
+/** Returns the smallest round-number step that divides the span into at most `mostCount` intervals. */
 function niceStep(span: number, mostCount: number): number {
   if (!(span > 0)) return 1;
   const rough = span / Math.max(1, mostCount);
@@ -11,7 +12,7 @@ function niceStep(span: number, mostCount: number): number {
   return step * power;
 }
 
-/** Round numbers within the range. */
+/** Returns round-number ticks within the range. */
 export function niceTicks(min: number, max: number, mostCount: number): readonly number[] {
   const step = niceStep(max - min, mostCount);
   return multiples(min, max, step);
@@ -19,7 +20,7 @@ export function niceTicks(min: number, max: number, mostCount: number): readonly
 
 const roundSteps = [1, 2, 3, 4, 5, 6, 10, 12, 15, 20, 25, 30, 40, 50, 60, 100, 125, 150, 200, 250, 500] as const;
 
-/** Whole numbers for rounds; the last round is always among them, and the steps meet it where they can. */
+/** Returns integer ticks for training rounds. The last round is always included, and a step that divides the range evenly is preferred. */
 export function roundTicks(min: number, max: number, mostCount: number): readonly number[] {
   const rough = (max - min) / Math.max(1, mostCount);
   const enough = roundSteps.filter((step) => step >= rough);
@@ -28,7 +29,7 @@ export function roundTicks(min: number, max: number, mostCount: number): readonl
   const ticks = multiples(min, max, step);
   const last = ticks.at(-1);
   if (last === undefined || last === max) return ticks;
-  // Two labels nearer than this would touch.
+  // The last regular tick is dropped if its label would touch that of the last round.
   const kept = max - last < step * 0.75 ? ticks.slice(0, -1) : ticks;
   return [...kept, max];
 }
@@ -40,16 +41,16 @@ export function clockTicks(maxSeconds: number, mostCount: number): readonly numb
   return multiples(0, maxSeconds, step);
 }
 
-/** With how many decimals a tick is written whole: neighbours never look alike. */
+/** Returns the number of decimals needed to show a tick exactly, so that adjacent ticks never look the same. */
 export function decimalsOf(tick: number, least = 0): number {
   const decimals = Number(tick.toPrecision(9)).toString().split('.')[1]?.length ?? 0;
   return Math.max(least, decimals);
 }
 
-/** A range around the values that ends on round numbers; never empty. */
+/** Returns a non-empty range that contains the values and ends on round numbers. */
 export function niceRange(min: number, max: number, mostCount: number): readonly [number, number] {
   const step = niceStep(max - min || Math.abs(max) || 1, mostCount);
-  // One value alone stands in the middle.
+  // A single value is centred in the range.
   if (min === max) return [clean(min - step, step), clean(max + step, step)];
   return [clean(Math.floor(min / step + 1e-9) * step, step), clean(Math.ceil(max / step - 1e-9) * step, step)];
 }
@@ -60,7 +61,7 @@ function multiples(min: number, max: number, step: number): readonly number[] {
   return Array.from({ length: Math.max(0, last - first + 1) }, (_, index) => clean((first + index) * step, step));
 }
 
-/** 0.1 + 0.2 must be 0.3 on an axis. */
+/** Removes floating-point error, so that 0.1 + 0.2 appears as 0.3 on an axis. */
 function clean(value: number, step: number): number {
   const digits = Math.max(0, 2 - Math.floor(Math.log10(step)));
   return Number(value.toFixed(Math.min(digits, 12)));

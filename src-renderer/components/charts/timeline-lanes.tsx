@@ -1,4 +1,4 @@
-// The drawing of a round: lanes, bars, ticks and “now”. One image to a screen reader.
+// Draws a round's timeline: lanes, bars, ticks and the "now" marker. Screen readers see it as one focusable image.
 
 import type { ReactElement } from 'react';
 import { useTexts } from '../../i18n/use-texts.ts';
@@ -8,12 +8,11 @@ import type { TimelineData, TimelineRow, TimelineScale } from './timeline-scale.
 
 type TimelineLanesProps = { readonly data: TimelineData; readonly summary: string };
 
-/** Below this share of the lane a bar has no room for words. */
+/** A bar narrower than this fraction of the lane has no room for text. */
 const wordShare = 0.1;
 
 const percent = (share: number): string => `${(share * 100).toFixed(3)}%`;
 
-/** A focusable image. */
 export function TimelineLanes({ data, summary }: TimelineLanesProps): ReactElement {
   const { t, format } = useTexts();
   const scale = timelineScale(data);

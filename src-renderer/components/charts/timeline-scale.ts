@@ -1,4 +1,4 @@
-// Where the bars of a round go, as shares of the lane: pure, so that it can be tested without a page.
+// Computes the positions of a round's timeline bars as fractions of the lane. It is pure, so it can be tested without a DOM.
 
 import { clockTicks } from './ticks.ts';
 
@@ -9,7 +9,7 @@ export const segmentKinds: readonly SegmentKind[] = ['train', 'check', 'wait'];
 type TimelineSegment = {
   readonly kind: SegmentKind;
   readonly startMs: number;
-  /** Null: it goes on. */
+  /** Null if the segment is still in progress. */
   readonly endMs: number | null;
 };
 
@@ -17,7 +17,7 @@ export type TimelineRow = {
   readonly id: string;
   readonly label: string;
   readonly segments: readonly TimelineSegment[];
-  /** Drawn dashed after now: an estimate, not a fact. */
+  /** The number of remaining steps. They are drawn as a dashed bar after "now", because they are an estimate. */
   readonly stepsLeft?: number | undefined;
 };
 
@@ -29,14 +29,14 @@ export type TimelineData = {
 
 export type TimelineScale = {
   readonly spanMs: number;
-  /** 0 at the start of the round, 1 at the end of the lane. */
+  /** Maps a time to a position, from 0 at the start of the round to 1 at the end of the lane. */
   readonly share: (timeMs: number) => number;
   readonly ticks: readonly { readonly ms: number; readonly share: number; readonly isLabelled: boolean }[];
 };
 
-/** Room after the last thing for its words. */
+/** The factor by which the lane extends past "now", to leave room for a label. */
 const endRoom = 1.08;
-/** Two labels closer than this share of the lane touch. */
+/** Two labels closer than this fraction of the lane would overlap. */
 const labelShare = 0.16;
 
 export function timelineScale({ nowMs, startedAtMs }: TimelineData): TimelineScale {
@@ -60,7 +60,7 @@ type PlacedSegment = {
   readonly durationMs: number;
 };
 
-/** Running segments end now. */
+/** Positions a row's segments in the lane. Segments in progress end at the current time. */
 export function placeSegments(data: TimelineData, scale: TimelineScale, row: TimelineRow): readonly PlacedSegment[] {
   return row.segments.map(({ kind, startMs, endMs }) => {
     const end = Math.min(endMs ?? data.nowMs, data.nowMs);
@@ -79,7 +79,7 @@ export function placeRest(
   return { from, size: Math.max(scale.share(nowMs + scale.spanMs * 0.15) - from, 0.02) };
 }
 
-/** What the hospital does now: its last segment. */
+/** Returns what the hospital is doing now, which is the kind of its last segment, or null if it has none. */
 export function currentKind(row: TimelineRow): SegmentKind | null {
   return row.segments.at(-1)?.kind ?? null;
 }

@@ -1,4 +1,4 @@
-// The key T swaps a chart and its table, from anywhere inside the card, and keeps the focus inside what came.
+// A hook that switches between a chart and its table when T is pressed anywhere inside the card, and keeps the focus in the card.
 
 import { useEffect, useRef, type KeyboardEvent, type RefObject } from 'react';
 
@@ -7,7 +7,7 @@ type SwapKey = {
   readonly onKeyDown: (event: KeyboardEvent) => void;
 };
 
-/** @param view what is shown now; a change after T moves the focus to `[tabindex]` of the new content. */
+/** @param view The current view. When it changes after T was pressed, focus moves to the first focusable element of the new content. */
 export function useSwapKey(view: string, onSwap: () => void): SwapKey {
   const boxRef = useRef<HTMLDivElement>(null);
   const hasSwapped = useRef(false);
@@ -15,7 +15,7 @@ export function useSwapKey(view: string, onSwap: () => void): SwapKey {
     if (!hasSwapped.current) return;
     hasSwapped.current = false;
     const box = boxRef.current;
-    // A control of the card's head is still there and keeps the focus.
+    // A focused control in the card's header survives the switch and keeps the focus.
     if (box === null || box.contains(document.activeElement)) return;
     const target = box.querySelector('.body [tabindex="0"], .body button');
     if (target instanceof HTMLElement) target.focus();
@@ -26,7 +26,7 @@ export function useSwapKey(view: string, onSwap: () => void): SwapKey {
       const isTyping = event.target instanceof HTMLInputElement || event.target instanceof HTMLTextAreaElement;
       if (isTyping || event.ctrlKey || event.altKey || event.metaKey || event.key.toLowerCase() !== 't') return;
       event.preventDefault();
-      // The window's own T must not swap every chart of the page.
+      // This stops the window's global T shortcut from switching every chart on the page.
       event.stopPropagation();
       hasSwapped.current = true;
       onSwap();

@@ -1,4 +1,5 @@
-// Entries as rows: numbered, so that two of one millisecond stay apart; filtered by kind; as CSV. Pure.
+// Pure helpers that turn activity entries into table rows, filter them by kind and export them as CSV. Rows are numbered, so that entries
+// from the same millisecond have distinct keys.
 
 import { activityEntrySchema, type ActivityEntry } from '../../../src-main/contract/index.ts';
 import { toCsv } from '../../components/charts/csv.ts';
@@ -14,13 +15,13 @@ export function activityRows(entries: readonly ActivityEntry[], kind: ActivityKi
     .filter((row) => kind === 'all' || row.kind === kind);
 }
 
-/** Kinds that occur, in the order of the contract: a filter offers nothing that finds nothing. */
+/** Returns the kinds that occur in the entries, in the contract's order, so that the filter offers no option without matches. */
 export function kindsOf(entries: readonly ActivityEntry[]): readonly ActivityKind[] {
   const present = new Set(entries.map(({ kind }) => kind));
   return activityKinds.filter((kind) => present.has(kind));
 }
 
-/** Times in UTC, for people who compare lists of several computers. */
+/** Formats entries as CSV. Times are in UTC, so that logs from several computers can be compared. */
 export function activityCsv(rows: readonly ActivityEntry[]): string {
   return toCsv([
     ['time_utc', 'what', 'object', 'outcome', 'code'],

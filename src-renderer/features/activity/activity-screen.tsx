@@ -1,4 +1,4 @@
-// Activity: the audit log, which is chained and signed, and the list of what this app did, which is not.
+// The Activity page. It shows the audit log, which is hash-chained and signed, and the app's activity log, which is neither.
 
 import { useState, type ReactElement } from 'react';
 import type { ActivityEntry } from '../../../src-main/contract/index.ts';

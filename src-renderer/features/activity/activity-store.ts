@@ -1,18 +1,18 @@
-// The list of what happened, as the program behind the window keeps it; new entries are added as they come.
+// A store that mirrors the main process's activity log and appends new entries as they arrive.
 
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { ActivityEntry, AppContract, Client, FailureRecord, Listen } from '../../../src-main/contract/index.ts';
 import { failureOf } from '../../app/failures.ts';
 
 export type ActivityState = {
-  /** Oldest first; null: not read yet. */
+  /** The entries, oldest first, or null if they have not been loaded yet. */
   readonly entries: readonly ActivityEntry[] | null;
   readonly failure: FailureRecord | null;
 };
 
 type ActivityStore = {
   readonly store: StoreApi<ActivityState>;
-  /** Reads all and follows until the returned function is called. */
+  /** Loads all entries and follows new ones until the returned function is called. */
   readonly follow: () => () => void;
   readonly read: () => Promise<void>;
 };
@@ -22,7 +22,7 @@ export function createActivityStore(
   listen: Listen<AppContract>,
 ): ActivityStore {
   const store = createStore<ActivityState>(() => ({ entries: null, failure: null }));
-  /** What came while the list was being read: the answer may or may not hold it. */
+  /** The entries that arrived during the current read. The response may or may not include them. */
   let arrived: readonly ActivityEntry[] = [];
   let reads = 0;
 

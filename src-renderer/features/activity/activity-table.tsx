@@ -1,4 +1,4 @@
-// The table of entries. Runs and codes lead to their pages.
+// The table of activity entries. Runs and error codes link to their pages.
 
 import type { ReactElement, ReactNode } from 'react';
 import { publicCode, settingsSchema } from '../../../src-main/contract/index.ts';
@@ -36,7 +36,7 @@ export function ActivityTable({ rows, toolbar }: ActivityTableProps): ReactEleme
         {
           id: 'time',
           header: t('common.time'),
-          // Entries are in the order in which they happened; two of one moment keep it.
+          // Sorting by index keeps the order of entries that have the same timestamp.
           sortBy: ({ key }) => Number(key),
           cell: ({ atMs }) => <span className="num">{whenOf(atMs)}</span>,
         },
@@ -66,7 +66,10 @@ export function ActivityTable({ rows, toolbar }: ActivityTableProps): ReactEleme
   );
 }
 
-/** The name of a run that is still here, the words of a setting, the version; else what was written. */
+/**
+ * Returns a function that names an entry's object: an existing run's name, a setting's label or the app version, and otherwise the logged
+ * text.
+ */
 function useObjectWords(): (row: ActivityRow) => string {
   const { t, say } = useTexts();
   const words = useRunWords();

@@ -1,4 +1,4 @@
-// The audit log: every entry as it was written, whether the chain is whole, and its export. Ids and counts only.
+// Shows the audit log's entries, whether its hash chain is intact, and its export. The entries hold only IDs and counts.
 
 import { useState, type ReactElement } from 'react';
 import { auditRoles, type AuditLine, type AuditRole } from '../../../src-main/contract/index.ts';
@@ -37,7 +37,7 @@ export function AuditSection(): ReactElement {
         {t('activity.audit.emptyText')}
       </EmptyState>
     );
-  // A signature follows nearly every entry; the bar above says when the last was made.
+  // Signature entries are hidden by default, because one follows nearly every entry. The bar above shows the time of the latest.
   const shown = entries.filter(({ kind, event }) =>
     role === 'all' ? hasSignatures || kind !== 'head' : event?.role === role,
   );
@@ -85,7 +85,7 @@ type TableProps = { readonly entries: readonly AuditLine[]; readonly toolbar: Re
 
 function AuditTable({ entries, toolbar }: TableProps): ReactElement {
   const { t, say, format } = useTexts();
-  /** A newer Cloister may have written an action that this one has no words for. */
+  /** Translates an entry's action. It falls back to the raw name, because a newer version of Cloister may have logged an unknown action. */
   const actionOf = ({ kind, event }: AuditLine): string => {
     const action = event?.action ?? kind;
     const key = action.replace('.', '-');

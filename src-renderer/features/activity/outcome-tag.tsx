@@ -1,4 +1,4 @@
-// How something ended, in both logs: a shape and a word.
+// A badge with an icon and a word for an entry's outcome, used in both the audit log and the activity log.
 
 import type { ReactElement } from 'react';
 import { Tag } from '../../components/tag.tsx';

@@ -1,5 +1,5 @@
-// The window's activity list and its hook; it is followed while a screen shows it, and read anew when the program behind the
-// window was away.
+// The window's activity store and its hook. The log is followed while a screen shows it, and reloaded after reconnecting to the main
+// process.
 
 import { useEffect } from 'react';
 import { useStore } from 'zustand';

@@ -1,5 +1,5 @@
-// The entries of the audit log that the page shows: the newest ones, older ones when asked for. Other programs write to it too, so
-// it is looked at again every few seconds while the page is open.
+// A hook that loads the newest audit log entries, and older ones on request. It polls every few seconds while the page is open, because
+// other processes also write to the log.
 
 import { useCallback, useEffect, useState } from 'react';
 import type { AuditLine, FailureRecord } from '../../../src-main/contract/index.ts';
@@ -7,7 +7,7 @@ import { api } from '../../app/api.ts';
 import { failureOf } from '../../app/failures.ts';
 
 type AuditView = {
-  /** Oldest first; null: not read yet. */
+  /** The entries, oldest first, or null if they have not been loaded yet. */
   readonly entries: readonly AuditLine[] | null;
   readonly failure: FailureRecord | null;
   readonly hasMore: boolean;
@@ -45,7 +45,7 @@ export function useAudit(): AuditView {
   };
 }
 
-/** The same list where nothing is new, so that nothing is drawn again. */
+/** Merges new entries in index order. If there are none, it returns the same array to avoid a re-render. */
 function merged(known: readonly AuditLine[], found: readonly AuditLine[]): readonly AuditLine[] {
   const indexes = new Set(known.map(({ index }) => index));
   const added = found.filter(({ index }) => !indexes.has(index));

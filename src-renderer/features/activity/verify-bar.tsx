@@ -1,4 +1,5 @@
-// Whether the audit log is whole, in a sentence, and its export in two forms. Checked when the page opens and when it has grown.
+// Shows whether the audit log is intact and offers its export in Cloister's own format or as FHIR. The log is verified when the page opens
+// and whenever it grows.
 
 import { useCallback, useEffect, useState, type ReactElement } from 'react';
 import type { AuditVerdict } from '../../../src-main/contract/index.ts';

@@ -1,4 +1,5 @@
-// What came of adding up the counts of hospitals, for the office and for a hospital alike: the answer, then its table.
+// Shows the counts summed across hospitals (feasibility, results and validation), each as a headline and a table. The study office and the
+// hospitals use the same cards.
 
 import type { ReactElement } from 'react';
 import { describeCount, type CountView, type StudyView } from '../../../src-main/contract/index.ts';
@@ -10,7 +11,7 @@ type CountCardsProps = { readonly counts: readonly CountView[]; readonly terms: 
 
 const order: readonly CountView['topic'][] = ['results', 'validation', 'feasibility'];
 
-/** The status line says what is still waited for. */
+/** Counts that are still being collected get no card, because the status line reports them. */
 export function CountCards({ counts, terms }: CountCardsProps): ReactElement {
   const { language } = useTexts();
   const cards = order.flatMap((topic) =>

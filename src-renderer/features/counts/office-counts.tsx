@@ -1,5 +1,5 @@
-// The counts of a study on the page of its office: what they wait for, the decision after the feasibility, the figures, the report, and
-// hospitals that are invited to validate.
+// The parts of the study office's page that deal with counts summed across hospitals: their status, the decision after the feasibility
+// count, the figures, the report, and inviting hospitals to validate the model.
 
 import { useState, type ReactElement } from 'react';
 import {
@@ -22,7 +22,7 @@ import { useTexts } from '../../i18n/use-texts.ts';
 import { invite, save } from '../office/office-commands.ts';
 import { CountCards } from './count-cards.tsx';
 
-/** The count that says how the study stands; undefined where its rounds do, or the connection. */
+/** Returns the count that determines the study's status line, or undefined if the training rounds or the connection determine it. */
 export function leadingCount({ state, view, study }: OfficeRecord): CountView | undefined {
   if (view === null || view.trouble !== null || (state !== 'connected' && state !== 'over')) return undefined;
   const isUntrained = isCalledOff(view.counts) || study?.terms.counts?.given !== undefined;

@@ -1,4 +1,4 @@
-// What the page of a hospital says of the counts of its study: in the plain terms, and in the status line.
+// Builds the text about a study's counts for a hospital's page: in the plain-language terms and in the status line.
 
 import {
   countAwaited,
@@ -13,7 +13,7 @@ import { roundsDone } from '../studies/study-numbers.ts';
 
 export type TermsReader = Pick<StudyView, 'terms'> & Partial<Pick<StudyView, 'hospital' | 'validates'>>;
 
-/** What is counted, and where a sum hides little. */
+/** Returns sentences that say what is counted, and that warn if the sum protects a hospital's counts poorly or ε does not cover them. */
 export function useCountSentences(study: TermsReader): readonly string[] {
   const { t, language } = useTexts();
   const { terms, validates, hospital = '' } = study;
@@ -37,7 +37,7 @@ export function useCountSentences(study: TermsReader): readonly string[] {
   ];
 }
 
-/** In the place of the first line of the status; null where the rounds say how it stands. */
+/** Returns a replacement for the first line of the study's status, or null if the status of the training rounds applies. */
 export function useCountStatus(study: StudyView): string | null {
   const { t, language } = useTexts();
   const { state, isRunning, progress, terms, validates } = study;

@@ -1,17 +1,17 @@
-// The answers of a dataset and how many rows have each. Groups under ten rows are not counted out.
+// A table of a dataset's labels and the number of rows with each. Counts below ten are suppressed.
 
 import type { ReactElement } from 'react';
 import { SimpleTable } from '../../components/simple-table.tsx';
 import type { DataColumn } from '../../components/table-rows.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 
-/** `rows` null: fewer than are told. */
+/** A label and its row count. `rows` is null if the count is suppressed for being too small. */
 type Answer = { readonly label: string; readonly rows: number | null };
 
 type AnswersTableProps = {
   readonly label: string;
   readonly answers: readonly Answer[];
-  /** All rows: with it, the share of each answer is shown. */
+  /** The total number of rows. If it is given, each label's share is shown too. */
   readonly total?: number;
 };
 

@@ -1,4 +1,4 @@
-// Data: which datasets are here, and may they be used? Imports under way come first, the sample last.
+// The Data page, which lists the datasets and whether they may be used. Unfinished imports come first and the sample datasets last.
 
 import type { ReactElement } from 'react';
 import { importPages, importSteps, type ImportView } from '../../../src-main/contract/index.ts';
@@ -71,7 +71,7 @@ function Registered(): ReactElement | null {
   );
 }
 
-/** One that waits for its steward. */
+/** A notice about an unfinished import, with a button to continue it. */
 function OpenImport({ view }: { readonly view: ImportView }): ReactElement {
   const { t, format } = useTexts();
   const { id, fileName, answers, progress, step, state } = view;

@@ -1,4 +1,4 @@
-// The card of a dataset: how it was made, what was checked, who signed. Groups under ten rows are not counted out.
+// Shows a dataset's card: how it was made, what was checked and who signed it. Label counts below ten are suppressed.
 
 import type { ReactElement } from 'react';
 import type { DatasetCard } from '../../../src-main/contract/index.ts';

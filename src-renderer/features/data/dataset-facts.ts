@@ -1,4 +1,4 @@
-// What the screens derive of a dataset: which runs used it, which rows were left out, what its answers mean. Pure.
+// Pure helpers that derive facts about a dataset, such as how many runs used it, how many rows were left out and what its labels mean.
 
 import type { Dataset, DatasetCard, DatasetEntry, RunSummary } from '../../../src-main/contract/index.ts';
 
@@ -6,20 +6,20 @@ export function runsOn(runs: readonly RunSummary[], { id }: Pick<Dataset, 'id'>)
   return runs.filter(({ dataset }) => dataset === id).length;
 }
 
-/** Rows of the file that no part of the split holds. */
+/** Returns the number of rows in the file that are in none of the training, validation and test sets. */
 export function rowsLeftOut({ rows, train, validation, test }: Dataset): number {
   return Math.max(0, rows - train - validation - test);
 }
 
 type SampleAnswer = 'no' | 'yes';
 
-/** What a label of the sample says; null for one that has no words, which is shown as it stands in the file. */
+/** Maps a sample dataset's label to yes or no. Returns null for any other label, which is shown as it appears in the file. */
 export function sampleAnswerOf(label: string): SampleAnswer | null {
   if (label === 'false' || label === 'no') return 'no';
   return label === 'true' || label === 'yes' ? 'yes' : null;
 }
 
-/** Without people who were taken out. */
+/** Returns the dataset's number of rows, excluding those of people who were withdrawn. */
 export function rowsIn({ rowsLeft }: Pick<DatasetEntry, 'rowsLeft'>): number {
   return rowsLeft.train + rowsLeft.validation + rowsLeft.test;
 }
@@ -28,7 +28,7 @@ export function usedColumnsOf({ columns }: Pick<DatasetCard, 'columns'>): Datase
   return columns.filter(({ use }) => use !== 'leave-out');
 }
 
-/** How many columns reach training; the others that are used are kept beside it. */
+/** Returns the number of columns used for training. The other imported columns are stored as metadata. */
 export function trainingColumns({ columns }: Pick<DatasetCard, 'columns'>): number {
   return columns.filter(({ use }) => use === 'text' || use === 'pair' || use === 'answer').length;
 }

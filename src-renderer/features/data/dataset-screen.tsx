@@ -1,4 +1,5 @@
-// A dataset: what may be done with it, what is in it, where it was used, who was taken out. Names and counts, never a row.
+// A dataset's page: its permitted uses, its contents, where it was used and how many people were withdrawn. It shows names and counts,
+// never rows.
 
 import { useState, type ReactElement } from 'react';
 import type { DatasetEntry } from '../../../src-main/contract/index.ts';

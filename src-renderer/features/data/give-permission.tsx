@@ -1,4 +1,4 @@
-// Permission for one study to use a dataset that is registered: after an import without one, or when an approval was renewed.
+// The dialog that permits a study to use a registered dataset, after an import without a permission or when an approval has been renewed.
 
 import { useState, type ReactElement } from 'react';
 import { isSamePerson, type Consent, type DatasetCard, type PermissionForm } from '../../../src-main/contract/index.ts';

@@ -1,4 +1,4 @@
-// Of a dataset that is labelled here: who labelled how much, and the ways on.
+// For a dataset that is labelled in the app, shows who labelled how many rows and offers the next steps.
 
 import type { ReactElement } from 'react';
 import type { DatasetEntry } from '../../../src-main/contract/index.ts';

@@ -1,4 +1,4 @@
-// Where a dataset was used: which runs learned from which version, in which rounds, and what came of it.
+// Shows a dataset's lineage (which runs trained on which version, in which rounds, and the resulting models) and its list of versions.
 
 import type { ReactElement } from 'react';
 import type { DatasetEntry } from '../../../src-main/contract/index.ts';

@@ -1,4 +1,4 @@
-// What may be wrong in a dataset that earlier readers have read, and what mends it.
+// Warns that an older version of Cloister may have misread a dataset's file, and explains how to fix that.
 
 import type { ReactElement } from 'react';
 import { noteInWords, type DatasetEntry } from '../../../src-main/contract/index.ts';

@@ -1,4 +1,4 @@
-// A passphrase of the stored data, where it is chosen and where it is given.
+// The input for the vault's passphrase, used both for setting it and for unlocking.
 
 import type { ReactElement } from 'react';
 import { TextField, type TextFieldProps } from '../../components/text-field.tsx';

@@ -1,4 +1,4 @@
-// Whether a dataset may be used, in a shape and a sentence; the reason where it may not.
+// Shows whether a dataset may be used, as an icon and a sentence that includes the reason for a refusal.
 
 import type { ReactElement } from 'react';
 import type { DatasetEntry, Permission } from '../../../src-main/contract/index.ts';
@@ -10,7 +10,7 @@ type PermissionWords = (permission: Permission) => string;
 export function usePermissionWords(): PermissionWords {
   const { t, format } = useTexts();
   return (permission) => {
-    // The last moment of the last day.
+    // `untilMs` is exclusive, so one millisecond is subtracted to get the last valid day.
     const until = permission.untilMs === null ? '' : format.dateOf(permission.untilMs - 1);
     if (permission.kind === 'refused')
       return t(`governance.refusals.${permission.reason}`, { record: permission.record ?? '', until });

@@ -1,4 +1,5 @@
-// What all trainings with noise have told of a dataset's people, in words, and the most that they may.
+// Shows the total privacy loss (ε) of all differentially private runs on a dataset, explains it in words, and lets the user set the privacy
+// budget.
 
 import { useState, type ReactElement } from 'react';
 import { rightOfHundred } from '../../../src-main/contract/index.ts';

@@ -1,4 +1,4 @@
-// The datasets of this hospital, one a row: its newest version, and whether it may be used.
+// The table of this hospital's registered datasets. Each row shows a dataset's newest version and whether it may be used.
 
 import type { ReactElement } from 'react';
 import type { DatasetEntry } from '../../../src-main/contract/index.ts';

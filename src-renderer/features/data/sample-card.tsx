@@ -1,4 +1,4 @@
-// The samples that come with Cloister, as Data shows them.
+// Shows Cloister's built-in sample datasets on the Data page.
 
 import type { ReactElement } from 'react';
 import { hasPair, type Dataset } from '../../../src-main/contract/index.ts';
@@ -44,7 +44,7 @@ function DatasetsTable({ datasets }: { readonly datasets: readonly Dataset[] }):
   const words = useRunWords();
   const runs = useApp((state) => state.runs);
   const usedIn = (dataset: Dataset): string => {
-    // Not read yet: nothing is said of it.
+    // The cell stays empty until the runs have loaded.
     if (runs === null) return '';
     const count = runsOn(runs, dataset);
     return count === 0 ? t('data.unused') : t('data.usedIn', { count, runs: format.count(count) });

@@ -1,4 +1,5 @@
-// The door of the stored data: choosing a passphrase the first time, where this computer has no keystore; giving it later.
+// The forms that create and unlock the vault, which stores this hospital's data. On a computer without a keystore, the user chooses a
+// passphrase on first use and enters it afterwards.
 
 import { useState, type ReactElement } from 'react';
 import type { FailureRecord } from '../../../src-main/contract/index.ts';
@@ -119,7 +120,7 @@ function NewPassphrase(): ReactElement {
   );
 }
 
-/** Nothing to choose: the keystore keeps the key. */
+/** Sets up the vault without a passphrase, because the system keystore holds its key. */
 function FirstUse(): ReactElement {
   const { t } = useTexts();
   const { unlock, isPending, failure } = useUnlock();

@@ -1,4 +1,4 @@
-// Where the answers come from: a column that people filled in, one that a model did, or labels that are given here.
+// Lets the user say where the labels come from: a column filled in by people, a column filled in by a model, or labelling in the app.
 
 import type { ReactElement } from 'react';
 import { hasTarget, typedLabels, type ToLabel } from '../../../src-main/contract/index.ts';

@@ -1,5 +1,5 @@
-// The first page before anything is chosen: a file or a folder, dropped or picked. The isolated process looks at it; the window
-// learns its name, its columns and counts.
+// The import wizard's first page, where the user drops or picks a file or folder. The enclave inspects it and reports its name, columns and
+// counts to the renderer.
 
 import { useEffect, type ReactElement } from 'react';
 import { importAnswerSchemas } from '../../../src-main/contract/index.ts';
@@ -17,7 +17,7 @@ import { formsOf, withLabelling, withUse } from './import-forms.ts';
 import { ImportFrame } from './import-frame.tsx';
 import { SourceProgress, SourceRefused, SourceTrigger } from './source-choosing.tsx';
 
-/** Of a file that was chosen for a trial, with what was chosen there. */
+/** Starts an import for labelling from a file that was chosen for a test run, carrying over the read options and text column. */
 async function beginToLabel({ ticket, reading, text }: ToBeLabelled, labels: string): Promise<void> {
   const { id } = await api.imports.begin({ ticket });
   const read = await api.imports.answer({ id, answers: { source: importAnswerSchemas.source.parse(reading) } });

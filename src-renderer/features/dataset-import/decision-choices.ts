@@ -1,4 +1,4 @@
-// What may happen with identifiers of a kind, in words.
+// Lists the translated options for handling each class of identifier: redact, generalise (dates and ages only), drop or keep.
 
 import type { ImportAnswer } from '../../../src-main/contract/index.ts';
 import { useTexts } from '../../i18n/use-texts.ts';

@@ -1,4 +1,4 @@
-// Which columns may be used, and for what. Whatever has no use is left out before anything is read.
+// The import wizard's page for assigning a role to each column. Columns without a role are left out of the import.
 
 import { useState, type ReactElement } from 'react';
 import type { ColumnUse, ImportAnswer, SourceFacts } from '../../../src-main/contract/index.ts';
@@ -19,7 +19,7 @@ import { PreviewDialog } from './preview-dialog.tsx';
 import { useProblemWords } from './problem-words.ts';
 import type { PageProps } from './page-props.ts';
 
-/** The name that the reader of folders gives it. */
+/** The column in which the folder reader puts each file's name. */
 const fileColumn = 'file';
 
 type Columns = ImportAnswer<'fields'>['columns'];
@@ -34,7 +34,7 @@ export function FieldsPage({ view, forms, change, next, isSaving, frame }: PageP
   const { used, kept, dropped } = columnCounts(all.length, columns);
   const problems = problemsOf('fields', view, forms).filter(({ isBlocking }) => isBlocking);
   const [first] = problems;
-  /** Of a folder of letters, each may be about one person: only somebody who knows them can say so. */
+  /** True if the page offers to treat each file in a folder of letters as one person. Only the user can know whether that is so. */
   const isOneEach = view.facts.source?.kind === 'text-folder' && columns[fileColumn] === undefined;
   const text = Object.entries(columns).find(([, use]) => use === 'text')?.[0];
   const setUse = (name: string, use: ColumnUse): void =>
@@ -193,7 +193,7 @@ function FoundCell({ column, isUsed }: { readonly column: Column; readonly isUse
   );
 }
 
-/** Type, how different, how often empty. */
+/** Returns a function that summarises a column: its type, its average length or number of distinct values, and its share of empty cells. */
 function useHolds(rowsSampled: number): (column: Column) => string {
   const { t, format } = useTexts();
   return ({ type, distinct, filled, averageCharacters, listed }) => {

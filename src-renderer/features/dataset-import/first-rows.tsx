@@ -1,5 +1,5 @@
-// The first rows of a file as it is read now, before anything else is asked: wrong letters and shifted columns are seen here.
-// Identifiers are masked, and nothing of it is kept.
+// Previews a file's first rows with the current read options, so that a wrong encoding or shifted columns are noticed early. Identifiers
+// are redacted, and nothing is stored.
 
 import type { ReactElement } from 'react';
 import type { ImportView } from '../../../src-main/contract/index.ts';
@@ -11,7 +11,7 @@ import { api } from '../../app/api.ts';
 import { useAnswer } from '../../app/use-answer.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 
-/** More say nothing new, and hide the others. */
+/** The maximum number of columns shown. More would only clutter the preview. */
 const mostColumns = 12;
 
 export function FirstRowsCard({
@@ -22,7 +22,7 @@ export function FirstRowsCard({
   readonly source: ImportView['answers']['source'];
 }): ReactElement | null {
   const { t, format } = useTexts();
-  // The rows as they were read before stay until the others are there.
+  // The previous rows stay on screen until the new ones have loaded.
   const { answer: found, failure } = useAnswer(
     async () => await api.imports.firstRows({ id }),
     `${id} ${JSON.stringify(source)}`,

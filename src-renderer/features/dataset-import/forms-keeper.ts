@@ -1,8 +1,8 @@
-// Forms on their way to where they are kept.
+// Autosaves the import wizard's forms.
 
 import type { ImportForms } from '../../../src-main/contract/index.ts';
 
-/** Sends the newest state as soon as the one before has arrived; those in between say nothing more. */
+/** Sends one save at a time. When it completes, only the newest pending state is sent and intermediate ones are skipped. */
 export class FormsKeeper {
   readonly #send: (forms: ImportForms) => Promise<unknown>;
   #waiting: ImportForms | null = null;
@@ -17,7 +17,7 @@ export class FormsKeeper {
     if (!this.#isSending) void this.#sendAll();
   }
 
-  /** The page goes away: nothing waits for an answer any more. */
+  /** Sends the pending state without waiting for the previous save. Call it when the page is closing. */
   sendNow(): void {
     if (this.#waiting !== null) void this.#send(this.#waiting);
     this.#waiting = null;

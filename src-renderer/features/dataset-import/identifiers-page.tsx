@@ -1,4 +1,5 @@
-// What the identifiers check found, class by class, and what happens with it. Shows the reading while it goes on.
+// The import wizard's de-identification page. It lists the identifiers found, by class, and lets the user decide how to handle each. It
+// shows progress while the file is being scanned.
 
 import { useState, type ReactElement } from 'react';
 import {
@@ -51,7 +52,7 @@ export function IdentifiersPage(props: PageProps): ReactElement {
       </ImportFrame>
     );
   const { identifiers } = forms;
-  // Rows that could not be read have a note of their own, with their lines.
+  // Unreadable rows get their own note, with line numbers.
   const notes = reading.notes.filter(({ code }) => code !== 'row-errors');
   const firstErrors = reading.firstRowErrors.slice(0, 5);
   const found = reading.identifiers.filter(({ findings }) => findings > 0);
@@ -188,7 +189,7 @@ export function IdentifiersPage(props: PageProps): ReactElement {
           }}
           onClose={() => {
             setReviewed(null);
-            // Which kinds are decided by it is counted where the texts are.
+            // Saving makes the enclave, which has the texts, work out which classes are now fully decided.
             void save();
           }}
         />
@@ -227,7 +228,7 @@ function OverrideCard({ identifiers, onChange }: OverrideProps): ReactElement {
   );
 }
 
-/** Measured on public sets, in texts that the check was not written with. */
+/** Shows the identifier detector's recall, measured on public datasets, using texts that it was not tuned on. */
 function RecallCard(): ReactElement | null {
   const { t, format } = useTexts();
   const { answer: recall } = useAnswer(api.imports.recall);

@@ -1,4 +1,4 @@
-// The classes that were found, each with its decision, and the names of those that were not.
+// A table of the identifier classes that were found, each with its decision, followed by the classes that were not found.
 
 import type { ReactElement } from 'react';
 import type { ImportAnswer, ReadingFacts } from '../../../src-main/contract/index.ts';
@@ -16,7 +16,7 @@ type Row = ReadingFacts['identifiers'][number];
 type IdentifiersTableProps = {
   readonly rows: readonly Row[];
   readonly decisions: ImportAnswer<'identifiers'>['decisions'];
-  /** Decided neither as a kind nor one by one. */
+  /** The classes that have been decided neither as a whole nor finding by finding. */
   readonly undecided: readonly string[];
   readonly onDecide: (name: string, decision: Decision) => void;
   readonly onReview: (row: Row) => void;

@@ -1,5 +1,5 @@
-// What a person has filled in, page by page, until it is kept; and what is still wrong with it, by the same rules that the
-// isolated process and the command line use. Pure.
+// Pure functions that build and validate the import wizard's form state. Validation uses the same rules as the enclave and the command
+// line.
 
 import {
   dateProblems,
@@ -52,7 +52,7 @@ export function formsOf({ answers, suggestions }: ImportView, hospital: string):
     minimise: given.minimise ?? importAnswerSchemas.minimise.parse({}),
     identifiers: answers.identifiers ?? {
       sitePatterns: [],
-      // Masking is never harder than keeping: what is found is masked unless a steward says otherwise.
+      // Redacting must never take more effort than keeping, so findings are redacted unless the data steward decides otherwise.
       decisions: suggestions.identifiers?.decisions ?? {},
       findings: {},
       sample: null,
@@ -82,11 +82,11 @@ export function stepsOfPage(page: ImportPage): readonly ImportStepId[] {
 export const pageAfter = (page: ImportPage): ImportPage | null => importPages[importPages.indexOf(page) + 1] ?? null;
 export const pageBefore = (page: ImportPage): ImportPage | null => importPages[importPages.indexOf(page) - 1] ?? null;
 
-/** As it is answered: who decides later has filled in nothing else. */
+/** Returns the value to submit for a step. If the permission is deferred, its other fields are omitted. */
 const givenOf = (step: ImportStepId, forms: ImportForms): unknown =>
   step === 'permission' && forms.permission.when === 'later' ? { when: 'later' } : forms[step];
 
-/** The answers of a page that are whole; what is not whole is left out. */
+/** Returns the values of a page's steps that pass their schema. Incomplete steps are omitted. */
 export function answersOf(page: ImportPage, forms: ImportForms): ImportAnswers {
   const whole = stepsOfPage(page).flatMap((step) => {
     const parsed = importAnswerSchemas[step].safeParse(givenOf(step, forms));
@@ -95,12 +95,12 @@ export function answersOf(page: ImportPage, forms: ImportForms): ImportAnswers {
   return Object.fromEntries(whole);
 }
 
-/** Whether every step of the page has an answer of the right shape. */
+/** Returns true if every step on the page passes its schema. */
 export function isWhole(page: ImportPage, forms: ImportForms): boolean {
   return stepsOfPage(page).every((step) => importAnswerSchemas[step].safeParse(givenOf(step, forms)).success);
 }
 
-/** What is wrong with a page as it is filled in now. Facts that its changes make old are not held against it. */
+/** Returns the problems of a page as it is currently filled in. Facts that its unsaved changes have made stale are ignored. */
 export function problemsOf(page: ImportPage, view: ImportView, forms: ImportForms): readonly ImportProblem[] {
   const given = answersOf(page, forms);
   const answers = { ...view.answers, ...given };
@@ -116,7 +116,7 @@ export function problemsOf(page: ImportPage, view: ImportView, forms: ImportForm
     .flatMap(({ rules }) => rules({ answers, facts }));
 }
 
-/** Why the permission cannot last until the day that is filled in; null: it can, or no day is. */
+/** Returns why the permission cannot last until the entered date, or null if it can or no date is entered. */
 export function dateProblem(form: PermissionForm, records: readonly GovernanceRecord[]): ImportProblem | null {
   return form.validUntil === '' ? null : (dateProblems(form.validUntil, recordDates(form, records))[0] ?? null);
 }
@@ -133,7 +133,7 @@ export function usesFor(task: ImportAnswer<'task'>['task']): readonly ColumnUse[
   ];
 }
 
-/** Gives a column a use; the column that had it, where only one can, is left out. */
+/** Assigns a role to a column. If only one column can have that role, the column that had it before is left out. */
 export function withUse(
   columns: ImportAnswer<'fields'>['columns'],
   name: string,
@@ -145,7 +145,10 @@ export function withUse(
   return Object.fromEntries(use === 'leave-out' ? others : [...others, [name, use]]);
 }
 
-/** With the rows to be labelled here, and a share put aside to measure on. @param labels As they are typed; null: a column has the answer. */
+/**
+ * Switches the import to labelling in the app, with a share of the rows held out as a test set.
+ * @param labels The label names as typed, or null to switch back to reading labels from a column.
+ */
 export function withLabelling(
   { fields, split, typed }: Pick<ImportForms, 'fields' | 'split' | 'typed'>,
   labels: string | null,
@@ -160,7 +163,7 @@ export function withLabelling(
   return { fields: { columns, toLabel }, split: { ...split, split: labellingSplit } };
 }
 
-/** How many columns reach training, are kept beside it, and are dropped. */
+/** Counts the columns that are used for training, kept as metadata and dropped. */
 export function columnCounts(
   all: number,
   columns: ImportAnswer<'fields'>['columns'],

@@ -1,5 +1,5 @@
-// The frame of every page of an import: the steps with what was decided, the page, and a foot with Back and the next act. Says
-// which step it is.
+// The layout shared by all pages of the import wizard: the step list with a summary of each decision, the page and the navigation buttons.
+// It announces the current step to screen readers.
 
 import { useState, type ReactElement, type ReactNode } from 'react';
 import { importPages, type ImportPage, type ImportView } from '../../../src-main/contract/index.ts';
@@ -19,7 +19,7 @@ import { columnCounts, stepsOfPage } from './import-forms.ts';
 import './import.css';
 
 type ImportFrameProps = {
-  /** Null: nothing is chosen yet. */
+  /** Null if no file has been chosen yet. */
   readonly view: ImportView | null;
   readonly page: ImportPage;
   readonly title: string;
@@ -114,7 +114,7 @@ function useSteps(view: ImportView | null, page: ImportPage): readonly Step[] {
   });
 }
 
-/** What was decided on a page, in a few words. */
+/** Returns a function that summarises in a few words what was decided on a page. */
 function useDetails(view: ImportView | null): (page: ImportPage) => string | undefined {
   const { t, say, format } = useTexts();
   const records = useApp((state) => state.governanceRecords) ?? [];

@@ -1,5 +1,5 @@
-// The import of a dataset: opens the stored data first, then leads through the pages. What is filled in stays while the person
-// moves between them, and is kept on this computer at each.
+// The dataset import wizard. It first has the user unlock the vault and then leads through the pages. Input is kept when the user moves
+// between pages, and is saved on this computer.
 
 import { useEffect, useRef, useState, type ReactElement } from 'react';
 import type { ImportPage, ImportView } from '../../../src-main/contract/index.ts';
@@ -96,14 +96,14 @@ function FilledPage({
   const { id } = view;
   const shown = useRef(page);
   useEffect(() => {
-    // The page before went away with its focus.
+    // The focused element was removed with the previous page, so the focus moves to the new heading.
     if (shown.current !== page) document.querySelector<HTMLElement>('main h1')?.focus();
     shown.current = page;
   }, [page]);
   const save: PageProps['save'] = async (more = {}) => {
     setSaving(true);
     const given = { ...forms, ...more };
-    // The split can be reckoned while the permission is filled in.
+    // Sending the split settings early lets the enclave compute the split while the user fills in the permission.
     const answers = { ...(page === 'identifiers' ? answersOf('split', given) : {}), ...answersOf(page, given) };
     const saved = await attempt(api.imports.answer({ id, answers }));
     setSaving(false);

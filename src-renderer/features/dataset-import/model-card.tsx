@@ -1,4 +1,5 @@
-// A language model as second detector: shown where this computer has one that labels words.
+// Lets the user choose a language model as a second identifier detector. It is shown only if this computer has a token classification
+// model.
 
 import type { ReactElement } from 'react';
 import { api } from '../../app/api.ts';

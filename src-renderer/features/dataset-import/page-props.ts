@@ -1,4 +1,4 @@
-// What each page of the import wizard is given.
+// The props that every page of the import wizard receives.
 
 import type { ImportForms, ImportPage, ImportView } from '../../../src-main/contract/index.ts';
 
@@ -6,7 +6,7 @@ export type PageProps = {
   readonly view: ImportView;
   readonly forms: ImportForms;
   readonly change: (forms: Partial<ImportForms>) => void;
-  /** Keeps the answers of the page, with what is given besides; undefined when that failed. */
+  /** Saves the page's values, with `more` overriding the current forms. Resolves to undefined if saving failed. */
   readonly save: (more?: Partial<ImportForms>) => Promise<ImportView | undefined>;
   readonly next: () => Promise<void>;
   readonly isSaving: boolean;

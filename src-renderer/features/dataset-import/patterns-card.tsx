@@ -1,4 +1,4 @@
-// Numbers that only this hospital uses, as patterns of its own: a change makes the check run again.
+// Lets the user add patterns for identifiers that are specific to this hospital. Any change reruns the identifier check.
 
 import type { ReactElement } from 'react';
 import type { ImportAnswer } from '../../../src-main/contract/index.ts';

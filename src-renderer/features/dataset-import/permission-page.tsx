@@ -1,5 +1,5 @@
-// Under which approval, on which legal basis and for what the data may be used. The record beside it fills itself in; it is
-// signed at the last page.
+// The import wizard's page for the ethics approval, legal basis and permitted uses of the data. A draft of the consent record updates next
+// to the form, and is signed on the last page.
 
 import { useState, type ReactElement } from 'react';
 import {
@@ -87,12 +87,15 @@ type FieldsProps = {
   readonly onChange: (changed: Partial<PermissionForm>) => void;
 };
 
-/** Before anything is saved: the records are known here, too. */
+/** Adds the dates of the selected governance records to the view, so that they can be validated before anything is saved. */
 function withRecordDates(view: ImportView, form: PermissionForm, records: readonly GovernanceRecord[]): ImportView {
   return { ...view, facts: { ...view.facts, records: recordDates(form, records) } };
 }
 
-/** Study, approval, legal basis and use; also for a dataset that was imported without them. */
+/**
+ * The fields for the study, approval, legal basis and permitted uses. They are also used for a dataset that was imported without a
+ * permission.
+ */
 export function PermissionFields({ form, onChange }: FieldsProps): ReactElement {
   const { t, format } = useTexts();
   const [adding, setAdding] = useState<'study' | 'approval' | null>(null);
@@ -206,7 +209,7 @@ export function Draft({ view, forms }: Pick<PageProps, 'view' | 'forms'>): React
       caption={t('importing.permission.record')}
       hospital={permission.hospital}
       rows={format.count(rows)}
-      // Nobody said what they are called.
+      // `row` is the default and means that the user gave no noun for the rows, so a translated word is used.
       noun={task.noun === 'row' ? t('importing.permission.rows') : task.noun}
       years={
         years === null

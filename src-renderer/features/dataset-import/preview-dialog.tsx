@@ -1,5 +1,4 @@
-// Three rows, shown because a steward asked for them, masked, and gone after two minutes. The one place of this window that holds
-// text of records; it keeps none of it.
+// Shows three redacted rows at the data steward's request, and closes after two minutes. The text is not stored.
 
 import { useEffect, type ReactElement } from 'react';
 import type { ImportAnswer } from '../../../src-main/contract/index.ts';
@@ -14,7 +13,7 @@ import { useTexts } from '../../i18n/use-texts.ts';
 
 type PreviewDialogProps = {
   readonly id: string;
-  /** Null: as it is decided so far. */
+  /** The column roles to preview, or null to use the saved ones. */
   readonly columns: ImportAnswer<'fields'>['columns'] | null;
   readonly onClose: () => void;
 };
@@ -27,7 +26,7 @@ export function PreviewDialog({ id, columns, onClose }: PreviewDialogProps): Rea
   useEffect(() => {
     const timer = window.setTimeout(onClose, openMs);
     return () => window.clearTimeout(timer);
-    // Counted from when it is opened.
+    // The timer starts once, when the dialog opens.
     // oxlint-disable-next-line react-hooks/exhaustive-deps
   }, []);
   return (

@@ -1,4 +1,4 @@
-// What is wrong with an import in words: the rules give codes, names and counts.
+// Translates import problems, which the validation rules report as codes with names and counts, into messages.
 
 import { noteInWords, type DataNote, type ImportProblem, type ReadingFacts } from '../../../src-main/contract/index.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
@@ -22,14 +22,17 @@ export function useProblemWords(): ProblemWords {
   };
 }
 
-/** Why a row could not be read; nothing where none failed. */
+/** Returns a function that explains why a row could not be read. It returns an empty string if there is no error. */
 export function useRowErrorWords(): (error: ReadingFacts['firstRowErrors'][number] | undefined) => string {
   const { say } = useTexts();
   return (error) =>
     error === undefined ? '' : say(`importProblems.rows.${error.kind}`, { defaultValue: error.message });
 }
 
-/** What reading came upon. A newer Cloister may have kept a code that this one has no words for. */
+/**
+ * Returns a function that translates a file reader's note. It falls back to the stored message, because a newer version of Cloister may
+ * have written an unknown code.
+ */
 export function useNoteWords(): (note: DataNote) => string {
   const { language } = useTexts();
   return (note) => noteInWords(note, language) ?? note.message;

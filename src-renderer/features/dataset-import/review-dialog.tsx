@@ -1,5 +1,5 @@
-// Findings of one kind, one by one, each in the words around it, by keyboard alone if a steward likes: what is decided here goes
-// before the decision for its kind. The words are gone when this closes, which it does by itself.
+// Lets the data steward review the findings of one identifier class one at a time, in context and optionally by keyboard alone. A decision
+// here overrides the one for the class. The dialog closes after two minutes of inactivity and keeps none of the text.
 
 import { useEffect, useLayoutEffect, useState, type ReactElement } from 'react';
 import type { FailureRecord, FindingsPage, ImportAnswer } from '../../../src-main/contract/index.ts';
@@ -17,13 +17,13 @@ type Finding = FindingsPage['findings'][number];
 
 type ReviewDialogProps = {
   readonly id: string;
-  /** Of the findings, and in words. */
+  /** The identifier class of the findings. `title` is its translated name. */
   readonly kind: string;
   readonly title: string;
   readonly count: number;
   readonly choices: readonly Choice[];
   readonly decided: ImportAnswer<'identifiers'>['findings'];
-  /** Null: as its kind. */
+  /** Records the decision for one finding. Null means that the decision for its class applies. */
   readonly onDecide: (finding: string, decision: Decision | null) => void;
   readonly onClose: () => void;
 };
@@ -39,7 +39,7 @@ export function ReviewDialog(props: ReviewDialogProps): ReactElement {
   const finding = findings[place];
   const ofOne = (choice: Choice): Choice =>
     choice.id === 'drop' ? { ...choice, label: t('importing.review.drop') } : choice;
-  // Before it is painted: whoever sees a finding can decide it at once.
+  // A layout effect attaches the key handler before painting, so a finding can be decided as soon as it is visible.
   useLayoutEffect(() => {
     const timer = window.setTimeout(onClose, openMs);
     const onKey = (event: KeyboardEvent): void => {
@@ -54,7 +54,7 @@ export function ReviewDialog(props: ReviewDialogProps): ReactElement {
       event.preventDefault();
       event.stopPropagation();
     };
-    // First of all: whatever has the focus keeps keys from those above it.
+    // The listener uses the capture phase, because the focused element would stop key events from bubbling.
     window.addEventListener('keydown', onKey, true);
     return () => {
       window.clearTimeout(timer);
@@ -117,7 +117,7 @@ export function ReviewDialog(props: ReviewDialogProps): ReactElement {
   );
 }
 
-/** Read on as somebody comes near the end of what is known. */
+/** Loads the findings in pages, fetching the next page when the user reaches the last one loaded. */
 function useFindings({ id, kind }: ReviewDialogProps) {
   const [findings, setFindings] = useState<readonly Finding[]>([]);
   const [isWhole, setWhole] = useState(false);

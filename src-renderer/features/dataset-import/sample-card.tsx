@@ -1,4 +1,4 @@
-// What a steward has read of the masked texts, and the way to read more.
+// Shows how many redacted texts the data steward has spot-checked, with a button to check more.
 
 import { useState, type ReactElement } from 'react';
 import { sampleState, type ImportAnswer, type ImportView, type ReadSample } from '../../../src-main/contract/index.ts';
@@ -11,7 +11,7 @@ import { SampleDialog } from './sample-dialog.tsx';
 type SampleCardProps = {
   readonly view: ImportView;
   readonly identifiers: ImportAnswer<'identifiers'>;
-  /** Keeps the decisions first: the texts are shown as they are decided. */
+  /** Saves the decisions before the dialog opens, so that the texts are redacted according to them. */
   readonly onOpen: () => Promise<unknown>;
   readonly onRead: (sample: ReadSample) => void;
 };

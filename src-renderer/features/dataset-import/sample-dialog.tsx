@@ -1,5 +1,5 @@
-// Masked texts of a random sample, one by one: a steward reads whether something was left, and marks it. What is marked is masked
-// wherever it stands. The texts are gone when this closes; what is kept is how many were read, and places.
+// Shows a random sample of redacted texts one at a time, so that the data steward can mark missed identifiers. Marked words are then
+// redacted wherever they occur. Only the number of texts read and the marked positions are kept, not the texts.
 
 import { useState, type ReactElement } from 'react';
 import { leftIdOf, sampleSize, type ReadSample } from '../../../src-main/contract/index.ts';
@@ -15,9 +15,9 @@ import { useTexts } from '../../i18n/use-texts.ts';
 
 type SampleDialogProps = {
   readonly id: string;
-  /** As it was read before. */
+  /** The progress and marks from earlier reviews. */
   readonly known: ReadSample;
-  /** With what is read and marked by then. */
+  /** Called with the updated progress and marks. */
   readonly onClose: (sample: ReadSample) => void;
 };
 
@@ -80,7 +80,7 @@ export function SampleDialog({ id, known, onClose }: SampleDialogProps): ReactEl
           <>
             <section className="sample-text" aria-live="polite" aria-atomic>
               <h3 className="t2 sm">{t('importing.sample.place', { number: format.count(text.number + 1) })}</h3>
-              {/* Words that are selected need not be typed. */}
+              {/* Selecting words with the mouse fills in the field, so they need not be typed. */}
               <p onMouseUp={() => setWords((typed) => selectedWords() || typed)}>{text.text}</p>
             </section>
             <Form className="sample-mark" onSubmit={mark}>

@@ -1,4 +1,4 @@
-// Which sheet of a workbook is read, or all that have the same columns.
+// Selects which sheet of a workbook to read, or all sheets that have the same columns.
 
 import type { ReactElement } from 'react';
 import { allSheets, type SourceFacts } from '../../../src-main/contract/index.ts';
@@ -7,10 +7,10 @@ import { useTexts } from '../../i18n/use-texts.ts';
 
 type SheetSelectProps = {
   readonly source: Pick<SourceFacts, 'sheets' | 'hasAlikeSheets'>;
-  /** What was asked for; null for what was found. */
+  /** The sheet that the user chose, or null to use the detected one. */
   readonly asked: string | null;
   readonly onChange: (sheet: string) => void;
-  /** In a line with others, without its label. */
+  /** Uses a compact size with a hidden label, for placing the control in a row with others. */
   readonly isSmall?: boolean;
 };
 

@@ -1,4 +1,5 @@
-// The whole record on one page, with a way back to each part of it, two statements, and the names of those who sign.
+// The import wizard's last page. It summarises all decisions with a link back to each, and collects two confirmations and the signers'
+// names.
 
 import type { ReactElement } from 'react';
 import {
@@ -113,7 +114,7 @@ export function SignOffPage(props: PageProps): ReactElement {
   );
 }
 
-/** Each page's part of it, with the way back. */
+/** Returns one summary line per wizard page, each with a link back to that page. */
 function useRecord({ view, forms, frame }: PageProps): readonly KeyValue[] {
   const { t, say, format } = useTexts();
   const records = useApp((state) => state.governanceRecords) ?? [];

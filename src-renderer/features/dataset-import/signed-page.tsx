@@ -1,4 +1,4 @@
-// The dataset is registered: what it is called, and where to go from here.
+// Confirms that the dataset has been registered and offers the next steps.
 
 import type { ReactElement } from 'react';
 import type { ImportView } from '../../../src-main/contract/index.ts';

@@ -1,4 +1,4 @@
-// The parts of choosing a source that every place with it shows alike: a button for a folder, how far it is, why it was refused.
+// Shared components for choosing a source file or folder: the trigger button, the progress bar and the error message.
 
 import type { ReactElement, ReactNode } from 'react';
 import { FileTrigger } from 'react-aria-components/FileTrigger';
@@ -12,11 +12,11 @@ import { useTexts } from '../../i18n/use-texts.ts';
 type SourceTriggerProps = {
   readonly choice: SourceChoice;
   readonly kind: SourceKind;
-  /** A button; `onPress` is there where the system's dialog is opened. */
+  /** Renders the button. `onPress` is passed only if the system's dialog is used. */
   readonly children: (props: { readonly onPress?: () => void }) => ReactNode;
 };
 
-/** Makes its button ask for a file or a folder. */
+/** Makes the child button open a file or folder picker. */
 export function SourceTrigger({ choice, kind, children }: SourceTriggerProps): ReactElement {
   const hasDialog = useApp(({ info }) => info?.shell === 'electron');
   if (hasDialog) return <>{children({ onPress: () => choice.browse(kind) })}</>;
@@ -48,7 +48,7 @@ export function SourceProgress({ choice }: { readonly choice: SourceChoice }): R
   );
 }
 
-/** What is wrong with a source is a sentence of the reader that looked at it. */
+/** Shows why a source was rejected, including the file reader's own message. */
 export function SourceRefused({ failure }: Pick<SourceChoice, 'failure'>): ReactElement | null {
   const { t } = useTexts();
   if (failure === null) return null;

@@ -1,4 +1,4 @@
-// What was found in the source, with ways to read it otherwise, and what is to be learned from it.
+// The import wizard's page that shows the detected file format, lets the user override how the file is read, and asks for the task.
 
 import { useState, type ReactElement } from 'react';
 import {
@@ -32,12 +32,12 @@ export function SourcePage({ view, forms, change, save, next, isSaving, frame }:
   const { task } = forms;
   const [isNamed, setNamed] = useState(task.dataset !== slugOf(task.title));
   const set = (changed: Partial<typeof task>): void => change({ task: { ...task, ...changed } });
-  /** Read anew at once: the columns depend on it. */
+  /** Changes the read options and rereads the source immediately, because the columns depend on them. */
   const reread = (changed: Partial<ImportAnswer<'source'>>): void => {
     const answer = { ...forms.source, ...changed };
     change({ source: answer });
     void save({ source: answer }).then((saved) => {
-      // Another sheet has other columns: what was chosen of the old ones names nothing there.
+      // If a selected column no longer exists, for example in another sheet, the column roles are reset to the suggestions.
       const known = new Set(saved?.facts.source?.columns.map(({ name }) => name));
       const isOther = saved !== undefined && Object.keys(forms.fields.columns).some((name) => !known.has(name));
       if (isOther) change({ fields: saved.suggestions.fields ?? { columns: {} } });

@@ -1,4 +1,5 @@
-// What the dataset will be: its parts, its answers, what was left out on the way. Counts under ten are not told.
+// The import wizard's page that previews the final dataset: its training, validation and test sets, its labels and the rows left out. Label
+// counts below ten are suppressed.
 
 import { useEffect, type ReactElement } from 'react';
 import {
@@ -41,7 +42,7 @@ export function SplitPage({ view, forms, change, next, save, isSaving, frame }: 
   const { split } = view.facts;
   const problems = problemsOf('split', view, forms);
   const first = problems.find(({ isBlocking }) => isBlocking);
-  /** The parts are reckoned anew at once. */
+  /** Changes the split settings and saves them immediately, so that the split is recomputed. */
   const set = (changed: Partial<ImportAnswer<'split'>>): void => {
     const answer = { ...forms.split, ...changed };
     change({ split: answer });
@@ -148,14 +149,15 @@ function Parts({ split }: { readonly split: SplitFacts }): ReactElement {
 
 const exampleRounds = 12;
 
-/** What a round takes here, from a few steps that are tried on the rows as soon as they are known. */
+/** Shows the estimated cost of one training round on this computer, measured with a few training steps as soon as the split is known. */
 function CostCard({ view }: { readonly view: ImportView }): ReactElement | null {
   const { t, format } = useTexts();
   const { id, facts, state, failure, revision } = view;
   const cost = trainingCostOf(facts);
   const isMissing = facts.split !== null && facts.training === null && state !== 'working' && failure === null;
   useEffect(() => {
-    // Where it cannot be tried, the view says why. An answer ends what is tried; where it is kept at once, only the revision tells.
+    // Errors are reported through the view. Saving a change cancels the measurement, sometimes with no sign other than a new revision, so
+    // the effect depends on `revision`.
     if (isMissing) void api.imports.estimate({ id }).catch(() => undefined);
   }, [isMissing, id, revision]);
   if (facts.split === null || failure !== null) return null;

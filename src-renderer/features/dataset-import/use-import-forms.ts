@@ -1,4 +1,5 @@
-// What is filled in of an import, kept on this computer at every key press: a reload, a closed window and a way back find it again.
+// A hook that holds the import wizard's form state and saves it on this computer after every change, so that it survives a reload, a closed
+// window and navigation.
 
 import { useEffect, useRef, useState } from 'react';
 import type { ImportForms, ImportView } from '../../../src-main/contract/index.ts';
@@ -12,11 +13,11 @@ type KeptForms = {
   readonly change: (changed: Partial<ImportForms>) => void;
 };
 
-/** Null until it is known what was filled in before. */
+/** Returns the forms and a function that changes them, or null until the saved state has loaded. */
 export function useImportForms(view: ImportView, hospital: string): KeptForms | null {
   const { id } = view;
   const [forms, setForms] = useState<ImportForms | null>(null);
-  // Two changes in one turn both count.
+  // The ref holds the latest state, so that two changes before the next render both take effect.
   const newest = useRef<ImportForms | null>(null);
   const keeper = useRef<FormsKeeper | null>(null);
   useEffect(() => {
@@ -35,7 +36,7 @@ export function useImportForms(view: ImportView, hospital: string): KeptForms | 
       isShown = false;
       window.removeEventListener('pagehide', leave);
     };
-    // What is filled in follows the person from here on, not the view.
+    // `view` is deliberately not a dependency: once loaded, the forms change only through the user's input.
   }, [id]);
   if (forms === null) return null;
   return {

@@ -1,5 +1,5 @@
-// What the isolated process does for an import now: named, counted, with the time left, and a way to stop it. After a stop or a
-// failure, the way to go on.
+// Shows the progress of the enclave's current work on an import, with the time left and a stop button. After a stop or a failure, it offers
+// to continue.
 
 import type { ReactElement } from 'react';
 import type { ImportView } from '../../../src-main/contract/index.ts';
@@ -14,11 +14,11 @@ import { useTexts } from '../../i18n/use-texts.ts';
 
 type WorkLineProps = {
   readonly view: ImportView;
-  /** Of work that says nothing of itself yet. */
+  /** The label shown until the enclave reports progress. */
   readonly label: string;
 };
 
-/** Less says nothing about the rest. */
+/** The minimum progress before the time left is shown. Earlier estimates would be unreliable. */
 const leastShare = 0.03;
 
 export function WorkLine({ view, label }: WorkLineProps): ReactElement {

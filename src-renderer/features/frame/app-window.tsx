@@ -1,5 +1,5 @@
-// The frame with its content: title bar, sidebar, place, boundary bar, and the questions and messages that can come up
-// anywhere. Knows where the person is and what the program behind says; the places know the rest.
+// Connects the app's frame to the current route and the store. It renders the title bar, sidebar, current screen and boundary bar, plus the
+// dialogs and banners that can appear on any page.
 
 import { useEffect, type ReactElement } from 'react';
 import { AppFrame } from '../../components/app-frame.tsx';
@@ -85,7 +85,7 @@ export function AppWindow(): ReactElement {
   );
   const zoom = useApp(({ settings }) => settings?.settings.zoom ?? 1);
   const shell = useApp(({ info }) => info?.shell ?? 'browser');
-  // In Electron the size is the page's own: its pixels are as large as the person set.
+  // Electron zooms the page itself, so the window's width in CSS pixels already reflects the zoom.
   const isRail = useIsRail(shell === 'browser' ? zoom : 1) || place.kind === 'import';
   useMenuKeys();
   useJobToasts();
@@ -145,7 +145,7 @@ function WindowTitle({ isWelcome }: { readonly isWelcome: boolean }): ReactEleme
   }, [appName, title, isSimulated, mark]);
   const isKnown = info !== null;
   useEffect(() => {
-    // A title that cannot be set is not worth a message.
+    // Failing to set the title is not worth an error message.
     if (isKnown) api.window.setTitle({ title, isSimulated }).catch(() => undefined);
   }, [isKnown, title, isSimulated]);
   const hasButtons = info !== null && info.shell === 'electron' && !info.hasNativeFrame;

@@ -1,9 +1,9 @@
-// Moves focus to the heading of the place that a person went to, so that screen readers say where they are and the keyboard
-// goes on from there.
+// Moves the focus to the page heading after navigation, so that screen readers announce the new page and keyboard navigation continues from
+// there.
 
 import { useEffect } from 'react';
 
-/** How long a page may take to replace its placeholder's heading by its own. */
+/** How long to watch for a page replacing its placeholder heading with the real one. */
 const replacedWithinMs = 5000;
 
 let shownPlace: string | null = null;
@@ -13,20 +13,20 @@ function focusHeading(main: HTMLElement): void {
   (heading ?? main).focus({ preventScroll: true });
 }
 
-/** Follows the screen inside the same suspense boundary: it mounts when the screen is there. */
+/** Render this after the screen, inside the same Suspense boundary, so that it mounts once the screen has loaded. */
 export function Arrival({ placeKey }: { readonly placeKey: string }): null {
   useEffect(() => {
     const isFirst = shownPlace === null;
     const isSame = shownPlace === placeKey;
     shownPlace = placeKey;
     const main = document.querySelector('main');
-    // At the start the page itself chooses, as Welcome does.
+    // On the first page after launch, the page sets the focus itself, as the welcome page does.
     if (isFirst || isSame || main === null) return;
     main.scrollTo({ top: 0 });
-    // A screen may have given focus to what one came for.
+    // The screen may already have focused the element that the user came for.
     if (!main.contains(document.activeElement) || document.activeElement === main) focusHeading(main);
     const observer = new MutationObserver(() => {
-      // The focused heading was a placeholder's, and went with it.
+      // The focused heading belonged to a placeholder and was removed with it.
       if (document.activeElement === null || document.activeElement === document.body) focusHeading(main);
     });
     observer.observe(main, { childList: true, subtree: true });

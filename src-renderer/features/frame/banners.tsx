@@ -1,4 +1,4 @@
-// What stands over every place when the program behind the window, or its isolated process, is not as it should be.
+// The banners shown above every page when the main process is unreachable, the enclave is not ready or an update is available.
 
 import type { ReactElement } from 'react';
 import { Button } from '../../components/button.tsx';
@@ -63,7 +63,7 @@ export function Banners(): ReactElement | null {
   }
 }
 
-/** Offered while nothing runs: a run is not to be ended for it. */
+/** Offers an available update, but only while nothing is running, so that no run is interrupted for it. */
 function NewVersion(): ReactElement | null {
   const { t } = useTexts();
   const updates = useApp((state) => state.updates);

@@ -1,4 +1,5 @@
-// What the boundary bar says of both sides of the gate: what is inside, what left. Pure; the words are given as keys.
+// Pure functions that determine what the boundary bar shows: the data on this computer and what has been sent over the network. They return
+// keys and numbers rather than text.
 
 import type {
   Dataset,
@@ -14,7 +15,7 @@ import { rowsIn } from '../data/dataset-facts.ts';
 
 type ProcessState = EnclaveStatus['state'] | 'working' | 'unknown';
 
-/** The state of the isolated process in a word: `working` when a run is on or a study trains here. */
+/** Returns the enclave's state, or `working` if it is ready and a run or study is training on this computer. */
 export function processState(
   enclave: EnclaveStatus | null,
   runs: readonly RunSummary[] | null,
@@ -33,12 +34,13 @@ type InsideWords =
   | { readonly kind: 'data'; readonly rows: number }
   | { readonly kind: 'own'; readonly datasets: number; readonly rows: number }
   | { readonly kind: 'training'; readonly rows: number }
-  /** `rows`: null while they are read. */
+  /** `rows` is null while the rows are being read. */
   | { readonly kind: 'simulation'; readonly hospitals: number; readonly rows: number | null };
 
 /**
- * @param run The run that the window shows or that is under way.
- * @param registered The hospital's own datasets, which count before the sample.
+ * Summarises the data on this computer.
+ * @param run The run that is on screen or in progress.
+ * @param registered The hospital's own datasets, which take precedence over the samples.
  */
 export function insideOf(
   run: RunSummary | null,
@@ -64,11 +66,14 @@ export function insideOf(
 type OutsideWords =
   | { readonly kind: 'unknown' }
   | { readonly kind: 'nothing' }
-  /** In all. `states`: text can be recovered from them by whoever opens them. */
+  /**
+   * `sent` is the total that studies have sent. `states` means that it includes hidden states, from which anyone who decrypts them can
+   * recover text.
+   */
   | { readonly kind: 'sealed' | 'states'; readonly sent: number }
   | { readonly kind: 'hub'; readonly received: number; readonly sent: number; readonly host: string };
 
-/** Bytes that left through studies, over all starts; null where that is not known. */
+/** Returns the bytes that studies have sent across all launches, in total and as hidden states. Returns null if that is not known. */
 export function sealedOf(egress: Egress | null): { readonly bytes: number; readonly states: number } | null {
   if (egress === null || egress.earlier === null) return null;
   const sealed = egress.sinceLaunch.filter(({ kind }) => kind !== 'hub' && kind !== 'updates');

@@ -1,4 +1,4 @@
-// The question when the window closes while a run is on.
+// Asks whether to keep training or pause when the user closes the window or quits during a run.
 
 import { useEffect, useState, type ReactElement } from 'react';
 import { Button } from '../../components/button.tsx';

@@ -1,5 +1,5 @@
-// Catches a screen that breaks, so that the frame, the boundary bar and the other places stay. Shows words, never the
-// stack; the stack goes nowhere, as it may hold what was on screen.
+// An error boundary that contains a crash to one screen, so that the frame and the other pages keep working. It neither shows nor reports
+// the stack, which might contain what was on screen.
 
 import { Component, type ReactElement, type ReactNode } from 'react';
 import { ErrorPanel } from '../../components/error-panel.tsx';
@@ -12,7 +12,7 @@ import { useLeftFact } from './left-fact.ts';
 type Props = { readonly children: ReactNode };
 type State = { readonly isBroken: boolean };
 
-/** A class because React has no hook for this. */
+/** This is a class because React has no hook for error boundaries. */
 export class CrashBoundary extends Component<Props, State> {
   override readonly state: State = { isBroken: false };
 
@@ -29,7 +29,7 @@ export class CrashBoundary extends Component<Props, State> {
 function CrashPage({ onAgain }: { readonly onAgain: () => void }): ReactElement {
   const { t } = useTexts();
   const left = useLeftFact();
-  // A browser remembers a script that failed to arrive, and asks for it again only with the page.
+  // A browser caches a failed script load and retries only after a page reload.
   const isBrowser = useApp(({ info }) => info?.shell !== 'electron');
   const again = isBrowser ? () => window.location.reload() : onAgain;
   const code = publicCode('internal');

@@ -1,4 +1,4 @@
-// In which form a trained model is taken along: as the adapter that it is, or for another program.
+// Asks in which format to export a trained model: as the adapter itself, or converted for another program.
 
 import type { ReactElement } from 'react';
 import { useState } from 'react';

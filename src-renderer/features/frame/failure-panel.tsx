@@ -1,5 +1,5 @@
-// A failure as a page shows it: what happened, what that means for the data, what can be done. Never a stack trace, never
-// a code without words. For small failures beside a page that still works, see attempt.ts and Note.
+// Shows a failure as a full panel: what happened, what it means for the data and what to do, without a stack trace or a bare code. For
+// minor failures on a page that still works, use attempt.ts or `Note`.
 
 import type { ReactElement } from 'react';
 import { useState } from 'react';
@@ -19,14 +19,14 @@ import { useLeftFact } from './left-fact.ts';
 
 type FailurePanelProps = {
   readonly failure: FailureRecord;
-  /** When it happened; the time it is first shown, where that is not known. */
+  /** When the failure happened. The default is the time at which the panel was first shown. */
   readonly atMs?: number | undefined;
-  /** Besides what every failure offers; the first is the primary one. */
+  /** Actions offered ahead of the standard ones. The first is the primary action. */
   readonly actions?: readonly ErrorAction[];
-  /** What this means for data, where it is more than what has left so far. */
+  /** The consequences for the data. The default states what has been sent so far. */
   readonly facts?: readonly Fact[];
   readonly onRetry?: () => void;
-  /** Instead of when it happened and what to do. */
+  /** Replaces the default explanation, which says when the failure happened and what to do. */
   readonly explanation?: string | undefined;
   readonly steps?: readonly CheckStep[] | undefined;
 };

@@ -1,4 +1,4 @@
-// What a failure means for the data, as far as this window knows it: what has left so far. It never says more.
+// Builds the statement on error panels about how much data studies have sent from this computer. If the renderer cannot tell, it says so.
 
 import type { Fact } from '../../components/fact-list.tsx';
 import { useApp } from '../../app/use-app.ts';

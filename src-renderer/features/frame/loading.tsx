@@ -1,4 +1,4 @@
-// What stands where something is being read: nothing at first, then placeholders, after two seconds a line that says what.
+// The loading state of a page: nothing at first, then skeleton placeholders, and after two seconds also a progress bar.
 
 import type { ReactElement } from 'react';
 import { Delayed } from '../../components/delayed.tsx';

@@ -1,4 +1,4 @@
-// What each item of the menus does, wherever it is chosen: in the title bar, in the native menu bar, or by its keys.
+// Carries out menu actions, whether they come from the title bar, the native menu bar or a keyboard shortcut.
 
 import type { MenuAction, RunSummary, Settings, StudyView } from '../../../src-main/contract/index.ts';
 import { api } from '../../app/api.ts';
@@ -12,7 +12,7 @@ import { openSearch } from './search-dialog.tsx';
 import { checkServer, chooseInvitation, closeGate, saveEvidence } from '../studies/study-commands.ts';
 import { askHowToExport, askToStop, askWhichToExport } from './run-dialogs.tsx';
 
-/** The run that the menus mean: the one on screen, else the one under way, else the newest. */
+/** Returns the run that menu actions apply to: the one on screen, or else the active one, or else the newest. */
 function chosenRun(place: Place, runs: readonly RunSummary[]): RunSummary | null {
   const shown = place.kind === 'run' ? runs.find(({ id }) => id === place.id) : undefined;
   return shown ?? liveRun(runs) ?? runs[0] ?? null;
@@ -61,7 +61,7 @@ async function change(settings: Partial<Settings>): Promise<void> {
   await attempt(api.settings.change(settings));
 }
 
-/** Steps that a person sees, within what the settings allow. */
+/** Returns the next zoom level, in steps of 10% within the range that the settings allow. */
 function zoomed(direction: 1 | -1): number {
   const zoom = appStore.getState().settings?.settings.zoom ?? 1;
   return Math.min(3, Math.max(0.5, Math.round((zoom + direction * 0.1) * 10) / 10));
@@ -71,7 +71,7 @@ function otherView(): Settings['charts'] {
   return appStore.getState().settings?.settings.charts === 'table' ? 'chart' : 'table';
 }
 
-/** Of the run on screen, or of the only one; else a person says which. */
+/** Exports from the run on screen, or from the only eligible run. Otherwise it asks the user which run to use. */
 async function exportFrom(
   what: 'export-adapter' | 'export-report',
   place: Place,
@@ -88,7 +88,7 @@ async function exportFrom(
   return what === 'export-adapter' ? askHowToExport('runs', only.id) : await exportReport(only.id, 'html');
 }
 
-/** Items that only lead somewhere. */
+/** The actions that only navigate, with their destinations. */
 const ways = {
   'new-simulation': { kind: 'new-simulation' },
   'open-settings': { kind: 'settings' },
@@ -110,7 +110,7 @@ const ways = {
 } as const satisfies Partial<Record<MenuAction, Place>>;
 const isWay = (action: MenuAction): action is keyof typeof ways => Object.hasOwn(ways, action);
 
-/** `focusNextRegion` is the frame's. */
+/** Carries out a menu action if it is available. `focusNextRegion` implements the `next-region` action. */
 export async function performAction(action: MenuAction, focusNextRegion: () => void): Promise<void> {
   const { place } = usePlace.getState();
   const runs = appStore.getState().runs ?? [];

@@ -1,4 +1,4 @@
-// “Next region” of the menu: the same as pressing F6, which the frame reads.
+// Implements the "Next region" menu item by simulating a press of F6, which `AppFrame` handles.
 
 export function focusNextRegion(): void {
   const from = document.activeElement ?? document.body;

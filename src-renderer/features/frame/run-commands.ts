@@ -1,4 +1,4 @@
-// What can be done with a run, whoever asks: buttons, menus, keys. Each says its success or its failure in a message.
+// The commands on runs that buttons, menus and shortcuts share. Failures and completed exports are reported in a toast.
 
 import i18next from 'i18next';
 import { api } from '../../app/api.ts';
@@ -7,7 +7,7 @@ import { go } from '../../app/places.ts';
 import { tellSaved } from '../../app/tell-saved.ts';
 import { languageOf } from '../../i18n/locale.ts';
 
-/** Starts the simulation of two clicks and goes to watch it. False when it could not be started. */
+/** Starts the sample simulation and navigates to the home page to watch it. Returns false if it could not be started. */
 export async function startSample(): Promise<boolean> {
   const started = await attempt(api.runs.startSample());
   if (started === undefined) return false;
@@ -23,7 +23,7 @@ export async function resumeRun(id: string): Promise<void> {
   await attempt(api.runs.resume({ id }));
 }
 
-/** The page for colleagues and the ethics board, in the app's language. */
+/** Exports the summary page for colleagues and the ethics board, in the app's language. */
 export async function exportPage(id: string, title: string, format: 'html' | 'pdf'): Promise<void> {
   const language = languageOf(i18next.language);
   tellSaved(await attempt(api.runs.exportPage({ id, title, language, format })), 'runs.exported.report');

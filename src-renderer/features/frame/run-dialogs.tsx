@@ -1,5 +1,5 @@
-// The questions asked before a run is stopped or deleted. Stood once in the frame, so that menu, Home, list and detail ask
-// the same way.
+// The dialogs for stopping, deleting, renaming and exporting a run. They are rendered once in the frame, so that the menu and all pages
+// share them.
 
 import type { ReactElement } from 'react';
 import { useState } from 'react';
@@ -62,7 +62,7 @@ export function RunDialogs(): ReactElement | null {
     case 'rename':
       return <RenameDialog id={question.id} />;
     case 'format': {
-      // An export may end while another question is asked.
+      // An export may finish after another dialog has opened, and must not close that one.
       const close = (): void => (useQuestion.getState().question === question ? closeQuestion() : undefined);
       return <ExportFormatDialog from={question.from} id={question.id} onClose={close} />;
     }

@@ -1,4 +1,4 @@
-// Place → screen. Each screen is loaded when it is first shown; what is not at hand within a moment shows placeholders.
+// Maps each route to its screen. Most screens are loaded lazily, with placeholders if loading takes a moment.
 
 import { lazy, Suspense, type ReactElement, type ReactNode } from 'react';
 import { usePlace, type Place } from '../../app/places.ts';
@@ -101,7 +101,7 @@ function screenOf(place: Place): ReactNode {
   }
 }
 
-/** Home, or Welcome where nothing was ever run. */
+/** Shows the home page, or the welcome page if there are no runs or studies yet. */
 function HomePlace(): ReactElement {
   const hasRuns = useApp(({ runs }) => runs !== null && runs.length > 0);
   const hasStudies = useApp(({ studies }) => studies !== null && studies.length > 0);
@@ -110,7 +110,7 @@ function HomePlace(): ReactElement {
   return <HomeScreen />;
 }
 
-/** Whether the place draws itself over the whole width, without the sidebar. */
+/** Returns true if the page uses the full width, without the sidebar. */
 export function isWide(place: Place, hasNoRuns: boolean): boolean {
   return place.kind === 'welcome' || (place.kind === 'home' && hasNoRuns);
 }

@@ -1,4 +1,4 @@
-// Ctrl+K: a run, a dataset, a study or a place by what it is called. Arrow keys choose, Enter goes there.
+// The search dialog (Ctrl+K), which finds a run, dataset, study or page by name. The arrow keys select a result and Enter opens it.
 
 import type { ReactElement } from 'react';
 import { Autocomplete, useFilter } from 'react-aria-components/Autocomplete';

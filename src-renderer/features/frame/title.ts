@@ -1,15 +1,16 @@
-// The title of the window: where the person is, and whether what is shown is simulated. Never data.
+// Determines the parts of the window title: the current page, and whether it shows something simulated. The title never includes patient
+// data.
 
 import type { RunSummary, StudyView } from '../../../src-main/contract/index.ts';
 import { isTakingPart } from '../../app/study-facts.ts';
 import type { Place } from '../../app/places.ts';
 
-/** The key of the place's name under `app.places`. */
+/** Returns the i18n key of the page's name, under `app.places`. */
 export function placeName(place: Place, isWelcome: boolean): Place['kind'] {
   return place.kind === 'home' && isWelcome ? 'welcome' : place.kind;
 }
 
-/** @param home What Home shows. */
+/** @param home The run and the study that the home page features. */
 export function isSimulatedPlace(
   place: Place,
   runs: readonly RunSummary[],

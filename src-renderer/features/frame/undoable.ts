@@ -1,5 +1,5 @@
-// What cannot be taken back is done a few seconds after it was asked for, and the message says so: until then a press on “Undo” is
-// enough. A window that is closed meanwhile has done nothing.
+// Delays an irreversible action by a few seconds and shows a toast with an Undo button. If the window is closed in the meantime, the action
+// never happens.
 
 import i18next from 'i18next';
 import { toasts } from '../../components/toast.tsx';
@@ -10,7 +10,10 @@ const patienceMs = 8000;
 
 type Undoable = {
   readonly message: string;
-  /** What goes is off the screen by now; where it was kept, or could not go, everything is read again. */
+  /**
+   * Performs the action. The caller has already removed the item from the screen, so the state is reloaded if the action is undone or
+   * fails.
+   */
   readonly act: () => Promise<void>;
 };
 

@@ -1,4 +1,4 @@
-// Stands where something is not read yet, or could not be.
+// Stands in for data that has not loaded: a loading placeholder, or an error panel if loading failed.
 
 import type { ReactElement } from 'react';
 import type { FailureRecord } from '../../../src-main/contract/index.ts';

@@ -1,4 +1,4 @@
-// Whether the sidebar is a rail: below 1180 px of the size that the person set.
+// A hook that tells whether the sidebar collapses to icons, which it does if the window is narrower than 1180 px after zooming.
 
 import { useSyncExternalStore } from 'react';
 

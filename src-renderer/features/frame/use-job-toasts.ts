@@ -1,5 +1,4 @@
-// Tells that a model has come in, or has not, to somebody who went on to another place meanwhile. The page of the models
-// shows it by itself, with everything to be done.
+// Shows a toast when adding a model succeeds or fails while the user is on another page. The Models page shows the outcome itself.
 
 import { useEffect, useRef } from 'react';
 import { toasts } from '../../components/toast.tsx';
