@@ -1,5 +1,5 @@
-// Starts the renderer. Where the page's policy asks for trusted types, the one string that a library assigns as markup is
-// the empty one; no other is let through.
+// The renderer's entry point. Its default Trusted Types policy allows only the empty string as HTML, which is the one value that a library
+// assigns as markup.
 
 import { StrictMode } from 'react';
 import { createRoot } from 'react-dom/client';
@@ -8,7 +8,7 @@ import { Root } from './app/root.tsx';
 declare global {
   // eslint-disable-next-line typescript/consistent-type-definitions
   interface Window {
-    /** Chromium's; not yet in the compiler's library. */
+    /** The Trusted Types API, which Chromium has but TypeScript's DOM library does not declare yet. */
     readonly trustedTypes?: {
       createPolicy(name: string, rules: { readonly createHTML: (text: string) => string }): unknown;
     };

@@ -1,6 +1,6 @@
 // The API between the renderer and the main process (or the browser shell): its calls and notifications, from which the handlers, the
-// preload bridge, the browser client and the test double are derived. No path, key, token, record text or adapter is sent to the renderer,
-// except for text that the user asks to see: three rows (imports.preview), identifier findings with a few words of context
+// preload bridge, the browser client and the test double are derived. The renderer is sent no chosen path, secret key, token or adapter. It
+// gets record text only when the user asks to see it, such as three rows (imports.preview), identifier findings with a few words of context
 // (imports.findings), and redacted texts of a sample (imports.sample), of the model's mistakes (models.mistakes) or for labelling.
 
 import { z } from 'zod';

@@ -1,5 +1,5 @@
-// Starts i18next with the texts built in: no loading, no network, no detection. React escapes, so i18next must not.
-// Also declares the keys to tsc: t('home.titel') does not compile.
+// Initialises i18next with the bundled texts, without loading or language detection. Escaping is off, because React escapes already. It
+// also declares the keys to TypeScript, so that a typo such as t('home.titel') does not compile.
 
 import i18next, { type FormatterModule } from 'i18next';
 import { initReactI18next } from 'react-i18next';
@@ -18,7 +18,10 @@ declare module 'i18next' {
   }
 }
 
-/** Counts, which choose the plural, are handed over as numbers: they are written as in every other place. */
+/**
+ * Formats numeric arguments for the locale. Counts must be passed as numbers to select the plural form, so they cannot be formatted
+ * beforehand.
+ */
 const numbers: FormatterModule = {
   type: 'formatter',
   init: () => {},
@@ -27,7 +30,7 @@ const numbers: FormatterModule = {
   format: (value, _format, language) => (typeof value === 'number' ? formatFor(language ?? 'en').number(value) : value),
 };
 
-/** Call once, before the first render; it is ready when it returns. */
+/** Initialises i18next synchronously. Call it once, before the first render. */
 export function initI18n(locale: Locale): void {
   void i18next
     .use(initReactI18next)
@@ -48,15 +51,15 @@ export function initI18n(locale: Locale): void {
   markDocument(locale);
 }
 
-/** Every screen follows at once. */
+/** Switches the language. All screens update immediately. */
 export async function changeLocale(locale: Locale): Promise<void> {
-  // Made only when asked for: nobody but a tester uses it.
+  // The pseudo-locale is generated on demand, because only testers use it.
   if (locale === 'en-XA') i18next.addResourceBundle(locale, 'translation', pseudoTree(en), true, true);
   await i18next.changeLanguage(locale);
   markDocument(locale);
 }
 
-/** Screen readers choose their voice, and the browser its hyphens, by this. */
+/** Sets the document's language and direction, which screen readers use to choose a voice and the browser uses for hyphenation. */
 function markDocument(locale: Locale): void {
   if (typeof document === 'undefined') return;
   document.documentElement.lang = locale;

@@ -1,11 +1,10 @@
-// The languages of the window. `en-XA` is the pseudo-locale of CLDR: English made longer and accented, so that a text that
-// is cut or not translated shows at once.
+// The app's locales. `en-XA` is CLDR's pseudo-locale: lengthened, accented English that makes truncated or untranslated text easy to spot.
 
 import type { ResultLanguage } from '../../src-main/contract/index.ts';
 
 export type Locale = 'en' | 'de' | 'en-XA';
 
-/** The first language of the list that we speak; English else. */
+/** Returns the first supported locale in the list, or English if there is none. */
 export function chooseLocale(wanted: readonly string[]): Locale {
   for (const tag of wanted) {
     if (tag === 'en-XA') return 'en-XA';
@@ -15,7 +14,7 @@ export function chooseLocale(wanted: readonly string[]): Locale {
   return 'en';
 }
 
-/** For `Intl` and for results, which know no pseudo-locale. */
+/** Maps a locale to a real language, for `Intl` and for result texts, which have no pseudo-locale. */
 export function languageOf(locale: string): ResultLanguage {
   return locale === 'de' ? 'de' : 'en';
 }

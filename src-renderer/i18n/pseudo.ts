@@ -1,5 +1,5 @@
-// Makes the pseudo-locale: accents on every letter, 40 % more length and brackets around it. A text without brackets was
-// not translated; a text without its closing bracket was cut. Arguments and tags are left alone.
+// Generates the pseudo-locale by accenting every letter, lengthening the text by 40% and wrapping it in brackets. Text without brackets was
+// not translated, and text without its closing bracket was truncated.
 
 import type { TextTree, Texts } from './texts.ts';
 
@@ -12,7 +12,7 @@ const accents: Readonly<Record<string, string>> = {
 
 const padding = 'one two three four five six seven eight nine ten ';
 
-/** What must come through unchanged: `{{argument}}`, `$t(other)`, `<tag>`, `</tag>`. */
+/** Matches the parts that must stay unchanged: `{{argument}}`, `$t(other)`, `<tag>` and `</tag>`. */
 const untouched = /(\{\{[^}]*\}\}|\$t\([^)]*\)|<\/?[^>]*>)/;
 
 export function pseudo(text: string): string {

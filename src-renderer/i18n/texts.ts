@@ -1,11 +1,11 @@
-// The shape of texts: a tree of strings with literal types, so that tsc knows each key and each argument, and the type of
-// the same tree in another language.
+// The types of translations: a tree of string literals, from which TypeScript learns each key and its arguments, and the same tree for
+// another language.
 
 export type TextTree = { readonly [key: string]: string | TextTree };
 
 export type Texts<Tree> = { readonly [Key in keyof Tree]: Tree[Key] extends string ? string : Texts<Tree[Key]> };
 
-/** Keeps the literal type of every text: `t` reads the names of its arguments from it. */
+/** Preserves the literal type of every text, from which `t` infers the names of its arguments. */
 export function defineTexts<const Tree extends TextTree>(texts: Tree): Tree {
   return texts;
 }

@@ -1,4 +1,4 @@
-// How a component speaks: texts, numbers and dates in the language on screen.
+// The hook that gives components translated texts and number and date formatters in the current language.
 
 import type { TFunction } from 'i18next';
 import { useTranslation } from 'react-i18next';
@@ -10,15 +10,15 @@ export type { Format };
 export type Say = (key: string, values?: Readonly<Record<string, string | number>>) => string;
 
 /**
- * `t` for keys that are made of data (a status, a state): tsc cannot follow those, so tests check that each exists. Whoever knows
- * the key uses `t` itself.
+ * Returns an untyped `t` for keys that are built from data, such as a status. TypeScript cannot check those keys, so tests do. Use `t`
+ * itself if the key is known.
  */
 export function sayWith(t: TFunction): Say {
   // oxlint-disable-next-line typescript/no-unsafe-type-assertion
   return t as unknown as Say;
 }
 
-/** The formatters of a language, without React. */
+/** Returns the formatters of a locale, for use outside React. */
 export function formatFor(locale: string): Format {
   return formatIn(languageOf(locale));
 }

@@ -1,5 +1,5 @@
-// The menus of the title bar, and the keys of the same table. Keys that the window handles are kept from the shell, which
-// would do them a second time.
+// Builds the title bar's menus and handles the keyboard shortcuts of the same menu table. Handled key presses are withheld from the shell,
+// which would otherwise act on them again.
 
 import { useCallback, useEffect } from 'react';
 import { menuActions, menus, type EditRole, type MenuAction } from '../../../src-main/contract/index.ts';
@@ -16,7 +16,7 @@ const isMenuAction = (text: string): text is MenuAction => menuActions.some((act
 const editRoles: readonly EditRole[] = ['undo', 'redo', 'cut', 'copy', 'paste', 'selectAll'];
 const isEditRole = (text: string): text is EditRole => editRoles.some((role) => role === text);
 
-/** The browser owns these: its windows, and its own zoom. */
+/** The actions whose shortcuts are left to the browser, because they control its own window and zoom. */
 const ofTheBrowser: ReadonlySet<MenuAction> = new Set(['close-window', 'quit', 'zoom-in', 'zoom-out', 'zoom-reset']);
 const notInBrowser: ReadonlySet<MenuAction> = new Set(['close-window', 'quit']);
 
@@ -29,7 +29,7 @@ function isTyping(target: EventTarget | null): boolean {
 
 const isMacKeyboard = (): boolean => appStore.getState().info?.platform === 'darwin';
 
-/** Keys of the menu table and choices of the native menu bar; once, in the frame. */
+/** Handles the menu shortcuts and the native menu bar's selections. Call it once, in the frame. */
 export function useMenuKeys(): void {
   useEffect(() => {
     const onKey = (event: KeyboardEvent): void => {
@@ -37,9 +37,9 @@ export function useMenuKeys(): void {
       const action = actionOfKey(event, isMacKeyboard(), isTyping(event.target));
       if (action === null) return;
       if (appStore.getState().info?.shell === 'browser' && ofTheBrowser.has(action)) return;
-      // On macOS the native menu bar has the keys.
+      // On macOS, the native menu bar handles the ⌘ shortcuts.
       if (isMacKeyboard() && appStore.getState().info?.shell === 'electron' && event.metaKey) return;
-      // A question is open: it is answered first.
+      // Shortcuts are ignored while a dialog is open.
       if (document.querySelector('[role=dialog], [role=alertdialog]') !== null) return;
       event.preventDefault();
       void performAction(action, focusNextRegion);
@@ -70,7 +70,7 @@ export function useTitleMenus(): TitleMenus {
   const isMac = useApp(({ info }) => info?.platform === 'darwin');
   const onAction = useCallback((id: string) => {
     if (isMenuAction(id)) void performAction(id, focusNextRegion);
-    // The menu gives focus back to the field first.
+    // The delay lets the menu return the focus to the field first.
     else if (isEditRole(id)) window.setTimeout(() => document.execCommand(id), 50);
   }, []);
   return {
@@ -87,7 +87,7 @@ export function useTitleMenus(): TitleMenus {
                 id: entry.role,
                 label: t(`menu.roles.${entry.role}`),
                 shortcut: shortcutText(entry.shortcut, isMac),
-                // A page may not read the clipboard by itself; the keys may.
+                // The page has no permission to read the clipboard, so pasting works only by keyboard.
                 isDisabled: entry.role === 'paste',
               },
             ];
@@ -107,7 +107,7 @@ export function useTitleMenus(): TitleMenus {
   };
 }
 
-/** Without lines at the ends and without two in a row. */
+/** Removes leading, trailing and repeated separators. */
 function tidy(items: readonly MenuEntry[]): readonly MenuEntry[] {
   const isLine = (item: MenuEntry | undefined): boolean => item === undefined || 'separator' in item;
   return items.filter((item, index) => {

@@ -1,4 +1,4 @@
-// The consent record as it reads: what is allowed, what stays, what leaves, what cannot be undone. Fills itself in.
+// Renders a consent record from the form's values: what is allowed, what stays on this computer, what is sent and what cannot be undone.
 
 import type { ReactElement, ReactNode } from 'react';
 import { Trans } from 'react-i18next';
@@ -12,7 +12,7 @@ type ConsentRecordProps = {
   readonly hospital: string;
   readonly rows: string;
   readonly noun: string;
-  /** Already in words: “ from 2021–2024”; empty where nothing is known. */
+  /** The period as formatted text, such as " from 2021–2024", or an empty string if it is unknown. */
   readonly years: string;
   readonly study: string;
   readonly until: string;

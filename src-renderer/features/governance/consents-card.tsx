@@ -1,5 +1,5 @@
-// What this hospital permitted: each consent with its dataset, study and end, a second signature where one is missing, and the way
-// to take it back.
+// Lists this hospital's consents with their dataset, study and expiry, and lets the user add a missing second signature or withdraw a
+// consent.
 
 import { useState, type ReactElement } from 'react';
 import type { Consent, DatasetEntry } from '../../../src-main/contract/index.ts';

@@ -1,5 +1,5 @@
-// Adding a study or an ethics approval to the records of this hospital, wherever one is needed. A record is kept as it is given
-// and never changed.
+// The dialogs that add a study or an ethics approval to this hospital's governance records. A record is stored as entered and never
+// changed.
 
 import { useState, type ReactElement } from 'react';
 import type { Approval, StudyEntry } from '../../../src-main/contract/index.ts';

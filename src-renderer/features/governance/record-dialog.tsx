@@ -1,4 +1,4 @@
-// Asks for a record of this hospital and keeps it: an answer that is refused stays, with the reason.
+// A dialog that collects and saves a governance record. If the record is rejected, the dialog keeps the input and shows the reason.
 
 import { useState, type ReactElement, type ReactNode } from 'react';
 import type { FailureRecord, GovernanceRecord } from '../../../src-main/contract/index.ts';
@@ -14,7 +14,7 @@ type RecordDialogProps = {
   readonly help?: string;
   readonly size?: 'md' | 'lg';
   readonly addLabel: string;
-  /** Null: something is missing. */
+  /** Builds the record from the form, or returns null if the form is incomplete. */
   readonly record: () => GovernanceRecord | null;
   readonly problem: string | undefined;
   readonly onClose: () => void;

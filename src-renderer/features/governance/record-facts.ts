@@ -1,4 +1,4 @@
-// What screens derive of records: days, which approval is for which study. Pure.
+// Helpers for governance records, such as their dates and which approvals cover which study.
 
 import {
   dayOf,
@@ -39,5 +39,5 @@ export function recordDates(
 
 export const firstDay = (...days: readonly string[]): string => days.toSorted()[0] ?? '';
 
-/** The text key of a term of the Data Use Ontology, for `say`. */
+/** Returns the i18n key of a Data Use Ontology (DUO) term, for use with `say`. */
 export const termKey = (code: string): string => `governance.uses.${code.replace(':', '-')}`;

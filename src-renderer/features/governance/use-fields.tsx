@@ -1,5 +1,5 @@
-// What data may be used for: one main term, the disease where it needs one, and two conditions; with what the study's purpose
-// makes of each.
+// The fields for a dataset's permitted use in Data Use Ontology terms: one main term, a disease if that term needs one, and two optional
+// conditions. It also shows whether the study's purpose matches them.
 
 import type { ReactElement } from 'react';
 import { matchUse, type PermittedUse, type StudyEntry } from '../../../src-main/contract/index.ts';
@@ -17,7 +17,7 @@ type MainTerm = (typeof mainTerms)[number];
 type UseFieldsProps = {
   readonly value: PermittedUse;
   readonly onChange: (value: PermittedUse) => void;
-  /** Null: none is chosen yet. */
+  /** The study to check the terms against, or null if none has been chosen yet. */
   readonly study: StudyEntry | null;
 };
 

@@ -1,4 +1,4 @@
-// What this program is made of, for a person who reports a fault; Settings shows the same.
+// Shows version and system details that the user can copy into a bug report. Both Help and Settings use it.
 
 import type { ReactElement } from 'react';
 import type { AppInfo } from '../../../src-main/contract/index.ts';
@@ -44,7 +44,7 @@ export function AboutFacts({ info }: { readonly info: AppInfo }): ReactElement {
   );
 }
 
-/** Names of products, the same in every language; one that is not listed is shown as it came. */
+/** The display names of components, which are not translated. An unlisted component is shown by its key. */
 const partNames: ReadonlyMap<string, string> = new Map([
   ['electron', 'Electron'],
   ['chromium', 'Chromium'],

@@ -1,4 +1,4 @@
-// All public codes by area, and which of them a typed text finds. Pure.
+// Pure functions that list the public error codes by area and search them.
 
 import { publicCodes, type ErrorCode } from '../../../src-main/contract/index.ts';
 
@@ -7,7 +7,7 @@ type ErrorArea = (typeof errorAreas)[number];
 
 export type ErrorRow = {
   readonly name: ErrorCode;
-  /** `CL-…` */
+  /** The public error code, such as `CL-APP-001`. */
   readonly code: string;
   readonly title: string;
   readonly todo: string;
@@ -34,7 +34,7 @@ export function findErrors(rows: readonly ErrorRow[], text: string): readonly Er
   });
 }
 
-/** The code as it is listed, from what an address holds; null for one that this version does not have. */
+/** Normalises an error code taken from the URL. Returns null if this version has no such code. */
 export function listedCode(code: string): string | null {
   const wanted = code.trim().toUpperCase();
   return Object.values(publicCodes).find((known) => known === wanted) ?? null;

@@ -1,4 +1,4 @@
-// Every error code with its words. The one that a person came for is marked, brought into view and focused.
+// The help topic that lists every error code with its message. A code given in the URL is highlighted, scrolled into view and focused.
 
 import { useEffect, useRef, useState, type ReactElement, type Ref } from 'react';
 import { Card } from '../../components/card.tsx';
@@ -12,7 +12,7 @@ import { errorAreas, errorRows, findErrors, listedCode, rowsOfArea, type ErrorRo
 
 export function ErrorsTopic({ code }: { readonly code: string | null }): ReactElement {
   const { t, format } = useTexts();
-  /** Of the code that was asked for when it was typed: another code begins with all rows. */
+  /** The filter text, stored with the code that was shown when it was typed, so that opening another code clears the filter. */
   const [typed, setTyped] = useState({ code, text: '' });
   const filter = typed.code === code ? typed.text : '';
   const place = useRef<HTMLSpanElement>(null);

@@ -1,4 +1,4 @@
-// The guide: what Cloister does, the first run, and every key.
+// The help topic with the user guide and the table of keyboard shortcuts.
 
 import type { ReactElement } from 'react';
 import { Card } from '../../components/card.tsx';

@@ -1,4 +1,4 @@
-// Help, a topic of the address at a time. All of it is in the program.
+// The Help page, which shows the topic named in the URL. All content is built into the app.
 
 import type { ReactElement } from 'react';
 import { Card } from '../../components/card.tsx';

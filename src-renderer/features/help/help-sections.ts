@@ -1,5 +1,4 @@
-// The sections of a topic as they stand in the English texts: their order is the order on the page, so that a line is added
-// in one place. Pure.
+// Derives a help topic's sections, and their order, from the English texts, so that a new line needs no change to the page's code.
 
 import { en } from '../../i18n/en/index.ts';
 import type { TextTree } from '../../i18n/texts.ts';

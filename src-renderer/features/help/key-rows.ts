@@ -1,4 +1,4 @@
-// The keys of the menus as rows of a table, from the one table of the contract. Pure.
+// Builds the rows of the keyboard shortcut table from the contract's menu table.
 
 import { menus, type EditRole, type MenuAction, type MenuGroup } from '../../../src-main/contract/index.ts';
 import { shortcutText } from '../../app/shortcuts.ts';
@@ -7,11 +7,11 @@ export type KeyRow = {
   readonly group: MenuGroup;
   readonly entry:
     { readonly kind: 'action'; readonly action: MenuAction } | { readonly kind: 'role'; readonly role: EditRole };
-  /** As it stands in a menu. */
+  /** The shortcut, formatted as in a menu. */
   readonly keys: string;
 };
 
-/** The browser owns these keys: see features/frame/use-menus.ts. */
+/** The actions whose shortcuts are left to the browser (see src-renderer/features/frame/use-menus.ts). */
 const ofTheBrowser: ReadonlySet<MenuAction> = new Set(['close-window', 'quit', 'zoom-in', 'zoom-out', 'zoom-reset']);
 
 export function keyRows(isMac: boolean, isBrowser: boolean): readonly KeyRow[] {

@@ -1,4 +1,4 @@
-// Sections of help as cards: a title and its lines.
+// Renders help sections as cards, each with a title and a list of lines.
 
 import type { ReactElement } from 'react';
 import { Card } from '../../components/card.tsx';
@@ -7,7 +7,7 @@ import type { HelpSection } from './help-sections.ts';
 
 type SectionCardsProps = {
   readonly sections: readonly HelpSection[];
-  /** The section whose lines are steps. */
+  /** The ID of the section to show as a numbered list of steps. */
   readonly numbered?: string;
 };
 

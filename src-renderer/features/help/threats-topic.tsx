@@ -1,4 +1,5 @@
-// What holds and what does not, with equal space. Statements of this version as docs/security.md makes them, in plain words.
+// The help topic on the threat model. It gives equal space to what this version protects against and what it does not, summarising
+// docs/security.md for users.
 
 import type { ReactElement } from 'react';
 import { Card } from '../../components/card.tsx';

@@ -1,4 +1,4 @@
-// Home is about one run or study; the others that go on stand under it, each with the way there.
+// Lists the active runs and studies other than the one that the home page features, each with a button to open it.
 
 import type { ReactElement } from 'react';
 import { Button } from '../../components/button.tsx';
@@ -14,7 +14,7 @@ import { studyStatus } from '../studies/study-status.ts';
 
 type Other = { readonly id: string; readonly name: string; readonly state: string; readonly place: Place };
 
-/** @param shown Id of the run or study that the page is about. */
+/** @param shown The ID of the run or study that the page already features. */
 export function AlsoGoingOn({ shown }: { readonly shown: string }): ReactElement | null {
   const { t } = useTexts();
   const words = useRunWords();

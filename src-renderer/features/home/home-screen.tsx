@@ -1,4 +1,4 @@
-// Home: what is happening now, and must I do something?
+// The home page. It shows the current run or study and whether the user needs to act, or an idle view if there is none.
 
 import type { ReactElement } from 'react';
 import type { FailureRecord, StudyView } from '../../../src-main/contract/index.ts';

@@ -1,4 +1,4 @@
-// The hospitals of a run under way: how many question pairs each has, what it does now, how its own adapter does.
+// A table of the hospitals in an active run: each one's number of rows, its current activity and the score of its own adapter.
 
 import { memo, type ReactElement } from 'react';
 import type { TFunction } from 'i18next';

@@ -1,4 +1,4 @@
-// Home when nothing is going on: that nothing is, what is ready, and the last result.
+// The home page when nothing is running. It shows which data is ready, the last result and the runs that can be resumed.
 
 import type { ReactElement } from 'react';
 import { findingOf, type RunSummary } from '../../../src-main/contract/index.ts';
@@ -64,7 +64,10 @@ export function IdleHome({ runs }: { readonly runs: readonly RunSummary[] }): Re
   );
 }
 
-/** Datasets that may be used now, the sample where there is none of this hospital, and the permission that ends first. */
+/**
+ * Returns text that says how many datasets may be used now (or mentions the sample if the hospital has none), and names the first
+ * permission that expires soon. Returns null while loading.
+ */
 function useReadyWords(): string | null {
   const { t, format } = useTexts();
   const samples = useApp((state) => state.datasets);

@@ -1,5 +1,5 @@
-// A run while it goes, and as it stands when it does not: status line, accuracy, hospitals, the round. Home shows it, and
-// so does the run's page until the run has finished.
+// The live view of a run: its status line, accuracy chart, hospitals and current round. The home page shows it, and so does the run's page
+// until the run has finished.
 
 import { useDeferredValue, type ReactElement, type ReactNode } from 'react';
 import type { RunRecord } from '../../../src-main/contract/index.ts';
@@ -26,7 +26,7 @@ import { RunStatusLine } from './run-status-line.tsx';
 import { SimulationBanner } from './simulation-banner.tsx';
 import './home.css';
 
-/** From here on a run is drawn once a second instead of with every report. */
+/** Above either of these sizes, a run's charts are redrawn once a second rather than on every update. */
 const manyPoints = 2000;
 const manyHospitals = 12;
 const calmMs = 1000;
@@ -36,12 +36,12 @@ type LiveRunProps = {
   readonly title: string;
   readonly breadcrumb?: readonly Crumb[];
   readonly tag?: ReactNode;
-  /** Replace pause and stop where the run is at rest. */
+  /** The buttons shown instead of Pause and Stop when the run is not active. */
   readonly actions?: ReactNode;
-  /** `actions` have what the status line would offer. */
+  /** Hides the status line's button, because `actions` already offers the same. */
   readonly hidesStatusAction?: boolean;
   readonly also?: ReactNode;
-  /** Under everything else. */
+  /** Extra content at the bottom of the page. */
   readonly children?: ReactNode;
 };
 
@@ -52,7 +52,8 @@ export function LiveRun(props: LiveRunProps): ReactElement {
   const { failure } = summary;
   const isRunning = isLive(summary.state);
   const isBig = isRunning && (record.points.length > manyPoints || summary.hospitals > manyHospitals);
-  // The page's words first; cards of many hospitals are drawn in slices between which the window answers.
+  // Deferring the record updates the page's text first. React renders the heavier cards in interruptible slices, so the window stays
+  // responsive.
   const drawn = useDeferredValue(useThrottled(record, isBig ? calmMs : 0, `${summary.id} ${summary.state}`));
   const roundNow =
     drawn.now !== null && (drawn.now.phase === 'round' || drawn.now.phase === 'combining') ? drawn.now.round : null;
@@ -61,7 +62,7 @@ export function LiveRun(props: LiveRunProps): ReactElement {
   const accelerator = acceleratorState(summary);
   const shortened = record.warnings.filter(({ code }) => code === 'rounds-shortened');
   const shorterWords = (message: string): string => {
-    // The warning is an English sentence of the enclave; its number of planned rounds stands nowhere else.
+    // The planned number of rounds is available only in the enclave's English warning, so it is parsed from there.
     const planned = /for (\d+) rounds/.exec(message)?.[1];
     return planned === undefined
       ? message
@@ -85,7 +86,7 @@ export function LiveRun(props: LiveRunProps): ReactElement {
           actions={[
             {
               who: t('app.failure.anyone'),
-              // Its rows are not those that it began with, so it cannot go on.
+              // After a withdrawal the run's rows have changed, so it cannot resume and a new run is offered instead.
               ...(failure.withdrawal !== undefined
                 ? {
                     id: 'anew',

@@ -1,4 +1,5 @@
-// The round under way, hospital by hospital: who trained when, who has sent and waits. Ticks by itself.
+// Shows the current round as a timeline per hospital: when each trained, and which have sent their update and are waiting. It updates every
+// second.
 
 import { memo, type ReactElement } from 'react';
 import type { HospitalNow, RunNow } from '../../../src-main/contract/index.ts';

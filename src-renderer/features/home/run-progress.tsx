@@ -1,4 +1,4 @@
-// How far the reading of the texts is, a cross-validation, or a training in one place.
+// The progress bar of a run while it is reading the texts, cross-validating or training without federation.
 
 import type { ReactElement } from 'react';
 import type { RunNow } from '../../../src-main/contract/index.ts';

@@ -1,4 +1,4 @@
-// The status line of a run. The only part of Home that ticks each second; the page around it does not.
+// A run's status line. It re-renders every second on its own, so the surrounding page does not have to.
 
 import { useEffect, useRef, type ReactElement } from 'react';
 import type { RunRecord } from '../../../src-main/contract/index.ts';
@@ -37,7 +37,7 @@ const tones: Readonly<Record<Verdict, StatusTone>> = {
 
 type RunStatusLineProps = {
   readonly record: RunRecord;
-  /** The page has a button for it already. */
+  /** Hides the action button, because the page already has one. */
   readonly hidesAction?: boolean;
 };
 
@@ -115,7 +115,7 @@ function StatusAction({
   }
 }
 
-/** “Round 6 finished, 4 of 4 hospitals, 73.0%.” */
+/** Announces each finished round to screen readers, as in "Round 6 finished, 4 of 4 hospitals, 73.0%." */
 function useRoundAnnouncement(record: RunRecord): void {
   const { t, format } = useTexts();
   const { summary } = record;
@@ -123,7 +123,7 @@ function useRoundAnnouncement(record: RunRecord): void {
   const first = useRef(row?.round ?? 0);
   useEffect(() => {
     first.current = record.roundRows.at(-1)?.round ?? 0;
-    // Only when another run is shown: what it had before is not news.
+    // The baseline is reset only when a different run is shown, so that its earlier rounds are not announced.
     // eslint-disable-next-line react-hooks/exhaustive-deps
   }, [summary.id]);
   const measure = measureOfRun(record);

@@ -1,4 +1,4 @@
-// “Simulation.” over every page of a simulated run; it cannot be dismissed.
+// The permanent "Simulation" banner at the top of every page of a simulated run.
 
 import type { ReactElement } from 'react';
 import { Banner } from '../../components/banner.tsx';

@@ -1,6 +1,6 @@
-// “Broken or just slow?” for a run: a verdict, a sentence that names who and what, and sentences that say since
-// when, the last sign of life, what is usual and what happens next. Pure: the caller passes the time and gives the keys
-// their words. In a simulation the hospitals take turns on this computer, so nobody waits for a network.
+// Works out a run's status, to tell the user whether it is broken or just slow: a verdict, a sentence on who is doing what, and sentences
+// on timing and what happens next. It is pure: the caller passes the time and translates the keys. Simulated hospitals take turns on this
+// computer, so there is no network to wait for.
 
 import {
   causeOf,
@@ -28,17 +28,17 @@ export type Verdict =
   | 'stopped'
   | 'interrupted'
   | 'finished'
-  /** It has come to its end, and its numbers show nothing. */
+  /** The run has finished, but has too few test rows or cases for a verdict. */
   | 'finishedOpen'
   | 'learnedNothing';
 
-/** A value of a sentence, still to be written in the language of the window. */
+/** An argument of a status sentence, not yet formatted for the user's language. */
 export type StatusValue =
   | { readonly kind: 'time'; readonly ms: number }
   | { readonly kind: 'date'; readonly ms: number }
   | { readonly kind: 'seconds'; readonly seconds: number }
   | { readonly kind: 'share'; readonly share: number }
-  /** What a run found, in the words of the result; and how sure that is. */
+  /** The run's result as a sentence (`finding`), or how certain that result is (`findingDetail`). */
   | { readonly kind: 'finding' | 'findingDetail'; readonly finding: Finding }
   | { readonly kind: 'count'; readonly count: number }
   | { readonly kind: 'hospital'; readonly id: string }
@@ -46,7 +46,7 @@ export type StatusValue =
   | { readonly kind: 'names'; readonly names: readonly string[] }
   | { readonly kind: 'name'; readonly name: string };
 
-/** A sentence below `home.status`, or below that of another status; `plural` chooses its form where it has two. */
+/** An i18n key under `home.status` or `studies.status`, with its arguments. `plural` is the count that selects the plural form. */
 export type StatusSentence = {
   readonly key: string;
   readonly values: Readonly<Record<string, StatusValue>>;
@@ -55,11 +55,11 @@ export type StatusSentence = {
 
 export type RunStatus = {
   readonly verdict: Verdict;
-  /** Said before the first sentence, where measured rounds bear it out. */
+  /** The "On time." prefix of the first sentence, or null if the measured rounds do not support it. */
   readonly lead: StatusSentence | null;
   readonly first: StatusSentence;
   readonly second: readonly StatusSentence[];
-  /** Broken things are said at once by screen readers; the rest waits for a pause. */
+  /** True if screen readers should announce the status immediately rather than politely, as for failures. */
   readonly isAssertive: boolean;
 };
 
@@ -70,7 +70,7 @@ export type StatusInput = {
   readonly enclave: EnclaveStatus | null;
   readonly link: Link;
   readonly nowMs: number;
-  /** Rows of the sample; null while unknown. */
+  /** The run's number of rows, or null if it is not known yet. */
   readonly rows: number | null;
 };
 
@@ -89,17 +89,17 @@ const soFarOf = (sinceMs: number, nowMs: number): StatusSentence['values'] => ({
   sofar: seconds((nowMs - sinceMs) / 1000),
 });
 
-/** A report is late after this many seconds, however quick the steps are. */
+/** The minimum silence, in seconds, before a progress report counts as late. */
 const lateSeconds = 15;
-/** Measuring, combining and saving report less often than training. */
+/** The same limit for evaluating, aggregating and saving, which report less often than training. */
 const lateSecondsWithoutSteps = 60;
-/** A round is slow when it takes longer than the longest before by both of these. */
+/** A round is slow if it exceeds the longest earlier round by both this factor and `slowSeconds`. */
 const slowFactor = 1.5;
 const slowSeconds = 10;
 
 type UsualSeconds = { readonly from: number; readonly to: number };
 
-/** How long the rounds of this run have taken; null before the first has ended. */
+/** Returns the shortest and longest round durations so far, or null if no round has finished. */
 export function usualSeconds(roundRows: readonly RoundRow[]): UsualSeconds | null {
   if (roundRows.length === 0) return null;
   let from = Number.POSITIVE_INFINITY;
@@ -125,7 +125,7 @@ const status = (
   lead: StatusSentence | null = null,
 ): RunStatus => ({ verdict, lead, first, second, isAssertive });
 
-/** Sentences that speak of hospitals, rounds or sending: training in one place has its own, below `here`. */
+/** The keys of sentences that mention hospitals, rounds or sending. Runs that are not simulations use the variants under `here`. */
 const ofHospitals: ReadonlySet<string> = new Set([
   'preparingPlain',
   'pausing',
@@ -281,8 +281,8 @@ function atWork(now: RunNow): { readonly id: string; readonly step: number; read
 }
 
 /**
- * How long the round will take in all, by how much of it is done; null before anything is. A hospital's steps are as many as its rows
- * make, and one that has not begun counts as the others do.
+ * Extrapolates the round's total duration from its progress, or returns null if there is none yet. Hospitals have different numbers of
+ * steps, so each counts equally, including those that have not started.
  */
 function expectedSeconds(now: RunNow, soFarSeconds: number): number | null {
   const shares =
@@ -295,7 +295,7 @@ function expectedSeconds(now: RunNow, soFarSeconds: number): number | null {
   return done === 0 ? null : soFarSeconds / done;
 }
 
-/** A little more than the longest round so far is no delay. */
+/** A round is on time if it is expected to take at most this multiple of the longest round so far. */
 const onTimeFactor = 1.2;
 
 function isOnTime(now: RunNow, soFarSeconds: number, usual: UsualSeconds | null): boolean {
@@ -328,7 +328,7 @@ function round(input: StatusInput, now: RunNow, usual: UsualSeconds | null, sinc
     ...(now.isTogether === true ? [] : [say('turns', { sent: count(sent), hospitals: count(summary.hospitals) })]),
     ...roundSoFar(now, nowMs, usual),
   ];
-  // The first round has nothing to be on time by.
+  // The first round is never called on time, because there is no earlier round to compare it with.
   return status('onTime', first, second, false, isOnTime(now, soFar, usual) ? say('onTime') : null);
 }
 

@@ -1,4 +1,4 @@
-// The words of a status, of a run or of a study: values of status-verdict.ts written in the language of the window.
+// Translates the status sentences of a run or study, formatting the values from status-verdict.ts in the user's language.
 
 import { knownCode } from '../../app/failures.ts';
 import { useResultWords } from '../../app/result-words.ts';
@@ -6,10 +6,10 @@ import { useRunWords } from '../../app/run-words.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import type { StatusSentence, StatusValue } from './status-verdict.ts';
 
-/** The time alone would be taken for one of today. */
+/** Times on other days are shown with their date, because a bare time would be read as today. */
 const isToday = (ms: number): boolean => new Date(ms).toDateString() === new Date().toDateString();
 
-/** @param at Where the sentences stand among the texts. */
+/** @param at The i18n key prefix of the sentences. */
 export function useStatusWords(at: 'home.status' | 'studies.status'): (sentence: StatusSentence) => string {
   const { t, say, format } = useTexts();
   const results = useResultWords();

@@ -1,4 +1,4 @@
-// A button and a key for each label, skip and undo.
+// The labelling controls: a button and a keyboard shortcut for each label, for skipping and for undoing.
 
 import { useEffect, type ReactElement, type ReactNode } from 'react';
 import { labelKeys, type LabellingView } from '../../../src-main/contract/index.ts';
@@ -84,7 +84,7 @@ function Key({ name, sign, isPressed, isQuiet = false, isOff = false, onPress, c
       aria-keyshortcuts={name}
       aria-pressed={isPressed}
       aria-disabled={isOff}
-      // The second click of a double click would be for the next text.
+      // The second click of a double click is ignored (except on toggles), because it would label the next text.
       onClick={({ detail }) => (detail < 2 || isPressed !== undefined ? onPress() : undefined)}
     >
       <kbd aria-hidden="true">{sign ?? name.toUpperCase()}</kbd>
@@ -93,12 +93,12 @@ function Key({ name, sign, isPressed, isQuiet = false, isOff = false, onPress, c
   );
 }
 
-/** Wherever the focus is, but in what takes keys itself. A key that is held down counts once. */
+/** Handles the shortcuts anywhere on the page, except in controls that take keyboard input. A held key triggers only once. */
 function useKeys(actions: ReadonlyMap<string, () => void>): void {
   useEffect(() => {
     const onKey = (event: KeyboardEvent): void => {
       const { key, code, target, ctrlKey, metaKey, altKey } = event;
-      // On French keyboards the row of figures gives them with Shift only.
+      // French keyboards type digits only with Shift, so the physical digit keys are matched too.
       const act = actions.get(key.toLowerCase()) ?? actions.get(/^Digit(\d)$/.exec(code)?.[1] ?? '');
       if (act === undefined || ctrlKey || metaKey || altKey || !(target instanceof Element)) return;
       const own = 'input, textarea, [role^="menu"], [role$="dialog"], [role="listbox"]';

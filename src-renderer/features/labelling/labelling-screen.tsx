@@ -1,4 +1,5 @@
-// One masked text and a key for each label. It shows neither what the model would answer nor whether the text is one to measure on.
+// The labelling page, which shows one redacted text at a time with a key for each label. It reveals neither the model's prediction nor
+// whether the text is in the test set.
 
 import { useEffect, useRef, useState, type ReactElement } from 'react';
 import {
@@ -30,7 +31,7 @@ import './labelling.css';
 export function LabellingScreen({ dataset }: { readonly dataset: string }): ReactElement {
   const entry = useApp(({ registered }) => registered?.find(({ card }) => card.dataset === dataset));
   const toLabel = entry?.state === 'ready' ? (entry.card.toLabel ?? entry.card.labelled) : undefined;
-  // It has the door of the stored data, and says what is missing.
+  // The dataset's page offers to unlock the vault, or explains what is missing.
   if (entry === undefined || toLabel === undefined) return <DatasetScreen name={dataset} />;
   return <Sitting card={entry.card} />;
 }
@@ -104,7 +105,7 @@ function Letter({ shown }: Pick<LabellingView, 'shown'>): ReactElement {
   const text = useRef<HTMLDivElement>(null);
   useEffect(() => {
     text.current?.scrollTo(0, 0);
-    // Up and down scroll it.
+    // Focusing the text lets the up and down arrow keys scroll it.
     text.current?.focus({ preventScroll: true });
   }, [shown?.row]);
   return (

@@ -1,4 +1,4 @@
-// From labels to what they are for, in one click: each first keeps them as a version.
+// The buttons that lead from labelling to a test run or a new study. Each first saves the labels as a new dataset version.
 
 import { useState, type ReactElement } from 'react';
 import { Button } from '../../components/button.tsx';
@@ -10,7 +10,7 @@ import { useTexts } from '../../i18n/use-texts.ts';
 type OnwardProps = {
   readonly dataset: string;
   readonly isPrimary: boolean;
-  /** Keys that are on their way come first. */
+  /** Awaited first, so that labels still being sent are included. */
   readonly before?: () => Promise<void>;
 };
 

@@ -1,5 +1,5 @@
-// The sitting as the screen has it: only what the isolated process has answered, which is on disk by then. Keys wait their turn, and one
-// that was meant for a row that has gone meanwhile is dropped: nobody labels a text that they have not seen.
+// A hook for a labelling session. It shows only state that the enclave has confirmed, which is on disk by then. Key presses are queued, and
+// one meant for a row that is no longer current is dropped, so that nobody labels a text they have not seen.
 
 import { useEffect, useRef, useState } from 'react';
 import type { FailureRecord, LabelAnswer, LabellingView } from '../../../src-main/contract/index.ts';
@@ -9,14 +9,14 @@ import { failureOf } from '../../app/failures.ts';
 type Shown = NonNullable<LabellingView['shown']>;
 
 export type Labelling = {
-  /** Null until the first row is there. */
+  /** The session's state, or null until the first row has loaded. */
   readonly view: LabellingView | null;
-  /** Of the last call: its key was not taken. */
+  /** The error of the last call, which means that its key press was not recorded. */
   readonly failure: FailureRecord | null;
   readonly answer: (of: (shown: Shown) => Omit<LabelAnswer, 'row'>) => void;
   readonly undo: () => void;
   readonly retry: () => void;
-  /** Resolves when the keys so far are answered. */
+  /** Resolves when all key presses so far have been processed. */
   readonly settled: () => Promise<void>;
 };
 

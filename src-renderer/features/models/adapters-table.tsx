@@ -1,4 +1,4 @@
-// The adapters that can be taken away: one for each run that has one. All of them come from simulations today, and say so.
+// The table of adapters from runs, with buttons to try and export them. Adapters from simulations are marked as simulated.
 
 import type { ReactElement, ReactNode } from 'react';
 import { mainMetrics, mainScore, type RunSummary } from '../../../src-main/contract/index.ts';
@@ -15,7 +15,7 @@ import { askHowToExport } from '../frame/run-dialogs.tsx';
 
 type AdaptersTableProps = {
   readonly rows: readonly RunSummary[];
-  /** All runs: while one trains, nothing can be tried. */
+  /** All runs. No adapter can be tried while one of them is training. */
   readonly runs: readonly RunSummary[];
 };
 

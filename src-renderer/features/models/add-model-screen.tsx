@@ -1,5 +1,5 @@
-// Adding a base model: a folder, a GGUF file, or a model of a hub. The form asks and hands over; checking, copying and
-// downloading are jobs that Models shows.
+// The form for adding a base model from a folder, a GGUF file or a hub. It only starts the job; the Models page shows the downloading,
+// checking and copying.
 
 import { useRef, useState, type ReactElement } from 'react';
 import { Button } from '../../components/button.tsx';
@@ -69,7 +69,7 @@ function AddModelForm({ hasDialog }: { readonly hasDialog: boolean }): ReactElem
   const submit = (): void => {
     setAsked(true);
     if (!isWhole(problems)) {
-      // Once the fields say so: what must be put right gets the focus.
+      // After the errors have rendered, the focus moves to the first invalid field.
       window.requestAnimationFrame(() => form.current?.querySelector<HTMLElement>('[aria-invalid="true"]')?.focus());
       return;
     }
@@ -171,7 +171,8 @@ function UploadLine({ upload: { name, doneBytes, totalBytes }, onCancel }: Uploa
 function AddingFailed({ failure, isHub }: { readonly failure: FailureRecord; readonly isHub: boolean }): ReactElement {
   const { t } = useTexts();
   const { title } = describeFailure(t, failure);
-  // The one choice that a hub request has is its name: the general words would not say so.
+  // For a hub request, `option-invalid` means that the model's ID, revision or file name is invalid, which the generic message would not
+  // say.
   const isHubName = isHub && failure.code === 'option-invalid';
   return (
     <Note tone="danger" title={isHubName ? t('models.adding.repoRefused') : title} isAlert>

@@ -1,4 +1,4 @@
-// What a person types to ask a model: one text, or two where the task compares them.
+// The input fields for querying a model: one text, or two if the task takes a pair.
 
 import type { ReactElement } from 'react';
 import { mostTyped } from '../../../src-main/contract/index.ts';
@@ -14,7 +14,10 @@ type CaseFieldsProps = {
   readonly onChange: (value: TypedCase) => void;
 };
 
-/** Why it cannot be asked yet. A field has no limit of its own, which would cut what is pasted without a word. */
+/**
+ * Returns why the input cannot be submitted yet, or undefined if it can. The fields have no `maxLength`, because that would silently
+ * truncate pasted text.
+ */
 export function useCaseProblem({ second }: CaseFieldsProps['fields'], { text, pair }: TypedCase): string | undefined {
   const { t, format } = useTexts();
   const texts = second === null ? [text] : [text, pair];

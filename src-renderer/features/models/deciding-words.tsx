@@ -1,4 +1,4 @@
-// Which words of a typed case decided its answer: marked in the text, and said in a sentence.
+// Shows word attributions for a prediction: the words that influenced it are highlighted in the text and listed in a sentence.
 
 import type { ReactElement } from 'react';
 import type { DecidingWords as Words, TriedModel } from '../../../src-main/contract/index.ts';
@@ -9,7 +9,7 @@ import { useAnswer } from '../../app/use-answer.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import type { TypedCase } from './case-fields.tsx';
 
-/** Weaker ones are marked and not named. */
+/** The minimum attribution for a word to be listed in the sentence. Weaker words are only highlighted. */
 const leastNamed = 0.25;
 const mostNamed = 5;
 
@@ -17,7 +17,7 @@ type DecidingWordsProps = {
   readonly tried: TriedModel;
   readonly typed: TypedCase;
   readonly hasPair: boolean;
-  /** As the table above calls an answer. */
+  /** Returns a label's display name, as used in the table above. */
   readonly wordOf: (label: string) => string;
 };
 
@@ -36,7 +36,7 @@ export function DecidingWords({ tried, typed, hasPair, wordOf }: DecidingWordsPr
         <ProgressLine label={t('results.words.finding')} />
       </Delayed>
     );
-  // The answer of the model stands without them.
+  // Attribution is optional, so the prediction is still shown if it fails.
   if (answer === null || answer.words === null) return <p className="t2 sm">{t('results.words.none')}</p>;
   return <Marked words={answer.words} wordOf={wordOf} />;
 }

@@ -1,5 +1,5 @@
-// What a small failure says beside a page that still works: what to do, its code with a way to the help, and what the
-// program said. The title is the note's own.
+// The body of an inline error on a page that still works: what to do, the code with a link to help, and the original message. The
+// surrounding note supplies the title.
 
 import type { ReactElement } from 'react';
 import type { FailureRecord } from '../../../src-main/contract/index.ts';
@@ -12,7 +12,7 @@ import './models.css';
 
 type FailureTextProps = {
   readonly failure: FailureRecord;
-  /** Whether the words of the code are said; not where the note's title says it better. */
+  /** Whether to show the generic advice for the error code. Turn it off if the note's title is more specific. */
   readonly hasWords?: boolean;
 };
 
@@ -34,7 +34,7 @@ export function FailureText({ failure, hasWords = true }: FailureTextProps): Rea
   );
 }
 
-/** Of an answer that did not come. */
+/** An error note for a request that failed, such as a prediction. */
 export function FailureNote({ failure }: Pick<FailureTextProps, 'failure'>): ReactElement {
   const { t } = useTexts();
   return (

@@ -1,4 +1,4 @@
-// A SHA-256 as it stands in a table: four and four and four digits; the button copies all of them.
+// Shows a SHA-256 hash shortened to three groups of four digits, with a button that copies the full value.
 
 import type { ReactElement } from 'react';
 import { IconButton } from '../../components/icon-button.tsx';
@@ -6,7 +6,7 @@ import { copyText } from '../../app/copy-text.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import './models.css';
 
-/** @param name What the hash is of, for the button's name. */
+/** @param name What the hash belongs to, used in the button's accessible name. */
 export function HashValue({ value, name }: { readonly value: string; readonly name: string }): ReactElement {
   const { t, format } = useTexts();
   return (

@@ -1,4 +1,4 @@
-// Which model of a hub, and what asking for it means: where it comes from, what leaves, what is checked.
+// The fields for choosing a model on a hub, and a card that explains where it is downloaded from, what is sent and what is checked.
 
 import type { ReactElement } from 'react';
 import { defaultMirror, suggestedModels } from '../../../src-main/contract/index.ts';

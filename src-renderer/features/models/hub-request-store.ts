@@ -1,5 +1,5 @@
-// What was asked of the hub, by job, while this window is open: so that going on asks for the same again. The program
-// behind keeps the bytes; which bytes belong together is decided by the request. Knows the contract, no window.
+// Remembers each job's hub request while the window is open, so that a retry sends the same request. The main process keeps partial
+// downloads and matches them by request. This module does not depend on the DOM.
 
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { AppContract, Client, Job } from '../../../src-main/contract/index.ts';
@@ -13,15 +13,18 @@ export type HubRequest = {
 
 export type HubRequestsState = {
   readonly byJob: Readonly<Record<string, HubRequest>>;
-  /** What the form begins with when it is opened next. */
+  /** The request that prefills the form the next time it opens. */
   readonly draft: HubRequest | null;
 };
 
 type HubRequests = {
   readonly store: StoreApi<HubRequestsState>;
-  /** @throws RemoteFailure option-invalid for what no hub could have. */
+  /**
+   * Starts a download and returns its job ID.
+   * @throws RemoteFailure option-invalid if the request cannot name a hub model.
+   */
   readonly add: (request: HubRequest) => Promise<string>;
-  /** The form opens with what the job asked for; with its hub id alone where this window did not ask. */
+  /** Prefills the form with a job's request, or with only its hub ID if the request was not made in this window. */
   readonly edit: (job: Pick<Job, 'id' | 'title'>) => void;
 };
 

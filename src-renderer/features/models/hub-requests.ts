@@ -1,4 +1,4 @@
-// The window's hub requests and their hook.
+// The window's store of hub requests, and its hook.
 
 import { useStore } from 'zustand';
 import { api } from '../../app/api.ts';

@@ -1,17 +1,17 @@
-// How fast a model is coming in, and how long the rest will take, from what was seen of it. Pure.
+// Pure functions that estimate a transfer's rate and remaining time from progress samples.
 
 import type { Job } from '../../../src-main/contract/index.ts';
 
 export type RateSample = { readonly atMs: number; readonly bytes: number };
 
-/** Older samples say nothing about the speed of now. */
+/** Samples older than this are dropped, because they do not reflect the current rate. */
 export const rateWindowMs = 10_000;
-/** From less than this nothing is said. */
+/** The minimum time that the samples must span before a rate is reported. */
 const leastSpanMs = 1000;
 
 /**
- * The samples with one more. Fewer bytes than before mean another piece of work, which starts its own list; so does a
- * clock that was set back.
+ * Appends a sample and drops old ones. The list starts again if the byte count decreased, which means a new piece of work, or if the clock
+ * was set back.
  */
 export function addSample(samples: readonly RateSample[], sample: RateSample): readonly RateSample[] {
   const last = samples.at(-1);
@@ -19,7 +19,7 @@ export function addSample(samples: readonly RateSample[], sample: RateSample): r
   return [...samples.filter(({ atMs }) => sample.atMs - atMs <= rateWindowMs), sample];
 }
 
-/** Bytes a second, or null while too little was seen. */
+/** Returns the rate in bytes per second, or null if the samples span too little time. */
 export function rateOf(samples: readonly RateSample[]): number | null {
   const first = samples[0];
   const last = samples.at(-1);
@@ -27,7 +27,7 @@ export function rateOf(samples: readonly RateSample[]): number | null {
   return ((last.bytes - first.bytes) / (last.atMs - first.atMs)) * 1000;
 }
 
-/** Null where the whole size or the speed is not known. */
+/** Returns the estimated time left, or null if the total size or the rate is unknown. */
 export function timeLeftMs(
   { doneBytes, totalBytes }: Pick<Job, 'doneBytes' | 'totalBytes'>,
   bytesPerSecond: number | null,

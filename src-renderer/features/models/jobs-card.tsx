@@ -1,5 +1,5 @@
-// Models on their way in: each a named line with bytes, speed and time left, or the words of how it ended. Ended ones stay
-// until they are dismissed, so that nobody misses a refusal.
+// Lists the jobs that add models, each with its progress, rate and time left, or its outcome. Finished jobs stay until they are dismissed,
+// so that no failure goes unnoticed.
 
 import type { ReactElement, ReactNode } from 'react';
 import type { Job } from '../../../src-main/contract/index.ts';
@@ -109,7 +109,7 @@ function EndedJob({ job }: { readonly job: Job }): ReactElement {
   return <FailedJob job={job} />;
 }
 
-/** What mirror or token may put right. */
+/** The error codes that changing the hub mirror or token in Settings may fix. */
 const settingsCodes: ReadonlySet<string> = new Set(['hub-forbidden', 'hub-offline', 'hub-invalid']);
 
 function FailedJob({ job }: { readonly job: Job }): ReactElement {
@@ -166,7 +166,7 @@ async function dismiss(jobId: string): Promise<void> {
   await readAll();
 }
 
-/** Asks the hub for the same again; where this window does not know what was asked, the form opens with its id. */
+/** Repeats a job's hub request. If this window does not know the request, it opens the form with the hub ID filled in. */
 function AgainButton({ job, label }: { readonly job: Job; readonly label: string }): ReactElement {
   const request = useHubRequests(({ byJob }) => byJob[job.id]);
   const again = async (): Promise<void> => {

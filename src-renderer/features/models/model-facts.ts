@@ -1,10 +1,9 @@
-// Small truths about models and adapters that screens derive: licence, family, which runs have an adapter, which can be
-// tried. Pure.
+// Pure helpers about models and adapters, such as a model's licence and family, and which runs have an adapter that can be tried.
 
 import type { Job, ModelRecord, RunSummary } from '../../../src-main/contract/index.ts';
 import { hasAdapter, isLive } from '../../app/run-facts.ts';
 
-/** Licences of what ships with Cloister (NOTICE); of others none is recorded. */
+/** The licences of the models that ship with Cloister (see NOTICE). No licence is recorded for other models. */
 const builtInLicences: Readonly<Record<string, string>> = { 'minilm-med': 'Apache 2.0' };
 
 export function licenceOf({ name, isEmbedded }: Pick<ModelRecord, 'name' | 'isEmbedded'>): string | null {
@@ -26,14 +25,14 @@ const familyNames: Readonly<Record<string, string>> = {
   roberta: 'RoBERTa',
 };
 
-/** What people call a family; one that has no such name here is called what its file says. */
+/** Returns the display name of a model family, or the raw `modelType` if it is not listed. */
 export function familyOf(modelType: string): string {
   return familyNames[modelType] ?? modelType;
 }
 
 /**
- * Runs that have an adapter, in the order given. A paused one has, too: its process rests between two rounds,
- * and the isolated process exports and tries it.
+ * Returns the runs that have an adapter, in the given order. This includes paused runs with a completed round, because they rest between
+ * rounds and the enclave can export and try their adapter.
  */
 export function runsWithAdapter(runs: readonly RunSummary[]): readonly RunSummary[] {
   return runs.filter((run) => hasAdapter(run) || (run.state === 'paused' && run.roundsDone > 0));
@@ -43,7 +42,7 @@ export function runsToTry(runs: readonly RunSummary[]): readonly RunSummary[] {
   return runsWithAdapter(runs).filter(({ task }) => task !== null);
 }
 
-/** Somebody trains now: the isolated process tries no adapter then. */
+/** Returns true if any run is training. The enclave cannot try an adapter during that time. */
 export function isTraining(runs: readonly RunSummary[]): boolean {
   return runs.some(({ state }) => isLive(state) && state !== 'paused');
 }
@@ -52,17 +51,17 @@ export function isEnded({ state }: Pick<Job, 'state'>): boolean {
   return state === 'done' || state === 'failed' || state === 'cancelled';
 }
 
-/** Those of `now` that were under way before. */
+/** Returns the jobs in `now` that have ended but were still in progress in `before`. */
 export function newlyEnded(before: readonly Job[], now: readonly Job[]): readonly Job[] {
   return now.filter((job) => isEnded(job) && before.some((old) => old.id === job.id && !isEnded(old)));
 }
 
-/** `https://hub.example.org/models` → `hub.example.org`; what is no address is shown as it is. */
+/** Returns a URL's host, such as `hub.example.org`. Text that is not a URL is returned unchanged. */
 export function hostOf(address: string): string {
   return URL.canParse(address) ? new URL(address).host : address;
 }
 
-/** `org/name`, `hf:org/name`, or an address: what a person may paste. The program behind decides in the end. */
+/** Returns true for `org/name`, `hf:org/name` or a URL. This is only a rough check; the main process validates the request. */
 export function looksLikeHubId(text: string): boolean {
   const id = text.trim().replace(/^hf:/i, '');
   if (/^https?:\/\//i.test(id)) return URL.canParse(id);

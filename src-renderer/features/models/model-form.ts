@@ -1,5 +1,4 @@
-// What is checked before a model is asked for, field by field. The schemas of the contract decide; the program behind the
-// window checks again. Pure.
+// Validates the form for adding a model, field by field. It uses the contract's schemas, and the main process checks again.
 
 import { modelNameSchema } from '../../../src-main/contract/index.ts';
 import { looksLikeHubId } from './model-facts.ts';
@@ -8,7 +7,7 @@ export type ModelWay = 'folder' | 'gguf' | 'hub';
 
 export type ModelFields = {
   readonly way: ModelWay;
-  /** What was chosen, by its name; null: nothing yet. */
+  /** The name of the chosen file or folder, or null if none has been chosen. */
   readonly chosenName: string | null;
   readonly name: string;
   readonly repo: string;
@@ -38,7 +37,7 @@ export function isWhole({ chosen, name, repo }: ModelProblems): boolean {
   return chosen === null && name === null && repo === null;
 }
 
-/** An empty field means: not said. */
+/** Returns the trimmed text, or null if the field is empty. */
 export function orNull(text: string): string | null {
   return text.trim() === '' ? null : text.trim();
 }

@@ -1,4 +1,4 @@
-// What is on this computer to train and to take away: base models, adapters, and models on their way in.
+// The Models page, which lists the base models and adapters on this computer and the models being added.
 
 import type { ReactElement } from 'react';
 import { Button } from '../../components/button.tsx';
@@ -47,13 +47,13 @@ export function ModelsScreen(): ReactElement {
   );
 }
 
-/** @param isAlone No study has an adapter either. */
+/** @param isAlone True if no study has an adapter, in which case the card is shown even when empty. */
 function AdaptersCard({ isAlone }: { readonly isAlone: boolean }): ReactElement | null {
   const { t } = useTexts();
   const runs = useApp((state) => state.runs);
   const failure = useApp((state) => state.runsFailure);
   const hasModels = useApp((state) => state.models !== null);
-  // Where the models cannot be read either, the page says so already.
+  // If the models failed to load too, the page already shows an error.
   if (runs === null)
     return failure !== null && hasModels ? <FailurePanel failure={failure} onRetry={() => void readAll()} /> : null;
   const rows = runsWithAdapter(runs);

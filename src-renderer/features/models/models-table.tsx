@@ -1,4 +1,4 @@
-// The base models on this computer, and the question before one is removed.
+// The table of base models on this computer, and the confirmation dialog for removing one.
 
 import { useState, type ReactElement } from 'react';
 import type { ModelRecord } from '../../../src-main/contract/index.ts';

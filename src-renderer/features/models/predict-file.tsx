@@ -1,4 +1,5 @@
-// A file of new texts for a trained model: choose it, say which column is which, and where the table of answers goes.
+// The form for batch prediction. The user chooses a file of new texts, maps its columns and picks the format and folder of the output
+// table.
 
 import { useState, type ReactElement } from 'react';
 import {
@@ -22,7 +23,7 @@ import { SourceProgress, SourceRefused, SourceTrigger } from '../dataset-import/
 import { PredictionStatus } from './prediction-status.tsx';
 import type { TriedChoice } from './tried-choice.ts';
 
-/** In the place of a column. */
+/** The option value that means "no column". */
 const none = '';
 
 type Looked = { readonly file: ChosenFile; readonly reading: TrialReading; readonly columns: FileColumns };
@@ -95,7 +96,7 @@ function ColumnsForm({ looked, choice, blockedReason, onSheet, onStarted }: Colu
   const { file, reading, columns } = looked;
   const { names, labelled, suggested, sheets } = columns;
   const [chosen, setChosen] = useState(suggested);
-  // Who works with workbooks gets one: in a CSV, a spreadsheet makes 123 of the id 00123.
+  // Workbook input defaults to workbook output, because a spreadsheet that opens a CSV turns the ID 00123 into 123.
   const [format, setFormat] = useState<TableFormat>(sheets.length > 0 ? 'xlsx' : 'csv');
   const isPair = choice.task !== null && hasPair(choice.task);
   const { text, pair } = chosen;

@@ -1,4 +1,4 @@
-// How far a file of new texts is answered, and what came of it: counts, and none of its texts.
+// Shows the progress and outcome of a batch prediction. It shows counts only, never the file's texts.
 
 import type { ReactElement } from 'react';
 import { noteInWords, sayPredicted, type PredictionState } from '../../../src-main/contract/index.ts';

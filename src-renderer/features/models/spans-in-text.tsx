@@ -1,4 +1,4 @@
-// A text with its spans marked, each with its label behind it.
+// Renders a text with its spans highlighted, each followed by its label.
 
 import { Fragment, type ReactElement } from 'react';
 import { spanParts, type Span } from '../../../src-main/contract/index.ts';

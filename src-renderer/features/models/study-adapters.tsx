@@ -1,4 +1,4 @@
-// What the studies of this hospital have learned so far: an adapter on this computer, or a model that their server keeps.
+// Lists the models that this hospital's studies have trained so far: an adapter on this computer, or a model hosted by the study's server.
 
 import type { ReactElement } from 'react';
 import type { StudyView } from '../../../src-main/contract/index.ts';

@@ -1,4 +1,4 @@
-// Whose model can be tried: that of each run with an adapter, and of each study that has combined a round.
+// Lists the models that the user can try: those of runs with an adapter, and of studies whose adapter is on this computer.
 
 import {
   mainMetrics,
@@ -17,19 +17,19 @@ export type TriedChoice = Pick<RunSummary, 'task' | 'dataset'> & {
   readonly tried: TriedModel;
   readonly label: string;
   readonly isSimulated: boolean;
-  /** On its test rows. */
+  /** The model's metrics on its test set. */
   readonly test: Metrics | null;
 };
 
-/** Its server keeps the model, which is asked there. */
+/** Returns true if the study's model stays on its server and must be queried there. */
 export const isKept = ({ terms }: StudyView): boolean => terms.recipe.split?.keepsModel === true;
 
-/** Its adapter is on this computer. */
+/** Returns true if the study's adapter is on this computer. */
 export function hasOwnAdapter(study: StudyView): boolean {
   return roundsDone(study) > 0 && !isKept(study);
 }
 
-/** Newest first; studies before runs, as they are what people wait for. */
+/** Returns the models that can be tried. Studies come before runs, because they are the results that users wait for. */
 export function useTriedChoices(runs: readonly RunSummary[]): readonly TriedChoice[] {
   const { t } = useTexts();
   const words = useRunWords();

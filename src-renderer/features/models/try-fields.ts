@@ -1,4 +1,4 @@
-// What a run's task asks for, in words: one text, or two that are compared. Those of the samples have their own.
+// Provides the labels of the input fields for a task: one text, or two for a pair. The sample datasets have their own labels.
 
 import { sampleOfFile, samples, specOf, type RunSummary } from '../../../src-main/contract/index.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
@@ -6,7 +6,7 @@ import { useTexts } from '../../i18n/use-texts.ts';
 type TryField = { readonly label: string; readonly help?: string };
 type TryFields = {
   readonly first: TryField;
-  /** Null where the task reads one text. */
+  /** Null if the task takes only one text. */
   readonly second: TryField | null;
 };
 

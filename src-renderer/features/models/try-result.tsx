@@ -1,4 +1,5 @@
-// What base and adapter make of a case: one row a label, two bars with their numbers, in a table.
+// Shows the result of trying a model on one input: label probabilities, spans or generated text, with the base model's output where there
+// is one.
 
 import type { ReactElement } from 'react';
 import { hasPair, sampleOfFile, sayCalibration, type TryItResult } from '../../../src-main/contract/index.ts';
@@ -18,7 +19,7 @@ type TryResultProps = {
   readonly choice: TriedChoice;
   readonly typed: TypedCase;
   readonly answer: TryItResult;
-  /** The text was changed since. */
+  /** True if the input has been edited since this result was computed. */
   readonly isOutdated: boolean;
 };
 
@@ -29,7 +30,7 @@ export function TryResult(props: TryResultProps): ReactElement {
   return answers === null ? <Probabilities {...props} /> : <WrittenAnswers {...props} answers={answers} />;
 }
 
-/** Those that are given first; of the others, the likeliest. */
+/** In a multi-label result, the maximum number of labels below their threshold to list after the predicted ones, likeliest first. */
 const mostNotGiven = 10;
 
 function GivenLabels({

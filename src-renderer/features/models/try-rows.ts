@@ -1,4 +1,4 @@
-// The rows of a tried case: the labels by what the adapter says, the likeliest first. Pure.
+// Builds the table rows of a prediction: one per label, sorted by the adapter's probability, highest first.
 
 import type { TryItResult } from '../../../src-main/contract/index.ts';
 

@@ -1,5 +1,5 @@
-// Try it: one typed case, or a file of them, by the base model and by the adapter of a run or a study. What is typed lives in this
-// component and nowhere else; leaving the page forgets it.
+// The "Try it" page, which runs the model of a run or study on typed text or on a whole file. Typed text is held only in this component's
+// state and is discarded when the user leaves the page.
 
 import { Fragment, useRef, useState, type ReactElement } from 'react';
 import type { FailureRecord, RunSummary, TryItResult } from '../../../src-main/contract/index.ts';
@@ -148,7 +148,7 @@ function TryForm({ choice, blockedReason }: TryFormProps): ReactElement {
   const [failure, setFailure] = useState<FailureRecord | null>(null);
   const [isAsking, setAsking] = useState(false);
   const problem = useCaseProblem(fields, typed);
-  /** Counts questions and clearings: an answer to what was cleared since is not shown. */
+  /** A counter that increases with each request and each reset, so that a stale response is discarded. */
   const turn = useRef(0);
   const ask = async (): Promise<void> => {
     const mine = ++turn.current;

@@ -1,5 +1,5 @@
-// Starts the job that brings a model in, and goes to Models to watch it. What is refused at once is kept for the form to
-// say. Leaving the form ends an upload: nothing goes on unseen, and nobody is called back from where they went.
+// A hook that starts the job for adding a model and then navigates to the Models page. An immediate error is kept for the form to show.
+// Leaving the form cancels any upload and the navigation.
 
 import { useEffect, useRef, useState } from 'react';
 import type { FailureRecord } from '../../../src-main/contract/index.ts';
@@ -11,7 +11,7 @@ import { nameOfChosen, type Chosen } from './choose-files.tsx';
 import type { HubRequest } from './hub-request-store.ts';
 import { addFromHub } from './hub-requests.ts';
 
-/** Files on their way from the browser to the program, by the name of what was chosen. */
+/** The progress of an upload from the browser, with the name of the chosen file or folder. */
 export type UploadUnderWay = UploadProgress & { readonly name: string };
 
 export type Adding = {
@@ -30,7 +30,7 @@ export function useAdding(): Adding {
   const abort = useRef<AbortController | null>(null);
   useEffect(() => () => abort.current?.abort(), []);
 
-  /** @param work Gets a signal that says the person stopped it or left. */
+  /** @param work Receives a signal that aborts if the user cancels or leaves the form. */
   const start = async (work: (signal: AbortSignal) => Promise<unknown>): Promise<void> => {
     const controller = new AbortController();
     abort.current = controller;

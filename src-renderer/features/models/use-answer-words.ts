@@ -1,4 +1,4 @@
-// What an answer is called: those of the sample have words, others stand as they are in the file.
+// A hook that gives labels their display names. The sample datasets' labels are translated, and others appear as they do in the file.
 
 import { sampleOfFile, type RunSummary } from '../../../src-main/contract/index.ts';
 import { useTexts } from '../../i18n/use-texts.ts';

@@ -1,4 +1,4 @@
-// The last file of new texts that a model was given, as main has it.
+// A hook that returns the main process's state of the most recent batch prediction.
 
 import { useEffect, useState } from 'react';
 import type { PredictionState } from '../../../src-main/contract/index.ts';

@@ -1,15 +1,15 @@
-// How fast bytes go, measured while it is on screen: what an earlier attempt brought does not count.
+// A hook that measures a transfer rate while the component is mounted, so that bytes from an earlier attempt do not count.
 
 import { useEffect, useState } from 'react';
 import { addSample, rateOf, type RateSample } from './job-rate.ts';
 
 type Moving = {
-  /** Of another state nothing follows for the speed of this one. */
+  /** The transfer's current phase. The measurement restarts when it changes. */
   readonly state: string;
   readonly doneBytes: number;
 };
 
-/** Bytes a second; null while too little was seen. */
+/** Returns the rate in bytes per second, or null until there are enough samples. */
 export function useRate({ state, doneBytes }: Moving): number | null {
   const [seen, setSeen] = useState<{ readonly state: string; readonly samples: readonly RateSample[] }>({
     state,

@@ -1,4 +1,4 @@
-// The fields of a new run that are plain values of its schema, and what is said where one is out of range.
+// The fields of the new-run form that map directly to its schema, and their out-of-range messages.
 
 import type { ReactElement, ReactNode } from 'react';
 import { Controller, type Control, type FieldErrors } from 'react-hook-form';
@@ -225,7 +225,7 @@ function useRangeText(): (name: NumberName) => string {
     t('runs.newSimulation.range', { min: format.count(formRanges[name].min), max: format.count(formRanges[name].max) });
 }
 
-/** What needs another value, at the top, besides beside its field. */
+/** Summarises the invalid fields at the top of the form, in addition to the error next to each. */
 export function FormErrors({ errors }: { readonly errors: FieldErrors<Fields> }): ReactElement | null {
   const { t } = useTexts();
   const rangeText = useRangeText();

@@ -1,5 +1,5 @@
-// What the virtual hospitals learn from: the sample, or a dataset of this hospital in a study that it may be used for. Where it
-// may not, the reason stands here before anybody starts.
+// The fields for choosing a run's data: the sample, or one of this hospital's datasets with a study that may use it. If the use is not
+// permitted, the reason is shown before the run starts.
 
 import type { ReactElement } from 'react';
 import type { DatasetEntry, Permission, RunAhead, SimulationChoice } from '../../../src-main/contract/index.ts';
@@ -15,7 +15,7 @@ export type DataChoice = Pick<SimulationChoice, 'dataset' | 'study'>;
 
 const sample = 'sample';
 
-/** Undefined: nothing is in the way. */
+/** Returns why the chosen data may not be used, or undefined if it may. */
 export function useDataRefusal({ dataset, study }: DataChoice): string | undefined {
   const { t } = useTexts();
   const words = usePermissionWords();
@@ -31,7 +31,10 @@ function permissionOf(registered: readonly DatasetEntry[], { dataset, study }: D
   return entry?.permissions.find((one) => one.study === study)?.permission ?? null;
 }
 
-/** The dataset with the study that it may be used in; null where none is meant, or datasets are not known yet. */
+/**
+ * Returns a dataset paired with a study that has a consent for it, preferably a valid one. Returns null if the dataset is null, unknown or
+ * not loaded yet.
+ */
 export function useDataChoice(dataset: string | null): DataChoice | null {
   const entry = useApp(({ registered }) => registered?.find(({ card }) => card.dataset === dataset) ?? null);
   return entry === null ? null : choiceOf(entry);
@@ -42,7 +45,10 @@ function choiceOf({ card, permissions }: DatasetEntry): DataChoice {
   return { dataset: card.dataset, study: first?.study ?? null };
 }
 
-/** Null until they are known. @param dataset Null: the sample. */
+/**
+ * Returns the task and the numbers of training and held-out rows, or null until they are known.
+ * @param dataset Null means the sample.
+ */
 export function useRows(dataset: string | null): Pick<RunAhead, 'task' | 'train' | 'heldOut'> | null {
   const card = useApp(({ registered }) => registered?.find((one) => one.card.dataset === dataset)?.card);
   const ofSample = useApp(({ datasets }) => datasets?.find(({ isSample }) => isSample));

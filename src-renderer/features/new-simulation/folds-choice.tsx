@@ -1,4 +1,5 @@
-// Whether training here is tested on all rows, by cross-validation. It is where the test rows alone would hold too few cases.
+// The option to evaluate a local run on all rows by cross-validation. It is forced on if the test set alone would hold too few cases of a
+// rare label.
 
 import { useState, type ReactElement } from 'react';
 import { fewCasesAmong, type TextLengths } from '../../../src-main/contract/index.ts';
@@ -6,15 +7,18 @@ import { Checkbox } from '../../components/checkbox.tsx';
 import { useTexts } from '../../i18n/use-texts.ts';
 
 type Folds = {
-  /** False where it cannot be done: in a simulation, with noise, with a model that writes. */
+  /** False if cross-validation is unavailable, as in a simulation, with differential privacy or for a generative model. */
   readonly isOffered: boolean;
   readonly crossValidates: boolean;
-  /** That the test rows would hold, where they are too few. */
+  /** The expected number of rare-label cases in the test set if that is too few, and otherwise null. */
   readonly fewCases: number | null;
   readonly onChange: (isWanted: boolean) => void;
 };
 
-/** @param isPlain It is trained here, without noise, on rows that no proposals chose. */
+/**
+ * @param isPlain True for a run that is not a simulation, has no differential privacy, and whose rows were not selected by a model during
+ * labelling.
+ */
 export function useFolds(isPlain: boolean, lengths: TextLengths | null, testRows: number): Folds {
   const [isWanted, onChange] = useState(false);
   const isOffered = isPlain && lengths?.canFitHead === true;

@@ -1,4 +1,4 @@
-// Whether rows of one's own are trained on as they are, or dealt to virtual hospitals.
+// Lets the user choose between training directly on their own rows and simulating a study by dividing the rows among virtual hospitals.
 
 import type { ReactElement } from 'react';
 import type { ChosenRun } from '../../../src-main/contract/index.ts';

@@ -1,4 +1,4 @@
-// Whether texts are read whole or up to a limit, and what a limit leaves unread. The same wherever a run is started.
+// The field for the maximum number of tokens per text, with a warning about how much a limit cuts off. All forms that start a run share it.
 
 import type { ReactElement } from 'react';
 import { cutBy, lengthLimits, type TextLengths } from '../../../src-main/contract/index.ts';
@@ -7,17 +7,17 @@ import { NumberField } from '../../components/number-field.tsx';
 import { useTexts } from '../../i18n/use-texts.ts';
 
 type LengthFieldProps = {
-  /** Null: whole. */
+  /** The token limit, or null to read texts in full. */
   readonly value: number | null;
   readonly onChange: (value: number | null) => void;
-  /** Null: not known yet. */
+  /** The lengths of the dataset's texts, or null if they are not known yet. */
   readonly lengths: TextLengths | null;
 };
 
 export function LengthField({ value, onChange, lengths }: LengthFieldProps): ReactElement {
   const { t, format } = useTexts();
   const cut = lengths === null ? null : cutBy(lengths, value);
-  // What is lost is never shown as 0%.
+  // A non-zero loss is shown as at least 1%, never as 0%.
   const share = (part: number): string => format.percent(Math.max(0.01, part), 0);
   return (
     <div className="stack">

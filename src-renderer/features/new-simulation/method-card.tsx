@@ -1,4 +1,4 @@
-// How hospitals train together, and what only one way of it asks for.
+// Lets the user choose the training method of a simulation (federated, split or shielded) and that method's options.
 
 import type { ReactElement } from 'react';
 import { fewestInSum, type ModelRecord, type SimulationChoice } from '../../../src-main/contract/index.ts';
@@ -21,10 +21,13 @@ export const chosenFirst: Readonly<Record<Method['kind'], Method>> = {
 
 type CutModel = Pick<ModelRecord, 'name' | 'layers'> | null;
 
-/** Of a model that an older version added, the program says it at the start. */
+/**
+ * Returns the maximum number of layers that can stay at the hospitals. If the layer count is unknown (a model added by an older version),
+ * the enclave checks it when the run starts.
+ */
 const deepestCut = (model: CutModel): number => (model?.layers == null ? 1000 : model.layers - 1);
 
-/** Why a model cannot be split so; undefined where it can. */
+/** Returns why the model cannot be split at the chosen layer, or undefined if it can. */
 export function useCutProblem(method: Method, model: CutModel): string | undefined {
   const { t, format } = useTexts();
   const deepest = deepestCut(model);
@@ -35,7 +38,7 @@ export function useCutProblem(method: Method, model: CutModel): string | undefin
 type MethodCardProps = {
   readonly value: Method;
   readonly onChange: (value: Method) => void;
-  /** What is trained; null while the models are not read. */
+  /** The model to be trained, or null while the models are loading. */
   readonly model: CutModel;
   readonly hospitals: number;
 };

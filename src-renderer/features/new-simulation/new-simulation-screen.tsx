@@ -1,5 +1,5 @@
-// A run of one's own: on a dataset here, or a simulation with so many hospitals and such data; what is trained. The schema of the
-// contract decides what is allowed; this form only asks.
+// The form for a new run: either training on one of this hospital's datasets, or a simulation with virtual hospitals. The contract's schema
+// decides which values are valid.
 
 import { useEffect, useState, type ReactElement } from 'react';
 import { zodResolver } from '@hookform/resolvers/zod';
@@ -40,11 +40,11 @@ import { TimeAhead } from './time-ahead.tsx';
 import { useTextLengths } from './use-text-lengths.ts';
 import './new-simulation.css';
 
-/** @param chosen A dataset that the person comes from. */
+/** @param chosen The dataset to preselect, if the user came from its page. */
 export function NewSimulationScreen({ chosen }: { readonly chosen: string | null }): ReactElement {
   const { t } = useTexts();
   const { control, handleSubmit, watch, setValue, formState } = useForm<Fields, unknown, SimulationChoice>({
-    // What the fields hold is what the schema gives: its defaults are filled in from the start.
+    // The form starts with the schema's defaults filled in, so its values already have the schema's output shape.
     resolver: zodResolver(simulationChoiceSchema),
     defaultValues: initial,
     mode: 'onTouched',
@@ -54,7 +54,7 @@ export function NewSimulationScreen({ chosen }: { readonly chosen: string | null
   const isBusy = liveRun(runs ?? []) !== null && liveRun(runs ?? [])?.state !== 'paused';
   const fields = watch();
   const [ownKind, setOwnKind] = useState<RunKind>('train');
-  // The sample is there to show hospitals.
+  // The sample dataset is always used for a simulation, because its purpose is to demonstrate training across hospitals.
   const isSimulation = (fields.dataset ?? null) === null || ownKind === 'simulate';
   const runOf = (asked: SimulationChoice): ChosenRun =>
     isSimulation
@@ -88,13 +88,14 @@ export function NewSimulationScreen({ chosen }: { readonly chosen: string | null
   const submit = handleSubmit(start);
   const setEpsilon = (epsilon: number | null): void => {
     const [hadNoise, hasNoise] = [(fields.epsilon ?? null) !== null, epsilon !== null];
-    // Few trained values bear noise best; a model that writes has no head to train.
+    // Differential privacy works best with few trainable parameters, so it switches the adapter to the head only. A generative model has no
+    // head to train.
     if (hadNoise !== hasNoise && own?.labels.length !== 0 && fields.adapter === (hasNoise ? 'lora' : 'head'))
       setValue('adapter', hasNoise ? 'head' : 'lora');
     setValue('epsilon', epsilon);
   };
   const { hospitals = initial.hospitals, adapter = initial.adapter } = fields;
-  // Of real patients it is a decision that nobody should miss.
+  // For the hospital's own data, the differential privacy choice is shown prominently rather than under "More choices".
   const people = (
     <PeopleCard
       dataset={data.dataset}

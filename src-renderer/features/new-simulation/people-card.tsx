@@ -1,4 +1,4 @@
-// Whether noise hides the people in the rows of a run.
+// Lets the user choose whether a run uses differential privacy, and shows the dataset's privacy budget if it has one.
 
 import type { ReactElement } from 'react';
 import { fewestInSum } from '../../../src-main/contract/index.ts';
@@ -10,13 +10,13 @@ import { HidingChoice } from '../privacy/hiding-choice.tsx';
 import { usePrivacyAccount } from '../privacy/use-account.ts';
 
 type PeopleCardProps = {
-  /** Null: the sample. */
+  /** The dataset's name, or null for the sample. */
   readonly dataset: string | null;
   readonly hospitals: number;
   readonly adapter: string;
-  /** Null: all rows are in one place. */
+  /** The simulation's training method, or null for centralised training. */
   readonly method: { readonly kind: string; readonly isMasked?: boolean | undefined } | null;
-  /** ε; null: no noise. */
+  /** The chosen ε, or null for no differential privacy. */
   readonly value: number | null;
   readonly onChange: (epsilon: number | null) => void;
 };

@@ -1,4 +1,4 @@
-// What a shielded run costs on this computer: as it was measured, or how to measure it. That it is slower is said first.
+// Warns that a shielded run is slower, and shows the slowdown measured on this computer or a button to measure it.
 
 import { useEffect, useState, type ReactElement } from 'react';
 import type { ShieldingCost } from '../../../src-main/contract/index.ts';

@@ -1,4 +1,4 @@
-// How long a run will take on this computer, said before it is started.
+// Shows an estimate of how long a run will take on this computer, before it starts.
 
 import type { ReactElement } from 'react';
 import { tokensRead, type RunAhead, type TextLengths } from '../../../src-main/contract/index.ts';
@@ -10,15 +10,15 @@ import { useApp } from '../../app/use-app.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 
 type TimeAheadProps = {
-  /** Null: what is chosen is no run yet. */
+  /** The run to estimate, or null if the form is not valid yet. */
   readonly run: Omit<RunAhead, 'tokens'> | null;
-  /** Null: not known yet. */
+  /** The lengths of the dataset's texts, or null if they are not known yet. */
   readonly lengths: TextLengths | null;
 };
 
 export function TimeAhead({ run, lengths }: TimeAheadProps): ReactElement {
   const { t, format } = useTexts();
-  // Measuring would slow a run that is under way, and be slowed by it.
+  // No estimate is made during a run, because the measurement and the run would slow each other down.
   const isBusy = useApp(({ runs }) => (liveRun(runs ?? [])?.state ?? 'paused') !== 'paused');
   const asked =
     run === null || lengths === null || isBusy ? null : { ...run, tokens: tokensRead(lengths, run.choice.maxTokens) };

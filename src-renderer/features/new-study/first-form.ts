@@ -1,4 +1,4 @@
-// What the form of a new study begins with: what a run or a dataset says, and what was typed for earlier studies. Pure.
+// Computes the initial values of the new-study form from a run or dataset and from earlier studies.
 
 import {
   isReadWhole,
@@ -11,7 +11,7 @@ import {
 } from '../../../src-main/contract/index.ts';
 
 export type Known = {
-  /** The run that the form starts from, with its plan. */
+  /** The ID of the run that the form is based on, or null. `plan` is that run's plan. */
   readonly run: string | null;
   readonly plan: RunRecord['plan'];
   readonly card: DatasetCard | null;
@@ -23,7 +23,7 @@ export type Known = {
 const usualModel = 'minilm-med';
 const usualPort = 7443;
 
-/** On this computer, at a port that no other study of it has. */
+/** Returns a loopback address with a port that none of this computer's other studies uses. */
 export function addressHere(offices: Known['offices']): string {
   const taken = new Set(offices.map(({ study }) => (study === null ? '' : new URL(study.server).port)));
   let port = usualPort;
@@ -57,7 +57,7 @@ export function firstForm({ run, plan, card, records, offices, models }: Known):
     results: 'pooled',
     compareAlone: false,
     together: federation === null ? 'steps' : (federation.together ?? 'rounds'),
-    // A split model has no updates that could be aggregated.
+    // Secure aggregation is off for split learning, which has no model updates to aggregate.
     hasMasks: federation?.split === undefined,
     epsilon: federation === null ? null : (plan?.privacy?.epsilon ?? null),
     serving: 'here',

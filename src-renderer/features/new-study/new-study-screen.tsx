@@ -1,4 +1,5 @@
-// A new study: the form, then its terms as a hospital will read them. Nothing is written before they were shown.
+// The page for creating a study: a form, followed by a preview of the terms as hospitals will read them. Nothing is written until the user
+// has seen the terms.
 
 import { useState, type ReactElement } from 'react';
 import {
@@ -48,7 +49,7 @@ function NewStudy({ first }: { readonly first: StudyForm }): ReactElement {
   const [changed, setChanged] = useState<Partial<StudyForm>>({});
   const [terms, setTerms] = useState<StudyTerms | null>(null);
   const [differences, setDifferences] = useState<readonly LikeTopic[] | null>(null);
-  /** Null until the terms were asked for; then what the process has found besides. */
+  /** The problems that the office process found in addition to the form's own. Null until the user first asks for the terms. */
   const [found, setFound] = useState<readonly FormProblem[] | null>(null);
   const [failure, setFailure] = useState<FailureRecord | null>(null);
   const [isPending, setPending] = useState(false);

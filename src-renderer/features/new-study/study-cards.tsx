@@ -1,4 +1,4 @@
-// The fields of a new study, card by card. What is wrong with them is said by protocol/study/study-form.ts.
+// The cards that make up the new-study form. Their validation is in src-enclave/protocol/study/study-form.ts.
 
 import { useState, type ReactElement } from 'react';
 import {

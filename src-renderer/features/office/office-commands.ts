@@ -1,4 +1,4 @@
-// What an office can do with its study, whoever asks. Each says its success in a message; what fails, in words of its code.
+// The study office's commands on a study, shared by all controls that trigger them. Outcomes and failures are reported in toasts.
 
 import i18next from 'i18next';
 import type { OfficeRecord, OfficeWish } from '../../../src-main/contract/index.ts';
@@ -13,7 +13,7 @@ import { appStore } from '../../app/use-app.ts';
 import { undoable } from '../frame/undoable.ts';
 import { showOpened } from '../studies/study-commands.ts';
 
-/** By the system's dialog. */
+/** Lets the user pick a study's folder in the system's dialog, and opens that study. */
 export async function openOffice(): Promise<void> {
   const chosen = await attempt(api.office.choose());
   if (chosen === undefined || chosen === null) return;

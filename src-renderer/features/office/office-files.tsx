@@ -1,4 +1,4 @@
-// The files of a study and who gets which; and its server, where this computer can be that.
+// The study office's cards for the files to send to each recipient and for the study's server, which this computer may be able to run.
 
 import type { ReactElement } from 'react';
 import type { OfficeRecord } from '../../../src-main/contract/index.ts';
@@ -12,12 +12,12 @@ import { useTexts } from '../../i18n/use-texts.ts';
 import { save, serve, takePart } from './office-commands.ts';
 
 const invitationSuffix = '.cloister-study';
-/** Null: it is the operator's. */
+/** Returns the hospital that an invitation file is for, or null for the server operator's file. */
 const hospitalOf = (file: string): string | null =>
   file.endsWith(invitationSuffix) ? file.slice(0, -invitationSuffix.length) : null;
 const keyOf = (file: string): string => file;
 
-/** Those that have not been used yet. */
+/** Lists the invitation and server files that have not been used yet. */
 export function OfficeFiles({ record }: { readonly record: OfficeRecord }): ReactElement | null {
   const { t } = useTexts();
   const { id, study, view, serving } = record;
@@ -96,7 +96,7 @@ export function OfficeServer({ record }: { readonly record: OfficeRecord }): Rea
   if (study === null) return null;
   const policy = view?.policy ?? null;
   const isOn = serving !== null && serving.state !== 'failed';
-  // A second server would split the study in two.
+  // Starting is not offered while another server is answering, because a second one would split the study in two.
   const mayStart = study.canServe && (state !== 'connected' || serving !== null);
   return (
     <Card

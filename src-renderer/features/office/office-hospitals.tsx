@@ -1,4 +1,5 @@
-// Who takes part, and what the office can do with each: go on without it, invite it anew, free its place.
+// Lists a study's hospitals for the study office, with actions to continue without one, invite it again or free its place for a new
+// computer.
 
 import { useState, type ReactElement } from 'react';
 import { namesInStudy, type OfficeHospital, type OfficeRecord } from '../../../src-main/contract/index.ts';
@@ -17,7 +18,7 @@ type KnownHospital = Pick<OfficeHospital, 'hospital' | 'isAwaited' | 'lastHeard'
 };
 const nameOf = ({ hospital }: KnownHospital): string => hospital;
 
-/** Before its server has answered, those of the terms. */
+/** Returns the hospitals that the server reports or, until it has responded, those named in the terms. */
 function hospitalsOf({ view, study }: OfficeRecord): readonly KnownHospital[] {
   const named = (study?.hospitals ?? []).map((hospital) => ({
     hospital,

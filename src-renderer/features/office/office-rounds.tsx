@@ -1,4 +1,4 @@
-// What came of a study so far: its complete rounds with who gave how much, and what was refused and why.
+// The study office's tables of completed rounds, with the number of examples contributed, and of what the server refused and why.
 
 import type { ReactElement } from 'react';
 import { sayRefusal, toldLoss, type OfficeRefusal, type OfficeRound } from '../../../src-main/contract/index.ts';

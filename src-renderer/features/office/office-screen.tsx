@@ -1,5 +1,4 @@
-// A study for its office, on one page: where it stands, who takes part and who is waited for, what came of it, invitations, and what
-// the office can change while it runs.
+// The study office's page for a study: its status, hospitals, results and invitations, and the controls for steering it while it runs.
 
 import { useRef, useState, type ReactElement } from 'react';
 import type { OfficeRecord } from '../../../src-main/contract/index.ts';
@@ -112,7 +111,7 @@ function Status({ record }: { readonly record: OfficeRecord }): ReactElement {
 
 type Asked = 'end' | 'wait' | null;
 
-/** Pause and go on are at hand; what is rare is in a menu. */
+/** The controls for a study. Pause and resume are buttons, and rarer actions are in a menu. */
 function Steering({ record }: { readonly record: OfficeRecord }): ReactElement {
   const { t } = useTexts();
   const [asked, setAsked] = useState<Asked>(null);

@@ -1,4 +1,4 @@
-// How a study stands for its office, in two lines. Pure; the words are keys below `office.status` with their arguments.
+// Computes a study's two-line status for the study office, as i18n keys under `office.status` with their arguments.
 
 import { pendingCount, type OfficeRecord } from '../../../src-main/contract/index.ts';
 import type { StatusTone } from '../../components/status-line.tsx';
@@ -29,7 +29,7 @@ type OfficeStatus = {
   readonly second: readonly OfficeSentence[];
 };
 
-/** What the list and the head of the page say in a word. */
+/** Returns the one-word state shown in the list of studies and in the page header. */
 export function officeState({ state, view }: Pick<OfficeRecord, 'state' | 'view'>) {
   if (state === 'connected' && view?.state === 'finished' && pendingCount(view.counts)) return 'running';
   return state === 'connected' && view !== null ? view.state : state;

@@ -1,4 +1,4 @@
-// The state of a study in a word, as its office sees it.
+// A badge with a study's state as the study office sees it.
 
 import type { ReactElement } from 'react';
 import type { OfficeRecord } from '../../../src-main/contract/index.ts';

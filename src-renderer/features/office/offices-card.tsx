@@ -1,5 +1,5 @@
-// The studies whose office this computer is, in the list of studies. Their folders hold the key of the office, so they are opened
-// where they are and never uploaded: a browser shows those that were made on this computer.
+// Lists the studies for which this computer is the study office. Their folders hold the office's key, so they are opened in place and never
+// uploaded; a browser therefore shows only studies created on this computer.
 
 import type { ReactElement } from 'react';
 import type { OfficeRecord } from '../../../src-main/contract/index.ts';

@@ -1,5 +1,5 @@
-// How well noise hides the people in the data, chosen before anything is learned: what a level means for one of them, and what such
-// noise has cost elsewhere.
+// Lets the user choose a level of differential privacy (ε) before training. It explains what the level means for one person and how much
+// accuracy it has cost in other runs.
 
 import type { ReactElement } from 'react';
 import {
@@ -15,20 +15,20 @@ import { Note } from '../../components/note.tsx';
 import { Select } from '../../components/select.tsx';
 import { useTexts } from '../../i18n/use-texts.ts';
 
-/** Those that docs/privacy.md has measured. */
+/** The values of ε on offer, which are those measured in docs/privacy.md. */
 const levels = [8, 3, 1] as const;
 
-/** In words, of 100 guesses who was in the data. */
+/** Returns about how many of 100 membership inference guesses (whether a person was in the data) the best attacker gets right at this ε. */
 export const guessedOf = (epsilon: number): number =>
   rightOfHundred({ rightGuesses: usualGuesses(epsilon, usualDelta) });
 
 type HidingChoiceProps = {
-  /** Null: as asked for, or no noise. */
+  /** The chosen ε. Null means the study's own ε if it has one, and otherwise no differential privacy. */
   readonly value: number | null;
   readonly onChange: (epsilon: number | null) => void;
-  /** ε that the terms of a study ask for; null: none. More can be chosen, not less. */
+  /** The ε that the study's terms require, or null if there is none. Only a smaller, more private ε can be chosen. */
   readonly asked?: number | null;
-  /** Of all hospitals together; null where that is not known yet. */
+  /** The number of people across all hospitals, or null if it is not known yet. */
   readonly people: number | null;
   readonly trained: Omit<NoisyRun, 'epsilon'>;
 };

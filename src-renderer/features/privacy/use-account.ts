@@ -1,4 +1,5 @@
-// What all runs together have told of a dataset's people, read anew when another run has used it.
+// A hook that loads a dataset's privacy account, which is the total privacy loss of all runs on it. It reloads when another run has used
+// the dataset.
 
 import { useEffect, useState } from 'react';
 import type { PrivacyAccount } from '../../../src-main/contract/index.ts';
@@ -7,7 +8,10 @@ import { attempt } from '../../app/attempt.ts';
 
 type Kept = { readonly account: PrivacyAccount | null; readonly setAccount: (account: PrivacyAccount) => void };
 
-/** @param dataset Null: none. @param runs That have used it. */
+/**
+ * @param dataset The dataset's name, or null to load nothing.
+ * @param runs The number of runs that have used the dataset. A change triggers a reload.
+ */
 export function usePrivacyAccount(dataset: string | null, runs: number): Kept {
   const [account, setAccount] = useState<PrivacyAccount | null>(null);
   useEffect(() => {

@@ -1,4 +1,5 @@
-// Who can learn what about the rows of this hospital in a study. Never that it is “private”: always against whom, and how much.
+// Shows what each party to a study can learn about this hospital's rows. It never just calls a study "private", but always says from whom
+// and to what extent.
 
 import type { ReactElement } from 'react';
 import { isSecure, type StudyView } from '../../../src-main/contract/index.ts';
@@ -9,7 +10,10 @@ import { guessedOf } from './hiding-choice.tsx';
 
 type Terms = StudyView['terms'];
 
-/** Of two contributions, whoever knows one and the mean knows the other. Behind a cut nothing of a hospital comes back. */
+/**
+ * Returns true if a hospital could work out another's update: with only two contributions, the mean and one of them reveal the other. This
+ * does not apply to split learning, where no aggregate of hospitals' updates comes back.
+ */
 export function canWorkOutOthers({ minimumHospitals, recipe }: Terms): boolean {
   return minimumHospitals <= 2 && recipe.split === undefined;
 }
@@ -25,7 +29,7 @@ type Seen = {
     | 'serverRounds';
   readonly operator: 'operatorAll' | 'operatorSealed';
   readonly others: 'othersKept' | 'othersSplit' | 'othersSteps' | 'othersRounds';
-  /** Null: a SuperLink has no office of Cloister's. */
+  /** Null for a study on a Flower SuperLink, which has no Cloister study office. */
   readonly office: 'officeKept' | 'officeSums' | 'officeCounts' | null;
 };
 

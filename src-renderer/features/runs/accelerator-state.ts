@@ -1,8 +1,9 @@
-// How accelerators stand, told by what they work for: they start and end with it, and a wrong answer ends it. Pure.
+// Infers the accelerators' state from the run or study that they serve. They start and stop with it, and a wrong result from an accelerator
+// ends it.
 
 import type { RunSummary, StudyView } from '../../../src-main/contract/index.ts';
 
-/** Below `shielding.state`. */
+/** An i18n key under `shielding.state`. */
 type AcceleratorState = 'starting' | 'working' | 'waiting' | 'none';
 
 export function acceleratorState(run: Pick<RunSummary, 'method' | 'state'> | null): AcceleratorState {
@@ -22,7 +23,7 @@ export function acceleratorState(run: Pick<RunSummary, 'method' | 'state'> | nul
 
 type UsingStudy = Pick<StudyView, 'isRunning' | 'leftAtMs' | 'agreement'>;
 
-/** Of whatever trains on this computer. */
+/** Returns the accelerator state across all runs and studies on this computer. */
 export function anyAcceleratorState(
   run: Parameters<typeof acceleratorState>[0],
   studies: readonly UsingStudy[],

@@ -1,5 +1,5 @@
-// Accuracy over the rounds, hospital by hospital and together; F1 where the commonest answer would give the accuracy, perplexity where
-// text is generated. What that answer gives, and training alone and counting words once they are known, stand beside it as lines.
+// Charts accuracy by round, for each hospital and for the global model. It shows F1 if the majority class would dominate accuracy, and
+// perplexity for a generative model. Reference lines mark the majority-class, local-only and word-count baselines once they are known.
 
 import { memo, useMemo, type ReactElement } from 'react';
 import { caseWords, mainMetrics, scoreBy, writes, type RunRecord } from '../../../src-main/contract/index.ts';
@@ -19,7 +19,7 @@ type AccuracyCardProps = {
   readonly roundNow: number | null;
 };
 
-/** With more hospitals than looks, the lines of hospitals are grey and have no names at their ends. */
+/** With more hospitals than this, there are not enough line styles, so their lines are grey and unlabelled. */
 const mostNamed = 6;
 
 export const AccuracyCard = memo(function AccuracyCard({ record, roundNow }: AccuracyCardProps): ReactElement {
@@ -34,13 +34,13 @@ export const AccuracyCard = memo(function AccuracyCard({ record, roundNow }: Acc
   const all = t('home.accuracy.all');
   const lines = useMemo(
     () => runLines(points, metric),
-    // The array is extended in place: the version says when.
+    // `points` is extended in place, so `version` signals when it has changed.
     // eslint-disable-next-line react-hooks/exhaustive-deps
     [points, version, metric],
   );
   const { x, series } = useMemo(
     () => lineNumbers(lines, { hospital: words.hospital, all }),
-    // The names of a run's hospitals change with the language alone, and so does `all`.
+    // Hospital names change only with the language, and so does `all`, which stands in for them as a dependency.
     // eslint-disable-next-line react-hooks/exhaustive-deps
     [lines, all],
   );
@@ -48,7 +48,7 @@ export const AccuracyCard = memo(function AccuracyCard({ record, roundNow }: Acc
   const write = (value: number): string => (isGeneration ? format.perplexity(value) : format.percent(value));
   const rows = plan?.data.validation ?? 0;
   const alone = scoreBy(measure, summary.localOnly);
-  // What the headline says, from the same rows; the lines are of others.
+  // These scores come from the test set, like the headline result. The lines normally come from the validation set.
   const tested = mainMetrics(summary);
   const result = scoreBy(measure, tested);
   const counted = scoreBy(measure, tested?.baseline);

@@ -1,5 +1,5 @@
-// How well the finding is found, where there are two labels: its figures beside those of counting words, its threshold, and its curves.
-// Where a text may have several labels, how well each is.
+// Shows how well a binary classifier detects the positive label: its metrics next to the word-count baseline's, its threshold and its
+// curves. For a task with per-label metrics, it shows a table of those instead.
 
 import type { ReactElement } from 'react';
 import {

@@ -1,4 +1,4 @@
-// The combined adapters of several runs over their rounds, on one chart.
+// Charts the global model's score by round for several runs together.
 
 import type { ReactElement } from 'react';
 import type { RunRecord } from '../../../src-main/contract/index.ts';
@@ -18,9 +18,9 @@ export function CompareChart({ records }: { readonly records: readonly RunRecord
   const names = new Map(records.map(({ summary }) => [summary.id, words.name(summary)]));
   const results = useResultWords();
   const measures = new Set(records.map(measureOfRun));
-  // Every classifier has a macro F1.
+  // If the runs use different metrics, macro F1 is shown, because every classifier has it.
   const [measure = 'macroF1'] = measures.size === 1 ? measures : [];
-  // A line for each run, as a line for each hospital is on the other charts.
+  // Each run takes the place that a hospital has on the other charts, so it gets its own line.
   const lines = records.flatMap(({ summary, points }) =>
     runLines(points, measure)
       .filter(({ hospital }) => hospital === null)

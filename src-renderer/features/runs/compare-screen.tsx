@@ -1,4 +1,4 @@
-// Two to four runs side by side: what was different, what came out, and whether a difference is more than chance.
+// The page that compares two to four runs: their differing settings, their results and whether a difference is statistically significant.
 
 import { useEffect, type ReactElement } from 'react';
 import type { RunRecord } from '../../../src-main/contract/index.ts';

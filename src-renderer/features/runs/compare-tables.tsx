@@ -1,4 +1,4 @@
-// The figures of several runs, and the settings in which they differ: a row each, a column for each run.
+// The tables that compare the results and differing settings of several runs, with one column per run.
 
 import type { ReactElement, ReactNode } from 'react';
 import { mainMetrics, type Metrics, type RunRecord, type RunSummary } from '../../../src-main/contract/index.ts';

@@ -1,4 +1,4 @@
-// Runs side by side: the settings in which they differ. Pure; the values are words already.
+// Pure functions that find the settings in which runs differ, with the values formatted for display.
 
 import type { TFunction } from 'i18next';
 import { isReadWhole, type RunRecord } from '../../../src-main/contract/index.ts';
@@ -49,7 +49,7 @@ function settingsOf({ plan, summary }: RunRecord, words: RunWords, t: TFunction,
   };
 }
 
-/** The settings that not all of the runs share; a run that is not prepared yet has none. */
+/** Returns the settings whose values differ between the runs. Runs that have no plan yet are ignored. */
 export function differingSettings(
   records: readonly RunRecord[],
   words: RunWords,
@@ -64,7 +64,7 @@ export function differingSettings(
   });
 }
 
-/** The rows that a run was tested on; null before it is prepared. */
+/** Returns a key that identifies a run's test set by the data's hash and the set's size, or null if the run has no plan yet. */
 export function testRowsOf({ plan }: RunRecord): string | null {
   return plan === null ? null : `${plan.data.sha256} ${plan.data.test}`;
 }

@@ -1,4 +1,4 @@
-// That the test rows of a run have too few cases, said from its first moment on.
+// Warns, from the start of a run, that its test set has too few cases of the rare label.
 
 import type { ReactElement } from 'react';
 import { noteInWords, type RunRecord } from '../../../src-main/contract/index.ts';

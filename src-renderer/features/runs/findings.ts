@@ -1,5 +1,5 @@
-// How two runs stand to each other; never stronger than their numbers. What a single run found is decided for the report, the
-// terminal and this app at once, in the contract's run-finding.
+// Compares two runs without claiming more than their numbers support. The verdict on a single run is in
+// src-enclave/protocol/results/run-finding.ts, which the report, the terminal and this app share.
 
 import {
   differenceOf,
@@ -13,7 +13,10 @@ import {
 } from '../../../src-main/contract/index.ts';
 
 type PairFinding =
-  /** `better` is ahead of `other` by `difference`, whether or not that is more than chance. */
+  /**
+   * The run `better` leads `other` by `difference`. The kind is `better` if the lead is significant, and `within` if chance could explain
+   * it.
+   */
   | {
       readonly kind: 'better' | 'within';
       readonly better: RunSummary;
@@ -22,7 +25,10 @@ type PairFinding =
     }
   | { readonly kind: 'unfinished' | 'otherData'; readonly better: RunSummary; readonly other: RunSummary };
 
-/** F1 where a finding is rare, with the rows that a share of the same variance would rest on (by the delta method); else accuracy. */
+/**
+ * Returns a run's accuracy, or its F1 if the positive label is rare. For F1, `examples` is the effective sample size: that of a proportion
+ * with the same variance, by the delta method.
+ */
 function scoreOf(run: RunSummary): MeasuredShare | null {
   const metrics = mainMetrics(run);
   const finding = rareFinding(metrics);
@@ -30,10 +36,10 @@ function scoreOf(run: RunSummary): MeasuredShare | null {
   return { share: finding.f1, examples: (2 * (finding.cases + finding.falseAlarms)) / (2 - finding.f1) ** 2 };
 }
 
-/** @param testedOn Tells on which rows a run was tested; null where that is not known. */
+/** @param testedOn Returns a key that identifies a run's test set, or null if it is unknown. */
 export function pairFinding(a: RunSummary, b: RunSummary, testedOn: (run: RunSummary) => string | null): PairFinding {
   const [rowsOfA, rowsOfB] = [testedOn(a), testedOn(b)];
-  // Said first: waiting for the end would not help.
+  // Different test sets are reported first, because waiting for the runs to finish would not make them comparable.
   if (rowsOfA !== null && rowsOfB !== null && rowsOfA !== rowsOfB) return { kind: 'otherData', better: a, other: b };
   const [first, second] = [scoreOf(a), scoreOf(b)];
   if (a.state !== 'finished' || b.state !== 'finished' || first === null || second === null)
@@ -44,7 +50,7 @@ export function pairFinding(a: RunSummary, b: RunSummary, testedOn: (run: RunSum
   return { kind: isClear(difference) ? 'better' : 'within', better, other, difference };
 }
 
-/** Every two of them, in order. */
+/** Returns all pairs of the items, in order. */
 export function pairsOf<T>(items: readonly T[]): readonly (readonly [T, T])[] {
   return items.flatMap((first, index) => items.slice(index + 1).map((second) => [first, second] as const));
 }

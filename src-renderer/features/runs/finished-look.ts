@@ -1,11 +1,11 @@
-// How a finished run or study is marked, wherever it is named: by what its numbers show.
+// Chooses the colour and icon of a finished run or study according to its result.
 
 import { isNoSuccess, type Finding } from '../../../src-main/contract/index.ts';
 import type { NoteTone } from '../../components/note.tsx';
 import type { TagTone } from '../../components/tag.tsx';
 import type { VerdictKind } from '../../components/verdict-shape.tsx';
 
-/** Of the remark that says it. */
+/** The tone of the note that reports each kind of result. */
 export const findingTones: Readonly<Record<Finding['kind'], NoteTone>> = {
   none: 'neutral',
   few: 'neutral',
@@ -19,7 +19,7 @@ export const findingTones: Readonly<Record<Finding['kind'], NoteTone>> = {
   unlearned: 'caution',
 };
 
-/** A green tick is for what the numbers show, not for having come to an end. */
+/** Returns the tag style of a result. A green tick requires a result that the numbers support; merely finishing does not earn one. */
 export function finishedLook(finding: Pick<Finding, 'kind'>): {
   readonly tone: TagTone;
   readonly verdict?: VerdictKind;

@@ -1,4 +1,4 @@
-// A run that has finished: the verdict in a sentence and the key figures; the rest is a click away.
+// The page of a finished run: a one-sentence verdict and the key figures, with the details in tabs.
 
 import type { ReactElement } from 'react';
 import {

@@ -1,4 +1,4 @@
-// What joining brought in a run, short enough for a cell: a number only where chance does not explain it.
+// A table cell with a run's gain from federated over local-only training. It shows a number only if the difference is significant.
 
 import type { ReactElement } from 'react';
 import { compareWithAlone, mainMetrics, verdictOn, type RunSummary } from '../../../src-main/contract/index.ts';

@@ -1,4 +1,5 @@
-// The rows of a run's hospitals table: what each had, and what joining brought it, on the same test rows. Pure.
+// Builds the rows of a run's hospitals table: each hospital's data, and the federated model compared with its local-only model on the same
+// test set.
 
 import {
   compareWithAlone,
@@ -10,12 +11,12 @@ import {
 } from '../../../src-main/contract/index.ts';
 
 export type HospitalRow = {
-  /** Null: all together. */
+  /** The hospital's ID, or null for the row of all hospitals. */
   readonly id: string | null;
   readonly examples: number;
-  /** Of the rows with the last label; null where there are more than two labels, or none. */
+  /** The share of rows that have the second label. Null unless there are exactly two labels. */
   readonly share: number | null;
-  /** Null where it was not trained alone, and where text is generated. */
+  /** The comparison with local-only training. Null if there was no local-only training or the task is generative. */
   readonly comparison: Comparison | null;
 };
 
@@ -25,7 +26,7 @@ function shareOf(labelCounts: readonly number[], all: number): number | null {
   return labelCounts.length === 2 && all > 0 ? (labelCounts[1] ?? 0) / all : null;
 }
 
-/** What each hospital reached alone on the test rows. */
+/** Returns each hospital's local-only metrics on the test set. */
 function aloneMetrics({ points }: Pick<RunRecord, 'points'>): ReadonlyMap<string, Metrics> {
   return new Map(
     points.flatMap(({ setting, hospital, split, metrics }) =>
@@ -34,7 +35,7 @@ function aloneMetrics({ points }: Pick<RunRecord, 'points'>): ReadonlyMap<string
   );
 }
 
-/** The last row is all hospitals together. */
+/** Returns one row per hospital, followed by a row for all hospitals together. */
 export function hospitalRows({ plan, points, summary }: RunRecord): readonly HospitalRow[] {
   const hospitals = plan?.federation?.hospitals ?? [];
   const alone = aloneMetrics({ points });
@@ -59,7 +60,7 @@ export function hospitalRows({ plan, points, summary }: RunRecord): readonly Hos
   ];
 }
 
-/** Hospitals that the shared adapter serves clearly worse than what they would have trained alone. */
+/** Returns the hospitals for which the federated adapter is significantly worse than their local-only one. */
 export function worseOff(rows: readonly HospitalRow[]): readonly string[] {
   return rows.flatMap(({ id, comparison }) =>
     id !== null && comparison !== null && verdictOn(comparison) === 'worse' ? [id] : [],

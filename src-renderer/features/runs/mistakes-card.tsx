@@ -1,5 +1,5 @@
-// Where a model is wrong: kinds of mistakes as sentences, most rows first; whether it can be believed when it is sure; how it
-// does by group; and the most confident mistakes themselves, read in place.
+// Shows a model's errors: the most frequent confusions, its calibration, its accuracy by group and, on request, the texts of its most
+// confident mistakes.
 
 import { useState, type ReactElement, type ReactNode } from 'react';
 import {
@@ -44,7 +44,7 @@ export function MistakesCard({ record }: { readonly record: RunRecord }): ReactE
 type WrongCardProps = {
   readonly confusion: Confusion;
   readonly metrics: Metrics;
-  /** Below, where there are mistakes. */
+  /** Extra content at the bottom, shown only if there are mistakes. */
   readonly children?: ReactNode;
 };
 
@@ -130,14 +130,14 @@ export function SurestMistakes({
 
 type TextsOnRequestProps = {
   readonly tried: TriedModel;
-  /** On the button. */
+  /** The label of the button that loads the texts. */
   readonly read: string;
   readonly label: string;
-  /** The items of the list. */
+  /** Renders the list items. */
   readonly children: (mistakes: Mistakes) => ReactNode;
 };
 
-/** The texts are here as long as they are shown. */
+/** Loads record texts when the user asks for them, and holds them only while they are shown. */
 export function TextsOnRequest({ tried, read: button, label, children }: TextsOnRequestProps): ReactElement {
   const { t } = useTexts();
   const [isReading, setReading] = useState(false);

@@ -1,4 +1,5 @@
-// That nothing shows yet that a model learns, said while a run goes on: as soon as the shared model was measured and gave no more than guessing, or than before.
+// Warns during a run that there is no sign of learning yet: the global model's latest evaluation is no better than guessing or, for a
+// generative model, than before training.
 
 import type { ReactElement } from 'react';
 import { findingOf, learningAdvice, sayCases, type RunRecord } from '../../../src-main/contract/index.ts';
@@ -9,7 +10,7 @@ import { useTexts } from '../../i18n/use-texts.ts';
 export function NotLearningNote({ points }: Pick<RunRecord, 'points'>): ReactElement | null {
   const { t, format, language } = useTexts();
   const results = useResultWords();
-  // Round 0 is before any training.
+  // Round 0 is the evaluation before any training.
   const latest = points.findLast(({ hospital, round }) => hospital === null && round !== 0)?.metrics;
   if (latest?.perplexity !== undefined) {
     const untrained = points.find(({ hospital, round }) => hospital === null && round === 0)?.metrics.perplexity;

@@ -1,10 +1,10 @@
-// What a plan says, in words.
+// Formats values from a run's plan for display.
 
 import type { TFunction } from 'i18next';
 import type { RunPlan } from '../../../src-main/contract/index.ts';
 import type { Format } from '../../i18n/use-texts.ts';
 
-/** `iid` and `dirichlet:0.5` as a person reads them. */
+/** Translates a partition scheme such as `iid` or `dirichlet:0.5`. */
 export function partitionWords(partition: string, t: TFunction, format: Format): string {
   const alpha = Number(/^dirichlet:(.+)$/.exec(partition)?.[1] ?? Number.NaN);
   if (Number.isFinite(alpha)) return t('runs.partition.dirichlet', { alpha: format.number(alpha) });
@@ -15,7 +15,7 @@ export function rowsOf({ data }: Pick<RunPlan, 'data'>): number {
   return data.train + data.validation + data.test;
 }
 
-/** 0.002 and 0.00002 alike: with at most two digits that count. */
+/** Formats a learning rate, such as 0.002 or 0.00002, with at most two significant digits. */
 export function rateWords(rate: number, format: Format): string {
   const second = Math.min(12, Math.max(0, 1 - Math.floor(Math.log10(rate))));
   const isOneEnough = second > 0 && Number(rate.toFixed(second - 1)) === Number(rate.toFixed(second));

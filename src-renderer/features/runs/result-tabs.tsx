@@ -1,4 +1,4 @@
-// All that a finished run has beyond its verdict, one subject at a time.
+// The tabs with a finished run's details: hospitals, mistakes, metrics, training curves and its record.
 
 import { useState, type ReactElement } from 'react';
 import type { Metrics, RunPlan, RunRecord } from '../../../src-main/contract/index.ts';

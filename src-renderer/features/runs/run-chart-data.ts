@@ -1,4 +1,4 @@
-// Lines and rounds of a run in the shape that charts take. Pure.
+// Converts a run's lines and rounds into the series that the charts take.
 
 import { hospitalNumber, type RoundRow } from '../../../src-main/contract/index.ts';
 import type { ChartSeries } from '../../components/charts/series-style.ts';
@@ -6,13 +6,13 @@ import type { RunLine } from './run-lines.ts';
 
 type ChartNumbers = { readonly x: readonly number[]; readonly series: readonly ChartSeries[] };
 
-/** The look of a hospital: the same on every chart and in every table of a run. */
+/** Returns a hospital's style index, which is the same in all of a run's charts and tables. */
 export function styleOf(id: string, index: number): number {
   const number = hospitalNumber(id);
   return number === null ? index : number - 1;
 }
 
-/** One x for each round that anybody was measured after. */
+/** Converts lines to chart series, with one x value for each round in which anything was evaluated. */
 export function lineNumbers(
   lines: readonly RunLine[],
   names: { readonly hospital: (id: string) => string; readonly all: string },
@@ -31,7 +31,7 @@ export function lineNumbers(
   return { x: rounds, series };
 }
 
-/** What crossed in each round, in bytes. */
+/** Returns chart series of the bytes sent up and down in each round. */
 export function byteNumbers(
   rows: readonly RoundRow[],
   names: { readonly up: string; readonly down: string },

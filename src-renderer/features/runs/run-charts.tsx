@@ -1,4 +1,4 @@
-// Loss and bytes of a run over its rounds.
+// Charts a run's loss and its bytes exchanged, by round.
 
 import type { ReactElement } from 'react';
 import type { RunRecord } from '../../../src-main/contract/index.ts';

@@ -1,4 +1,4 @@
-// The hospitals of a run that is over: what each had, and whether joining helped it.
+// The table of a finished run's hospitals: each one's data, and whether federated training beat its local-only training.
 
 import type { ReactElement } from 'react';
 import { verdictOn, type RunRecord } from '../../../src-main/contract/index.ts';

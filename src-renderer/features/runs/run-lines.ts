@@ -1,6 +1,6 @@
-// The measured points of a run as lines over its rounds: one for each hospital's own adapter, one for the combined. A long
-// run has tens of thousands of points and grows ten times a second, so what was read once is kept beside the array, which is
-// only ever extended (applyPatch).
+// Groups a run's evaluation points into lines by round: one for each hospital's own adapter and one for the global adapter. A long run has
+// tens of thousands of points and grows ten times a second, so results are cached per array and only new points are read. This relies on
+// `applyPatch` only ever appending.
 
 import {
   mainMetrics,
@@ -17,7 +17,7 @@ type LineMetric = Measure | 'loss' | 'perplexity';
 type LinePoint = { readonly round: number; readonly value: number; readonly metrics: Metrics };
 
 export type RunLine = {
-  /** Null: all hospitals together. */
+  /** The hospital's ID, or null for the global adapter. */
   readonly hospital: string | null;
   readonly points: readonly LinePoint[];
 };
@@ -26,7 +26,7 @@ type Read = {
   count: number;
   readonly hospitals: Map<string, LinePoint[]>;
   readonly combined: LinePoint[];
-  /** Of runs whose data has no held-out rows. */
+  /** The global adapter's points on the test set, which are used if the run has no validation set. */
   readonly combinedOnTest: LinePoint[];
 };
 
@@ -56,7 +56,9 @@ function take(read: Read, { setting, hospital, round, split, metrics }: RunPoint
   }
 }
 
-/** The hospitals in the order in which they were first measured, then the combined adapter; none without a value. */
+/**
+ * Returns the hospitals' lines in the order of their first evaluation, followed by the global adapter's. Lines without values are omitted.
+ */
 export function runLines(points: readonly RunPoint[], metric: LineMetric): readonly RunLine[] {
   const { hospitals, combined, combinedOnTest } = readOf(points, metric);
   const all = combined.length > 0 ? combined : combinedOnTest;
@@ -66,12 +68,15 @@ export function runLines(points: readonly RunPoint[], metric: LineMetric): reado
   ];
 }
 
-/** What a run's classifiers are judged by: it goes by the test rows, and before them by the last that were measured. */
+/**
+ * Returns the metric by which a run's classifiers are judged. It is chosen from the test results or, before those exist, from the latest
+ * global evaluation.
+ */
 export function measureOfRun({ summary, points }: Pick<RunRecord, 'summary' | 'points'>): Measure {
   return measureOf(mainMetrics(summary) ?? points.findLast(({ hospital }) => hospital === null)?.metrics);
 }
 
-/** The newest measurement of the combined adapter. */
+/** Returns the global adapter's latest evaluation, or null if there is none. */
 export function lastCombined(lines: readonly RunLine[]): LinePoint | null {
   return lines.find(({ hospital }) => hospital === null)?.points.at(-1) ?? null;
 }

@@ -1,4 +1,4 @@
-// What can be done with a run that nobody is at: resume it, take its adapter or its report, try it, delete it.
+// The actions for a run that is not active: resume, export its adapter or report, rename, try or delete it.
 
 import type { ReactElement } from 'react';
 import type { RunSummary } from '../../../src-main/contract/index.ts';
@@ -21,7 +21,7 @@ export function RunPageActions({ run }: { readonly run: RunSummary }): ReactElem
   const isFinished = state === 'finished';
   return (
     <>
-      {/* A failed run offers it beside its reason. */}
+      {/* A failed run offers Resume in its error panel instead. */}
       {canResume(state) && state !== 'failed' ? (
         <Button variant="primary" icon="play" onPress={() => void resumeRun(id)}>
           {t('runs.detail.resume')}
@@ -62,7 +62,7 @@ export function RunPageActions({ run }: { readonly run: RunSummary }): ReactElem
         items={[
           { id: 'rename', label: t('runs.detail.rename') },
           { id: 'try', label: t('common.tryIt'), isDisabled: runsToTry([run]).length === 0 },
-          // A finished simulation offers this on its page.
+          // A finished simulation offers to create a study in a note on its page instead.
           ...(run.kind === 'train' ? [{ id: 'study', label: t('newStudy.fromRun'), isDisabled: !isFinished }] : []),
           { id: 'delete', label: t('runs.detail.delete'), isDisabled: !canDelete(state) },
         ]}

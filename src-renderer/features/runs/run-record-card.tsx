@@ -1,4 +1,4 @@
-// Protections and record: everything that decided the numbers of a run, to repeat it.
+// Shows a run's privacy protections and everything that determined its results, so that it can be reproduced.
 
 import type { ReactElement } from 'react';
 import {
@@ -84,7 +84,7 @@ export function RunRecordCard({ record, plan }: { readonly record: RunRecord; re
   );
 }
 
-/** Cut texts and the time have lines of their own. */
+/** The warning codes left out of the remarks, because truncation and duration are shown elsewhere. */
 const toldElsewhere = new Set(['text-truncated', 'data-truncated', 'long-run']);
 const remarkCodes = [
   'steps-few',
@@ -99,7 +99,7 @@ const remarkCodes = [
   'not-calibrated',
 ] as const;
 
-/** What the run warned of, in the window's language where its code has words; else the English sentence that was written down. */
+/** Returns a run's warnings in the user's language, falling back to the stored English message if a code has no translation. */
 export function useRemarks(
   warnings: RunRecord['warnings'],
 ): readonly { readonly text: string; readonly isEnglish: boolean }[] {

@@ -1,4 +1,4 @@
-// One run: live or at rest as Home shows it, finished with everything that came out of it.
+// A run's page: the live view until the run has finished, and its results afterwards.
 
 import type { ReactElement } from 'react';
 import type { RunRecord } from '../../../src-main/contract/index.ts';

@@ -1,4 +1,4 @@
-// Runs: the list, its empty state, and the way to a new one.
+// The Runs page, with the list of runs and the buttons to start a new one.
 
 import { useState, type ReactElement } from 'react';
 import { Button } from '../../components/button.tsx';
@@ -18,7 +18,7 @@ export function RunsScreen(): ReactElement {
   const runs = useApp((state) => state.runs);
   const failure = useApp((state) => state.runsFailure);
   const [marked, setMarked] = useState<ReadonlySet<string>>(new Set());
-  // Of those that are still there.
+  // The selection is limited to runs that still exist.
   const chosen = new Set((runs ?? []).filter(({ id }) => marked.has(id)).map(({ id }) => id));
   const choose = (id: string, isChosen: boolean): void =>
     setMarked(new Set(isChosen ? [...chosen, id] : [...chosen].filter((one) => one !== id)));

@@ -1,4 +1,4 @@
-// The list of runs: what each was, how it went, what joining brought. Up to four are chosen here to be compared.
+// The table of runs, with each one's state, result and gain over local-only training. The user can select up to four to compare.
 
 import type { ReactElement, ReactNode } from 'react';
 import {
@@ -33,7 +33,7 @@ const tones: Readonly<Record<Exclude<RunState, 'finished'>, TagTone>> = {
   failed: 'danger',
 };
 
-/** What became of a run. One that learned nothing is no success, finished or not. */
+/** A badge with a run's state. A finished run that learned nothing is not shown as a success. */
 export function RunStateTag({ run }: { readonly run: RunSummary }): ReactElement {
   const { t } = useTexts();
   const words = useRunWords();

@@ -1,4 +1,4 @@
-// The strip of figures at the head of a run: how good, what joining brought, what left, how long. Each says what it rests on.
+// Builds a run's key figures: model quality, gain over local-only training, data sent, privacy and duration. Each says what it is based on.
 
 import type { TFunction } from 'i18next';
 import {
@@ -17,7 +17,7 @@ import type { ResultWords } from '../../app/result-words.ts';
 import type { Format } from '../../i18n/use-texts.ts';
 import { lastCombined, measureOfRun, runLines } from './run-lines.ts';
 
-/** @param record For what an unfinished run has reached; null where only the summary is at hand. */
+/** @param record The full record, used to show an unfinished run's latest score. Null if only the summary is available. */
 export function summaryFigures(
   run: RunSummary,
   record: RunRecord | null,
@@ -112,7 +112,7 @@ function gainFigure(run: RunSummary, t: TFunction, results: ResultWords): KeyFig
   return {
     id: 'gain',
     label,
-    // A number in large type would be taken for a gain; the detail has the interval.
+    // An unclear difference is not shown as a large number, which would be read as a gain. The detail line gives its interval.
     ...(verdict === 'few' || verdict === 'same'
       ? { figure: t('runs.figures.gainUnclear') }
       : { figure: results.points(difference.difference), unit: t('runs.figures.points') }),

@@ -1,4 +1,5 @@
-// Moves the threshold of a finding. It is chosen by what it gives on held-out rows; what it gives on test rows is shown once it is saved.
+// Lets the user change a binary classifier's decision threshold. The options show results on the validation set; the test set's results
+// appear only after saving.
 
 import { useState, type ReactElement } from 'react';
 import {

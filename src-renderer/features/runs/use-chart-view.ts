@@ -1,4 +1,5 @@
-// Chart or table: one choice for all charts, kept in the settings. It changes at once, whatever the settings take.
+// A hook for the chart-or-table preference, which applies to all charts and is stored in the settings. The view changes immediately,
+// without waiting for the save.
 
 import { useState } from 'react';
 import type { ChartView } from '../../components/charts/chart-with-table.tsx';
@@ -8,7 +9,7 @@ import { useApp } from '../../app/use-app.ts';
 
 export function useChartView(): { readonly view: ChartView; readonly onViewChange: (view: ChartView) => void } {
   const saved = useApp(({ settings }) => settings?.settings.charts ?? 'chart');
-  /** What was asked for, until the settings say it or refuse it. */
+  /** The optimistic value, held until the settings change succeeds or fails. */
   const [asked, setAsked] = useState<ChartView | null>(null);
   const onViewChange = (view: ChartView): void => {
     setAsked(view);

@@ -1,4 +1,4 @@
-// What a model that writes answered to test rows: in figures, and some answers beside the expected ones, read in place.
+// Shows a generative model's results on the test set: its metrics and, on request, some generated texts next to the expected ones.
 
 import type { ReactElement } from 'react';
 import {
@@ -17,7 +17,7 @@ import { TextsOnRequest } from './mistakes-card.tsx';
 
 type WrittenCardProps = {
   readonly metrics: Metrics | null;
-  /** Null where the model is not on this computer. */
+  /** The model whose texts can be shown, or null if it is not on this computer. */
   readonly tried: TriedModel | null;
 };
 

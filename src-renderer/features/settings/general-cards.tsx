@@ -1,4 +1,4 @@
-// How the window looks, what charts show first, when it speaks up, what closing it does.
+// The settings cards for appearance, the default chart view, notifications and closing during a run.
 
 import type { ReactElement } from 'react';
 import type { AppInfo, Settings } from '../../../src-main/contract/index.ts';
@@ -21,7 +21,7 @@ const closings = ['ask', 'background', 'pause'] as const;
 export function AppearanceCard({ settings, info }: CardProps): ReactElement {
   const { t, format } = useTexts();
   const { isSaved, save } = useSaver(t('settings.appearance.title'));
-  // The test of the layout is for the people who make Cloister.
+  // The pseudo-locale is for developers, so a packaged app offers it only if it is already selected.
   const offered = languages.filter((id) => id !== 'pseudo' || !info.isPackaged || settings.language === 'pseudo');
   return (
     <SettingCard title={t('settings.appearance.title')} isSaved={isSaved}>

@@ -1,5 +1,5 @@
-// Where models are downloaded from, and the token for those with terms. A token goes one way: it is entered, and never
-// comes back to this window.
+// The settings card for the model hub's mirror and the access token for gated models. The token is write-only: it is never sent back to the
+// renderer.
 
 import { useRef, useState, type ReactElement } from 'react';
 import { defaultMirror, type SettingsView } from '../../../src-main/contract/index.ts';
@@ -26,10 +26,10 @@ export function HubCard({ view }: { readonly view: SettingsView }): ReactElement
   );
 }
 
-/** Saved by Enter or its button; what cannot be used stays in the field with its reason. */
+/** The mirror's URL field, saved with Enter or its button. An invalid URL stays in the field with an error. */
 function MirrorForm({ mirror, save }: { readonly mirror: string; readonly save: Saver['save'] }): ReactElement {
   const { t } = useTexts();
-  /** Null: as saved. */
+  /** The unsaved input, or null if the field shows the saved value. */
   const [draft, setDraft] = useState<string | null>(null);
   const [isChecked, setChecked] = useState(false);
   const input = useRef<HTMLInputElement>(null);
@@ -44,7 +44,7 @@ function MirrorForm({ mirror, save }: { readonly mirror: string; readonly save: 
   };
   const goBack = (): void => {
     setDraft(null);
-    // The button goes away.
+    // The pressed button is about to disappear, so the focus moves to the field.
     input.current?.focus();
     void keep(defaultMirror);
   };
@@ -77,7 +77,7 @@ function Token({ view, save }: { readonly view: SettingsView; readonly save: Sav
   const { t } = useTexts();
   const [isReplacing, setReplacing] = useState(false);
   const [isAsked, setAsked] = useState(false);
-  /** What takes the place of a control that a person used gets its focus. */
+  /** True once the user has used one of these controls, so that the control which replaces it takes the focus. */
   const [isUsed, setUsed] = useState(false);
   const { hasHubToken, isTokenEncrypted, settings } = view;
   const protection = isTokenEncrypted
@@ -137,7 +137,7 @@ function Token({ view, save }: { readonly view: SettingsView; readonly save: Sav
 }
 
 type TokenFormProps = {
-  /** Another one is stored. */
+  /** True if a token is already stored. */
   readonly isReplacing: boolean;
   readonly hasFocus: boolean;
   readonly onBegin: () => void;

@@ -1,5 +1,5 @@
-// The name and the password that a hospital's proxy wants. The system knows the proxy and not these. They go one way, as the
-// hub's token does.
+// The settings card for the proxy's user name and password, which the system's proxy settings do not supply. Like the hub token, they are
+// never sent back to the renderer.
 
 import { useState, type ReactElement } from 'react';
 import { proxyLoginSchema, type AppInfo, type SettingsView } from '../../../src-main/contract/index.ts';

@@ -1,4 +1,4 @@
-// A card of Settings: its title, and “Saved” for a moment after a change.
+// A card on the Settings page, which briefly shows "Saved" after a change.
 
 import type { ReactElement, ReactNode } from 'react';
 import { Card } from '../../components/card.tsx';
@@ -20,7 +20,7 @@ export function SettingCard({ title, help, isSaved, children }: SettingCardProps
       help={help}
       end={
         isSaved ? (
-          // Spoken by the saver.
+          // This is hidden from screen readers, because `useSaver` announces it.
           <span className="setting-saved" aria-hidden="true">
             <Icon name="check" size={14} />
             {t('settings.saved')}

@@ -1,4 +1,4 @@
-// Settings, a card for each matter. Every change is saved at once; what cannot be used is told and not saved.
+// The Settings page, with one card per topic. Changes are saved immediately, and invalid values are reported and not saved.
 
 import { useEffect, useState, type ReactElement } from 'react';
 import type { FailureRecord } from '../../../src-main/contract/index.ts';
@@ -61,7 +61,7 @@ function Cards(): ReactElement {
   );
 }
 
-/** The window reads settings by itself; where it got none, this says why. */
+/** Retries loading the settings if the store has none, and returns the error if that fails. The normal background load ignores errors. */
 function useReading(isRead: boolean): { readonly failure: FailureRecord | null; readonly read: () => Promise<void> } {
   const [failure, setFailure] = useState<FailureRecord | null>(null);
   const read = async (): Promise<void> => {

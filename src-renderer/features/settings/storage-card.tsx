@@ -1,4 +1,4 @@
-// What Cloister keeps on this computer, part by part. No path: this window knows none.
+// Lists what Cloister stores on this computer, by category. It shows no paths, because the renderer does not know them.
 
 import type { ReactElement } from 'react';
 import type { AppInfo } from '../../../src-main/contract/index.ts';
@@ -14,7 +14,7 @@ export function StorageCard({ shell }: { readonly shell: AppInfo['shell'] }): Re
   const { t, format } = useTexts();
   const runs = useApp((state) => state.runs);
   const models = useApp((state) => state.models);
-  // In Electron exports go where a person says.
+  // Only the browser shell has an exports folder; in Electron the user chooses where exports go.
   const parts = allParts.filter((part) => part !== 'exports' || shell === 'browser');
   const amountOf = (part: Part): string => {
     if (part === 'runs' && runs !== null)

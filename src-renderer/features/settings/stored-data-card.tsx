@@ -1,4 +1,4 @@
-// The stored data of this hospital: another passphrase, and a sheet that opens it when the passphrase is forgotten.
+// The settings card for the vault, where the user can change its passphrase and save a recovery sheet in case the passphrase is forgotten.
 
 import { useState, type ReactElement } from 'react';
 import type { FailureRecord } from '../../../src-main/contract/index.ts';

@@ -1,4 +1,5 @@
-// Where new versions come from, and what is there. IT says the place; a person says when to download and to install.
+// The settings card for the update source and the update status. The IT department provides the source, and the user decides when to
+// download and install.
 
 import { useState, type ReactElement } from 'react';
 import { updateSourceSchema, type AppInfo, type Settings, type Updates } from '../../../src-main/contract/index.ts';
@@ -40,10 +41,10 @@ export function UpdatesCard({ settings, info }: UpdatesCardProps): ReactElement 
   );
 }
 
-/** Saved by Enter or its button; what cannot be used stays in the field with its reason. */
+/** The update source field, saved with Enter or its button. An invalid value stays in the field with an error. */
 function PlaceForm({ place, save }: { readonly place: string; readonly save: Saver['save'] }): ReactElement {
   const { t } = useTexts();
-  /** Null: as saved. */
+  /** The unsaved input, or null if the field shows the saved value. */
   const [draft, setDraft] = useState<string | null>(null);
   const [isRefused, setRefused] = useState(false);
   const text = (draft ?? place).trim();

@@ -1,5 +1,5 @@
-// Saving, and its quiet confirmation: a word at the head of the card for a moment, and a sentence for screen readers. What
-// fails is said by attempt.ts.
+// A hook that saves a setting and confirms it, with a brief "Saved" in the card's header and an announcement for screen readers. attempt.ts
+// reports failures.
 
 import { useCallback, useEffect, useState } from 'react';
 import { announcer } from '../../components/announcer.ts';
@@ -13,10 +13,10 @@ export type Saver = {
   readonly save: (call: Promise<void>) => Promise<boolean>;
 };
 
-/** @param card The title of the card, for the sentence. */
+/** @param card The card's title, used in the announcement. */
 export function useSaver(card: string): Saver {
   const { t } = useTexts();
-  /** How many times something was saved; 0 is nothing to show. */
+  /** A count of saves, so that each one restarts the timer. The confirmation is hidden at 0. */
   const [shown, setShown] = useState(0);
   useEffect(() => {
     if (shown === 0) return undefined;

@@ -1,4 +1,4 @@
-// What computes the frozen layers of a study at this hospital: its own process, or an accelerator that nobody needs to trust.
+// Lets the user choose what computes a study's frozen layers at this hospital: the study's own process or an untrusted accelerator.
 
 import { useState, type ReactElement } from 'react';
 import { studyAcceleratorSchema, type StudyAccelerator, type StudyView } from '../../../src-main/contract/index.ts';
@@ -14,7 +14,7 @@ import { useTexts } from '../../i18n/use-texts.ts';
 const places = ['none', 'here', 'elsewhere'] as const;
 type Place = (typeof places)[number];
 
-/** Studies that train layers which an accelerator cannot compute have none. */
+/** Returns true for an ongoing study that can use an accelerator. Split learning and sparse training of the base weights cannot. */
 export function canHaveAccelerator({ state, agreement, terms: { recipe } }: StudyView): boolean {
   const isUnderWay = agreement !== null && state !== 'finished' && state !== 'left';
   return isUnderWay && recipe.split === undefined && recipe.sparse === undefined;

@@ -1,5 +1,5 @@
-// Agreeing to a study by the hash of its terms, and which rows it may learn from. Nothing is ticked beforehand; the button
-// says what is agreed to, and why it waits.
+// The form for agreeing to a study's terms, identified by their hash, and choosing the rows to train on. No box is ticked by default, and
+// the button explains why it is blocked.
 
 import { useEffect, useState, type ReactElement } from 'react';
 import { countsAlone, noisyStudy, type StudyView } from '../../../src-main/contract/index.ts';
@@ -121,7 +121,9 @@ export function AgreeCard({ study }: { readonly study: StudyView }): ReactElemen
   );
 }
 
-/** One that is named by its path is looked for when the study begins. */
+/**
+ * Returns true if the study's model is on this computer. A model given by path is assumed to be, and is looked for when the study starts.
+ */
 function useHasModel({ name, sha256 }: StudyView['terms']['model']): boolean {
   const models = useApp((state) => state.models);
   return models === null || /[\\/]/.test(name) || models.some((one) => one.name === name && one.sha256 === sha256);

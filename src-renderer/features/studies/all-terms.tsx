@@ -1,4 +1,4 @@
-// Who can learn what, and the terms row by row as the terminal has them: each behind a click.
+// Two collapsible sections of a study's terms: who can learn what, and the full list of terms as the command line shows it.
 
 import type { ReactElement } from 'react';
 import {

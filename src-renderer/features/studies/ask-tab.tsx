@@ -1,5 +1,5 @@
-// Asking the model that a study's server keeps. What is typed and answered lives in this component and nowhere else; leaving the
-// page forgets it, and ends an answer that is under way.
+// The tab for querying the model that a study's server hosts. The question and the response are held only in this component's state;
+// leaving the page discards them and cancels a response in progress.
 
 import { useEffect, useRef, useState, type ReactElement } from 'react';
 import type { FailureRecord, StudyAnswer, StudyView } from '../../../src-main/contract/index.ts';
@@ -76,7 +76,7 @@ export function AskTab({ study }: { readonly study: StudyView }): ReactElement {
 }
 
 type Question = {
-  /** As far as it has come. */
+  /** The response received so far, or null if there is none. */
   readonly answer: StudyAnswer | null;
   readonly failure: FailureRecord | null;
   readonly isAsking: boolean;
@@ -115,7 +115,7 @@ function useQuestion(id: string): Question {
         setAnswer(await api.studies.ask({ id, question, pair }));
       } catch (error) {
         const failed = failureOf(error);
-        // What was written before it was stopped stays.
+        // Cancelling is not an error, and the text generated until then stays visible.
         if (failed.code !== 'cancelled') setFailure(failed);
       }
       isUnderWay.current = false;
@@ -129,7 +129,7 @@ function useQuestion(id: string): Question {
   };
 }
 
-/** What is being done for the answer, and who else asks. */
+/** Shows the progress of a query and how many other hospitals are querying the model too. */
 function Asking({ study, answer }: { readonly study: StudyView; readonly answer: StudyAnswer | null }): ReactElement {
   const { t, format } = useTexts();
   const { state } = study.progress.link;

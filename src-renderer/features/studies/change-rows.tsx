@@ -1,4 +1,5 @@
-// Other rows for a study that was agreed to: the choice is the same as before agreeing. What was learned from the old ones stays.
+// Lets the user choose different rows for a study that was already agreed to, with the same fields as when agreeing. What the model learned
+// from the old rows remains.
 
 import { useState, type ReactElement } from 'react';
 import type { StudyView } from '../../../src-main/contract/index.ts';

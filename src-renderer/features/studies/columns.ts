@@ -1,4 +1,4 @@
-// Which columns of a table a task reads, and a first guess of them by their names. Pure.
+// Pure functions that list the columns which a task needs and guess them from a table's column names.
 
 import { specOf, type ColumnChoice, type StudyRecipe } from '../../../src-main/contract/index.ts';
 
@@ -6,7 +6,7 @@ export type ColumnUse = keyof ColumnChoice;
 
 export const columnsOfTask = (task: StudyRecipe['task']): readonly ColumnUse[] => specOf(task).columns;
 
-/** Names that say what a column is for; a guess is made only where one name fits one column. */
+/** The typical column names for each role. A column is suggested only if it is the sole match. */
 const hints: Readonly<Record<ColumnUse, RegExp>> = {
   text: /^(text|note|letter|question|chq|sentence|sentence1|premise|input)$/i,
   pair: /^(pair|text2|faq|sentence2|hypothesis|context|long_answer)$/i,
@@ -27,7 +27,7 @@ export function usedColumns(columns: ColumnChoice): number {
   return new Set(Object.values(columns).filter((name) => name !== null)).size;
 }
 
-/** Every column of the task is chosen, and none twice. */
+/** Returns true if every role of the task has a column and no column is used twice. */
 export function isComplete(task: StudyRecipe['task'], columns: ColumnChoice): boolean {
   const wanted = columnsOfTask(task);
   return wanted.every((use) => columns[use] !== null) && usedColumns(columns) === wanted.length;

@@ -1,5 +1,5 @@
-// What the app says about the hospitals in a study's sums: that there are too few of them, that this one is too small, or that its own ε
-// does not cover the counts. The sentences are those of the command line.
+// Warnings about the hospitals that contribute to a study's sums: that there are too few of them, that this one is too small, or that its
+// own ε does not cover the counts. The sentences are the same as on the command line.
 
 import type { ReactElement, ReactNode } from 'react';
 import {
@@ -39,7 +39,7 @@ export function OwnEpsilonNote({ terms }: Pick<StudyView, 'terms'>): ReactElemen
   return caution ? <Note tone="caution">{`${inWords(caution, language)}.`}</Note> : null;
 }
 
-/** They are shown from the moment that the hospital has agreed until its part in the study ends. */
+/** Shows this hospital's warnings, from the moment it has agreed until its part in the study ends. */
 export function HospitalWarnings({ study }: { readonly study: StudyView }): ReactNode {
   const { language } = useTexts();
   const { terms, agreement, state } = study;

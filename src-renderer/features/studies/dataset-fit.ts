@@ -1,4 +1,5 @@
-// Which registered datasets a study may learn from: those of its task whose terms of use permit its purpose. Pure.
+// Decides whether a study may train on a registered dataset: the task must match, and the dataset's permitted uses must allow the study's
+// purpose.
 
 import {
   consentsForTerms,
@@ -12,9 +13,9 @@ import {
 } from '../../../src-main/contract/index.ts';
 
 export type DatasetFit =
-  /** Null: there is no consent for these terms yet, and one can be given. */
+  /** The dataset is suitable. `permission` is null if there is no consent for these terms yet; one can then be given. */
   | { readonly kind: 'fits'; readonly permission: Permission | null }
-  /** Whatever records are added: not this dataset. `use`: the term that the study's purpose is against. */
+  /** The dataset is unsuitable, whatever records are added. `use` is the permitted-use term that conflicts with the study's purpose. */
   | { readonly kind: 'other-task' }
   | { readonly kind: 'other-use'; readonly use: string };
 
@@ -30,7 +31,7 @@ export function fitOf(
   const permission = permissions.findLast(({ consent }) => signed.has(consent))?.permission ?? null;
   if (permission?.kind === 'refused' && permission.reason === 'use-conflict')
     return { kind: 'other-use', use: permission.record ?? '' };
-  // A dataset that was imported without a permission says nothing of its use; its consent will.
+  // A dataset imported without a permission has no permitted uses yet. Its consent will define them.
   const conflict =
     card.permittedUse.length === 0
       ? undefined

@@ -1,4 +1,4 @@
-// Who takes part: the names that the study shares, and the numbers of this hospital alone.
+// The tab that lists a study's hospitals by name. It shows numbers for this hospital only.
 
 import type { ReactElement } from 'react';
 import type { StudyView } from '../../../src-main/contract/index.ts';

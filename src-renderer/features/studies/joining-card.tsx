@@ -1,5 +1,5 @@
-// What this hospital got from joining, once a study is over: alone, together, and the difference with its interval. Training alone
-// takes time, so a person asks for it.
+// After a study has finished, compares the federated model with local-only training at this hospital and shows the difference with its
+// confidence interval. Local-only training takes time, so it runs only on request.
 
 import type { ReactElement } from 'react';
 import {

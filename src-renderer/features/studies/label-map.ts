@@ -1,8 +1,8 @@
-// Which labels of this hospital's rows are the study's by their spelling. Pure.
+// Matches this hospital's labels to a study's labels by spelling.
 
 import { LabelSpelling } from '../../../src-main/contract/index.ts';
 
-/** Labels of the rows by whether the study has one that is spelt alike. */
+/** Splits the hospital's labels into those that match one of the study's by spelling and those that do not. */
 export function sortLabels(
   own: readonly string[],
   ofStudy: readonly string[],

@@ -1,4 +1,4 @@
-// The labels of the chosen rows that the study calls otherwise: which is which.
+// Lets the user map labels in the chosen rows to the study's labels where their names differ.
 
 import type { ReactElement } from 'react';
 import type { StudyView } from '../../../src-main/contract/index.ts';

@@ -1,4 +1,4 @@
-// The way out: one page, one confirmation. What it changes and what it cannot change have equal space.
+// The tab for leaving a study, with a single confirmation. It gives equal space to what leaving changes and what it cannot undo.
 
 import { useState, type ReactElement } from 'react';
 import type { StudyView } from '../../../src-main/contract/index.ts';
@@ -66,7 +66,7 @@ export function LeaveTab({ study }: { readonly study: StudyView }): ReactElement
   );
 }
 
-/** Whether the server knows. */
+/** Says whether the server has been told that this hospital left. */
 function Told({ study }: { readonly study: StudyView }): string {
   const { t, format } = useTexts();
   const { leftToldAtMs } = study.progress;

@@ -1,4 +1,5 @@
-// A study that stands still because its office accepts other software on the server: approve that, or leave.
+// The panel for a study that has stopped because the study office now accepts different server software. The user can approve that software
+// or leave the study.
 
 import type { ReactElement } from 'react';
 import { saySoftware, type FailureRecord, type StudyView } from '../../../src-main/contract/index.ts';
@@ -16,7 +17,7 @@ export function OtherSoftware(props: {
   const { id, software, progress } = props.study;
   const { t, language } = useTexts();
   const who = t('studies.notPermitted.who');
-  // Until the new policy is read, what is known is the software of before.
+  // Approval is offered only once the new policy has loaded. Until then, `software` still describes the previous software.
   const approving =
     software?.isApproved === false
       ? [

@@ -1,4 +1,5 @@
-// What a study means for a hospital, in a few sentences for whoever has to decide. The terms themselves are behind a click.
+// Summarises in a few plain sentences what a study means for a hospital, for the person who has to decide. The full terms are shown
+// separately.
 
 import type { ReactElement } from 'react';
 import {
@@ -16,7 +17,7 @@ import { guessedOf } from '../privacy/hiding-choice.tsx';
 import { canWorkOutOthers } from '../privacy/who-sees.tsx';
 import { useCountSentences, type TermsReader } from '../counts/study-count-words.ts';
 
-/** More would push the agreement off the screen. */
+/** The maximum number of label definitions shown. More would push the agreement form off the screen. */
 const meaningsShown = 8;
 
 export function PlainTerms({
@@ -51,7 +52,7 @@ export function PlainTerms({
   const sentences = [
     ...(study.validates ? [] : trained),
     ...counted,
-    // The banner says it of a simulated one.
+    // For a simulated study, the banner already says that its server is not attested.
     ...(isSimulated ? [] : [t(flower === undefined ? 'studies.plain.proves' : 'studies.plain.flower')]),
     ...(isSimulated || software === undefined
       ? []

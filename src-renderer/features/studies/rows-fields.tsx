@@ -1,5 +1,5 @@
-// Which rows a study learns from: a registered dataset whose consent and purpose match, with the reason why others do not. A
-// simulated study also takes the sample, or a file.
+// The fields for choosing the rows that a study trains on: a registered dataset whose consent and purpose match, with a reason for each one
+// that does not. A simulated study can also use the sample or a file.
 
 import { useState, type ReactElement } from 'react';
 import {
@@ -32,11 +32,11 @@ type Offered = { readonly id: string; readonly card: DatasetCard; readonly fit: 
 type Agreed = Parameters<typeof api.studies.agree>[0];
 
 export type Rows = {
-  /** Adds the records that are missing, then agrees with these rows. Not while `problem` says what is missing. */
+  /** Adds any missing governance records and then agrees to the study with the chosen rows. Do not call it while `problem` is set. */
   readonly agree: (rest: Omit<Agreed, 'data' | 'labelMap'>) => Promise<StudyView>;
   readonly problem: string | undefined;
   readonly labels: LabelChoice;
-  /** `sample`, `file`, or a dataset with its version. */
+  /** The chosen source: `sample`, `file` or `<dataset>@<version>`. Null if none is chosen. */
   readonly source: string | null;
   readonly setSource: (source: string) => void;
   readonly table: Table | null;
@@ -44,7 +44,7 @@ export type Rows = {
   readonly columns: ColumnChoice;
   readonly setColumns: (columns: ColumnChoice) => void;
   readonly offered: readonly Offered[];
-  /** Where the chosen dataset has no consent for these terms yet. */
+  /** The form for signing a consent. Null unless the chosen dataset lacks a valid consent for these terms. */
   readonly signing: SigningProps | null;
 };
 
@@ -122,7 +122,7 @@ export function useRows(study: StudyView): Rows {
   };
 }
 
-/** Why the labels of the rows cannot be learned from yet. */
+/** Returns why the rows' labels cannot be used for training yet, or undefined if they can. */
 function useLabelProblem({ isReading, others, foreign, map, mayLeaveOut }: LabelChoice): string | undefined {
   const { t, format } = useTexts();
   if (isReading) return t('studies.agree.labelsReading');
@@ -192,7 +192,7 @@ function useDatasetOptions(offered: readonly Offered[]): readonly RadioOption<st
   }));
 }
 
-/** Where there is none to choose: why, and the way on. */
+/** Shows the form to unlock the vault if it is locked, or a link to import a dataset if a real study has none to choose from. */
 function NoDatasets(props: { readonly isSimulated: boolean; readonly hasSome: boolean }): ReactElement | null {
   const { t } = useTexts();
   const isLocked = useApp(({ vault }) => vault?.state === 'locked');

@@ -1,4 +1,5 @@
-// What a steward says before a dataset learns in a study between hospitals. What the records know is shown in one line, not asked.
+// The fields that a data steward fills in to permit a dataset's use in a study. Values already known from the governance records are
+// summarised in one line instead of being asked for.
 
 import { useState, type ReactElement } from 'react';
 import { lawfulBases, needsTwo, researchKinds, studyOfTerms, type Joining } from '../../../src-main/contract/index.ts';
@@ -114,7 +115,7 @@ function ApprovalChoice({ joining, form, onChange }: SigningProps): ReactElement
   );
 }
 
-/** What the record of a study needs and no invitation says. */
+/** Asks for the details that a study's governance record needs but the invitation does not contain. */
 function KindOfStudy({ form, onChange }: SigningProps): ReactElement {
   const { t } = useTexts();
   return (

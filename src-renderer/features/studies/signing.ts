@@ -1,4 +1,5 @@
-// Signing a dataset for the terms of a study: what the records already say, and what a steward still has to. Pure.
+// The pure logic for signing a dataset's consent to a study's terms: prefilling the form from existing records, validating it and building
+// the new records.
 
 import {
   dayOf,
@@ -17,7 +18,7 @@ import {
 } from '../../../src-main/contract/index.ts';
 
 export type Signing = ApprovalFacts & {
-  /** An id among the records, or `new`. */
+  /** The ID of an existing ethics approval, `new` to enter one, or null if none is chosen. */
   readonly approval: string | null;
   readonly hospital: string;
   readonly lawfulBasis: Consent['lawfulBasis'] | null;
@@ -28,7 +29,7 @@ export type Signing = ApprovalFacts & {
   readonly secondName: string;
 };
 
-/** Those that have not ended, each once; first those of the invitation's study. */
+/** Returns the unexpired ethics approvals without duplicates, starting with those that cover the invitation's study. */
 export function approvalsToChoose(joining: Joining): readonly Approval[] {
   const study = studyOfTerms(joining)?.id ?? '';
   const isOwn = ({ studies }: Approval): number => Number(studies.includes(study));
@@ -40,7 +41,10 @@ export function approvalsToChoose(joining: Joining): readonly Approval[] {
   return all.filter((one, at) => all.findIndex(({ number }) => number === one.number) === at);
 }
 
-/** An approval of another study is never chosen beforehand: only a person knows whether it covers this one. */
+/**
+ * Prefills the form from existing records. Another study's approval is never preselected, because only a person can know whether it covers
+ * this study.
+ */
 export function knownSigning(joining: Joining): Signing {
   const study = studyOfTerms(joining);
   const earlier = earlierConsent(joining, study);
@@ -65,7 +69,7 @@ export function knownSigning(joining: Joining): Signing {
 export type SigningProblem =
   'approval' | 'newApproval' | 'ended' | 'hospital' | 'basis' | 'disease' | 'use' | 'name' | 'secondName';
 
-/** The records to add, or the first thing that is missing. */
+/** Returns the governance records to add, or the first problem with the form. */
 export function signed(joining: Joining, form: Signing): readonly GovernanceRecord[] | SigningProblem {
   const study = studyOfTerms(joining);
   const today = dayOf(joining.atMs);

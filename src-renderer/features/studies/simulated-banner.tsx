@@ -1,4 +1,4 @@
-// “Simulated study.” over every page of one; it cannot be dismissed.
+// The permanent "Simulated study" banner at the top of every page of such a study.
 
 import type { ReactElement } from 'react';
 import { Banner } from '../../components/banner.tsx';

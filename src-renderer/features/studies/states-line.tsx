@@ -1,4 +1,4 @@
-// How far the hidden states of a split study or simulation are computed or sent: bytes, share, time left.
+// Shows the progress of computing or sending hidden states in split learning: bytes, percentage and time left.
 
 import type { ReactElement } from 'react';
 import type { StatesProgress } from '../../../src-main/contract/index.ts';
@@ -8,7 +8,7 @@ import { timeLeftMs } from '../models/job-rate.ts';
 import { useRate } from '../models/use-rate.ts';
 
 type StatesLineProps = {
-  /** `both`: one computer does both, part by part. */
+  /** The current phase. `both` is for a simulation, where one computer computes and sends part by part. */
   readonly doing: 'compute' | 'send' | 'both';
   readonly states: StatesProgress;
 };

@@ -1,4 +1,5 @@
-// Studies: what this hospital was invited to and agreed to. An invitation is opened by its file, or dropped here.
+// The Studies page, which lists the studies that this hospital was invited to or joined. The user opens an invitation by choosing its file
+// or dropping it here.
 
 import { useEffect, useState, type ReactElement } from 'react';
 import type { StudyView } from '../../../src-main/contract/index.ts';
@@ -68,7 +69,7 @@ export function StudiesScreen(): ReactElement {
   );
 }
 
-/** Asked for anew when the studies change: one that was opened again is whole. */
+/** Lists the studies that cannot be read. It reloads when the number of studies changes, because reopening an invitation repairs one. */
 function DamagedNote({ studies }: { readonly studies: readonly StudyView[] }): ReactElement | null {
   const { t } = useTexts();
   const [damaged, setDamaged] = useState<readonly string[]>([]);
@@ -89,7 +90,7 @@ function InvitationPick(): ReactElement {
   const hasDialog = useApp(({ info }) => info?.shell === 'electron');
   const { failure } = useInvitationFailure();
   const words = failure && describeFailure(t, failure);
-  // What the program says of it names the cause, but in English alone.
+  // The original message names the cause but is in English only, so other languages show it after the translated generic message.
   const error =
     words === null ? undefined : language === 'en' ? words.detail : `${words.title} ${words.todo} (${words.detail})`;
   return (

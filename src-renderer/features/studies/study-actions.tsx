@@ -1,4 +1,4 @@
-// What can be done with a study now. One primary button at most.
+// The buttons for a study's currently available actions.
 
 import type { ReactElement } from 'react';
 import type { StudyView } from '../../../src-main/contract/index.ts';
@@ -12,7 +12,7 @@ import { exportStudyPage, pauseStudy, removeStudy, resumeStudy } from './study-c
 import { roundsDone } from './study-numbers.ts';
 import { askHowToExport } from '../frame/run-dialogs.tsx';
 
-/** What these need is asked for on the page itself. */
+/** The failure codes that get no "Try again" button, because the page offers its own remedy for them. */
 const hasOwnDoor: ReadonlySet<string> = new Set(['vault-locked', 'people-withdrawn']);
 
 export function StudyActions({ study }: { readonly study: StudyView }): ReactElement {

@@ -1,4 +1,4 @@
-// What can be done with a study, whoever asks: buttons, menus, keys. Each says its success or its failure in a message.
+// The commands on a study that buttons, menus and shortcuts share. Most report their failure or outcome in a toast.
 
 import i18next from 'i18next';
 import { create } from 'zustand';
@@ -17,10 +17,13 @@ import { undoable } from '../frame/undoable.ts';
 export const showOpened = ({ id, state }: StudyView): void =>
   go({ kind: 'study', id, tab: state === 'invited' ? 'terms' : null });
 
-/** Why the invitation that was chosen last was not opened. */
+/** Holds the reason why the most recently chosen invitation could not be opened. */
 export const useInvitationFailure = create<{ readonly failure: FailureRecord | null }>(() => ({ failure: null }));
 
-/** Goes to read it; or to the list, which says what is wrong with it. @param choice Null: cancelled. */
+/**
+ * Opens an invitation and navigates to its study. On failure it navigates to the list of studies, which shows the error.
+ * @param choice Resolves to the chosen file, or to null if the user cancelled.
+ */
 export async function openInvitation(choice: Promise<ChosenFile | null>): Promise<void> {
   useInvitationFailure.setState({ failure: null });
   try {
@@ -32,7 +35,7 @@ export async function openInvitation(choice: Promise<ChosenFile | null>): Promis
   }
 }
 
-/** By the system's dialog; where there is none, the page with the picker is shown. */
+/** Opens the system's dialog for choosing an invitation. Without one, it navigates to the page that has the file picker. */
 export async function chooseInvitation(hasDialog: boolean): Promise<void> {
   if (!hasDialog) return go({ kind: 'studies' });
   await openInvitation(api.studies.choose({ what: 'invitation' }));
@@ -54,7 +57,7 @@ export async function goOnWithout(id: string): Promise<void> {
   await attempt(api.studies.goOnWithout({ id }));
 }
 
-/** Stopping it is no failure. */
+/** Runs the comparison with local-only training. Cancelling it is not reported as an error. */
 export async function compareStudy(id: string): Promise<void> {
   await attempt(
     api.studies.compare({ id }).catch((error: unknown) => {
@@ -77,7 +80,7 @@ export async function checkServer({ id, terms }: StudyView): Promise<void> {
     toasts.show({ message: i18next.t('trust.server.asked', { title: terms.title }) });
 }
 
-/** The page for colleagues and the ethics board, in the app's language. */
+/** Exports the summary page for colleagues and the ethics board, in the app's language. */
 export async function exportStudyPage({ id, terms }: StudyView, format: 'html' | 'pdf'): Promise<void> {
   const asked = { id, title: terms.title, language: languageOf(i18next.language), format };
   tellSaved(await attempt(api.studies.exportPage(asked)), 'runs.exported.report');

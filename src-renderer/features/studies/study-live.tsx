@@ -1,4 +1,4 @@
-// How a study goes: status line, figures, accuracy over the rounds, the rounds. Home shows it, and so does the study's page.
+// The live view of a study: its status line, key figures, chart and table of rounds. The home page and the study's page both show it.
 
 import type { ReactElement } from 'react';
 import {
@@ -112,7 +112,7 @@ export function StudyLive({ study }: { readonly study: StudyView }): ReactElemen
   );
 }
 
-/** What a person may want to see or do now. */
+/** Offers the next useful action: querying the finished model, or inspecting the connected server. */
 function NextStep({ study }: { readonly study: StudyView }): ReactElement | null {
   const { t } = useTexts();
   const { id, state, progress, terms } = study;
@@ -130,7 +130,7 @@ function NextStep({ study }: { readonly study: StudyView }): ReactElement | null
   );
 }
 
-/** What a study that stands still means for the data. */
+/** Returns the error panel's statement of how much a stopped study has sent. */
 function useStudyFacts({ bytesOut }: StudyView): readonly Fact[] {
   const { t, format } = useTexts();
   return [
@@ -142,7 +142,7 @@ function useStudyFacts({ bytesOut }: StudyView): readonly Fact[] {
   ];
 }
 
-/** Says which record is missing or has ended, as the dataset's own page does. */
+/** Explains which governance record is missing or has expired, in the same words as the dataset's page. */
 function NotPermitted(props: {
   readonly study: StudyView;
   readonly failure: FailureRecord;
@@ -240,7 +240,7 @@ function RoundsChart({ study }: { readonly study: StudyView }): ReactElement | n
   const results = useResultWords();
   const measure = measureOfStudy(study);
   const isShare = measure !== 'loss';
-  // What the headline says, from the same rows; the lines are of others.
+  // This score comes from the test set, like the headline result. The lines come from the validation set.
   const result = isShare ? valueBy(measure, study.progress.test) : null;
   const { x, series } = studyLines(study, measure, {
     own: t('studies.progress.own'),
@@ -257,7 +257,7 @@ function RoundsChart({ study }: { readonly study: StudyView }): ReactElement | n
       caption={
         result === null
           ? t(
-              // The server measures on what all hospitals hold back.
+              // In split learning, the server evaluates on the validation sets of all hospitals.
               study.terms.recipe.split === undefined
                 ? 'studies.progress.accuracyCaption'
                 : 'studies.progress.accuracyCaptionAll',

@@ -1,4 +1,4 @@
-// Lines and counts of a study, for its charts and tables. Pure.
+// Pure functions that derive the counts and chart series of a study from its progress.
 
 import { measureOf, scoreBy, type Measure, type Metrics, type StudyView } from '../../../src-main/contract/index.ts';
 import type { ChartSeries } from '../../components/charts/series-style.ts';
@@ -17,7 +17,7 @@ export function heldOutRows({ progress }: Pick<StudyView, 'progress'>): number {
 
 type StudyMeasure = Measure | 'loss';
 
-/** What its classifier is judged by; of a model that writes, the loss. */
+/** Returns the metric by which the study's classifier is judged, or the loss for a generative model. */
 export function measureOfStudy({ progress }: Pick<StudyView, 'progress'>): StudyMeasure {
   const measured = progress.rounds.flatMap(({ own, shared }) => [own, shared]).filter((metrics) => metrics !== null);
   if (measured.length > 0 && measured.every(({ accuracy, microF1 }) => (accuracy ?? microF1) === undefined))
@@ -29,7 +29,7 @@ export function valueBy(measure: StudyMeasure, metrics: Metrics | null): number 
   return measure === 'loss' ? (metrics?.loss ?? null) : scoreBy(measure, metrics);
 }
 
-/** One x for each round that is known: what was trained here, and what all hospitals made of it. */
+/** Returns chart series for this hospital's own adapter and the global one, with one x value per evaluated round. */
 export function studyLines(
   { progress }: Pick<StudyView, 'progress'>,
   measure: StudyMeasure,

@@ -1,4 +1,4 @@
-// A study: where it stands, its terms, who takes part, and the way out. What can be done is at the head of every tab.
+// A study's page, with tabs for its progress, terms, hospitals and leaving. The available actions are in the header above the tabs.
 
 import type { ReactElement } from 'react';
 import type { StudyView } from '../../../src-main/contract/index.ts';

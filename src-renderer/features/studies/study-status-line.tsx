@@ -1,4 +1,4 @@
-// The status line of a study. The only part of its page that ticks each second.
+// A study's status line. It is the only part of the page that re-renders every second.
 
 import type { ReactElement, ReactNode } from 'react';
 import type { StudyView } from '../../../src-main/contract/index.ts';

@@ -1,5 +1,5 @@
-// Where a study stands, in two lines: verdict, who, what; then since when and what happens next. Pure; the words are given as
-// keys below `studies.status` with their arguments.
+// Computes a study's two-line status: who is doing what, and then since when and what happens next. It is pure and returns i18n keys under
+// `studies.status` with their arguments.
 
 import { findingOf, hasLearnedNothing, type StudyView } from '../../../src-main/contract/index.ts';
 import { count, say, seconds, time, type StatusSentence, type StatusValue } from '../home/status-verdict.ts';
@@ -7,13 +7,13 @@ import type { StatusTone } from '../../components/status-line.tsx';
 
 type StudyStatus = {
   readonly tone: StatusTone;
-  /** Said before the first sentence, where measured steps bear it out. */
+  /** The "On time." prefix of the first sentence, present only if the measured steps support it. */
   readonly lead?: StatusSentence;
   readonly first: StatusSentence;
   readonly second: readonly StatusSentence[];
 };
 
-/** Steps take seconds; a process that says nothing for longer is told of. */
+/** A training process that reports nothing for this long is shown as silent. Steps normally take seconds. */
 const quietMs = 30_000;
 
 const duration = (ms: number): StatusValue => seconds(ms / 1000);
@@ -85,7 +85,7 @@ function finished({ progress, terms }: StudyView): StudyStatus {
   };
 }
 
-/** Whether the training of this round ends before the round does, at the speed of its steps so far. */
+/** Returns true if, at its speed so far, this round's training will finish before the round's deadline. */
 function isInTime({ step, steps, phaseSinceMs, deadlineMs }: StudyView['progress'], nowMs: number): boolean {
   if (deadlineMs === null || step === 0) return false;
   return nowMs + ((nowMs - phaseSinceMs) / step) * (steps - step) < deadlineMs;

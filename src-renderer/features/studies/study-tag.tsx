@@ -1,4 +1,4 @@
-// Where a study stands, in a word.
+// A badge with a study's state.
 
 import type { ReactElement } from 'react';
 import type { StudyState } from '../../../src-main/contract/index.ts';

@@ -1,4 +1,4 @@
-// A file of rows, and which of its columns a study may learn from: for simulated studies.
+// The fields for choosing a data file and its columns, which only simulated studies accept.
 
 import { useState, type ReactElement } from 'react';
 import type { ChosenFile, ColumnChoice, StudyView } from '../../../src-main/contract/index.ts';

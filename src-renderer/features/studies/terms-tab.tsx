@@ -1,4 +1,4 @@
-// The terms of a study: in plain words, and in full as they are hashed.
+// The tab with a study's terms, both as a plain-language summary and in the full form that is hashed.
 
 import type { ReactElement, ReactNode } from 'react';
 import type { StudyView } from '../../../src-main/contract/index.ts';
@@ -128,7 +128,7 @@ function FullTerms({ study: { terms, termsHash, officeKey } }: { readonly study:
           { term: t('studies.terms.key'), value: officeKey, isMono: true },
         ]}
       />
-      {/* Long: a keyboard must be able to scroll it. */}
+      {/* The text is long, so it is focusable to allow scrolling by keyboard. */}
       <pre className="full-terms mono" tabIndex={0} role="group" aria-label={t('studies.terms.full')}>
         {text}
       </pre>

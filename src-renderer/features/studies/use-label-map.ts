@@ -1,4 +1,5 @@
-// Which answer of the study each label of the chosen rows stands for: what is spelt alike is known, a person says the rest.
+// A hook that maps the labels of the chosen rows to the study's labels. Labels with matching spelling are mapped automatically, and the
+// user maps the rest.
 
 import { useEffect, useState } from 'react';
 import {
@@ -13,11 +14,11 @@ import { sortLabels } from './label-map.ts';
 
 export type LabelChoice = {
   readonly matched: readonly string[];
-  /** Those that a person says the answer of. */
+  /** The labels that match none of the study's, which the user has to map. */
   readonly foreign: readonly string[];
-  /** Of several labels for each row, those that are not the study's are left out. */
+  /** True if unmapped labels may simply be dropped, which is allowed in a multi-label task once at least one label is mapped. */
   readonly mayLeaveOut: boolean;
-  /** How many there are besides that are too long to be shown: texts, perhaps. */
+  /** The number of further labels that are not shown because they are too long or too many. They may be free text. */
   readonly others: number;
   readonly isReading: boolean;
   readonly map: LabelMap;
@@ -26,7 +27,7 @@ export type LabelChoice = {
 
 type ChosenTable = { readonly ticket: string; readonly columns: ColumnChoice };
 
-/** @param chosen Labels that are known already, a file whose labels have to be read, or null. */
+/** @param chosen The labels if they are already known, a file whose labels must be read, or null if no rows are chosen. */
 export function useLabelMap(
   { id, terms }: Pick<StudyView, 'id' | 'terms'>,
   chosen: readonly string[] | ChosenTable | null,
@@ -42,7 +43,7 @@ export function useLabelMap(
     const keep = (labels: ColumnLabels): void => {
       if (isCurrent) setRead({ of: key, labels });
     };
-    // What is wrong with the file is said when it is agreed to.
+    // Errors are ignored here, because a problem with the file is reported when the user agrees.
     api.studies.labels({ id, ...table }).then(keep, () => keep({ labels: [], others: 0 }));
     return () => {
       isCurrent = false;

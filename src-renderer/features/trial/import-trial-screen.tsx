@@ -1,4 +1,5 @@
-// From a trial into the full import of its file: opens the stored data where it is closed, then goes on by itself.
+// Leads from a test run into the full import of its file. It asks the user to unlock the vault if necessary and then continues
+// automatically.
 
 import { useEffect, useState, type ReactElement } from 'react';
 import type { FailureRecord, ImportView } from '../../../src-main/contract/index.ts';
@@ -17,7 +18,7 @@ export function ImportTrialScreen({ run }: { readonly run: string }): ReactEleme
   const isOpen = useApp(({ vault }) => vault?.state === 'open');
   const imports = useApp((state) => state.imports);
   const [failure, setFailure] = useState<FailureRecord | null>(null);
-  // One that was begun goes on.
+  // An import that was already started from this run is resumed.
   const begun = imports?.find((view) => view.trial === run && view.state !== 'signed') ?? null;
   const canBegin = isOpen && imports !== null && begun === null;
   useEffect(() => {
@@ -39,7 +40,10 @@ export function ImportTrialScreen({ run }: { readonly run: string }): ReactEleme
   );
 }
 
-/** Where it stands; at the columns while none of them names the person. Back leads to the trial, not here again. */
+/**
+ * Opens the import at its current page, or at the columns page if no column identifies the person. It replaces the history entry, so that
+ * Back leads to the test run.
+ */
 function replacePlace({ id, answers }: ImportView): void {
   const hasPerson = Object.values(answers.fields?.columns ?? {}).includes('person');
   window.location.replace(formatPlace({ kind: 'import', id, page: hasPerson ? null : 'fields' }));

@@ -1,4 +1,4 @@
-// A file without answers cannot be tried: it goes into an import whose rows are labelled here.
+// Offers to import a file and label its rows in the app, because a test run needs labels.
 
 import type { ReactElement } from 'react';
 import { Button } from '../../components/button.tsx';
@@ -21,7 +21,7 @@ export function LabelOffer({ hasAnswer, ...chosen }: ToBeLabelled & { readonly h
       {t('labelling.offer.button')}
     </Button>
   );
-  // A ward or a sex may have been taken for the answer.
+  // The offer remains even if a label column was found, because a column such as ward or sex may have been mistaken for it.
   if (hasAnswer) return <div>{button}</div>;
   return (
     <Note tone="info" action={button}>

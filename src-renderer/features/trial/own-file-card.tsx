@@ -1,4 +1,4 @@
-// “Use my own file”: the way from Home and Runs to a first result on one's own letters. One click asks for the file.
+// The "Use my own file" card, which leads to a test run on the user's own data. One click opens the file picker.
 
 import type { ReactElement } from 'react';
 import { Button } from '../../components/button.tsx';

@@ -1,4 +1,4 @@
-// Which column of a file is learned from and which is predicted, and why a choice cannot work. Pure.
+// Pure functions that choose and validate the text and label columns for a test run.
 
 import {
   hasOffsets,
@@ -17,7 +17,10 @@ export type TrialColumns = {
   readonly answer: string | null;
 };
 
-/** As suggested. Answers in words cannot be tried: another column may have an answer of a few. */
+/**
+ * Returns the suggested columns. If test runs do not support the suggested task, such as text generation, it falls back to classification
+ * with no label column selected.
+ */
 export function columnsOf({ task, columns }: TrialView): TrialColumns {
   const named = (use: string): string | null => Object.entries(columns).find(([, value]) => value === use)?.[0] ?? null;
   return {
@@ -28,7 +31,10 @@ export function columnsOf({ task, columns }: TrialView): TrialColumns {
   };
 }
 
-/** One text gets one answer, or several where the chosen column holds lists, or spans. */
+/**
+ * Adjusts the task to the chosen label column: entity recognition if it holds spans, multi-label if it holds lists, and otherwise a single
+ * label.
+ */
 export function withFittingTask({ source }: TrialView, columns: TrialColumns): TrialColumns {
   const column = source.columns.find(({ name }) => name === columns.answer);
   if (column?.hasSpans) return { ...columns, task: 'spans', pair: null };
@@ -36,7 +42,7 @@ export function withFittingTask({ source }: TrialView, columns: TrialColumns): T
   return hasLabelSets(columns.task) || hasOffsets(columns.task) ? { ...columns, task: 'classification' } : columns;
 }
 
-/** So many different answers in the rows that were looked at are no groups. */
+/** A column with more distinct values than this in the sampled rows is not treated as class labels. */
 const mostAnswers = 100;
 
 export function answerProblem(

@@ -1,4 +1,4 @@
-// What is kept of a trial, and for how long: said before it starts and where its result stands.
+// Tells the user what is kept from a test run and for how long.
 
 import type { ReactElement } from 'react';
 import { trialDays } from '../../../src-main/contract/index.ts';
@@ -7,7 +7,7 @@ import { useTexts } from '../../i18n/use-texts.ts';
 
 export function TrialKept(): ReactElement {
   const { t, format } = useTexts();
-  // The program behind a page in a browser cannot read the person's own folders: it gets a copy.
+  // A browser uploads the file, so in that shell a copy of it is kept too.
   const isCopied = useApp(({ info }) => info?.shell === 'browser');
   return <>{t(isCopied ? 'trial.keptCopy' : 'trial.kept', { days: format.count(trialDays) })}</>;
 }

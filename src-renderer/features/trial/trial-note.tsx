@@ -1,4 +1,4 @@
-// Marks a run as a trial wherever it is shown, and leads into the full import of its file.
+// A note that marks a run as a test run and offers the next step, such as importing its file in full.
 
 import type { ReactElement } from 'react';
 import type { RunSummary } from '../../../src-main/contract/index.ts';

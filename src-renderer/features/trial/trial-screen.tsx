@@ -1,4 +1,5 @@
-// A trial before it starts: three rows, which column is the text and which the answer, one statement, start.
+// The page for setting up a test run. It previews three rows, and the user chooses the text and label columns and confirms that the file
+// may be used.
 
 import { useState, type ReactElement } from 'react';
 import {
@@ -218,7 +219,7 @@ function Rows({ view, columns, onChange }: RowsProps): ReactElement {
   );
 }
 
-/** Where the letters look wrong, or the table is on another sheet. */
+/** Lets the user choose another sheet, or another encoding if the characters look wrong. */
 function ReadOtherwise({ view, reading, onReading }: Omit<TrialFormProps, 'ticket'>): ReactElement | null {
   const { t, language } = useTexts();
   const { sheets, encoding } = view.source;
@@ -231,7 +232,7 @@ function ReadOtherwise({ view, reading, onReading }: Omit<TrialFormProps, 'ticke
         onChange={(sheet) => onReading({ ...reading, sheet })}
       />
     );
-  // What reads as UTF-8 is that.
+  // A file that decodes as UTF-8 is taken to be UTF-8, so no choice is offered.
   if (encoding === null || (encoding === 'utf-8' && reading.encoding === null)) return null;
   return (
     <Select
@@ -245,7 +246,7 @@ function ReadOtherwise({ view, reading, onReading }: Omit<TrialFormProps, 'ticke
   );
 }
 
-/** Null until they are measured, and where they cannot be. */
+/** Returns the lengths of the chosen texts, or null until they are measured or if measuring fails. */
 function useLengths(
   ticket: string,
   reading: TrialReading,

@@ -1,4 +1,4 @@
-// The accelerator of a shielded run: what it can and cannot learn, and whether one is at work.
+// Explains what the accelerator of a shielded run can and cannot learn, and shows whether one is running.
 
 import type { ReactElement } from 'react';
 import { Card } from '../../components/card.tsx';

@@ -1,4 +1,5 @@
-// Check-up of this computer: each line with its state, why it matters, and text for the help desk to copy. Changes nothing.
+// The check-up tab. It shows each check's result, why it matters and text to copy for the help desk. The checks change nothing on this
+// computer.
 
 import { useEffect, type ReactElement } from 'react';
 import type { CheckLine } from '../../../src-main/contract/index.ts';
@@ -21,7 +22,7 @@ export function CheckupTab(): ReactElement {
   const failure = useTrust((state) => state.checkFailure);
   const isChecking = useTrust((state) => state.isChecking);
   useEffect(() => {
-    // What was found before is shown with its time; a new check is asked for by its button.
+    // The check-up runs automatically only if there are no results yet. Earlier results are shown with their time.
     if (trust.store.getState().lines === null) void trust.check();
   }, []);
   return (
@@ -65,7 +66,7 @@ function Lines({
       <Card label={t('trust.tabs.checkup')}>
         <ul className="check-lines">
           {sortLines(lines).map((line) => (
-            // Each server of a study has lines of its own.
+            // The key includes the host, because each study server has its own lines.
             <Line key={`${line.id} ${line.cause ?? ''} ${line.args['host'] ?? ''}`} line={line} />
           ))}
         </ul>

@@ -1,5 +1,5 @@
-// From a line of a check-up to its words: what was found, why it matters, what to ask the help desk for. Every id, verdict
-// and cause of the contract has words, in every language; a test says which is missing.
+// Translates a check-up line into what was found, why it matters and what to ask the help desk for. A test verifies that every ID, verdict
+// and cause in the contract has text in every language.
 
 import type { CheckLine } from '../../../src-main/contract/index.ts';
 import type { VerdictKind } from '../../components/verdict-shape.tsx';
@@ -9,7 +9,7 @@ type CheckWords = {
   readonly title: string;
   readonly found: string;
   readonly why: string;
-  /** Null where nothing is to be asked for. */
+  /** The request for the help desk, or null if nothing needs fixing. */
   readonly fix: string | null;
 };
 
@@ -26,7 +26,7 @@ export function shapeOf({ verdict }: CheckLine): VerdictKind {
 
 export function checkWords({ id, verdict, cause, args }: CheckLine, say: Say, format: Format): CheckWords {
   const at = `trust.checkup.lines.${id}`;
-  // Where a verdict has several causes its words stand under theirs.
+  // If a verdict has several possible causes, its text is keyed by the cause.
   const under = cause === undefined ? '' : `.${cause}`;
   const values = Object.fromEntries(
     Object.entries(args).map(([name, value]) => [name, valueWords(name, value, say, format)]),
@@ -46,7 +46,7 @@ function valueWords(name: string, value: string | number, say: Say, format: Form
   return name.endsWith('Bytes') ? format.bytes(value) : format.count(value);
 }
 
-/** How many lines need somebody, the worst kind first. */
+/** Returns the worst verdict among the lines and how many lines have it. */
 export function summaryOf(lines: readonly CheckLine[]): {
   readonly kind: 'good' | 'caution' | 'failed';
   readonly count: number;
@@ -59,7 +59,7 @@ export function summaryOf(lines: readonly CheckLine[]): {
 
 const order: readonly CheckLine['verdict'][] = ['failed', 'caution', 'proved', 'not-checked'];
 
-/** What needs somebody first; else as it came. */
+/** Sorts the lines so that those needing attention come first, and otherwise keeps their order. */
 export function sortLines(lines: readonly CheckLine[]): readonly CheckLine[] {
   return lines.toSorted((a, b) => order.indexOf(a.verdict) - order.indexOf(b.verdict));
 }

@@ -1,4 +1,4 @@
-// This computer: what isolates the process with the data, line by line, and what does not, with equal space.
+// The "This computer" tab. It gives equal space to the enclave's isolation properties that hold and to those that were not verified.
 
 import { useEffect, type ReactElement } from 'react';
 import type { EnclaveStatus, Isolation } from '../../../src-main/contract/index.ts';
@@ -19,7 +19,7 @@ export function ComputerTab(): ReactElement {
   const isolation = useTrust((state) => state.isolation);
   const failure = useTrust((state) => state.isolationFailure);
   const enclave = useApp((state) => state.enclave);
-  // Another process is another isolation.
+  // The isolation is read again when the enclave restarts, because it is a property of the process.
   const processId = enclave?.processId ?? null;
   useEffect(() => {
     void trust.readIsolation();

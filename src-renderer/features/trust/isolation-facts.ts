@@ -1,5 +1,5 @@
-// What is known of the isolation, line by line: proved, not proved, or not checked, with the key of its words. False means:
-// not proved, never that the opposite was shown. Pure.
+// Converts the enclave's isolation properties into verdicts with i18n keys. A false flag means "not verified" rather than "shown to be
+// false", except for `areFilesUnchanged`.
 
 import type { Isolation } from '../../../src-main/contract/index.ts';
 
@@ -16,7 +16,7 @@ type IsolationFactId =
 export type IsolationFact = {
   readonly id: IsolationFactId;
   readonly kind: 'proved' | 'unproved' | 'notChecked' | 'failed';
-  /** Below `trust.computer.facts.<id>`. */
+  /** An i18n key under `trust.computer.facts.<id>`. */
   readonly words: 'holds' | 'not' | 'software' | 'unknown';
 };
 

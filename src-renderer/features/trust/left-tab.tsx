@@ -1,4 +1,4 @@
-// What left: every kind of traffic with its bytes, those with none too, and whom this program connected to.
+// The tab on outgoing traffic. It lists the bytes of every traffic class, including unused ones, and the hosts that the app connected to.
 
 import type { ReactElement } from 'react';
 import type { Egress } from '../../../src-main/contract/index.ts';

@@ -1,4 +1,4 @@
-// Pad books as cards: what is left each way, the smaller figure first, and what to do where a book cannot be used.
+// Shows each pad book as a card with the bytes left in each direction, the smaller first, and what to do if the book cannot be used.
 
 import type { ReactElement } from 'react';
 import type { PadBookRecord, PadUse } from '../../../src-main/contract/index.ts';
@@ -13,11 +13,11 @@ import { padName, padNotes, padTags, padWays, roundsOf, withoutUnitOf, type PadL
 
 type PadBooksProps = {
   readonly books: readonly PadBookRecord[];
-  /** At today's size; null: not known. */
+  /** The pad bytes that each round or step currently consumes, or null if that is unknown. */
   readonly padUse: PadUse | null;
   readonly lossOf: (book: PadBookRecord) => PadLoss | null;
   readonly onForget: (book: PadBookRecord) => void;
-  /** Null where there is no dialog for folders. */
+  /** Adds a pad book. Null if the shell has no folder dialog. */
   readonly onAdd: (() => void) | null;
 };
 
@@ -83,7 +83,7 @@ function Ways({ book, padUse }: FiguresProps): ReactElement | null {
     <div className="split even">
       {ways.map(({ way, leftBytes, tone }, index) => {
         const left = withoutUnitOf(format.bytes(leftBytes), total);
-        // A round takes from both: the smaller says how many there are.
+        // Each round uses pad bytes in both directions, so the smaller remainder determines how many rounds are left.
         const lasts = index === 0 && padUse !== null ? lasting(leftBytes, padUse) : null;
         return (
           <div key={way} className="stack tight">

@@ -1,4 +1,4 @@
-// What a page says of a pad book, from its record. Pure.
+// Pure functions that derive what the Trust page shows about a pad book from its record.
 
 import type { PadBookRecord, StudyView } from '../../../src-main/contract/index.ts';
 import type { MeterProps } from '../../components/meter.tsx';
@@ -12,7 +12,7 @@ export function padName({ id }: Pick<PadBookRecord, 'id'>): string {
 }
 
 const losses = ['pad-skipped', 'pad-restored'] as const;
-/** What cost a part of a book, as its studies have told. */
+/** An event that wasted part of a pad book, as reported in a study's warnings. */
 export type PadLoss = { readonly code: (typeof losses)[number]; readonly atMs: number };
 
 export function lastLoss({ id }: Pick<PadBookRecord, 'id'>, studies: readonly StudyView[]): PadLoss | null {
@@ -31,7 +31,7 @@ type PadWay = {
   readonly tone: NonNullable<MeterProps['tone']>;
 };
 
-/** Both ways, the one that ends first leads; none where the book cannot be read. */
+/** Returns the bytes left in each direction, with the one that runs out first at the front. Returns nothing if the book cannot be read. */
 export function padWays({ leftToSend, leftToReceive, halfBytes }: PadBookRecord): readonly PadWay[] {
   if (leftToSend === null || leftToReceive === null) return [];
   const tone = (left: number): PadWay['tone'] => (left === 0 ? 'danger' : left < halfBytes / 10 ? 'caution' : 'accent');
@@ -40,13 +40,13 @@ export function padWays({ leftToSend, leftToReceive, halfBytes }: PadBookRecord)
   return leftToReceive < leftToSend ? [receive, send] : [send, receive];
 }
 
-/** `20.6 GB` of `32 GB` → `20.6`, so that a sentence says the unit once; as it is where the units differ. */
+/** Drops the unit from `part` if `whole` has the same one, so that a sentence reads "20.6 of 32 GB". */
 export function withoutUnitOf(part: string, whole: string): string {
   const [unit] = /\s\S+$/.exec(whole) ?? [];
   return unit !== undefined && part.endsWith(unit) ? part.slice(0, -unit.length) : part;
 }
 
-/** Rounds that bytes are enough for, rounded down to three digits: what is said with “about” promises no more. */
+/** Returns how many rounds the bytes suffice for, rounded down to three significant digits so that the estimate never promises too much. */
 export function roundsOf(leftBytes: number, roundBytes: number): number {
   const rounds = Math.floor(leftBytes / roundBytes);
   const unit = 10 ** Math.max(0, Math.floor(Math.log10(Math.max(1, rounds))) - 2);
@@ -63,7 +63,7 @@ export const padTags: Readonly<Record<PadState, TagTone>> = {
   cloned: 'danger',
 };
 
-/** Of the remark that stands with a book; none with one that is ready. */
+/** The tone of the note shown for each state of a pad book. A book that is ready has no note. */
 export const padNotes: Readonly<Record<Exclude<PadState, 'ready'>, NoteTone>> = {
   low: 'caution',
   empty: 'danger',

@@ -1,4 +1,4 @@
-// The pad books as the window knows them: asked for whenever the tab is opened, after each change, and on request.
+// The store of pad books. It is reloaded when the tab opens, after each change and on request.
 
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { AppContract, Client, FailureRecord, PadBookRecord } from '../../../src-main/contract/index.ts';
@@ -6,18 +6,21 @@ import { failureOf } from '../../app/failures.ts';
 
 export type PadState = {
   readonly isChecking: boolean;
-  /** Null: not known. */
+  /** The pad books, or null if they have not been loaded or loading failed. */
   readonly books: readonly PadBookRecord[] | null;
   readonly checkedAtMs: number | null;
   readonly failure: FailureRecord | null;
-  /** Name of the folder that was chosen last and holds no book that can be added. */
+  /** The name of the most recently chosen folder, if it held no usable pad book. */
   readonly refused: string | null;
 };
 
 type PadStore = {
   readonly store: StoreApi<PadState>;
   readonly check: () => Promise<void>;
-  /** Lets the person choose a folder. Its book; null when there was none to add, which the state tells. */
+  /**
+   * Lets the user choose a folder and adds its pad book. Returns the book's ID, or null if the user cancelled or the folder was refused
+   * (see `refused`).
+   */
   readonly add: () => Promise<string | null>;
   readonly forget: (id: string) => Promise<void>;
 };
@@ -36,7 +39,7 @@ export function createPadStore(pads: Client<AppContract>['pads'], now: () => num
     store.setState({ isChecking: true });
     const found = await pads.list().then(
       (books) => ({ books, checkedAtMs: now(), failure: null }),
-      // Old figures beside a new failure would be taken for its result.
+      // The old list is cleared, because next to a new error it would look like the current result.
       (error: unknown) => ({ books: null, failure: failureOf(error) }),
     );
     if (mine === newest) store.setState({ ...found, isChecking: false });

@@ -1,4 +1,4 @@
-// Pad book: the books of this computer, what is left of them, and which words name which channel.
+// The pad book tab. It lists this computer's pad books and what is left of them, and explains the two kinds of encrypted channel.
 
 import { useEffect, useRef, useState, type ReactElement, type RefObject } from 'react';
 import type { PadBookRecord, PadUse } from '../../../src-main/contract/index.ts';
@@ -18,7 +18,7 @@ import { lastLoss, padName } from './pad-facts.ts';
 import { pads, usePads } from './use-pads.ts';
 
 type PadTabProps = {
-  /** Bytes of a pad that a round takes in each direction at today's size; null: not known. */
+  /** The pad bytes that each round or step currently consumes in each direction, or null if that is unknown. */
   readonly padUse?: PadUse | null;
 };
 
@@ -42,7 +42,7 @@ export function PadTab({ padUse = null }: PadTabProps): ReactElement {
     setAsked(null);
     if (!(await succeeds(pads.forget(book.id)))) return;
     toasts.show({ message: t('trust.pad.forgotten', { name: padName(book) }) });
-    // The card that had the focus is gone.
+    // The focused card has been removed, so the focus moves to the "Check again" button.
     again.current?.focus();
   };
   const onAdd = shell === 'electron' ? () => void add() : null;

@@ -1,9 +1,9 @@
-// The chain of checks of a server, as the Trust page shows it: what was proved in its order, what was not, and after a refusal
-// which check failed and which were never reached. Pure.
+// Pure functions that arrange a server's attestation checks for the Trust page: which passed, which were not performed and, after a
+// refusal, which failed.
 
 import type { ServerProof, StudyView } from '../../../src-main/contract/index.ts';
 
-/** In the order of the page. */
+/** The attestation checks, in the order in which the page shows them. */
 export const checkIds = [
   'root',
   'certificate',
@@ -29,7 +29,7 @@ type ProofKind = (typeof kinds)[number];
 const classes = ['hardware', 'delegated', 'device', 'transparency', 'simulated'] as const;
 export type ProofClass = (typeof classes)[number];
 
-/** What this version does not know is shown as what proves least. */
+/** Returns the kind of evidence. A kind that this version does not know is treated as `simulated`, which proves the least. */
 export function kindOf({ kind }: Pick<ServerProof, 'kind'>): ProofKind {
   return kinds.find((known) => known === kind) ?? 'simulated';
 }
@@ -42,7 +42,7 @@ type Checks = ServerProof['checks'];
 
 const verdictOf = (checks: Checks, id: CheckId): string | undefined => checks.find((check) => check.id === id)?.verdict;
 
-/** Steps that a platform does not have are left out, never padded. */
+/** Returns the checks that passed. Checks that a platform does not have are omitted rather than shown as passed. */
 export function provedSteps({ checks }: Pick<ServerProof, 'checks'>): readonly CheckId[] {
   return checkIds.filter((id) => verdictOf(checks, id) === 'proved');
 }
@@ -62,7 +62,7 @@ export function refusedSteps({
   });
 }
 
-/** Facts of the evidence as lines: names as the maker has them, values as text. */
+/** Converts the evidence's fields into display lines, keeping the vendor's field names and skipping null values and empty lists. */
 export function factLines(
   facts: Readonly<Record<string, unknown>>,
 ): readonly { readonly term: string; readonly value: string }[] {

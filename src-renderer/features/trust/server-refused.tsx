@@ -1,4 +1,5 @@
-// A server that was refused: which check failed, what is safe, who can do what. There is no way to connect all the same.
+// The error panel for a server that failed attestation: which check failed, what is safe and who can do what. There is deliberately no way
+// to connect anyway.
 
 import type { ReactElement } from 'react';
 import type { StudyView } from '../../../src-main/contract/index.ts';

@@ -1,4 +1,4 @@
-// Server: who is at the other end, by the evidence it showed; what that proves, and what nothing proves, with equal space.
+// The Server tab. It shows a study server's attestation, giving equal space to what the evidence proves and what it cannot prove.
 
 import { useState, type ReactElement, type ReactNode } from 'react';
 import type { StudyView } from '../../../src-main/contract/index.ts';
@@ -168,7 +168,7 @@ function Wrapped({ children }: { readonly children: ReactNode }): ReactElement {
   return <span className="fact-value">{children}</span>;
 }
 
-/** What this evidence leaves open, and then what none could close. */
+/** Lists the checks that this evidence does not cover, followed by the limits of any attestation. */
 function useNotProved({ progress: { proof } }: StudyView): readonly Fact[] {
   const { t } = useTexts();
   if (proof === null) return [];

@@ -1,5 +1,5 @@
-// What studies sent since this computer began to write it down, from the audit log: counted twice, by the isolated process and by
-// the relay.
+// Shows the bytes that each study has sent according to the audit log. They are counted twice, by the study's isolated process and by the
+// relay, and any mismatch is shown.
 
 import { useEffect, useState, type ReactElement } from 'react';
 import type { FailureRecord, StudyEgress } from '../../../src-main/contract/index.ts';

@@ -1,12 +1,11 @@
-// What crossed the wall: the rows of its table, their sum, and the same as CSV. Every kind is there, those with nothing
-// too. Pure.
+// Pure functions that build the network traffic table: one row per traffic class (including unused ones), their total, and a CSV export.
 
 import { trafficClasses, type Egress } from '../../../src-main/contract/index.ts';
 import { toCsv } from '../../components/charts/csv.ts';
 
 type TrafficKind = (typeof trafficClasses)[number];
 export type TrafficRow = {
-  /** Null: the sum. */
+  /** The traffic class, or null for the totals row. */
   readonly kind: TrafficKind | null;
   readonly connections: number;
   readonly bytesOut: number;
@@ -31,7 +30,7 @@ export function sumOf(rows: readonly Omit<TrafficRow, 'kind'>[]): TrafficRow {
   };
 }
 
-/** Every byte, with names for machines beside those for people. */
+/** Formats the rows as CSV with exact byte counts, giving each class both its identifier and its display name. */
 export function trafficCsv(rows: readonly TrafficRow[], nameOf: (row: TrafficRow) => string): string {
   return toCsv([
     ['kind', 'name', 'connections', 'bytes_out', 'bytes_in'],

@@ -1,4 +1,4 @@
-// The verdict at the head of a tab: shape, one sentence, what it rests on.
+// The verdict at the top of a Trust tab: an icon, a headline and the basis for it.
 
 import type { ReactElement, ReactNode } from 'react';
 import { Card } from '../../components/card.tsx';

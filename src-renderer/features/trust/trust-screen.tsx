@@ -1,4 +1,4 @@
-// Trust, a tab of the address at a time.
+// The Trust page, which shows the tab named in the URL.
 
 import type { ReactElement } from 'react';
 import { PageHeader } from '../../components/page-header.tsx';
@@ -32,7 +32,7 @@ export function TrustScreen({ tab }: { readonly tab: TrustTab }): ReactElement {
   );
 }
 
-/** The largest adapter that a study of this hospital sends under a pad. */
+/** Returns the largest pad consumption per round or step among this hospital's active studies, or null if none uses a pad book. */
 function largestPadUse(studies: readonly StudyView[] | null): PadUse | null {
   const uses = (studies ?? [])
     .filter((study) => isTakingPart(study) && study.terms.channel === 'pad')

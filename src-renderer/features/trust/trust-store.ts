@@ -1,4 +1,5 @@
-// The last check-up and what is known of the isolation, kept while the window is open: changing tabs asks nobody again.
+// The store of the latest check-up and isolation results. They are kept while the window is open, so switching tabs does not repeat the
+// check-up.
 
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { AppContract, CheckLine, Client, FailureRecord, Isolation } from '../../../src-main/contract/index.ts';
@@ -6,7 +7,7 @@ import { failureOf } from '../../app/failures.ts';
 
 export type TrustState = {
   readonly isChecking: boolean;
-  /** Null: not checked yet. */
+  /** The check-up's results, or null if it has not run or has failed. */
   readonly lines: readonly CheckLine[] | null;
   readonly checkedAtMs: number | null;
   readonly checkFailure: FailureRecord | null;
@@ -39,7 +40,7 @@ export function createTrustStore(
       const lines = await app.checkup();
       store.setState({ lines, checkedAtMs: now(), checkFailure: null });
     } catch (error) {
-      // Old lines beside a new failure would be taken for its result.
+      // The old results are cleared, because next to a new error they would look current.
       store.setState({ lines: null, checkFailure: failureOf(error) });
     }
     store.setState({ isChecking: false });

@@ -1,4 +1,4 @@
-// Both sides of the gate in one picture: this computer, the channel, the server; or the closed gate and nobody.
+// A diagram of the network connection: this computer, the encrypted channel and the server, or a closed connection if there is none.
 
 import type { ReactElement } from 'react';
 import { isSecure, type StudyView } from '../../../src-main/contract/index.ts';

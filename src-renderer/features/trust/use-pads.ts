@@ -1,4 +1,4 @@
-// The window's store of pad books and its hook.
+// The window's store of pad books, and its hook.
 
 import { useStore } from 'zustand';
 import { api } from '../../app/api.ts';

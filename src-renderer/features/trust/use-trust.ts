@@ -1,4 +1,4 @@
-// The window's trust store and its hook.
+// The window's store of check-up and isolation results, and its hook.
 
 import { useStore } from 'zustand';
 import { api } from '../../app/api.ts';

@@ -1,4 +1,5 @@
-// The plan of a cloister: four rooms around a court, one wall, one gate. What Cloister does, in a picture.
+// The welcome page's illustration: the floor plan of a cloister, with four rooms (the hospitals) around a courtyard, inside a wall with one
+// gate.
 
 import type { ReactElement } from 'react';
 import { useRunWords } from '../../app/run-words.ts';
@@ -11,7 +12,7 @@ const rooms = [
   { id: 'hospital-4', x: 300, y: 396, path: 'M331 396V321Q331 293 293 293' },
 ] as const;
 
-/** Columns of the court: nine along each side. */
+/** The positions of the courtyard's pillars, nine along each side. */
 const columns = [...Array(9).keys()].flatMap((index) => {
   const at = 146 + index * 28.5;
   return index === 0 || index === 8

@@ -1,4 +1,4 @@
-// The first screen of a computer where nothing was ever run. One act: Start simulation; Enter does it.
+// The first screen on a computer that has no runs yet. Its main action, "Start simulation", has the focus, so Enter triggers it.
 
 import { useState, type ReactElement } from 'react';
 import { Button } from '../../components/button.tsx';
@@ -18,7 +18,7 @@ export function WelcomeScreen(): ReactElement {
   const isReady = useApp(({ enclave }) => enclave?.state === 'ready');
   const start = async (): Promise<void> => {
     setStarting(true);
-    // When it has started, Home takes this screen's place.
+    // On success the home page replaces this screen, so the state is reset only on failure.
     if (!(await startSample())) setStarting(false);
   };
   return (

@@ -1,4 +1,4 @@
-// Signed certificates of what was taken out: how many, never who.
+// Lists the signed withdrawal certificates, which state how many people and rows were withdrawn but never who.
 
 import { useEffect, useState, type ReactElement } from 'react';
 import { unconfirmedOf, type SignedCertificate } from '../../../src-main/contract/index.ts';
@@ -15,7 +15,7 @@ export async function saveCertificate(id: string): Promise<void> {
   tellSaved(await attempt(api.withdrawals.save({ id })), 'common.savedTo');
 }
 
-/** A server confirms without anything here changing. */
+/** The polling interval while a certificate is unconfirmed, because a server's confirmation triggers no notification. */
 const lookAgainMs = 3000;
 
 export function CertificatesCard(): ReactElement | null {
@@ -28,7 +28,7 @@ export function CertificatesCard(): ReactElement | null {
   });
   const isWaiting = unconfirmed.length > 0;
   useEffect(() => {
-    // What cannot be read now is read with the next change.
+    // Errors are ignored, because the list is read again at the next change.
     const read = (): void =>
       void api.withdrawals.list().then(
         (found) => setSigned(found),

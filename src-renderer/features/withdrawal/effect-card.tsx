@@ -1,4 +1,4 @@
-// What a withdrawal would do and what it cannot undo, counted before it is done.
+// Previews a withdrawal before it is carried out: what it will remove and what it cannot undo.
 
 import type { ReactElement } from 'react';
 import type { WithdrawalEffect } from '../../../src-main/contract/index.ts';

@@ -1,5 +1,5 @@
-// What became of the keys of a withdrawal, before and after it. A key that nobody has is no success: it is likely a slip of the
-// hand, and what it may have been stands beside it.
+// Reports how a withdrawal's person keys were matched, both before and after it is carried out. A key that matches nobody is probably a
+// typo, so it is shown as a warning with similar keys.
 
 import type { ReactElement } from 'react';
 import type { KeysFound } from '../../../src-main/contract/index.ts';
@@ -12,7 +12,7 @@ const mostListed = 20;
 
 type KeysNotesProps = {
   readonly found: KeysFound;
-  /** Left out where it is done. */
+  /** Replaces a mistyped key with a suggestion. It is omitted once the withdrawal has been carried out. */
   readonly onReplaceKey?: (key: string, by: string) => void;
 };
 

@@ -1,5 +1,5 @@
-// Taking people, a dataset or the whole hospital out again: one page, one confirmation, as easy as agreeing. What it changes and
-// what it cannot change are counted before and have equal space. Keys of people stay in the fields of this page.
+// The page for withdrawing people, a dataset or the whole hospital. It needs one confirmation, so that withdrawing is as easy as agreeing,
+// and first shows what will and will not change. In the renderer, person keys are held only in this page's state.
 
 import { useState, type ReactElement } from 'react';
 import type { Withdrawn, WithdrawalEffect, WithdrawalRequest } from '../../../src-main/contract/index.ts';
@@ -26,9 +26,9 @@ const scopes = ['person', 'list', 'dataset', 'hospital'] as const;
 type Scope = (typeof scopes)[number];
 const all = 'all-datasets';
 
-/** Null: something is missing. */
+/** Builds the withdrawal request, or returns null if the form is incomplete. */
 function requestOf(scope: Scope, dataset: string, text: string): WithdrawalRequest | null {
-  // Blank lines stay, so that the place of a key on the certificate is its line.
+  // Blank lines are kept, so that a key's position on the certificate equals its line number.
   const keys = text.trim() === '' ? [] : text.trimEnd().split(/\r?\n/);
   switch (scope) {
     case 'person':
@@ -67,7 +67,7 @@ function WithdrawForm({ chosen }: { readonly chosen: string | null }): ReactElem
   const [done, setDone] = useState<Withdrawn | null>(null);
   const [isPending, setPending] = useState(false);
   const request = requestOf(scope, dataset, keys);
-  /** Whatever is changed is counted anew. */
+  /** Wraps a setter so that any change discards the previous preview and result. */
   const changing =
     <T,>(set: (value: T) => void) =>
     (value: T): void => {
@@ -176,7 +176,7 @@ function WithdrawForm({ chosen }: { readonly chosen: string | null }): ReactElem
   );
 }
 
-/** "Done" is said only where every key found its person. */
+/** Shows the outcome of a withdrawal. It says "Done" only if every key matched a person and every dataset could be searched. */
 function Done({ withdrawn }: { readonly withdrawn: Withdrawn }): ReactElement {
   const { t, format } = useTexts();
   const { id, atMs, rows, people, unmatched, notSearched } = withdrawn.signed.certificate;

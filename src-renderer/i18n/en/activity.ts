@@ -1,4 +1,4 @@
-// Activity: what happened on this computer.
+// The English texts of the Activity page and the audit log.
 
 import { defineTexts } from '../texts.ts';
 

@@ -1,4 +1,4 @@
-// The frame around every place: navigation, boundary bar, banners, the question when the window closes, failures.
+// The English texts of the app's frame: navigation, the boundary bar, banners, the close dialog and error panels.
 
 import { defineTexts } from '../texts.ts';
 
@@ -50,7 +50,7 @@ export const app = defineTexts({
   },
   boundary: {
     noData: 'no data yet',
-    // What is inside while a simulation is on, or was the last thing.
+    // Describes the data on this computer while a simulation is running or on screen.
     simulation: '{{hospitals}} virtual hospitals · {{rows}} rows · {{process}}',
     simulationEarly: '{{hospitals}} virtual hospitals · {{process}}',
     idle: '{{rows}} made-up sample rows · {{process}}',

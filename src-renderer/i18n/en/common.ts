@@ -1,4 +1,4 @@
-// Words used in more than one place. Anything that one screen says stays in that screen's file.
+// The English texts that several screens share. A text used by only one screen belongs in that screen's file.
 
 import { catalogues } from '../../../src-main/contract/index.ts';
 import { defineTexts } from '../texts.ts';

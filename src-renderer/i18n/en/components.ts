@@ -1,4 +1,4 @@
-// Words that belong to the components themselves: verdicts, table controls, chart controls, the frame.
+// The English texts of the shared components, such as verdicts, table and chart controls and the frame.
 
 import { defineTexts } from '../texts.ts';
 
@@ -10,7 +10,7 @@ export const components = defineTexts({
     caution: 'Caution',
     failed: 'Failed',
     simulated: 'Simulated',
-    // Spoken before the text beside the shape: “Proved: maker's root key”.
+    // Screen readers read this before the text next to the icon, as in "Proved: maker's root key".
     spoken: '{{verdict}}: ',
   },
   simulatedMark: 'SIMULATED',
@@ -74,7 +74,7 @@ export const components = defineTexts({
     copyFailed: 'The clipboard did not take the text.',
     empty: 'No numbers yet.',
     noValue: 'no value',
-    // Read by screen readers instead of the drawing.
+    // Screen readers read this instead of the chart.
     summary: '{{title}}. {{series}} Arrow keys read the values.',
     summarySeries: '{{label}}: first {{first}}, last {{last}}, lowest {{lowest}}.',
     summaryMore_one: 'and {{count}} more in the table.',

@@ -1,4 +1,4 @@
-// Counts that hospitals add up: what only the app says of them. The figures have their words in protocol/words.
+// The app-only English texts about counts summed across hospitals. The texts for the figures themselves are in src-enclave/protocol/words.
 
 export const counts = {
   begin: 'Begin training',

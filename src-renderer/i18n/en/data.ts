@@ -1,4 +1,4 @@
-// Data: the datasets on this computer.
+// The English texts of the Data page and of a dataset's page.
 
 import { defineTexts } from '../texts.ts';
 

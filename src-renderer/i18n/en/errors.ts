@@ -1,5 +1,5 @@
-// What each failure is called and what a person can do about it. One entry for every code of
-// src-main/contract/error-codes.ts; a test says which is missing. No apologies, no blame, nothing of a record or a path.
+// The English title and advice for each error code in src-main/contract/error-codes.ts; a test checks that none is missing. The texts must
+// not apologise, assign blame or include record content or paths.
 
 import { defineTexts } from '../texts.ts';
 

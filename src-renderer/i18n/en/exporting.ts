@@ -1,4 +1,4 @@
-// The dialog that asks in which form a trained model is taken along.
+// The English texts of the dialog that asks in which format to export a trained model.
 
 export const exporting = {
   title: 'Export for which program?',

@@ -1,4 +1,4 @@
-// Words of what data may be used for: identifiers, terms of use, legal bases, and why a use is refused.
+// The English texts for data governance: identifier classes, permitted uses, legal bases, refusals, the vault and governance records.
 
 import { catalogues } from '../../../src-main/contract/index.ts';
 import { defineTexts } from '../texts.ts';
@@ -25,7 +25,7 @@ export const governance = defineTexts({
     'face-photo': 'Photographs',
     'other-code': 'Other unique codes',
   },
-  /** Of the Data Use Ontology; a colon would end a namespace in a key. */
+  /** The terms of the Data Use Ontology. Keys use a hyphen, because i18next treats a colon as a namespace separator. */
   uses: {
     'DUO-0000004': 'No restriction',
     'DUO-0000042': 'Any research',
@@ -71,7 +71,7 @@ export const governance = defineTexts({
   permitted: 'May be used until {{until}}',
   endsSoon: 'May be used until {{until}}, which is soon',
   noConsent: 'Not usable yet: no consent',
-  /** Why a dataset may not be used; the first that holds is told. */
+  /** The reasons why a dataset may not be used. Only the first that applies is shown. */
   refusals: {
     'dataset-unknown': 'The dataset is not on this computer.',
     'dataset-removed': 'Its rows were removed. Import a new version.',

@@ -1,5 +1,5 @@
-// Help, without a network: the guide, the error codes, what holds and what does not, limits, about. The lines of a section
-// are shown in the order in which they stand here (features/help/help-sections.ts).
+// The English texts of the offline help: the guide, error codes, threat model, known limits and About. A section's lines appear in the
+// order in which they are written here (see src-renderer/features/help/help-sections.ts).
 
 import { defineTexts } from '../texts.ts';
 

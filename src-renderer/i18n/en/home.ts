@@ -1,4 +1,5 @@
-// Welcome and Home. Status sentences are whole sentences: `home.status.<key>`, made of status-verdict.ts's values.
+// The English texts of the welcome and home pages. Each `home.status.<key>` is a whole sentence whose arguments come from
+// status-verdict.ts.
 
 import { defineTexts } from '../texts.ts';
 
@@ -38,7 +39,7 @@ export const home = defineTexts({
   also: { title: 'Also running' },
   idle: {
     title: 'Home',
-    // The two sentences of an idle hospital.
+    // The status line of the idle home page.
     noRun: 'No run is active.',
     sample: 'Sample data is ready to try it on.',
     dataset_one: '{{count}} dataset is ready.',
@@ -117,7 +118,7 @@ export const home = defineTexts({
     together: 'All hospitals train together, step by step.',
     aloneTitle: 'Each hospital alone, for comparison',
   },
-  // Said to screen readers when a round ends.
+  // Announced to screen readers when a round ends.
   roundFinished: 'Round {{round}} finished, {{hospitals}} of {{all}} hospitals, {{accuracy}}.',
   progress: { reading: 'Reading the texts', folds: 'Cross-validation', training: 'Training' },
   withoutThem: 'It leaves out whoever was taken out.',
@@ -161,7 +162,7 @@ export const home = defineTexts({
     reading: 'Reading every text once.',
     fold: 'Testing on all rows: part {{fold}} of {{folds}}.',
     measuring: 'Learning from what was read, and measuring.',
-    // Of training in one place, where the sentence of that name speaks of hospitals or rounds.
+    // Variants for runs that are not simulations, replacing the sentences of the same key that mention hospitals or rounds.
     here: {
       preparingPlain: 'Preparing the rows and the model.',
       pausing: 'Pausing as soon as its place is saved.',

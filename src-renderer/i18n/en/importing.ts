@@ -1,4 +1,4 @@
-// The import of a dataset, page by page (ux.md §5).
+// The English texts of the dataset import wizard, page by page.
 
 import { catalogues, type SourceKind } from '../../../src-main/contract/index.ts';
 import { defineTexts } from '../texts.ts';

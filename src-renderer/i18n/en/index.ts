@@ -1,5 +1,5 @@
-// Every English text by its feature. English is the source: a key exists because it stands here.
-// A feature adds one import and one line.
+// Collects all English texts by feature. English is the source language, so it defines which keys exist. A new feature adds one import and
+// one entry here.
 
 import { app } from './app.ts';
 import { activity } from './activity.ts';

@@ -1,4 +1,4 @@
-// What a hospital got from joining a study: the comparison with training alone.
+// The English texts of the card that compares a study's federated model with local-only training.
 
 import { defineTexts } from '../texts.ts';
 

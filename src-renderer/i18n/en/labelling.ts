@@ -1,4 +1,4 @@
-// Labels for letters that have none.
+// The English texts for labelling texts in the app.
 
 import { defineTexts } from '../texts.ts';
 

@@ -1,4 +1,4 @@
-// How hospitals train together: the choice in the form of a new simulation, and what follows from it.
+// The English texts about training methods (federated and split), for the new-simulation form and the pages that show a method.
 
 import { defineTexts } from '../texts.ts';
 
@@ -15,9 +15,9 @@ export const method = defineTexts({
     'Each hospital computes the first layers of the model, once. The server trains the others on what comes out of them. For hospitals with weak computers.',
   splitLeaves:
     'What leaves a hospital in a split study can be turned back into text. It is sealed, and only a server whose hardware has proved itself may open it.',
-  // Of a run.
+  // Shown in a run's record, in place of the aggregation rule.
   combinedSplit: 'none: trained behind layer {{layers}} on what the first layers made of all rows, inside one process',
-  // Of a study.
+  // The progress of computing and sending hidden states.
   states: {
     compute: 'Computed',
     send: 'Sent',

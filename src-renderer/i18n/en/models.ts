@@ -1,4 +1,4 @@
-// Models: base models, adapters from runs, models on their way in, adding one, trying one.
+// The English texts for listing, adding and trying models and adapters.
 
 import { defineTexts } from '../texts.ts';
 

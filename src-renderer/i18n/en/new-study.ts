@@ -1,4 +1,4 @@
-// The form that makes a study.
+// The English texts of the form for creating a study.
 
 import { defineTexts } from '../texts.ts';
 

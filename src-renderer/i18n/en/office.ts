@@ -1,4 +1,4 @@
-// The page of a study office: who takes part, whom the study waits for, what came of it, and what the office can change.
+// The English texts of the study office's page: a study's status, hospitals, results and controls.
 
 import { defineTexts } from '../texts.ts';
 

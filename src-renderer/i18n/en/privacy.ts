@@ -1,4 +1,4 @@
-// What can be learned about single people, by whom, and how much noise bounds it.
+// The English texts about privacy: who can learn what about individuals, and how differential privacy limits it.
 
 import { defineTexts } from '../texts.ts';
 

@@ -1,4 +1,5 @@
-// What a result is good for: where the model is wrong, which words decided, many cases at once, and the page for others.
+// The English texts for working with a trained model: its mistakes, generated text, threshold, word attributions, batch prediction and the
+// exported page.
 
 import { defineTexts } from '../texts.ts';
 

@@ -1,4 +1,4 @@
-// Runs: list, detail, comparison, and the form of a new simulation.
+// The English texts for runs: the list, a run's page, comparisons and the new-run form.
 
 import { catalogues } from '../../../src-main/contract/index.ts';
 import { defineTexts } from '../texts.ts';

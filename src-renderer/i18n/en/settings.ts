@@ -1,4 +1,4 @@
-// Settings: each is saved at once. What a person may enter, and why something was not taken.
+// The English texts of the Settings page, including its validation messages.
 
 import { catalogues } from '../../../src-main/contract/index.ts';
 import { defineTexts } from '../texts.ts';
@@ -55,7 +55,7 @@ export const settings = defineTexts({
       hasCredentials: 'Leave name and password out of the address; a token has its own field. It was not saved.',
       hasQuery: 'The address may not have a part after ? or #. It was not saved.',
       tooLong: 'The address has more than 500 characters. It was not saved.',
-      // The schema refused what none of the above names.
+      // The fallback for a URL that the schema rejects for any other reason.
       other: 'This address cannot be used. It was not saved.',
     },
     token: 'Access token',

@@ -1,4 +1,4 @@
-// Shielded runs: what their accelerator costs, how it stands, and what it can and cannot learn.
+// The English texts about shielded runs: the accelerator's cost, its state and what it can and cannot learn.
 
 import { defineTexts } from '../texts.ts';
 

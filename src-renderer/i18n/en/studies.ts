@@ -1,4 +1,4 @@
-// Studies: what a hospital agreed to, how its rounds go, and how it leaves.
+// The English texts for a hospital's studies: their terms, agreeing, progress and leaving.
 
 import { defineTexts } from '../texts.ts';
 

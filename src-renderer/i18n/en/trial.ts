@@ -1,4 +1,4 @@
-// A first run on somebody's own file, before there is any study or approval.
+// The English texts for test runs, which train on the user's own file before any study or approval exists.
 
 import { defineTexts } from '../texts.ts';
 

@@ -1,4 +1,4 @@
-// Trust, the server's tab: who is at the other end, by its evidence.
+// The English texts of the Trust page's Server tab, which shows the server's attestation.
 
 import { defineTexts } from '../texts.ts';
 

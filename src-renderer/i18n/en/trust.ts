@@ -1,4 +1,4 @@
-// Trust: who is at the other end, what isolates this computer, what left, pad book, check-up.
+// The English texts of the Trust page: the server, this computer's isolation, outgoing traffic, pad books and the check-up.
 
 import { defineTexts } from '../texts.ts';
 import { server } from './trust-server.ts';

@@ -1,4 +1,4 @@
-// Withdrawal: one person, a list, a dataset, the hospital (ux.md §3.3).
+// The English texts for withdrawing a person, a list of people, a dataset or the whole hospital.
 
 import { defineTexts } from '../texts.ts';
 
