@@ -1,5 +1,5 @@
 // Detects utility processes that ran out of memory. Electron reports this separately from the process's exit event and without a process
-// ID, so each report is stored until the exit handler asks for it.
+// ID, so each report is stored and attributed to the next process whose exit handler asks.
 
 import type { App } from 'electron';
 

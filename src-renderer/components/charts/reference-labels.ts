@@ -5,7 +5,7 @@ type Box = { readonly left: number; readonly right: number; readonly top: number
 /** The points of one data line, from left to right. */
 type Trace = readonly { readonly x: number; readonly y: number }[];
 
-type ReferenceWish = { readonly text: string; readonly width: number; /** The y position of the reference line. */ readonly y: number };
+type ReferenceWish = { readonly text: string; readonly width: number; /** The line's position. */ readonly y: number };
 
 export type ReferenceLabel = { readonly text: string; readonly x: number; readonly baseline: number };
 
