@@ -98,9 +98,10 @@ export function describeHospitalEvent(event: HospitalEvent, isSplit = false): st
     case 'connecting':
       return `Connecting to ${event.server}.`;
     case 'verified':
-      return event.proof.class === 'simulated'
-        ? 'SIMULATED server: nothing about its hardware was proved.'
-        : `The server was verified${event.isAgain ? ' again' : ''}: ${event.proof.kind} (${event.proof.class}).`;
+      if (event.proof.class === 'simulated') return 'SIMULATED server: it is not attested.';
+      return event.proof.class === 'hardware' || event.proof.class === 'delegated'
+        ? `The server passed attestation${event.isAgain ? ' again' : ''}: ${event.proof.kind} (${event.proof.class}).`
+        : `The server meets the policy, but no enclave is attested: ${event.proof.kind} (${event.proof.class}).`;
     case 'offline':
       return `Offline: ${event.message} Trying again in ${Math.round(event.retryInMs / 1000)} s; nothing is lost.`;
     case 'announced':

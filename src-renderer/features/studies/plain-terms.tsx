@@ -60,7 +60,7 @@ export function PlainTerms({
   ];
   const answers = format.list(recipe.labels.map((label) => t('studies.agree.answer', { label })));
   return (
-    <Card title={t('studies.plain.asks', { office: terms.office })}>
+    <Card title={t(study.validates ? 'studies.plain.asksValidator' : 'studies.plain.asks', { office: terms.office })}>
       <div className="stack loose">
         <p>
           {terms.purpose}{' '}

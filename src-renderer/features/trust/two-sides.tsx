@@ -1,7 +1,7 @@
 // Both sides of the gate in one picture: this computer, the channel, the server; or the closed gate and nobody.
 
 import type { ReactElement } from 'react';
-import { isSecure, type StudyView } from '../../../src-main/contract/index.ts';
+import { countsAlone, isSecure, type StudyView } from '../../../src-main/contract/index.ts';
 import { classNames } from '../../components/class-names.ts';
 import { Icon } from '../../components/icon.tsx';
 import { useTexts } from '../../i18n/use-texts.ts';
@@ -101,6 +101,14 @@ function useServerWords(study: StudyView | null): ServerWords {
           class: t(`trust.server.classWords.${classOf(proof)}`),
           maker: t(`trust.server.makers.${kindOf(proof)}`),
         }),
-    more: t(isSecure(study.terms.aggregation) ? 'trust.server.outsideSums' : 'trust.server.outsideCombines'),
+    more: t(`trust.server.${serverRole(study)}`),
   };
+}
+
+type ServerRole = 'outsideOwnCounts' | 'outsideSummedCounts' | 'outsideSplit' | 'outsideSums' | 'outsideCombines';
+
+function serverRole({ terms, hospital, validates }: Pick<StudyView, 'terms' | 'hospital' | 'validates'>): ServerRole {
+  if (validates) return countsAlone(terms, 'validation', hospital) ? 'outsideOwnCounts' : 'outsideSummedCounts';
+  if (terms.recipe.split !== undefined) return 'outsideSplit';
+  return isSecure(terms.aggregation) ? 'outsideSums' : 'outsideCombines';
 }

@@ -49,7 +49,7 @@ export const activity: Texts<typeof english> = {
     'study-finished': 'Studie fertig',
     'study-left': 'Studie verlassen',
     'study-removed': 'Studie aus der Liste genommen',
-    'server-verified': 'Server geprüft',
+    'server-verified': 'Server akzeptiert',
     'server-refused': 'Server abgelehnt',
     'evidence-saved': 'Nachweis gesichert',
     'gate-closed': 'Tor geschlossen',

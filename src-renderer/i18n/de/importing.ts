@@ -248,12 +248,13 @@ export const importing: Texts<typeof english> = {
   },
   permission: {
     title: 'Votum und Freigabe',
-    help: 'Ohne sie kann mit diesem Datensatz nichts trainiert werden. Der Eintrag wird im letzten Schritt unterschrieben und bleibt hier.',
+    help: 'Ohne sie können Sie diesen Datensatz nur labeln und einen Testlauf auf diesem Computer starten. Der Eintrag wird im letzten Schritt unterschrieben und bleibt hier.',
     when: 'Erlaubnis',
     now: 'Jetzt eine Studie erlauben',
     nowHelp: 'Ethikvotum, Rechtsgrundlage und wofür die Daten benutzt werden dürfen.',
     later: 'Später',
-    laterHelp: 'Der Datensatz wird registriert und ist erst mit einer Freigabe nutzbar.',
+    laterHelp:
+      'Der Datensatz wird registriert. Studien und reguläres Training brauchen eine Freigabe, die Sie nachtragen können.',
     ethics: 'Studie und Ethikvotum',
     hospital: 'Name dieses Krankenhauses',
     study: 'Studie',

@@ -57,6 +57,7 @@ export const studies: Texts<typeof english> = {
     noNoise: 'Kein Rauschen verbirgt einzelne Personen: Das Modell kann Spuren von ihnen enthalten.',
     moreMeanings: 'Die übrigen Antworten sind unter „Alle Bedingungen“ erklärt.',
     asks: '{{office}} bittet Sie, ein Modell mitzutrainieren',
+    asksValidator: '{{office}} bittet Sie, ein Modell zu testen',
     learns_one:
       'Das Modell lernt auf diesem Computer aus Ihren Zeilen, gemeinsam mit {{others}} weiteren Krankenhaus. Keine Zeile geht hinaus.',
     learns_other:
@@ -109,7 +110,7 @@ export const studies: Texts<typeof english> = {
       'Diese Studie braucht das Modell {{model}} (SHA-256 {{hash}}). Fügen Sie es unter diesem Namen hinzu und kehren Sie dann zurück.',
     title: 'Zustimmen und Daten hinzufügen',
     help: 'Die Zustimmung gilt für die Prüfsumme von allem. Ändert sich etwas davon, werden Sie neu gefragt.',
-    data: 'Zeilen, aus denen gelernt wird',
+    data: 'Daten für diese Studie',
     sample: 'Mitgelieferte Beispieldaten',
     sampleHelp: 'Erfundene Zeilen, für simulierte Studien.',
     'other-task': 'Er ist für eine andere Aufgabe als diese Studie.',
@@ -187,7 +188,7 @@ export const studies: Texts<typeof english> = {
     roundsHelp: 'wie dieses Krankenhaus sie sah',
     noRounds: 'Noch keine Runde ist angekündigt.',
     columns: {
-      examples: 'Gesendete Beispiele',
+      examples: 'Hier genutzte Zeilen (auch mehrfach)',
       hospitals: 'Zusammengeführte Krankenhäuser',
       at: 'Zusammengeführt um',
     },

@@ -48,7 +48,7 @@ export const activity = defineTexts({
     'study-finished': 'Study finished',
     'study-left': 'Study left',
     'study-removed': 'Study taken off the list',
-    'server-verified': 'Server verified',
+    'server-verified': 'Server accepted',
     'server-refused': 'Server refused',
     'evidence-saved': 'Evidence saved',
     'gate-closed': 'Gate closed',

@@ -51,6 +51,7 @@ export const studies = defineTexts({
     noNoise: 'No noise hides single people: the model can carry traces of them.',
     moreMeanings: 'The other answers are explained under “All terms”.',
     asks: '{{office}} asks you to help train a model',
+    asksValidator: '{{office}} asks you to test a model',
     learns_one:
       'The model learns from your rows on this computer, together with {{others}} other hospital. No row leaves.',
     learns_other:
@@ -101,7 +102,7 @@ export const studies = defineTexts({
     noModel: 'This study needs the model {{model}} (SHA-256 {{hash}}). Add it under that name, then come back.',
     title: 'Agree and add data',
     help: 'The approval binds to the hash of all of it. If any of this changes, you are asked again.',
-    data: 'Rows to learn from',
+    data: 'Data for this study',
     sample: 'Sample that comes with Cloister',
     sampleHelp: 'Made-up rows, for simulated studies.',
     'other-task': 'It is for a different task from this study’s.',
@@ -178,7 +179,7 @@ export const studies = defineTexts({
     roundsHelp: 'as this hospital saw them',
     noRounds: 'No round has been announced yet.',
     columns: {
-      examples: 'Examples sent',
+      examples: 'Rows used here (can repeat)',
       hospitals: 'Hospitals combined',
       at: 'Combined at',
     },
