@@ -10,9 +10,11 @@ export function describeTerms(
 ): readonly string[] {
   const { recipe, steps } = terms;
   const canAsk = steps === undefined && recipe.split === undefined;
-  const asking = canAsk ? `. You can ask for ${recipe.privacy ? 'more' : 'it'} with --epsilon` : '';
+  const asking = canAsk
+    ? `. You can ask for ${recipe.privacy ? 'a smaller ε' : 'differential privacy'} with --epsilon`
+    : '';
   return [
-    ...(terms.isSimulated ? ['SIMULATED: the server proves nothing about its hardware.'] : []),
+    ...(terms.isSimulated ? ['SIMULATED: the server is not attested, so nothing shows which software it runs.'] : []),
     `Study     ${terms.title}`,
     ...termRows(terms, recipe.privacy, reader).map(({ topic, says }) => {
       const line = `${inWords(sentence(`terms.topics.${topic}`)).padEnd(10)}${inWords(says)}`;

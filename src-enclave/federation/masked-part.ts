@@ -209,7 +209,7 @@ export class MaskedPart {
   }
 
   #underNoise({ part, isHeadOnly, sum }: Question, name: string, noise: SharedNoise): Work {
-    if (sum.isCount || isHeadOnly) throw unsafe('asked for something that no noise hides');
+    if (sum.isCount || isHeadOnly) throw unsafe('asked for something that differential privacy does not cover');
     if (part >= noise.steps) throw unsafe('asked for more steps than the noise was planned for');
     const own = `${this.#sender.participant} ${name}`;
     const ids = sum.members.map(({ id }) => id);

@@ -14,11 +14,11 @@ export const describePrivacy = (privacy: PlannedPrivacy, from: string | undefine
 
 function guessed({ epsilon, delta }: WantedPrivacy, whom: 'person' | 'row'): string {
   const right = rightOfHundred({ rightGuesses: usualGuesses(epsilon, delta) });
-  return `can tell whether a given ${whom} was in the data about ${right} times in 100; a coin is right 50 times (ε ${written(epsilon)}, δ ${written(delta)})`;
+  return `guesses whether a given ${whom} was in the data is right at most about ${right} times in 100; a coin is right 50 times (ε ${written(epsilon)}, δ ${written(delta)})`;
 }
 
 /** Of one hospital, once its rows are read. */
 export function describeHidden(wanted: WantedPrivacy, isByPerson: boolean): string {
-  const noise = `Noise: whoever gets the model ${guessed(wanted, isByPerson ? 'person' : 'row')}.`;
+  const noise = `Differential privacy: an attacker who has the model and ${guessed(wanted, isByPerson ? 'person' : 'row')}.`;
   return isByPerson ? noise : `${noise} ${en.people.onlyRows}`;
 }

@@ -43,7 +43,7 @@ export function privacyHere(
   if (wanted !== null && aggregation !== 'fedavg' && aggregation.adjustsLosses === true && privacy !== undefined)
     throw new Failure(
       'option-invalid',
-      'In this study hospitals tell how many rows have each label, and no noise hides that. Ask its office for one without --aggregate adjusted, or leave --epsilon out.',
+      'In this study hospitals report how many rows have each label, which differential privacy does not cover. Ask its office for one without --aggregate adjusted, or leave --epsilon out.',
     );
   return wanted;
 }

@@ -124,7 +124,7 @@ export const privacyOptions = {
   epsilon: real(
     0.01,
     1000,
-    'DP-SGD: noise that hides each person in the data; smaller hides more and costs accuracy (docs/privacy.md)',
+    'differential privacy (DP-SGD); a smaller ε protects each person more and costs accuracy (docs/privacy.md)',
     { otherwise: 'no noise' },
   ),
   delta: real(1e-12, 0.1, 'how rarely that may fail', { otherwise: '0.00001, or less for many people' }),

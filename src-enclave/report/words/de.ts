@@ -31,7 +31,7 @@ const warned: Readonly<Record<string, (data: RunPlan['data']) => string>> = {
     return `${count(truncated)} von ${count(train + validation + test)} Texten ${are} länger als ${count(maxTokens)} Token und ${were} gekürzt.`;
   },
   'not-calibrated': () =>
-    'Mit Rauschen gibt das Modell seine wahrscheinlichste Antwort, und seine Wahrscheinlichkeiten sind nicht kalibriert: Eine Schwelle aus zurückgehaltenen Zeilen würde ohne Rauschen etwas über sie verraten.',
+    'Mit Differential Privacy gibt das Modell seine wahrscheinlichste Antwort, und seine Wahrscheinlichkeiten sind nicht kalibriert: Eine Schwelle aus zurückgehaltenen Zeilen würde ohne Rauschen etwas über sie verraten.',
   'long-run': () => 'Das Training wurde vorab auf mehr als eine halbe Stunde geschätzt.',
   'earlier-adapter': () =>
     'Epsilon gilt nur für dieses Training. Was der frühere Adapter über jemanden gelernt hat, kann auch der neue verraten.',
@@ -50,7 +50,8 @@ export const de: ReportWords = {
     shielded: {
       insideText: 'alle Trainingsdaten und alle Adapter dieses Laufs',
       gate: 'Offen für Beschleuniger',
-      outsideText: 'sie bekamen eingefrorene Schichten des Modells und einmalig maskierte Zahlen, sonst nichts',
+      outsideText:
+        'sie bekamen eingefrorene Schichten des Modells und mit One-Time-Pads verschlüsselte Zahlen, sonst nichts',
     },
     title: (name) => `${name} – Bericht eines Laufs von Cloister`,
     table: 'Tabelle',
@@ -153,7 +154,7 @@ export const de: ReportWords = {
     comparison: 'Gemeinsam gegenüber allein',
     comparisonHelp: (name) => `Testzeilen, ${name}. „Alle Krankenhäuser“ ist beim Training allein das Mittel.`,
     lower: ' Weniger ist besser.',
-    besideNoise: ' Rauschen verbarg Menschen nur in dem, was gemeinsam trainiert wurde.',
+    besideNoise: ' Nur das föderierte Modell wurde mit Differential Privacy trainiert.',
     hospital: 'Krankenhaus',
     labels: 'Antworten in jedem Krankenhaus',
     labelsHelp: 'Anteil jeder Antwort an den Trainingsbeispielen; die Zahl sagt, wie viele es sind.',
@@ -215,16 +216,16 @@ export const de: ReportWords = {
     loss: 'Verlust',
   },
   people: {
-    title: 'Personen in den Daten',
-    help: 'Was Rauschen im Training verbirgt. Es gilt für das Modell; die Zahlen dieses Berichts haben kein Rauschen.',
+    title: 'Schutz der Patienten',
+    help: 'Differential Privacy fügt beim Training Rauschen hinzu und begrenzt so, was das Modell über eine Person verrät. Sie gilt für das Modell, aber nicht für die Zahlen dieses Berichts.',
     says: (privacy) =>
-      `Wer das fertige Modell sieht, kann selbst bei Kenntnis aller übrigen Einträge höchstens in ${count(rightOfHundred(privacy))} von 100 Fällen sagen, ob ${privacy.isByPerson ? 'eine bestimmte Person' : 'eine bestimmte Zeile'} in den Daten war; ein Münzwurf trifft in 50 (ε ${epsilon(privacy.epsilon)}, δ ${epsilon(privacy.delta)}).${privacy.isByPerson ? '' : ` ${onlyRows}`}`,
+      `Differential Privacy: Wer das fertige Modell sieht, kann selbst bei Kenntnis aller übrigen Einträge höchstens in ${count(rightOfHundred(privacy))} von 100 Fällen richtig raten, ob ${privacy.isByPerson ? 'eine bestimmte Person' : 'eine bestimmte Zeile'} in den Daten war; ein Münzwurf trifft in 50 (ε ${epsilon(privacy.epsilon)}, δ ${epsilon(privacy.delta)}).${privacy.isByPerson ? '' : ` ${onlyRows}`}`,
     continues: (privacy, parent) =>
       `Dieses Training verwendet Differential Privacy (ε ${epsilon(privacy.epsilon)}, δ ${epsilon(privacy.delta)}). Das gilt nicht für das, was der frühere Adapter ${parent} gelernt hat. Die Modellkarte eines Exports gibt an, ob eine Garantie für das ganze Modell besteht.`,
     onlyRows,
     byParty: 'Rauschen nach Teilnehmer',
     where: 'Wo',
-    columns: ['Personen', 'Schritte', 'Jeder Schritt zieht', 'Rauschen'],
+    columns: ['Personen', 'Schritte', 'Stichprobenrate', 'Rauschfaktor'],
     allRows: 'Alle Zeilen',
   },
   plan: {
@@ -271,9 +272,9 @@ export const de: ReportWords = {
     atMost: (value) => `höchstens ${value}`,
     shielded: 'Abgeschirmter Beschleuniger',
     masks: {
-      book: 'eingefrorene Schichten, Einmalmasken; die Enklave multipliziert die Masken',
+      book: 'eingefrorene Schichten, One-Time-Pads; die Enklave multipliziert die Pads',
       'two-accelerators':
-        'eingefrorene Schichten, Einmalmasken; zwei Beschleuniger, die nicht teilen dürfen, was sie sehen',
+        'eingefrorene Schichten, One-Time-Pads; zwei Beschleuniger, die nicht teilen dürfen, was sie sehen',
     },
   },
   machine: {

@@ -5,7 +5,7 @@ import { wordsFor } from '../../protocol/words/sentence.ts';
 import { rightOfHundred, type PlannedPrivacy } from '../../protocol/dp/dp-plan.ts';
 import type { MaskMode, RunPlan, Split } from '../../protocol/results/run-events.ts';
 
-const onlyRows = 'Nothing says whose a row is: a person with several rows is hidden less.';
+const onlyRows = 'The data has no person key, so a person with several rows is less protected.';
 const { bytes, count, epsilon, number } = formatIn('en');
 
 const counted =
@@ -26,8 +26,8 @@ const someOf = (labels: readonly string[]): string =>
 const hospitals = counted('hospital', 'hospitals');
 const rounds = counted('round', 'rounds');
 const masks: Readonly<Record<MaskMode, string>> = {
-  book: 'frozen layers, one-time masks; masks multiplied by the enclave',
-  'two-accelerators': 'frozen layers, one-time masks; two accelerators that must not share what they see',
+  book: 'frozen layers, one-time pads; pads multiplied by the enclave',
+  'two-accelerators': 'frozen layers, one-time pads; two accelerators that must not share what they see',
 };
 
 /** What was said of how things stood while the run went on. */
@@ -46,7 +46,7 @@ export const en = {
     shielded: {
       insideText: 'all training data and all adapters of this run',
       gate: 'Open to accelerators',
-      outsideText: 'they got frozen layers of the model and one-time-masked numbers, nothing else',
+      outsideText: 'they got frozen layers of the model and numbers encrypted with one-time pads, nothing else',
     },
     title: (name: string) => `${name} – Cloister run report`,
     table: 'Table',
@@ -153,7 +153,7 @@ export const en = {
     comparison: 'Together against alone',
     comparisonHelp: (name: string) => `Test rows, ${name}. “All hospitals” is the mean for training alone.`,
     lower: ' Lower is better.',
-    besideNoise: ' Noise hid people in what was trained together, and in nothing else.',
+    besideNoise: ' Only the federated model was trained with differential privacy.',
     hospital: 'Hospital',
     labels: 'Labels at each hospital',
     labelsHelp: 'Share of each label among the training examples; the number is how many there are.',
@@ -218,16 +218,16 @@ export const en = {
     loss: 'Loss',
   },
   people: {
-    title: 'People in the data',
-    help: 'What noise on the training hides. It holds for the model; the numbers of this report have no noise.',
+    title: 'Patient privacy',
+    help: 'Differential privacy adds random noise during training to limit what the model reveals about any one person. It covers the model, but not the numbers in this report.',
     says: (privacy: PlannedPrivacy) =>
-      `Whoever sees the finished model, even somebody who knows all other records, can tell whether ${privacy.isByPerson ? 'a given person' : 'a given row'} was in the data at most ${count(rightOfHundred(privacy))} times in 100; a coin is right 50 times (ε ${epsilon(privacy.epsilon)}, δ ${epsilon(privacy.delta)}).${privacy.isByPerson ? '' : ` ${onlyRows}`}`,
+      `With differential privacy, an attacker who has the finished model and all other records and guesses whether ${privacy.isByPerson ? 'a given person' : 'a given row'} was in the data is right at most ${count(rightOfHundred(privacy))} times in 100; a coin is right 50 times (ε ${epsilon(privacy.epsilon)}, δ ${epsilon(privacy.delta)}).${privacy.isByPerson ? '' : ` ${onlyRows}`}`,
     continues: (privacy: PlannedPrivacy, parent: string) =>
       `This training uses differential privacy (ε ${epsilon(privacy.epsilon)}, δ ${epsilon(privacy.delta)}). That does not cover what the earlier adapter ${parent} has learned. The card of an export says whether a guarantee holds for the whole model.`,
     onlyRows,
     byParty: 'Noise by party',
     where: 'Where',
-    columns: ['People', 'Steps', 'Each step draws', 'Noise'],
+    columns: ['People', 'Steps', 'Sampling rate', 'Noise multiplier'],
     allRows: 'All rows',
   },
   plan: {

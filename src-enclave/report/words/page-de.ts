@@ -25,7 +25,7 @@ export const de: PageWords = {
     `${finishedAtMs === null ? 'Nicht abgeschlossen' : `Trainiert bis ${day(finishedAtMs)}`}. Seite erstellt am ${day(madeAtMs)} mit Cloister ${version}, aus dem, was es aufgezeichnet hat.`,
   simulated: ({ kind }) =>
     kind === 'study'
-      ? 'Simulierte Studie: Ihr Server hat nichts über seine Hardware nachgewiesen.'
+      ? 'Simulierte Studie: Ihr Server war nicht attestiert.'
       : 'Simuliert: Alle Krankenhäuser waren auf einem Computer.',
   noResult: 'Es gibt noch kein Testergebnis.',
   heads: {
@@ -61,7 +61,7 @@ export const de: PageWords = {
       sample: 'Sie sind mitgelieferte Beispieldaten. Kein Patient eines Krankenhauses ist darunter.',
       own: `Sie sind ein registrierter Datensatz dieses Krankenhauses${hospitals === 0 ? '' : ', auf diesem Computer an virtuelle Krankenhäuser verteilt'}.`,
       trial:
-        'Sie sind eine Datei dieses Krankenhauses, ohne Studie ausprobiert. Identifizierende Angaben wurden maskiert.',
+        'Sie sind eine Datei dieses Krankenhauses, ohne Studie ausprobiert. Die gefundenen identifizierenden Angaben wurden geschwärzt.',
       study:
         'Sie sind die Zeilen dieses Krankenhauses. Die der anderen blieben dort; hier ist nichts über sie bekannt.',
     }[kind],
@@ -85,20 +85,18 @@ export const de: PageWords = {
   notProved: ({ isSimulated, server, kind, hiding, left }) => [
     'Dass es für Patienten anderer Orte oder Zeiten stimmt: Es wurde mit Zeilen getestet, die denen ähneln, aus denen es gelernt hat.',
     hiding === null
-      ? 'Dass sich daraus nichts über eine Person erraten lässt. Versiegeln schützt, was gesendet wird, nicht, was gelernt wurde.'
-      : `Dass sich daraus nichts über eine Person erraten lässt. Rauschen begrenzt es: Wer das Modell hat, kann in etwa ${count(rightOfHundred(hiding))} von 100 Fällen sagen, ob ${hiding.isByPerson === false ? 'eine bestimmte Zeile' : 'eine bestimmte Person'} in den Daten war; ein Münzwurf trifft in 50 (ε ${epsilon(hiding.epsilon)}).${hiding.isByPerson === undefined ? ' Ohne Personenschlüssel gilt das je Zeile.' : hiding.isByPerson ? '' : ' Wer mehrere Zeilen hat, ist schwächer geschützt.'}`,
+      ? 'Dass sich daraus nichts über eine Person erraten lässt. Es wurde ohne Differential Privacy trainiert, und Verschlüsselung schützt nur die Übertragung.'
+      : `Dass sich daraus nichts über eine Person erraten lässt. Differential Privacy (Rauschen beim Training) begrenzt das: Wer das Modell hat, kann höchstens in etwa ${count(rightOfHundred(hiding))} von 100 Fällen richtig raten, ob ${hiding.isByPerson === false ? 'eine bestimmte Zeile' : 'eine bestimmte Person'} in den Daten war; ein Münzwurf trifft in 50 (ε ${epsilon(hiding.epsilon)}).${hiding.isByPerson === undefined ? ' Ohne Personenschlüssel gilt das je Zeile.' : hiding.isByPerson ? '' : ' Wer mehrere Zeilen hat, ist schwächer geschützt.'}`,
     ...(isSimulated
       ? [
           kind === 'study'
-            ? 'Dass der Server in einer echten Enklave lief: Sein Nachweis war simuliert.'
+            ? 'Dass der Server in einer echten Enklave lief: Seine Attestierung war simuliert.'
             : 'Alles, was Hardware, Netze oder die Trennung der Krankenhäuser betrifft: Sie waren simuliert.',
         ]
       : server !== null && server.class !== 'hardware'
-        ? ['Dass der Server in einer echten Enklave lief: Kein Chip selbst hat es gesagt.']
+        ? ['Dass der Server in einer echten Enklave lief: Kein Chip hat das direkt attestiert.']
         : []),
-    ...(left?.isFlower === true
-      ? ['Alles, was den Flower-Server betrifft: Er weist nicht nach, was er ausführt.']
-      : []),
+    ...(left?.isFlower === true ? ['Alles, was den Flower-Server betrifft: Er ist nicht attestiert.'] : []),
     ...(kind === 'study' ? ['Wie die Zeilen der anderen Krankenhäuser sind.'] : []),
   ],
   terms: {

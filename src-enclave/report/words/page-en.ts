@@ -25,7 +25,7 @@ export const en: PageWords = {
     `${finishedAtMs === null ? 'Not finished' : `Trained until ${day(finishedAtMs)}`}. Page made on ${day(madeAtMs)} with Cloister ${version}, from what it wrote down.`,
   simulated: ({ kind }) =>
     kind === 'study'
-      ? 'Simulated study: its server proved nothing about its hardware.'
+      ? 'Simulated study: its server was not attested.'
       : 'Simulated: all hospitals were on one computer.',
   noResult: 'There is no test result yet.',
   heads: {
@@ -60,7 +60,7 @@ export const en: PageWords = {
     {
       sample: 'They are a sample that came with the program. No patient of a hospital is among them.',
       own: `They are a registered dataset of this hospital${hospitals === 0 ? '' : ', dealt to virtual hospitals on this computer'}.`,
-      trial: 'They are a file of this hospital, tried without a study. Identifiers were masked.',
+      trial: 'They are a file of this hospital, tried without a study. The identifiers that were found were redacted.',
       study:
         'They are the rows of this hospital. Those of the others stayed with them, and nothing is known of them here.',
     }[kind],
@@ -84,18 +84,18 @@ export const en: PageWords = {
   notProved: ({ isSimulated, server, kind, hiding, left }) => [
     'That it is right for patients of other places or times: it was tested on rows like those it learned from.',
     hiding === null
-      ? 'That nothing about a person can be guessed from it. Sealing protects what is sent, not what was learned.'
-      : `That nothing about a person can be guessed from it. Noise bounds it: whoever has the model can tell whether a given ${hiding.isByPerson === false ? 'row' : 'person'} was in the data about ${count(rightOfHundred(hiding))} times in 100; a coin is right 50 times (ε ${epsilon(hiding.epsilon)}).${hiding.isByPerson === undefined ? ' Where the data does not say whose a row is, that holds for a row.' : hiding.isByPerson ? '' : ' A person with several rows is hidden less.'}`,
+      ? 'That nothing about a person can be guessed from it. It was trained without differential privacy, and encryption protects only what is sent.'
+      : `That nothing about a person can be guessed from it. Differential privacy (random noise added during training) limits this: an attacker who has the model and guesses whether a given ${hiding.isByPerson === false ? 'row' : 'person'} was in the data is right at most about ${count(rightOfHundred(hiding))} times in 100; a coin is right 50 times (ε ${epsilon(hiding.epsilon)}).${hiding.isByPerson === undefined ? ' If the data has no person key, this applies to each row rather than each person.' : hiding.isByPerson ? '' : ' A person with several rows is less protected.'}`,
     ...(isSimulated
       ? [
           kind === 'study'
-            ? 'That the server ran in a genuine enclave: its evidence was simulated.'
+            ? 'That the server ran in a genuine enclave: its attestation was simulated.'
             : 'Anything about hardware, networks or isolation between hospitals: they were simulated.',
         ]
       : server !== null && server.class !== 'hardware'
-        ? ['That the server ran in a genuine enclave: no chip itself said so.']
+        ? ['That the server ran in a genuine enclave: no chip attested it directly.']
         : []),
-    ...(left?.isFlower === true ? ['Anything about the Flower server: it shows no evidence of what it runs.'] : []),
+    ...(left?.isFlower === true ? ['Anything about the Flower server: it is not attested.'] : []),
     ...(kind === 'study' ? ['What the other hospitals’ rows are like.'] : []),
   ],
   terms: {

@@ -5,7 +5,7 @@ import type { PaperWords } from './paper-en.ts';
 export const de: PaperWords = {
   kicker: 'Bericht für die Publikation',
   made: (office, date) => `${office} · ${date}`,
-  simulated: 'SIMULIERTE Studie: Ihr Server hat nichts über seine Hardware nachgewiesen.',
+  simulated: 'SIMULIERTE Studie: Ihr Server war nicht attestiert.',
   checklist: 'TRIPOD+AI',
   about:
     'Nach den Nummern der Checkliste (Collins et al., BMJ 2024;385:e078378). Cloister hat eingetragen, was es weiß. Gestrichelte Felder füllen die Autorinnen und Autoren aus: hineinschreiben und drucken, oder die Datei in einer Textverarbeitung öffnen. Eingaben werden nicht gespeichert.',

@@ -5,7 +5,7 @@ import type { Item, Section } from '../paper/items.ts';
 export const en = {
   kicker: 'Report for the paper',
   made: (office: string, date: string) => `${office} · ${date}`,
-  simulated: 'SIMULATED study: its server proved nothing about its hardware.',
+  simulated: 'SIMULATED study: its server was not attested.',
   checklist: 'TRIPOD+AI',
   about:
     'By the numbers of the checklist (Collins et al., BMJ 2024;385:e078378). Cloister has filled in what it knows. Dashed fields are for the authors: type in them and print, or open this file in a word processor. Typed text is not saved.',

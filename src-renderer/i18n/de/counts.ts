@@ -18,7 +18,7 @@ export const counts: Texts<typeof english> = {
   showsOwn: 'Die Studienleitung darf die eigenen Kennzahlen dieses Krankenhauses sehen',
   agreed: 'Zugestimmt. Zeilen zum Testen: {{rows}}.',
   seers: 'Server, Studienleitung und Krankenhäuser',
-  sees: 'die Summen der Zahlen, die in den Bedingungen stehen. Sie haben kein Rauschen.',
+  sees: 'die Summen der Zahlen, die in den Bedingungen stehen. Differential Privacy gilt für sie nicht.',
   plain: {
     validates: 'Sie trainieren nichts, sondern testen das Modell auf allen Ihren Zeilen. Keine Zeile geht hinaus.',
     feasibility: 'Vor dem Training werden Ihre Zeilen- und Fallzahlen maskiert zu denen der anderen addiert.',

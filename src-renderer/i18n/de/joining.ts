@@ -11,7 +11,8 @@ export const joining: Texts<typeof english> = {
     'Nichts verlässt diesen Computer, und das Modell dafür wird danach gelöscht. Es kann so lange dauern wie die Studie.',
   few: '{{test}} Testzeilen sind zu wenige, um kleine Unterschiede zu erkennen.',
   kept: 'Das lässt sich nicht herausfinden: Der Server behält das Modell, also kann es hier nicht neben einem erprobt werden, das dieses Krankenhaus allein trainiert.',
-  noNoise: 'Allein verbirgt kein Rauschen die Menschen in den Daten: Dieses Modell bekäme niemand sonst.',
+  noNoise:
+    'Das Modell nur für dieses Krankenhaus wird ohne Differential Privacy trainiert, da es nicht weitergegeben wird.',
   button: 'Mit dem Training allein vergleichen',
   again: 'Noch einmal vergleichen',
   preparing: 'Zeilen und Modell werden gelesen',

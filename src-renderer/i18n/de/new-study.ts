@@ -30,7 +30,7 @@ export const newStudy: Texts<typeof english> = {
     compareAlone: 'Mit dem vergleichen, was jedes Krankenhaus allein erreicht',
     together: 'Wie die Krankenhäuser trainieren',
     hasMasks: 'Was der Server sieht',
-    epsilon: 'Rauschen',
+    epsilon: 'Differential Privacy',
     serving: 'Wer den Server betreibt',
     server: 'Adresse',
     policy: 'Richtliniendatei',
@@ -56,7 +56,8 @@ export const newStudy: Texts<typeof english> = {
   },
   protection: 'Schutz',
   masks: 'Nur die Summe',
-  masksHelp: 'Masken verbergen den Beitrag jedes Krankenhauses. Braucht mindestens drei.',
+  masksHelp:
+    'Sichere Aggregation: Der Server sieht nur die Summe aller Krankenhäuser. Dafür sind mindestens drei nötig.',
   sealed: 'Den Beitrag jedes Krankenhauses',
   sealedHelp: 'Unterwegs versiegelt, im Server geöffnet.',
   here: 'Dieser Computer',
@@ -85,13 +86,13 @@ export const newStudy: Texts<typeof english> = {
     nameTwice: '{{what}} kommt doppelt vor. Geben Sie jedem Krankenhaus einen eigenen Namen.',
     fewHospitals: 'Nennen Sie mindestens zwei Krankenhäuser, eines je Zeile.',
     fewForMasks:
-      'Masken brauchen drei Krankenhäuser. Fügen Sie eines hinzu, oder lassen Sie den Server jeden Beitrag sehen.',
+      'Sichere Aggregation braucht drei Krankenhäuser. Fügen Sie eines hinzu, oder lassen Sie den Server jeden Beitrag sehen.',
     needsResults:
       'Validierung und Vergleich brauchen Testergebnisse. Wählen Sie welche, oder verzichten Sie auf beides.',
     aloneHasNoNoise:
-      'Ein allein trainiertes Modell hat kein Rauschen. Verzichten Sie auf den Vergleich oder auf das Rauschen.',
+      'Das eigene Modell eines Krankenhauses wird ohne Differential Privacy trainiert. Verzichten Sie auf den Vergleich oder auf Differential Privacy.',
     noiseNeedsMasks:
-      'Beim schrittweisen Training geht Rauschen nur mit Masken. Wählen Sie „Nur die Summe“, oder trainieren Sie in Runden.',
+      'Beim synchronen Training braucht Differential Privacy sichere Aggregation. Wählen Sie „Nur die Summe“, oder trainieren Sie in Runden.',
     badAddress: 'Schreiben Sie sie als ws://NAME:PORT, mit TLS als wss://NAME:PORT.',
     plainAddress: 'Dieser Computer arbeitet ohne TLS: Beginnen Sie mit ws://. Verschlüsselt wird trotzdem.',
     portTaken: 'Dieser Port ist hier nicht frei. Setzen Sie eine andere Zahl über 1024 ans Ende.',

@@ -5,16 +5,17 @@ import type { Texts } from '../texts.ts';
 
 export const privacy: Texts<typeof english> = {
   choice: {
-    title: 'Personen in den Daten',
-    label: 'Rauschen, das jede Person schützt',
-    none: 'Kein Rauschen',
-    noneHelp: 'Am genauesten. Nichts begrenzt, was das Modell über einzelne Personen verrät.',
+    title: 'Schutz der Patienten',
+    label: 'Differential Privacy',
+    none: 'Keine Differential Privacy',
+    noneHelp:
+      'Differential Privacy fügt beim Training Rauschen hinzu und begrenzt so, was ein Modell über eine Person verrät. Ohne sie ist das Modell am genauesten, kann aber Informationen über einzelne Patienten preisgeben.',
     asAsked: 'Wie die Studie es verlangt: ε {{epsilon}}',
     level: 'ε {{epsilon}}',
     guesses:
-      'Wer das Modell bekommt, kann selbst bei Kenntnis aller übrigen Einträge in etwa {{right}} von 100 Fällen sagen, ob eine bestimmte Person in den Daten war. Ein Münzwurf trifft in 50. Ohne Personenschlüssel gilt das je Zeile.',
+      'Differential Privacy fügt beim Training Rauschen hinzu; ein kleineres ε schützt stärker. Wer das Modell und alle übrigen Einträge kennt und rät, ob eine bestimmte Person in den Daten war, liegt höchstens in etwa {{right}} von 100 Fällen richtig; ein Münzwurf trifft in 50. Ohne Personenschlüssel gilt das je Zeile statt je Person.',
     budget:
-      'Dieser Datensatz hat ein Datenschutzbudget; ε {{spent}} von {{budget}} ist verbraucht. Ohne Rauschen darf nichts aus ihm lernen, und ein Lauf, für den das Budget nicht reicht, wird abgelehnt.',
+      'Dieser Datensatz hat ein Datenschutzbudget; ε {{spent}} von {{budget}} ist verbraucht. Jedes Training damit erfordert Differential Privacy, und ein Lauf, für den das Budget nicht reicht, wird abgelehnt.',
   },
   sees: {
     title: 'Wer was erfahren kann',
@@ -25,30 +26,32 @@ export const privacy: Texts<typeof english> = {
     office: 'Die Studienleitung',
     model: 'Wer das Modell bekommt',
     operatorSealed:
-      'versiegelte Nachrichten: wie groß sie sind und wann sie kommen. Das gilt, soweit die Nachweise des Servers tragen.',
-    operatorAll: 'alles, was der Server sieht: Er beweist nichts über sich.',
+      'nur Größe und Zeitpunkt verschlüsselter Nachrichten, soweit auf die Attestierung des Servers Verlass ist.',
+    operatorAll: 'alles, was der Server sieht, denn der Server ist nicht attestiert.',
     othersRounds: 'den gemeinsamen Adapter nach jeder Runde.',
-    othersSteps: 'die neuen Werte nach jedem Schritt und damit den mittleren Gradienten aller, die teilnahmen.',
+    othersSteps:
+      'die aktualisierten Gewichte nach jedem Schritt und damit den mittleren Gradienten aller beteiligten Krankenhäuser.',
     othersSplit: 'den Adapter, den der Server trainiert hat.',
-    othersKept: 'die Antworten des Modells auf ihre Fragen.',
-    othersTwo: 'Bei zwei Krankenhäusern kann jedes den Teil des anderen errechnen.',
-    officeCounts: 'den gemeinsamen Adapter jeder Runde und wie viele Beispiele jedes Krankenhaus gab.',
-    officeSums: 'den gemeinsamen Adapter jeder Runde und wie viele Beispiele alle Krankenhäuser zusammen gaben.',
-    officeKept: 'wie viele Beispiele jedes Krankenhaus gab.',
-    unbounded: 'Ohne Rauschen begrenzt nichts, was es über einzelne Personen verrät.',
+    othersKept: 'die Antworten des Modells auf ihre eigenen Fragen.',
+    othersTwo: 'Bei zwei Krankenhäusern kann jedes das Update des anderen errechnen.',
+    officeCounts: 'den gemeinsamen Adapter jeder Runde und mit wie vielen Zeilen jedes Krankenhaus trainiert hat.',
+    officeSums:
+      'den gemeinsamen Adapter jeder Runde und mit wie vielen Zeilen alle Krankenhäuser zusammen trainiert haben.',
+    officeKept: 'mit wie vielen Zeilen jedes Krankenhaus trainiert hat.',
+    unbounded: 'möglicherweise Informationen über einzelne Patienten, da keine Differential Privacy verwendet wird.',
     bounded:
-      'in etwa {{right}} von 100 Fällen, ob eine bestimmte Person in den Daten war, selbst bei Kenntnis aller übrigen Einträge. Ein Münzwurf trifft in 50 (ε {{epsilon}}). Ohne Personenschlüssel gilt das je Zeile.',
+      'nur, was Differential Privacy zulässt (ε {{epsilon}}). Wer alle übrigen Einträge kennt und rät, ob eine bestimmte Person in den Daten war, liegt höchstens in etwa {{right}} von 100 Fällen richtig; ein Münzwurf trifft in 50. Ohne Personenschlüssel gilt das je Zeile statt je Person.',
   },
   plainSplit:
-    'Der Server fügt Rauschen hinzu, das jede Person vor allen verbirgt, die das Modell bekommen, aber nicht vor dem Server selbst: Ob jemand in Ihren Daten war, errät man bestenfalls in etwa {{right}} von 100 Fällen, per Münzwurf in 50. Ohne Personenschlüssel gilt das je Zeile. Wer in zwei Krankenhäusern behandelt wurde, ist schwächer geschützt.',
+    'Der Server wendet Differential Privacy an: Rauschen begrenzt, was das Modell über eine Person verrät. Vor dem Server selbst schützt das nicht. Wer das Modell hat und rät, ob eine bestimmte Person in den Daten war, liegt höchstens in etwa {{right}} von 100 Fällen richtig; ein Münzwurf trifft in 50. Ohne Personenschlüssel gilt das je Zeile statt je Person. Wer in zwei Krankenhäusern behandelt wurde, ist schwächer geschützt.',
   plainOffice: 'Diese Garantie gilt nicht, wenn Studienleitung und Server zusammenarbeiten.',
   plain:
-    'Rauschen verbirgt jede Person in Ihren Daten vor allen, die sehen, was hinausgeht, auch vor dem Server: Ob jemand darin war, errät man bestenfalls in etwa {{right}} von 100 Fällen, per Münzwurf in 50. Ohne Personenschlüssel gilt das je Zeile. Wer in zwei Krankenhäusern behandelt wurde, ist schwächer geschützt.',
+    'Das Training verwendet Differential Privacy: Rauschen begrenzt, was Modell-Updates über eine Person verraten, auch dem Server. Wer sie sieht und rät, ob eine bestimmte Person in den Daten war, liegt höchstens in etwa {{right}} von 100 Fällen richtig; ein Münzwurf trifft in 50. Ohne Personenschlüssel gilt das je Zeile statt je Person. Wer in zwei Krankenhäusern behandelt wurde, ist schwächer geschützt.',
   run: {
     figure: 'ε {{epsilon}}',
-    detail: 'wer darin war, errät man in {{right}} von 100 Fällen; per Münzwurf in 50',
+    detail: 'wer in den Daten war, errät man höchstens in {{right}} von 100 Fällen; per Münzwurf in 50',
     person:
-      'Wer das Modell bekommt, kann höchstens in {{right}} von 100 Fällen sagen, ob eine bestimmte Person in den Daten war; ein Münzwurf trifft in 50 (ε {{epsilon}}).',
-    row: 'Wer das Modell bekommt, kann höchstens in {{right}} von 100 Fällen sagen, ob eine bestimmte Zeile in den Daten war; ein Münzwurf trifft in 50 (ε {{epsilon}}). Es gibt keinen Personenschlüssel: Wer mehrere Zeilen hat, ist schwächer geschützt.',
+      'Differential Privacy: Wer das Modell hat und rät, ob eine bestimmte Person in den Daten war, liegt höchstens in {{right}} von 100 Fällen richtig; ein Münzwurf trifft in 50 (ε {{epsilon}}).',
+    row: 'Differential Privacy: Wer das Modell hat und rät, ob eine bestimmte Zeile in den Daten war, liegt höchstens in {{right}} von 100 Fällen richtig; ein Münzwurf trifft in 50 (ε {{epsilon}}). Es gibt keinen Personenschlüssel: Wer mehrere Zeilen hat, ist schwächer geschützt.',
   },
 };

@@ -41,7 +41,7 @@ export const studies: Texts<typeof english> = {
   },
   simulated: {
     title: 'Simulierte Studie.',
-    text: 'Ihr Server weist nichts nach. Nehmen Sie mit öffentlichen oder erfundenen Zeilen teil.',
+    text: 'Ihr Server ist nicht attestiert: Nichts belegt, welche Software er ausführt. Verwenden Sie nur öffentliche oder erfundene Daten.',
   },
   actions: {
     resume: 'Weiter',
@@ -51,31 +51,35 @@ export const studies: Texts<typeof english> = {
   },
   plain: {
     wordCounts:
-      'Worthäufigkeiten werden mit Secure Aggregation summiert. Das fertige Modell enthält die Wörter, die in den Texten von mindestens {{people}} Personen vorkommen, ohne die gefundenen Identifikatoren.',
+      'Worthäufigkeiten werden mit sicherer Aggregation summiert. Das fertige Modell enthält die Wörter, die in den Texten von mindestens {{people}} Personen vorkommen, ohne die gefundenen Identifikatoren.',
     leavesMasked:
-      'Das Gelernte verlässt den Computer als maskierte Zahlen: Der Server kann nur die Summe aller Krankenhäuser lesen.',
-    noNoise: 'Kein Rauschen verbirgt einzelne Personen: Das Modell kann Spuren von ihnen enthalten.',
-    moreMeanings: 'Die übrigen Antworten sind unter „Alle Bedingungen“ erklärt.',
+      'Modell-Updates werden mit sicherer Aggregation gesendet: Der Server sieht nur die Summe aller Krankenhäuser.',
+    noNoise:
+      'Diese Studie verwendet keine Differential Privacy (Rauschen, das begrenzt, was ein Modell über eine Person verrät). Das Modell kann Informationen über einzelne Patienten preisgeben.',
+    moreMeanings: 'Die übrigen Labels sind unter „Alle Bedingungen“ erklärt.',
     asks: '{{office}} bittet Sie, ein Modell mitzutrainieren',
     asksValidator: '{{office}} bittet Sie, ein Modell zu testen',
     learns_one:
-      'Das Modell lernt auf diesem Computer aus Ihren Zeilen, gemeinsam mit {{others}} weiteren Krankenhaus. Keine Zeile geht hinaus.',
+      'Das Modell lernt auf diesem Computer aus Ihren Zeilen, gemeinsam mit {{others}} weiteren Krankenhaus. Es werden keine Zeilen gesendet.',
     learns_other:
-      'Das Modell lernt auf diesem Computer aus Ihren Zeilen, gemeinsam mit {{others}} weiteren Krankenhäusern. Keine Zeile geht hinaus.',
+      'Das Modell lernt auf diesem Computer aus Ihren Zeilen, gemeinsam mit {{others}} weiteren Krankenhäusern. Es werden keine Zeilen gesendet.',
     leavesRounds_one:
-      'Was es hier gelernt hat, geht einmal hinaus, nach der einzigen Runde: etwa {{size}} an Zahlen, versiegelt.',
+      'Nach der einzigen Runde wird ein verschlüsseltes Modell-Update (etwa {{size}}) gesendet. Der Server kann es lesen.',
     leavesRounds_other:
-      'Was es hier gelernt hat, geht nach jeder von {{rounds}} Runden hinaus: jedes Mal etwa {{size}} an Zahlen, versiegelt.',
+      'Nach jeder der {{rounds}} Runden wird ein verschlüsseltes Modell-Update (etwa {{size}}) gesendet. Der Server kann es lesen.',
     leavesSteps:
-      'Während es lernt, gehen in vielen kleinen Schritten Zahlen hinaus, versiegelt: jedes Mal etwa {{size}}, aus mindestens {{rows}} Ihrer Zeilen zusammen.',
+      'Bei jedem Trainingsschritt wird ein verschlüsseltes Modell-Update (etwa {{size}}) gesendet, berechnet aus mindestens {{rows}} Ihrer Zeilen. Der Server kann es lesen.',
     leavesSplit:
-      'Was das Modell aus jedem Ihrer Texte macht, geht einmal hinaus, versiegelt. Wer das öffnet, kann Text wiederherstellen: Nur die Enklave des Servers kann es.',
+      'Die Hidden States Ihrer Texte (ihre interne Darstellung im Modell) werden einmal verschlüsselt gesendet. Aus ihnen lässt sich Text rekonstruieren; entschlüsseln kann sie nur die Enklave des Servers.',
     words:
-      'Die Worttabelle des Modells wird trainiert: Wer das Ergebnis hat, kann daraus lesen, welche Wörter in den Texten standen.',
+      'Die Wort-Embeddings des Modells werden trainiert. Wer das Ergebnis hat, kann daher erkennen, welche Wörter in den Texten standen.',
     twoHospitals: 'Bei zwei Krankenhäusern kann jedes aus dem Ergebnis den Beitrag des anderen errechnen.',
-    proves: 'Bevor etwas gesendet wird, muss der Server beweisen, dass auf ihm das genehmigte Programm läuft.',
-    flower: 'Ihr Server beweist nichts über sich, und wer ihn betreibt, sieht, was Ihr Krankenhaus sendet.',
-    leave: 'Sie können jederzeit pausieren oder austreten. Was bis dahin gelernt wurde, bleibt gelernt.',
+    proves:
+      'Bevor etwas gesendet wird, muss der Server die Attestierung bestehen: Er muss signiert nachweisen, dass er die genehmigte Software ausführt.',
+    flower:
+      'Der Server ist nicht attestiert; nichts belegt also, welche Software er ausführt. Sein Betreiber sieht, was Ihr Krankenhaus sendet.',
+    leave:
+      'Sie können jederzeit pausieren oder austreten. Was das Modell bis dahin gelernt hat, wird dadurch nicht rückgängig gemacht.',
   },
   change: {
     open: 'Andere Zeilen wählen …',
@@ -85,19 +89,19 @@ export const studies: Texts<typeof english> = {
   terms: {
     full: 'Die Bedingungen im signierten Wortlaut',
     details: 'Alle Bedingungen',
-    fullHelp: 'woraus die Prüfsumme gebildet ist, Zeichen für Zeichen',
+    fullHelp: 'der genaue Text, aus dem die Prüfsumme berechnet wird',
     copy: 'Kopieren',
     copied: 'Bedingungen kopiert.',
     flowerPolicy:
-      'keine: Ein Flower-SuperLink weist nichts über sich nach. Wer ihn betreibt, sieht Ihren Adapter, aus dem sich etwas über Ihre Patientendaten erschließen lässt',
+      'keine: Ein Flower-SuperLink ist nicht attestiert. Sein Betreiber sieht Ihren Adapter, der Informationen über Ihre Patienten preisgeben kann',
     padMeaning:
-      'Ein Vorrat an zufälligen Bytes, den Krankenhaus und Server beide von Hand bekommen haben. Jedes Byte verbirgt ein gesendetes und wird dann gelöscht.',
+      'Ein Vorrat an Zufallsbytes, der Krankenhaus und Server persönlich übergeben wurde. Jedes Byte verschlüsselt ein Byte einer Nachricht und wird dann gelöscht.',
     you: 'Dieses Krankenhaus',
     server: 'Server',
-    policy: 'Verlangt vom Server',
+    policy: 'Attestierungsrichtlinie',
     policyHardware: 'echte Hardware, nach Richtlinie {{name}}, Version {{version}}, bis {{until}}',
     policySimulated:
-      'nimmt simulierte Nachweise an, die nichts beweisen; Richtlinie {{name}}, Version {{version}}, bis {{until}}',
+      'akzeptiert simulierte Nachweise, der Server ist also nicht attestiert; Richtlinie {{name}}, Version {{version}}, bis {{until}}',
     policyUnknown: 'eine Richtlinie, die nicht lesbar ist: kein Server wird angenommen',
     policyCounts: 'freigegebene Programme: {{programs}}, benannte Chips: {{chips}}',
     until: 'Einladung endet',
@@ -105,20 +109,20 @@ export const studies: Texts<typeof english> = {
     key: 'Schlüssel der Studienleitung',
   },
   agree: {
-    moreNoise: 'Personen durch mehr Rauschen schützen',
+    moreNoise: 'Stärkere Differential Privacy verwenden',
     noModel:
       'Diese Studie braucht das Modell {{model}} (SHA-256 {{hash}}). Fügen Sie es unter diesem Namen hinzu und kehren Sie dann zurück.',
     title: 'Zustimmen und Daten hinzufügen',
-    help: 'Die Zustimmung gilt für die Prüfsumme von allem. Ändert sich etwas davon, werden Sie neu gefragt.',
+    help: 'Ihre Zustimmung gilt für genau diese Bedingungen. Ändern sie sich, werden Sie erneut gefragt.',
     data: 'Daten für diese Studie',
     sample: 'Mitgelieferte Beispieldaten',
     sampleHelp: 'Erfundene Zeilen, für simulierte Studien.',
     'other-task': 'Er ist für eine andere Aufgabe als diese Studie.',
-    'other-answers': 'Seine Antworten sind nicht die, die diese Studie vorhersagt.',
+    'other-answers': 'Seine Labels sind nicht die, die diese Studie vorhersagt.',
     'other-use': 'Er erlaubt den Zweck dieser Studie nicht ({{use}}). Er kann nicht hinzugefügt werden.',
     noDatasets: 'Diese Studie lernt aus Datensätzen dieses Krankenhauses, und es gibt noch keine.',
     file: 'Eine Datei dieses Krankenhauses',
-    fileHelp: 'Nur zum Ausprobieren: CSV, TSV oder JSON Lines mit einer Zeile je Fall.',
+    fileHelp: 'Nur für Testläufe: CSV, TSV oder JSON Lines mit einer Zeile je Fall.',
     fileLabel: 'Datei mit den Zeilen',
     choose: 'Datei wählen …',
     columnsOf: {
@@ -130,7 +134,8 @@ export const studies: Texts<typeof english> = {
     columnsHelp: '{{used}} von {{columns}} Spalten erreichen das Training. Die anderen bleiben draußen.',
     pickColumn: 'Spalte wählen',
     pad: 'Schlüsselbuch',
-    padHelp: 'Diese Studie sendet unter einem Schlüsselbuch. Vertrauen › Schlüsselbuch nennt die dieses Krankenhauses.',
+    padHelp:
+      'Diese Studie verschlüsselt Nachrichten mit einem One-Time-Pad. Vertrauen › Schlüsselbuch zeigt die Schlüsselbücher dieses Krankenhauses.',
     noPads:
       'Auf diesem Computer ist noch kein Schlüsselbuch. Fügen Sie die Hälfte, die die Studienleitung Ihnen gab, unter Vertrauen › Schlüsselbuch hinzu.',
     keyCompared: 'Ich habe den Schlüssel mit der Studienleitung abgeglichen, etwa telefonisch.',
@@ -139,15 +144,15 @@ export const studies: Texts<typeof english> = {
     hash: 'Zustimmung zu den Bedingungen',
     answers: 'Die Studie sagt {{answers}} voraus.',
     answer: '„{{label}}“',
-    labelsText: 'Einige Antworten in diesen Zeilen heißen in der Studie anders. Wählen Sie, welche welche ist.',
+    labelsText: 'Einige Labels in diesen Zeilen heißen in der Studie anders. Ordnen Sie sie zu.',
     labelsMatched: 'An der Schreibweise erkannt: {{labels}}.',
     pickLabel: 'In der Studie: …',
-    labelsReading: 'Die Antworten in diesen Zeilen werden gelesen.',
+    labelsReading: 'Die Labels in diesen Zeilen werden gelesen.',
     labelsHidden_one:
-      '{{labels}} Antwort in dieser Spalte ist keine der Studie und zu lang, um sie zu zeigen. Wählen Sie eine andere Spalte, oder berichtigen Sie die Datei.',
+      '{{labels}} Label in dieser Spalte gehört nicht zur Studie und ist zu lang, um es zu zeigen. Wählen Sie eine andere Spalte, oder berichtigen Sie die Datei.',
     labelsHidden_other:
-      '{{labels}} Antworten in dieser Spalte sind keine der Studie und zu lang oder zu viele, um sie zu zeigen. Wählen Sie eine andere Spalte, oder berichtigen Sie die Datei.',
-    blockedLabels: 'Wählen Sie für jede Antwort in diesen Zeilen, welche der Studie sie ist.',
+      '{{labels}} Labels in dieser Spalte gehören nicht zur Studie und sind zu lang oder zu viele, um sie zu zeigen. Wählen Sie eine andere Spalte, oder berichtigen Sie die Datei.',
+    blockedLabels: 'Ordnen Sie jedem Label in diesen Zeilen ein Label der Studie zu.',
     blockedChecks: 'Kreuzen Sie zuerst beide Aussagen an.',
     blockedRows: 'Wählen Sie zuerst die Zeilen.',
     blockedData: 'Wählen Sie zuerst die Datei und ihre Spalten.',
@@ -290,7 +295,7 @@ export const studies: Texts<typeof english> = {
     title: 'Das Modell dieser Studie fragen',
     button: 'Fragen',
     leaves:
-      'Die ersten {{layers}} Schichten des Modells lesen Ihre Frage auf diesem Computer. Was herauskommt, geht versiegelt an die Enklave des Servers, die antwortet; daraus lässt sich Text zurückgewinnen, deshalb bekommt es nur ein Server, der sich ausgewiesen hat. Frage und Antwort werden nirgends aufgehoben.',
+      'Die ersten {{layers}} Schichten des Modells lesen Ihre Frage auf diesem Computer. Ihre Hidden States gehen verschlüsselt an die Enklave des Servers, die antwortet. Aus ihnen lässt sich Text rekonstruieren; deshalb erhält sie nur ein Server, der die Attestierungsrichtlinie der Studie erfüllt. Frage und Antwort werden nicht gespeichert.',
     notYet: 'Das Modell lässt sich fragen, wenn alle Runden fertig sind.',
     left: 'Dieses Krankenhaus hat die Studie verlassen. Ihr Modell antwortet denen, die teilnehmen.',
     doing: {

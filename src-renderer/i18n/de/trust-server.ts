@@ -5,26 +5,26 @@ import type { Texts } from '../texts.ts';
 
 export const server: Texts<typeof english> = {
   headline: 'Kein Server ist eingetragen. Eine Simulation braucht keinen.',
-  text: 'Öffnen Sie die Einladung zu einer Studie, um einen einzutragen. Bis dahin bleibt das Tor geschlossen.',
+  text: 'Öffnen Sie die Einladung zu einer Studie, um einen einzutragen. Bis dahin verbindet sich Cloister mit keinem Studienserver.',
   studies: 'Zu den Studien',
   again: 'Erneut prüfen',
   save: 'Nachweis sichern …',
   saved: 'Nachweis als {{file}} in {{folder}} gesichert.',
-  asked: 'Der Server von {{title}} soll sich noch einmal ausweisen.',
+  asked: 'Vom Server von {{title}} wurde ein neuer Attestierungsnachweis angefordert.',
   classes: {
     hardware: 'Auf dem Server läuft die Software, die Sie freigegeben haben, in einer echten Enklave von {{maker}}.',
     delegated:
       '{{maker}} sagt, dass auf dem Server die Software läuft, die Sie freigegeben haben. Geprüft wurde die Unterschrift von {{maker}}, nicht der Chip.',
     device:
-      'Der Schlüssel des Servers liegt im Sicherheitschip einer Maschine, die Sie eingetragen haben. Nichts verschließt ihren Speicher vor dem Betreiber.',
-    simulated: 'Simuliert. Über Hardware wurde nichts nachgewiesen.',
-    transparency: 'Die Software steht im öffentlichen Verzeichnis. Über Hardware wurde nichts nachgewiesen.',
+      'Der Schlüssel des Servers liegt im Sicherheitschip einer Maschine, die Sie eingetragen haben. Ihr Betreiber kann ihren Speicher trotzdem lesen.',
+    simulated: 'Simuliert. Der Server ist nicht attestiert.',
+    transparency: 'Die Software steht in einem öffentlichen Transparenzprotokoll. Die Hardware ist nicht attestiert.',
   },
   checked_one:
-    'Geprüft {{time}} auf diesem Computer, für diese Verbindung. {{proved}} Ding wurde nachgewiesen; der Rest steht unter „Nicht nachgewiesen“.',
+    'Die Attestierung prüft signierte Nachweise über Hardware und Software eines Servers. Geprüft {{time}} auf diesem Computer, für diese Verbindung: {{proved}} Prüfung bestanden.',
   checked_other:
-    'Geprüft {{time}} auf diesem Computer, für diese Verbindung. {{proved}} Punkte wurden nachgewiesen; der Rest steht unter „Nicht nachgewiesen“.',
-  stale: 'Geprüft um {{time}}, jetzt zu alt. Das Senden ruht, bis neu geprüft ist.',
+    'Die Attestierung prüft signierte Nachweise über Hardware und Software eines Servers. Geprüft {{time}} auf diesem Computer, für diese Verbindung: {{proved}} Prüfungen bestanden.',
+  stale: 'Die Prüfung von {{time}} ist abgelaufen. Bis zur nächsten Prüfung wird nichts gesendet.',
   opening: 'Der Server wird geprüft. Nichts wird gesendet, bevor alle Prüfungen bestanden sind.',
   openingText: 'Seit {{time}}, für {{title}}.',
   unreached: 'Der Server wurde noch nicht erreicht; über ihn ist nichts bekannt.',
@@ -34,7 +34,7 @@ export const server: Texts<typeof english> = {
   provedHelp: 'in der Reihenfolge der Prüfung; ein Fehlschlag beendet die Verbindung',
   byAttestation: 'durch den Nachweis dieses Servers',
   details: 'Was der Nachweis sagt',
-  detailsHelp: 'mit den Namen seines Herstellers',
+  detailsHelp: 'mit den Feldnamen des Herstellers',
   validUntil: 'Gilt bis',
   until: { never: 'bis zur nächsten Prüfung' },
   chain: {
@@ -54,12 +54,12 @@ export const server: Texts<typeof english> = {
     settings: 'Debug-Modus und alle anderen Einstellungen sind, wie Ihre Richtlinie es verlangt.',
     firmware: 'Auf dem Mindeststand Ihres Krankenhauses oder darüber.',
     software: 'Das gemessene Programm steht auf Ihrer unterschriebenen Liste.',
-    connection: 'Der Bericht beantwortet unsere Frage und nennt den Schlüssel dieser Verbindung.',
+    connection: 'Der Bericht enthält die Zufallsanfrage (Nonce) dieses Computers und den Schlüssel dieser Verbindung.',
     machine: 'Es ist einer der Chips, die Ihr Krankenhaus eingetragen hat.',
   },
   open: {
-    root: 'Kein Schlüssel eines Herstellers wurde verglichen.',
-    certificate: 'Kein Schlüssel eines Chips wurde angesehen.',
+    root: 'Es wurde kein Wurzelschlüssel eines Herstellers geprüft.',
+    certificate: 'Es wurde kein Chip-Zertifikat geprüft.',
     report: 'Kein Chip hat den Bericht unterschrieben.',
     settings: 'Keine Einstellungen wurden gemessen.',
     firmware: 'Keine Firmware wurde gemessen.',
@@ -86,15 +86,16 @@ export const server: Texts<typeof english> = {
     simulated: 'niemand',
   },
   never: {
-    machineTitle: 'Wer physischen Zugang zum Server hat',
+    machineTitle: 'Physische Angriffe',
     machine:
-      'Wer den Server und besondere Geräte hat, könnte diesen Bericht fälschen (TEE.fail, 2025). Das Wort des Betreibers und die Liste der Chips schützen Sie.',
+      'Wer physischen Zugang zum Server und Spezialgeräte hat, könnte diesen Bericht fälschen (TEE.fail, 2025). Hier verlassen Sie sich auf den Betreiber und auf Ihre Liste eingetragener Chips.',
     sideTitle: 'Seitenkanäle',
-    side: 'Zeit- und Stromverlauf wurden nicht untersucht. Nachrichten sind auf feste Größen aufgefüllt.',
+    side: 'Lecks über Zeitverhalten oder Stromverbrauch wurden nicht untersucht. Nachrichten sind auf feste Größen aufgefüllt.',
     laterTitle: 'Was später geschieht',
-    later: 'Das gilt jetzt. Es wird jede halbe Stunde und bei jeder Verbindung neu gefragt.',
+    later:
+      'Der Nachweis beschreibt den Server zum Zeitpunkt der Prüfung. Sie wird jede halbe Stunde und bei jeder Verbindung wiederholt.',
     faultsTitle: 'Dass die Software fehlerfrei ist',
-    faults: 'Bekannt ist, welche Software läuft, nicht dass sie fehlerfrei ist.',
+    faults: 'Eine Attestierung kann die Software identifizieren, aber nicht zeigen, dass sie fehlerfrei ist.',
     chipTitle: 'Der Chip selbst',
     chip: '{{maker}} steht für ihn ein.',
   },
@@ -110,7 +111,7 @@ export const server: Texts<typeof english> = {
     again: 'Erneut versuchen',
     againText: 'Hilft, wenn der Server gerade neu startete. Zweimal dieselbe Antwort ist kein Fehler auf Ihrer Seite.',
     nothingLeft:
-      'Keine Zeilen, keinen Adapter. Über die ganze Zeit gingen an diese Studie {{bytes}}, alles versiegelt.',
+      'Er erhielt keine Zeilen und keinen Adapter. Seit Beginn der Studie wurden {{bytes}} gesendet, alles verschlüsselt.',
     nothingUsed: 'Nichts verbraucht.',
     nothingUsedText: 'Kein Schlüsselbuch, kein Datenschutzbudget.',
     leftTitle: 'Der abgelehnte Server bekam nur einen Verbindungsaufbau.',
@@ -133,7 +134,7 @@ export const server: Texts<typeof english> = {
   outsideSummedCounts: 'Sichere Aggregation: Er sieht nur die Summe der Testzahlen.',
   outsideSplit: 'Er trainiert auf Hidden States, aus denen sich Text rekonstruieren lässt.',
   outsideDetail: 'Keiner ist eingetragen.',
-  outsideMore: 'Nichts wird gefragt, nichts wird gesendet.',
+  outsideMore: 'Es werden keine Daten gesendet.',
   classWords: {
     hardware: 'Hardware',
     delegated: 'Delegiert',
@@ -144,15 +145,15 @@ export const server: Texts<typeof english> = {
   diagram:
     'Dieser Computer, isolierter Prozess, simuliertes TEE. Das Tor ist geschlossen. Kein Server ist eingetragen.',
   diagramOpen: 'Dieser Computer, isolierter Prozess, simuliertes TEE; {{channel}}; {{server}}.',
-  simulatedTitle: 'Simuliert. Über Hardware wurde nichts nachgewiesen.',
+  simulatedTitle: 'Simuliert. Es ist keine Hardware attestiert.',
   simulatedText:
-    'In einer Simulation sind die Krankenhäuser und die Stelle, die ihre Adapter zusammenführt, Teile eines isolierten Prozesses auf diesem Computer. Kein Chip wurde gefragt, also gibt es keine Belege.',
+    'In einer Simulation laufen die Krankenhäuser und der Server in einem isolierten Prozess auf diesem Computer. Es gibt keine Attestierung und daher keinen Nachweis.',
   simulatedRuns_one: '{{runs}} Lauf auf diesem Computer ist eine Simulation.',
   simulatedRuns_other: '{{runs}} Läufe auf diesem Computer sind Simulationen.',
   notProvedHelp: 'durch eine Simulation',
   software: 'Welche Software ein Server ausführt',
   softwareText: 'Es gibt keinen Server, und nichts wurde gemessen.',
-  hardware: 'Dass der Speicher seinem Betreiber verschlossen ist',
+  hardware: 'Dass der Betreiber den Speicher nicht lesen kann',
   hardwareText: 'Wer diesen Computer verwaltet, kann lesen, was seine Prozesse enthalten.',
   channel: 'Dass ein Kanal verschlüsselt ist',
   channelText: 'Die virtuellen Krankenhäuser übergeben ihre Adapter innerhalb eines Prozesses, unverschlüsselt.',

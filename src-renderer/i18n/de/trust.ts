@@ -7,7 +7,7 @@ import { catalogues } from '../../../src-main/contract/index.ts';
 
 export const trust: Texts<typeof english> = {
   title: 'Vertrauen',
-  help: 'Wer am anderen Ende ist, was diesen Computer abschirmt und was ihn verlassen hat.',
+  help: 'Mit welchem Server sich dieser Computer verbindet, wie Daten hier isoliert sind und was gesendet wurde.',
   tabs: {
     server: 'Server',
     computer: 'Dieser Computer',
@@ -19,7 +19,7 @@ export const trust: Texts<typeof english> = {
   server,
   computer: {
     headline: 'Isolierter Prozess, simuliertes TEE. Keine Hardware.',
-    text: 'Daten, Modelle und Training sind in einem eigenen Prozess, getrennt von diesem Fenster. Was davon das Betriebssystem durchsetzt und was nur am Code von Cloister liegt, steht hier.',
+    text: 'Daten, Modelle und Training laufen in einem eigenen Prozess. Er simuliert ein TEE, also einen durch Hardware geschützten Speicherbereich. Die Liste zeigt, was das Betriebssystem durchsetzt und was vom Code von Cloister abhängt.',
     proved: 'Gilt',
     provedHelp: 'auf diesem Computer, jetzt',
     notProvedHelp: 'darauf wird nicht gebaut',
@@ -43,7 +43,7 @@ export const trust: Texts<typeof english> = {
     facts: {
       isSeparateProcess: {
         title: 'Ein eigener Prozess',
-        holds: 'Was im Fenster oder im Menü falsch läuft, erreicht den Speicher des Trainings nicht.',
+        holds: 'Ein Fehler im Fenster oder im Menü erreicht den Speicher des Trainings nicht.',
         not: 'Es läuft gerade kein isolierter Prozess, oder er ist derselbe wie der des Programms.',
       },
       isEnvironmentScrubbed: {
@@ -54,7 +54,7 @@ export const trust: Texts<typeof english> = {
       hasNoConnectionCode: {
         title: 'Kein Code für Verbindungen',
         holds:
-          'Er lädt kein Netzwerkmodul außer für den Beschleuniger eines abgeschirmten Laufs und um seine Abschottung zu erproben. Ein Test geht alles durch, was er lädt.',
+          'Er lädt kein Netzwerkmodul, außer für den Beschleuniger eines abgeschirmten Laufs und zum Test seiner Sandbox. Ein Test prüft jedes Modul, das er lädt.',
         not: 'Es ist nicht nachgewiesen, dass er kein Netzwerkmodul lädt.',
       },
       isSandboxed: {
@@ -83,7 +83,7 @@ export const trust: Texts<typeof english> = {
         holds: 'Das Archiv des Programms hat die Prüfsumme, mit der es gebaut wurde.',
         not: 'Die Dateien des Programms sind nicht die, mit denen es gebaut wurde.',
         unknown:
-          'Lässt sich von innen nicht fragen. Installierte Programme auf macOS und Windows prüfen ihr Archiv beim Start.',
+          'Das laufende Programm kann das nicht prüfen. Installierte Programme auf macOS und Windows prüfen ihr Archiv beim Start.',
       },
     },
   },
@@ -91,7 +91,7 @@ export const trust: Texts<typeof english> = {
     headline: '0 Byte an Zeilen. Es gibt keine Art von Nachricht, die sie tragen könnte.',
     headlineStates:
       '0 Byte an Zeilen, aber verborgene Zustände von Texten: Wer sie öffnet, kann fast jedes Wort zurückgewinnen.',
-    text: 'Was eine Studie sendet, ist versiegelt, ehe dieses Programm es sieht; was jede Nachricht ist, sagt der isolierte Prozess. Simulationen bleiben auf diesem Computer. Ein Modell wird nur geladen, wenn Sie darum bitten.',
+    text: 'Der isolierte Prozess verschlüsselt die Nachrichten einer Studie, bevor er sie weitergibt, und meldet ihre Art. Simulationen bleiben auf diesem Computer. Ein Modell wird nur auf Ihren Wunsch geladen.',
     since: 'Seit dieses Programm gestartet wurde, {{time}}',
     table: 'Verkehr nach Art',
     connections: 'Verbindungen',
@@ -108,8 +108,10 @@ export const trust: Texts<typeof english> = {
       hub: 'Geladene Modelle',
     },
     about: {
-      adapters: 'Adapter je Runde, versiegelt für den geprüften Server. Herein: alles, was der Server sendet.',
-      activations: 'Was die vorderen Schichten eines geteilten Modells aus Texten machen, versiegelt.',
+      adapters:
+        'Gesendet: die Modell-Updates, verschlüsselt für den Server der Studie. Empfangen: alles, was der Server sendet.',
+      activations:
+        'Die verschlüsselten Hidden States, die die ersten Schichten eines geteilten Modells aus Texten berechnen.',
       counts: 'Zeilenzahlen, mittlere Verluste und wie weit das Training ist.',
       handshake: 'Prüfung des Servers, bevor etwas anderes gesendet wird, und später immer wieder.',
       heartbeats: 'Sagen einem Server, dass dieses Krankenhaus noch da ist.',
@@ -122,7 +124,7 @@ export const trust: Texts<typeof english> = {
     lastAt: 'Letzte Verbindung',
     measured: 'Gemessen',
     measuredValue:
-      'Anfragen und Inhalte, wie dieses Programm sie übergibt. Was TLS und TCP hinzufügen, ist von hier nicht zu sehen. Dass der isolierte Prozess selbst keine Verbindung aufbaut, liegt an seinem Code.',
+      'Die Größe der Anfragen und ihrer Inhalte, ohne den Zusatz von TLS und TCP. Die Zahlen setzen voraus, dass der isolierte Prozess selbst keine Verbindung aufbaut; das hängt von seinem Code ab.',
     studies: 'Durch Studien, aus dem Protokoll',
     studiesHelp:
       'Zweimal gezählt: vom isolierten Prozess und von dem Programm, das es weitergibt. Beide Zahlen sind signiert.',
@@ -133,7 +135,7 @@ export const trust: Texts<typeof english> = {
     copied: 'Verkehrstabelle als CSV kopiert.',
   },
   pad: {
-    help: 'Ein Schlüsselbuch besteht aus Zufallsbytes, die dieser Computer mit einem Server teilt, von Hand hierher gebracht. Es bleibt in seinem Ordner: Eine Kopie könnte Bytes zweimal verbrauchen.',
+    help: 'Ein Schlüsselbuch enthält ein One-Time-Pad: persönlich übergebene Zufallsbytes, die dieser Computer mit einem Server teilt. Kopieren Sie seinen Ordner nicht, sonst könnten Bytes zweimal verwendet werden.',
     add: 'Schlüsselbuch hinzufügen …',
     added: 'Schlüsselbuch {{name}} steht in der Liste. Sein Ordner bleibt, wo er ist.',
     again: 'Erneut prüfen',

@@ -15,7 +15,7 @@ export const counts = {
   showsOwn: 'The study office may see this hospital’s own figures',
   agreed: 'Agreed. Rows to test with: {{rows}}.',
   seers: 'Server, office and hospitals',
-  sees: 'the sums of the counts that the terms name. They have no noise.',
+  sees: 'the totals of the counts that the terms name. Differential privacy does not cover them.',
   plain: {
     validates: 'You train nothing: you test the model on all your rows. No row leaves.',
     feasibility: 'Before training, your numbers of rows and cases are added to the others’, under masks.',

@@ -9,7 +9,7 @@ export const joining = defineTexts({
   stays: 'Nothing leaves, and the model that is trained for it is thrown away. It may take as long as the study did.',
   few: '{{test}} test rows are too few to tell small differences.',
   kept: 'This cannot be found out: the server keeps the model, so it cannot be tried here beside one that this hospital trains alone.',
-  noNoise: 'Alone, no noise hides the people in the data: nobody else would get that model.',
+  noNoise: 'The model for this hospital only is trained without differential privacy, because it is not shared.',
   button: 'Compare with training alone',
   again: 'Compare again',
   preparing: 'Reading the rows and the model',

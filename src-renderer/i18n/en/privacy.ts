@@ -4,16 +4,17 @@ import { defineTexts } from '../texts.ts';
 
 export const privacy = defineTexts({
   choice: {
-    title: 'People in the data',
-    label: 'Noise that hides each person',
-    none: 'No noise',
-    noneHelp: 'Most accurate. Nothing bounds what the model tells about single people.',
-    asAsked: 'As the study asks: ε {{epsilon}}',
+    title: 'Patient privacy',
+    label: 'Differential privacy',
+    none: 'No differential privacy',
+    noneHelp:
+      'Differential privacy adds random noise during training to limit what a model reveals about any one person. Without it the model is most accurate, but may reveal information about individual patients.',
+    asAsked: 'As the study requires: ε {{epsilon}}',
     level: 'ε {{epsilon}}',
     guesses:
-      'Whoever gets the model, even knowing all other records, can tell whether a given person was in the data about {{right}} times in 100. A coin is right 50 times. Where the data does not say whose a row is, that holds for a row.',
+      'Differential privacy adds random noise during training; a smaller ε protects more. An attacker who has the model and all other records and guesses whether a given person was in the data is right at most about {{right}} times in 100; a coin is right 50 times. If the data has no person key, this applies to each row rather than each person.',
     budget:
-      'This dataset has a privacy budget, and ε {{spent}} of {{budget}} is spent. Without noise nothing may learn from it; a run that would exceed the budget is refused.',
+      'This dataset has a privacy budget, and ε {{spent}} of {{budget}} is spent. Training on it requires differential privacy, and a run that would exceed the budget is refused.',
   },
   sees: {
     title: 'Who can learn what',
@@ -24,30 +25,30 @@ export const privacy = defineTexts({
     office: 'The study office',
     model: 'Whoever gets the model',
     operatorSealed:
-      'sealed messages: how large they are and when they come. That holds as far as the server’s evidence does.',
-    operatorAll: 'all that the server sees: it proves nothing about itself.',
+      'only the size and timing of encrypted messages, as far as the server’s attestation can be relied on.',
+    operatorAll: 'everything that the server sees, because the server is not attested.',
     othersRounds: 'the combined adapter after each round.',
-    othersSteps: 'the new values after each step, and with them the mean gradient of all who took part.',
+    othersSteps: 'the updated weights after each step, and from them the mean gradient of all participating hospitals.',
     othersSplit: 'the adapter that the server trained.',
-    othersKept: 'the answers of the model to their questions.',
-    othersTwo: 'With two hospitals, each can work out the other’s part.',
-    officeCounts: 'the combined adapter of each round, and how many examples each hospital gave.',
-    officeSums: 'the combined adapter of each round, and how many examples all hospitals gave together.',
-    officeKept: 'how many examples each hospital gave.',
-    unbounded: 'Without noise, nothing bounds what it tells about single people.',
+    othersKept: 'the model’s responses to their own questions.',
+    othersTwo: 'With two hospitals, each can work out the other’s update.',
+    officeCounts: 'the combined adapter of each round, and how many rows each hospital trained on.',
+    officeSums: 'the combined adapter of each round, and how many rows all hospitals trained on in total.',
+    officeKept: 'how many rows each hospital trained on.',
+    unbounded: 'possibly information about individual patients, because differential privacy is not used.',
     bounded:
-      'whether a given person was in the data, about {{right}} times in 100, even knowing all other records. A coin is right 50 times (ε {{epsilon}}). Where the data does not say whose a row is, that holds for a row.',
+      'only what differential privacy allows (ε {{epsilon}}). An attacker who knows all other records and guesses whether a given person was in the data is right at most about {{right}} times in 100; a coin is right 50 times. If the data has no person key, this applies to each row rather than each person.',
   },
   plainSplit:
-    'The server adds noise that hides each person from whoever gets the model, but not from the server itself: the best guess whether somebody was in your data is right about {{right}} times in 100, and a coin 50 times. Where the data does not say whose a row is, that holds for a row. A patient of two hospitals is hidden less.',
+    'The server applies differential privacy: it adds random noise that limits what the model reveals about any one person. This does not protect against the server itself. An attacker who has the model and guesses whether a given person was in the data is right at most about {{right}} times in 100; a coin is right 50 times. If the data has no person key, this applies to each row rather than each person. A patient of two hospitals is less protected.',
   plainOffice: 'This guarantee does not hold against the study office together with the server.',
   plain:
-    'Noise hides each person in your data from everybody who sees what leaves, the server too: the best guess whether somebody was in it is right about {{right}} times in 100, and a coin 50 times. Where the data does not say whose a row is, that holds for a row. A patient of two hospitals is hidden less.',
+    'Training uses differential privacy: random noise limits what model updates reveal about any one person, even to the server. An attacker who sees them and guesses whether a given person was in the data is right at most about {{right}} times in 100; a coin is right 50 times. If the data has no person key, this applies to each row rather than each person. A patient of two hospitals is less protected.',
   run: {
     figure: 'ε {{epsilon}}',
-    detail: 'best guess who was in it: {{right}} of 100 right; a coin: 50',
+    detail: 'guessing who was in the data: at most {{right}} of 100 right; a coin: 50',
     person:
-      'Whoever gets the model can tell whether a given person was in the data at most {{right}} times in 100; a coin is right 50 times (ε {{epsilon}}).',
-    row: 'Whoever gets the model can tell whether a given row was in the data at most {{right}} times in 100; a coin is right 50 times (ε {{epsilon}}). Nothing says whose a row is: a person with several rows is hidden less.',
+      'Differential privacy: an attacker who has the model and guesses whether a given person was in the data is right at most {{right}} times in 100; a coin is right 50 times (ε {{epsilon}}).',
+    row: 'Differential privacy: an attacker who has the model and guesses whether a given row was in the data is right at most {{right}} times in 100; a coin is right 50 times (ε {{epsilon}}). The data has no person key, so a person with several rows is less protected.',
   },
 });

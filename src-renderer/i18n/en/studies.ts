@@ -36,7 +36,7 @@ export const studies = defineTexts({
   missing: { title: 'This study is not on this computer.', text: 'Open its invitation again.', back: 'All studies' },
   simulated: {
     title: 'Simulated study.',
-    text: 'Its server proves nothing. Take part with public or made-up rows.',
+    text: 'Its server is not attested: nothing shows which software it runs. Use only public or made-up data.',
   },
   actions: {
     resume: 'Resume',
@@ -47,28 +47,32 @@ export const studies = defineTexts({
   plain: {
     wordCounts:
       'Word counts are added up with secure aggregation. The resulting model lists the words that at least {{people}} people have in their texts, without the identifiers that were found.',
-    leavesMasked: 'What it learns leaves as numbers under masks: the server can read only the sum of all hospitals.',
-    noNoise: 'No noise hides single people: the model can carry traces of them.',
-    moreMeanings: 'The other answers are explained under “All terms”.',
+    leavesMasked: 'Model updates are sent with secure aggregation: the server sees only the total of all hospitals.',
+    noNoise:
+      'This study does not use differential privacy (random noise that limits what a model reveals about a person). The model may reveal information about individual patients.',
+    moreMeanings: 'The other labels are explained under “All terms”.',
     asks: '{{office}} asks you to help train a model',
     asksValidator: '{{office}} asks you to test a model',
     learns_one:
-      'The model learns from your rows on this computer, together with {{others}} other hospital. No row leaves.',
+      'The model learns from your rows on this computer, together with {{others}} other hospital. No rows are sent.',
     learns_other:
-      'The model learns from your rows on this computer, together with {{others}} other hospitals. No row leaves.',
-    leavesRounds_one: 'What it has learned here leaves once, after the only round: about {{size}} of numbers, sealed.',
+      'The model learns from your rows on this computer, together with {{others}} other hospitals. No rows are sent.',
+    leavesRounds_one:
+      'One encrypted model update (about {{size}}) is sent after the only round. The server can read it.',
     leavesRounds_other:
-      'What it has learned here leaves after each of {{rounds}} rounds: about {{size}} of numbers each time, sealed.',
+      'An encrypted model update (about {{size}}) is sent after each of {{rounds}} rounds. The server can read it.',
     leavesSteps:
-      'While it learns, numbers leave in many small steps, sealed: about {{size}} each time, made of at least {{rows}} of your rows together.',
+      'An encrypted model update (about {{size}}) is sent at each training step, computed from at least {{rows}} of your rows. The server can read it.',
     leavesSplit:
-      'What the model makes of each of your texts leaves once, sealed. Whoever opens that can recover text: only the server’s enclave can.',
+      'The hidden states of your texts (the model’s internal representation of them) are sent once, encrypted. Text can be recovered from them, and only the server’s enclave can decrypt them.',
     words:
-      'The model’s table of words is trained: whoever has the result can read from it which words were in the texts.',
+      'The model’s word embeddings are trained, so anyone who has the result can tell which words were in the texts.',
     twoHospitals: 'With two hospitals, each can work out the other’s update from the result.',
-    proves: 'Before anything is sent, the server has to prove that it runs the program that was approved.',
-    flower: 'Its server proves nothing about itself, and whoever runs it sees what your hospital sends.',
-    leave: 'You can pause or leave at any time. What was learned until then stays learned.',
+    proves:
+      'Before anything is sent, the server must pass attestation: it has to present signed evidence that it runs the approved software.',
+    flower:
+      'The server is not attested, so nothing shows which software it runs. Its operator sees what your hospital sends.',
+    leave: 'You can pause or leave at any time. Leaving does not undo what the model has already learned.',
   },
   change: {
     open: 'Choose other rows…',
@@ -78,19 +82,19 @@ export const studies = defineTexts({
   terms: {
     full: 'The terms as they are signed',
     details: 'All terms',
-    fullHelp: 'what the hash is made of, to the letter',
+    fullHelp: 'the exact text that the hash is computed from',
     copy: 'Copy',
     copied: 'Copied the terms.',
     flowerPolicy:
-      'none: a Flower SuperLink proves nothing about itself. Whoever runs it sees your adapter, from which something of your records can be worked out',
+      'none: a Flower SuperLink is not attested. Its operator sees your adapter, which may reveal information about your patients',
     padMeaning:
-      'A store of random bytes that the hospital and the server were both given by hand. Each byte hides one byte that is sent, and is then erased.',
+      'A supply of random bytes that was delivered by hand to both the hospital and the server. Each byte encrypts one byte of a message, and is then erased.',
     you: 'This hospital',
     server: 'Server',
-    policy: 'Asks of the server',
+    policy: 'Attestation policy',
     policyHardware: 'genuine hardware, by policy {{name}}, version {{version}}, until {{until}}',
     policySimulated:
-      'takes simulated evidence, which proves nothing; policy {{name}}, version {{version}}, until {{until}}',
+      'accepts simulated evidence, so the server is not attested; policy {{name}}, version {{version}}, until {{until}}',
     policyUnknown: 'a policy that cannot be read: no server will be accepted',
     policyCounts: 'approved programs: {{programs}}, named chips: {{chips}}',
     until: 'Invitation ends',
@@ -98,19 +102,19 @@ export const studies = defineTexts({
     key: 'Key of the office',
   },
   agree: {
-    moreNoise: 'Hide people with more noise',
+    moreNoise: 'Use stronger differential privacy',
     noModel: 'This study needs the model {{model}} (SHA-256 {{hash}}). Add it under that name, then come back.',
     title: 'Agree and add data',
-    help: 'The approval binds to the hash of all of it. If any of this changes, you are asked again.',
+    help: 'Your approval applies to exactly these terms. If they change, you are asked again.',
     data: 'Data for this study',
     sample: 'Sample that comes with Cloister',
     sampleHelp: 'Made-up rows, for simulated studies.',
     'other-task': 'It is for a different task from this study’s.',
-    'other-answers': 'Its answers are not those that this study predicts.',
+    'other-answers': 'Its labels are not those that this study predicts.',
     'other-use': 'It does not permit the purpose of this study ({{use}}). It cannot be added.',
     noDatasets: 'This study learns from datasets of this hospital, and there are none yet.',
     file: 'A file of this hospital',
-    fileHelp: 'For trials only: CSV, TSV or JSON Lines with one row for each case.',
+    fileHelp: 'For test runs only: CSV, TSV or JSON Lines with one row for each case.',
     fileLabel: 'File with the rows',
     choose: 'Choose file…',
     columnsOf: {
@@ -122,7 +126,8 @@ export const studies = defineTexts({
     columnsHelp: '{{used}} of {{columns}} columns reach training. The others are left out.',
     pickColumn: 'Choose a column',
     pad: 'Pad book',
-    padHelp: 'This study sends under a pad book. Trust › Pad book lists those of this hospital.',
+    padHelp:
+      'This study encrypts messages with a one-time pad (pre-shared). Trust › Pad book lists this hospital’s pad books.',
     noPads: 'There is no pad book on this computer yet. Add the half that the office gave you under Trust › Pad book.',
     keyCompared: 'I have confirmed the office’s key with the office, for example by phone.',
     mayAgree: 'I may give this permission, and I can withdraw it at any time under Withdraw.',
@@ -130,15 +135,15 @@ export const studies = defineTexts({
     hash: 'Agreement to the terms',
     answers: 'The study predicts {{answers}}.',
     answer: '“{{label}}”',
-    labelsText: 'Some answers in these rows have a different name in the study. Choose which is which.',
+    labelsText: 'Some labels in these rows have a different name in the study. Choose which is which.',
     labelsMatched: 'Matched by their spelling: {{labels}}.',
     pickLabel: 'In the study: …',
-    labelsReading: 'The answers in these rows are being read.',
+    labelsReading: 'The labels in these rows are being read.',
     labelsHidden_one:
-      '{{labels}} answer in this column is none of the study, and too long to be shown. Choose another column, or correct the file.',
+      '{{labels}} label in this column is not among the study’s, and too long to be shown. Choose another column, or correct the file.',
     labelsHidden_other:
-      '{{labels}} answers in this column are not among the study’s, and too long or too many to be shown. Choose another column, or correct the file.',
-    blockedLabels: 'Choose for each answer in these rows which one of the study it is.',
+      '{{labels}} labels in this column are not among the study’s, and too long or too many to be shown. Choose another column, or correct the file.',
+    blockedLabels: 'Match each label in these rows to one of the study’s labels.',
     blockedChecks: 'Tick both statements first.',
     blockedRows: 'Choose the rows first.',
     blockedData: 'Choose the file and its columns first.',
@@ -278,7 +283,7 @@ export const studies = defineTexts({
     title: 'Ask the model of this study',
     button: 'Ask',
     leaves:
-      'The first {{layers}} layers of the model read your question on this computer. What comes out of them goes, sealed, to the server’s enclave, which answers; text can be recovered from it, so only a server that proves itself gets it. Question and answer are kept nowhere.',
+      'The first {{layers}} layers of the model read your question on this computer. Their hidden states are sent, encrypted, to the server’s enclave, which responds. Text can be recovered from them, so they go only to a server that meets the study’s attestation policy. Neither question nor response is stored.',
     notYet: 'The model can be asked when all rounds are complete.',
     left: 'This hospital has left the study. Its model answers those who are in it.',
     doing: {

@@ -6,13 +6,13 @@ import { catalogues } from '../../../src-main/contract/index.ts';
 
 export const trust = defineTexts({
   title: 'Trust',
-  help: 'Who is at the other end, what isolates this computer, and what left it.',
+  help: 'Which server this computer connects to, how data is isolated here, and what was sent.',
   tabs: { server: 'Server', computer: 'This computer', left: 'What left', pad: 'Pad book', checkup: 'Check-up' },
   notProved: 'Not proved',
   server,
   computer: {
     headline: 'Isolated process, simulated TEE. Not hardware.',
-    text: 'Data, models and training are in a process of their own, apart from this window. What the operating system enforces of that, and what rests on Cloister’s own code, is listed here.',
+    text: 'Data, models and training run in a separate process. It simulates a TEE, an area of memory that hardware protects. The list shows what the operating system enforces, and what depends on Cloister’s own code.',
     proved: 'Holds',
     provedHelp: 'on this computer, now',
     notProvedHelp: 'and so not relied on',
@@ -36,7 +36,7 @@ export const trust = defineTexts({
     facts: {
       isSeparateProcess: {
         title: 'A process of its own',
-        holds: 'What the window or the menu does wrong does not reach the memory of the training.',
+        holds: 'A fault in the window or the menu cannot reach the memory that training uses.',
         not: 'No isolated process is running now, or it is the same as the program’s.',
       },
       isEnvironmentScrubbed: {
@@ -47,7 +47,7 @@ export const trust = defineTexts({
       hasNoConnectionCode: {
         title: 'No code for connections',
         holds:
-          'It loads no networking module, but for the accelerator of a shielded run and to try its own confinement. A test walks all that it loads.',
+          'It loads no networking module, except for the accelerator of a shielded run and to test its own sandbox. A test checks every module that it loads.',
         not: 'It was not shown that it loads no networking module.',
       },
       isSandboxed: {
@@ -76,14 +76,14 @@ export const trust = defineTexts({
         holds: 'The program’s archive has the checksum that it was built with.',
         not: 'The program’s files are not those that it was built with.',
         unknown:
-          'Cannot be asked from inside. Packaged programs on macOS and Windows check their archive when they start.',
+          'The running program cannot check this. Packaged programs on macOS and Windows check their archive when they start.',
       },
     },
   },
   left: {
     headline: '0 bytes of rows. There is no message type that can carry them.',
     headlineStates: '0 bytes of rows, but hidden states of texts: whoever opens them can recover nearly every word.',
-    text: 'What a study sends is sealed before this program sees it; what each message is for, the isolated process says. Simulations stay inside this computer. A model is downloaded only when you ask for it.',
+    text: 'The isolated process encrypts a study’s messages before passing them on, and reports the type of each. Simulations stay inside this computer. A model is downloaded only when you ask for it.',
     since: 'Since this program was started, {{time}}',
     table: 'Traffic by kind',
     connections: 'Connections',
@@ -100,8 +100,8 @@ export const trust = defineTexts({
       hub: 'Model downloads',
     },
     about: {
-      adapters: 'The adapter of each round, sealed for the verified server. In: everything that the server sends.',
-      activations: 'What the front layers of a split model make of texts, sealed.',
+      adapters: 'Out: the model updates, encrypted for the study’s server. In: everything that the server sends.',
+      activations: 'The encrypted hidden states that the first layers of a split model compute from texts.',
       counts: 'Row counts, mean losses and how far the training is.',
       handshake: 'Checks of a server before anything else is sent, and again later.',
       heartbeats: 'Tell a server that this hospital is still there.',
@@ -113,7 +113,7 @@ export const trust = defineTexts({
     lastAt: 'Last connection',
     measured: 'Measured',
     measuredValue:
-      'Requests and bodies as this program hands them over. What TLS and TCP add is not seen from here. That the isolated process makes no connection of its own rests on its code.',
+      'The size of requests and their bodies, without the overhead of TLS and TCP. The counts assume that the isolated process opens no connection of its own, which depends on its code.',
     studies: 'Through studies, from the audit log',
     studiesHelp: 'Counted twice: by the isolated process, and by the program that hands it on. Both counts are signed.',
     period: '{{from}} to {{to}}',
@@ -123,7 +123,7 @@ export const trust = defineTexts({
     copied: 'Copied the traffic table as CSV.',
   },
   pad: {
-    help: 'A pad book is random bytes that this computer shares with one server, carried here by hand. It stays in its folder: a copy could use bytes twice.',
+    help: 'A pad book holds a one-time pad (pre-shared): random bytes that this computer shares with one server, delivered by hand. Do not copy its folder, because bytes could then be used twice.',
     add: 'Add pad book…',
     added: 'Pad book {{name}} is in the list. Its folder stays where it is.',
     again: 'Check again',

@@ -1,9 +1,9 @@
 export const aggregation = {
   steps:
-    'ein Optimierer in der Enklave des Servers nimmt das Mittel aller Gradienten (FedSGD); jedes Krankenhaus bekommt die neuen Werte',
+    'ein Optimierer in der Enklave des Servers mittelt alle Gradienten (FedSGD); jedes Krankenhaus erhält die aktualisierten Gewichte',
   rules: {
     mean: 'gewichtetes Mittel der Adapter (FedAvg)',
-    'lora-product': 'gewichtetes Mittel dessen, was die Adapter bewirken, auf ihren Rang zurückgebracht',
+    'lora-product': 'gewichtetes Mittel der Gewichtsänderungen der Adapter, auf den ursprünglichen Rang reduziert',
     median: 'Median jedes Wertes',
     'trimmed-mean': 'Mittel jedes Wertes ohne die {{hostile}} größten und kleinsten',
     krum: 'der Adapter, der den anderen am ähnlichsten ist (Krum)',
@@ -11,22 +11,21 @@ export const aggregation = {
     bulyan: 'die Werte nächst dem Median, aus Adaptern, die einander ähneln (Bulyan)',
   },
   server: {
-    fedavgm: 'davon ausgehend macht ein Optimierer am Server seinen Schritt (FedAvgM)',
-    fedadagrad: 'davon ausgehend macht ein Optimierer am Server seinen Schritt (FedAdagrad)',
-    fedyogi: 'davon ausgehend macht ein Optimierer am Server seinen Schritt (FedYogi)',
-    fedadam: 'davon ausgehend macht ein Optimierer am Server seinen Schritt (FedAdam)',
+    fedavgm: 'ein Optimierer am Server wendet das Ergebnis an (FedAvgM)',
+    fedadagrad: 'ein Optimierer am Server wendet das Ergebnis an (FedAdagrad)',
+    fedyogi: 'ein Optimierer am Server wendet das Ergebnis an (FedYogi)',
+    fedadam: 'ein Optimierer am Server wendet das Ergebnis an (FedAdam)',
   },
-  clip: 'was ihn mehr als {{times}}-mal so weit bewegt wie üblich, wird gekürzt oder zählt nicht, und die Studienleitung erfährt, von wem es kam',
-  ownClip: 'ein Krankenhaus, das ihn mehr als {{times}}-mal so weit bewegt hat wie üblich, kürzt seinen Teil selbst',
-  secure:
-    'der Server erfährt die Summe dessen, was die Krankenhäuser haben, und keinen Teil davon (sichere Aggregation)',
+  clip: 'ein Update, das mehr als {{times}}-mal so groß ist wie üblich, wird gekürzt oder ignoriert, und die Studienleitung erfährt, von wem es kam',
+  ownClip: 'jedes Krankenhaus kürzt sein Update selbst, wenn es mehr als {{times}}-mal so groß ist wie üblich',
+  secure: 'der Server sieht nur die Summe der Updates der Krankenhäuser (sichere Aggregation)',
   clipSteps:
-    'Gradienten, die weit größer sind als die der anderen, zählen weniger oder nicht, und die Studienleitung erfährt, von wem sie kamen',
-  mostRows: 'ein Krankenhaus zählt für höchstens {{rows}} Zeilen',
+    'Gradienten, die weit größer sind als die anderen, werden gekürzt oder ignoriert, und die Studienleitung erfährt, von wem sie kamen',
+  mostRows: 'das Gewicht eines Krankenhauses im Mittel ist auf {{rows}} Zeilen begrenzt',
   proximal: 'Krankenhäuser bleiben beim Training nahe am gemeinsamen Adapter (FedProx)',
   factors: {
     b: 'Krankenhäuser trainieren einen der beiden Faktoren von LoRA (FFA-LoRA)',
     'in-turn': 'Krankenhäuser trainieren die beiden Faktoren von LoRA abwechselnd (RoLoRA)',
   },
-  adjusted: 'Verluste werden daran angepasst, wie häufig jedes Label im Krankenhaus und bei allen ist',
+  adjusted: 'Verluste werden daran angepasst, wie häufig jedes Label im Krankenhaus und insgesamt ist',
 };

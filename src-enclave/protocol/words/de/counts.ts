@@ -4,10 +4,10 @@ export const counts = {
       'Diese Krankenhäuser trainieren nicht, sondern testen das Modell auf allen eigenen Zeilen: {{names, list}}; diese Zahlen werden getrennt addiert',
     mayValidate: 'die Studienleitung kann Krankenhäuser einladen, die das Modell nur zum Testen erhalten',
     given: 'nichts: Der Adapter {{name}} wird auf allen Ihren Zeilen getestet',
-    youValidate: 'Sie trainieren nichts. Sie erhalten das Modell und testen es auf allen Ihren Zeilen',
-    two: 'eine Summe aus zwei Krankenhäusern verbirgt wenig: Jedes der beiden kann die Zahlen des anderen errechnen',
+    youValidate: 'nichts: Sie erhalten das Modell und testen es auf allen Ihren Zeilen',
+    two: 'sichere Aggregation schützt bei zwei Krankenhäusern wenig: Jedes der beiden kann die Zahlen des anderen errechnen',
     single:
-      'es gibt keine schützende Summe: Der Server sieht die Zahlen von {{names, list}}, die Studienleitung die Kennzahlen mit Namen',
+      'für ein einzelnes Krankenhaus ist keine sichere Aggregation möglich: Der Server sieht die Zahlen von {{names, list}}, die Studienleitung die Kennzahlen mit Namen',
     exact: 'der Server sieht die exakten Summen der Zeilen und Labels, auch solche unter {{smallest}}',
     rounded:
       'wenn eine Ihrer Fallzahlen vor dem Training unter {{smallest}} liegt, werden sie und alle Ihre Zahlen je Label vor dem Senden zufällig auf Vielfache von {{smallest}} gerundet',
@@ -19,7 +19,7 @@ export const counts = {
       'Kennzahlen mit Namen werden nur gesendet, wenn alle Krankenhäuser der Summe es erlauben oder mindestens {{fewest}} ungenannt bleiben. Ein Krankenhaus bleibt ungenannt, wenn ein Label in seinen Testzeilen vorkommt, aber seltener als {{smallest}}-mal',
     rareLabels: 'Labels mit weniger als {{smallest}} Testfällen in Ihrem Krankenhaus fehlen in Ihren Kennzahlen',
     noNoise:
-      'diese Zahlen sind exakt, ε gilt für sie nicht. Modelle ohne Rauschen werden nicht mitgezählt, und ein Datensatz mit Datenschutzbudget trägt keine Zahlen bei',
+      'diese Zahlen sind exakt, Differential Privacy (ε) gilt für sie nicht. Ohne sie trainierte Modelle werden nicht getestet, und ein Datensatz mit Datenschutzbudget trägt keine Zahlen bei',
   },
   titles: { feasibility: 'Ist die Studie machbar?', results: 'Wie gut ist das Modell?', validation: 'Validierung' },
   waits: {

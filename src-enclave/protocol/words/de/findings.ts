@@ -13,8 +13,8 @@ export const finding = {
     },
   },
   besideNoise: {
-    who: ', und zwar ohne Rauschen',
-    advice: 'Rauschen, das Menschen verbirgt, kostet Genauigkeit und kann der Grund sein.',
+    who: ', und zwar ohne Differential Privacy',
+    advice: 'Differential Privacy kostet Genauigkeit und kann der Grund sein.',
   },
   advice:
     'Prüfen Sie, ob die richtigen Spalten gewählt sind und ein Mensch die Antwort am Text erkennen könnte. Trainieren Sie dann mit mehr Zeilen, länger oder mit einem größeren Modell.',

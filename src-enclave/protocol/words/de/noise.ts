@@ -1,10 +1,11 @@
 export const noise = {
-  cost: 'Bei {{people}} Personen sind etwa {{points}} Prozentpunkte weniger Genauigkeit zu erwarten als ohne Rauschen, wie bei öffentlichen Daten dieser Art.',
+  cost: 'Bei {{people}} Personen sind etwa {{points}} Prozentpunkte weniger Genauigkeit zu erwarten als ohne Differential Privacy, gemessen an ähnlichen öffentlichen Daten.',
   costBySize:
-    'Bei insgesamt {{few}} Personen sind etwa {{points}} Prozentpunkte weniger Genauigkeit zu erwarten als ohne Rauschen, bei {{many}} etwa {{fewer}}, wie bei öffentlichen Daten dieser Art.',
-  notMeasured: 'Was solches Rauschen kostet, ist für diese Aufgabe und diesen Adapter nicht gemessen.',
+    'Bei insgesamt {{few}} Personen sind etwa {{points}} Prozentpunkte weniger Genauigkeit zu erwarten als ohne Differential Privacy, bei {{many}} etwa {{fewer}}, gemessen an ähnlichen öffentlichen Daten.',
+  notMeasured:
+    'Wie viel Genauigkeit Differential Privacy kostet, ist für diese Aufgabe und diesen Adapter nicht gemessen.',
   needs:
-    'Bei ε {{epsilon, epsilon}} braucht es insgesamt etwa {{fewest}} Personen. Mit weniger lernt es wohl wenig oder nichts.',
+    'Bei ε {{epsilon, epsilon}} braucht das Training insgesamt etwa {{fewest}} Personen. Mit weniger lernt das Modell voraussichtlich wenig oder nichts.',
   needsPositives:
     'Bei ε {{epsilon, epsilon}} braucht das Training insgesamt etwa {{fewest}} Personen und etwa {{positives}} Personen je Label. Über ein selteneres Label lernt das Modell möglicherweise wenig oder nichts.',
   described:
@@ -12,5 +13,5 @@ export const noise = {
   undescribed:
     'Das Training geht nicht von Beschreibungen der Labels aus. Die Studienleitung kann sie angeben (--meanings), was bei seltenen Befunden hilft.',
   tooFew:
-    '{{people}} Personen sind zu wenige für ε {{epsilon, epsilon}}: Es lernt wohl wenig oder nichts. Es braucht etwa {{fewest}} oder ein größeres ε.',
+    '{{people}} Personen sind zu wenige für ε {{epsilon, epsilon}}: Das Modell lernt voraussichtlich wenig oder nichts. Es braucht etwa {{fewest}} oder ein größeres ε.',
 };

@@ -28,10 +28,10 @@ export const terms = {
     people: 'Personen',
     privacy: 'Schutz',
   },
-  attested: 'jedes weist nach, dass es das nachprüfbare System-Image ausführt',
+  attested: 'jedes muss per Attestierung nachweisen, dass es das nachprüfbare System-Image ausführt',
   mayAdd: 'die Studienleitung kann weitere einladen',
   model: '{{name}}, Lizenz {{licence}}, SHA-256 {{sha256}}',
-  labels: '{{labels}}. Ihre Zeilen brauchen diese; einige davon genügen',
+  labels: '{{labels}}. Ihre Zeilen müssen diese Labels verwenden, aber nicht alle enthalten',
   meaning: '„{{label}}“: {{meaning}}',
   whole: 'werden ganz gelesen',
   cut: 'werden bei {{count}} Token gekürzt',
@@ -39,18 +39,19 @@ export const terms = {
   upTo: 'bis zu {{batch}}',
   inRounds_one: '{{count}} Runde; {{each}}',
   inRounds_other: '{{count}} Runden; {{each}}',
-  roundRows: '{{batch}} Ihrer Zeilen auf einmal; Durchgänge durch sie je Runde: {{epochs}}',
-  inSteps: 'gemeinsam mit den anderen Krankenhäusern, Schritt für Schritt; {{each}}',
-  stepRows: 'ein Schritt hat {{batch}} Zeilen aller Krankenhäuser; geplante Durchgänge: {{passes}}',
+  roundRows: 'Batches aus {{batch}} Ihrer Zeilen; Durchgänge durch Ihre Zeilen je Runde: {{epochs}}',
+  inSteps: 'synchrones Training mit den anderen Krankenhäusern; {{each}}',
+  stepRows: 'jeder Schritt nutzt {{batch}} Zeilen aller Krankenhäuser zusammen; geplante Durchgänge: {{passes}}',
   mostPasses:
     'Bis zu {{most}} Durchgänge, wenn alle wenige Zeilen haben oder das Training neu beginnt oder langsam vorankommt',
   ownPasses:
-    'Ihre Zeilen werden öfter gelesen, wenn Sie weit weniger haben als die anderen oder andere fehlen. Wie oft, wird am Ende gesagt',
-  dpSchedule: 'insgesamt {{steps}} Schritte, von denen jeder {{sampleRate, share}} der Personen zieht',
-  dpBatches: '32 bis 512 Personen auf einmal; Durchgänge durch sie je Runde: {{epochs}}',
+    'Ihre Zeilen werden öfter verwendet, wenn Sie weit weniger haben als die anderen oder andere offline sind. Die tatsächliche Zahl wird am Ende gemeldet',
+  dpSchedule: 'insgesamt {{steps}} Schritte, jeder mit einer Zufallsstichprobe von {{sampleRate, share}} der Personen',
+  dpBatches: 'Batches aus 32 bis 512 Personen; Durchgänge je Runde: {{epochs}}',
   headSteps:
-    '{{steps}} weitere Schritte nur des Kopfes, jeder über bis zu {{rows}} Ihrer Zeilen. Alle Krankenhäuser erfahren ungefähr, wie selten jedes Label in den Zeilen aller ist',
-  headStepsUnweighed: '{{steps}} weitere Schritte nur des Kopfes, jeder über bis zu {{rows}} Ihrer Zeilen',
+    '{{steps}} zusätzliche Schritte trainieren nur den Klassifikationskopf, jeder mit bis zu {{rows}} Ihrer Zeilen. Alle Krankenhäuser erfahren ungefähr, wie selten jedes Label insgesamt ist',
+  headStepsUnweighed:
+    '{{steps}} zusätzliche Schritte trainieren nur den Klassifikationskopf, jeder mit bis zu {{rows}} Ihrer Zeilen',
   linear: {
     stage:
       'die lineare Stufe passt den Kopf des Modells, Modelle für Wörter und Zeichen-n-Gramme, deren Kalibrierung und eine TF-IDF-Baseline an die Zeilen aller Krankenhäuser an',
@@ -72,10 +73,8 @@ export const terms = {
     keystream: 'Einmal-Schlüsselstrom (rechnerische Sicherheit: so stark wie AES-256)',
     pad: 'One-Time-Pad (vorab geteilt): jedes Byte wird einmal benutzt und dann gelöscht; in einem Einmal-Schlüsselstrom',
   },
-  flowerApp:
-    'durch die Flower-App {{app}} auf ihrem Server, der nichts über sich nachweist; hier läuft nichts von der App',
-  flowerSees:
-    'Wer den Server betreibt, sieht Ihren Adapter, aus dem sich etwas über Ihre Patientendaten erschließen lässt',
+  flowerApp: 'durch die Flower-App {{app}} auf ihrem Server, der nicht attestiert ist; hier läuft kein Code der App',
+  flowerSees: 'Der Betreiber des Servers sieht Ihren Adapter, der Informationen über Ihre Patienten preisgeben kann',
   waits: {
     round: 'eine Runde endet nach {{time, seconds}} ohne die Fehlenden, wenn mindestens {{minimum}} beigetragen haben',
     step: 'ein Schritt wartet {{time, seconds}} auf die Fehlenden und geht weiter, wenn mindestens {{minimum}} Krankenhäuser da sind',
@@ -85,12 +84,12 @@ export const terms = {
     step: 'keine: Ein Schritt wartet auf alle, die an ihm teilnehmen',
   },
   states: 'werden als {{format}} gesendet',
-  noisyStates: 'werden als {{format}} gesendet, mit Rauschen vom {{noise}}-Fachen ihrer eigenen Streuung',
+  noisyStates: 'werden als {{format}} gesendet, mit Rauschen vom {{noise}}-Fachen ihrer Standardabweichung',
   behindCut: 'in der Enklave des Servers, hinter Schicht {{layer}}',
   behindCutFromHead: 'in der Enklave des Servers, hinter Schicht {{layer}}, von einem zuerst angepassten Kopf aus',
-  onlyHardware: 'Nur ein Server, dessen Hardware sich ausweist, bekommt etwas',
+  onlyHardware: 'Daten gehen nur an einen Server, der die Hardware-Attestierung besteht',
   withdraw:
-    'Er löscht, was Sie gesendet haben, am Ende oder wenn er erfährt, dass Sie oder Menschen in Ihren Zeilen sich zurückgezogen haben',
+    'Der Server löscht das Gesendete am Ende der Studie oder wenn er erfährt, dass Sie oder Personen in Ihren Zeilen widerrufen haben',
   beginsWithAll: 'wenn alle Krankenhäuser gesendet haben',
   beginsAt:
     'wenn alle Krankenhäuser gesendet haben, oder {{time, seconds}} nach dem ersten mit denen, die es haben, wenn es mindestens {{minimum}} sind; wer später sendet, ist in späteren Runden dabei',
@@ -99,25 +98,27 @@ export const terms = {
   sharedModel: 'jedes Krankenhaus bekommt nach jeder Runde den Adapter ({{size, bytes}})',
   officeGets: 'bekommt den gemeinsamen Adapter jeder Runde und erfährt, {{whose}} und auf wen gewartet wird',
   officeCounts: 'erfährt, {{whose}} und auf wen gewartet wird',
-  allGave: 'wie viele Beispiele alle Krankenhäuser zusammen gaben',
-  eachGave: 'wie viele Beispiele jedes Krankenhaus gab',
+  allGave: 'mit wie vielen Zeilen alle Krankenhäuser zusammen trainiert haben,',
+  eachGave: 'mit wie vielen Zeilen jedes Krankenhaus trainiert hat,',
   alone:
-    'eine Runde kann mit einem einzigen Krankenhaus enden: Alle anderen bekommen dann unverändert, was es allein gelernt hat',
+    'eine Runde kann mit dem Update eines einzigen Krankenhauses enden, das alle anderen dann unverändert erhalten',
   wordTable:
-    'die Tabelle der Wörter wird trainiert: Wer den Adapter hat, kann daraus lesen, welche Wörter in den Texten standen',
-  noNoise: 'kein Rauschen verbirgt einzelne Personen: Was hinausgeht, kann Spuren von ihnen tragen',
+    'die Wort-Embeddings werden trainiert: Wer den Adapter hat, kann erkennen, welche Wörter in den Texten standen',
+  noNoise:
+    'diese Studie verwendet keine Differential Privacy. Das Gesendete und das Modell können Informationen über einzelne Patienten preisgeben',
   noise:
-    'jedes Krankenhaus verbirgt die Menschen in seinen Daten mit Rauschen, bevor etwas hinausgeht. Wer sieht, was es sendet, auch der Server, kann in etwa {{right}} von 100 Fällen sagen, ob eine bestimmte Person in den Daten war; ein Münzwurf trifft in 50 (ε {{epsilon, epsilon}}, δ {{delta}}). Die Zahl der Beispiele hat kein Rauschen',
+    'Differential Privacy: Jedes Krankenhaus fügt seinen Updates vor dem Senden Rauschen hinzu. Das begrenzt, was sie über eine Person verraten, auch dem Server. Wer sie sieht und rät, ob eine bestimmte Person in den Daten war, liegt höchstens in etwa {{right}} von 100 Fällen richtig; ein Münzwurf trifft in 50 (ε {{epsilon, epsilon}}, δ {{delta}}). Die Zahl der Zeilen ist exakt',
   serverNoise:
-    'der Server fügt beim Training einmal Rauschen hinzu. Wer das Modell oder seine Antworten bekommt, auch andere Krankenhäuser und die Studienleitung, kann in etwa {{right}} von 100 Fällen sagen, ob eine bestimmte Person in den Daten war; ein Münzwurf trifft in 50 (ε {{epsilon, epsilon}}, δ {{delta}}). Gegenüber der Enklave des Servers gilt das nicht: Sie bekommt Ihre Zustände und erfährt, welche zu einem Menschen gehören; Sie vertrauen ihrem Nachweis. Die Zahl der Beispiele hat kein Rauschen',
+    'Differential Privacy: Der Server fügt beim Training Rauschen hinzu. Das begrenzt, was das Modell über eine Person verrät, auch anderen Krankenhäusern und der Studienleitung. Wer das Modell oder seine Antworten hat und rät, ob eine bestimmte Person in den Daten war, liegt höchstens in etwa {{right}} von 100 Fällen richtig; ein Münzwurf trifft in 50 (ε {{epsilon, epsilon}}, δ {{delta}}). Vor der Enklave des Servers schützt das nicht: Sie erhält Ihre Hidden States und erfährt, welche zu einer Person gehören; hier verlassen Sie sich auf ihre Attestierung. Die Zahl der Zeilen ist exakt',
   sharedNoise:
-    'alle Krankenhäuser verbergen die Menschen in ihren Daten gemeinsam mit einem Rauschen, das auch ohne einen der Anteile vollständig ist. Wer die Summen sieht, auch der Server, kann in etwa {{right}} von 100 Fällen sagen, ob eine bestimmte Person in den Daten war; ein Münzwurf trifft in 50 (ε {{epsilon, epsilon}}, δ {{delta}}). Das gilt auch, wenn ein Krankenhaus mit dem Server zusammenarbeitet, nicht aber bei zweien',
-  unit: 'ohne Personenschlüssel gilt das je Zeile, und wer mehrere hat, ist schwächer geschützt. Wer in zwei Krankenhäusern behandelt wurde, zählt als zwei Menschen: Dann ist ε etwa {{epsilon, epsilon}}',
+    'Differential Privacy: Jedes Krankenhaus fügt einen Anteil des Rauschens hinzu. Das begrenzt, was die Summen über eine Person verraten, auch dem Server. Das Rauschen reicht auch ohne einen der Anteile aus. Wer die Summen sieht und rät, ob eine bestimmte Person in den Daten war, liegt höchstens in etwa {{right}} von 100 Fällen richtig; ein Münzwurf trifft in 50 (ε {{epsilon, epsilon}}, δ {{delta}}). Das gilt auch, wenn ein Krankenhaus mit dem Server zusammenarbeitet, nicht aber bei zweien',
+  unit: 'ohne Personenschlüssel gilt die Garantie je Zeile, und wer mehrere Zeilen hat, ist schwächer geschützt. Wer in zwei Krankenhäusern behandelt wurde, zählt als zwei Personen: Dann ist ε etwa {{epsilon, epsilon}}',
   parentOutsideEpsilon:
     'ε deckt nur das Training dieser Studie ab und nicht, was der Adapter {{from}} zuvor gelernt hat',
-  restsOnEvidence: 'beruht auf Verschlüsselung, Isolation und dem Nachweis des Servers',
+  restsOnEvidence:
+    'beruht auf Verschlüsselung, Isolation und Attestierung (dem signierten Nachweis, welche Software der Server ausführt)',
   restsOnMasks:
-    'beruht auf Verschlüsselung, Isolation und Masken, von denen nur die Summe aller Krankenhäuser frei ist',
+    'beruht auf Verschlüsselung, Isolation und sicherer Aggregation (der Server sieht nur die Summe der Updates aller Krankenhäuser)',
   flowerNone: 'keiner gegenüber dem Betreiber des Servers: Es gibt keine sichere Aggregation',
-  flowerNoise: 'allein dieses Rauschen gegenüber dem Betreiber des Servers: Es gibt keine sichere Aggregation',
+  flowerNoise: 'nur Differential Privacy schützt vor dem Betreiber des Servers: Es gibt keine sichere Aggregation',
 };

@@ -2,10 +2,10 @@
 
 export const aggregation = {
   steps:
-    'one optimiser in the server’s enclave takes the mean of all gradients (FedSGD); every hospital gets the new values',
+    'one optimiser in the server’s enclave averages all gradients (FedSGD); every hospital receives the updated weights',
   rules: {
     mean: 'weighted average of the adapters (FedAvg)',
-    'lora-product': 'weighted average of what the adapters do, brought back to their rank',
+    'lora-product': 'weighted average of the adapters’ weight changes, reduced to the original rank',
     median: 'median of each value',
     'trimmed-mean': 'average of each value without the {{hostile}} largest and smallest',
     krum: 'the adapter that is most like the others (Krum)',
@@ -13,21 +13,21 @@ export const aggregation = {
     bulyan: 'the values nearest to the median, of adapters that are like each other (Bulyan)',
   },
   server: {
-    fedavgm: 'from it a server optimiser takes its step (FedAvgM)',
-    fedadagrad: 'from it a server optimiser takes its step (FedAdagrad)',
-    fedyogi: 'from it a server optimiser takes its step (FedYogi)',
-    fedadam: 'from it a server optimiser takes its step (FedAdam)',
+    fedavgm: 'a server optimiser applies the result (FedAvgM)',
+    fedadagrad: 'a server optimiser applies the result (FedAdagrad)',
+    fedyogi: 'a server optimiser applies the result (FedYogi)',
+    fedadam: 'a server optimiser applies the result (FedAdam)',
   },
-  clip: 'what moves it more than {{times}} times as far as usual is cut back or does not count, and the office is told whose it was',
-  ownClip: 'a hospital that moved it more than {{times}} times as far as usual cuts its own part back',
-  secure: 'the server learns the sum of what hospitals have, and no part of it (secure aggregation)',
+  clip: 'an update more than {{times}} times the usual size is clipped or ignored, and the office is told whose it was',
+  ownClip: 'each hospital clips its own update if it is more than {{times}} times the usual size',
+  secure: 'the server sees only the total of the hospitals’ updates (secure aggregation)',
   clipSteps:
-    'gradients that are far larger than those of the others count less or not at all, and the office is told whose they were',
-  mostRows: 'a hospital counts for {{rows}} rows at most',
+    'gradients that are far larger than the others are clipped or ignored, and the office is told whose they were',
+  mostRows: 'a hospital’s weight in the average is capped at {{rows}} rows',
   proximal: 'hospitals are held near the shared adapter while they train (FedProx)',
   factors: {
     b: 'hospitals train one of LoRA’s two factors (FFA-LoRA)',
     'in-turn': 'hospitals train LoRA’s two factors in turn (RoLoRA)',
   },
-  adjusted: 'losses are adjusted by how common each label is at a hospital and at all',
+  adjusted: 'losses are adjusted for how common each label is at each hospital and overall',
 };

@@ -3,13 +3,13 @@
 export const counts = {
   terms: {
     validators:
-      '{{names, list}} will not train, but get the model and test it on all their rows; their counts are added up apart',
+      '{{names, list}} will not train, but get the model and test it on all their rows; their counts are added up separately',
     mayValidate: 'the office can invite hospitals that get the model, only to test it',
     given: 'nothing: the adapter {{name}} is tested on all your rows',
-    youValidate: 'you train nothing. You get the model and test it on all your rows',
-    two: 'a sum of two hides little: each of the two can work out the other’s counts',
+    youValidate: 'nothing: you receive the model and test it on all your rows',
+    two: 'secure aggregation gives little protection with two hospitals: each of the two can work out the other’s counts',
     single:
-      'there is no sum to hide in: the server reads the counts of {{names, list}}, and the office its figures by name',
+      'secure aggregation is not possible for a single hospital: the server reads the counts of {{names, list}}, and the office sees that hospital’s figures by name',
     exact: 'the server reads the exact totals of rows and labels, including those below {{smallest}}',
     rounded:
       'if one of your counts before training is below {{smallest}}, it and all your counts by label are rounded at random to multiples of {{smallest}} before they leave',
@@ -21,7 +21,7 @@ export const counts = {
       'no figures are sent by name unless all hospitals in the sum allow it, or at least {{fewest}} stay unnamed. A hospital stays unnamed if a label occurs in its test rows, but fewer than {{smallest}} times',
     rareLabels: 'labels with fewer than {{smallest}} test cases at your hospital are left out of your figures',
     noNoise:
-      'these counts are exact, so ε does not cover them. No model without noise is counted, and a dataset with a privacy budget adds none',
+      'these counts are exact, so differential privacy (ε) does not cover them. Models trained without it are not tested, and a dataset with a privacy budget contributes no counts',
   },
   titles: { feasibility: 'Is it feasible?', results: 'How good is it?', validation: 'Validation' },
   waits: {

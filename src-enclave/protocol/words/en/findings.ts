@@ -12,8 +12,8 @@ export const finding = {
     own: { who: 'for this hospital alone', advice: 'For its own cases, a model that it trains alone serves better.' },
   },
   besideNoise: {
-    who: ' and without noise',
-    advice: 'Noise that hides people costs accuracy, and may be why.',
+    who: ' and without differential privacy',
+    advice: 'Differential privacy costs accuracy, which may be the reason.',
   },
   advice:
     'Check that the right columns were chosen, and that a person could tell the answer from the text. Then train on more rows, for longer, or with a larger model.',

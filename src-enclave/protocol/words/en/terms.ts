@@ -30,10 +30,10 @@ export const terms = {
     people: 'People',
     privacy: 'Privacy',
   },
-  attested: 'each proves that it runs the measured image',
+  attested: 'each must pass attestation, which shows that it runs the measured system image',
   mayAdd: 'the office can invite others',
   model: '{{name}}, licence {{licence}}, SHA-256 {{sha256}}',
-  labels: '{{labels}}. Your rows need these; some of them are enough',
+  labels: '{{labels}}. Your rows must use these labels, but need not have all of them',
   meaning: '“{{label}}”: {{meaning}}',
   whole: 'are read whole',
   cut: 'are cut at {{count}} tokens',
@@ -41,17 +41,17 @@ export const terms = {
   upTo: 'up to {{batch}}',
   inRounds_one: '{{count}} round; {{each}}',
   inRounds_other: '{{count}} rounds; {{each}}',
-  roundRows: '{{batch}} of your rows at a time; passes over them in a round: {{epochs}}',
-  inSteps: 'together with the other hospitals, step by step; {{each}}',
-  stepRows: 'a step has {{batch}} rows of all hospitals; passes that are planned: {{passes}}',
-  mostPasses: 'Up to {{most}} where all have few rows, or training begins again or goes slowly',
+  roundRows: 'batches of {{batch}} of your rows; passes over your rows in each round: {{epochs}}',
+  inSteps: 'synchronous training with the other hospitals; {{each}}',
+  stepRows: 'each step uses {{batch}} rows from all hospitals together; planned passes: {{passes}}',
+  mostPasses: 'Up to {{most}} passes if all hospitals have few rows, or if training restarts or progresses slowly',
   ownPasses:
-    'Your rows are read more often than that where you have far fewer than the others, or others are away. How often they were is said at the end',
-  dpSchedule: '{{steps}} steps in all, each of which draws {{sampleRate, share}} of the people',
-  dpBatches: '32 to 512 people at a time; passes over them in a round: {{epochs}}',
+    'Your rows are used more often than that if you have far fewer than the others, or if others are offline. The actual number is reported at the end',
+  dpSchedule: '{{steps}} steps in all, each on a random sample of {{sampleRate, share}} of the people',
+  dpBatches: 'batches of 32 to 512 people; passes over them in each round: {{epochs}}',
   headSteps:
-    '{{steps}} steps more of the head alone, each over up to {{rows}} of your rows. All hospitals are told roughly how rare each label is among the rows of all',
-  headStepsUnweighed: '{{steps}} steps more of the head alone, each over up to {{rows}} of your rows',
+    '{{steps}} extra steps train only the classification head, each on up to {{rows}} of your rows. All hospitals learn roughly how rare each label is in the pooled rows',
+  headStepsUnweighed: '{{steps}} extra steps train only the classification head, each on up to {{rows}} of your rows',
   linear: {
     stage:
       'the linear stage fits the model’s head, word and character n-gram models, their calibration and a TF-IDF baseline on the rows of all hospitals',
@@ -71,8 +71,8 @@ export const terms = {
     keystream: 'one-time keystream (computational security: as strong as AES-256)',
     pad: 'one-time pad (pre-shared): each byte is used once, then erased; inside a one-time keystream',
   },
-  flowerApp: 'by the Flower app {{app}} on its server, which proves nothing about itself; nothing of the app runs here',
-  flowerSees: 'Whoever runs the server sees your adapter, from which something of your records can be worked out',
+  flowerApp: 'by the Flower app {{app}} on its server, which is not attested; none of the app’s code runs here',
+  flowerSees: 'The server’s operator sees your adapter, which may reveal information about your patients',
   waits: {
     round:
       'a round ends after {{time, seconds}} without those who are missing, if at least {{minimum}} have contributed',
@@ -83,34 +83,39 @@ export const terms = {
     step: 'none: a step waits for all who take part in it',
   },
   states: 'are sent as {{format}}',
-  noisyStates: 'are sent as {{format}}, with noise of {{noise}} times their own deviation',
+  noisyStates: 'are sent as {{format}}, with added noise of {{noise}} times their standard deviation',
   behindCut: 'in the server’s enclave, behind layer {{layer}}',
   behindCutFromHead: 'in the server’s enclave, behind layer {{layer}}, from a head that is fitted first',
-  onlyHardware: 'Only a server whose hardware proves itself gets anything',
-  withdraw: 'It deletes what you sent in the end, or when it is told that you, or people in your rows, have withdrawn',
+  onlyHardware: 'Data is sent only to a server that passes hardware attestation',
+  withdraw:
+    'The server deletes what you sent when the study ends, or when it is notified that you, or people in your rows, have withdrawn',
   beginsWithAll: 'when all hospitals have sent',
   beginsAt:
     'when all hospitals have sent, or {{time, seconds}} after the first came, with those who have, if they are at least {{minimum}}; whoever sends later is part of later rounds',
   keptModel:
     'stays in the server’s enclave, which answers your questions on the same terms; no hospital gets the adapter',
   sharedModel: 'every hospital gets the adapter after each round ({{size, bytes}})',
-  officeGets: 'gets the combined adapter of each round, {{whose}}, and whom it waits for',
-  officeCounts: 'gets {{whose}}, and whom it waits for',
-  allGave: 'how many examples all hospitals gave together',
-  eachGave: 'how many examples each hospital gave',
-  alone: 'a round can end with one hospital alone: all others then get what it alone learned, as it is',
-  wordTable: 'the table of words is trained: whoever has the adapter can read from it which words were in the texts',
-  noNoise: 'no noise hides single people: what leaves can carry traces of them',
+  officeGets:
+    'receives the combined adapter of each round, and sees {{whose}} and which hospitals the study is waiting for',
+  officeCounts: 'sees {{whose}} and which hospitals the study is waiting for',
+  allGave: 'how many rows all hospitals trained on in total',
+  eachGave: 'how many rows each hospital trained on',
+  alone: 'a round can end with only one hospital’s update, which all the others then receive unchanged',
+  wordTable: 'the word embeddings are trained, so anyone who has the adapter can tell which words were in the texts',
+  noNoise:
+    'this study does not use differential privacy. What you send, and the model, may reveal information about individual patients',
   noise:
-    'each hospital hides the people in its data with noise before anything leaves it. Whoever sees what it sends, the server too, can tell whether a given person was in the data about {{right}} times in 100; a coin is right 50 times (ε {{epsilon, epsilon}}, δ {{delta}}). The number of examples has no noise',
+    'differential privacy: each hospital adds random noise to its updates before sending them, which limits what they reveal about any one person, even to the server. An attacker who sees them and guesses whether a given person was in the data is right at most about {{right}} times in 100; a coin is right 50 times (ε {{epsilon, epsilon}}, δ {{delta}}). The number of rows is exact',
   serverNoise:
-    'the server adds noise once, while it trains. Whoever gets the model or its answers, other hospitals and the office too, can tell whether a given person was in the data about {{right}} times in 100; a coin is right 50 times (ε {{epsilon, epsilon}}, δ {{delta}}). That does not hold against the server’s enclave, which gets your hidden states and which of them are one person’s: you trust its evidence. The number of examples has no noise',
+    'differential privacy: the server adds random noise while it trains, which limits what the model reveals about any one person, even to other hospitals and the office. An attacker who has the model or its responses and guesses whether a given person was in the data is right at most about {{right}} times in 100; a coin is right 50 times (ε {{epsilon, epsilon}}, δ {{delta}}). This does not protect against the server’s enclave, which receives your hidden states and learns which belong to one person: there you rely on its attestation. The number of rows is exact',
   sharedNoise:
-    'all hospitals together hide the people in their data with one noise, which is still sufficient without any one share. Whoever sees the sums, the server too, can tell whether a given person was in the data about {{right}} times in 100; a coin is right 50 times (ε {{epsilon, epsilon}}, δ {{delta}}). That holds beside one hospital that works with the server, not beside two',
-  unit: 'where your data does not say whose a row is, that holds for a row, and a person with several is hidden less. A patient of two hospitals counts as two people: for them ε is about {{epsilon, epsilon}}',
+    'differential privacy: each hospital adds a share of random noise, which limits what the sums reveal about any one person, even to the server. The noise is still sufficient without any one share. An attacker who sees the sums and guesses whether a given person was in the data is right at most about {{right}} times in 100; a coin is right 50 times (ε {{epsilon, epsilon}}, δ {{delta}}). This holds if one hospital colludes with the server, but not if two do',
+  unit: 'if your data has no person key, the guarantee applies to each row, and a person with several rows is less protected. A patient of two hospitals counts as two people: for them ε is about {{epsilon, epsilon}}',
   parentOutsideEpsilon: 'ε covers only this study’s training, and not what the adapter {{from}} had learned before',
-  restsOnEvidence: 'rests on encryption, isolation and the server’s evidence',
-  restsOnMasks: 'rests on encryption, isolation and masks that only the sum of all hospitals is free of',
-  flowerNone: 'none against whoever runs the server: there is no secure aggregation',
-  flowerNoise: 'that noise alone against whoever runs the server: there is no secure aggregation',
+  restsOnEvidence:
+    'relies on encryption, isolation and attestation (signed evidence of which software the server runs)',
+  restsOnMasks:
+    'relies on encryption, isolation and secure aggregation (the server sees only the total of all hospitals’ updates)',
+  flowerNone: 'no protection against the server’s operator: there is no secure aggregation',
+  flowerNoise: 'only differential privacy protects against the server’s operator: there is no secure aggregation',
 };
