@@ -9,17 +9,19 @@ export const chat: TaskSpec = {
   usualColumns: { text: 'conversation', answer: 'completion' },
   // A split model's server is told one answer of each text.
   lacks: [...generation.lacks, 'split'],
-  summary: 'the answers in a conversation (messages, ShareGPT, Alpaca)',
+  summary: 'chat: responses in a conversation (messages, ShareGPT, Alpaca)',
   words: {
     en: {
-      name: 'conversations',
-      choice: 'The answers in a conversation',
+      name: 'chat',
+      choice: 'Chat',
+      example: 'Responds over several turns. Example: a dialogue about discharge instructions.',
       learned: () => 'To answer in a conversation.',
       use: 'Research on conversations like those of the data.',
     },
     de: {
-      name: 'Gespräche',
-      choice: 'Die Antworten in einem Gespräch',
+      name: 'Chat',
+      choice: 'Chat',
+      example: 'Antwortet im Gesprächsverlauf. Beispiel: ein Dialog über Hinweise zur Entlassung.',
       learned: () => 'In einem Gespräch zu antworten.',
       use: 'Forschung zu Gesprächen wie denen der Daten.',
     },

@@ -17,17 +17,19 @@ export const generation: TaskSpec = {
   defaults: { batch: 8, learningRate: 1e-3, enoughSteps: 60, mostEpochs: 8 },
   // No model that writes comes with the program for a trial; the rest needs labels.
   lacks: ['trial', 'labelling', 'head-first', 'folds', 'restarts', 'label-counts', 'published-classifier'],
-  summary: 'the answer to a question, in words',
+  summary: 'text generation: free text for a prompt (a reply to a question)',
   words: {
     en: {
-      name: 'answering questions',
-      choice: 'An answer in words',
+      name: 'text generation',
+      choice: 'Text generation',
+      example: 'Writes free text for a prompt. Example: a reply to a patient’s question.',
       learned: () => 'To answer questions in words.',
       use: 'Research on answering questions like those of the data.',
     },
     de: {
-      name: 'Beantworten von Fragen',
-      choice: 'Eine Antwort in Worten',
+      name: 'Textgenerierung',
+      choice: 'Textgenerierung',
+      example: 'Schreibt freien Text zu einer Eingabe. Beispiel: die Antwort auf eine Patientenfrage.',
       learned: () => 'Fragen in Worten zu beantworten.',
       use: 'Forschung zum Beantworten von Fragen wie denen der Daten.',
     },

@@ -14,17 +14,19 @@ export const pretraining: TaskSpec = {
   defaults: { ...generation.defaults, mostEpochs: 3 },
   // A split model's server would be sent every token.
   lacks: [...generation.lacks, 'split', 'system-prompt'],
-  summary: 'the language of the texts themselves, without labels',
+  summary: 'continued pre-training: texts without labels (ward notes)',
   words: {
     en: {
       name: 'continued pre-training',
-      choice: 'The language of the texts themselves',
+      choice: 'Continued pre-training',
+      example: 'Adapts a model to texts without labels. Example: the vocabulary of your ward notes.',
       learned: () => 'To continue texts like those of the data.',
       use: 'Research on the language of texts like those of the data.',
     },
     de: {
-      name: 'Weiteres Vortraining',
-      choice: 'Die Sprache der Texte selbst',
+      name: 'Fortgesetztes Vortraining',
+      choice: 'Fortgesetztes Vortraining',
+      example: 'Passt ein Modell an Texte ohne Labels an. Beispiel: das Vokabular Ihrer Stationsnotizen.',
       learned: () => 'Texte wie die der Daten fortzusetzen.',
       use: 'Forschung zur Sprache von Texten wie denen der Daten.',
     },

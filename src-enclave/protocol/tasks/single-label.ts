@@ -26,17 +26,19 @@ export const classification: TaskSpec = {
   window: 128,
   defaults: { batch: 16, learningRate: 2e-3, enoughSteps: 400, mostEpochs: 16 },
   lacks: [],
-  summary: 'the label of a text',
+  summary: 'classification: one label for each text (thrombosis: yes or no)',
   words: {
     en: {
       name: 'text classification',
-      choice: 'The group that a text belongs to',
+      choice: 'Classification',
+      example: 'One label for each text. Example: does this letter report a thrombosis?',
       learned: (labels) => `To read a text and answer ${labels}.`,
       use: use.en,
     },
     de: {
-      name: 'Einordnen von Texten',
-      choice: 'Die Gruppe, zu der ein Text gehört',
+      name: 'Textklassifikation',
+      choice: 'Klassifikation',
+      example: 'Ein Label je Text. Beispiel: Berichtet dieser Arztbrief eine Thrombose?',
       learned: (labels) => `Einen Text zu lesen und mit ${labels} zu antworten.`,
       use: use.de,
     },
@@ -52,10 +54,20 @@ export const pair: TaskSpec = {
   ...classification,
   input: 'pair',
   columns: ['text', 'pair', 'label'],
-  summary: 'the label of two texts',
+  summary: 'text pairs: one label for two texts (same question or not)',
   words: {
-    en: { ...ofTwo.en, name: 'classification of text pairs', choice: 'How two texts belong together' },
-    de: { ...ofTwo.de, name: 'Einordnen von Textpaaren', choice: 'Wie zwei Texte zusammengehören' },
+    en: {
+      ...ofTwo.en,
+      name: 'classification of text pairs',
+      choice: 'Text pairs',
+      example: 'One label for two texts. Example: do these two questions ask the same thing?',
+    },
+    de: {
+      ...ofTwo.de,
+      name: 'Klassifikation von Textpaaren',
+      choice: 'Textpaare',
+      example: 'Ein Label für zwei Texte. Beispiel: Meinen diese beiden Fragen dasselbe?',
+    },
   },
 };
 
@@ -63,17 +75,19 @@ export const context: TaskSpec = {
   ...pair,
   input: 'context',
   window: 256,
-  summary: 'the answer to a question about a text, one of a few',
+  summary: 'question answering: a fixed choice about a text (yes, no or maybe)',
   words: {
     en: {
       ...ofTwo.en,
-      name: 'classification of questions with context',
-      choice: 'The answer to a question about a text, one of a few',
+      name: 'question answering',
+      choice: 'Question answering',
+      example: 'One of a few fixed answers about a text. Example: did the drug help (yes, no, maybe)?',
     },
     de: {
       ...ofTwo.de,
-      name: 'Einordnen von Fragen mit Zusammenhang',
-      choice: 'Die Antwort auf eine Frage zu einem Text, eine von wenigen',
+      name: 'Fragebeantwortung',
+      choice: 'Fragebeantwortung',
+      example: 'Eine von wenigen festen Antworten zu einem Text. Beispiel: Half das Mittel (ja, nein, vielleicht)?',
     },
   },
 };

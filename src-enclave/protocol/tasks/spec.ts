@@ -58,6 +58,7 @@ type TaskWords = {
   readonly name: string;
   /** An answer to "What should be learned?" */
   readonly choice: string;
+  readonly example: string;
   /** For colleagues; `labels` are listed with "or". */
   readonly learned: (labels: string) => string;
   readonly use: string;

@@ -69,7 +69,11 @@ export function SourcePage({ view, forms, change, save, next, isSaving, frame }:
               layout="list"
               value={task.task}
               onChange={(value) => set({ task: value })}
-              options={taskSchema.options.map((id) => ({ id, title: specOf(id).words[language].choice }))}
+              options={taskSchema.options.map((id) => ({
+                id,
+                title: specOf(id).words[language].choice,
+                help: specOf(id).words[language].example,
+              }))}
             />
             <TextField
               label={t('importing.source.name')}

@@ -74,7 +74,11 @@ export function LearnedCard(props: FieldsProps): ReactElement {
           label={t('newStudy.fields.task')}
           value={form.task}
           onChange={(task) => onChange({ task })}
-          options={taskSchema.options.map((id) => ({ id, label: specOf(id).words[language].choice }))}
+          options={taskSchema.options.map((id) => ({
+            id,
+            label: specOf(id).words[language].choice,
+            help: specOf(id).words[language].example,
+          }))}
         />
         {writes(form.task) ? null : <Labels {...props} />}
         <div className="study-fields">

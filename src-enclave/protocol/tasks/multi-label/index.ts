@@ -25,18 +25,20 @@ export const multiLabel: TaskSpec = {
   },
   // All of these reckon with one label for each row.
   lacks: ['restarts', 'label-counts', 'published-classifier', 'mistakes'],
-  summary: 'the labels of a text, any number of them (codes, findings)',
+  summary: 'multi-label classification: any number of labels (ICD codes)',
   words: {
     en: {
       ...classification.words.en,
-      name: 'giving texts several labels',
-      choice: 'Which of several codes or findings a text has',
+      name: 'multi-label classification',
+      choice: 'Multi-label classification',
+      example: 'Any number of labels for each text. Example: the ICD codes of a letter.',
       learned: (labels) => `To read a text and say for each whether it applies: ${labels}.`,
     },
     de: {
       ...classification.words.de,
-      name: 'Vergeben mehrerer Antworten je Text',
-      choice: 'Welche von mehreren Codes oder Befunden ein Text hat',
+      name: 'Multi-Label-Klassifikation',
+      choice: 'Multi-Label-Klassifikation',
+      example: 'Beliebig viele Labels je Text. Beispiel: die ICD-Codes eines Arztbriefs.',
       learned: (labels) => `Einen Text zu lesen und jeweils zu sagen, ob es zutrifft: ${labels}.`,
     },
   },

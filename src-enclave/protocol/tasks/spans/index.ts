@@ -38,17 +38,19 @@ export const spans: TaskSpec = {
   // Every word teaches, so a few texts make a batch.
   defaults: { batch: 4, learningRate: 3e-3, enoughSteps: 400, mostEpochs: 16, targets: 'all' },
   lacks: ['labelling', 'head-first', 'folds', 'restarts', 'label-counts', 'published-classifier', 'mistakes'],
-  summary: 'stretches of a text, each with a label (named entities)',
+  summary: 'entity recognition: labelled spans of a text (drug names)',
   words: {
     en: {
-      name: 'finding spans in texts',
-      choice: 'Which words of a text name something',
+      name: 'entity recognition',
+      choice: 'Entity recognition',
+      example: 'Marks words in a text. Example: the drugs and doses in a note.',
       learned: (labels) => `To read a text and mark the words that name ${labels}.`,
       use: 'Research on finding terms in texts like those of the data.',
     },
     de: {
-      name: 'Finden von Textstellen',
-      choice: 'Welche Wörter eines Textes etwas benennen',
+      name: 'Entitätserkennung',
+      choice: 'Entitätserkennung',
+      example: 'Markiert Wörter in einem Text. Beispiel: Medikamente und Dosen in einer Notiz.',
       learned: (labels) => `Einen Text zu lesen und die Wörter zu markieren, die ${labels} benennen.`,
       use: 'Forschung zum Finden von Begriffen in Texten wie denen der Daten.',
     },
