@@ -112,7 +112,7 @@ export async function runImport(
       ...(card.toLabel !== undefined
         ? [`Its rows have no labels yet. Label them in the app, under Data.`]
         : consents.length === 0
-          ? ['It cannot be used before a consent is added: cloister consent add --from FILE.']
+          ? ['Studies and regular training need a consent first: cloister consent add --from FILE.']
           : consents.map(
               ({ id, study }) =>
                 `Consent ${id} is recorded. Train on it: cloister train --dataset ${card.dataset} --study ${study}`,

@@ -225,7 +225,7 @@ describe('the closing table', () => {
     expect(closingTable({ ...resultEvent, federated: sampleMetrics(0.6) })).toContain('made no clear difference');
     const hiding = { epsilon: 8, isByPerson: true, rightGuesses: 0.7 };
     expect(closingTable({ ...resultEvent, federated: sampleMetrics(0.5), hiding })).toMatch(
-      /alone and without noise\.[^]*\nNoise hid people in what was trained together, and in nothing else\.\n/u,
+      /alone and without differential privacy\.[^]*\nOnly the federated model was trained with differential privacy\.\n/u,
     );
   });
 

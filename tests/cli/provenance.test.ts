@@ -57,7 +57,7 @@ describe('a run that starts from an earlier adapter', () => {
       revealsText: [],
     });
     expect(site.read('second', 'report.html')).toContain('does not cover what the earlier adapter first');
-    expect(site.read('second', 'report.html')).not.toContain('Whoever sees the finished model');
+    expect(site.read('second', 'report.html')).not.toContain('an attacker who has the finished model');
     const before = await site.exported('second');
     for (const said of [before.card, before.text]) {
       expect(said).toContain(`builds on the earlier adapter ${nameOf(site, 'first')}, which was trained without it`);

@@ -140,12 +140,14 @@ describe('shared noise', () => {
 
   it.each([
     [{ part: 8 }, /more steps than the noise was planned for/],
-    [{ isHeadOnly: true }, /no noise hides/],
+    [{ isHeadOnly: true }, /differential privacy does not cover/],
   ] as const)('refuses %j', async (lie, refusal) => {
     const federation = new MaskedFederation({ noise: noiseOf() });
     const { message, values } = federation.questionTo(federation.hospital(0));
     await expect(federation.hospital(0).answer({ message: { ...message, ...lie }, values })).rejects.toThrow(refusal);
     const sum = { ...expectDefined(message.sum, 'sum'), isCount: true } as const;
-    await expect(federation.hospital(0).answer({ message: { ...message, sum }, values })).rejects.toThrow(/no noise/);
+    await expect(federation.hospital(0).answer({ message: { ...message, sum }, values })).rejects.toThrow(
+      /differential privacy does not cover/,
+    );
   });
 });

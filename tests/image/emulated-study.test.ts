@@ -60,7 +60,7 @@ it.skipIf(!hasTools)('three hospitals refuse a changed image, and finish a study
   expect(text('sealed.log')).toMatch(/sealed to another image.*\s+Switching off/);
   for (const name of hospitals) {
     expect(text(`${name}-refuses.log`)).toMatch(/measurement-not-allowed.*Nothing of this hospital was sent/);
-    expect(text(`${name}.log`)).toMatch(/verified: tpm2.*took part in 2 of 2 rounds/s);
+    expect(text(`${name}.log`)).toMatch(/no enclave is attested: tpm2.*took part in 2 of 2 rounds/s);
     const quotes = globSync(`${name}/studies/*/server-evidence/accepted.json`, { cwd: folder }).map((path) => {
       const { evidence } = JSON.parse(atob(JSON.parse(text(path)).message));
       const { pcrs } = JSON.parse(atob(evidence)).tpm_quote;
@@ -84,6 +84,6 @@ it.skipIf(!hasTools)('three hospitals refuse a changed image, and finish a study
 it.skipIf(!hasTools)('a hospital in the image is admitted, and trains', async () => {
   const { folder, text } = await follow('## A hospital in the image', '## The image');
   expect(text('attested.log')).toContain('The state lives in memory');
-  expect(text('ward.log')).toMatch(/verified: tpm2.*took part in 1 of 1 rounds/s);
+  expect(text('ward.log')).toMatch(/no enclave is attested: tpm2.*took part in 1 of 1 rounds/s);
   expect(existsSync(join(folder, 'elm-result/elm/adapter_model.safetensors'))).toBe(true);
 });

@@ -127,11 +127,11 @@ describe('guessing', () => {
     );
     expect(plain?.sentence).toMatch(/^Joining made it worse: .* for a hospital that trains alone\.$/u);
     expect(hidden?.sentence).toMatch(
-      /^Joining made it worse: .* for a hospital that trains alone and without noise\.$/u,
+      /^Joining made it worse: .* for a hospital that trains alone and without differential privacy\.$/u,
     );
-    expect(hidden?.detail).toContain('Noise that hides people costs accuracy, and may be why.');
+    expect(hidden?.detail).toContain('Differential privacy costs accuracy, which may be the reason.');
     const vain = sayFinding(findingOf({ test: metrics(0.5, 0.6), hiding }), 'en');
-    expect(vain?.detail).toMatch(/^Noise that hides people costs accuracy, and may be why\. Check that/u);
+    expect(vain?.detail).toMatch(/^Differential privacy costs accuracy, which may be the reason\. Check that/u);
   });
 
   it('does not say that rows which somebody chose are new to the model', () => {

@@ -21,12 +21,15 @@ it.each([
   [termsWith({}, { privacy }), /the adapter .* ε covers it[^]*ε 8, δ 0\.00001/],
   [termsWith({ steps, deadlineSeconds: 600 }), /each step: a gradient[^]*FedSGD[^]*a step waits 10\smin/],
   // 16 passes, of which two restarts repeat a third each and a longer last round adds one.
-  [termsWith({ rounds: 3, steps: { ...steps, fitted: ['epochs'] } }), /planned: 3\nPasses {4}Up to 32 where/],
+  [
+    termsWith({ rounds: 3, steps: { ...steps, fitted: ['epochs'] } }),
+    /planned passes: 3\nPasses {4}Up to 32 passes if/,
+  ],
   [termsWith({ steps, aggregation: masks }), /a gradient .* the server sees only the total of 3 or more hospitals/],
-  [termsWith({}, { split }), /at layer 2[^]*as int8, with noise of 0\.5/],
+  [termsWith({}, { split }), /at layer 2[^]*as int8, with added noise of 0\.5/],
   [
     termsWith({}, { split, privacy }),
-    /each of your training texts.* ε does not cover it[^]*the server adds noise once[^]*not hold against the server/,
+    /each of your training texts.* ε does not cover it[^]*the server adds random noise[^]*not protect against the server/,
   ],
   [
     termsWith({ steps, aggregation: masks, hospitals: ['a', 'b', 'c', 'd'] }, { privacy, adapter: 'head' }),
@@ -37,7 +40,7 @@ it.each([
     /gradient of the head shows how many of its rows have each label\. If only one row has a label/,
   ],
   [termsWith({}, { privacy, from: 'pilot' }), /ε covers only this study’s training, and not what the adapter pilot/],
-  [termsWith({ flower: { app: 'ab' } }), /Flower app ab[^]*none against whoever runs the server/],
+  [termsWith({ flower: { app: 'ab' } }), /Flower app ab[^]*no protection against the server’s operator/],
   [
     termsWith(
       {},

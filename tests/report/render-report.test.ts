@@ -213,8 +213,8 @@ describe('renderReport', () => {
     const privacy = { epsilon: 8, delta: 1e-5, isByPerson: true, mostLength: 1, rightGuesses: 0.7, parties: {} };
     const hidden = pageOf({ together: 'steps' }, { privacy });
     expect(hidden).not.toContain('Text can be worked out');
-    expect(hidden).toContain('for a hospital that trains alone and without noise.');
-    expect(hidden).toContain('Noise hid people in what was trained together, and in nothing else.');
+    expect(hidden).toContain('for a hospital that trains alone and without differential privacy.');
+    expect(hidden).toContain('Only the federated model was trained with differential privacy.');
     expect(pageOf({})).toContain('nothing was sent by this run');
     expect(pageOf({}, { shielding: 'book' })).not.toContain('nothing was sent by this run');
   });

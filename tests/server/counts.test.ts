@@ -230,8 +230,8 @@ describe('figures', () => {
     });
     const said = (hospital: string): string =>
       inWords(termRows(terms, undefined, { hospital, validates: true }).map(({ says }) => says));
-    expect(said('fir')).toContain('no sum to hide in');
-    expect(said('fir')).not.toContain('under masks');
+    expect(said('fir')).toContain('secure aggregation is not possible');
+    expect(said('fir')).not.toContain('sent with secure aggregation');
     expect(said('ash')).toContain('only the total of 3 or more hospitals');
   });
 });

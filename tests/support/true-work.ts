@@ -69,13 +69,13 @@ export function sentencesOfServer({ progress, terms, agreement, bytesOut, bytesI
   const proved = proof.checks.filter(({ verdict }) => verdict === 'proved');
   const out = bytes(bytesOut);
   return [
-    `Checked ${clock(proof.atMs)} on this computer, for this connection. ${proved.length} things were proved; the rest is listed as not proved.`,
+    `Attestation checks signed evidence of the hardware and software that a server runs on. Checked ${clock(proof.atMs)} on this computer, for this connection: ${proved.length} checks passed.`,
     `out ${out} · in ${bytes(bytesIn ?? 0)}`,
     `No rows sent · ${out} out in all`,
     ...(proof.validUntilMs === null ? [] : [moment(proof.validUntilMs)]),
     ...Object.values(proof.facts).map((fact) => (typeof fact === 'string' ? fact : JSON.stringify(fact))),
     ...proved.map(({ id }, index) => `${index + 1} ${checkNames[id]}`),
     `${agreement.trainRows + agreement.testRows} rows in ${terms.title} · isolated process`,
-    'Gate open to 1 verified server . Shows what left',
+    'Gate open to 1 server . Shows what left',
   ];
 }

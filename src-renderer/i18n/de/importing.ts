@@ -341,7 +341,7 @@ export const importing: Texts<typeof english> = {
     changeOf: '{{page}} ändern',
     columnsValue: '{{names}}; {{dropped}} weggelassen',
     identifiersNone: 'keine gefunden',
-    noPermission: 'noch keine: Der Datensatz ist erst mit einer Freigabe nutzbar',
+    noPermission: 'noch keine: Studien und reguläres Training brauchen zuerst eine Freigabe',
     statements: 'Erklärungen',
     noOther: catalogues.de.prompts.noOther,
     mayWithdraw: 'Ich darf diese Erlaubnis geben und kann sie jederzeit unter Studien › Widerrufen zurücknehmen.',
@@ -355,7 +355,8 @@ export const importing: Texts<typeof english> = {
   },
   signed: {
     ready: 'Der Datensatz {{title}}, Version {{version}}, ist bereit.',
-    later: 'Der Datensatz {{title}}, Version {{version}}, ist registriert. Er ist erst mit einer Freigabe nutzbar.',
+    later:
+      'Der Datensatz {{title}}, Version {{version}}, ist registriert. Studien und reguläres Training brauchen zuerst eine Freigabe.',
     train: 'Damit trainieren',
     another: 'Weiteren importieren',
   },

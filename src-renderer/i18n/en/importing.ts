@@ -331,7 +331,7 @@ export const importing = defineTexts({
     changeOf: 'Change {{page}}',
     columnsValue: '{{names}}; {{dropped}} left out',
     identifiersNone: 'none found',
-    noPermission: 'none yet: the dataset cannot be used before a consent is added',
+    noPermission: 'none yet: studies and regular training need a consent first',
     statements: 'Statements',
     noOther: catalogues.en.prompts.noOther,
     mayWithdraw: 'I may give this permission, and I can withdraw it at any time under Studies › Withdraw.',
@@ -345,7 +345,7 @@ export const importing = defineTexts({
   },
   signed: {
     ready: 'Dataset {{title}}, version {{version}}, is ready.',
-    later: 'Dataset {{title}}, version {{version}}, is registered. It cannot be used before a consent is added.',
+    later: 'Dataset {{title}}, version {{version}}, is registered. Studies and regular training need a consent first.',
     train: 'Train on it',
     another: 'Import another',
   },

@@ -286,7 +286,7 @@ test('a dataset can be imported with the keyboard alone', async () => {
     await tabTo(page, /^\s*Sign and register/);
     await page.keyboard.press('Enter');
     await expect(
-      page.getByText(/version 1, is registered\. It cannot be used before a consent is added\./),
+      page.getByText(/version 1, is registered\. Studies and regular training need a consent first\./),
     ).toBeVisible();
   });
 });

@@ -160,10 +160,10 @@ async function makeStudy(app: RunningApp): Promise<void> {
   await type(page, 'Hospitals that only validate', 'Lakeside');
   await type(page, 'Address', `ws://127.0.0.1:${await freePort()}`);
   await press(page, 'Show the terms');
-  await see(page, 'Masks need three hospitals. Add one');
+  await see(page, 'Secure aggregation needs three hospitals. Add one');
   await type(page, 'Hospitals that train', 'Northfield\nSt. Anna\nRiverside');
   await press(page, 'Show the terms');
-  await see(page, 'the server can read only the sum of all hospitals');
+  await see(page, 'Model updates are sent with secure aggregation');
   await press(page, 'Make the study');
   await see(page, 'It runs on this computer');
 }

@@ -106,7 +106,7 @@ test('a study survives a cut and a restart; its adapter and the evidence are tak
       await page.getByRole('button', { name: 'Use from now on' }).click();
       await expect(page.getByText('It is used from the next step on.').first()).toBeVisible();
       await page.evaluate(() => (window.location.hash = '#/trust/server'));
-      await expect(page.getByText('Simulated. Nothing about hardware was proved.')).toBeVisible();
+      await expect(page.getByText('Simulated. The server is not attested.')).toBeVisible();
       await expect(page.getByText('That the software is free of faults')).toBeVisible();
 
       await page.evaluate(() => (window.location.hash = '#/home'));
@@ -166,7 +166,7 @@ test(
           await agree(app);
           await expect(page.getByText(headline).first()).toBeVisible({ timeout: 60_000 });
           await expect(page.getByText(code).first()).toBeVisible();
-          await expect(page.getByText(/got a handshake only\. No rows, no adapter/)).toBeVisible();
+          await expect(page.getByText(/got a handshake only\. It got no rows and no adapter/)).toBeVisible();
           await expect(gate(page)).toContainText('Gate closed at');
           await page.evaluate(() => (window.location.hash = '#/trust/server'));
           await expect(page.getByText(headline).first()).toBeVisible();
@@ -209,7 +209,7 @@ test('a hospital can join, look at the server and leave with the keyboard alone'
       await expect(page.getByRole('heading', { level: 1, name: 'Trust' })).toBeFocused();
       await tabTo(page, /Check again/);
       await page.keyboard.press('Enter');
-      await expect(page.getByText('Asked the server of Small to prove itself again.').first()).toBeVisible();
+      await expect(page.getByText('Asked the server of Small for new attestation evidence.').first()).toBeVisible();
       await page.keyboard.press('Control+3');
       await expect(page.getByRole('heading', { level: 1, name: 'Studies' })).toBeFocused();
       await tabTo(page, /Small/);

@@ -59,7 +59,7 @@ const fixed = new Set([
   'As it appears in your export; for a folder of letters, the file with its subfolder, as in “Ward 3/Letter 12.docx”. It is kept as a keyed hash, and shown nowhere.',
   'Choose 2 to 4 runs in the list to compare them.',
   'computational security: as strong as AES-256',
-  'Someone with the server and special hardware could forge this report (TEE.fail, 2025). The operator’s word and the chip list are your protection.',
+  'Someone with physical access to the server and special hardware could forge this report (TEE.fail, 2025). Against that, you rely on the operator and on your list of enrolled chips.',
 ]);
 
 const digitsOf = (sentences: readonly string[]): readonly string[] =>
@@ -76,7 +76,7 @@ function truthsOf({ info, egress, runs, studies, datasets, hospital }: AppState)
   return new Set([
     ...fixed,
     `${runs.length} entries`,
-    `In a simulation the hospitals and the one that combines their adapters are parts of one isolated process on this computer. No chip was asked, so there is no evidence to show. ${runs.length} run on this computer is a simulation.`,
+    `In a simulation, the hospitals and the server all run in one isolated process on this computer. There is no attestation, so there is no evidence to show. ${runs.length} run on this computer is a simulation.`,
     ...runs.flatMap(sentencesOfRun),
     ...(better !== undefined && other !== undefined ? sentencesOfComparison(better, other) : []),
     ...runs.flatMap((run) => (run.now === null ? [] : sentencesOfWork(run, hospitalNames, pictureNowMs))),

@@ -63,7 +63,7 @@ export const importProblems = {
     'permission-over': 'Der {{until}} liegt in der Vergangenheit. Wählen Sie einen späteren Tag.',
     'approval-ends-before-study':
       'Das Votum endet vor der Studie ({{approval}}, {{study}}). Läufe halten am {{approval}} an.',
-    'permission-later': 'Der Datensatz ist erst mit einer Freigabe nutzbar.',
+    'permission-later': 'Studien und reguläres Training brauchen zuerst eine Freigabe.',
     'no-test-rows': 'Zum Testen bleibt keine Zeile. Geben Sie dem Testteil einen größeren Anteil.',
     'duplicates-across':
       'Einige Zeilen sagen auf beiden Seiten der Aufteilung dasselbe (Paare: {{exact}}) oder fast dasselbe (Paare: {{near}}). Legen Sie sie auf eine Seite.',

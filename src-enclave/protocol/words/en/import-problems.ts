@@ -62,7 +62,7 @@ export const importProblems = {
     'permission-over': '{{until}} is in the past. Choose a later day.',
     'approval-ends-before-study':
       'The approval ends before the study does ({{approval}}, {{study}}). Runs will stop on {{approval}}.',
-    'permission-later': 'The dataset cannot be used before a consent is added.',
+    'permission-later': 'Studies and regular training need a consent first.',
     'no-test-rows': 'No row is left to test on. Give the test part a larger share.',
     'duplicates-across':
       'Some rows say the same on both sides of the split (pairs: {{exact}}), or nearly the same (pairs: {{near}}). Put them on one side.',
