@@ -60,6 +60,8 @@ type TaskWords = {
   readonly name: string;
   /** The task's entry in the choice "What should be learned?" */
   readonly choice: string;
+  /** A one-line example, shown below that entry. */
+  readonly example: string;
   /** Says what the model learned, on the page for colleagues. `labels` is a list joined with "or". */
   readonly learned: (labels: string) => string;
   readonly use: string;

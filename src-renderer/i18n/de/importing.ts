@@ -248,12 +248,13 @@ export const importing: Texts<typeof english> = {
   },
   permission: {
     title: 'Votum und Freigabe',
-    help: 'Ohne sie kann mit diesem Datensatz nichts trainiert werden. Der Eintrag wird im letzten Schritt unterschrieben und bleibt hier.',
+    help: 'Ohne sie können Sie diesen Datensatz nur labeln und einen Testlauf auf diesem Computer starten. Der Eintrag wird im letzten Schritt unterschrieben und bleibt hier.',
     when: 'Erlaubnis',
     now: 'Jetzt eine Studie erlauben',
     nowHelp: 'Ethikvotum, Rechtsgrundlage und wofür die Daten benutzt werden dürfen.',
     later: 'Später',
-    laterHelp: 'Der Datensatz wird registriert und ist erst mit einer Freigabe nutzbar.',
+    laterHelp:
+      'Der Datensatz wird registriert. Studien und reguläres Training brauchen eine Freigabe, die Sie nachtragen können.',
     ethics: 'Studie und Ethikvotum',
     hospital: 'Name dieses Krankenhauses',
     study: 'Studie',
@@ -340,7 +341,7 @@ export const importing: Texts<typeof english> = {
     changeOf: '{{page}} ändern',
     columnsValue: '{{names}}; {{dropped}} weggelassen',
     identifiersNone: 'keine gefunden',
-    noPermission: 'noch keine: Der Datensatz ist erst mit einer Freigabe nutzbar',
+    noPermission: 'noch keine: Studien und reguläres Training brauchen zuerst eine Freigabe',
     statements: 'Erklärungen',
     noOther: catalogues.de.prompts.noOther,
     mayWithdraw: 'Ich darf diese Erlaubnis geben und kann sie jederzeit unter Studien › Widerrufen zurücknehmen.',
@@ -354,7 +355,8 @@ export const importing: Texts<typeof english> = {
   },
   signed: {
     ready: 'Der Datensatz {{title}}, Version {{version}}, ist bereit.',
-    later: 'Der Datensatz {{title}}, Version {{version}}, ist registriert. Er ist erst mit einer Freigabe nutzbar.',
+    later:
+      'Der Datensatz {{title}}, Version {{version}}, ist registriert. Studien und reguläres Training brauchen zuerst eine Freigabe.',
     train: 'Damit trainieren',
     another: 'Weiteren importieren',
   },
