@@ -69,6 +69,7 @@ function ServerOf({ study }: { readonly study: StudyView }): ReactElement {
   const { t, format } = useTexts();
   const { progress, terms } = study;
   const { proof, refusal, link } = progress;
+  const notProved = useNotProved(study);
   if (refusal !== null) return <ServerRefused study={study} />;
   const isOpen = link.state === 'open';
   const actions = (
@@ -142,7 +143,7 @@ function ServerOf({ study }: { readonly study: StudyView }): ReactElement {
           />
         </Card>
         <Card title={t('trust.notProved')} help={t('trust.server.byAttestation')}>
-          <FactList isStacked facts={useNotProved(study)} />
+          <FactList isStacked facts={notProved} />
         </Card>
       </div>
       <Card title={t('trust.server.details')} help={t('trust.server.detailsHelp')}>
