@@ -4,7 +4,7 @@
 
 import { assertNever } from '../base/expect.ts';
 import type { NamedTensors } from '../base/named-tensors.ts';
-import { hopeless, type AggregationRule } from '../protocol/wire/aggregation-rule.ts';
+import { discardFactor, type AggregationRule } from '../protocol/wire/aggregation-rule.ts';
 import { bulyan } from './bulyan.ts';
 import { inOrderOfIds, type Contribution } from './contribution.ts';
 import { federatedAverage } from './fedavg.ts';
@@ -54,7 +54,7 @@ export function combineRound(
 ): CombinedRound {
   const ordered = inOrderOfIds(contributions);
   const norms = ordered.map(({ tensors }) => changeNorm(start, tensors));
-  const usual = usualNorms(ordered, norms);
+  const usual = typicalNorms(ordered, norms);
   const { clip = Infinity } = how;
   const measured = ordered.map((contribution, index) => {
     const [norm, usualNorm] = [norms[index] ?? 0, usual[index] ?? Infinity];
@@ -92,7 +92,7 @@ export function combineRound(
  * and in nearly uncorrelated directions, so the norm grows with the square root of the row count. The result is infinite if fewer than
  * three hospitals changed anything, because it is then impossible to tell which is typical.
  */
-function usualNorms(ordered: readonly Contribution[], norms: readonly number[]): readonly number[] {
+function typicalNorms(ordered: readonly Contribution[], norms: readonly number[]): readonly number[] {
   const byRow = Float64Array.from(
     ordered.flatMap(({ examples }, index) => (norms[index] ? [norms[index] / Math.sqrt(examples)] : [])),
   ).sort();
@@ -104,7 +104,7 @@ function usualNorms(ordered: readonly Contribution[], norms: readonly number[]):
 function kindOf(norm: number, times: number, clip: number): Outlier['kind'] | null {
   if (norm === 0) return 'unchanged';
   if (times <= clip) return null;
-  return times > hopeless * clip ? 'huge' : 'large';
+  return times > discardFactor * clip ? 'huge' : 'large';
 }
 
 function clipped(start: NamedTensors, contribution: Contribution, norm: number, limit: number): Contribution {

@@ -6,13 +6,16 @@ import { layOutParameters, splitParameters } from '../engine/parameter-layout.ts
 import { expectTensorsAs, type Contribution } from './contribution.ts';
 
 /** The maximum number of float32 values held at once, over all contributions (64 MiB). */
-const mostValues = 2 ** 24;
+const maxValuesInMemory = 2 ** 24;
 
 /** A chunk of coordinates, with one row for each contribution. `start` is its offset from the first value of the first tensor. */
-export type Stretch = { readonly start: number; readonly rows: readonly Float32Array[] };
+export type CoordinateChunk = { readonly start: number; readonly rows: readonly Float32Array[] };
 
 /** Yields the coordinates chunk by chunk. `ordered` must not be empty. @throws AggregationError if names or shapes differ. */
-export function* stretchesOf(ordered: readonly Contribution[], most = mostValues): Generator<Stretch, void, void> {
+export function* coordinateChunks(
+  ordered: readonly Contribution[],
+  most = maxValuesInMemory,
+): Generator<CoordinateChunk, void, void> {
   const layout = layoutOf(ordered);
   const size = Math.max(1, Math.floor(most / ordered.length));
   for (let start = 0; start < layout.length; start += size) {
@@ -41,7 +44,7 @@ export function combineCoordinates(
   const layout = layoutOf(ordered);
   const result = new Float32Array(layout.length);
   const column = new Float32Array(ordered.length);
-  for (const { start, rows } of stretchesOf(ordered))
+  for (const { start, rows } of coordinateChunks(ordered))
     for (let index = 0; index < (rows[0]?.length ?? 0); index++) {
       for (let row = 0; row < rows.length; row++) column[row] = rows[row]?.[index] ?? 0;
       result[start + index] = combine(column);

@@ -5,13 +5,13 @@
 import { expectDefined } from '../base/expect.ts';
 import type { NamedTensors } from '../base/named-tensors.ts';
 import { inOrderOfIds, type Contribution } from './contribution.ts';
-import { stretchesOf } from './coordinates.ts';
+import { coordinateChunks } from './coordinates.ts';
 import { federatedAverage } from './fedavg.ts';
 
 /** Returns the n × n matrix of squared Euclidean distances between the contributions, in the given order. */
 export function squaredDistances(ordered: readonly Contribution[]): readonly Float64Array[] {
   const distances = ordered.map(() => new Float64Array(ordered.length));
-  for (const { rows } of stretchesOf(ordered))
+  for (const { rows } of coordinateChunks(ordered))
     for (const [left, own] of rows.entries())
       for (let right = left + 1; right < rows.length; right++) {
         const other = expectDefined(rows[right], 'row');

@@ -4,14 +4,14 @@
 // lacks are excluded from its loss, and their rows of the head do not change (Li and Zhan, KDD 2021, FedRS with α = 0).
 
 /** Adding this to a logit makes the label's probability, and so its gradient, exactly 0 in float32. */
-const never = -1e4;
+const absentLabelOffset = -1e4;
 
 /** Returns the offset that a hospital adds to each label's logit during training. If `all` is null, p is assumed to be uniform. */
 export function labelOffsets(own: readonly number[], all: readonly number[] | null): Float32Array {
   const total = own.reduce((sum, count) => sum + count, 0);
   const ofAll = all?.reduce((sum, count) => sum + count, 0) ?? 0;
   return Float32Array.from(own, (count, label) => {
-    if (count === 0) return never;
+    if (count === 0) return absentLabelOffset;
     const share = all === null || ofAll === 0 ? 1 / own.length : (all[label] ?? 0) / ofAll;
     return share === 0 ? 0 : Math.log(count / total / share);
   });

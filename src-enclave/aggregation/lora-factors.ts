@@ -5,7 +5,7 @@
 type TrainedFactors = 'b' | 'in-turn';
 
 /** Returns true if the tensor is frozen in this round (counted from 1). Only LoRA factors are ever frozen here. */
-export function isHeldBack(name: string, trained: TrainedFactors, round: number): boolean {
+export function isFrozenInRound(name: string, trained: TrainedFactors, round: number): boolean {
   const factor = /\.lora_(?:embedding_)?([AB])(?:\.weight)?$/.exec(name)?.[1];
   if (factor === undefined) return false;
   return factor === (trained === 'b' || round % 2 === 1 ? 'A' : 'B');

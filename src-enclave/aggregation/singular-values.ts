@@ -16,7 +16,7 @@ type SingularTriplet = { readonly value: number; readonly left: Float64Array; re
  * @param a The same number of rows of A, each of shape [in].
  */
 export function singularTriplets(b: Columns, a: Columns): readonly SingularTriplet[] {
-  const [left, right] = [orthogonal(b), orthogonal(a)];
+  const [left, right] = [qrDecomposition(b), qrDecomposition(a)];
   // B·A = Qb · (Rb · Raᵀ) · Qaᵀ
   const core = right.coefficients.map((_, column) => {
     const result = new Float64Array(b.length);
@@ -38,7 +38,7 @@ export function singularTriplets(b: Columns, a: Columns): readonly SingularTripl
 }
 
 /** Computes a QR decomposition: columns = basis · coefficients. A linearly dependent column gets a basis vector of zeros. */
-function orthogonal(columns: Columns): { readonly basis: Columns; readonly coefficients: Columns } {
+function qrDecomposition(columns: Columns): { readonly basis: Columns; readonly coefficients: Columns } {
   const basis: Float64Array[] = [];
   const coefficients: Float64Array[] = [];
   for (const column of columns) {

@@ -58,7 +58,7 @@ export function isBitSet(bytes: Uint8Array, bit: number): boolean {
 }
 
 /** Returns true if all three arrays have the same length and `a & mask` equals `b & mask`. */
-export function equalUnder(mask: Uint8Array, a: Uint8Array, b: Uint8Array): boolean {
+export function equalUnderMask(mask: Uint8Array, a: Uint8Array, b: Uint8Array): boolean {
   return (
     a.length === mask.length &&
     b.length === mask.length &&

@@ -37,9 +37,9 @@ type RevocationList = {
   readonly serials: ReadonlySet<string>;
 };
 
-const largestCertificateBytes = 16_384;
-const largestListBytes = 4_000_000;
-const longestChain = 8;
+const maxCertificateBytes = 16_384;
+const maxCrlBytes = 4_000_000;
+const maxChainLength = 8;
 const basicConstraints = '2.5.29.19';
 const keyUsage = '2.5.29.15';
 
@@ -49,7 +49,7 @@ export function sameBytes(a: Uint8Array, b: Uint8Array): boolean {
 
 /** Parses a DER certificate. Throws an ordinary error if it is malformed; callers choose the error code. */
 export function readCertificate(der: Uint8Array): Certificate {
-  if (der.length > largestCertificateBytes) throw new TypeError('a certificate is far smaller');
+  if (der.length > maxCertificateBytes) throw new TypeError('a certificate is far smaller');
   const [tbs, algorithm, signature] = derChildren(readDer(der, derTag.sequence));
   const fields = derChildren(expectTag(tbs, derTag.sequence));
   // Skip the optional version field (tag [0]). Every certificate with extensions is version 3.
@@ -112,9 +112,9 @@ export function pemBlocks(text: string, label = 'CERTIFICATE'): readonly Uint8Ar
  */
 export function readCertificates(input: Uint8Array): readonly Certificate[] {
   return parsing(() => {
-    if (input.length > largestCertificateBytes * longestChain) throw new TypeError('too many certificates');
+    if (input.length > maxCertificateBytes * maxChainLength) throw new TypeError('too many certificates');
     const blocks = input[0] === derTag.sequence ? [input] : pemBlocks(Buffer.from(input).toString('latin1'));
-    if (blocks.length > longestChain) throw new TypeError('too many certificates');
+    if (blocks.length > maxChainLength) throw new TypeError('too many certificates');
     return blocks.map(readCertificate);
   }, 'certificate-chain-invalid');
 }
@@ -159,7 +159,7 @@ function isIssuedBy(child: Certificate, parent: Certificate, casBelow: number): 
 
 /** Parses a revocation list in DER or PEM. Throws an ordinary error if it is malformed. */
 function readRevocationList(bytes: Uint8Array): RevocationList {
-  if (bytes.length > largestListBytes) throw new TypeError('the list is too large');
+  if (bytes.length > maxCrlBytes) throw new TypeError('the list is too large');
   const der = bytes[0] === derTag.sequence ? bytes : pemBlocks(Buffer.from(bytes).toString('latin1'), 'X509 CRL')[0];
   const [tbs, algorithm, signature] = derChildren(readDer(der ?? new Uint8Array(), derTag.sequence));
   const fields = derChildren(expectTag(tbs, derTag.sequence));

@@ -4,7 +4,7 @@
 
 import type { Check } from './proved.ts';
 
-const verificationSentences = {
+const verificationMessages = {
   'malformed-evidence': 'The evidence is not in the form that its maker describes. Ask for new evidence.',
   'algorithm-not-allowed':
     'The evidence is signed with an algorithm that is not accepted. Ask for evidence of the standard form.',
@@ -46,9 +46,9 @@ const verificationSentences = {
   'endorsement-not-yet-valid': 'The endorsement is not valid yet.',
   'endorsement-expired': 'The endorsement has expired. Ask for a new one.',
 } as const;
-type VerificationCode = keyof typeof verificationSentences;
+type VerificationCode = keyof typeof verificationMessages;
 
-const policySentences = {
+const policyMessages = {
   'debug-enabled': 'The enclave runs in debug mode: its memory can be read. Have the server started without it.',
   'tcb-evaluation-too-old': 'The maker’s statement on firmware is older than your policy allows. Get a newer one.',
   'tcb-level-not-found': 'The firmware is older than any that the maker still speaks of. Have the server updated.',
@@ -78,7 +78,7 @@ const policySentences = {
   'identity-pin-missing': 'Nothing says whose key this is. Enrol the key first.',
   'identity-pin-mismatch': 'A genuine machine, but not one that your hospital enrolled.',
 } as const;
-export type PolicyCode = keyof typeof policySentences;
+export type PolicyCode = keyof typeof policyMessages;
 
 export abstract class AttestationError extends Error {
   abstract readonly code: VerificationCode | PolicyCode;
@@ -91,7 +91,7 @@ export class VerificationError extends AttestationError {
   readonly code: VerificationCode;
 
   constructor(code: VerificationCode, options?: ErrorOptions) {
-    super(verificationSentences[code], options);
+    super(verificationMessages[code], options);
     this.code = code;
   }
 }
@@ -101,7 +101,7 @@ export class PolicyError extends AttestationError {
   readonly code: PolicyCode;
 
   constructor(code: PolicyCode) {
-    super(policySentences[code]);
+    super(policyMessages[code]);
     this.code = code;
   }
 }

@@ -15,17 +15,17 @@ import { readPinnedKeys, verifyConfidentialSpace, type PinnedKeys } from './goog
 import { isGiven, type DcapCollateral } from './intel-dcap/collateral.ts';
 import { verifyDcap } from './intel-dcap/verify.ts';
 import { pinnedRoots } from './pinned-roots.ts';
-import type { EvidenceKind, Proved } from './proved.ts';
+import type { EvidenceKind, VerifiedEvidence } from './proved.ts';
 import { isSimulated, verifySimulated } from './simulated/verify.ts';
 import { readTpmEvidence, verifyTpm } from './tpm2/verify.ts';
 
 export type FileKind = Exclude<EvidenceKind, 'rekor'>;
 
-const largestFileBytes = 4_000_000;
+const maxFileBytes = 4_000_000;
 
 /** Detects the kind of evidence from its content. Returns null if the format is not recognised. */
 export function kindOfEvidence(bytes: Uint8Array): FileKind | null {
-  if (bytes.length > largestFileBytes || bytes.length < 32) return null;
+  if (bytes.length > maxFileBytes || bytes.length < 32) return null;
   const start = Buffer.from(bytes.subarray(0, 64)).toString('latin1').trimStart();
   if (start.startsWith('eyJ')) return 'google-confidential-space';
   if (start.startsWith('{')) {
@@ -83,7 +83,7 @@ export const noDcap: DcapCollateral = {
   rootCaCrl: null,
 };
 
-type Sorted = {
+type SortedCollateral = {
   readonly dcap: DcapCollateral;
   readonly snp: SnpCollateral;
   readonly keys: PinnedKeys | null;
@@ -95,7 +95,7 @@ type Sorted = {
  * Classifies collateral files by their content. Throws for malformed JSON or PEM; any other unrecognised file is taken for a revocation
  * list.
  */
-function sortCollateral(files: readonly Uint8Array[]): Sorted {
+function sortCollateral(files: readonly Uint8Array[]): SortedCollateral {
   let dcap = noDcap;
   let keys: PinnedKeys | null = null;
   let crl: Uint8Array | null = null;
@@ -163,7 +163,7 @@ export function verifyEvidenceFile(
   kind: FileKind,
   { evidence, collateral }: EvidenceFiles,
   given: FileContext,
-): Proved {
+): VerifiedEvidence {
   const { dcap, snp, keys, certificates } = parsing(() => sortCollateral(collateral), 'collateral-mismatch');
   switch (kind) {
     case 'intel-dcap':

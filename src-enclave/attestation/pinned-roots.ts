@@ -34,7 +34,7 @@ const logKey: PinnedFile = {
   key: 'c0d23d6ad406973f9559f3ba2d1ca01f84147d8ffc5b8445c224f98b9591801d',
 };
 
-type RootMaker = keyof typeof files;
+type RootVendor = keyof typeof files;
 
 const read = ({ name }: PinnedFile): Uint8Array => new Uint8Array(readFileSync(assetPath('attestation', name)));
 
@@ -46,7 +46,7 @@ function expectKey(spki: Uint8Array, { name, key }: PinnedFile): void {
  * Returns the root certificates of the given vendors.
  * @throws TypeError if a file's key does not match its pinned hash.
  */
-export function pinnedRoots(...makers: readonly RootMaker[]): readonly Certificate[] {
+export function pinnedRoots(...makers: readonly RootVendor[]): readonly Certificate[] {
   return makers.flatMap((maker) =>
     files[maker].flatMap((file) => {
       const certificates = readCertificates(read(file));

@@ -96,7 +96,7 @@ const fileSchema = z.strictObject({
 type PolicyFileCode =
   'policy-malformed' | 'policy-not-signed' | 'policy-not-yet-valid' | 'policy-expired' | 'policy-older';
 
-const sentences: Readonly<Record<PolicyFileCode, string>> = {
+const errorMessages: Readonly<Record<PolicyFileCode, string>> = {
   'policy-malformed':
     'This is not an attestation policy, or one of another version of Cloister. Ask for the file again.',
   'policy-not-signed': 'Too few of the trusted keys have signed this policy. It was not used. Ask for the signed file.',
@@ -110,7 +110,7 @@ export class PolicyFileError extends Error {
   readonly code: PolicyFileCode;
 
   constructor(code: PolicyFileCode, options?: ErrorOptions) {
-    super(sentences[code], options);
+    super(errorMessages[code], options);
     this.code = code;
   }
 }
@@ -136,7 +136,7 @@ export type AcceptedPolicy = {
   readonly signers: number;
 };
 
-const largestFileBytes = 1_000_000;
+const maxFileBytes = 1_000_000;
 
 export function keyIdOf(key: KeyObject): string {
   return sha256Hex(key.export({ format: 'der', type: 'spki' }));
@@ -165,7 +165,7 @@ export function signedPolicy(policy: PolicyBody, signers: readonly KeyObject[]):
  */
 export function readPolicyFile(bytes: Uint8Array): z.infer<typeof fileSchema> {
   try {
-    if (bytes.length > largestFileBytes) throw new RangeError('a policy is far smaller');
+    if (bytes.length > maxFileBytes) throw new RangeError('a policy is far smaller');
     return fileSchema.parse(parseJsonBytes(bytes));
   } catch (error) {
     throw new PolicyFileError('policy-malformed', { cause: error });

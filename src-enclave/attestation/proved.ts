@@ -35,7 +35,7 @@ type EvidenceClass = 'hardware' | 'delegated' | 'device' | 'transparency' | 'sim
 
 export type Fact = string | number | boolean | null | readonly Fact[] | { readonly [name: string]: Fact };
 
-export type Proved = {
+export type VerifiedEvidence = {
   readonly kind: EvidenceKind;
   readonly class: EvidenceClass;
   /** The verified facts, mostly names and hexadecimal values, keyed in the terminology of this kind of evidence. */

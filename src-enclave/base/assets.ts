@@ -22,21 +22,21 @@ export function assetPath(...parts: readonly string[]): string {
   return join(dirname(findUpwards(marker)), '../..', ...parts);
 }
 
-function description(): object {
+function readPackageJson(): object {
   const found: unknown = JSON.parse(readFileSync(findUpwards('package.json'), 'utf8'));
   if (typeof found === 'object' && found !== null) return found;
   throw new TypeError('package.json is no object');
 }
 
 export function productVersion(): string {
-  const found = description();
+  const found = readPackageJson();
   if ('version' in found) return String(found.version);
   throw new TypeError('package.json names no version');
 }
 
 /** Returns the version of a dependency as pinned in package.json, or an empty string if it is not a dependency. */
 export function pinnedVersion(packageName: string): string {
-  const found = description();
+  const found = readPackageJson();
   const pins: unknown = 'dependencies' in found ? found.dependencies : null;
   return typeof pins === 'object' && pins !== null ? String(Reflect.get(pins, packageName) ?? '') : '';
 }

@@ -1,7 +1,7 @@
 // The message channel between an enclave process and its parent, over Electron's parent port or Node's IPC channel. It only carries JSON
 // values; calls and replies are built on top of it.
 
-import { packedMark, packMessage, unpackMessage } from './packed-messages.ts';
+import { packedMessagesVariable, packMessage, unpackMessage } from './packed-messages.ts';
 
 export type EnclavePort = {
   send(message: unknown): void;
@@ -30,7 +30,7 @@ export function openParentPort(): EnclavePort | null {
   const parentPort: unknown = Reflect.get(process, 'parentPort');
   if (isParentPort(parentPort)) return utilityPort(parentPort);
   if (process.send === undefined || !process.connected) return null;
-  const isPacked = packedMark in process.env;
+  const isPacked = packedMessagesVariable in process.env;
   return {
     send: (message) => {
       // Send errors are ignored, because the `disconnect` event reports that the parent has gone.

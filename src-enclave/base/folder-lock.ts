@@ -15,7 +15,7 @@ import { rename } from './rename.ts';
 const claimPrefix = '.in-use-';
 const draftSuffix = '.tmp';
 const retryMs = 50;
-const mostAttempts = 200;
+const maxAttempts = 200;
 
 const claimSchema = z.object({
   processId: z.int().positive(),
@@ -93,7 +93,7 @@ async function readClaim(path: string): Promise<Claim | 'unreadable' | null> {
 type Others = { readonly others: 'none' | 'asking' | 'holding'; readonly wasAbandoned: boolean };
 
 /** Reports whether other processes hold or are requesting the lock, and removes the claims of dead processes. */
-async function lookAround(folder: string, own: string): Promise<Others> {
+async function scanClaims(folder: string, own: string): Promise<Others> {
   let others: Others['others'] = 'none';
   let wasAbandoned = false;
   for (const name of await readdir(folder)) {
@@ -122,7 +122,7 @@ export async function isFolderTaken(folder: string): Promise<boolean> {
 }
 
 /** Writes a claim atomically. An existing claim is replaced by a rename, so a directory listing never misses it. */
-async function layDown(path: string, claim: Claim): Promise<void> {
+async function writeClaim(path: string, claim: Claim): Promise<void> {
   const draft = `${path}${draftSuffix}`;
   await writeFile(draft, JSON.stringify(claim));
   await rename(draft, path);
@@ -148,16 +148,16 @@ export async function takeFolder(folder: string, inUse: string, patienceMs = 0):
   let wasAbandoned = false;
   try {
     for (let attempt = 1; ; attempt++) {
-      await layDown(path, claim);
-      const found = await lookAround(folder, own);
+      await writeClaim(path, claim);
+      const found = await scanClaims(folder, own);
       wasAbandoned ||= found.wasAbandoned;
       if (found.others === 'none') {
-        await layDown(path, { ...claim, isHeld: true });
+        await writeClaim(path, { ...claim, isHeld: true });
         return { release, wasAbandoned };
       }
       // Two processes may have seen each other's claims. Both withdraw, and a random delay lets one of them retry first.
       release();
-      if ((found.others === 'holding' && performance.now() >= deadline) || attempt === mostAttempts)
+      if ((found.others === 'holding' && performance.now() >= deadline) || attempt === maxAttempts)
         throw new Failure('data-folder-in-use', inUse);
       await wait(retryMs * (0.5 + Math.random()));
     }

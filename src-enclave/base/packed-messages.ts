@@ -4,7 +4,7 @@
 import { decode, encode } from 'cborg';
 
 /** The environment variable that tells a child process to use packed messages. */
-export const packedMark = 'CLOISTER_PACKED_MESSAGES';
+export const packedMessagesVariable = 'CLOISTER_PACKED_MESSAGES';
 
 /** Encodes a message. The custom sorter preserves the order of keys, which cborg would otherwise sort. */
 export const packMessage = (message: unknown): string =>

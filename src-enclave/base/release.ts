@@ -14,11 +14,11 @@ declare const bundledReleaseDigest: string | undefined;
 /** The folders that the digest covers: what runs with access to records or on a server. package.json adds the dependency versions. */
 const releaseFolders = ['assets', 'src-enclave'];
 /** Matches the files that file managers and Python leave behind, which the digest ignores. */
-const litter = /^\.|^(__pycache__|Thumbs\.db|desktop\.ini)$/;
+const ignoredFileNames = /^\.|^(__pycache__|Thumbs\.db|desktop\.ini)$/;
 
 function filesUnder(root: string, folder: string): readonly string[] {
   return readdirSync(join(root, folder), { withFileTypes: true })
-    .filter(({ name }) => !litter.test(name))
+    .filter(({ name }) => !ignoredFileNames.test(name))
     .flatMap((entry) =>
       entry.isDirectory() ? filesUnder(root, `${folder}/${entry.name}`) : `${folder}/${entry.name}`,
     );

@@ -3,7 +3,7 @@
 import type { GpuProvider } from '../engine/gpu-probe-result.ts';
 import { arithmeticSchema, type Arithmetic, type Integers } from '../protocol/results/run-events.ts';
 
-export type WayResult = {
+export type ComputeModeResult = {
   /** The median time of one step. */
   readonly seconds: number;
   /** Our time divided by the fastest peer's time, run by run: `ratio` is the median and `bestRatio` the minimum. Null without a peer. */
@@ -20,9 +20,9 @@ type PeerResult = { readonly name: PeerName; readonly seconds: number; readonly 
  * The result of one case. The main figures are for float32 on the CPU unless another arithmetic was requested, and `others` holds the
  * remaining compute modes. `peerSeconds` and `peerPeakBytes` belong to the fastest peer.
  */
-export type CaseResult = WayResult & {
+export type CaseResult = ComputeModeResult & {
   readonly name: string;
-  readonly way: 'float32' | Way;
+  readonly way: 'float32' | ComputeMode;
   readonly peers: readonly PeerResult[];
   readonly peerSeconds: number | null;
   /** The maximum `ratio` that meets the target. */
@@ -30,13 +30,13 @@ export type CaseResult = WayResult & {
   readonly peerPeakBytes: number | null;
   /** The throughput of a step's matrix products, counted as if no attention tile were skipped. It is 0 for inference cases. */
   readonly gflops: number;
-  readonly others: readonly (WayResult & { readonly way: 'float32' | Way })[];
+  readonly others: readonly (ComputeModeResult & { readonly way: 'float32' | ComputeMode })[];
 };
 
 /** A compute mode other than float32 on the CPU: frozen layers in integer arithmetic, or the whole model on a GPU. */
-export type Way = Integers | GpuProvider;
+export type ComputeMode = Integers | GpuProvider;
 
-export const isOnProcessor = (way: 'float32' | Way): way is Arithmetic => arithmeticSchema.safeParse(way).success;
+export const isOnCpu = (way: 'float32' | ComputeMode): way is Arithmetic => arithmeticSchema.safeParse(way).success;
 
 export type BenchReport = {
   readonly machine: { readonly processor: string; readonly threads: number; readonly onnxRuntime: string };
@@ -45,7 +45,7 @@ export type BenchReport = {
   readonly runs: number;
   readonly results: readonly CaseResult[];
   /** The test accuracy on the built-in sample after training in each compute mode. Absent unless it was requested. */
-  readonly accuracy?: Readonly<Partial<Record<'float32' | Way, number>>>;
+  readonly accuracy?: Readonly<Partial<Record<'float32' | ComputeMode, number>>>;
 };
 
 export function median(values: readonly number[]): number {

@@ -10,7 +10,7 @@ import { gpuProviderSchema } from '../engine/gpu-probe-result.ts';
 import { noWeights } from '../engine/self-test.ts';
 import { OnnxExecutor } from '../engine/onnx/onnx-executor.ts';
 import { layOutParameters, sharedFloats } from '../engine/parameter-layout.ts';
-import { processorExecutor } from '../engine/processor-executor.ts';
+import { cpuExecutor } from '../engine/processor-executor.ts';
 import { openCheckpoint } from '../model/checkpoint.ts';
 import { isEncoder } from '../model/config.ts';
 import { ModelDefinition } from '../model/model-definition.ts';
@@ -21,7 +21,7 @@ import { Graph } from '../tensor/graph.ts';
 import { operators } from '../tensor/operators.ts';
 import { initAdamW, updateAdamW } from '../training/optimizer/adamw.ts';
 import { adapterConfig, benchCases, caseInputs, productOperations } from './bench-cases.ts';
-import { isOnProcessor } from './bench-report.ts';
+import { isOnCpu } from './bench-report.ts';
 import { letterReader } from './reading-case.ts';
 
 /** The executor's memory setting. If it is absent, the default for training applies. */
@@ -78,8 +78,8 @@ async function load({
   const weights = weightSource(checkpoint.weights);
   // The other processes take their turns between our steps, so idle sessions must be kept for longer than usual.
   const options = { threads, ...(setting && { memory: setting }), restsAfterMs: 60_000 };
-  const executor = isOnProcessor(way)
-    ? processorExecutor(way, weights, options)
+  const executor = isOnCpu(way)
+    ? cpuExecutor(way, weights, options)
     : new OnnxExecutor(weights, { ...options, provider: way });
   if (benchCase.isReading) {
     step = letterReader(checkpoint, executor);

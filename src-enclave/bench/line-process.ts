@@ -12,16 +12,16 @@ const status = z.looseObject({ ok: z.boolean(), error: z.string().optional() });
 export class LineProcess {
   readonly #child: ChildProcessByStdio<Writable, Readable, Readable>;
   readonly #waiting: { readonly resolve: (line: string) => void; readonly reject: (error: Error) => void }[] = [];
-  #complaints = '';
+  #stderrTail = '';
 
   constructor(command: string, commandArguments: readonly string[]) {
     this.#child = spawn(command, [...commandArguments], { stdio: ['pipe', 'pipe', 'pipe'] });
     this.#child.stderr.on('data', (chunk) => {
-      this.#complaints = (this.#complaints + String(chunk)).slice(-2000);
+      this.#stderrTail = (this.#stderrTail + String(chunk)).slice(-2000);
     });
     createInterface({ input: this.#child.stdout }).on('line', (line) => this.#waiting.shift()?.resolve(line));
     const stop = (reason: string): void => {
-      for (const { reject } of this.#waiting.splice(0)) reject(new Error(`${command} ${reason}. ${this.#complaints}`));
+      for (const { reject } of this.#waiting.splice(0)) reject(new Error(`${command} ${reason}. ${this.#stderrTail}`));
     };
     this.#child.on('error', (error) => stop(error.message));
     this.#child.on('close', (code) => stop(`ended with ${code ?? 'a signal'}`));

@@ -14,7 +14,7 @@ import type { MemorySetting } from '../engine/onnx/messages.ts';
 import { onnxRuntimeVersion } from '../engine/onnx/runtime-version.ts';
 import { arithmeticSchema, type Arithmetic } from '../protocol/results/run-events.ts';
 import { benchCases, type BenchCase } from './bench-cases.ts';
-import { median, type BenchReport, type CaseResult, type PeerName, type Way } from './bench-report.ts';
+import { median, type BenchReport, type CaseResult, type PeerName, type ComputeMode } from './bench-report.ts';
 import { gemmAnswer, infoAnswer, LineProcess, stepAnswer } from './line-process.ts';
 import { lettersOfLaps } from './reading-case.ts';
 
@@ -37,11 +37,11 @@ type BenchOptions = {
   /** A GPU provider to measure in addition to the CPU, or null for none. */
   readonly graphics: GpuProvider | null;
   /** Trains on the sample in the given compute mode and returns the test accuracy. Null to skip that measurement. */
-  readonly accuracy: ((way: 'float32' | Way) => Promise<number>) | null;
+  readonly accuracy: ((way: 'float32' | ComputeMode) => Promise<number>) | null;
 };
 
 /** How far the first loss may differ from PyTorch's in each compute mode. Quantisation to integers shifts the loss. */
-const tolerances: Readonly<Record<'float32' | Way, number>> = {
+const tolerances: Readonly<Record<'float32' | ComputeMode, number>> = {
   float32: 1e-3,
   int16: 1e-2,
   int8: 0.3,
@@ -56,7 +56,7 @@ const longTokens = 1024;
 /** PyTorch's threads spin for 200 ms before they sleep (KMP_DEFAULT_BLOCKTIME in LLVM's openmp/runtime/src/kmp.h). */
 const peerSleepsAfterMs = 300;
 
-function waysOf({ arithmetic, graphics }: BenchOptions): readonly ('float32' | Way)[] {
+function computeModesOf({ arithmetic, graphics }: BenchOptions): readonly ('float32' | ComputeMode)[] {
   return [...(arithmetic === null ? arithmeticSchema.options : [arithmetic]), ...(graphics === null ? [] : [graphics])];
 }
 
@@ -93,7 +93,7 @@ async function measure(
   const { threads, memory, runs } = options;
   const warmUps = isReading || (benchCase.model === 'language' && shape.length >= longTokens) ? 1 : 2;
   const laps = isReading ? await lettersOfLaps(model, shape.batch, warmUps + runs) : [];
-  const engines = waysOf(options).map((way) => ({ way, process: startEngine(), seconds: new Array<number>() }));
+  const engines = computeModesOf(options).map((way) => ({ way, process: startEngine(), seconds: new Array<number>() }));
   const peers = peerNames
     .filter((peer) => isReading || peer !== 'ONNX Runtime')
     .map((peer) => ({
@@ -125,7 +125,7 @@ async function measure(
       );
     for (let lap = 0; lap < warmUps + runs; lap++) {
       const { letters, passages } = laps[lap] ?? {};
-      const losses: (readonly ['float32' | Way, number])[] = [];
+      const losses: (readonly ['float32' | ComputeMode, number])[] = [];
       for (const { way, process, seconds } of engines) {
         const own = await process.ask(stepAnswer, { op: 'step', letters });
         losses.push([way, own.loss]);
@@ -211,7 +211,7 @@ export async function runBench(options: BenchOptions, say: (text: string) => voi
   }
   const accuracy: [string, number][] = [];
   if (options.accuracy !== null)
-    for (const way of waysOf(options)) {
+    for (const way of computeModesOf(options)) {
       say(`The embedded sample (${way}) …`);
       accuracy.push([way, await options.accuracy(way)]);
     }

@@ -6,13 +6,17 @@ import { join } from 'node:path';
 import { expectDefined } from '../base/expect.ts';
 import { resolveRunOptions, trainSchema } from '../protocol/options/run-options.ts';
 import { train } from '../runs/train.ts';
-import { isOnProcessor, type Way } from './bench-report.ts';
+import { isOnCpu, type ComputeMode } from './bench-report.ts';
 
 /** Runs a complete training, as `cloister train` does, and returns its test accuracy. */
-export async function sampleAccuracy(way: 'float32' | Way, threads: number, storeRoot: string): Promise<number> {
+export async function sampleAccuracy(
+  way: 'float32' | ComputeMode,
+  threads: number,
+  storeRoot: string,
+): Promise<number> {
   const folder = await mkdtemp(join(tmpdir(), 'cloister-bench-'));
   try {
-    const chosen = isOnProcessor(way) ? { engine: 'auto', arithmetic: way } : { engine: 'gpu', arithmetic: 'float32' };
+    const chosen = isOnCpu(way) ? { engine: 'auto', arithmetic: way } : { engine: 'gpu', arithmetic: 'float32' };
     const choices = trainSchema.parse({ ...chosen, out: join(folder, 'run'), threads: String(threads) });
     const options = resolveRunOptions('train', choices, { cores: threads, storeRoot, given: [] });
     for await (const event of train(options, new AbortController().signal))

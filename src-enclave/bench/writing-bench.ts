@@ -12,14 +12,14 @@ import type { Checkpoint } from '../model/checkpoint.ts';
 import { isEncoder } from '../model/config.ts';
 import { ModelDefinition } from '../model/model-definition.ts';
 import { weightSource } from '../model/weights/weight-source.ts';
-import { suitingArithmetic } from '../runs/compute/model-computing.ts';
+import { chooseArithmetic } from '../runs/compute/model-computing.ts';
 import { untrained } from '../runs/open-adapter.ts';
-import { answersTogether } from '../training/generation/answers.ts';
+import { generationBatchSize } from '../training/generation/answers.ts';
 import { TextGenerator } from '../training/generation/generation.ts';
 import { greedy } from '../training/generation/sampling.ts';
 import { median } from './bench-report.ts';
 
-type WritingOptions = {
+type GenerationBenchOptions = {
   readonly storeRoot: string;
   readonly llamaBench: string;
   readonly runs: number;
@@ -27,7 +27,7 @@ type WritingOptions = {
 };
 
 /** The result of the generation benchmark. Times are medians, in seconds per token. */
-export type WritingReport = {
+export type GenerationBenchReport = {
   readonly machine: { readonly processor: string; readonly threads: number };
   readonly model: { readonly name: string; readonly weights: string };
   readonly arithmetic: string;
@@ -47,7 +47,7 @@ const peerAnswer = z.tuple([z.looseObject({ avg_ts: z.number().positive() })]);
 async function peerSeconds(
   path: string,
   tokens: number,
-  { llamaBench, threads }: WritingOptions,
+  { llamaBench, threads }: GenerationBenchOptions,
 ): Promise<number | null> {
   const flags = { m: path, p: 0, n: tokens, r: 1, t: threads, ngl: 0, o: 'json' };
   try {
@@ -66,17 +66,17 @@ async function peerSeconds(
  * Runs the generation benchmark. If llama.cpp cannot be measured, `say` receives the reason.
  * @throws Failure model-unsupported, engine-failed.
  */
-export async function runWritingBench(
+export async function runGenerationBench(
   checkpoint: Checkpoint,
-  options: WritingOptions,
+  options: GenerationBenchOptions,
   say: (text: string) => void,
-): Promise<WritingReport> {
+): Promise<GenerationBenchReport> {
   const { config, kind, path, name, weightFormat } = checkpoint;
   const { runs, threads, llamaBench } = options;
   if (isEncoder(config)) throw new Failure('model-unsupported', `${name} only reads. Name a model that writes.`);
   const tokens = Math.min(128, config.maxPositions - 2);
   const definition = new ModelDefinition(config, untrained, { kind: 'languageModel' });
-  const arithmetic = await suitingArithmetic(checkpoint, options, ['int16']);
+  const arithmetic = await chooseArithmetic(checkpoint, options, ['int16']);
   const executor = createExecutor({ engine: 'onnx', arithmetic }, weightSource(checkpoint.weights), threads);
   const [generator, parameters] = [new TextGenerator(definition, executor), sharedFloats(definition.layout.length)];
   /** Returns the seconds per token. Timing starts after the first token, which results from processing the prompt. */
@@ -108,7 +108,7 @@ export async function runWritingBench(
       seconds: median(own),
       peerSeconds: isAlone ? null : median(theirs),
       ratio: isAlone ? null : median(theirs.map((their, run) => (own[run] ?? Number.NaN) / their)),
-      together: { answers: answersTogether, seconds: await ownSeconds(answersTogether, 4) },
+      together: { answers: generationBatchSize, seconds: await ownSeconds(generationBatchSize, 4) },
     };
   } finally {
     await executor.dispose();

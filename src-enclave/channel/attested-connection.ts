@@ -5,7 +5,7 @@ import { randomBytes, timingSafeEqual } from 'node:crypto';
 import { z } from 'zod';
 import { Arrivals } from '../base/arrivals.ts';
 import { asError } from '../base/failure.ts';
-import { createInTurn } from '../base/in-turn.ts';
+import { createSerialQueue } from '../base/in-turn.ts';
 import { ChannelError, expectPeer } from './errors.ts';
 import type { ClientHandshake, ServerHandshake, Session } from './handshake.ts';
 import { freshReportData } from './key-schedule.ts';
@@ -21,14 +21,14 @@ const kind = { data: 1, reattest: 2, evidence: 3, marks: 4, grant: 5, alive: 6 }
  * The keep-alive interval. A message that was withheld in transit is noticed only when the next one arrives, so one is sent at least this
  * often.
  */
-const aliveEveryMs = 5000;
+const keepAliveIntervalMs = 5000;
 const nonceBytes = 32;
 /** The time limit for a handshake, and for the response to a request for fresh evidence. */
 export const handshakeMs = 30_000;
 /** The maximum amount of data waiting to be received. The layer above never lets this much accumulate. */
-const mostQueuedBytes = 1 << 27;
+const maxQueuedBytes = 1 << 27;
 /** The largest payload for `send` that fits into a record of one mebibyte. */
-export const largestMessageBytes = chunkPayloadBytes - 1 - padOverheadBytes;
+export const maxMessageBytes = chunkPayloadBytes - 1 - padOverheadBytes;
 
 type Reattestation = {
   readonly verify: (evidence: Uint8Array, reportData: Uint8Array) => Promise<void>;
@@ -48,7 +48,7 @@ export type ConnectionOptions = {
  * Runs a handshake to completion.
  * @throws ChannelError, any error from `verifyPeer`, or Failure transport-closed.
  */
-export async function shakeHands<Peer>(
+export async function runHandshake<Peer>(
   pipe: Transport,
   handshake: ClientHandshake<Peer> | ServerHandshake<Peer>,
   signal: AbortSignal,
@@ -69,16 +69,16 @@ export class AttestedConnection<Peer> {
   readonly #pipe: Transport;
   readonly #session: Session<Peer>;
   readonly #options: ConnectionOptions;
-  readonly #sending = createInTurn();
+  readonly #sending = createSerialQueue();
   readonly #padWriter: PadWriter | null;
   readonly #padReader: PadReader | null;
   readonly #arrived = new Arrivals<Uint8Array>();
   #arrivedBytes = 0;
   #onMarks: ((bytes: Uint8Array) => void) | null = null;
   /** The senders that are waiting for the peer to grant more of the pad. */
-  readonly #granted: (() => void)[] = [];
-  #question: Uint8Array | null = null;
-  #answerDue: NodeJS.Timeout | null = null;
+  readonly #grantWaiters: (() => void)[] = [];
+  #challenge: Uint8Array | null = null;
+  #evidenceTimeout: NodeJS.Timeout | null = null;
   #timer: NodeJS.Timeout | null = null;
   #alive: NodeJS.Timeout | null = null;
   #fault: Error | null = null;
@@ -108,10 +108,10 @@ export class AttestedConnection<Peer> {
     if (marks !== null) await connection.#agreeOnPad(marks);
     connection.#alive = setInterval(() => {
       connection.#control(kind.alive, new Uint8Array()).catch((error: unknown) => connection.close(error));
-    }, aliveEveryMs).unref();
+    }, keepAliveIntervalMs).unref();
     const { reattest } = options;
     if (reattest !== null)
-      connection.#timer = setInterval(() => void connection.#ask(reattest), reattest.everyMs).unref();
+      connection.#timer = setInterval(() => void connection.#requestEvidence(reattest), reattest.everyMs).unref();
     return connection;
   }
 
@@ -141,7 +141,7 @@ export class AttestedConnection<Peer> {
   /** Requests fresh evidence from the peer now, in addition to the timer. Does nothing if this side does not re-attest. */
   async checkNow(): Promise<void> {
     const { reattest } = this.#options;
-    if (reattest !== null) await this.#ask(reattest);
+    if (reattest !== null) await this.#requestEvidence(reattest);
   }
 
   /** Closes the connection. Later calls to send or receive fail with `fault`. */
@@ -149,7 +149,7 @@ export class AttestedConnection<Peer> {
     if (this.#fault !== null) return;
     this.#fault = asError(fault);
     for (const timer of [this.#timer, this.#alive]) if (timer !== null) clearInterval(timer);
-    if (this.#answerDue !== null) clearTimeout(this.#answerDue);
+    if (this.#evidenceTimeout !== null) clearTimeout(this.#evidenceTimeout);
     this.#pipe.close();
     this.#arrived.end(this.#fault);
     this.#wakeGranted();
@@ -160,7 +160,7 @@ export class AttestedConnection<Peer> {
   }
 
   #wakeGranted(): void {
-    for (const wake of this.#granted.splice(0)) wake();
+    for (const wake of this.#grantWaiters.splice(0)) wake();
   }
 
   #freshReportData(nonce: Uint8Array): Uint8Array {
@@ -181,7 +181,7 @@ export class AttestedConnection<Peer> {
       } catch (error) {
         // No pad bytes were used, so retry once the peer has granted more.
         if (!(error instanceof ChannelError && error.code === 'pad-not-granted')) throw error;
-        await new Promise<void>((resolve) => this.#granted.push(resolve));
+        await new Promise<void>((resolve) => this.#grantWaiters.push(resolve));
         this.#expectOpen();
       }
     }
@@ -210,7 +210,7 @@ export class AttestedConnection<Peer> {
         const payload = this.#padReader === null ? content : await this.#padReader.open(content);
         await this.#grant();
         this.#arrivedBytes += payload.length;
-        expectPeer(this.#arrivedBytes <= mostQueuedBytes, 'message-too-large');
+        expectPeer(this.#arrivedBytes <= maxQueuedBytes, 'message-too-large');
         this.#arrived.push(payload);
         return;
       }
@@ -223,11 +223,11 @@ export class AttestedConnection<Peer> {
       }
       case kind.evidence: {
         const { reattest } = this.#options;
-        expectPeer(reattest !== null && this.#question !== null, 'message-unexpected');
-        await reattest.verify(content, this.#freshReportData(this.#question));
-        if (this.#answerDue !== null) clearTimeout(this.#answerDue);
+        expectPeer(reattest !== null && this.#challenge !== null, 'message-unexpected');
+        await reattest.verify(content, this.#freshReportData(this.#challenge));
+        if (this.#evidenceTimeout !== null) clearTimeout(this.#evidenceTimeout);
         // Clear the challenge last. A new one sent while this response is being verified would have its timeout cancelled.
-        this.#question = null;
+        this.#challenge = null;
         return;
       }
       case kind.alive:
@@ -258,12 +258,12 @@ export class AttestedConnection<Peer> {
     await this.#control(kind.grant, content);
   }
 
-  async #ask({ withinMs }: Reattestation): Promise<void> {
-    if (this.#question !== null || this.#fault !== null) return;
-    this.#question = randomBytes(nonceBytes);
-    this.#answerDue = setTimeout(() => this.close(new ChannelError('evidence-late')), withinMs).unref();
+  async #requestEvidence({ withinMs }: Reattestation): Promise<void> {
+    if (this.#challenge !== null || this.#fault !== null) return;
+    this.#challenge = randomBytes(nonceBytes);
+    this.#evidenceTimeout = setTimeout(() => this.close(new ChannelError('evidence-late')), withinMs).unref();
     try {
-      await this.#control(kind.reattest, this.#question);
+      await this.#control(kind.reattest, this.#challenge);
     } catch (error) {
       this.close(error);
     }

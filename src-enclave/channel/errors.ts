@@ -1,7 +1,7 @@
 // Defines the errors that prevent a channel from opening or cause it to close. Each cause has its own code, and no message quotes received
 // data.
 
-const sentences = {
+const errorMessages = {
   'message-malformed': 'A message of the other side is not in the form of this protocol. The connection was closed.',
   'message-too-large': 'A message of the other side is larger than it may be. The connection was closed.',
   'message-unexpected': 'A message of the other side came out of turn. The connection was closed.',
@@ -32,14 +32,14 @@ const sentences = {
   'transfer-altered': 'What arrived is not what its name says. It was dropped, and the connection was closed.',
   'session-closed': 'The connection is closed. Connect again.',
 } as const;
-type ChannelCode = keyof typeof sentences;
+type ChannelCode = keyof typeof errorMessages;
 
 export class ChannelError extends Error {
   override readonly name = 'ChannelError';
   readonly code: ChannelCode;
 
   constructor(code: ChannelCode, options?: ErrorOptions) {
-    super(sentences[code], options);
+    super(errorMessages[code], options);
     this.code = code;
   }
 }

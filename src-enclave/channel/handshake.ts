@@ -30,7 +30,7 @@ const policyIdBytes = 32;
  * Downgrade protection, as in RFC 8446, section 4.1.3. A server that supports suite 2 ends its nonce with these bytes when it is greeted in
  * suite 1. The evidence covers the nonce, so an attacker cannot make two sides that support suite 2 use suite 1.
  */
-const speaksLaterSuite = Buffer.from('cloister', 'latin1');
+const downgradeSentinel = Buffer.from('cloister', 'latin1');
 
 /** Returns the ID by which both sides refer to a policy: the SHA-256 hash of its file's exact bytes. */
 export function policyIdOf(file: Uint8Array): Uint8Array {
@@ -45,7 +45,7 @@ export const officePolicyId = policyIdOf(Buffer.from('cloister/1 study office'))
 
 const tagBytes = 16;
 const macBytes = 48;
-const largestEvidenceBytes = 1 << 18;
+const maxEvidenceBytes = 1 << 18;
 
 export type Session<Peer> = {
   readonly suite: Suite;
@@ -116,7 +116,7 @@ function sealEvidence(key: Uint8Array, evidence: Uint8Array): Uint8Array {
 }
 
 function openEvidence(key: Uint8Array, message: Uint8Array): Uint8Array {
-  expectPeer(message.length <= largestEvidenceBytes + 1 + tagBytes, 'message-too-large');
+  expectPeer(message.length <= maxEvidenceBytes + 1 + tagBytes, 'message-too-large');
   expectPeer(message[0] === type.evidence, 'message-unexpected');
   expectPeer(message.length > tagBytes, 'message-malformed');
   const decipher = createDecipheriv('aes-256-gcm', key, new Uint8Array(12));
@@ -143,7 +143,7 @@ function checkFinished(message: Uint8Array, secrets: SessionSecrets, role: Role)
 
 function sessionOf<Peer>(
   role: Role,
-  { suite }: Agreed,
+  { suite }: HandshakeState,
   { records, exporter }: SessionSecrets,
   peer: Peer,
 ): Session<Peer> {
@@ -157,16 +157,16 @@ function sessionOf<Peer>(
 }
 
 /** The state that both sides share once the hellos have been exchanged. */
-type Agreed = {
+type HandshakeState = {
   readonly suite: Suite;
   readonly transcript: Uint8Array;
   readonly secret: Uint8Array;
   readonly shares: Readonly<Record<Role, Uint8Array>>;
 };
 
-const keyFor = ({ suite, secret, transcript }: Agreed, role: Role): Uint8Array =>
+const keyFor = ({ suite, secret, transcript }: HandshakeState, role: Role): Uint8Array =>
   handshakeKey(suite, secret, transcript, role);
-const dataFor = ({ suite, transcript, shares }: Agreed, role: Role): Uint8Array =>
+const dataFor = ({ suite, transcript, shares }: HandshakeState, role: Role): Uint8Array =>
   reportData(suite, role, transcript, shares[role]);
 
 abstract class Handshake<Peer> {
@@ -210,7 +210,7 @@ export class ClientHandshake<Peer> extends Handshake<Peer> {
   readonly #suite: Suite;
   readonly #share: ClientShare;
   #hello: Uint8Array | null = null;
-  #agreed: Agreed | null = null;
+  #agreed: HandshakeState | null = null;
   #secrets: SessionSecrets | null = null;
   #peer: { readonly verified: Peer } | null = null;
   #isDone = false;
@@ -234,7 +234,7 @@ export class ClientHandshake<Peer> extends Handshake<Peer> {
     if (this.#agreed === null) {
       const { suite, nonce, share } = readHello(message, 'server');
       expectPeer(suite === this.#suite, 'version-unsupported');
-      const isTalkedDown = suite === 1 && speaksLaterSuite.equals(nonce.subarray(-speaksLaterSuite.length));
+      const isTalkedDown = suite === 1 && downgradeSentinel.equals(nonce.subarray(-downgradeSentinel.length));
       expectPeer(!isTalkedDown, 'version-talked-down');
       this.#agreed = {
         suite,
@@ -251,7 +251,7 @@ export class ClientHandshake<Peer> extends Handshake<Peer> {
     return { send: [], session: sessionOf('client', this.#agreed, this.#secrets, this.#peer.verified) };
   }
 
-  async #verifyServer(agreed: Agreed, message: Uint8Array): Promise<HandshakeStep<Peer>> {
+  async #verifyServer(agreed: HandshakeState, message: Uint8Array): Promise<HandshakeStep<Peer>> {
     const { verifyPeer, makeEvidence } = this.options;
     const theirs = openEvidence(keyFor(agreed, 'server'), message);
     const peer = await verifyPeer(theirs, dataFor(agreed, 'server'));
@@ -268,7 +268,7 @@ export class ClientHandshake<Peer> extends Handshake<Peer> {
 
 export class ServerHandshake<Peer> extends Handshake<Peer> {
   readonly #latest: Suite;
-  #agreed: Agreed | null = null;
+  #agreed: HandshakeState | null = null;
   #own: Uint8Array | null = null;
   #secrets: SessionSecrets | null = null;
   #peer: { readonly verified: Peer } | null = null;
@@ -311,10 +311,10 @@ export class ServerHandshake<Peer> extends Handshake<Peer> {
     );
     const { bytes, secret } = answerShare(suite, share);
     const nonce = randomBytes(nonceBytes);
-    if (suite < this.#latest) speaksLaterSuite.copy(nonce, nonceBytes - speaksLaterSuite.length);
+    if (suite < this.#latest) downgradeSentinel.copy(nonce, nonceBytes - downgradeSentinel.length);
     const own = helloOf(type.serverHello, suite, nonce, bytes, null);
     const transcript = transcriptHash(suite, message, own);
-    const agreed: Agreed = { suite, transcript, secret, shares: { client: share, server: bytes } };
+    const agreed: HandshakeState = { suite, transcript, secret, shares: { client: share, server: bytes } };
     const evidence = await this.options.makeEvidence(dataFor(agreed, 'server'));
     this.#agreed = agreed;
     this.#own = evidence;

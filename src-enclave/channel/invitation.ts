@@ -17,7 +17,7 @@ import { membershipOf } from './membership.ts';
 import { parseJsonBytes } from '../base/json.ts';
 import { everyoneIn } from '../protocol/study/count-terms.ts';
 
-const largestFileBytes = 2_000_000;
+const maxFileBytes = 2_000_000;
 
 /**
  * Parses the study's secret from its file.
@@ -35,12 +35,12 @@ export function termsHash(terms: StudyTerms): string {
 }
 
 /** The fields of an invitation from which its secret is derived: the study, the invitee, the validity period, a nonce and the role. */
-type Seat = Pick<HospitalClaim, 'study' | 'hospital' | 'issuedAt' | 'expiresAt' | 'nonce' | 'validates'>;
+type EnrolmentFields = Pick<HospitalClaim, 'study' | 'hospital' | 'issuedAt' | 'expiresAt' | 'nonce' | 'validates'>;
 
 /** Derives an invitation's 32-byte enrolment secret, which the server can recompute from the study's secret. */
 export function enrolmentSecretOf(
   studySecret: Uint8Array,
-  { study, hospital, issuedAt, expiresAt, nonce, validates }: Seat,
+  { study, hospital, issuedAt, expiresAt, nonce, validates }: EnrolmentFields,
 ): Uint8Array {
   return createHmac('sha256', studySecret)
     .update('cloister/1 enrolment')
@@ -122,7 +122,7 @@ export function readInvitation(bytes: Uint8Array, officeKey: string | null = nul
       'invitation-invalid',
       'This file is for whoever runs the server. Ask the study office for this hospital’s invitation: its name ends in .cloister-study.',
     );
-  if (bytes.length > largestFileBytes) throw refused('This file is too large for an invitation.');
+  if (bytes.length > maxFileBytes) throw refused('This file is too large for an invitation.');
   let json: unknown;
   try {
     json = parseJsonBytes(bytes);

@@ -32,14 +32,14 @@ export function membershipOf(office: KeyObject, hospital: string): Membership {
 }
 
 /** Signs a statement. The proof consists of the public signing key, the signature and the key's certificate, in base64. */
-export function prove({ own, certificate }: Membership, statement: string): string {
+export function signAsMember({ own, certificate }: Membership, statement: string): string {
   const signer = signerOf(Buffer.from(own, 'base64'));
   const signed = makeDeviceEvidence(signer, createPublicKey(signer), Buffer.from(statement));
   return base64(Buffer.concat([signed, Buffer.from(certificate, 'base64')]));
 }
 
 /** Returns true if the named hospital signed the statement with a key certified by the same study office. */
-export function isProved({ office }: Membership, hospital: string, statement: string, proof: string): boolean {
+export function isSignedByMember({ office }: Membership, hospital: string, statement: string, proof: string): boolean {
   const bytes = Buffer.from(proof, 'base64');
   const signer = bytes.subarray(0, keyBytes);
   const [signature, certificate] = [bytes.subarray(keyBytes, -signatureBytes), bytes.subarray(-signatureBytes)];

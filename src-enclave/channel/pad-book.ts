@@ -17,9 +17,9 @@ const bookFile = 'book.json';
 const padFile = 'pad.bin';
 const journalName = 'marks';
 const marksBytes = 16;
-const mostLooks = 5;
+const maxReadAttempts = 5;
 const pieceBytes = 1 << 20;
-const mostHalfBytes = 2 ** 40;
+const maxHalfBytes = 2 ** 40;
 /** The source of randomness that is recorded in books created by this program. */
 export const systemSource = 'the operating system’s random number generator';
 
@@ -32,7 +32,7 @@ export const bookSchema = z.object({
   createdAt: z.iso.datetime(),
   /** Where the random bytes came from. */
   source: z.string().max(200),
-  halfBytes: z.int().positive().max(mostHalfBytes),
+  halfBytes: z.int().positive().max(maxHalfBytes),
 });
 export type Book = z.infer<typeof bookSchema>;
 export type Side = Book['side'];
@@ -51,8 +51,8 @@ export async function createPadBook(
   halfBytes: number,
   createdAt: Date,
 ): Promise<void> {
-  if (!Number.isSafeInteger(halfBytes) || halfBytes < 1 || halfBytes > mostHalfBytes)
-    throw new RangeError(`a half has 1 to ${mostHalfBytes} bytes`);
+  if (!Number.isSafeInteger(halfBytes) || halfBytes < 1 || halfBytes > maxHalfBytes)
+    throw new RangeError(`a half has 1 to ${maxHalfBytes} bytes`);
   const id = randomBytes(16).toString('hex');
   const made: string[] = [];
   try {
@@ -164,7 +164,7 @@ type PadStatus = {
  * Returns the status of a book that may be in use. It takes no lock and writes nothing.
  * @throws Failure run-missing, run-invalid, no-permission.
  */
-export async function lookAtPadBook(folder: string): Promise<PadStatus> {
+export async function readPadBookStatus(folder: string): Promise<PadStatus> {
   const book = await inspectPadBook(folder);
   const isInUse = await isFolderTaken(folder);
   const { send, receive } = await peekMarks(folder);
@@ -182,7 +182,7 @@ async function peekMarks(folder: string): Promise<Marks> {
       const entry = await peekJournal(folder, journalName);
       return entry === null ? { send: 0, receive: 0 } : decodeMarks(entry);
     } catch (error) {
-      if (!(error instanceof Failure) || error.code !== 'run-invalid' || look === mostLooks) throw error;
+      if (!(error instanceof Failure) || error.code !== 'run-invalid' || look === maxReadAttempts) throw error;
     }
 }
 

@@ -5,7 +5,7 @@
 // clone may have used are discarded even if its messages never arrived.
 
 import { z } from 'zod';
-import { createInTurn } from '../base/in-turn.ts';
+import { createSerialQueue } from '../base/in-turn.ts';
 import { expectPeer } from './errors.ts';
 
 const count = z.int().nonnegative();
@@ -40,11 +40,11 @@ export type PadSizes = {
 };
 
 /** The size of the largest message, a record of one mebibyte. At least this much is always granted, or the peer could wait for ever. */
-const largestMessageBytes = 1 << 20;
+const maxMessageBytes = 1 << 20;
 
 export class PadMarks {
   readonly #store: MarksStore;
-  readonly #saving = createInTurn();
+  readonly #saving = createSerialQueue();
   readonly #sizes: PadSizes;
   #marks: Marks;
   /** The offset of the next byte to send with. It is below the durable mark if bytes were reserved ahead. */
@@ -83,7 +83,7 @@ export class PadMarks {
    */
   async announce(): Promise<MarksMessage> {
     const { half, block, window } = this.#sizes;
-    const granted = Math.min(half, this.#marks.receive + Math.min(window, largestMessageBytes + block));
+    const granted = Math.min(half, this.#marks.receive + Math.min(window, maxMessageBytes + block));
     const before = this.#marks;
     await this.#save({ receive: granted });
     // The peer must start above every range that this side has granted before.
@@ -148,8 +148,8 @@ export class PadMarks {
   async grantMore(): Promise<number | null> {
     const { half, block, window } = this.#sizes;
     const { receive } = this.#marks;
-    const room = Math.min(window, largestMessageBytes + block + 2 * (this.#receiveAt - this.#receivedFrom));
-    if (receive === half || receive - this.#receiveAt > Math.max(Math.min(largestMessageBytes, window / 2), room / 2))
+    const room = Math.min(window, maxMessageBytes + block + 2 * (this.#receiveAt - this.#receivedFrom));
+    if (receive === half || receive - this.#receiveAt > Math.max(Math.min(maxMessageBytes, window / 2), room / 2))
       return null;
     const granted = Math.min(half, this.#receiveAt + room);
     await this.#save({ receive: granted });

@@ -18,8 +18,8 @@ const renewalSchema = z.strictObject({
 });
 
 /** The first bytes of the renewal request and its response. They differ from all handshake message types (see handshake.ts). */
-const question = 5;
-const answer = 6;
+const requestType = 5;
+const responseType = 6;
 
 export function makeRenewal(study: string, policy: string, office: KeyObject): string {
   const renewal = { schema: 1, study, policy };
@@ -56,11 +56,11 @@ export function readRenewal(bytes: Uint8Array, study: string, officeKey: string)
  * Requests the newest renewal from a server over a separate connection, which it then closes. Returns null if the server has none or the
  * request fails.
  */
-export async function askRenewal(pipe: Transport, signal: AbortSignal): Promise<Uint8Array | null> {
+export async function requestRenewal(pipe: Transport, signal: AbortSignal): Promise<Uint8Array | null> {
   try {
-    await pipe.send(Uint8Array.of(question), 'handshake');
+    await pipe.send(Uint8Array.of(requestType), 'handshake');
     const told = await pipe.receive(signal);
-    return told[0] === answer && told.length > 1 ? told.subarray(1) : null;
+    return told[0] === responseType && told.length > 1 ? told.subarray(1) : null;
   } catch {
     return null;
   } finally {
@@ -78,8 +78,8 @@ export async function answerRenewal(
   signal: AbortSignal,
 ): Promise<Transport | null> {
   const first = await pipe.receive(signal);
-  if (first.length === 1 && first[0] === question) {
-    await pipe.send(Buffer.concat([Uint8Array.of(answer), Buffer.from(renewal ?? '')]), 'handshake');
+  if (first.length === 1 && first[0] === requestType) {
+    await pipe.send(Buffer.concat([Uint8Array.of(responseType), Buffer.from(renewal ?? '')]), 'handshake');
     return null;
   }
   let waiting: Uint8Array | null = first;

@@ -11,11 +11,11 @@ import { paddedLength } from './padding.ts';
 const headerBytes = 13;
 const tagBytes = 16;
 const lengthBytes = 4;
-const largestPayloadBytes = 1 << 26;
+const maxPayloadBytes = 1 << 26;
 /** The chunk size for large payloads. Each chunk fills a record of one mebibyte without padding. */
 export const chunkPayloadBytes = (1 << 20) - lengthBytes;
 /** The maximum size of a message on the wire: a record of one mebibyte plus overhead. Evidence is smaller. */
-export const largestWireBytes = (1 << 20) + (1 << 17);
+export const maxWireBytes = (1 << 20) + (1 << 17);
 export const recordOverheadBytes = headerBytes + lengthBytes + tagBytes;
 /** A constant nonce is safe because each key is used only once. */
 const nonce = new Uint8Array(12);
@@ -57,8 +57,7 @@ export class RecordWriter {
    * @throws RangeError if the payload is too large.
    */
   seal(payload: Uint8Array): Uint8Array {
-    if (payload.length > largestPayloadBytes)
-      throw new RangeError(`a record holds at most ${largestPayloadBytes} bytes`);
+    if (payload.length > maxPayloadBytes) throw new RangeError(`a record holds at most ${maxPayloadBytes} bytes`);
     const header = headerOf(this.#role, this.#epoch, this.#sequence);
     const key = recordKey(this.#base, this.#epoch, this.#sequence);
     this.#sequence += 1n;
@@ -109,7 +108,7 @@ export class RecordReader {
   #open(record: Uint8Array): Uint8Array {
     expectPeer(record.length >= recordOverheadBytes, 'record-malformed');
     const inner = record.length - headerBytes - tagBytes;
-    expectPeer(inner <= paddedLength(largestPayloadBytes + lengthBytes), 'record-too-large');
+    expectPeer(inner <= paddedLength(maxPayloadBytes + lengthBytes), 'record-too-large');
     const header = Buffer.from(record.buffer, record.byteOffset, headerBytes);
     expectPeer(header[0] !== directionOf(otherRole(this.#peer)), 'record-reflected');
     expectPeer(header[0] === directionOf(this.#peer) && header.readUInt32BE(1) === this.#epoch, 'record-malformed');
@@ -128,7 +127,7 @@ export class RecordReader {
     this.#sequence += 1n;
     const length = plain.readUInt32BE(0);
     const isPadded =
-      length <= largestPayloadBytes &&
+      length <= maxPayloadBytes &&
       paddedLength(length + lengthBytes) === inner &&
       plain.subarray(lengthBytes + length).equals(zeros.subarray(0, inner - lengthBytes - length));
     expectPeer(isPadded, 'record-malformed');

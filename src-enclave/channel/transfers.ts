@@ -6,8 +6,8 @@
 import { createHmac, timingSafeEqual } from 'node:crypto';
 import { Arrivals } from '../base/arrivals.ts';
 import { asError } from '../base/failure.ts';
-import { createInTurn } from '../base/in-turn.ts';
-import { largestMessageBytes } from './attested-connection.ts';
+import { createSerialQueue } from '../base/in-turn.ts';
+import { maxMessageBytes } from './attested-connection.ts';
 import { ChannelError, expectPeer } from './errors.ts';
 import type { Transport } from './transport.ts';
 import type { SealedClass } from '../protocol/study/hospital-events.ts';
@@ -19,16 +19,16 @@ const countBytes = 4;
 const chunkHeadBytes = 1 + countBytes;
 /** The connection is closed if a transfer makes no progress for this long. */
 export const stallMs = 60_000;
-export const chunkBytes = largestMessageBytes - chunkHeadBytes;
+export const chunkBytes = maxMessageBytes - chunkHeadBytes;
 const smallBytes = 1 << 15;
 /** The allowance for the header of a frame that carries an adapter. */
 const frameHeadBytes = 1 << 14;
-const largestNoteBytes = 1024;
-const largestTransferBytes = 1 << 29;
+const maxNoteBytes = 1024;
+const maxTransferBytes = 1 << 29;
 /**
  * The maximum number of bytes of small messages waiting to be received. A peer that sends more is assumed to be trying to exhaust memory.
  */
-const mostWaitingBytes = 4096 * smallBytes;
+const maxQueuedBytes = 4096 * smallBytes;
 
 /**
  * Returns the size up to which messages are sent directly. In synchronous training this includes an adapter, because an offer would add a
@@ -36,27 +36,27 @@ const mostWaitingBytes = 4096 * smallBytes;
  */
 export function directBytesOf({ steps, adapterBytes }: Pick<StudyTerms, 'steps' | 'adapterBytes'>): number {
   if (steps === undefined) return smallBytes;
-  return Math.min(largestMessageBytes - 1, Math.max(smallBytes, adapterBytes + frameHeadBytes));
+  return Math.min(maxMessageBytes - 1, Math.max(smallBytes, adapterBytes + frameHeadBytes));
 }
 
-type Partial = { readonly bytes: Uint8Array; chunks: number };
+type PartialTransfer = { readonly bytes: Uint8Array; chunks: number };
 
 /** Holds one peer's incomplete transfers across reconnections. */
 export class PartialTransfers {
-  readonly #partials = new Map<string, Partial>();
-  readonly #most: number;
+  readonly #partials = new Map<string, PartialTransfer>();
+  readonly #capacity: number;
 
   /** @param most The number of transfers to keep. The oldest is dropped first. */
   constructor(most = 1) {
-    this.#most = most;
+    this.#capacity = most;
   }
 
-  take(id: string, length: number): Partial {
+  take(id: string, length: number): PartialTransfer {
     const known = this.#partials.get(id);
     if (known?.bytes.length === length) return known;
     const partial = { bytes: new Uint8Array(length), chunks: 0 };
     this.#partials.set(id, partial);
-    for (const old of [...this.#partials.keys()].slice(0, -this.#most)) this.#partials.delete(old);
+    for (const old of [...this.#partials.keys()].slice(0, -this.#capacity)) this.#partials.delete(old);
     return partial;
   }
 
@@ -118,7 +118,7 @@ export type Messages = {
 };
 
 type Outgoing = { readonly id: Uint8Array; readonly onWant: (from: number) => void; readonly onDone: () => void };
-type Incoming = { readonly id: string; readonly partial: Partial; readonly release: () => void };
+type Incoming = { readonly id: string; readonly partial: PartialTransfer; readonly release: () => void };
 
 function withCount(what: number, count: number, ...parts: readonly Uint8Array[]): Buffer {
   const head = Buffer.alloc(chunkHeadBytes);
@@ -132,10 +132,10 @@ const chunksOf = (length: number): number => Math.ceil(length / chunkBytes);
 export class TransferTransport implements Transport {
   readonly #messages: Messages;
   readonly #options: TransferOptions;
-  readonly #largest: number;
+  readonly #maxIncomingBytes: number;
   readonly #directBytes: number;
   readonly #isBounded: boolean;
-  readonly #sending = createInTurn();
+  readonly #sending = createSerialQueue();
   readonly #arrived = new Arrivals<Uint8Array>();
   #outgoing: Outgoing | null = null;
   #incoming: Incoming | null = null;
@@ -148,7 +148,7 @@ export class TransferTransport implements Transport {
   constructor(messages: Messages, options: TransferOptions) {
     this.#messages = messages;
     this.#options = options;
-    this.#largest = options.largestBytes ?? largestTransferBytes;
+    this.#maxIncomingBytes = options.largestBytes ?? maxTransferBytes;
     this.#directBytes = options.directBytes ?? smallBytes;
     this.#isBounded = options.isBounded ?? false;
     void this.#pump();
@@ -174,7 +174,7 @@ export class TransferTransport implements Transport {
 
   /** Sends a progress note of at most 1024 bytes. It may be lost if the connection drops. */
   async note(bytes: Uint8Array): Promise<void> {
-    if (bytes.length > largestNoteBytes) throw new RangeError(`a note has at most ${largestNoteBytes} bytes`);
+    if (bytes.length > maxNoteBytes) throw new RangeError(`a note has at most ${maxNoteBytes} bytes`);
     this.#expectOpen();
     await this.#messages.send(Buffer.concat([Buffer.from([type.note]), bytes]), 'counts');
   }
@@ -186,7 +186,7 @@ export class TransferTransport implements Transport {
   #end(fault: unknown): void {
     if (this.#fault !== null) return;
     this.#fault = asError(fault);
-    this.#moving(false);
+    this.#resetStallTimer(false);
     this.#incoming?.release();
     this.#incoming = null;
     this.#messages.close(fault);
@@ -196,7 +196,7 @@ export class TransferTransport implements Transport {
   }
 
   /** Restarts the stall timer after progress, or stops it if no transfer is under way. */
-  #moving(isUnderWay: boolean): void {
+  #resetStallTimer(isUnderWay: boolean): void {
     if (this.#stall !== null) clearTimeout(this.#stall);
     this.#stall = null;
     if (!isUnderWay || this.#fault !== null) return;
@@ -204,8 +204,7 @@ export class TransferTransport implements Transport {
   }
 
   async #sendLarge(frame: Uint8Array, use: SealedClass): Promise<void> {
-    if (frame.length > largestTransferBytes)
-      throw new RangeError(`a message has at most ${largestTransferBytes} bytes`);
+    if (frame.length > maxTransferBytes) throw new RangeError(`a message has at most ${maxTransferBytes} bytes`);
     const release = await this.#options.outgoing.take();
     try {
       this.#expectOpen();
@@ -233,7 +232,7 @@ export class TransferTransport implements Transport {
       await this.#messages.send(withCount(type.offer, frame.length, id), use);
       const from = await Promise.race([wanted, broken]);
       for (let index = from; index < chunksOf(frame.length); index++) {
-        this.#moving(true);
+        this.#resetStallTimer(true);
         await this.#messages.send(
           withCount(type.chunk, index, frame.subarray(index * chunkBytes, (index + 1) * chunkBytes)),
           use,
@@ -241,7 +240,7 @@ export class TransferTransport implements Transport {
       }
       await Promise.race([done, broken]);
     } finally {
-      this.#moving(this.#incoming !== null);
+      this.#resetStallTimer(this.#incoming !== null);
       this.#outgoing = null;
       this.#onFault = null;
     }
@@ -264,13 +263,10 @@ export class TransferTransport implements Transport {
     switch (message[0]) {
       case type.small:
         expectPeer(content.length <= this.#directBytes, 'transfer-malformed');
-        expectPeer(
-          !this.#isBounded || this.#arrived.length * this.#directBytes < mostWaitingBytes,
-          'message-too-large',
-        );
+        expectPeer(!this.#isBounded || this.#arrived.length * this.#directBytes < maxQueuedBytes, 'message-too-large');
         return this.#arrived.push(content.slice());
       case type.note:
-        expectPeer(content.length <= largestNoteBytes, 'transfer-malformed');
+        expectPeer(content.length <= maxNoteBytes, 'transfer-malformed');
         return this.#options.onNote?.(content);
       case type.offer:
         return this.#takeOffer(content);
@@ -294,7 +290,7 @@ export class TransferTransport implements Transport {
     const { id, count: length } = readIdAndCount(content);
     expectPeer(!this.#isOffered, 'message-unexpected');
     expectPeer(length > this.#directBytes, 'transfer-malformed');
-    expectPeer(length <= this.#largest, 'transfer-too-large');
+    expectPeer(length <= this.#maxIncomingBytes, 'transfer-too-large');
     this.#isOffered = true;
     // This is not awaited, because responses to this side's own transfers must still be processed meanwhile.
     void this.#want(id, length);
@@ -311,7 +307,7 @@ export class TransferTransport implements Transport {
     try {
       const partial = this.#options.partials.take(name, length);
       this.#incoming = { id: name, partial, release };
-      this.#moving(true);
+      this.#resetStallTimer(true);
       await this.#messages.send(withCount(type.want, partial.chunks, id), 'counts');
       // All chunks had already arrived: the earlier connection dropped between the last chunk and the acknowledgement.
       if (partial.chunks === chunksOf(length)) await this.#complete(this.#incoming);
@@ -332,7 +328,7 @@ export class TransferTransport implements Transport {
     expectPeer(content.length - countBytes === Math.min(chunkBytes, partial.bytes.length - at), 'transfer-malformed');
     partial.bytes.set(content.subarray(countBytes), at);
     partial.chunks++;
-    this.#moving(true);
+    this.#resetStallTimer(true);
     if (partial.chunks === chunksOf(partial.bytes.length)) await this.#complete(incoming);
   }
 
@@ -340,7 +336,7 @@ export class TransferTransport implements Transport {
     this.#options.partials.drop(id);
     this.#incoming = null;
     this.#isOffered = false;
-    this.#moving(this.#outgoing !== null);
+    this.#resetStallTimer(this.#outgoing !== null);
     release();
     const name = Buffer.from(id, 'hex');
     expectPeer(timingSafeEqual(this.#idOf(partial.bytes), name), 'transfer-altered');

@@ -4,7 +4,7 @@
 import { Arrivals } from '../base/arrivals.ts';
 import { expectPositiveInteger } from '../base/expect.ts';
 import { Failure } from '../base/failure.ts';
-import { createInTurn } from '../base/in-turn.ts';
+import { createSerialQueue } from '../base/in-turn.ts';
 import type { SealedClass } from '../protocol/study/hospital-events.ts';
 
 export type Transport = {
@@ -57,7 +57,7 @@ class FrameQueue {
   readonly #frames = new Arrivals<Uint8Array>();
   readonly #capacity: number;
   /** Serialises pushes, so that frames are queued in call order. */
-  readonly #inTurn = createInTurn();
+  readonly #inTurn = createSerialQueue();
   #wakeSender: (() => void) | null = null;
   #isClosed = false;
   entered: TrafficCount = { frames: 0, bytes: 0 };

@@ -6,13 +6,13 @@ import { Failure, hasCode } from '../base/failure.ts';
 import { formatHostPort } from '../base/host-port.ts';
 import { listenAsAccelerator } from '../engine/shielded/accelerator-server.ts';
 import { openRing } from '../engine/shielded/ring-choice.ts';
-import type { Asked } from './asked.ts';
-import { neededAddress, wholeNumber } from './given-flags.ts';
+import type { Invocation } from './asked.ts';
+import { requiredAddress, wholeNumber } from './given-flags.ts';
 import { watchInterrupts } from './interrupts.ts';
 
 /** @throws Failure option-invalid, or engine-failed if no available backend multiplies integers exactly. */
-export async function runAccelerator({ given, context, tell }: Asked): Promise<void> {
-  const asked = neededAddress(given, 'listen');
+export async function runAccelerator({ given, context, tell }: Invocation): Promise<void> {
+  const asked = requiredAddress(given, 'listen');
   const threads = wholeNumber(given, 'threads', 256) ?? Math.min(context.cores, 256);
   const ring = await openRing(threads, 'any');
   await ring.dispose();

@@ -10,7 +10,7 @@ import { givenSpans } from '../runs/predict/found-spans.ts';
 import { predictTexts, type Prediction } from '../runs/predict/predict-texts.ts';
 import { expectTexts, openPredictor, type Predictor } from '../runs/predict/predictor.ts';
 import type { Case } from '../tasks/task-kind.ts';
-import type { Asked } from './asked.ts';
+import type { Invocation } from './asked.ts';
 import { parseOnMachine } from './parse-options.ts';
 
 const casesSchema = z.array(
@@ -69,7 +69,7 @@ async function replyTo(line: string, model: Predictor): Promise<object> {
   }
 }
 
-export async function runAnswer({ given, context }: Asked): Promise<void> {
+export async function runAnswer({ given, context }: Invocation): Promise<void> {
   await context.confine?.({ named: given });
   const model = await openPredictor({ ...parseOnMachine(answerSchema, given, context), engine: 'auto' });
   const write = (value: object): boolean => context.stdout.write(`${JSON.stringify(value)}\n`);

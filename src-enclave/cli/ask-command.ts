@@ -7,8 +7,8 @@ import { join } from 'node:path';
 import { Failure } from '../base/failure.ts';
 import type { ServerAnswer } from '../protocol/study/hospital-events.ts';
 import { formatPercent, plural } from '../report/format.ts';
-import { cutQuestion } from '../runs/plan/run-warnings.ts';
-import { printable, type Asked } from './asked.ts';
+import { truncatedQuestionMessage } from '../runs/plan/run-warnings.ts';
+import { printable, type Invocation } from './asked.ts';
 import { optionalText } from './given-flags.ts';
 import { describeHospitalEvent, joinedStudy } from './join-command.ts';
 import { parseOnMachine } from './parse-options.ts';
@@ -20,7 +20,7 @@ const writingFlags = ['maxNewTokens', 'temperature', 'topP', 'seed', 'threads'] 
  * @throws Failure invitation-invalid, not-approved if this hospital has not joined the study, or the reason for which the server is
  * rejected.
  */
-export async function askStudy(file: string, question: string, asked: Asked): Promise<void> {
+export async function askStudy(file: string, question: string, asked: Invocation): Promise<void> {
   const { given, isJson, context, say, print } = asked;
   const { terms, link } = joinedStudy(file, given, context);
   if (!existsSync(join(link.folder, 'study.json')))
@@ -41,7 +41,7 @@ export async function askStudy(file: string, question: string, asked: Asked): Pr
       return;
     }
     if (answer.kind === 'cut') {
-      const warning = cutQuestion(answer.tokens);
+      const warning = truncatedQuestionMessage(answer.tokens);
       warnings.push(warning);
       context.stderr.write(`warning: ${warning}\n`);
       return;

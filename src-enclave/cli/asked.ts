@@ -8,7 +8,7 @@ export type GivenFlags = Readonly<Record<string, unknown>>;
 /** Human-readable output. Null means that nothing is printed. */
 type Lines = string | readonly string[] | null;
 
-export type Asked = {
+export type Invocation = {
   readonly given: GivenFlags;
   /** True if the output is JSON for a program (`--json`). */
   readonly isJson: boolean;
@@ -22,15 +22,15 @@ export type Asked = {
 };
 
 /** @param command The command's full name, such as `dataset list`. */
-export function askedOf(command: string, given: GivenFlags, isJson: boolean, context: CliContext): Asked {
-  const say: Asked['say'] = (lines) => {
+export function createInvocation(command: string, given: GivenFlags, isJson: boolean, context: CliContext): Invocation {
+  const say: Invocation['say'] = (lines) => {
     if (!isJson) for (const line of [lines ?? []].flat()) context.stdout.write(`${printable(line)}\n`);
   };
-  const tell: Asked['tell'] = (news, lines) => {
+  const tell: Invocation['tell'] = (news, lines) => {
     if (isJson) context.stdout.write(`${JSON.stringify(news)}\n`);
     say(lines);
   };
-  const print: Asked['print'] = (result, lines) => tell({ kind: 'result', command, ...result }, lines);
+  const print: Invocation['print'] = (result, lines) => tell({ kind: 'result', command, ...result }, lines);
   return { given, isJson, context, say, tell, print };
 }
 

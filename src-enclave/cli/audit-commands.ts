@@ -18,18 +18,18 @@ import { type Head, parseHead } from '../ledger/head.ts';
 import { type AuditEntry, readEntries, readLastIndex } from '../ledger/read-chain.ts';
 import { type BrokenChain, type IntactChain, verifyChain } from '../ledger/verify-chain.ts';
 import { formatCount } from '../report/format.ts';
-import type { Asked, GivenFlags } from './asked.ts';
+import type { Invocation, GivenFlags } from './asked.ts';
 import { type ExitCode, exitCodes } from './exit-codes.ts';
 import { optionalText, readOr, wholeNumber } from './given-flags.ts';
 import { expectNewFile } from './record-commands.ts';
 
 export type AuditAction = 'verify' | 'show' | 'head' | 'export' | 'retain';
 
-const largestHeadBytes = 10_000;
-const mostShown = 10_000;
+const maxHeadBytes = 10_000;
+const maxEntriesShown = 10_000;
 
 /** @throws Failure run-missing, option-invalid, run-invalid, state-newer, no-permission. */
-export async function runAuditCommand(action: AuditAction, asked: Asked): Promise<ExitCode> {
+export async function runAuditCommand(action: AuditAction, asked: Invocation): Promise<ExitCode> {
   const { given, isJson, context, print } = asked;
   const folder = optionalText(given, 'state') ?? dataFolders(context.dataRoot).ledger;
   const printBroken = (broken: BrokenChain): ExitCode => {
@@ -46,7 +46,7 @@ export async function runAuditCommand(action: AuditAction, asked: Asked): Promis
       return exitCodes.ok;
     }
     case 'show': {
-      const limit = wholeNumber(given, 'limit', mostShown) ?? 20;
+      const limit = wholeNumber(given, 'limit', maxEntriesShown) ?? 20;
       const from = wholeNumber(given, 'from') ?? Math.max(1, (await readLastIndex(folder)) - limit + 1);
       const entries = await readEntries(folder, { from, limit });
       print({ entries }, entries.length === 0 ? ['No entries from there on.'] : entries.map(describeEntry));
@@ -112,7 +112,7 @@ async function depositedOf(given: GivenFlags): Promise<{ deposited?: Head }> {
   const path = optionalText(given, 'head');
   if (path === null) return {};
   const bytes = readOr(path, `${path} cannot be read. Give the path of a file.`);
-  return { deposited: parseHead(bytes.subarray(0, largestHeadBytes)) };
+  return { deposited: parseHead(bytes.subarray(0, maxHeadBytes)) };
 }
 
 /** Streams the lines to a temporary file and then renames it, so that the output is either complete or absent. */

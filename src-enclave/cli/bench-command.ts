@@ -6,7 +6,7 @@ import { Failure } from '../base/failure.ts';
 import { startAccelerators } from '../host/accelerator-host.ts';
 import { measureShieldedCosts, type CostKind, type CostTable } from '../runs/compute/shielded-costs.ts';
 import { formatBytes, formatScore } from '../report/format.ts';
-import type { Asked } from './asked.ts';
+import type { Invocation } from './asked.ts';
 import { alignColumns } from './closing-table.ts';
 import { parseTrainOptions } from './parse-options.ts';
 
@@ -20,7 +20,7 @@ const names: Readonly<Record<CostKind, string>> = {
 };
 
 /** @throws Failure option-invalid, or any failure from loading the model. */
-export async function benchShielded({ given, context, print }: Asked): Promise<void> {
+export async function benchShielded({ given, context, print }: Invocation): Promise<void> {
   const { steps: askedSteps, ...flags } = given;
   const steps = stepsSchema.safeParse(askedSteps);
   if (!steps.success) throw new Failure('option-invalid', '--steps must be a whole number from 1 to 1000.');

@@ -100,15 +100,15 @@ function answerLines(answer: ShownAnswer): readonly string[] {
   return [...lines, ''];
 }
 
-const mostLabelLines = 30;
+const maxLabelLines = 30;
 
 function labelLines(metrics: Metrics | null): readonly string[] {
   const table = labelTable(metrics, 'en');
   if (table === null) return [];
-  const rest = table.rows.length - mostLabelLines;
+  const rest = table.rows.length - maxLabelLines;
   return [
     '',
-    ...alignColumns([table.heads, ...table.rows.slice(0, mostLabelLines)].map((row) => row.map(printable))),
+    ...alignColumns([table.heads, ...table.rows.slice(0, maxLabelLines)].map((row) => row.map(printable))),
     ...(rest > 0 ? [`… and ${formatCount(rest)} more, in the report and with --json.`] : []),
     ...(table.help === null ? [] : [table.help]),
   ];

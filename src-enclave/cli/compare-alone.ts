@@ -31,7 +31,7 @@ type Part = Pick<TakePartOptions, 'job' | 'permit' | 'study'> & {
  * Runs the comparison in the enclave process, without any network connection.
  * @throws Failure option-invalid if the study has not ended, or any failure of `takePart`.
  */
-export async function compareAlone({ job, permit, study, show }: Part, context: CliContext): Promise<Compared> {
+export async function compareWithLocalOnly({ job, permit, study, show }: Part, context: CliContext): Promise<Compared> {
   let compared: Compared | null = null;
   await takePart(
     {

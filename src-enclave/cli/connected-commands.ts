@@ -24,7 +24,7 @@ export async function localEngines(ledger: string, relayed: Relayed = new Map())
  * Probes integer arithmetic and the GPU before a run, once for each computer and driver. Skipped if the user has chosen the engine or the
  * arithmetic.
  */
-async function findWhatIsFast({
+async function probeHardware({
   engine,
   arithmetic,
   storeRoot,
@@ -62,13 +62,13 @@ export function connectedCommands(ledger: string, relayed?: Relayed): CommandTab
       // Node writes its compile cache only at exit. Flush it now, or on the first run the server and every hospital process would each
       // compile the same sources.
       flushCompileCache();
-      await findWhatIsFast(options);
+      await probeHardware(options);
       keepYoungHeapSmall();
       yield* simulate(options, signal, { runRounds: roundsOnProcesses, datasets, openEngine, onReading });
     },
     async *train(options, signal, datasets, onReading) {
       const { train } = await import('../runs/train.ts');
-      await findWhatIsFast(options);
+      await probeHardware(options);
       yield* train(options, signal, datasets, await localEngines(ledger, relayed), onReading);
     },
     async *evaluate(options, signal, datasets, onReading) {

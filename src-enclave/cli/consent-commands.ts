@@ -7,9 +7,9 @@ import { describeRefusal, permissionFor } from '../registry/permission.ts';
 import { certificateOf, certificateText, verifyCertificate } from '../registry/withdrawal.ts';
 import { confirmedCertificates } from '../registry/withdrawal-confirmation.ts';
 import { formatCount } from '../report/format.ts';
-import type { Asked } from './asked.ts';
+import type { Invocation } from './asked.ts';
 import { type ExitCode, exitCodes } from './exit-codes.ts';
-import { neededText, optionalText, readGiven } from './given-flags.ts';
+import { requiredText, optionalText, readGiven } from './given-flags.ts';
 import { withHospital } from './open-hospital.ts';
 import { readJson, writeOut } from './record-commands.ts';
 import { runWithdrawal } from './withdraw-command.ts';
@@ -18,19 +18,19 @@ import { describeMisses, describeUnconfirmed } from './withdrawal-words.ts';
 type ConsentAction = 'check' | 'add' | 'list' | 'withdraw' | 'certificate' | 'verify';
 
 /** @throws Failure. */
-export async function runConsentCommand(action: ConsentAction, value: string, asked: Asked): Promise<ExitCode> {
+export async function runConsentCommand(action: ConsentAction, value: string, asked: Invocation): Promise<ExitCode> {
   const { given, context, print } = asked;
   if (action === 'verify') return await verifyFile(value, asked);
   if (action === 'withdraw') return await runWithdrawal(asked);
-  const body = action === 'add' ? await readJson(neededText(given, 'from')) : null;
+  const body = action === 'add' ? await readJson(requiredText(given, 'from')) : null;
   return await withHospital(asked, { mayCreate: action === 'add' }, async (data) => {
     const { vault, datasets, records } = data;
     switch (action) {
       case 'check': {
         const question = {
-          dataset: neededText(given, 'dataset'),
+          dataset: requiredText(given, 'dataset'),
           version: null,
-          study: neededText(given, 'study'),
+          study: requiredText(given, 'study'),
           atMs: context.nowMs(),
         };
         const permission = permissionFor(question, { datasets, records });
@@ -78,7 +78,7 @@ export async function runConsentCommand(action: ConsentAction, value: string, as
   });
 }
 
-async function verifyFile(path: string, { given, print }: Asked): Promise<ExitCode> {
+async function verifyFile(path: string, { given, print }: Invocation): Promise<ExitCode> {
   const key = optionalText(given, 'key');
   const { isGenuine, certificate, key: own } = verifyCertificate(Buffer.from(typedText(await readGiven(path))), key);
   print({ isGenuine, certificate, key: own }, [

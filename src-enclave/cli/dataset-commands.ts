@@ -10,14 +10,14 @@ import { datasetsWithAccount } from '../registry/privacy-account.ts';
 import { deleteDueSecrets } from '../registry/run-secrets.ts';
 import { keepMarks } from '../registry/same-people.ts';
 import { formatBytes, formatCount } from '../report/format.ts';
-import type { Asked } from './asked.ts';
+import type { Invocation } from './asked.ts';
 import { type ExitCode, exitCodes } from './exit-codes.ts';
 import { withHospital } from './open-hospital.ts';
 
 type DatasetAction = 'list' | 'show' | 'verify' | 'remove';
 
 /** @throws Failure dataset-missing, vault-locked, passphrase-wrong. */
-export async function runDatasetCommand(action: DatasetAction, name: string, asked: Asked): Promise<ExitCode> {
+export async function runDatasetCommand(action: DatasetAction, name: string, asked: Invocation): Promise<ExitCode> {
   const { context, print } = asked;
   if (action === 'verify') await context.confine?.({ named: asked.given });
   return await withHospital(asked, {}, async (data) => {

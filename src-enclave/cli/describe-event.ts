@@ -13,13 +13,13 @@ import {
 } from '../protocol/results/run-events.ts';
 import { rareFinding } from '../protocol/results/case-figures.ts';
 import { sayCases } from '../protocol/words/case-words.ts';
-import { areTooFewToTell } from '../protocol/results/certainty.ts';
+import { areTooFewForVerdict } from '../protocol/results/certainty.ts';
 import { aggregationNames } from '../protocol/wire/aggregation-rule.ts';
 import { findingOf, isGuessing, onlyLabelOf } from '../protocol/results/run-finding.ts';
 import { writtenFigures } from '../protocol/words/written-words.ts';
 import { formatCount, formatDuration, formatPercent, formatPerplexity, formatScore, plural } from '../report/format.ts';
 import { en } from '../report/words/en.ts';
-import { toldLoss } from '../protocol/dp/dp-plan.ts';
+import { reportedLoss } from '../protocol/dp/dp-plan.ts';
 import { isReadWhole } from '../protocol/options/reading.ts';
 import { printable } from './asked.ts';
 import { inWords, sentence } from '../protocol/words/sentence.ts';
@@ -51,7 +51,7 @@ export function describeEvent(event: RunEvent): string | null {
       return printable(`${who}${round}, ${event.split}: ${describeMetrics(event.metrics)}`);
     }
     case 'round': {
-      const loss = toldLoss(event.loss);
+      const loss = reportedLoss(event.loss);
       return [
         `Round ${event.round} of ${event.rounds}: ${plural(event.hospitals, 'hospital', 'hospitals')}`,
         ...(loss === null ? [] : [`loss ${formatScore(loss)}`]),
@@ -93,7 +93,7 @@ export function describeMetrics(metrics: Metrics): string {
   if (metrics.microF1 !== undefined) parts.unshift(`micro-F1 ${formatPercent(metrics.microF1)}`);
   const { accuracy, commonest, examples } = metrics;
   if (accuracy === undefined) return parts.join(', ');
-  const isFew = areTooFewToTell(examples);
+  const isFew = areTooFewForVerdict(examples);
   parts.unshift(`accuracy ${formatPercent(accuracy)}${isFew ? ` of ${plural(examples, 'row', 'rows')}` : ''}`);
   if (!isFew && isGuessing(metrics) && commonest !== undefined)
     parts.push(

@@ -1,6 +1,6 @@
 // Formats the progress, speed, remaining time and loss of a training setting. Both the plain output and the progress bars use it.
 
-import { toldLoss } from '../protocol/dp/dp-plan.ts';
+import { reportedLoss } from '../protocol/dp/dp-plan.ts';
 import { formatCount, formatDuration, formatScore, formatWholePercent } from '../report/format.ts';
 import type { SettingProgress } from './run-progress.ts';
 
@@ -12,7 +12,7 @@ export const describeLeft = (seconds: number): string =>
   `${formatDuration(Math.round(seconds)).replace('.0', '')} left`;
 
 export function describeRate(state: SettingProgress): string {
-  const parts = toldLoss(state.loss) === null ? [] : [`loss ${formatScore(state.loss)}`];
+  const parts = reportedLoss(state.loss) === null ? [] : [`loss ${formatScore(state.loss)}`];
   if (state.stepsPerSecond !== null) {
     const isSlow = state.stepsPerSecond < 1;
     parts.push(

@@ -8,11 +8,11 @@ import type { Check, CheckState } from '../host/checkup/check.ts';
 import { checkUp } from '../host/checkup/check-up.ts';
 import { readServer } from '../host/checkup/server-checks.ts';
 import { tryConfinement } from '../host/probes.ts';
-import type { Asked } from './asked.ts';
+import type { Invocation } from './asked.ts';
 import type { OutputStream } from './cli-context.ts';
 import { type ExitCode, exitCodes } from './exit-codes.ts';
 
-const answerMs = 10_000;
+const checkTimeoutMs = 10_000;
 
 const flagsSchema = z.object({
   server: z.string().trim().min(1, '--server must be an address').optional(),
@@ -39,12 +39,19 @@ const installation = {
 };
 
 /** @throws Failure option-invalid. */
-export async function runDoctor({ given, context, print }: Asked): Promise<ExitCode> {
+export async function runDoctor({ given, context, print }: Invocation): Promise<ExitCode> {
   const flags = flagsSchema.safeParse(given);
   if (!flags.success) throw new Failure('option-invalid', `${flags.error.issues[0]?.message ?? 'An option is wrong'}.`);
   const server = flags.data.server === undefined ? null : readServer(flags.data.server);
   const folder = resolve(flags.data.state ?? context.dataRoot);
-  const options = { server, folder, engine: testEngine, installation, timeoutMs: answerMs, now: () => Date.now() };
+  const options = {
+    server,
+    folder,
+    engine: testEngine,
+    installation,
+    timeoutMs: checkTimeoutMs,
+    now: () => Date.now(),
+  };
   const checks = await checkUp({ ...options, confinement: tryConfinement });
   print({ checks }, describe(checks, context.stdout));
   return checks.some(({ state }) => state === 'failed') ? exitCodes.badInput : exitCodes.ok;
@@ -57,7 +64,7 @@ const words: Readonly<Record<CheckState, string>> = {
   'not-checked': 'not checked',
 };
 const stateWidth = 13;
-const narrowest = 60;
+const minLineWidth = 60;
 
 /** Wraps text at spaces into lines of the given width. */
 function wrapped(text: string, width: number): readonly string[] {
@@ -72,7 +79,7 @@ function wrapped(text: string, width: number): readonly string[] {
 
 function describe(checks: readonly Check[], { isTTY, columns }: OutputStream): readonly string[] {
   // Output to a file or a pipe is not wrapped.
-  const width = isTTY === true && columns !== undefined ? Math.max(narrowest, Math.min(columns, 110)) : Infinity;
+  const width = isTTY === true && columns !== undefined ? Math.max(minLineWidth, Math.min(columns, 110)) : Infinity;
   const row = (first: string, text: string): readonly string[] =>
     wrapped(text, width - stateWidth).map((line, index) => (index === 0 ? first : '').padEnd(stateWidth) + line);
   return [

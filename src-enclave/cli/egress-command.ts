@@ -4,11 +4,11 @@ import { dataFolders } from '../base/data-root.ts';
 import { egressOf } from '../ledger/egress.ts';
 import type { StudyEgress } from '../protocol/datasets/data-view.ts';
 import { formatBytes } from '../report/format.ts';
-import type { Asked } from './asked.ts';
+import type { Invocation } from './asked.ts';
 import { type ExitCode, exitCodes } from './exit-codes.ts';
 
 /** @throws Failure run-invalid, state-newer, no-permission. */
-export async function runEgressCommand({ context, print }: Asked): Promise<ExitCode> {
+export async function runEgressCommand({ context, print }: Invocation): Promise<ExitCode> {
   const studies = await egressOf(dataFolders(context.dataRoot).ledger);
   const mismatches = studies.reduce((sum, study) => sum + study.mismatches, 0);
   const lines = studies.length === 0 ? ['Nothing has left this computer through a study.'] : studies.flatMap(describe);
@@ -20,7 +20,7 @@ export async function runEgressCommand({ context, print }: Asked): Promise<ExitC
  * Describes how much data was sent, and whether it included anything equivalent to records.
  * @param hasStates True if hidden states of this hospital's texts were sent, as in a split study.
  */
-export function describeLeft(bytes: number, sealing: string, hasStates: boolean): string {
+export function describeEgress(bytes: number, sealing: string, hasStates: boolean): string {
   const records = hasStates
     ? '. Hidden states of texts are among them, which are worth what records are: nearly every word can be recovered.'
     : '; 0 bytes of records.';
@@ -30,7 +30,7 @@ export function describeLeft(bytes: number, sealing: string, hasStates: boolean)
 function describe(egress: StudyEgress): readonly string[] {
   const { study, sent, enclaveTotal, relayTotal, firstAt, lastAt, mismatches } = egress;
   return [
-    `${study}, ${firstAt.slice(0, 10)} to ${lastAt.slice(0, 10)}: ${describeLeft(enclaveTotal, 'sealed unless the study runs on Flower', sent.activations > 0)}`,
+    `${study}, ${firstAt.slice(0, 10)} to ${lastAt.slice(0, 10)}: ${describeEgress(enclaveTotal, 'sealed unless the study runs on Flower', sent.activations > 0)}`,
     `  adapters ${formatBytes(sent.adapters)}, activations ${formatBytes(sent.activations)}, counts ${formatBytes(sent.counts)}, handshakes ${formatBytes(sent.handshake)}, heartbeats ${formatBytes(sent.heartbeats)}`,
     mismatches === 0
       ? `  The enclave and the relay counted the same ${enclaveTotal} bytes.`

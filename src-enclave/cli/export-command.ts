@@ -6,15 +6,15 @@ import { Failure } from '../base/failure.ts';
 import { exportModel } from '../export/export-model.ts';
 import { exportChoiceSchema, exportFormatSchema } from '../protocol/results/export-formats.ts';
 import { formatBytes } from '../report/format.ts';
-import type { Asked } from './asked.ts';
+import type { Invocation } from './asked.ts';
 import { alignColumns } from './closing-table.ts';
-import { neededText, optionalText } from './given-flags.ts';
+import { requiredText, optionalText } from './given-flags.ts';
 import { watchInterrupts } from './interrupts.ts';
 import { localRecords } from './local-records.ts';
 import { createTransferPresenter } from './transfer-presenter.ts';
 
 /** @throws Failure option-invalid, or any failure of the export or of the audit log. */
-export async function runExport(adapter: string | null, asked: Asked): Promise<void> {
+export async function runExport(adapter: string | null, asked: Invocation): Promise<void> {
   const { given, isJson, context, print } = asked;
   const model = optionalText(given, 'model');
   if (adapter === null && model === null)
@@ -34,7 +34,7 @@ export async function runExport(adapter: string | null, asked: Asked): Promise<v
         ? `--format must be one of ${exportFormatSchema.options.join(', ')}.`
         : '--precision must be one of f32, f16, bf16, q8_0.',
     );
-  const out = neededText(given, 'out');
+  const out = requiredText(given, 'out');
   const presenter = createTransferPresenter(context, isJson);
   const watch = watchInterrupts(context, () => presenter.note('Stopping. Nothing of the export is kept.'));
   const onProgress = (doneBytes: number, totalBytes: number): void =>

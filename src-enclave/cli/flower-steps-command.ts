@@ -23,7 +23,7 @@ import { readNamedFile } from '../server/study-files.ts';
 import { FlowerSteps } from '../studies/flower-steps.ts';
 import type { CompleteModel } from '../training/linear/fit-linear.ts';
 import { unpackModel } from '../training/linear/published-model.ts';
-import type { Asked } from './asked.ts';
+import type { Invocation } from './asked.ts';
 
 const [adapterFile, configFile, sidecarFile] = ['adapter_model.safetensors', 'adapter_config.json', 'cloister.json'];
 
@@ -49,7 +49,7 @@ async function saveRound(study: string, folder: string, { adapter, words, decisi
 }
 
 /** Coordinates the study until standard input ends. @throws Failure. */
-export async function flowerSteps(study: string, out: string, { context }: Asked): Promise<void> {
+export async function flowerSteps(study: string, out: string, { context }: Invocation): Promise<void> {
   const terms = readTerms(readNamedFile(join(study, studyFiles.terms), 'in the folder flower of a study in steps'));
   const initialAdapter = floatTensors(readSafetensorsFile(join(study, adapterFile)));
   if (terms.flower === undefined || terms.steps === undefined || adapterHash(initialAdapter) !== terms.initialAdapter)

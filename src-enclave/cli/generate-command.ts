@@ -2,14 +2,14 @@
 
 import { generateSchema } from '../protocol/options/run-options.ts';
 import { isAbort } from '../base/failure.ts';
-import { printable, type Asked } from './asked.ts';
+import { printable, type Invocation } from './asked.ts';
 import { type ExitCode, exitCodes } from './exit-codes.ts';
 import { watchInterrupts } from './interrupts.ts';
 import { parseOnMachine } from './parse-options.ts';
 import { reportError } from './report-error.ts';
 
 /** @throws Failure option-invalid before anything starts. */
-export async function runGenerate(question: string, { given, isJson, context, print }: Asked): Promise<ExitCode> {
+export async function runGenerate(question: string, { given, isJson, context, print }: Invocation): Promise<ExitCode> {
   const options = parseOnMachine(generateSchema, given, context);
   await context.confine?.({ named: given });
   const watch = watchInterrupts(context, () => undefined);

@@ -16,7 +16,7 @@ export function optionalText(given: GivenFlags, name: string): string | null {
 }
 
 /** @throws Failure option-invalid if the flag is missing or empty. */
-export function neededText(given: GivenFlags, name: string): string {
+export function requiredText(given: GivenFlags, name: string): string {
   const value = optionalText(given, name);
   if (value !== null) return value;
   throw new Failure('option-invalid', `${flagOf(name)} is needed.`);
@@ -35,8 +35,8 @@ export function wholeNumber(given: GivenFlags, name: string, most = Number.MAX_S
 }
 
 /** @throws Failure option-invalid if the value is neither `host:port` nor a local socket. */
-export function neededAddress(given: GivenFlags, name: string): HostPort {
-  const text = neededText(given, name);
+export function requiredAddress(given: GivenFlags, name: string): HostPort {
+  const text = requiredText(given, name);
   const address = isLocalSocket(text) ? { host: text, port: 0 } : parseHostPort(text);
   if (address !== null) return address;
   throw new Failure('option-invalid', `${flagOf(name)} must be HOST:PORT, such as 0.0.0.0:7443.`);

@@ -19,7 +19,7 @@ import type { TryTraining } from '../registry/training-sample.ts';
 import type { Detectors } from '../runs/word-detectors.ts';
 import { rowsOf } from '../registry/card-facts.ts';
 import { formatCount } from '../report/format.ts';
-import { printable, type Asked, type GivenFlags } from './asked.ts';
+import { printable, type Invocation, type GivenFlags } from './asked.ts';
 import type { CliContext } from './cli-context.ts';
 import { type ExitCode, exitCodes } from './exit-codes.ts';
 import { optionalText, readGivenOrInput } from './given-flags.ts';
@@ -34,10 +34,10 @@ import type { ImportSession } from './import-session.ts';
 /** @throws Failure. */
 export async function runImport(
   source: string | null,
-  asked: Asked,
+  asked: Invocation,
   asking: Prompter | null = terminalPrompter(asked),
-  tryTraining: TryTraining = trialHere(asked.context),
-  detectors: Detectors = detectorsHere(asked.context),
+  tryTraining: TryTraining = lazyTestRun(asked.context),
+  detectors: Detectors = lazyDetectors(asked.context),
 ): Promise<ExitCode> {
   const { given, isJson, context, print } = asked;
   const answers = await answersOf(given);
@@ -74,7 +74,7 @@ export async function runImport(
     if (given['printAnswers'] === true) {
       if (resumed === null) await data.imports.cancel(begun.id);
       const hidden = hasHiddenRows(begun.facts) ? { source: { hiddenRows: 'leave-out', ...begun.answers.source } } : {};
-      const all = { ...begun.suggestions, ...toFillIn, ...begun.answers, ...hidden };
+      const all = { ...begun.suggestions, ...answerPlaceholders, ...begun.answers, ...hidden };
       context.stdout.write(`${JSON.stringify(all, null, 2)}\n`);
       for (const { message } of isJson ? [] : (begun.facts.source?.notes ?? []))
         context.stderr.write(`note: ${printable(message)}\n`);
@@ -143,13 +143,13 @@ function withFlags(answers: ImportAnswers, given: GivenFlags): ImportAnswers {
 }
 
 /** Returns identifier detectors that are imported on first use, because they load the engines. */
-function detectorsHere(context: CliContext): Detectors {
+function lazyDetectors(context: CliContext): Detectors {
   const load = async (): Promise<Detectors> => (await import('../runs/word-detectors.ts')).wordDetectors(context);
   return { list: async () => await (await load()).list(), open: async (model) => await (await load()).open(model) };
 }
 
 /** Returns the function that does a test run. Its code is imported on first use, because it loads the engines. */
-function trialHere(context: CliContext): TryTraining {
+function lazyTestRun(context: CliContext): TryTraining {
   return async (sample, signal) => {
     const { trainingProbe } = await import('../runs/compute/probe-training.ts');
     return await trainingProbe(context)(sample, signal);
@@ -193,7 +193,7 @@ async function fromFile(
   return view.state === 'ready-to-sign' ? view : null;
 }
 
-function openExit(view: ImportView, isByFile: boolean, { print }: Asked): ExitCode {
+function openExit(view: ImportView, isByFile: boolean, { print }: Invocation): ExitCode {
   const { problems } = view;
   const isRefused = problems.some(({ code }) => code === 'language-not-covered');
   print({ open: shown(view), problems }, [
@@ -216,18 +216,18 @@ function describeOpen({ id, fileName, state, step }: ImportView): string {
 /**
  * Placeholders for the steps that only a person can answer. If the sign-off is left as printed, the import rejects it and names the field.
  */
-const toFillIn = {
+const answerPlaceholders = {
   permission: { when: 'later' },
   'sign-off': { name: '', statements: { noOtherIdentifiers: false, mayWithdraw: false }, secondName: null },
 };
 
-const largestAnswers = 1_000_000;
+const maxAnswersLength = 1_000_000;
 
 async function answersOf(given: GivenFlags): Promise<ImportAnswers | null> {
   const path = optionalText(given, 'answers');
   if (path === null) return null;
   const text = typedText(await readGivenOrInput(path, 'answers file'));
-  if (text.length > largestAnswers) throw new Failure('option-invalid', 'The answers are longer than 1 MB.');
+  if (text.length > maxAnswersLength) throw new Failure('option-invalid', 'The answers are longer than 1 MB.');
   let value: unknown;
   try {
     value = JSON.parse(text);

@@ -5,7 +5,7 @@ import { resolve } from 'node:path';
 import { duoTerms } from '../protocol/datasets/dataset.ts';
 import { importAnswerSchemas, importSteps, type ImportStepId } from '../protocol/datasets/import-steps.ts';
 import type { ImportView } from '../protocol/datasets/import-view.ts';
-import { asideShare, typedLabels } from '../protocol/datasets/labelling.ts';
+import { labellingTestShare, typedLabels } from '../protocol/datasets/labelling.ts';
 import { lawfulBases } from '../protocol/datasets/records.ts';
 import { Failure } from '../base/failure.ts';
 import { hasLabelSets, hasPair, hasTarget, specOf, supports } from '../protocol/tasks/index.ts';
@@ -307,7 +307,9 @@ async function askSplit(view: ImportView, prompter: Prompter): Promise<unknown> 
     const isMended = await prompter.confirm('Put rows that say nearly the same on one side?', true);
     return { ...given, duplicates: isMended ? 'one-side' : 'refuse' };
   }
-  const usual = view.answers.fields?.toLabel ? `${100 - 100 * asideShare}/0/${100 * asideShare}` : '80/10/10';
+  const usual = view.answers.fields?.toLabel
+    ? `${100 - 100 * labellingTestShare}/0/${100 * labellingTestShare}`
+    : '80/10/10';
   const text = await prompter.input('Train, validation and test, as 80/10/10', usual, (answer) =>
     /^\d+\/\d+\/\d+$/.test(answer.trim()) ? null : 'Three whole numbers, as 80/10/10.',
   );

@@ -3,23 +3,27 @@
 
 import type { ImportAnswer } from '../protocol/datasets/import-steps.ts';
 import type { FindingsPage, ImportView } from '../protocol/datasets/import-view.ts';
-import { leftIdOf, sampleSize, sampleState } from '../protocol/datasets/text-sample.ts';
+import { missedIdentifierId, sampleSize, sampleState } from '../protocol/datasets/text-sample.ts';
 import type { Imports } from '../registry/imports.ts';
 import { printable } from './asked.ts';
 import type { Prompter } from './prompter.ts';
 import type { ImportSession } from './import-session.ts';
 
-type Singly = ImportAnswer<'identifiers'>['findings'];
+type FindingDecisions = ImportAnswer<'identifiers'>['findings'];
 type Finding = FindingsPage['findings'][number];
 
-const atOnce = 20;
+const findingsPerPage = 20;
 
 /** Shows findings one by one until the steward stops. Returns the decisions on individual findings, including earlier ones. */
 export async function reviewFindings(
-  { id, classes, decided }: { readonly id: string; readonly classes: readonly string[]; readonly decided: Singly },
+  {
+    id,
+    classes,
+    decided,
+  }: { readonly id: string; readonly classes: readonly string[]; readonly decided: FindingDecisions },
   { data, say, signal }: ImportSession,
   prompter: Prompter,
-): Promise<Singly> {
+): Promise<FindingDecisions> {
   const singly = { ...decided };
   for (;;) {
     const chosen = await prompter.select(
@@ -56,7 +60,7 @@ async function* findingsOf(
 ): AsyncGenerator<Finding, void, undefined> {
   let after: string | null = null;
   for (;;) {
-    const page: FindingsPage = await imports.findings(id, { class: wanted, after, most: atOnce }, signal);
+    const page: FindingsPage = await imports.findings(id, { class: wanted, after, most: findingsPerPage }, signal);
     yield* page.findings;
     after = page.findings.at(-1)?.id ?? null;
     if (!page.hasMore || after === null) return;
@@ -90,7 +94,7 @@ export async function readSample(
       const answer = (await prompter.input('Left in it, as it is written; Enter: nothing; stop: enough', '')).trim();
       if (answer === 'stop') return { of: sample.of, read, left };
       if (answer === '') break;
-      const id = leftIdOf(text, answer);
+      const id = missedIdentifierId(text, answer);
       if (id === null) say(['That is not in this text. Type it as it is written.']);
       else left.push(id);
     }

@@ -77,7 +77,7 @@ export function describeReading({ facts }: ImportView): readonly string[] {
   ];
 }
 
-function describeSingly(singly: SplitFacts['singly']): readonly string[] {
+function describeFindingDecisions(singly: SplitFacts['singly']): readonly string[] {
   const decided = Object.entries(singly).filter(([, count]) => count > 0);
   return decided.length === 0
     ? []
@@ -105,7 +105,7 @@ export function describeSplit({ facts }: ImportView): readonly string[] {
   const { train, validation, test } = split.rows;
   return [
     `Train ${formatCount(train)}, validation ${formatCount(validation)}, test ${formatCount(test)} rows, split ${split.isByPerson ? 'by person' : 'by row'}; about ${formatBytes(split.contentBytes)} stored.`,
-    ...describeSingly(split.singly),
+    ...describeFindingDecisions(split.singly),
     `Left out: ${formatCount(split.repeated)} that said the same as another row, ${formatCount(split.dropped)} for their identifiers.`,
     ...(split.groupsKeptTogether > 0
       ? [`${formatCount(split.groupsKeptTogether)} groups of near-alike rows were put on one side.`]

@@ -9,7 +9,7 @@ import { readInvitation, type CheckedInvitation } from '../channel/invitation.ts
 import { allRoundsAreComplete, describeWaitNote } from '../federation/coordinator-status.ts';
 import type { HospitalEvent } from '../protocol/study/hospital-events.ts';
 import { fileChoiceNames, fileChoicesOf, type HospitalJob } from '../protocol/study/hospital-job.ts';
-import { usualDelta } from '../protocol/dp/dp-plan.ts';
+import { fallbackDelta } from '../protocol/dp/dp-plan.ts';
 import type { TrainOptions } from '../protocol/options/run-options.ts';
 import { isLinearRound, passesIn, rowsUsed } from '../protocol/study/rows-used.ts';
 import { isServerAddress } from '../protocol/study/study.ts';
@@ -17,22 +17,22 @@ import { expectRegistered } from '../registry/permission.ts';
 import { formatBytes, plural } from '../report/format.ts';
 import { samples } from '../protocol/datasets/samples.ts';
 import { StudyPermit } from '../runs/study-permit.ts';
-import type { Asked, GivenFlags } from './asked.ts';
+import type { Invocation, GivenFlags } from './asked.ts';
 import type { CliContext } from './cli-context.ts';
-import { compareAlone, describeCompared } from './compare-alone.ts';
+import { compareWithLocalOnly, describeCompared } from './compare-alone.ts';
 import { describeMetrics } from './describe-event.ts';
 import { probeGpu } from '../host/probes.ts';
-import { describeLeft } from './egress-command.ts';
+import { describeEgress } from './egress-command.ts';
 import { describeTerms } from './describe-terms.ts';
 import { hospitalEvidence } from './evidence-flags.ts';
 import { takePart } from './take-part.ts';
 import { optionalText, readOr } from './given-flags.ts';
 import { confineJoin } from './join-confinement.ts';
 import { agreeToSoftware, describeSoftware } from './join-software.ts';
-import { typesHash } from './types-hash.ts';
+import { confirmByHash } from './types-hash.ts';
 import { parseTrainOptions } from './parse-options.ts';
 import { withDatasets, type WithDatasets } from './run-datasets.ts';
-import { sayStanding } from '../protocol/words/count-words.ts';
+import { sayCountStatus } from '../protocol/words/count-words.ts';
 import { countLines } from '../report/describe-counts.ts';
 
 const placeFlags = [
@@ -65,7 +65,7 @@ function reattestMs(given: GivenFlags): number {
 }
 
 /** @throws Failure not-approved unless the user agrees to exactly these terms. */
-async function approve(checked: CheckedInvitation, folder: string, asked: Asked): Promise<string> {
+async function approve(checked: CheckedInvitation, folder: string, asked: Invocation): Promise<string> {
   const { given, say } = asked;
   const { invitation, officeKey, termsHash } = checked;
   const approved = optionalText(given, 'approve');
@@ -82,7 +82,7 @@ async function approve(checked: CheckedInvitation, folder: string, asked: Asked)
     `Signed by ${officeKey}`,
     `Hash      ${termsHash}`,
   ]);
-  const isTyped = await typesHash(termsHash, 'Compare the key with what the office told you.', asked);
+  const isTyped = await confirmByHash(termsHash, 'Compare the key with what the office told you.', asked);
   if (isTyped === true) return termsHash;
   throw new Failure(
     'not-approved',
@@ -95,7 +95,12 @@ async function approve(checked: CheckedInvitation, folder: string, asked: Asked)
 /**
  * Events about the current state of the connection. They are not shown when they are replayed from an earlier invocation of the command.
  */
-const ofTheMoment: ReadonlySet<HospitalEvent['kind']> = new Set(['connecting', 'offline', 'status', 'verified']);
+const transientEventKinds: ReadonlySet<HospitalEvent['kind']> = new Set([
+  'connecting',
+  'offline',
+  'status',
+  'verified',
+]);
 
 /**
  * Formats a hospital's event as one line, or returns null if it is not shown.
@@ -138,7 +143,7 @@ export function describeHospitalEvent(event: HospitalEvent, isSplit = false): st
     case 'published':
       return `Round ${event.round} is combined from ${plural(event.hospitals, 'hospital', 'hospitals')}.`;
     case 'count':
-      return sayStanding(event.count, 'en');
+      return sayCountStatus(event.count, 'en');
     case 'counts-sent':
       return event.isMasked ? 'Sent counts, under masks.' : 'Sent the counts of this hospital, by its name.';
     case 'refused':
@@ -231,11 +236,11 @@ export function joinedStudy(file: string, given: GivenFlags, context: Pick<CliCo
 }
 
 /** @throws Failure. */
-export async function joinStudy(file: string, asked: Asked): Promise<void> {
+export async function joinStudy(file: string, asked: Invocation): Promise<void> {
   await withDatasets(asked, async (datasets) => await join(file, datasets, asked));
 }
 
-async function join(file: string, { flags: given, open, store }: WithDatasets, asked: Asked): Promise<void> {
+async function join(file: string, { flags: given, open, store }: WithDatasets, asked: Invocation): Promise<void> {
   const { context, tell, print } = asked;
   const { checked, terms, link } = joinedStudy(file, given, context);
   const { termsHash } = checked;
@@ -294,7 +299,9 @@ async function join(file: string, { flags: given, open, store }: WithDatasets, a
       rows: null,
       seed: terms.recipe.seed,
     },
-    ...(options.epsilon === null ? {} : { privacy: { epsilon: options.epsilon, delta: options.delta ?? usualDelta } }),
+    ...(options.epsilon === null
+      ? {}
+      : { privacy: { epsilon: options.epsilon, delta: options.delta ?? fallbackDelta } }),
     ...(given['showOwn'] === true && { showsOwn: true }),
     hasTurns: false,
     ownRows: 64,
@@ -320,13 +327,13 @@ async function join(file: string, { flags: given, open, store }: WithDatasets, a
   const show = (event: HospitalEvent, atMs: number): void => {
     heard.push(event);
     if (event.kind === 'finished') last = event;
-    const isPast = atMs < startedMs && ofTheMoment.has(event.kind);
+    const isPast = atMs < startedMs && transientEventKinds.has(event.kind);
     const count = event.kind === 'count' && event.count.training !== 'begun' ? event.count : null;
     if (count && (count.pooled ?? count.feasibility)) asked.say(countLines(count, terms));
     tell(event, isPast ? null : describe(event));
   };
   if (isComparing) {
-    const compared = await compareAlone({ job, permit, study: terms.id, show }, context);
+    const compared = await compareWithLocalOnly({ job, permit, study: terms.id, show }, context);
     print({ study: terms.id, hospital, ...compared }, null);
     return;
   }
@@ -377,6 +384,6 @@ async function join(file: string, { flags: given, open, store }: WithDatasets, a
       bytesUp: up,
       bytesDown: down,
     },
-    `${took}${terms.isSimulated ? 'SIMULATED. ' : ''}Left this computer: ${describeLeft(up, sealed, split !== undefined)}`,
+    `${took}${terms.isSimulated ? 'SIMULATED. ' : ''}Left this computer: ${describeEgress(up, sealed, split !== undefined)}`,
   );
 }

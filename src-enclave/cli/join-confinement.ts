@@ -6,14 +6,14 @@ import { hospitalPlaces } from '../host/hospital-places.ts';
 import type { HospitalJob } from '../protocol/study/hospital-job.ts';
 import type { HospitalData } from '../registry/hospital-data.ts';
 import { studyEventsFile } from '../storage/study-events.ts';
-import type { Asked } from './asked.ts';
+import type { Invocation } from './asked.ts';
 import { providerOptionsOf } from './evidence-flags.ts';
 
 /** @param stored Null if the rows come from a file. */
 export async function confineJoin(
   job: HospitalJob,
   stored: Pick<HospitalData, 'datasets'> | null,
-  { given, context }: Asked,
+  { given, context }: Invocation,
 ): Promise<void> {
   const { ledger, vault } = dataFolders(context.dataRoot);
   const { reads, own } = hospitalPlaces(job);

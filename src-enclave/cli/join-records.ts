@@ -5,7 +5,7 @@ import { Failure } from '../base/failure.ts';
 import {
   consentsForTerms,
   earlierConsent,
-  needsTwo,
+  needsTwoSignatures,
   recordsToJoin,
   studyOfTerms,
 } from '../protocol/datasets/joining.ts';
@@ -14,7 +14,7 @@ import { addRecord } from '../registry/add-record.ts';
 import { findDataset } from '../registry/dataset-access.ts';
 import type { HospitalData } from '../registry/hospital-data.ts';
 import { permissionFor, requirePermission } from '../registry/permission.ts';
-import type { Asked } from './asked.ts';
+import type { Invocation } from './asked.ts';
 import { optionalText } from './given-flags.ts';
 
 const kinds = ['study', 'approval', 'agreement', 'consent'] as const;
@@ -24,7 +24,7 @@ export async function studyToJoin(
   data: HospitalData,
   dataset: string,
   invited: Pick<Joining, 'terms' | 'termsHash'>,
-  { given, context, say }: Asked,
+  { given, context, say }: Invocation,
 ): Promise<string> {
   const records = kinds.flatMap((kind): Joining['records'] => data.records.list(kind));
   const [card, atMs] = [findDataset(data, dataset), context.nowMs()];
@@ -47,7 +47,7 @@ export async function studyToJoin(
       'not-permitted',
       `The consent for these terms was withdrawn, and --sign does not renew it. A data steward can add a new one: cloister record add, with the termsHash ${invited.termsHash}.`,
     );
-  if (needsTwo(joining, study) && names.length < 2)
+  if (needsTwoSignatures(joining, study) && names.length < 2)
     throw new Failure('not-permitted', `${card.dataset} needs two signatures. Give --sign and --second-sign.`);
   const earlier = earlierConsent(joining, study);
   if (earlier === null) throw new TypeError('a dataset that is permitted has a consent');

@@ -9,9 +9,9 @@ import type { CheckedInvitation } from '../channel/invitation.ts';
 import { openAuditLog } from '../ledger/audit-log.ts';
 import { saySoftware } from '../protocol/words/software-words.ts';
 import { approveSoftware, softwareOfStudy } from '../runs/study-software.ts';
-import type { Asked } from './asked.ts';
+import type { Invocation } from './asked.ts';
 import { optionalText } from './given-flags.ts';
-import { typesHash } from './types-hash.ts';
+import { confirmByHash } from './types-hash.ts';
 
 /** Returns the line about the server's software that is shown with the terms. */
 export async function describeSoftware(folder: string, checked: CheckedInvitation): Promise<readonly string[]> {
@@ -23,7 +23,7 @@ export async function describeSoftware(folder: string, checked: CheckedInvitatio
  * Records the approval of the server's software, asking the user if the software has changed. Call it after the terms are approved.
  * @throws Failure software-not-approved.
  */
-export async function agreeToSoftware(folder: string, checked: CheckedInvitation, asked: Asked): Promise<void> {
+export async function agreeToSoftware(folder: string, checked: CheckedInvitation, asked: Invocation): Promise<void> {
   const software = await softwareOfStudy(folder, checked);
   if (software === null) return;
   const { digest, isApproved } = software;
@@ -31,7 +31,7 @@ export async function agreeToSoftware(folder: string, checked: CheckedInvitation
   if (isApproved) return hasBegun ? undefined : await approveSoftware(folder, checked, digest);
   if (optionalText(asked.given, 'approveSoftware') !== digest) {
     const accepted = `The study office now accepts other software on the server. ${saySoftware(software, 'en')}`;
-    if (!(await typesHash(digest, `${accepted}\nIts hash is ${digest}.`, asked)))
+    if (!(await confirmByHash(digest, `${accepted}\nIts hash is ${digest}.`, asked)))
       throw new Failure(
         'software-not-approved',
         `${accepted} Nothing was sent to it. To agree, run the command again with --approve-software ${digest}`,

@@ -2,11 +2,11 @@
 // wrapper command for this (docs/platforms.md).
 
 /** ES_CONTINUOUS | ES_SYSTEM_REQUIRED of SetThreadExecutionState (winbase.h). */
-const untilFurtherNotice = 0x80_00_00_01;
+const preventSleepFlags = 0x80_00_00_01;
 
 /** Prevents automatic sleep until this process ends. Does nothing except on Windows. */
 export async function keepAwake(): Promise<void> {
   if (process.platform !== 'win32') return;
   const { load } = await import('koffi');
-  load('kernel32.dll').func('uint32_t __stdcall SetThreadExecutionState(uint32_t)')(untilFurtherNotice);
+  load('kernel32.dll').func('uint32_t __stdcall SetThreadExecutionState(uint32_t)')(preventSleepFlags);
 }

@@ -1,12 +1,12 @@
 // Implements `cloister leave`, which takes a hospital out of a study that it joined from the command line and makes sure that the server is
 // informed.
 
-import type { Asked } from './asked.ts';
+import type { Invocation } from './asked.ts';
 import { describeHospitalEvent, joinedStudy } from './join-command.ts';
 import { runHospital } from './take-part.ts';
 
 /** @throws Failure invitation-invalid, data-folder-in-use while `join` is running, or the reason for which the server is rejected. */
-export async function leaveStudy(file: string, { given, context, tell }: Asked): Promise<void> {
+export async function leaveStudy(file: string, { given, context, tell }: Invocation): Promise<void> {
   const { link, terms } = joinedStudy(file, given, context);
   await runHospital(
     {

@@ -6,11 +6,11 @@ import { openAuditLog } from '../ledger/audit-log.ts';
 import type { HospitalData } from '../registry/hospital-data.ts';
 import { listCertificates } from '../registry/withdrawal.ts';
 import type { LocalRecords } from '../runs/release/withdrawals.ts';
-import type { Asked } from './asked.ts';
+import type { Invocation } from './asked.ts';
 import { withHospital } from './open-hospital.ts';
 
 /** @param store Returns the stored data, if the command keeps it open itself. */
-export function localRecords(asked: Asked, store?: () => Promise<HospitalData>): LocalRecords {
+export function localRecords(asked: Invocation, store?: () => Promise<HospitalData>): LocalRecords {
   const { dataRoot, nowMs } = asked.context;
   const read = async ({ vault }: HospitalData) => await Promise.resolve(listCertificates(vault));
   return {

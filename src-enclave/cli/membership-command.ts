@@ -8,7 +8,7 @@ import { orFail } from '../base/failure.ts';
 import type { AttackResult } from '../training/dp/membership.ts';
 import { testMembership, type MembershipTest } from '../runs/evaluation/membership-test.ts';
 import { plural } from '../report/format.ts';
-import type { Asked } from './asked.ts';
+import type { Invocation } from './asked.ts';
 import { parseSimulateOptions, parseTrainOptions } from './parse-options.ts';
 import { withDatasets } from './run-datasets.ts';
 import { watchInterrupts } from './interrupts.ts';
@@ -22,7 +22,7 @@ function commandOf(folder: string): 'simulate' | 'train' {
 }
 
 /** @throws Failure. */
-export async function runMembershipCommand(folder: string, asked: Asked): Promise<void> {
+export async function runMembershipCommand(folder: string, asked: Invocation): Promise<void> {
   const { context, print } = asked;
   const command = commandOf(folder);
   await context.confine?.({ named: [folder, asked.given], own: [folder] });
@@ -39,10 +39,10 @@ export async function runMembershipCommand(folder: string, asked: Asked): Promis
   }
 }
 
-const ofHundred = (share: number): string => String(Math.round(100 * share));
+const asPercent = (share: number): string => String(Math.round(100 * share));
 
 function describeAttack({ right, error, found }: AttackResult): string {
-  return `right ${ofHundred(right)} times in 100 (± ${ofHundred(2 * error)}; a coin: 50); finds ${ofHundred(found)} in 100 with one false alarm in 100`;
+  return `right ${asPercent(right)} times in 100 (± ${asPercent(2 * error)}; a coin: 50); finds ${asPercent(found)} in 100 with one false alarm in 100`;
 }
 
 function describeTest({ attacks, learned, others, allowed }: MembershipTest): readonly string[] {
@@ -57,6 +57,6 @@ function describeTest({ attacks, learned, others, allowed }: MembershipTest): re
       : 'These two attacks do no better than guessing. Others may; only noise (--epsilon) bounds them all.',
     ...(allowed === null
       ? []
-      : [`The noise of this run allows nobody to be right more than ${ofHundred(allowed)} times in 100.`]),
+      : [`The noise of this run allows nobody to be right more than ${asPercent(allowed)} times in 100.`]),
   ];
 }

@@ -11,11 +11,11 @@ import { Failure } from '../base/failure.ts';
 import { checkHubRequest, type HubRequest } from '../host/hub/download-model.ts';
 import { isHubId, isHubName } from '../host/hub/hub-id.ts';
 import { hubSilenceMs, withoutDownload } from '../host/hub/hub-cache.ts';
-import { discardUseless } from '../host/hub/partial-downloads.ts';
+import { discardIfUnrecoverable } from '../host/hub/partial-downloads.ts';
 import { expectUsable } from '../model/expect-usable.ts';
 import type { CatalogueAddOptions, ModelSummary } from '../model/store/model-catalogue.ts';
 import { plural } from '../report/format.ts';
-import type { Asked, GivenFlags } from './asked.ts';
+import type { Invocation, GivenFlags } from './asked.ts';
 import type { CliContext } from './cli-context.ts';
 import { type ExitCode, exitCodes } from './exit-codes.ts';
 import { watchInterrupts } from './interrupts.ts';
@@ -32,13 +32,13 @@ type Work = {
 type HubFlags = { readonly request: HubRequest; readonly tokenFile: string | null };
 
 const hubFlags = ['revision', 'file', 'mirror', 'tokenFile'] as const;
-const LARGEST_TOKEN_FILE_BYTES = 10_000;
+const MAX_TOKEN_FILE_BYTES = 10_000;
 
 /**
  * Adds a model to the store. Errors are reported with `reportError` and returned as an exit code.
  * @param model A path or a hub id, as the user typed it.
  */
-export async function addModel(model: string, { given, isJson, context, print }: Asked): Promise<ExitCode> {
+export async function addModel(model: string, { given, isJson, context, print }: Invocation): Promise<ExitCode> {
   const presenter = createTransferPresenter(context, isJson);
   const watch = watchInterrupts(context, () => presenter.note('Stopping. Press Ctrl-C again to quit at once.'));
   const work = { context, presenter, signal: watch.signal };
@@ -118,7 +118,7 @@ async function addFromHub(
     await rm(folder, { recursive: true, force: true });
     return added;
   } catch (error) {
-    if (error instanceof Failure) await discardUseless(folder, error.code);
+    if (error instanceof Failure) await discardIfUnrecoverable(folder, error.code);
     throw error;
   }
 }
@@ -142,7 +142,7 @@ function hubFlagsOf(model: string, given: GivenFlags, { environment }: CliContex
 async function readToken(file: string | null, environment: CliContext['environment']): Promise<string | null> {
   if (file === null) return environment['HF_TOKEN']?.trim() || null;
   const found = await stat(file).catch(() => null);
-  if (found?.isFile() !== true || found.size > LARGEST_TOKEN_FILE_BYTES)
+  if (found?.isFile() !== true || found.size > MAX_TOKEN_FILE_BYTES)
     throw new Failure(
       'option-invalid',
       `${basename(file)} cannot be read as a token. Give a file that holds the access token and nothing else.`,

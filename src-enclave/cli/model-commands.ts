@@ -4,15 +4,19 @@ import { dataFolders } from '../base/data-root.ts';
 import { memoryBytes as ofComputer } from '../base/memory.ts';
 import { partialDownloads, removePartial, type PartialDownload } from '../host/hub/partial-downloads.ts';
 import type { ModelSummary } from '../model/store/model-catalogue.ts';
-import { suggestedModels, writingModelsFor } from '../protocol/results/suggested-models.ts';
+import { suggestedModels, generativeModelsFor } from '../protocol/results/suggested-models.ts';
 import { formatBytes, formatCount, formatDuration } from '../report/format.ts';
-import type { Asked } from './asked.ts';
+import type { Invocation } from './asked.ts';
 import { alignColumns } from './closing-table.ts';
 
 export type ModelAction = 'list' | 'suggest' | 'info' | 'remove';
 
 /** @throws Failure from the model store. */
-export async function runModelCommand(action: ModelAction, name: string, { context, print }: Asked): Promise<void> {
+export async function runModelCommand(
+  action: ModelAction,
+  name: string,
+  { context, print }: Invocation,
+): Promise<void> {
   const { downloads } = dataFolders(context.dataRoot);
   const models = await context.commands.openModels(context.storeRoot);
   switch (action) {
@@ -26,7 +30,7 @@ export async function runModelCommand(action: ModelAction, name: string, { conte
     }
     case 'suggest': {
       const memoryBytes = ofComputer();
-      const writing = writingModelsFor(memoryBytes);
+      const writing = generativeModelsFor(memoryBytes);
       const lines = [...describeSuggestions(), '', ...describeWriting(writing, memoryBytes)];
       print({ models: suggestedModels, memoryBytes, writing }, lines);
       break;
@@ -75,7 +79,7 @@ function describeSuggestions(): readonly string[] {
   ];
 }
 
-function describeWriting(models: ReturnType<typeof writingModelsFor>, totalBytes: number): readonly string[] {
+function describeWriting(models: ReturnType<typeof generativeModelsFor>, totalBytes: number): readonly string[] {
   const rows = models.map(({ repo, memoryBytes, weights, isTried, isGated }) => [
     repo,
     formatBytes(memoryBytes),

@@ -4,8 +4,8 @@
 import { Failure } from '../base/failure.ts';
 import type { OfficeNews, OfficeOrder, OfficeView } from '../protocol/study/office.ts';
 import { describeStudy, describeView, StudyNews } from '../report/describe-office.ts';
-import type { Asked, GivenFlags } from './asked.ts';
-import { neededText, optionalText, readPolicy } from './given-flags.ts';
+import type { Invocation, GivenFlags } from './asked.ts';
+import { requiredText, optionalText, readPolicy } from './given-flags.ts';
 import type { OfficeAction } from './office-flags.ts';
 import { runHospital } from './take-part.ts';
 import { pendingCount } from '../protocol/study/counts.ts';
@@ -25,15 +25,15 @@ function orderOf(action: OfficeAction, given: GivenFlags, nowMs: number): Office
       return { kind: action };
     case 'without':
     case 'free':
-      return { kind: action, hospital: neededText(given, 'hospital').trim() };
+      return { kind: action, hospital: requiredText(given, 'hospital').trim() };
     case 'wait': {
-      const minutes = Number(neededText(given, 'minutes'));
+      const minutes = Number(requiredText(given, 'minutes'));
       if (!(minutes >= 0 && minutes <= 525_600))
         throw new Failure('option-invalid', '--minutes must be from 0 to 525600, counted from now.');
       return { kind: 'wait', until: new Date(nowMs + minutes * 60_000).toISOString() };
     }
     case 'policy':
-      return { kind: 'policy', renewal: readPolicy(neededText(given, 'policy')) };
+      return { kind: 'policy', renewal: readPolicy(requiredText(given, 'policy')) };
   }
 }
 
@@ -49,7 +49,7 @@ const done: Readonly<Record<OfficeOrder['kind'], string>> = {
 };
 
 /** @throws Failure. */
-export async function runOfficeCommand(action: OfficeAction, folder: string, asked: Asked): Promise<void> {
+export async function runOfficeCommand(action: OfficeAction, folder: string, asked: Invocation): Promise<void> {
   const { given, isJson, context, say, tell, print } = asked;
   const order = orderOf(action, given, context.nowMs());
   const known: { view?: OfficeView; terms?: StudyTerms; report?: string } = {};

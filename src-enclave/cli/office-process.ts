@@ -10,11 +10,11 @@ import { Failure } from '../base/failure.ts';
 import { openParentPort } from '../base/enclave-port.ts';
 import { guardRows } from '../confinement/row-guard.ts';
 import { usualThreads } from '../protocol/options/run-options.ts';
-import { officeFolders, officeWorkSchema, type OfficeDone, type OfficeWork } from '../protocol/study/office-work.ts';
+import { officeFolders, officeWorkSchema, type OfficeReply, type OfficeWork } from '../protocol/study/office-work.ts';
 import { flagsOfForm, labelsOfForm, problemsOfForm, type StudyDraft } from '../protocol/study/study-form.ts';
 import { openServerLayers } from '../runs/split/server-layers-training.ts';
 import { defaultTsmFolder } from '../server/evidence/provider.ts';
-import { expectUsable, readOfficeFolder, trialPolicy, writeFilesToSend } from '../server/office-folder.ts';
+import { expectUsable, readOfficeFolder, testPolicy, writeFilesToSend } from '../server/office-folder.ts';
 import { listeningAddress, serveStudy, type Serving } from '../server/serve-study.ts';
 import { logLevels } from '../server/server-log.ts';
 import { readStudyFiles } from '../server/study-files.ts';
@@ -52,7 +52,7 @@ async function make({ form, folder, storeRoot, runsRoot }: Work<'make'>): Promis
     { cores, storeRoot },
     labels.map(({ name }) => name),
   );
-  const policy = choices.isSimulated ? trialPolicy(new Date()) : (form.policy ?? '');
+  const policy = choices.isSimulated ? testPolicy(new Date()) : (form.policy ?? '');
   expectUsable(choices, server, policy);
   const meanings = labels.flatMap(({ name, meaning }) => (meaning === '' ? [] : [[name, meaning] as const]));
   const terms = await createStudy(folder, {
@@ -95,7 +95,7 @@ async function serve({ folder, storeRoot }: Work<'serve'>): Promise<Serving> {
 
 const port = openParentPort();
 if (port === null) process.exit(2);
-const tell = (done: OfficeDone): void => port.send(done);
+const tell = (done: OfficeReply): void => port.send(done);
 let serving: Promise<Serving> | null = null;
 
 async function stop(): Promise<void> {

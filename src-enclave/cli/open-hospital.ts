@@ -7,8 +7,8 @@ import { markInConfinedProcess } from '../host/marks-host.ts';
 import { openHospitalData, type HospitalData } from '../registry/hospital-data.ts';
 import { systemKeystore, type Keystore } from '../storage/keystore.ts';
 import { createVault, openVault, openVaultBeside, vaultStatus, type Vault } from '../storage/vault.ts';
-import { shortestPassphrase, type Passphrase, type Protection, type Unlock } from '../storage/vault-key.ts';
-import type { Asked } from './asked.ts';
+import { minPassphraseLength, type Passphrase, type Protection, type Unlock } from '../storage/vault-key.ts';
+import type { Invocation } from './asked.ts';
 import { optionalText, readGiven } from './given-flags.ts';
 import { terminalPrompter, type Prompter } from './prompter.ts';
 
@@ -21,14 +21,14 @@ type OpenOptions = {
 };
 
 /** @throws Failure vault-locked, passphrase-wrong, data-folder-in-use, option-invalid, or any failure from opening the store. */
-export async function openHospital(asked: Asked, options: OpenOptions = {}): Promise<HospitalData> {
+export async function openHospital(asked: Invocation, options: OpenOptions = {}): Promise<HospitalData> {
   const { dataRoot, nowMs } = asked.context;
   return await openHospitalData(dataRoot, await openStored(asked, options), nowMs, markInConfinedProcess);
 }
 
 /** Opens the stored data, runs `work`, and closes the data again. */
 export async function withHospital<Result>(
-  asked: Asked,
+  asked: Invocation,
   options: OpenOptions,
   work: (data: HospitalData) => Promise<Result>,
 ): Promise<Result> {
@@ -40,7 +40,7 @@ export async function withHospital<Result>(
   }
 }
 
-export async function openStored(asked: Asked, options: OpenOptions): Promise<Vault> {
+export async function openStored(asked: Invocation, options: OpenOptions): Promise<Vault> {
   const { dataRoot } = asked.context;
   const keystore = systemKeystore();
   const prompter = options.prompter === undefined ? terminalPrompter(asked) : options.prompter;
@@ -61,7 +61,7 @@ export async function openStored(asked: Asked, options: OpenOptions): Promise<Va
     throw new Failure(
       'vault-locked',
       'This computer has no keystore, so the stored data needs a passphrase. Write one of at least ' +
-        `${shortestPassphrase} characters into a file that only you can read, and give --passphrase-file FILE.`,
+        `${minPassphraseLength} characters into a file that only you can read, and give --passphrase-file FILE.`,
     );
   return await createVault(dataRoot, { passphrase: chosen, keystore });
 }
@@ -70,7 +70,7 @@ export async function openStored(asked: Asked, options: OpenOptions): Promise<Va
 export async function unlockOf(
   protection: Protection | null,
   keystore: Keystore,
-  asked: Asked,
+  asked: Invocation,
   prompter: Prompter | null,
 ): Promise<Unlock> {
   if (protection === 'keystore') return { passphrase: null, keystore };
@@ -88,7 +88,7 @@ export async function askPassphrase(prompter: Prompter | null, of: string): Prom
   return prompter === null ? null : { passphrase: await prompter.secret(`Passphrase of the ${of}`) };
 }
 
-async function choosePassphrase(prompter: Prompter, { context }: Asked): Promise<string> {
+async function choosePassphrase(prompter: Prompter, { context }: Invocation): Promise<string> {
   context.stdout.write(
     'This computer has no keystore, so the stored data needs a passphrase. Without it nobody can read the data again.\n',
   );
@@ -101,13 +101,13 @@ async function choosePassphrase(prompter: Prompter, { context }: Asked): Promise
  * @throws Failure option-invalid.
  */
 export async function newPassphrase(prompter: Prompter, next: string): Promise<string> {
-  const first = await prompter.secret(`New passphrase, at least ${shortestPassphrase} characters`);
+  const first = await prompter.secret(`New passphrase, at least ${minPassphraseLength} characters`);
   const second = await prompter.secret('Repeat the passphrase');
   if (first !== second) throw new Failure('option-invalid', `The two passphrases are not the same. ${next}`);
   return first;
 }
 
-async function passphraseOf({ given, context }: Asked): Promise<Passphrase | null> {
+async function passphraseOf({ given, context }: Invocation): Promise<Passphrase | null> {
   const path = optionalText(given, 'passphraseFile') ?? context.environment['CLOISTER_PASSPHRASE_FILE'] ?? null;
   return path === null || path === '' ? null : await readPassphrase(path);
 }

@@ -6,9 +6,9 @@ import { basename, join } from 'node:path';
 import { sha256OfFile } from '../base/digest.ts';
 import { asFailure, Failure, hasCode } from '../base/failure.ts';
 import { makeNewFolder } from '../base/new-folder.ts';
-import { burnPadBook, createPadBook, inspectPadBook, lookAtPadBook } from '../channel/pad-book.ts';
+import { burnPadBook, createPadBook, inspectPadBook, readPadBookStatus } from '../channel/pad-book.ts';
 import { formatBytes } from '../report/format.ts';
-import type { Asked } from './asked.ts';
+import type { Invocation } from './asked.ts';
 
 export type PadRequest = {
   readonly action: 'create' | 'split' | 'inspect' | 'status' | 'burn';
@@ -18,14 +18,14 @@ export type PadRequest = {
 };
 
 const units: Readonly<Record<string, number>> = { '': 1, B: 1, KB: 1e3, MB: 1e6, GB: 1e9, TB: 1e12 };
-const smallestBytes = 1000;
-const largestBytes = 1e12;
+const minBytes = 1000;
+const maxBytes = 1e12;
 
 /** Parses a size into bytes, such as `200MB` into 200,000,000. @throws Failure option-invalid. */
 export function parseSize(text: string): number {
   const [, digits = '', unit = ''] = /^(\d+(?:\.\d+)?)\s*([a-z]*)$/i.exec(text.trim()) ?? [];
   const bytes = Math.round(Number(digits) * (units[unit.toUpperCase()] ?? Number.NaN));
-  if (digits !== '' && bytes >= smallestBytes && bytes <= largestBytes) return bytes;
+  if (digits !== '' && bytes >= minBytes && bytes <= maxBytes) return bytes;
   throw new Failure('option-invalid', '--size must be from 1KB to 1TB, such as 200MB.');
 }
 
@@ -58,7 +58,10 @@ async function split(folder: string, to: string): Promise<string> {
 }
 
 /** @throws Failure. */
-export async function runPadCommand({ action, folder, to = '' }: PadRequest, { given, print }: Asked): Promise<void> {
+export async function runPadCommand(
+  { action, folder, to = '' }: PadRequest,
+  { given, print }: Invocation,
+): Promise<void> {
   switch (action) {
     case 'create': {
       const halfBytes = parseSize(typeof given['size'] === 'string' ? given['size'] : '100MB');
@@ -90,7 +93,7 @@ export async function runPadCommand({ action, folder, to = '' }: PadRequest, { g
       break;
     }
     case 'status': {
-      const { book, left } = await lookAtPadBook(folder);
+      const { book, left } = await readPadBookStatus(folder);
       const { id, side, halfBytes } = book;
       print({ id, side, halfBytes, left }, [
         `Book ${id.slice(0, 8)}, side ${side}`,

@@ -11,7 +11,7 @@ import { chosenOptions } from '../runs/plan/chosen-options.ts';
 import { readLineage, storedRunOptions } from '../runs/provenance/read-lineage.ts';
 import { plainText, withdrawalStatements } from '../runs/release/privacy-statements.ts';
 import { auditIdOf } from '../runs/release/release-model.ts';
-import { logDescent, withdrawalsOf, type LocalRecords } from '../runs/release/withdrawals.ts';
+import { logAncestors, withdrawalsOf, type LocalRecords } from '../runs/release/withdrawals.ts';
 
 type Options = SimulateOptions | TrainOptions;
 type Events = AsyncIterable<RunEvent>;
@@ -39,7 +39,7 @@ export async function descentOf(options: Options, records: LocalRecords): Promis
         continue;
       }
       const id = storedRunOptions(out)?.run ?? auditIdOf(out);
-      await logDescent(records.log, { kind: 'run', id, rounds: event.plan.federation?.rounds ?? 1 }, parents);
+      await logAncestors(records.log, { kind: 'run', id, rounds: event.plan.federation?.rounds ?? 1 }, parents);
       yield event;
       for (const message of warnings) yield { kind: 'warning', code: 'earlier-adapter-withdrawn', message };
     }

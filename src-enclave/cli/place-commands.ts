@@ -2,17 +2,17 @@
 // stopped.
 
 import { freePlace, listPlaces, type Place } from '../server/places.ts';
-import type { Asked } from './asked.ts';
-import { neededText } from './given-flags.ts';
+import type { Invocation } from './asked.ts';
+import { requiredText } from './given-flags.ts';
 
 /** Each command takes the server's state folder. @throws Failure run-missing, data-folder-in-use, option-invalid. */
 export const placeCommands = {
-  async list(state: string, { print }: Asked): Promise<void> {
+  async list(state: string, { print }: Invocation): Promise<void> {
     const places = await listPlaces(state);
     print({ places }, places.map(describePlace));
   },
-  async free(state: string, { given, context, print }: Asked): Promise<void> {
-    const hospital = neededText(given, 'hospital').trim();
+  async free(state: string, { given, context, print }: Invocation): Promise<void> {
+    const hospital = requiredText(given, 'hospital').trim();
     print(
       { places: await freePlace(state, hospital, new Date(context.nowMs())) },
       `The place of ${hospital} is free. Invitations that were made before are void: make a new one with cloister invite.`,

@@ -14,17 +14,17 @@ import { imagePcrs, readImage, type Image } from '../image/unified-image.ts';
 import { flagOf } from '../protocol/options/option.ts';
 import { defaultTpm } from '../server/evidence/provider.ts';
 import { tpmKeyOf } from '../server/evidence/tpm.ts';
-import type { Asked, GivenFlags } from './asked.ts';
-import { neededText, optionalText, readGiven, textList, wholeNumber } from './given-flags.ts';
+import type { Invocation, GivenFlags } from './asked.ts';
+import { requiredText, optionalText, readGiven, textList, wholeNumber } from './given-flags.ts';
 
 const dayMs = 86_400_000;
 
 /** Reads the SEV-SNP flags. Returns null if none of them is given. @throws Failure option-invalid. */
 export async function snpMachineOf(given: GivenFlags): Promise<SnpMachine | null> {
   if (['snpFirmware', 'vcpus', 'vcpuType'].every((name) => given[name] === undefined)) return null;
-  const firmware = await readGiven(neededText(given, 'snpFirmware'), 'firmware');
-  const vcpus = wholeNumber(given, 'vcpus', 4096) ?? Number(neededText(given, 'vcpus'));
-  return { firmware, vcpus, vcpuType: neededText(given, 'vcpuType') };
+  const firmware = await readGiven(requiredText(given, 'snpFirmware'), 'firmware');
+  const vcpus = wholeNumber(given, 'vcpus', 4096) ?? Number(requiredText(given, 'vcpus'));
+  return { firmware, vcpus, vcpuType: requiredText(given, 'vcpuType') };
 }
 
 export function measure(image: Image, snp: SnpMachine | null): Measured {
@@ -76,7 +76,7 @@ async function readSigner(path: string): Promise<KeyObject> {
 }
 
 /** @throws Failure option-invalid, run-exists. */
-export async function makePolicy(paths: readonly string[], { given, context, print }: Asked): Promise<void> {
+export async function makePolicy(paths: readonly string[], { given, context, print }: Invocation): Promise<void> {
   const out = optionalText(given, 'out') ?? 'policy.json';
   if (existsSync(out)) throw new Failure('run-exists', `${out} is there already. Give another name with --out.`);
   const [serverKeys, hospitalKeys] = [tpmKeys(given, 'tpmKey'), tpmKeys(given, 'hospitalTpmKey')];
@@ -112,7 +112,7 @@ export async function makePolicy(paths: readonly string[], { given, context, pri
 }
 
 /** @throws Failure option-invalid, server-failed. */
-export async function printTpmKey({ given, print }: Asked): Promise<void> {
+export async function printTpmKey({ given, print }: Invocation): Promise<void> {
   const key = await tpmKeyOf(optionalText(given, 'tpm') ?? defaultTpm);
   print({ key }, key);
 }

@@ -11,7 +11,7 @@ import { formatCount } from '../report/format.ts';
 import { planPrediction, predictFile } from '../runs/predict/predict-file.ts';
 import { openPredictor } from '../runs/predict/predictor.ts';
 import { expectFreePlace, unfinishedFolder } from '../runs/predict/unfinished-table.ts';
-import type { Asked } from './asked.ts';
+import type { Invocation } from './asked.ts';
 import { type ExitCode, exitCodes } from './exit-codes.ts';
 import { watchInterrupts } from './interrupts.ts';
 import { parseOnMachine } from './parse-options.ts';
@@ -23,7 +23,7 @@ const real = (path: string): string =>
   existsSync(path) || dirname(path) === path ? realpathSync(path) : join(real(dirname(path)), basename(path));
 
 /** @throws Failure option-invalid if the output path is the input data or lies inside it. */
-function expectApart(data: string, out: string): void {
+function expectOutputOutsideData(data: string, out: string): void {
   if (`${real(resolve(out))}${sep}`.startsWith(`${real(resolve(data))}${sep}`))
     throw new Failure('option-invalid', '--out is the data itself, or is inside its folder. Name a file elsewhere.');
 }
@@ -43,11 +43,11 @@ function summaryLines(summary: PredictionSummary, out: string): readonly string[
 }
 
 /** @throws Failure option-invalid, run-exists before anything starts. */
-export async function runPredict({ given, isJson, context, print }: Asked): Promise<ExitCode> {
+export async function runPredict({ given, isJson, context, print }: Invocation): Promise<ExitCode> {
   const options = parseOnMachine(predictSchema, given, context);
   const { data, out, text, pair, id, label, encoding, sheet, hiddenRows, language } = options;
   const place = { path: out, resumes: options.resume, overwrites: options.overwrite };
-  expectApart(data, out);
+  expectOutputOutsideData(data, out);
   expectFreePlace(place);
   keepHeapFlat();
   await context.confine?.({ named: { ...options, out: null }, own: [unfinishedFolder(out)], addsTo: [dirname(out)] });

@@ -2,11 +2,11 @@
 // budget.
 
 import { Failure } from '../base/failure.ts';
-import { rightOfHundred, usualDelta, type PrivacyAccount } from '../protocol/dp/dp-plan.ts';
-import { limitPrivacy, privacyAccount, toldEpsilon } from '../registry/privacy-account.ts';
+import { attackAccuracyPercent, fallbackDelta, type PrivacyAccount } from '../protocol/dp/dp-plan.ts';
+import { setPrivacyBudget, privacyAccount, formatEpsilon } from '../registry/privacy-account.ts';
 import { relatedIn } from '../registry/same-people.ts';
 import { plural } from '../report/format.ts';
-import type { Asked, GivenFlags } from './asked.ts';
+import type { Invocation, GivenFlags } from './asked.ts';
 import { withHospital } from './open-hospital.ts';
 
 /** @throws Failure option-invalid. */
@@ -17,13 +17,13 @@ function numberFlag(given: GivenFlags, name: string, otherwise: number, most: nu
 }
 
 /** @throws Failure dataset-missing, vault-locked, passphrase-wrong, option-invalid, disk-full. */
-export async function runPrivacyCommand(name: string, asked: Asked): Promise<void> {
+export async function runPrivacyCommand(name: string, asked: Invocation): Promise<void> {
   const { given, print } = asked;
   await withHospital(asked, {}, async (data) => {
     const { dataset, split } = data.datasets.version(name, null).card;
-    const delta = numberFlag(given, 'delta', usualDelta, 0.1);
+    const delta = numberFlag(given, 'delta', fallbackDelta, 0.1);
     if (given['budget'] !== undefined)
-      await limitPrivacy(data.log, dataset, { epsilon: numberFlag(given, 'budget', 0, 1000), delta });
+      await setPrivacyBudget(data.log, dataset, { epsilon: numberFlag(given, 'budget', 0, 1000), delta });
     const account = await privacyAccount(data.log, dataset, relatedIn(data));
     print({ dataset, ...account }, describeAccount(account, split.isByPerson));
   });
@@ -35,10 +35,10 @@ function describeAccount(account: PrivacyAccount, isByPerson: boolean): readonly
     ...(sharedWith === undefined
       ? []
       : [`Shared    with ${sharedWith.join(', ')}: the same people, so one account and the smallest budget`]),
-    `Budget    ${budget === null ? 'none: any run may learn from it (set one with --budget)' : `ε ${toldEpsilon(budget)} (δ ${delta}); a run stops before it would exceed that`}`,
-    `Spent     ε ${toldEpsilon(epsilon)} by ${plural(runs.length, 'run', 'runs')} with noise. Whoever sees all their models can tell whether a given ${isByPerson ? 'person' : 'row'} is in the data about ${rightOfHundred(account)} times in 100; a coin is right 50 times`,
+    `Budget    ${budget === null ? 'none: any run may learn from it (set one with --budget)' : `ε ${formatEpsilon(budget)} (δ ${delta}); a run stops before it would exceed that`}`,
+    `Spent     ε ${formatEpsilon(epsilon)} by ${plural(runs.length, 'run', 'runs')} with noise. Whoever sees all their models can tell whether a given ${isByPerson ? 'person' : 'row'} is in the data about ${attackAccuracyPercent(account)} times in 100; a coin is right 50 times`,
     ...runs.map(
-      ({ run, steps, epsilon: own }) => `          ${run}: ε ${toldEpsilon(own)}, ${plural(steps, 'step', 'steps')}`,
+      ({ run, steps, epsilon: own }) => `          ${run}: ε ${formatEpsilon(own)}, ${plural(steps, 'step', 'steps')}`,
     ),
     ...(withoutNoise === 0
       ? []

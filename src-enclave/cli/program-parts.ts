@@ -2,7 +2,7 @@
 // the command runs.
 
 import type { Command } from 'commander';
-import { askedOf, type Asked, type GivenFlags } from './asked.ts';
+import { createInvocation, type Invocation, type GivenFlags } from './asked.ts';
 import type { CliContext } from './cli-context.ts';
 import type { ExitCode } from './exit-codes.ts';
 import type { FlagGroup } from './flags.ts';
@@ -19,7 +19,7 @@ export type CommandText = {
   readonly flags?: readonly FlagGroup[];
   readonly examples?: string;
   /** Runs the command. Returning no exit code means success. Absent if the command only groups subcommands. */
-  readonly run?: (asked: Asked, ...values: readonly (string | undefined)[]) => Promise<ExitCode | void>;
+  readonly run?: (asked: Invocation, ...values: readonly (string | undefined)[]) => Promise<ExitCode | void>;
   readonly commands?: readonly CommandText[];
 };
 
@@ -33,7 +33,7 @@ type Action<Name extends string> = readonly [
 /** Declares several commands that share one handler. */
 export function actions<const Name extends string>(
   all: readonly Action<Name>[],
-  run: (name: Name, asked: Asked, value: string) => Promise<ExitCode | void>,
+  run: (name: Name, asked: Invocation, value: string) => Promise<ExitCode | void>,
 ): readonly CommandText[] {
   return all.map(([name, summary, flags, argument = {}]) => ({
     name,
@@ -64,7 +64,10 @@ export function addCommands(
     if (run !== undefined)
       command.action(async () => {
         const isJson = command.getOptionValue('json') === true;
-        const exitCode = await run(askedOf(wordsOf(command), givenFlags(command), isJson, context), ...command.args);
+        const exitCode = await run(
+          createInvocation(wordsOf(command), givenFlags(command), isJson, context),
+          ...command.args,
+        );
         if (exitCode !== undefined) onExit(exitCode);
       });
     if (commands !== undefined)

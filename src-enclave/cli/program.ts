@@ -45,7 +45,7 @@ import {
 import type { ModelAction } from './model-commands.ts';
 import type { PadRequest } from './pad-commands.ts';
 import { dataCommands } from './data-program.ts';
-import type { Asked } from './asked.ts';
+import type { Invocation } from './asked.ts';
 import { actions, addCommands, type CommandText, type OnExit } from './program-parts.ts';
 import { imageCommands } from './image-flags.ts';
 import { reportError } from './report-error.ts';
@@ -139,7 +139,7 @@ const modelCommands: readonly CommandText[] = [
   },
 ];
 
-const pad = async (request: PadRequest, asked: Asked): Promise<void> =>
+const pad = async (request: PadRequest, asked: Invocation): Promise<void> =>
   await (await import('./pad-commands.ts')).runPadCommand(request, asked);
 
 const aSide = { '<side>': 'folder of a side' };

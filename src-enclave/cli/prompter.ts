@@ -2,7 +2,7 @@
 // the first question.
 
 import { Failure } from '../base/failure.ts';
-import type { Asked } from './asked.ts';
+import type { Invocation } from './asked.ts';
 import { prompts } from '../protocol/words/en/prompts.ts';
 
 export type Choice = { readonly name: string; readonly value: string; readonly description?: string };
@@ -16,7 +16,7 @@ export type Prompter = {
 };
 
 /** Returns null if the session is not interactive: there is no terminal, or the output is JSON. */
-export function terminalPrompter({ isJson, context }: Asked): Prompter | null {
+export function terminalPrompter({ isJson, context }: Invocation): Prompter | null {
   if (isJson || context.stdout.isTTY !== true || !process.stdin.isTTY) return null;
   const asked = async <T>(ask: (prompts: typeof import('@inquirer/prompts')) => Promise<T>): Promise<T> => {
     try {

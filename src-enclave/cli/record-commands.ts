@@ -9,9 +9,9 @@ import { addRecord } from '../registry/add-record.ts';
 import { toFhirR5 } from '../registry/export/fhir-r5.ts';
 import { toIso27560 } from '../registry/export/iso-27560.ts';
 import type { HospitalData } from '../registry/hospital-data.ts';
-import type { Asked, GivenFlags } from './asked.ts';
+import type { Invocation, GivenFlags } from './asked.ts';
 import type { CliContext } from './cli-context.ts';
-import { neededText, optionalText, readGivenOrInput } from './given-flags.ts';
+import { requiredText, optionalText, readGivenOrInput } from './given-flags.ts';
 import { withHospital } from './open-hospital.ts';
 
 type RecordAction = 'add' | 'list' | 'show' | 'export';
@@ -19,9 +19,9 @@ type RecordAction = 'add' | 'list' | 'show' | 'export';
 const kinds = ['study', 'approval', 'agreement', 'consent'] as const;
 
 /** @throws Failure record-invalid, record-missing, option-invalid, or any failure from opening the store. */
-export async function runRecordCommand(action: RecordAction, id: string, asked: Asked): Promise<void> {
+export async function runRecordCommand(action: RecordAction, id: string, asked: Invocation): Promise<void> {
   const { given, context, print } = asked;
-  const body = action === 'add' ? await readJson(neededText(given, 'from')) : null;
+  const body = action === 'add' ? await readJson(requiredText(given, 'from')) : null;
   await withHospital(asked, { mayCreate: action === 'add' }, async (data) => {
     switch (action) {
       case 'add': {

@@ -7,7 +7,7 @@ import type { HospitalData } from '../registry/hospital-data.ts';
 import { certificateOf, listCertificates, runsToRetrain, type Retrainable } from '../registry/withdrawal.ts';
 import { storedRunOptions } from '../runs/provenance/read-lineage.ts';
 import { parentForRetraining } from '../runs/provenance/retraining-parent.ts';
-import type { Asked } from './asked.ts';
+import type { Invocation } from './asked.ts';
 import { type ExitCode, exitCodes } from './exit-codes.ts';
 import { optionalText } from './given-flags.ts';
 import { localRecords } from './local-records.ts';
@@ -18,7 +18,7 @@ import { runToEnd, shellWord } from './run-to-end.ts';
 
 type Retraining = Retrainable & { readonly certificate: string; readonly from: string | null };
 
-async function retrain(retraining: Retraining, data: HospitalData, asked: Asked): Promise<ExitCode> {
+async function retrain(retraining: Retraining, data: HospitalData, asked: Invocation): Promise<ExitCode> {
   const { run, kind, folder, certificate, from } = retraining;
   const { isJson, context } = asked;
   const out = `${folder}-${certificate}`;
@@ -46,7 +46,7 @@ const retrainedFolders = ({ vault, datasets }: HospitalData): readonly string[] 
     .flatMap(({ by }) => datasets.placeOf(by)?.folder ?? []);
 
 /** @throws Failure record-missing, run-missing, vault-locked, or not-permitted (only after all other runs have been retrained). */
-export async function runRetrainCommand(id: string, asked: Asked): Promise<ExitCode> {
+export async function runRetrainCommand(id: string, asked: Invocation): Promise<ExitCode> {
   const { given, context, print } = asked;
   return await withHospital(asked, { isBeside: true }, async (data) => {
     const runs = runsToRetrain({ certificate: id, run: optionalText(given, 'run') }, data);

@@ -3,7 +3,7 @@
 import { Failure } from '../base/failure.ts';
 import type { EvaluateOptions, RunOptions, SimulateOptions, TrainOptions } from '../protocol/options/run-options.ts';
 import { specOf, taskNames } from '../protocol/tasks/index.ts';
-import type { Asked, GivenFlags } from './asked.ts';
+import type { Invocation, GivenFlags } from './asked.ts';
 import type { CliContext, CommandPlaces } from './cli-context.ts';
 import type { RunCommand } from './commands.ts';
 import { withEarlierFlags } from './earlier-flags.ts';
@@ -22,7 +22,7 @@ const runCommand =
     command: Kind,
     parse: (given: GivenFlags, machine: WithDatasets['machine']) => Options[Kind],
   ) =>
-  async (asked: Asked): Promise<ExitCode> => {
+  async (asked: Invocation): Promise<ExitCode> => {
     const { isJson, context } = asked;
     const commands: { readonly [Each in keyof Options]: RunCommand<Options[Each]> } = context.commands;
     return await withDatasets(asked, async ({ flags, machine, open, store }) => {
@@ -56,7 +56,11 @@ export const runCommands = {
 /**
  * Returns a run's descent from its parent adapter, or null if there is none. The modules for this are loaded only for a run with `--from`.
  */
-async function descentOfRun(options: RunOptions, asked: Asked, store: WithDatasets['store']): Promise<Descent | null> {
+async function descentOfRun(
+  options: RunOptions,
+  asked: Invocation,
+  store: WithDatasets['store'],
+): Promise<Descent | null> {
   if (!('from' in options) || options.from === null) return null;
   const [{ descentOf }, { localRecords }] = [await import('./parent-adapter.ts'), await import('./local-records.ts')];
   return await descentOf(options, localRecords(asked, store));

@@ -5,7 +5,7 @@ import { datasetNameSchema } from '../protocol/datasets/dataset.ts';
 import type { RunSurroundings } from '../protocol/options/run-options.ts';
 import type { OpenDatasets } from '../registry/dataset-access.ts';
 import type { HospitalData } from '../registry/hospital-data.ts';
-import type { Asked, GivenFlags } from './asked.ts';
+import type { Invocation, GivenFlags } from './asked.ts';
 import type { CliContext } from './cli-context.ts';
 import { optionalText } from './given-flags.ts';
 
@@ -18,7 +18,7 @@ export type WithDatasets = {
 
 /** @throws Failure dataset-missing, vault-locked, passphrase-wrong, or whatever `work` throws. */
 export async function withDatasets<Result>(
-  asked: Asked,
+  asked: Invocation,
   work: (datasets: WithDatasets) => Promise<Result>,
 ): Promise<Result> {
   const { given, context } = asked;

@@ -33,7 +33,7 @@ export function createRunProgress(nowMs: () => number): RunProgress {
     const known = tallies.get(event.setting);
     const hospitals = known?.hospitals ?? new Map<string, Counted>();
     // When training is synchronous, all hospitals report the same steps, and the reports may arrive out of order.
-    const isShared = isTogether(plan, event.setting);
+    const isShared = hasSingleOptimiser(plan, event.setting);
     const who = isShared ? '' : (event.hospital ?? '');
     const earlier = isShared ? (hospitals.get(who)?.done ?? 0) : 0;
     hospitals.set(who, { done: Math.max(event.step, earlier), total: event.steps });
@@ -64,7 +64,7 @@ export function createRunProgress(nowMs: () => number): RunProgress {
 }
 
 /** True if a single optimiser takes all steps, as in synchronous training and in split training. */
-function isTogether(plan: RunPlan | null, setting: Setting): boolean {
+function hasSingleOptimiser(plan: RunPlan | null, setting: Setting): boolean {
   const federation = plan?.federation;
   return setting === 'federated' && (federation?.together === 'steps' || federation?.split !== undefined);
 }
@@ -73,7 +73,7 @@ function expectedSteps(plan: RunPlan | null, setting: Setting, hospitals: Readon
   const known = [...hospitals.values()].reduce((sum, hospital) => sum + hospital.total, 0);
   const federation = plan?.federation;
   if (!plan || !federation || (setting !== 'federated' && setting !== 'localOnly')) return known;
-  if (isTogether(plan, setting)) return known;
+  if (hasSingleOptimiser(plan, setting)) return known;
   const passes = plan.training.epochs * federation.rounds;
   // With DP-SGD the plan fixes each hospital's number of steps. Local-only training does not use DP-SGD.
   const noisy = setting === 'federated' ? plan.privacy?.parties : undefined;

@@ -9,14 +9,14 @@ import { listeningAddress, serveStudy } from '../server/serve-study.ts';
 import { logLevels } from '../server/server-log.ts';
 import { readNamedFile, readStudyFiles, type StudyFiles } from '../server/study-files.ts';
 import { openServerLayers } from '../runs/split/server-layers-training.ts';
-import type { Asked, GivenFlags } from './asked.ts';
+import type { Invocation, GivenFlags } from './asked.ts';
 import { providerOptionsOf } from './evidence-flags.ts';
-import { neededAddress, neededText, optionalText } from './given-flags.ts';
+import { requiredAddress, requiredText, optionalText } from './given-flags.ts';
 import { watchInterrupts } from './interrupts.ts';
 import { keepAwake } from './keep-awake.ts';
 
 function addressOf(given: GivenFlags, { server, terms }: StudyFiles): HostPort {
-  if (optionalText(given, 'listen') !== null || server === null) return neededAddress(given, 'listen');
+  if (optionalText(given, 'listen') !== null || server === null) return requiredAddress(given, 'listen');
   return listeningAddress(server, terms.isSimulated);
 }
 
@@ -25,8 +25,8 @@ function addressOf(given: GivenFlags, { server, terms }: StudyFiles): HostPort {
  * @param file The file that the study office made for the operator. If null, `--study` names that file or the study's folder.
  * @throws Failure.
  */
-export async function serve(file: string | null, { given, context, tell, print }: Asked): Promise<void> {
-  const study = file ?? neededText(given, 'study');
+export async function serve(file: string | null, { given, context, tell, print }: Invocation): Promise<void> {
+  const study = file ?? requiredText(given, 'study');
   const files = readStudyFiles(study);
   const policy = optionalText(given, 'policy');
   const policyBytes = policy === null ? files.policyBytes : readNamedFile(policy, 'the policy file of the study');
@@ -39,12 +39,12 @@ export async function serve(file: string | null, { given, context, tell, print }
   const serving = await serveStudy({
     files,
     policyBytes,
-    state: optionalText(given, 'state') ?? (file === null ? neededText(given, 'state') : `${files.terms.id}-server`),
+    state: optionalText(given, 'state') ?? (file === null ? requiredText(given, 'state') : `${files.terms.id}-server`),
     evidence:
-      optionalText(given, 'evidence') ?? (files.terms.isSimulated ? 'simulated' : neededText(given, 'evidence')),
+      optionalText(given, 'evidence') ?? (files.terms.isSimulated ? 'simulated' : requiredText(given, 'evidence')),
     provider: providerOptionsOf(given),
     address: addressOf(given, files),
-    metricsAddress: optionalText(given, 'metrics') === null ? null : neededAddress(given, 'metrics'),
+    metricsAddress: optionalText(given, 'metrics') === null ? null : requiredAddress(given, 'metrics'),
     tls: cert === null || key === null ? null : { cert, key },
     pads: optionalText(given, 'pads'),
     log: (event, fields) => logger[logLevels[event]](fields, event),

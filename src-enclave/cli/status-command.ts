@@ -8,7 +8,7 @@ import { orFail } from '../base/failure.ts';
 import { isFolderTaken } from '../base/folder-lock.ts';
 import { statusFileName, statusFileSchema } from '../protocol/contracts/status-file.ts';
 import { plural } from '../report/format.ts';
-import type { Asked } from './asked.ts';
+import type { Invocation } from './asked.ts';
 
 type Status = z.infer<typeof statusFileSchema>;
 
@@ -23,7 +23,7 @@ function readStatus(state: string): Status {
 }
 
 /** @throws Failure run-missing, run-invalid. */
-export async function showStatus(state: string, { print }: Pick<Asked, 'print'>): Promise<void> {
+export async function showStatus(state: string, { print }: Pick<Invocation, 'print'>): Promise<void> {
   const status = readStatus(state);
   // Check the folder's lock rather than the process id in the status file, because process ids are reused.
   const running = await isFolderTaken(state);

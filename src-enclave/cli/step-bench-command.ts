@@ -8,10 +8,10 @@ import { formatPercent, plural } from '../report/format.ts';
 import { chooseGpu } from '../engine/choose-engine.ts';
 import { runBench } from '../bench/run-bench.ts';
 import { sampleAccuracy } from '../bench/sample-accuracy.ts';
-import type { BenchReport, CaseResult, WayResult } from '../bench/bench-report.ts';
+import type { BenchReport, CaseResult, ComputeModeResult } from '../bench/bench-report.ts';
 import { arithmeticSchema } from '../protocol/results/run-events.ts';
 import { embeddedModels, namedModelPath } from '../runs/run-model.ts';
-import type { Asked } from './asked.ts';
+import type { Invocation } from './asked.ts';
 import { alignColumns } from './closing-table.ts';
 
 const flagsSchema = z.object({
@@ -28,7 +28,7 @@ const flagsSchema = z.object({
 });
 
 /** @throws Failure option-invalid, model-missing, engine-failed. */
-export async function benchSteps({ given, context, print }: Asked): Promise<void> {
+export async function benchSteps({ given, context, print }: Invocation): Promise<void> {
   const parsed = flagsSchema.safeParse(given);
   if (!parsed.success)
     throw new Failure(
@@ -59,7 +59,7 @@ function describe({ machine, gemmGflops, runs, results, accuracy }: BenchReport)
   const fixed = (value: number | null, digits: number): string => (value === null ? '–' : value.toFixed(digits));
   const gigabytes = (bytes: number | null): string => fixed(bytes === null ? null : bytes / 1e9, 2);
   const heads = ['One step', 'computed in', 'seconds', 'ratio', 'best', 'wanted', 'tokens/s', 'GB', 'of peak'];
-  const row = (name: string, way: string, result: WayResult, ...rest: readonly string[]): string[] => [
+  const row = (name: string, way: string, result: ComputeModeResult, ...rest: readonly string[]): string[] => [
     name,
     way,
     fixed(result.seconds, 3),

@@ -11,11 +11,16 @@ import type { GivenFlags } from './asked.ts';
 import type { CliContext } from './cli-context.ts';
 import { withEarlierFlags } from './earlier-flags.ts';
 import { parseTrainOptions, parse, parseSimulateOptions } from './parse-options.ts';
-import { defaultAggregation, fewestInSum, isSecure, type Aggregation } from '../protocol/wire/aggregation-rule.ts';
+import {
+  defaultAggregation,
+  minHospitalsInSum,
+  isSecure,
+  type Aggregation,
+} from '../protocol/wire/aggregation-rule.ts';
 import { studySchema, type TrainOptions } from '../protocol/options/run-options.ts';
 import { flowerFlag } from './flower-flags.ts';
-import { neededText, optionalText } from './given-flags.ts';
-import { meansRounds, ruleOf } from '../protocol/options/conflicts.ts';
+import { requiredText, optionalText } from './given-flags.ts';
+import { impliesRounds, ruleOf } from '../protocol/options/conflicts.ts';
 import { adapterOptions, trainingOptions } from '../protocol/options/table.ts';
 import { countTermsOf } from '../protocol/study/count-terms.ts';
 import { withGivenFlags } from '../studies/given-adapter.ts';
@@ -33,7 +38,7 @@ type Machine = Pick<CliContext, 'cores' | 'storeRoot'>;
 type Chosen = z.output<typeof studySchema>;
 
 function minimumOf({ minimum, simulated }: Chosen, aggregation: Aggregation, hospitals: number): number {
-  const least = minimum ?? Math.min(isSecure(aggregation) ? fewestInSum : 2, hospitals);
+  const least = minimum ?? Math.min(isSecure(aggregation) ? minHospitalsInSum : 2, hospitals);
   if (least > 1 || hospitals === 1 || simulated) return least;
   throw new Failure(
     'option-invalid',
@@ -71,7 +76,7 @@ function federationOf(given: GivenFlags, chosen: Chosen): FederationOptions {
     rounds,
     line,
     hasPadBooks: chosen.channel === 'pad',
-    together: chosen.together ?? (meansRounds(chosen, Object.keys(given)) ? 'rounds' : null),
+    together: chosen.together ?? (impliesRounds(chosen, Object.keys(given)) ? 'rounds' : null),
     aggregation: ruleOf(chosen) ?? (cut === null && chosen.flower === null ? defaultAggregation : 'fedavg'),
     split: cut === null ? null : { cut, format, noise, ...(chosen.keepModel && { keepsModel: true }) },
   };
@@ -137,7 +142,7 @@ export async function planStudy(
     ...flowerFlag(given),
     ...countTermsOf(chosen),
     model,
-    licence: chosen.licence ?? (model === adapterOptions.model.default ? 'Apache-2.0' : neededText(given, 'licence')),
+    licence: chosen.licence ?? (model === adapterOptions.model.default ? 'Apache-2.0' : requiredText(given, 'licence')),
     storeRoot,
     ...(training.from !== null && { from: training.from }),
   };

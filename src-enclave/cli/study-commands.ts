@@ -10,7 +10,7 @@ import {
   expectUsable,
   invitationOf,
   readOfficeFolder,
-  trialPolicy,
+  testPolicy,
   writeForOperator,
   writeFilesToSend,
   type OfficeFolder,
@@ -18,15 +18,15 @@ import {
 } from '../server/office-folder.ts';
 import { createStudy } from '../studies/create-study.ts';
 import { rememberOffice } from '../host/known-offices.ts';
-import type { Asked, GivenFlags } from './asked.ts';
+import type { Invocation, GivenFlags } from './asked.ts';
 import type { CliContext } from './cli-context.ts';
 import { describeTerms } from './describe-terms.ts';
-import { optionalText, readPolicy, neededText, wholeNumber } from './given-flags.ts';
+import { optionalText, readPolicy, requiredText, wholeNumber } from './given-flags.ts';
 import { localRecords } from './local-records.ts';
 import { planStudy } from './study-choices.ts';
-import { describeTogether } from '../report/describe-together.ts';
+import { describeTrainingMode } from '../report/describe-together.ts';
 import { studyFiles, type InvitationBody, type StudyTerms } from '../protocol/study/study.ts';
-import { fewestInSum, isSecure } from '../protocol/wire/aggregation-rule.ts';
+import { minHospitalsInSum, isSecure } from '../protocol/wire/aggregation-rule.ts';
 import { secondsPerStep } from '../studies/step-estimate.ts';
 import { superLinkFlags } from './flower-flags.ts';
 import { everyoneIn } from '../protocol/study/count-terms.ts';
@@ -50,13 +50,13 @@ function placeFlags(
   const named = optionalText(given, 'policy');
   if (named === null && !isSimulated)
     throw new Failure('option-invalid', '--policy is needed with --server: what evidence of the server is accepted.');
-  const policy = named === null ? trialPolicy(new Date()) : readPolicy(named);
+  const policy = named === null ? testPolicy(new Date()) : readPolicy(named);
   expectUsable(terms, server, policy);
   return { server, policy, days };
 }
 
 /** @throws Failure. */
-export async function makeStudy(path: string, asked: Asked): Promise<void> {
+export async function makeStudy(path: string, asked: Invocation): Promise<void> {
   const { isJson, context, print } = asked;
   const { passphraseFile: _passphraseFile, ...given } = asked.given;
   const { choices, proposal, like } = await planStudy(given, context);
@@ -84,7 +84,7 @@ export async function makeStudy(path: string, asked: Asked): Promise<void> {
       ...describeTerms(terms),
       ...reason,
       ...(differences === null ? [] : ['', inWords(likeSentence(differences), 'en')]),
-      ...withoutMasks(terms),
+      ...secureAggregationHint(terms),
       ...(warnings.length === 0
         ? []
         : ['', 'The server’s operator and all hospitals will receive the earlier adapter.']),
@@ -99,11 +99,18 @@ export async function makeStudy(path: string, asked: Asked): Promise<void> {
 }
 
 /** Returns a note that the server sees each hospital's update, if the study could use secure aggregation but does not. */
-function withoutMasks({ steps, recipe, aggregation, hospitals, flower, counts }: StudyTerms): readonly string[] {
+function secureAggregationHint({
+  steps,
+  recipe,
+  aggregation,
+  hospitals,
+  flower,
+  counts,
+}: StudyTerms): readonly string[] {
   if (isSecure(aggregation) || counts?.given !== undefined || recipe.split !== undefined) return [];
   const seen = `${flower ? 'Whoever runs the SuperLink' : 'The server'} sees each hospital’s ${steps ? 'gradients' : 'adapter'}`;
   const flags = `${steps ? '--together steps ' : ''}--secure-aggregation`;
-  const when = hospitals.length < fewestInSum ? `with ${fewestInSum} hospitals or more, ` : '';
+  const when = hospitals.length < minHospitalsInSum ? `with ${minHospitalsInSum} hospitals or more, ` : '';
   return ['', `${seen}; ${when}${flags} lets it see only their sum.`];
 }
 
@@ -113,7 +120,7 @@ async function proposalOf(
   { storeRoot }: CliContext,
 ): Promise<string> {
   const stepSeconds = terms.steps === undefined ? null : await secondsPerStep(terms, storeRoot);
-  return describeTogether(proposal, proposal.line, stepSeconds);
+  return describeTrainingMode(proposal, proposal.line, stepSeconds);
 }
 
 const nextSteps = (
@@ -138,7 +145,7 @@ const nextSteps = (
 
 /** Returns the server's address and policy for an invitation. Without flags, the values last stored with the study are used. */
 function invitedPlace(given: GivenFlags, { terms, server: known, policy: kept }: OfficeFolder): Place {
-  const server = (optionalText(given, 'server') ?? known ?? neededText(given, 'server')).trim();
+  const server = (optionalText(given, 'server') ?? known ?? requiredText(given, 'server')).trim();
   const days = wholeNumber(given, 'days') ?? 14;
   if (terms.flower !== undefined) return { ...superLinkFlags(given, server), days };
   const named = optionalText(given, 'policy');
@@ -149,10 +156,10 @@ function invitedPlace(given: GivenFlags, { terms, server: known, policy: kept }:
 }
 
 /** @throws Failure. */
-export async function invite({ given, print }: Asked): Promise<void> {
-  const folder = readOfficeFolder(neededText(given, 'study').trim());
+export async function invite({ given, print }: Invocation): Promise<void> {
+  const folder = readOfficeFolder(requiredText(given, 'study').trim());
   const { terms } = folder;
-  const hospital = neededText(given, 'hospital').trim();
+  const hospital = requiredText(given, 'hospital').trim();
   const isNamed = everyoneIn(terms).includes(hospital);
   const validates = given['validates'] === true;
   expectInvitable(terms, hospital, validates);

@@ -2,23 +2,28 @@
 
 import { Failure } from '../base/failure.ts';
 import { sayCases } from '../protocol/words/case-words.ts';
-import { fewestToFind, pointToFind, toFindSchema, usualToFind } from '../protocol/results/decision.ts';
+import {
+  minTargetSensitivity,
+  pointAtSensitivity,
+  targetSensitivitySchema,
+  targetSensitivities,
+} from '../protocol/results/decision.ts';
 import { formatPercent } from '../report/format.ts';
 import { moveThreshold, thresholdOf, type Moved } from '../runs/evaluation/move-threshold.ts';
 import { adapterFolder } from '../model/adapters/adapter-folder.ts';
-import type { Asked } from './asked.ts';
+import type { Invocation } from './asked.ts';
 import { alignColumns } from './closing-table.ts';
 
 function findOf(given: unknown): number {
-  const { data } = toFindSchema.safeParse(Number(given));
+  const { data } = targetSensitivitySchema.safeParse(Number(given));
   if (data !== undefined) return data;
-  throw new Failure('option-invalid', `--find is a whole number from ${fewestToFind} to 100, such as 95.`);
+  throw new Failure('option-invalid', `--find is a whole number from ${minTargetSensitivity} to 100, such as 95.`);
 }
 
 function describeNow({ decision: { finding }, test }: Moved): readonly string[] {
   const { threshold, movedToFind, points, cases } = finding;
   const why = movedToFind === undefined ? 'as training chose it' : `to find ${movedToFind} of 100 cases`;
-  const point = movedToFind === undefined ? undefined : pointToFind(points, cases, movedToFind);
+  const point = movedToFind === undefined ? undefined : pointAtSensitivity(points, cases, movedToFind);
   return [
     `The finding is given at a probability of ${formatPercent(threshold)} or more, ${why}.`,
     ...(point === undefined
@@ -29,8 +34,8 @@ function describeNow({ decision: { finding }, test }: Moved): readonly string[] 
 }
 
 function describeChoices({ rows, finding: { points, cases } }: Moved['decision']): readonly string[] {
-  const choices = usualToFind.flatMap((find) => {
-    const point = pointToFind(points, cases, find);
+  const choices = targetSensitivities.flatMap((find) => {
+    const point = pointAtSensitivity(points, cases, find);
     if (point === undefined) return [];
     return [[`--find ${find}`, formatPercent(point.threshold), `${point.found} of ${cases}`, `${point.falseAlarms}`]];
   });
@@ -39,7 +44,7 @@ function describeChoices({ rows, finding: { points, cases } }: Moved['decision']
 }
 
 /** @throws Failure option-invalid, adapter-invalid, or any failure from saving. */
-export async function runThreshold({ given, print }: Asked): Promise<void> {
+export async function runThreshold({ given, print }: Invocation): Promise<void> {
   const { adapter: path, find, reset } = given;
   if (typeof path !== 'string')
     throw new Failure('option-invalid', 'Name the folder of a run or of an adapter with --adapter.');

@@ -1,10 +1,10 @@
 // Asks for approval on the terminal. The user must type the beginning of a hash, which cannot happen by accident.
 
 import { createInterface } from 'node:readline/promises';
-import type { Asked } from './asked.ts';
+import type { Invocation } from './asked.ts';
 
 /** Returns whether the user typed the first 8 digits of the hash, or null if the session is not interactive. */
-export async function typesHash(hash: string, before: string, { isJson }: Asked): Promise<boolean | null> {
+export async function confirmByHash(hash: string, before: string, { isJson }: Invocation): Promise<boolean | null> {
   if (isJson || !process.stdin.isTTY) return null;
   const ask = createInterface({ input: process.stdin, output: process.stdout });
   try {

@@ -6,7 +6,7 @@ import { Failure } from '../base/failure.ts';
 import { makeBackup, restoreBackup } from '../registry/backup.ts';
 import { noKeystore, systemKeystore } from '../storage/keystore.ts';
 import { vaultStatus } from '../storage/vault.ts';
-import type { Asked } from './asked.ts';
+import type { Invocation } from './asked.ts';
 import { optionalText } from './given-flags.ts';
 import { askPassphrase, newPassphrase, openStored, readPassphrase, unlockOf } from './open-hospital.ts';
 import { terminalPrompter } from './prompter.ts';
@@ -16,7 +16,7 @@ import { prompts } from '../protocol/words/en/prompts.ts';
  * Backs up the stored data to a new folder, or restores such a backup after the stored data was lost.
  * @throws Failure option-invalid, or any failure from storage/vault-copy.ts or registry/backup.ts.
  */
-export async function runBackupCommand(action: 'backup' | 'restore', folder: string, asked: Asked): Promise<void> {
+export async function runBackupCommand(action: 'backup' | 'restore', folder: string, asked: Invocation): Promise<void> {
   const { given, context, print } = asked;
   const prompter = terminalPrompter(asked);
   const path = optionalText(given, 'backupPassphraseFile');
@@ -47,7 +47,7 @@ export async function runBackupCommand(action: 'backup' | 'restore', folder: str
   );
 }
 
-export async function showVaultStatus({ context, print }: Asked): Promise<void> {
+export async function showVaultStatus({ context, print }: Invocation): Promise<void> {
   const status = await vaultStatus(context.dataRoot, systemKeystore());
   const sentence =
     status.state === 'absent'
@@ -60,7 +60,7 @@ export async function showVaultStatus({ context, print }: Asked): Promise<void> 
 }
 
 /** @throws Failure vault-locked, passphrase-wrong, option-invalid. */
-export async function changePassphrase(asked: Asked): Promise<void> {
+export async function changePassphrase(asked: Invocation): Promise<void> {
   const prompter = terminalPrompter(asked);
   if (prompter === null) throw new Failure('option-invalid', 'A new passphrase is asked for on a terminal.');
   const vault = await openStored(asked, { prompter });

@@ -6,10 +6,10 @@ import { z } from 'zod';
 import { AttestationError, PolicyError } from '../attestation/errors.ts';
 import { kindOfEvidence, verifyEvidenceFile, type FileContext } from '../attestation/evidence-file.ts';
 import { acceptPolicy, PolicyFileError, readPolicyTrust, type AcceptedPolicy } from '../attestation/policy-file.ts';
-import type { Check, CheckId, Fact, Proved } from '../attestation/proved.ts';
+import type { Check, CheckId, Fact, VerifiedEvidence } from '../attestation/proved.ts';
 import { isLogEntry, verifyEndorsementFiles } from '../attestation/rekor/endorsement-files.ts';
 import { asFailure, Failure } from '../base/failure.ts';
-import type { Asked, GivenFlags } from './asked.ts';
+import type { Invocation, GivenFlags } from './asked.ts';
 import { type ExitCode, exitCodes } from './exit-codes.ts';
 
 const flagsSchema = z.object({
@@ -26,12 +26,12 @@ const flagsSchema = z.object({
 });
 type Flags = z.infer<typeof flagsSchema>;
 
-const largestFileBytes = 8_000_000;
+const maxFileBytes = 8_000_000;
 
 async function read(path: string): Promise<Uint8Array> {
   try {
     const bytes = await readFile(path);
-    if (bytes.length <= largestFileBytes) return new Uint8Array(bytes);
+    if (bytes.length <= maxFileBytes) return new Uint8Array(bytes);
   } catch (error) {
     const failure = asFailure(error, `reading ${path}`, 'try again');
     throw failure instanceof Failure
@@ -62,7 +62,7 @@ async function policyOf({ policy, policyKeys }: Flags, atMs: number): Promise<Ac
 }
 
 /** @throws Failure option-invalid if a file is unreadable, or is not recognised as evidence or as a policy. */
-export async function verifyEvidence(path: string, { given, print }: Asked): Promise<ExitCode> {
+export async function verifyEvidence(path: string, { given, print }: Invocation): Promise<ExitCode> {
   const flags = parseFlags(given);
   const atMs = flags.at === undefined ? Date.now() : Date.parse(flags.at);
   const accepted = await policyOf(flags, atMs);
@@ -131,7 +131,7 @@ function describeFact(fact: Fact): string {
 }
 
 function describeProved(
-  { kind, class: evidenceClass, facts, checks }: Proved,
+  { kind, class: evidenceClass, facts, checks }: VerifiedEvidence,
   validUntil: string | null,
 ): readonly string[] {
   return [

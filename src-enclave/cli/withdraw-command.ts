@@ -10,7 +10,7 @@ import type { HospitalData } from '../registry/hospital-data.ts';
 import { certificateOf, certificateText, withdraw, type WithdrawalRequest } from '../registry/withdrawal.ts';
 import { confirmedCertificates } from '../registry/withdrawal-confirmation.ts';
 import { effectOf } from '../registry/withdrawal-effect.ts';
-import type { Asked, GivenFlags } from './asked.ts';
+import type { Invocation, GivenFlags } from './asked.ts';
 import { type ExitCode, exitCodes } from './exit-codes.ts';
 import { optionalText, readGivenOrInput } from './given-flags.ts';
 import { withHospital } from './open-hospital.ts';
@@ -22,7 +22,7 @@ import { describeKeys, describeWithdrawal } from './withdrawal-words.ts';
 type Requests = readonly [WithdrawalRequest, ...WithdrawalRequest[]];
 
 /** @throws Failure. */
-export async function runWithdrawal(asked: Asked): Promise<ExitCode> {
+export async function runWithdrawal(asked: Invocation): Promise<ExitCode> {
   const { given, context, say, print } = asked;
   const requests = await requestsOf(given);
   const out = optionalText(given, 'out');
@@ -49,7 +49,7 @@ export async function runWithdrawal(asked: Asked): Promise<ExitCode> {
     const { signed: first, ...found } = await data.log.use(
       async (log) => await withdraw(request, { ...data, log, hospital, nowMs: context.nowMs }),
     );
-    const signed = await soonConfirmed(first, data);
+    const signed = await waitForConfirmation(first, data);
     if (out !== null) await writeOut(out, certificateText(signed), context);
     print({ ...keysIn(found), certificate: signed, out }, [
       ...(before === null ? describeKeys(found) : []),
@@ -63,12 +63,12 @@ export async function runWithdrawal(asked: Asked): Promise<ExitCode> {
  * How long to poll for confirmations. Runs check for withdrawals once a second, so active runs and a responsive server will have confirmed
  * within this time.
  */
-const patience = { looks: 24, everyMs: 250 };
+const confirmationPolling = { looks: 24, everyMs: 250 };
 
-async function soonConfirmed(first: SignedCertificate, data: HospitalData): Promise<SignedCertificate> {
+async function waitForConfirmation(first: SignedCertificate, data: HospitalData): Promise<SignedCertificate> {
   let signed = first;
-  for (let look = 0; look < patience.looks && !isConfirmed(signed.certificate); look++) {
-    await pause(patience.everyMs);
+  for (let look = 0; look < confirmationPolling.looks && !isConfirmed(signed.certificate); look++) {
+    await pause(confirmationPolling.everyMs);
     await confirmedCertificates(data);
     signed = certificateOf(data.vault, first.certificate.id);
   }

@@ -5,13 +5,13 @@ import type { KeysFound } from '../protocol/datasets/data-view.ts';
 import { unconfirmedOf, type Certificate } from '../protocol/datasets/records.ts';
 import { formatCount, plural } from '../report/format.ts';
 
-const mostListed = 20;
+const maxListed = 20;
 
 const quoted = (key: string): string => `"${key.length > 80 ? `${key.slice(0, 80)}…` : key}"`;
 
 function listed(lines: readonly string[]): readonly string[] {
-  const more = lines.length - mostListed;
-  return [...lines.slice(0, mostListed), ...(more > 0 ? [`and ${formatCount(more)} more; --json has all.`] : [])].map(
+  const more = lines.length - maxListed;
+  return [...lines.slice(0, maxListed), ...(more > 0 ? [`and ${formatCount(more)} more; --json has all.`] : [])].map(
     (line) => `  ${line}`,
   );
 }

@@ -3,10 +3,10 @@
 
 import { z } from 'zod';
 import { Failure } from '../base/failure.ts';
-import { runWritingBench, type WritingReport } from '../bench/writing-bench.ts';
+import { runGenerationBench, type GenerationBenchReport } from '../bench/writing-bench.ts';
 import { plural } from '../report/format.ts';
 import { openNamedModel } from '../runs/run-model.ts';
-import type { Asked } from './asked.ts';
+import type { Invocation } from './asked.ts';
 import { alignColumns } from './closing-table.ts';
 
 const flagsSchema = z.object({
@@ -17,7 +17,7 @@ const flagsSchema = z.object({
 });
 
 /** @throws Failure option-invalid, model-missing, model-unsupported, engine-failed. */
-export async function benchWriting({ given, context, print }: Asked): Promise<void> {
+export async function benchWriting({ given, context, print }: Invocation): Promise<void> {
   const parsed = flagsSchema.safeParse(given);
   if (!parsed.success)
     throw new Failure(
@@ -28,7 +28,7 @@ export async function benchWriting({ given, context, print }: Asked): Promise<vo
   const { storeRoot } = context;
   const checkpoint = await openNamedModel(storeRoot, model);
   try {
-    const report = await runWritingBench(checkpoint, { ...options, threads, storeRoot }, (text) =>
+    const report = await runGenerationBench(checkpoint, { ...options, threads, storeRoot }, (text) =>
       context.stderr.write(`${text}\n`),
     );
     print(report, describe(report));
@@ -37,7 +37,7 @@ export async function benchWriting({ given, context, print }: Asked): Promise<vo
   }
 }
 
-function describe(report: WritingReport): readonly string[] {
+function describe(report: GenerationBenchReport): readonly string[] {
   const { machine, model, arithmetic, runs, tokens, seconds, peerSeconds, ratio, together } = report;
   const row = (name: string, way: string, time: number, share: number | null = null): string[] => [
     name,

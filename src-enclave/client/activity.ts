@@ -25,7 +25,7 @@ export function openActivity(ledger: string, nowMs: () => number): NoteActivity 
   };
 }
 
-export async function* noted(
+export async function* withRunLogging(
   events: AsyncIterable<RunEvent>,
   { id, isResumed, signal }: { readonly id: string; readonly isResumed: boolean; readonly signal: AbortSignal },
   note: NoteActivity,
@@ -44,7 +44,7 @@ export async function* noted(
 }
 
 /** Wraps a call so that it is logged after it succeeds. */
-const thenNoted =
+const withLogging =
   <Request, Result>(call: (request: Request) => Promise<Result> | Result, note: Noting<Request, Result>) =>
   async (request: Request): Promise<Result> => {
     const result = await call(request);
@@ -60,32 +60,32 @@ export function withActivity(handlers: Handlers<EnclaveContract>, note: NoteActi
     ...handlers,
     models: {
       ...models,
-      add: thenNoted(models.add, async (_, { name }) => await note('model.added', 'model', name)),
-      remove: thenNoted(models.remove, async ({ name }) => await note('model.removed', 'model', name)),
+      add: withLogging(models.add, async (_, { name }) => await note('model.added', 'model', name)),
+      remove: withLogging(models.remove, async ({ name }) => await note('model.removed', 'model', name)),
     },
     studies: {
       ...studies,
-      agree: thenNoted(studies.agree, async ({ id }, { agreement, termsHash }) => {
+      agree: withLogging(studies.agree, async ({ id }, { agreement, termsHash }) => {
         const { registered = null, padBook = null } = agreement ?? {};
         const [dataset] = registered?.dataset.split('@') ?? [];
         const ids = { ...(dataset === undefined ? {} : { dataset }), ...(padBook === null ? {} : { pad: padBook }) };
         await note('study.joined', 'study', id, { ids, hashes: { terms: termsHash } });
       }),
-      approveSoftware: thenNoted(
+      approveSoftware: withLogging(
         studies.approveSoftware,
         async ({ id, digest }) => await note('software.approved', 'study', id, { hashes: { software: digest } }),
       ),
-      setPaused: thenNoted(
+      setPaused: withLogging(
         studies.setPaused,
         async ({ id, isPaused }) => await note(isPaused ? 'study.paused' : 'study.resumed', 'study', id),
       ),
-      leave: thenNoted(studies.leave, async ({ id }) => await note('study.left', 'study', id)),
+      leave: withLogging(studies.leave, async ({ id }) => await note('study.left', 'study', id)),
     },
     pads: {
       ...pads,
-      add: thenNoted(pads.add, async (_, { id }) => await note('pad.added', 'pad', id, { role: 'it' })),
-      forget: thenNoted(pads.forget, async ({ id }) => await note('pad.forgotten', 'pad', id, { role: 'it' })),
+      add: withLogging(pads.add, async (_, { id }) => await note('pad.added', 'pad', id, { role: 'it' })),
+      forget: withLogging(pads.forget, async ({ id }) => await note('pad.forgotten', 'pad', id, { role: 'it' })),
     },
-    audit: { ...audit, export: thenNoted(audit.export, async () => await note('log.exported', 'log', 'audit')) },
+    audit: { ...audit, export: withLogging(audit.export, async () => await note('log.exported', 'log', 'audit')) },
   };
 }

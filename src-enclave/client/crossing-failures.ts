@@ -24,7 +24,7 @@ function baseNameOf(path: string): string {
  * Reduces the paths in a message to their base names, and removes sentences about the command line.
  * @param paths Full paths that the message may contain. They are needed for names with spaces, which the pattern cannot match.
  */
-export function crossingSentence(message: string, paths: readonly string[] = []): string {
+export function sanitiseMessage(message: string, paths: readonly string[] = []): string {
   const longestFirst = paths.filter((path) => path.length > 1).toSorted((a, b) => b.length - a.length);
   let text = message;
   for (const path of longestFirst) text = text.replaceAll(path, baseNameOf(path));
@@ -41,11 +41,11 @@ function logBug(trace: string): void {
 }
 
 /** Converts an error to a record that may leave the enclave. If the error is not a Failure, `onBug` receives its stack trace. */
-export function crossingFailure(thrown: unknown, paths: readonly string[] = [], onBug = logBug): FailureRecord {
+export function sanitiseFailure(thrown: unknown, paths: readonly string[] = [], onBug = logBug): FailureRecord {
   const error = asFailure(thrown, 'writing', 'try again');
   if (error instanceof Failure) {
     const { code, message, withdrawal } = error;
-    return { code, detail: crossingSentence(message, paths), ...(withdrawal === null ? {} : { withdrawal }) };
+    return { code, detail: sanitiseMessage(message, paths), ...(withdrawal === null ? {} : { withdrawal }) };
   }
   onBug(bugTrace(thrown));
   return { code: 'internal', detail: bugSentence };
@@ -55,10 +55,10 @@ export function crossingFailure(thrown: unknown, paths: readonly string[] = [], 
 export function bugTrace(error: unknown): string {
   if (!(error instanceof Error)) return `a ${typeof error} was thrown`;
   const frames = (error.stack ?? '').split('\n').filter((line) => /^\s+at /.test(line));
-  return [error.name, ...frames.map((line) => crossingSentence(line.trim()))].join('\n  ');
+  return [error.name, ...frames.map((line) => sanitiseMessage(line.trim()))].join('\n  ');
 }
 
 /** Returns the function with which a dispatcher describes errors. `paths` lists this process's folders, which are removed from messages. */
 export function describeCrossing(paths: readonly string[]): DescribeError {
-  return (error, call) => crossingFailure(error, paths, (trace) => logBug(`${call}: ${trace}`));
+  return (error, call) => sanitiseFailure(error, paths, (trace) => logBug(`${call}: ${trace}`));
 }

@@ -8,17 +8,24 @@ import { z } from 'zod';
 import { writeFileAtomically } from '../base/atomic-file.ts';
 import { dataFolders } from '../base/data-root.ts';
 import { Failure, hasCode } from '../base/failure.ts';
-import { createInTurn } from '../base/in-turn.ts';
-import { bookSchema, inspectPadBook, lookAtPadBook, readBook, systemSource, type Book } from '../channel/pad-book.ts';
+import { createSerialQueue } from '../base/in-turn.ts';
+import {
+  bookSchema,
+  inspectPadBook,
+  readPadBookStatus,
+  readBook,
+  systemSource,
+  type Book,
+} from '../channel/pad-book.ts';
 import type { PadBookRecord } from '../protocol/contracts/app-records.ts';
 
 const lowShare = 0.1;
-const mostBooks = 200;
+const maxBooks = 200;
 
 const registerSchema = z.object({
   schema: z.literal(1),
   /** Each book's metadata from when it was added, so that it can still be listed while its drive is disconnected. */
-  books: z.array(bookSchema.omit({ schema: true }).extend({ path: z.string().min(1).max(4096) })).max(mostBooks),
+  books: z.array(bookSchema.omit({ schema: true }).extend({ path: z.string().min(1).max(4096) })).max(maxBooks),
 });
 type Registered = z.infer<typeof registerSchema>['books'][number];
 
@@ -42,7 +49,7 @@ type Place = { readonly path: string; readonly record: PadBookRecord };
 export function openPads(root: string): Pads {
   const registerPath = join(root, 'pads.json');
   const shelf = dataFolders(root).pads;
-  const inTurn = createInTurn();
+  const inTurn = createSerialQueue();
 
   const readRegister = async (): Promise<readonly Registered[]> => {
     try {
@@ -74,13 +81,13 @@ export function openPads(root: string): Pads {
   });
 
   const find = async (id: string): Promise<Place> => {
-    const [place] = await onceEach((await places()).filter(({ record }) => record.id === id));
+    const [place] = await deduplicateBooks((await places()).filter(({ record }) => record.id === id));
     if (place === undefined) throw unusable('This pad book is not in the list any more. Check again.');
     return place;
   };
 
   return {
-    list: async () => (await onceEach(await places())).map(({ record }) => record),
+    list: async () => (await deduplicateBooks(await places())).map(({ record }) => record),
 
     add: async (given) =>
       await inTurn(async () => {
@@ -94,8 +101,8 @@ export function openPads(root: string): Pads {
             );
         if (dirname(real) === (await realOf(shelf))) return { id };
         const others = (await readRegister()).filter((known) => known.id !== id);
-        if (others.length >= mostBooks)
-          throw unusable(`The list holds ${mostBooks} pad books, which is the most. Forget one that is used up.`);
+        if (others.length >= maxBooks)
+          throw unusable(`The list holds ${maxBooks} pad books, which is the most. Forget one that is used up.`);
         await writeRegister([...others, { id, side, createdAt, source, halfBytes, path }]);
         return { id };
       }),
@@ -176,7 +183,7 @@ async function recordAt(path: string, known: Omit<Book, 'schema'>, canForget: bo
   const source = known.source === systemSource ? null : known.source;
   const facts = { id, name: basename(path), side, createdAt, source, halfBytes, canForget };
   try {
-    const { book, left, isInUse } = await lookAtPadBook(path);
+    const { book, left, isInUse } = await readPadBookStatus(path);
     // A different book is at this path, for example on another drive.
     if (book.id !== id || book.side !== side) return { ...facts, ...nothingLeft, state: 'missing' };
     const least = Math.min(left.send, left.receive);
@@ -197,7 +204,7 @@ async function recordAt(path: string, known: Omit<Book, 'schema'>, canForget: bo
 const nothingLeft = { leftToSend: null, leftToReceive: null } as const;
 
 /** Keeps one entry per book. A book that exists in two folders is marked as cloned, and neither copy can be used. */
-async function onceEach(places: readonly Place[]): Promise<readonly Place[]> {
+async function deduplicateBooks(places: readonly Place[]): Promise<readonly Place[]> {
   const merged = new Map<string, Place>();
   for (const place of places) {
     const { id, state } = place.record;

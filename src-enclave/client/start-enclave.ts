@@ -28,7 +28,7 @@ import { openTextReader } from '../runs/labelling/text-reader.ts';
 import { trainingProbe } from '../runs/compute/probe-training.ts';
 import { wordDetectors } from '../runs/word-detectors.ts';
 import { describeCrossing } from './crossing-failures.ts';
-import { noted, openActivity, withActivity } from './activity.ts';
+import { withRunLogging, openActivity, withActivity } from './activity.ts';
 import { createDataService } from './data/data-service.ts';
 import { trialHandlers } from './data/trials.ts';
 import type { EnclavePort } from '../base/enclave-port.ts';
@@ -69,7 +69,7 @@ type EnclaveOptions = {
 };
 
 /** How long to wait for an exiting process to release the data folder. */
-const patienceMs = 3000;
+const lockTimeoutMs = 3000;
 
 const inUse = 'Another Cloister is using the same data folder. Close it, or start this one with another data folder.';
 
@@ -112,7 +112,7 @@ async function openEnclave(
   let lock: FolderLock;
   try {
     await mkdir(dataRoot, { recursive: true, mode: 0o700 });
-    lock = await takeFolder(dataRoot, inUse, patienceMs);
+    lock = await takeFolder(dataRoot, inUse, lockTimeoutMs);
   } catch (error) {
     if (!(error instanceof Failure)) throw error;
     return { dispatch: refusingDispatch(error, describe), end: async () => undefined };
@@ -158,7 +158,7 @@ async function openEnclave(
           ? simulate(options, signal, pausePoint, hospital.open, shielding.openEngine, onSign)
           : train(options, signal, hospital.openForRun, shielding.openEngine, undefined, { pausePoint, onSign });
       if (choice.dataset !== null) return events;
-      return noted(events, { id: basename(folder), isResumed: canContinue(folder), signal }, note);
+      return withRunLogging(events, { id: basename(folder), isResumed: canContinue(folder), signal }, note);
     },
     onChanged: (summary) => emit('runs.changed', summary),
     onRemoved: ({ id, trial }) => {

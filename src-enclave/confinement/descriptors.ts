@@ -28,11 +28,11 @@ function message({ addressOf }: Libc, hasDescriptor: boolean): Buffer {
 export const notChosen = 255;
 
 /** An open file, or the errno that explains why there is none. An errno of 0 means success for a request that returns no file. */
-export type Handed = { readonly descriptor: number } | { readonly errno: number };
+export type BrokerReply = { readonly descriptor: number } | { readonly errno: number };
 /** The first word of a request to the file broker (host/file-door.ts). It is followed by a path and a zero byte. */
-export type Wish = 'read' | 'remove' | 'mark';
+export type BrokerRequest = 'read' | 'remove' | 'mark';
 
-export function sendDescriptor(libc: Libc, socket: number, handed: Handed): void {
+export function sendDescriptor(libc: Libc, socket: number, handed: BrokerReply): void {
   const memory = message(libc, 'descriptor' in handed);
   if ('descriptor' in handed) {
     memory.writeUInt32LE(descriptorAt + 4 - controlAt, controlAt);
@@ -43,7 +43,7 @@ export function sendDescriptor(libc: Libc, socket: number, handed: Handed): void
 }
 
 /** Blocks until a descriptor or an errno arrives. */
-export function receiveDescriptor(libc: Libc, socket: number): Handed {
+export function receiveDescriptor(libc: Libc, socket: number): BrokerReply {
   const memory = message(libc, true);
   if (libc.call('recvmsg', socket, memory, closeOnExec) === 0) return { errno: notChosen };
   const hasOne = memory.readInt32LE(controlAt + 12) === rights;

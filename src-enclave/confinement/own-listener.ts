@@ -11,7 +11,7 @@ export type OtherWay = (url: string, signal: AbortSignal) => Promise<unknown>;
 type OwnListener = { readonly isUnreachable: (otherWay?: OtherWay) => Promise<boolean> };
 
 const loopback = '127.0.0.1';
-const patienceMs = 5000;
+const timeoutMs = 5000;
 
 const fails = async (work: Promise<unknown>): Promise<boolean> =>
   await work.then(
@@ -42,7 +42,7 @@ export async function listenOnLoopback(): Promise<OwnListener | null> {
       const [tcp, udp] = [connect(port, loopback).on('error', () => {}), createSocket('udp4')];
       udp.bind(0, loopback);
       const refused = await Promise.all([fails(once(tcp, 'connect')), fails(once(udp, 'listening'))]);
-      await otherWay?.(`http://${loopback}:${port}/`, AbortSignal.timeout(patienceMs)).catch(() => {});
+      await otherWay?.(`http://${loopback}:${port}/`, AbortSignal.timeout(timeoutMs)).catch(() => {});
       for (const end of [() => tcp.destroy(), () => udp.close(), () => server.close()]) end();
       return !refused.includes(false) && !wasReached;
     },

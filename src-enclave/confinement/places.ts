@@ -21,7 +21,7 @@ const pathKeys: ReadonlySet<string> = new Set([
   'baseModel',
   'base_model_name_or_path',
 ]);
-const largestDescription = 4_000_000;
+const maxDescriptionBytes = 4_000_000;
 
 const ancestorsOf = (path: string): readonly string[] =>
   dirname(path) === path ? [path] : [path, ...ancestorsOf(dirname(path))];
@@ -96,6 +96,6 @@ function pathsIn(value: unknown): readonly string[] {
 /** Returns the paths mentioned in Cloister's own JSON files, such as a run's options.json. */
 export function pathsNamedIn(files: readonly string[]): readonly string[] {
   return files
-    .filter((file) => descriptionName.test(basename(file)) && (statOf(file)?.size ?? Infinity) <= largestDescription)
+    .filter((file) => descriptionName.test(basename(file)) && (statOf(file)?.size ?? Infinity) <= maxDescriptionBytes)
     .flatMap((file) => pathsIn(jsonOrNull(orElse('', () => readFileSync(file, 'utf8')))));
 }

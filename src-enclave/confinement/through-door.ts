@@ -7,7 +7,7 @@ import { syncBuiltinESMExports } from 'node:module';
 import { basename, join, resolve } from 'node:path';
 import { Failure, hasCode } from '../base/failure.ts';
 import { unixFamily } from './close-network.ts';
-import { notChosen, receiveDescriptor, type Handed, type Wish } from './descriptors.ts';
+import { notChosen, receiveDescriptor, type BrokerReply, type BrokerRequest } from './descriptors.ts';
 import { fixedMemory, openLibc, systemError, type Libc } from './libc.ts';
 
 const [stream, closeOnExec] = [1, 0o2_000_000];
@@ -41,7 +41,7 @@ function namesIn(libc: Libc, folder: number): string[] {
 type Fallback = (path: string, second: unknown) => unknown;
 
 /** Patches `owner[name]` so that `fallback` is called when reading a path fails with EACCES. */
-function behind(owner: object, name: string, fallback: Fallback): void {
+function patchWithFallback(owner: object, name: string, fallback: Fallback): void {
   const plain: (...args: readonly unknown[]) => unknown = Reflect.get(owner, name);
   const withFallback = (...args: readonly unknown[]): unknown => {
     const [path, second] = args;
@@ -71,7 +71,7 @@ function behind(owner: object, name: string, fallback: Fallback): void {
   Reflect.set(owner, name, Object.defineProperties(withFallback, Object.getOwnPropertyDescriptors(plain)));
 }
 
-let ask: ((wish: Wish, path: string) => Handed) | undefined;
+let ask: ((wish: BrokerRequest, path: string) => BrokerReply) | undefined;
 
 /**
  * Asks the broker to do what this process was refused during a withdrawal, which clears hidden states and DP noise keys in runs wherever
@@ -92,7 +92,7 @@ export function orAtDoor(refusal: unknown, wish: 'remove' | 'mark', path: string
 export async function readThroughDoor(door: string): Promise<void> {
   const libc = await openLibc();
   const socket = connected(libc, door);
-  const asked = (wish: Wish, path: string): Handed => {
+  const asked = (wish: BrokerRequest, path: string): BrokerReply => {
     fs.writeSync(socket, `${wish} ${resolve(path)}\0`);
     return receiveDescriptor(libc, socket);
   };
@@ -132,8 +132,8 @@ export async function readThroughDoor(door: string): Promise<void> {
     }
   };
   for (const [name, fallback] of Object.entries({ open, openSync: open, readFileSync: read, readdirSync: list }))
-    behind(fs, name, fallback);
+    patchWithFallback(fs, name, fallback);
   for (const [name, fallback] of Object.entries({ open: handle, readFile: read, readdir: list }))
-    behind(fs.promises, name, fallback);
+    patchWithFallback(fs.promises, name, fallback);
   syncBuiltinESMExports();
 }

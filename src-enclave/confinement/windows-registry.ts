@@ -5,7 +5,7 @@ export type ReadKey = (path: string) => ReadonlyMap<string, string | number>;
 
 const localMachine = -0x7f_ff_ff_fe;
 const [mayQuery, moreData, textType, numberType] = [1, 234, 1, 4];
-const [mostNameLength, mostBytes] = [16_384, 65_536];
+const [maxNameLength, maxValueBytes] = [16_384, 65_536];
 
 /** @throws if koffi's native module fails to load. */
 export async function openRegistry(): Promise<ReadKey> {
@@ -20,9 +20,9 @@ export async function openRegistry(): Promise<ReadKey> {
     const values = new Map<string, string | number>();
     const key = [0];
     if (open(localMachine, path, 0, mayQuery, key) !== 0) return values;
-    const [name, data] = [Buffer.alloc(2 * mostNameLength), Buffer.alloc(mostBytes)];
+    const [name, data] = [Buffer.alloc(2 * maxNameLength), Buffer.alloc(maxValueBytes)];
     for (let index = 0; ; index++) {
-      const [nameLength, type, size]: [[number], [number], [number]] = [[mostNameLength], [0], [mostBytes]];
+      const [nameLength, type, size]: [[number], [number], [number]] = [[maxNameLength], [0], [maxValueBytes]];
       const status: unknown = valueAt(key[0], index, name, nameLength, null, type, data, size);
       if (status === moreData) continue;
       if (status !== 0) break;

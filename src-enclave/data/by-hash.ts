@@ -20,7 +20,7 @@ const keyOf = ({ person, first, second, row }: Row): string =>
   JSON.stringify(person ?? (first === '' ? row : [first, second]));
 
 /** Hashes the row's person to a number in [0, 1). */
-function placeOf(row: Row, salt: string): number {
+function hashToUnit(row: Row, salt: string): number {
   return (
     createHash('sha256')
       .update(`${salt} ${keyOf(row)}`)
@@ -38,14 +38,14 @@ export function splitByHash(
 ): Parts<number[]> {
   const parts: Parts<number[]> = { train: [], validation: [], test: [] };
   for (const [index, row] of rows.entries()) {
-    const place = placeOf(row, `split ${seed}`);
+    const place = hashToUnit(row, `split ${seed}`);
     parts[place < train ? 'train' : place < train + validation ? 'validation' : 'test'].push(index);
   }
   const lacksTest = train + validation < 0.999 && parts.test.length === 0;
   return lacksTest ? { ...parts, validation: [], test: parts.validation } : parts;
 }
 
-type Dealing = {
+type PartitionOptions = {
   readonly hospitals: number;
   /**
    * The concentration of the Dirichlet distribution that divides each label among the hospitals, as in `partition.ts`. Null for a uniform
@@ -62,14 +62,14 @@ type Dealing = {
  */
 export function partitionByHash(
   rows: readonly (Row & { readonly label: number | null })[],
-  { hospitals, alpha, seed }: Dealing,
+  { hospitals, alpha, seed }: PartitionOptions,
 ): number[][] {
   const people = new Set(rows.map(keyOf)).size;
   const draws = people < hospitals ? 0 : maximumDraws;
   for (let draw = 0; draw < draws; draw++) {
     const shares = new Map<number | null, ArrayLike<number>>();
     const hospitalOf = (row: (typeof rows)[number]): number => {
-      let place = placeOf(row, `partition ${seed} ${draw}`);
+      let place = hashToUnit(row, `partition ${seed} ${draw}`);
       if (alpha === null) return Math.floor(place * hospitals);
       const { label } = row;
       const own = shares.get(label) ?? createRandom(seed, 'shares', draw, label ?? 'none').dirichlet(alpha, hospitals);

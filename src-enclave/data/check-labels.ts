@@ -16,7 +16,7 @@ const maximumLabels = 1000;
  * If there are more distinct labels than this and each occurs less than twice on average, the column holds measurements, IDs or free text
  * rather than classes.
  */
-const fewestUnique = 20;
+const maxUniqueLabels = 20;
 
 // Sorts by UTF-16 code unit, so that the order is the same on every machine.
 export function distinctLabels(raws: readonly Outcome[], target: TargetSpec): string[] {
@@ -25,7 +25,11 @@ export function distinctLabels(raws: readonly Outcome[], target: TargetSpec): st
   );
 }
 
-async function foreignLabels(path: string, found: readonly string[], labels: readonly string[]): Promise<Failure> {
+async function unknownLabelsFailure(
+  path: string,
+  found: readonly string[],
+  labels: readonly string[],
+): Promise<Failure> {
   const { isTellable, tellable } = await import('./readers/tellable.ts');
   const foreign = found.filter((label) => !labels.includes(label));
   const first = foreign.find(isTellable) ?? 'YOURS';
@@ -60,7 +64,7 @@ export async function checkLabels(
       `${path} has more than ${maximumLabels} different labels. Is --label the column you mean?${hasLabelSets(task) ? ' Name those to learn with --labels, or shorten codes to their groups.' : ''}`,
     );
   const answers = areGiven ? 0 : found.length;
-  if (answers > fewestUnique && 2 * answers > rows.flatMap(({ outcome }) => target.labelsIn(outcome)).length)
+  if (answers > maxUniqueLabels && 2 * answers > rows.flatMap(({ outcome }) => target.labelsIn(outcome)).length)
     throw new Failure(
       'data-invalid',
       `The label column of ${path} has ${answers} different answers in ${rows.length} rows, so no answer could be learned. ` +
@@ -71,7 +75,7 @@ export async function checkLabels(
   for (const [part, raws] of Object.entries(parts)) {
     const unknown = raws.find((raw) => unknownOf(raw) !== undefined);
     if (unknown === undefined) continue;
-    if (study !== undefined) throw await foreignLabels(path, found, labels);
+    if (study !== undefined) throw await unknownLabelsFailure(path, found, labels);
     const { isTellable, tellable } = await import('./readers/tellable.ts');
     const name = unknownOf(unknown) ?? '';
     const label = areGiven && isTellable(name) ? `the label "${name}"` : 'a label';

@@ -5,13 +5,13 @@ import { noteOf, type DataNote } from '../protocol/words/note-words.ts';
 import type { Raw } from './task-rows.ts';
 
 const { labelsIn } = multiLabel.target;
-const fewest = 10;
+const minRowsPerLabel = 10;
 
 /**
  * Removes the labels that are not in `asked` from every row. If no row has any of the requested labels, the rows are returned unchanged for
  * `checkLabels` to reject.
  */
-export function amongLabels(
+export function restrictToLabels(
   read: { readonly raws: readonly Raw[]; readonly notes: readonly DataNote[] },
   asked: readonly string[],
 ) {
@@ -32,9 +32,11 @@ export async function rareLabels(train: readonly Raw[], labels: readonly string[
   const counts = new Map<string, number>();
   for (const { outcome } of train)
     for (const label of labelsIn(outcome)) counts.set(label, (counts.get(label) ?? 0) + 1);
-  const rare = labels.filter((label) => (counts.get(label) ?? 0) < fewest);
+  const rare = labels.filter((label) => (counts.get(label) ?? 0) < minRowsPerLabel);
   if (rare.length === 0) return [];
   // Imported lazily because it loads the identifier detectors, which takes as long as loading all the other code that reads rows.
   const { tellable } = await import('./readers/tellable.ts');
-  return [noteOf('labels-rare', { count: rare.length, all: labels.length, fewest, labels: tellable(rare) })];
+  return [
+    noteOf('labels-rare', { count: rare.length, all: labels.length, fewest: minRowsPerLabel, labels: tellable(rare) }),
+  ];
 }

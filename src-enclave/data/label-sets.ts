@@ -5,7 +5,7 @@ import { basename } from 'node:path';
 import { Failure } from '../base/failure.ts';
 import { labelOf, numberSpelling } from '../protocol/datasets/label-spelling.ts';
 import { outcomeOf } from '../protocol/tasks/multi-label/index.ts';
-import { labelsInCell, partAtCommas } from '../protocol/tasks/multi-label/label-lists.ts';
+import { labelsInCell, areCommaSeparated } from '../protocol/tasks/multi-label/label-lists.ts';
 import { noteOf, type DataNote } from '../protocol/words/note-words.ts';
 import { findColumn } from './readers/column-names.ts';
 import { readRecords } from './readers/read-records.ts';
@@ -34,11 +34,11 @@ const no = /^(?:0(?:[.,]0+)?|-|n|no|f|false|unchecked|neg|negative?|absent|nein|
  * Resolves a name, a comma-separated list or a pattern to column names.
  * @throws Failure option-invalid.
  */
-async function columnsMeant(path: string, names: readonly string[], asked: string): Promise<readonly string[]> {
+async function resolveColumns(path: string, names: readonly string[], asked: string): Promise<readonly string[]> {
   const exact = findColumn(names, asked);
   if (exact !== undefined) return [exact];
   if (asked.includes(','))
-    return (await Promise.all(asked.split(',').map((one) => columnsMeant(path, names, one.trim())))).flat();
+    return (await Promise.all(asked.split(',').map((one) => resolveColumns(path, names, one.trim())))).flat();
   const pattern = new RegExp(`^${asked.replaceAll(/[$()+.?[\\\]^{|}]/g, '\\$&').replaceAll(/\*+/g, '.*')}$`, 'i');
   const matching = names.filter((name) => pattern.test(name));
   if (matching.length > 0) return matching;
@@ -73,14 +73,14 @@ async function labelReader(
   }
   const names = [...samples.keys()];
   const taken = new Set(others.map((name) => findColumn(names, name)));
-  const meant = (await Promise.all(asked.map((one) => columnsMeant(path, names, one)))).flat();
+  const meant = (await Promise.all(asked.map((one) => resolveColumns(path, names, one)))).flat();
   const chosen = [...new Set(meant)].filter((name) => meant.length === 1 || !taken.has(name));
   const columns = chosen.map((column) => {
     const cells = samples.get(column) ?? [];
     const ticks = cells.filter((cell) => yes.test(cell) || no.test(cell)).length;
     const isTicked = chosen.length > 1 ? 2 * ticks > cells.length : ticks > 0 && ticks === cells.length;
     // If there are several columns of codes, commas are not treated as separators.
-    const hasCommas = chosen.length === 1 && partAtCommas(cells);
+    const hasCommas = chosen.length === 1 && areCommaSeparated(cells);
     if (hasCommas) notes.push(noteOf('labels-commas', { column }));
     return { column, cells, isTicked, hasCommas };
   });
@@ -113,7 +113,7 @@ async function labelsById(
   const byId = new Map<string, string[]>();
   const onFinish: ReadControls['onFinish'] = (summary) => notes.push(...summary.notes);
   for await (const record of readRecords(path, options, { signal, onFinish })) {
-    if (record.row === 0) await columnsMeant(path, [...record.fields.keys()], id);
+    if (record.row === 0) await resolveColumns(path, [...record.fields.keys()], id);
     const labels = byId.get(idIn(record, id)) ?? [];
     byId.set(idIn(record, id), labels);
     labels.push(...labelsOf(record));
@@ -146,7 +146,7 @@ export async function* readLabelSets(
       : (record: NumberedRecord) => (unjoined.delete(idIn(record, ours)), byId.get(idIn(record, ours)) ?? []);
   let [rows, count] = [0, 0];
   for await (const record of readRecords(path, options, controls)) {
-    if (table && rows === 0) await columnsMeant(path, [...record.fields.keys()], ours);
+    if (table && rows === 0) await resolveColumns(path, [...record.fields.keys()], ours);
     const labels = labelsOf(record);
     rows++;
     if (labels.length === 0) count++;

@@ -10,7 +10,7 @@ import { isTellable } from './readers/tellable.ts';
 import { readRows } from './task-rows.ts';
 
 /** The maximum number of distinct labels that are listed, since nobody maps more by hand. */
-const mostLabels = 100;
+const maxListedLabels = 100;
 
 /**
  * Returns the labels of the rows that would be used for training, and the number of those that are not shown.
@@ -28,6 +28,6 @@ export async function labelsOfColumn(
   const all = distinctLabels(raws, specOf(task).target);
   const spelling = new LabelSpelling(known);
   const isKnown = (one: string): boolean => known.includes(spelling.of(one));
-  const labels = all.filter((one) => isKnown(one) || (all.length <= mostLabels && isTellable(one)));
+  const labels = all.filter((one) => isKnown(one) || (all.length <= maxListedLabels && isTellable(one)));
   return { labels, others: all.length - labels.length };
 }

@@ -3,26 +3,26 @@
 
 import type { Random } from '../base/random.ts';
 
-export class RowDraw<Row extends { readonly row: number }> {
-  readonly #most: number;
+export class RowReservoir<Row extends { readonly row: number }> {
+  readonly #maxRows: number;
   readonly #random: Random;
   readonly #drawn: Row[] = [];
   #seen = 0;
 
   /** @param most The sample size. Null to keep every row. */
   constructor(most: number | null, random: Random) {
-    this.#most = most ?? Number.POSITIVE_INFINITY;
+    this.#maxRows = most ?? Number.POSITIVE_INFINITY;
     this.#random = random;
   }
 
   add(row: Row): void {
     this.#seen++;
-    if (this.#drawn.length < this.#most) {
+    if (this.#drawn.length < this.#maxRows) {
       this.#drawn.push(row);
       return;
     }
     const place = this.#random.integer(this.#seen);
-    if (place < this.#most) this.#drawn[place] = row;
+    if (place < this.#maxRows) this.#drawn[place] = row;
   }
 
   replace(change: (row: Row) => Row): void {

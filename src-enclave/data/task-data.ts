@@ -28,7 +28,7 @@ import {
   type Watching,
 } from './task-rows.ts';
 import { noteOf, type DataNote } from '../protocol/words/note-words.ts';
-import { amongLabels, rareLabels } from './label-counts.ts';
+import { restrictToLabels, rareLabels } from './label-counts.ts';
 
 export type Example = RowTarget & {
   /** The row's number in the file, counted from 0. */
@@ -121,8 +121,8 @@ export async function loadDataset(options: DatasetOptions, controls: Watching = 
     target,
     options.study,
   );
-  const spelt = spellAlike(read, target, given, options.ignoresCase ?? false);
-  const { raws, notes } = hasLabelSets(options.task) && given !== null ? amongLabels(spelt, given) : spelt;
+  const spelt = unifyLabelSpelling(read, target, given, options.ignoresCase ?? false);
+  const { raws, notes } = hasLabelSets(options.task) && given !== null ? restrictToLabels(spelt, given) : spelt;
   const drawn =
     split.kind === 'fixed'
       ? partsByRow(raws, split)
@@ -154,7 +154,7 @@ export async function loadDataset(options: DatasetOptions, controls: Watching = 
     given ?? distinctLabels(options.splitsByHash === true || target.kind !== 'class' ? raws : parts.train, target);
   if (!writes(options.task)) await checkLabels(options, parts, labels, given !== null);
   const only = options.study === undefined || target.kind !== 'class' ? [] : distinctLabels(parts.train, target);
-  const caution = only.length === 1 && labels.length > 1 ? [await ofOneAnswer(only)] : [];
+  const caution = only.length === 1 && labels.length > 1 ? [await singleLabelNote(only)] : [];
   const isTrained = hasLabelSets(options.task) && options.isForEvaluation !== true;
   const rare = isTrained ? await rareLabels(parts.train, labels) : [];
   const numbers = new Map(labels.map((label, number) => [label, number]));
@@ -175,20 +175,20 @@ export async function loadDataset(options: DatasetOptions, controls: Watching = 
     examples,
     partitions: split.kind === 'fixed' ? partitionsByIndex(split, examples.train) : new Map(),
     rowsDropped: read.dropped,
-    notes: [...notes, ...caution, ...rare, ...givenAway(raws)],
+    notes: [...notes, ...caution, ...rare, ...textIsLabelNotes(raws)],
     ...(options.masks && { masking: { style: options.masks, version: identifierCheckVersion } }),
     ...(read.readAgain === null ? {} : { readAgain: read.readAgain }),
   };
 }
 
-async function ofOneAnswer(labels: readonly string[]): Promise<DataNote> {
+async function singleLabelNote(labels: readonly string[]): Promise<DataNote> {
   // Imported lazily because it loads the identifier detectors, which takes as long as loading all the other code that reads rows.
   const answer = (await import('./readers/tellable.ts')).tellable(labels);
   return noteOf('one-answer', { answer });
 }
 
 /** Returns a warning if most texts equal their own label, so that a model would have nothing to learn. */
-function givenAway(raws: readonly Raw[]): readonly DataNote[] {
+function textIsLabelNotes(raws: readonly Raw[]): readonly DataNote[] {
   const same = raws.filter(({ first, outcome }) => first !== '' && first.trim() === outcome.trim()).length;
   if (2 * same <= raws.length) return [];
   return [noteOf('text-is-answer', { same, rows: raws.length }, 'Name another column with --text.')];
@@ -233,7 +233,7 @@ function chooseColumns({ task, text, pair, label, answer, person }: DatasetOptio
  * Unifies the spelling of labels. Known labels match in any case. Other labels that differ only in case are merged if `ignoresCase` is set,
  * and otherwise produce a note.
  */
-function spellAlike(
+function unifyLabelSpelling(
   { raws: written, notes }: { readonly raws: readonly Raw[]; readonly notes: readonly DataNote[] },
   target: TargetSpec,
   known: readonly string[] | null,

@@ -14,7 +14,7 @@ import type { Masked } from './identifiers/mask-text.ts';
 import { findColumn } from './readers/column-names.ts';
 import { readRecords } from './readers/read-records.ts';
 import type { ReadControls, ReadOptions } from './readers/source-types.ts';
-import { RowDraw } from './row-draw.ts';
+import { RowReservoir } from './row-draw.ts';
 import { RowOutcomes } from './row-outcomes.ts';
 import type { FixedSplit } from './split.ts';
 import { noteOf } from '../protocol/words/note-words.ts';
@@ -78,13 +78,13 @@ export async function readRows(
 ): Promise<ReadRows> {
   const { path, task, masks = null, mostRows = null, seed, mostCharacters = Infinity } = options;
   const wanted = split === null ? null : new Set([split.train, split.validation, split.test].flat());
-  const draw = new RowDraw<Raw>(split === null ? mostRows : null, createRandom(seed, 'rows'));
+  const draw = new RowReservoir<Raw>(split === null ? mostRows : null, createRandom(seed, 'rows'));
   const dropped = { withoutText: 0, withoutLabel: 0, outsideSplit: 0 };
   const notes: DataNote[] = [];
   const hasAnswers = writes(task);
   // Imported lazily because its word lists take as long to load as all the other code that reads rows.
   const mask = masks && (await import('./identifiers/default-masked.ts')).editedAs.bind(null, { style: masks });
-  const masked = (raw: Raw): Raw => (mask === null ? raw : maskedBy(raw, mask, task));
+  const masked = (raw: Raw): Raw => (mask === null ? raw : redactRow(raw, mask, task));
   const bare = (raw: Raw): Raw => ({
     ...raw,
     first: '',
@@ -176,7 +176,7 @@ async function* rawsOf(
 }
 
 /** Redacts a row's texts. Class labels are left as they are, and span offsets are adjusted. */
-function maskedBy({ first, second, outcome, ...rest }: Raw, mask: (text: string) => Masked, task: Task): Raw {
+function redactRow({ first, second, outcome, ...rest }: Raw, mask: (text: string) => Masked, task: Task): Raw {
   const { text, edits } = mask(first);
   return {
     ...rest,

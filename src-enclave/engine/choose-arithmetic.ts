@@ -4,14 +4,14 @@
 import { join } from 'node:path';
 import { z } from 'zod';
 import { integersSchema, type Integers } from '../protocol/results/run-events.ts';
-import { tryIntegers, type IntegerProbe } from './integer-probe.ts';
-import { keepAnswer, keptAnswer } from './kept-answer.ts';
+import { probeIntegers, type IntegerProbe } from './integer-probe.ts';
+import { writeProbeCache, readProbeCache } from './kept-answer.ts';
 
 /**
  * A smaller speed-up is not worth the rounding error. Integers must take less than the first fraction of the float32 time. To rank above
  * int16, which rounds a hundred times more finely, int8 must take less than the second fraction of the int16 time.
  */
-const [largestShare, largestShareOfInt16] = [0.9, 0.75];
+const [maxTimeRatio, maxTimeRatioToInt16] = [0.9, 0.75];
 /**
  * The maximum relative distance from the float32 results. Rounding changes one matrix product by 2 · 10⁻⁴ with 16 bits and by 1 to 2% with
  * 7 bits, and the probe chains eight products. Overflowing sums cause far larger errors.
@@ -21,9 +21,9 @@ const tolerances: Readonly<Record<Integers, number>> = { int16: 0.002, int8: 0.1
  * The limit on how far int8 rounding may shift a model's output, relative to the distance between texts. It is slightly above the value for
  * the built-in model, which trains just as well with 7 bits.
  */
-const mostMoved = 0.15;
+const maxRoundingShift = 0.15;
 
-const answerSchema = z.object({
+const cacheSchema = z.object({
   /** The faster arithmetics, keyed by V8 version. V8 compiles the int16 kernels, and the app and the CLI use different versions. */
   faster: z.record(z.string(), z.array(integersSchema)),
   /** Whether each model tolerates int8, keyed by the hash of its weights. */
@@ -38,21 +38,21 @@ function ranked(probe: IntegerProbe): Integers[] {
     return found !== undefined && found.distance < tolerances[integers] ? found.ratio : Infinity;
   };
   const order: Integers[] =
-    ratioOf('int8') < largestShareOfInt16 * ratioOf('int16') ? ['int8', 'int16'] : ['int16', 'int8'];
-  return order.filter((integers) => ratioOf(integers) < largestShare);
+    ratioOf('int8') < maxTimeRatioToInt16 * ratioOf('int16') ? ['int8', 'int16'] : ['int16', 'int8'];
+  return order.filter((integers) => ratioOf(integers) < maxTimeRatio);
 }
 
 /**
  * Returns the cached ranking for this V8 version, or null if the probe has yet to run. An empty ranking is attributed to the CPU, so it
  * applies to every V8 version.
  */
-function knownHere(known: z.output<typeof answerSchema> | null): readonly Integers[] | null {
+function cachedRanking(known: z.output<typeof cacheSchema> | null): readonly Integers[] | null {
   const faster = known?.faster ?? {};
   return faster[process.versions.v8] ?? Object.values(faster).find(({ length }) => length === 0) ?? null;
 }
 
 export async function areIntegersTried(folder: string): Promise<boolean> {
-  return knownHere(await keptAnswer(fileIn(folder), answerSchema)) !== null;
+  return cachedRanking(await readProbeCache(fileIn(folder), cacheSchema)) !== null;
 }
 
 /**
@@ -61,19 +61,19 @@ export async function areIntegersTried(folder: string): Promise<boolean> {
  */
 export async function fasterIntegers(
   folder: string,
-  probe: typeof tryIntegers = tryIntegers,
+  probe: typeof probeIntegers = probeIntegers,
 ): Promise<readonly Integers[]> {
-  const here = knownHere(await keptAnswer(fileIn(folder), answerSchema));
+  const here = cachedRanking(await readProbeCache(fileIn(folder), cacheSchema));
   if (here !== null) return here;
   const found = await probe().catch(() => null);
   // Processes that start at the same time disturb each other's timings and may get different results. The first stored result wins.
-  const known = await keptAnswer(fileIn(folder), answerSchema);
-  const meanwhile = knownHere(known);
+  const known = await readProbeCache(fileIn(folder), cacheSchema);
+  const meanwhile = cachedRanking(known);
   if (meanwhile !== null) return meanwhile;
   // A failed probe is not cached, because the cause may be temporary.
   if (found === null) return [];
   const faster = ranked(found);
-  await keepAnswer(fileIn(folder), { ...known, faster: { ...known?.faster, [process.versions.v8]: faster } });
+  await writeProbeCache(fileIn(folder), { ...known, faster: { ...known?.faster, [process.versions.v8]: faster } });
   return faster;
 }
 
@@ -81,11 +81,15 @@ export async function fasterIntegers(
  * Returns whether a model tolerates int8 rounding. The result is cached in the same file as this computer's ranking.
  * @param moved Measures how far rounding shifts the model's outputs for some texts, relative to the distance between those outputs.
  */
-export async function bearsInt8(folder: string, modelSha256: string, moved: () => Promise<number>): Promise<boolean> {
-  const known = await keptAnswer(fileIn(folder), answerSchema);
+export async function toleratesInt8(
+  folder: string,
+  modelSha256: string,
+  moved: () => Promise<number>,
+): Promise<boolean> {
+  const known = await readProbeCache(fileIn(folder), cacheSchema);
   const ofModel = known?.bearsInt8?.[modelSha256];
   if (ofModel !== undefined) return ofModel;
-  const bears = (await moved()) < mostMoved;
-  await keepAnswer(fileIn(folder), { ...known, bearsInt8: { ...known?.bearsInt8, [modelSha256]: bears } });
+  const bears = (await moved()) < maxRoundingShift;
+  await writeProbeCache(fileIn(folder), { ...known, bearsInt8: { ...known?.bearsInt8, [modelSha256]: bears } });
   return bears;
 }

@@ -9,9 +9,9 @@ import type { Arithmetic } from '../protocol/results/run-events.ts';
 import type { Executor, WeightSource } from './executor.ts';
 import { FallbackExecutor } from './fallback-executor.ts';
 import { gpuProviderSchema, knownGpu, type GpuProvider } from './gpu-probe-result.ts';
-import { keepAnswer, keptAnswer } from './kept-answer.ts';
+import { writeProbeCache, readProbeCache } from './kept-answer.ts';
 import { OnnxExecutor } from './onnx/onnx-executor.ts';
-import { processorExecutor } from './processor-executor.ts';
+import { cpuExecutor } from './processor-executor.ts';
 import { agreesWithReference, noWeights } from './self-test.ts';
 import { TfjsExecutor } from './tfjs/tfjs-executor.ts';
 
@@ -29,7 +29,7 @@ export function createExecutor({ engine, arithmetic }: Computing, weights: Weigh
   if (engine === 'tfjs') return new TfjsExecutor(weights, { threads });
   const plain = (): Executor => new OnnxExecutor(weights, { threads });
   if (engine !== 'onnx') return new FallbackExecutor(new OnnxExecutor(weights, { threads, provider: engine }), plain);
-  const executor = processorExecutor(arithmetic, weights, { threads });
+  const executor = cpuExecutor(arithmetic, weights, { threads });
   return arithmetic === 'int16' ? new FallbackExecutor(executor, plain) : executor;
 }
 
@@ -84,7 +84,7 @@ export async function resolveEngine(choice: EngineKind | 'auto' | 'gpu', storeRo
   return choice === 'auto' ? await chooseEngineOnce(storeRoot) : choice;
 }
 
-const answerSchema = z.object({ engine: z.literal(automatic[0]) });
+const cacheSchema = z.object({ engine: z.literal(automatic[0]) });
 
 /**
  * Calls `chooseEngine`, and caches the result for this computer if it is the preferred engine. A fallback is not cached, because the
@@ -92,10 +92,10 @@ const answerSchema = z.object({ engine: z.literal(automatic[0]) });
  */
 export async function chooseEngineOnce(storeRoot: string, test: typeof probe = probe): Promise<EngineKind> {
   const file = join(storeRoot, '.engine.json');
-  const known = await keptAnswer(file, answerSchema);
+  const known = await readProbeCache(file, cacheSchema);
   if (known !== null) return known.engine;
   const engine = await chooseEngine(test);
-  if (engine === automatic[0]) await keepAnswer(file, { engine });
+  if (engine === automatic[0]) await writeProbeCache(file, { engine });
   return engine;
 }
 

@@ -6,7 +6,7 @@ import { asError, Failure, throwIfCancelled } from '../base/failure.ts';
 import { startRuntimeThread, type RuntimeThread } from './runtime-thread.ts';
 import { unlessCancelled } from './unless-cancelled.ts';
 
-export type Question<Request> = { readonly id: number; readonly request: Request };
+export type ThreadRequest<Request> = { readonly id: number; readonly request: Request };
 export type Reply<Answer> = { readonly id: number } & ({ readonly answer: Answer } | { readonly error: string });
 
 type Pending<Answer> = { readonly resolve: (answer: Answer) => void; readonly reject: (error: Error) => void };
@@ -55,7 +55,7 @@ export class EngineThread<Request, Answer> {
     const answer = new Promise<Answer>((resolve, reject) => {
       this.#pending.set(id, { resolve, reject });
       this.#thread.worker.ref();
-      this.#thread.worker.postMessage({ id, request } satisfies Question<Request>, handedOver);
+      this.#thread.worker.postMessage({ id, request } satisfies ThreadRequest<Request>, handedOver);
     });
     this.#inFlight.add(answer);
     const settled = (): boolean => this.#inFlight.delete(answer);

@@ -43,7 +43,7 @@ export type Program = {
  * Describes inputs that are updated incrementally, such as the key-value cache during text generation. An executor that still holds the
  * previous version needs to copy only the changed ranges. Executors may ignore this hint.
  */
-export type Filling = {
+export type IncrementalInputs = {
   /** Uniquely identifies this set of arrays for as long as they exist. */
   readonly id: string;
   readonly names: readonly string[];
@@ -58,7 +58,7 @@ export type RunInputs = {
   /** All parameters in one flat array, in layout order. */
   readonly parameters: Float32Array;
   readonly dropout: { readonly seed: number; readonly step: number };
-  readonly filling?: Filling | undefined;
+  readonly filling?: IncrementalInputs | undefined;
   /** Shared-memory arrays to write outputs into, by output name. Other outputs are newly allocated. */
   readonly targets?: ReadonlyMap<string, Float32Array>;
 };

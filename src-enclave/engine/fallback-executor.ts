@@ -21,7 +21,7 @@ export class FallbackExecutor implements Executor {
   }
 
   /** Switches to the fallback executor. Rethrows the error if it is not an engine failure or if no fallback is left. */
-  async #goOn(failed: Executor, error: unknown): Promise<void> {
+  async #fallBack(failed: Executor, error: unknown): Promise<void> {
     if (!hasFailed(error)) throw error;
     if (this.#current !== failed) return;
     if (this.#openOther === null) throw error;
@@ -36,7 +36,7 @@ export class FallbackExecutor implements Executor {
     try {
       return { executor, compiled: await executor.compile(program) };
     } catch (error) {
-      await this.#goOn(executor, error);
+      await this.#fallBack(executor, error);
       return await this.#compiled(program);
     }
   }
@@ -49,7 +49,7 @@ export class FallbackExecutor implements Executor {
       try {
         return await compiled.run(inputs, signal);
       } catch (error) {
-        await this.#goOn(executor, error);
+        await this.#fallBack(executor, error);
         return await run(inputs, signal);
       }
     };

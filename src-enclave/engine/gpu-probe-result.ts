@@ -5,14 +5,14 @@ import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { release } from 'node:os';
 import { join } from 'node:path';
 import { z } from 'zod';
-import { keepAnswer, keptAnswer } from './kept-answer.ts';
+import { writeProbeCache, readProbeCache } from './kept-answer.ts';
 import { onnxRuntimeVersion } from './onnx/runtime-version.ts';
 
 /** The GPU execution providers, by their ONNX Runtime names, in the order in which they are tried. */
 export const gpuProviderSchema = z.enum(['cuda', 'dml', 'coreml', 'webgpu']);
 export type GpuProvider = z.output<typeof gpuProviderSchema>;
 
-const answerSchema = z.object({ graphics: gpuProviderSchema.nullable() });
+const cacheSchema = z.object({ graphics: gpuProviderSchema.nullable() });
 const fileName = '.graphics.json';
 
 function textOf(path: string): string {
@@ -37,7 +37,7 @@ function linuxDriver(environment: NodeJS.ProcessEnv): string | null {
 }
 
 /** Returns a fingerprint that changes when the GPU, its driver or the runtime changes. Null if no GPU is visible. */
-function gpuDriver(environment: NodeJS.ProcessEnv = process.env): string | null {
+function gpuFingerprint(environment: NodeJS.ProcessEnv = process.env): string | null {
   const system = `${process.platform} ${release()}, ONNX Runtime ${onnxRuntimeVersion()}`;
   if (process.platform === 'darwin') return system;
   const drivers = join(environment['SystemRoot'] ?? 'C:\\Windows', 'System32', 'DriverStore', 'FileRepository');
@@ -47,11 +47,11 @@ function gpuDriver(environment: NodeJS.ProcessEnv = process.env): string | null 
 
 /** Returns the GPU provider to use on this computer, null if there is none, or undefined if the probe has not run yet. */
 export async function knownGpu(folder: string): Promise<GpuProvider | null | undefined> {
-  const driver = gpuDriver();
+  const driver = gpuFingerprint();
   if (driver === null) return null;
-  return (await keptAnswer(join(folder, fileName), answerSchema, { driver }))?.graphics;
+  return (await readProbeCache(join(folder, fileName), cacheSchema, { driver }))?.graphics;
 }
 
-export async function keepGpu(folder: string, graphics: GpuProvider | null): Promise<void> {
-  await keepAnswer(join(folder, fileName), { graphics }, { driver: gpuDriver() ?? '' });
+export async function cacheGpu(folder: string, graphics: GpuProvider | null): Promise<void> {
+  await writeProbeCache(join(folder, fileName), { graphics }, { driver: gpuFingerprint() ?? '' });
 }

@@ -10,7 +10,7 @@ import { operators } from '../tensor/operators.ts';
 import type { Program, RunInputs, WeightSource } from './executor.ts';
 import { dequantiseRows, quantiseRows, type Int8Rows } from './int8-rows.ts';
 import { layOutParameters, sharedFloats } from './parameter-layout.ts';
-import { processorExecutor } from './processor-executor.ts';
+import { cpuExecutor } from './processor-executor.ts';
 import { relativeDistance } from './relative-distance.ts';
 
 const [texts, tokens, heads, width, inner, rank] = [4, 128, 12, 384, 1536, 8];
@@ -86,24 +86,24 @@ function network(): { readonly program: Program; readonly inputs: RunInputs } {
   };
 }
 
-type Found = {
+type ProbeResult = {
   /** The relative distance from the float32 results, for the outputs or the gradients, whichever is larger. */
   readonly distance: number;
   /** The time of one step, relative to float32. */
   readonly ratio: number;
 };
 /** The result for each integer arithmetic. Those that cannot run on this computer are omitted. */
-export type IntegerProbe = Partial<Record<Integers, Found>>;
+export type IntegerProbe = Partial<Record<Integers, ProbeResult>>;
 
 /** The shortest run time (other processes only ever add time) and the results of the last run. */
 type Laps = { readonly ms: number; readonly y: Float32Array; readonly slopes: Float32Array };
 
 /** Runs the test program in each arithmetic in turn and compares the results with float32. Throws if float32 itself fails. */
-export async function tryIntegers(): Promise<IntegerProbe> {
+export async function probeIntegers(): Promise<IntegerProbe> {
   const weights = frozenMatrices();
   const { program, inputs } = network();
   const ways = arithmeticSchema.options.map((arithmetic) => {
-    const executor = processorExecutor(arithmetic, weights, { threads: 1 });
+    const executor = cpuExecutor(arithmetic, weights, { threads: 1 });
     return { arithmetic, executor, step: executor.compile(program) };
   });
   await Promise.allSettled(ways.map(async ({ step }) => await step));

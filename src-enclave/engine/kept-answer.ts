@@ -9,17 +9,17 @@ import { writeFileAtomically } from '../base/atomic-file.ts';
 import { onnxRuntimeVersion } from './onnx/runtime-version.ts';
 
 /** A fingerprint of the computer or driver on which a result was measured. */
-type FoundOn = { readonly computer: string } | { readonly driver: string };
+type Fingerprint = { readonly computer: string } | { readonly driver: string };
 
-const thisComputer = (): FoundOn => ({
+const thisComputer = (): Fingerprint => ({
   computer: `${cpus()[0]?.model.trim() ?? ''}, ${availableParallelism()} cores, ONNX Runtime ${onnxRuntimeVersion()}`,
 });
 
 /** Returns the cached result, or null if it is missing, invalid or was measured under a different fingerprint. */
-export async function keptAnswer<Answer>(
+export async function readProbeCache<Answer>(
   file: string,
   schema: z.ZodType<Answer>,
-  here: FoundOn = thisComputer(),
+  here: Fingerprint = thisComputer(),
 ): Promise<Answer | null> {
   try {
     const known: unknown = JSON.parse(await readFile(file, 'utf8'));
@@ -30,7 +30,7 @@ export async function keptAnswer<Answer>(
   }
 }
 
-export async function keepAnswer(file: string, answer: object, here: FoundOn = thisComputer()): Promise<void> {
+export async function writeProbeCache(file: string, answer: object, here: Fingerprint = thisComputer()): Promise<void> {
   try {
     await mkdir(dirname(file), { recursive: true });
     await writeFileAtomically(file, `${JSON.stringify({ ...here, ...answer })}\n`);

@@ -6,7 +6,7 @@ import { OnnxExecutor, type OnnxExecutorOptions } from './onnx/onnx-executor.ts'
 import { WasmExecutor } from './wasm/wasm-executor.ts';
 
 /** @param options The int16 executor uses only `threads`. */
-export function processorExecutor(
+export function cpuExecutor(
   arithmetic: Arithmetic,
   weights: WeightSource,
   options: Omit<OnnxExecutorOptions, 'arithmetic' | 'provider'>,

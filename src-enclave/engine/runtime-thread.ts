@@ -7,14 +7,14 @@ import { sourceOptions } from '../base/source-program.ts';
 /** The states of a thread. It starts as `inside`, because it first loads the runtime. */
 const [inside, outside, keptOut] = [0, 1, 2];
 /** The longest time to wait for a thread to leave the runtime. One that died inside will never signal. */
-const longestMs = 60_000;
+const maxWaitMs = 60_000;
 
-const places = new Set<Int32Array>();
-process.on('exit', () => places.forEach(keepOut));
+const threadStates = new Set<Int32Array>();
+process.on('exit', () => threadStates.forEach(keepOut));
 
 function keepOut(place: Int32Array): void {
   while (Atomics.compareExchange(place, 0, outside, keptOut) === inside)
-    if (Atomics.wait(place, 0, inside, longestMs) === 'timed-out') return;
+    if (Atomics.wait(place, 0, inside, maxWaitMs) === 'timed-out') return;
 }
 
 export type RuntimeThread = { readonly worker: Worker; readonly end: () => Promise<void> };
@@ -29,13 +29,13 @@ export function startRuntimeThread(file: URL, name: string, options: object): Ru
     // The thread creates few objects, and V8 would otherwise reserve 48 MB for the young generation.
     resourceLimits: { maxYoungGenerationSizeMb: 12 },
   });
-  places.add(place);
+  threadStates.add(place);
   // A thread that failed to load the runtime still counts as inside, so stop waiting for it.
-  for (const event of ['error', 'exit']) worker.on(event, () => places.delete(place));
+  for (const event of ['error', 'exit']) worker.on(event, () => threadStates.delete(place));
   return {
     worker,
     end: async () => {
-      if (places.has(place)) keepOut(place);
+      if (threadStates.has(place)) keepOut(place);
       await worker.terminate();
     },
   };

@@ -18,7 +18,7 @@ const probes = [0, 1].flatMap((b) => [0, 1, 2].map((t) => [firstBatch + b * step
 const checkedBatch = 11;
 
 /** Returns the polynomial that takes the given values at the `probes`. */
-function fitted(values: readonly number[]): Polynomial {
+function fitPolynomial(values: readonly number[]): Polynomial {
   const inTokens = ([y0 = 0, y1 = 0, y2 = 0]: readonly number[]): readonly number[] => {
     const square = (y2 - 2 * y1 + y0) / (2 * step * step);
     const linear = (y1 - y0) / step - square * (2 * firstTokens + step);
@@ -50,7 +50,7 @@ const numbersIn = (given: OnnxInitializer): readonly number[] =>
   Array.from(new BigInt64Array(bytesIn(given).slice().buffer), Number);
 
 /** Returns true if `small` equals the slice of `large` that begins at `starts`. Both tables must hold 32-bit values. */
-function liesAt(small: OnnxInitializer, large: OnnxInitializer, starts: readonly number[]): boolean {
+function isSliceAt(small: OnnxInitializer, large: OnnxInitializer, starts: readonly number[]): boolean {
   const [part, whole] = [small, large].map((table) => new Uint32Array(bytesIn(table).slice().buffer));
   const placeOf = (index: number): number =>
     small.shape.reduce((place, size, axis) => {
@@ -66,7 +66,7 @@ function liesAt(small: OnnxInitializer, large: OnnxInitializer, starts: readonly
  * @param shaped The name of an input of the new model that has the shape [batch, tokens].
  * @throws TypeError if the graph depends on its size in an unsupported way.
  */
-export function forAnySize(
+export function withDynamicShapes(
   emit: (batch: number, tokens: number) => OnnxModel,
   shaped: string,
   mostTokens: number,
@@ -86,7 +86,7 @@ export function forAnySize(
   /** Adds nodes that compute a list of dimensions at run time, and returns their output's name. @param lists That list in each model. */
   const sizes = (lists: readonly (readonly number[])[]): string => {
     const last = expectDefined(lists.at(-1), 'sizes');
-    const polynomials = last.map((_, at) => fitted(lists.slice(0, -1).map((list) => list[at] ?? 0)));
+    const polynomials = last.map((_, at) => fitPolynomial(lists.slice(0, -1).map((list) => list[at] ?? 0)));
     if (
       !isDeepStrictEqual(
         polynomials.map((one) => valueOf(one, checkedBatch, mostTokens) + 0),
@@ -108,7 +108,7 @@ export function forAnySize(
     const corner = ({ shape }: OnnxInitializer) => shape.map(() => 0);
     const centre = ({ shape }: OnnxInitializer) => shape.map((size, axis) => ((large.shape[axis] ?? 0) - size) / 2);
     const small = expectDefined(all[0], 'table');
-    const startsOf = [corner, centre].find((way) => liesAt(small, large, way(small)));
+    const startsOf = [corner, centre].find((way) => isSliceAt(small, large, way(small)));
     if (startsOf === undefined) throw new TypeError('a table of the graph is no part of that for the longest text');
     const ends = all.map((table) => startsOf(table).map((start, axis) => start + (table.shape[axis] ?? 0)));
     nodes.push(node('Slice', [constant(large), sizes(all.map(startsOf)), sizes(ends)], name));

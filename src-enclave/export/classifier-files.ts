@@ -1,7 +1,7 @@
 // Exports and describes the parts of a classifier that lie outside its network: windows, word counts, calibration and thresholds.
 
 import { classesOf, isTokenHead } from '../model/model-definition.ts';
-import { readingToAsk } from '../runs/plan/choose-reading.ts';
+import { readingForInference } from '../runs/plan/choose-reading.ts';
 import { jsonFile, type ExportFile, type Trained } from './export-parts.ts';
 
 /** Returns the label names. If there are none, they are named `LABEL_0`, `LABEL_1` and so on, as in transformers. */
@@ -20,14 +20,14 @@ export const isMultiLabel = ({ definition: { head } }: Trained): boolean =>
 export function classifierFiles(trained: Trained): readonly ExportFile[] {
   const { sidecar, decision } = trained;
   return [
-    jsonFile('cloister.json', { ...sidecar, ...readingToAsk(trained), labels: labelsOf(trained) }),
+    jsonFile('cloister.json', { ...sidecar, ...readingForInference(trained), labels: labelsOf(trained) }),
     ...(decision === null ? [] : [jsonFile('decision.json', decision)]),
   ];
 }
 
-export function outsideOfModel(trained: Trained): readonly string[] {
+export function stepsOutsideNetwork(trained: Trained): readonly string[] {
   const { definition, decision } = trained;
-  const { window, maxTokens } = readingToAsk(trained);
+  const { window, maxTokens } = readingForInference(trained);
   return [
     window === undefined
       ? `texts are cut at ${maxTokens} tokens`

@@ -15,7 +15,7 @@ import {
   type Precision,
 } from '../protocol/results/export-formats.ts';
 import { adapterFolder } from '../model/adapters/adapter-folder.ts';
-import { openAnswerer } from '../runs/open-adapter.ts';
+import { openInferenceModel } from '../runs/open-adapter.ts';
 import { weightsFileName } from '../model/adapters/revealing-files.ts';
 import { folderAround } from '../runs/provenance/read-lineage.ts';
 import { auditIdOf, releaseModel, type Release, type ReleaseRequest } from '../runs/release/release-model.ts';
@@ -58,7 +58,7 @@ export type ExportResult = {
 
 /**
  * Exports the model. A failed export leaves no files behind.
- * @throws Failure option-invalid, and as `openAnswerer`, `releaseModel` and `writeFiles` do.
+ * @throws Failure option-invalid, and as `openInferenceModel`, `releaseModel` and `writeFiles` do.
  */
 export async function exportModel(
   options: ExportOptions,
@@ -86,7 +86,7 @@ export async function exportModel(
   const folder = options.adapter === null ? null : adapterFolder(resolve(options.adapter));
   const nameOf = (name: string): string =>
     !isFile ? name : name.endsWith('.gguf') ? basename(out) : `${basename(out, extname(out))}.${name}`;
-  const opened: Trained = await openAnswerer({ ...options, weights: 'stored' });
+  const opened: Trained = await openInferenceModel({ ...options, weights: 'stored' });
   const deliver = async (release: Release): Promise<ExportResult> => {
     expectMergeable(format, opened);
     const trained = withSidecarToPassOn(opened, release);

@@ -4,9 +4,9 @@
 import { Failure } from '../base/failure.ts';
 import type { NamedTensors } from '../base/named-tensors.ts';
 import type { ExportFormat, Precision } from '../protocol/results/export-formats.ts';
-import type { Answerer } from '../runs/open-adapter.ts';
+import type { InferenceModel } from '../runs/open-adapter.ts';
 
-export type Trained = Answerer & {
+export type Trained = InferenceModel & {
   /** Base-model tensors that the adapter replaces in full. They are already applied to `checkpoint`. */
   readonly changed?: NamedTensors;
 };

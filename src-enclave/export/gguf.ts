@@ -18,7 +18,7 @@ import { ollamaTemplate, trainedTemplate } from './trained-template.ts';
 
 const fileTypes = { f32: 0, f16: 1, q8_0: 7, bf16: 32 };
 /** The cap on the Modelfile's context length. Ollama silently truncates longer conversations, but reserves memory for the whole context. */
-const usualContext = 8192;
+const maxOllamaContext = 8192;
 
 function layoutOf(format: ExportFormat, { definition: { config, head } }: Trained) {
   if (isEncoder(config)) throw cannotHold(format, 'an encoder with its head', 'onnx');
@@ -160,7 +160,7 @@ export function mergedGguf({ trained, precision, nameOf }: ExportJob): Exported 
     `TEMPLATE """${ollamaTemplate(template)}"""`,
     'PARAMETER temperature 0',
     'PARAMETER repeat_penalty 1',
-    `PARAMETER num_ctx ${Math.min(config.maxPositions, usualContext)}`,
+    `PARAMETER num_ctx ${Math.min(config.maxPositions, maxOllamaContext)}`,
   ];
   return {
     files: [

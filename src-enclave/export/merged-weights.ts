@@ -2,7 +2,7 @@
 // LoRA (W + s·B·A; DoRA rescales each output to its trained magnitude) or IA3. Prefixes and prompts change no weights and are ignored.
 
 import { expectDefined } from '../base/expect.ts';
-import { vectorLengths } from '../model/adapters/adapter.ts';
+import { vectorNorms } from '../model/adapters/adapter.ts';
 import { scaleName } from '../model/adapters/ia3.ts';
 import { loraNames, selectLoraTargets, type LoraTarget } from '../model/adapters/lora.ts';
 import { sparseName } from '../model/adapters/sparse.ts';
@@ -75,7 +75,7 @@ function addLora(
   const wanted = trained(names.lengths);
   if (wanted === undefined) return;
   const of = isEmbedding ? 'columns' : 'rows';
-  const factors = vectorLengths(values, outputSize, of).map((length, output) => (wanted[output] ?? 0) / length);
+  const factors = vectorNorms(values, outputSize, of).map((length, output) => (wanted[output] ?? 0) / length);
   scaleEach(values, factors, of);
 }
 

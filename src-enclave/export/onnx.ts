@@ -10,12 +10,12 @@ import { writeOnnxModel, type OnnxInitializer, type OnnxModel, type OnnxValue } 
 import { isEncoder } from '../model/config.ts';
 import { classesOf, isPromptMethod, isTokenHead, ModelDefinition, type HeadConfig } from '../model/model-definition.ts';
 import { bytesOf } from '../model/weights/float-buffer.ts';
-import { readingToAsk } from '../runs/plan/choose-reading.ts';
+import { readingForInference } from '../runs/plan/choose-reading.ts';
 import { lowerGraph } from '../tensor/lowering.ts';
 import { operators } from '../tensor/operators.ts';
-import { forAnySize, integers, node } from './any-size.ts';
+import { withDynamicShapes, integers, node } from './any-size.ts';
 import { licenceFiles, tokenizerJson } from './base-files.ts';
-import { classifierFiles, isMultiLabel, outsideOfModel } from './classifier-files.ts';
+import { classifierFiles, isMultiLabel, stepsOutsideNetwork } from './classifier-files.ts';
 import {
   cannotHold,
   codeBlock,
@@ -32,7 +32,7 @@ import { placeTensors, tensorFile } from './tensor-bytes.ts';
 const dataFile = 'model.onnx.data';
 const alignment = 64;
 /** The exported position tables cover texts of at least this many tokens. */
-const leastTokens = 512;
+const minPositionTokens = 512;
 const toInt32 = { to: { int: 6 } };
 
 /** Maps the engine's input names to the names that transformers uses. */
@@ -70,9 +70,13 @@ function network(trained: Trained): { readonly model: OnnxModel; readonly data: 
   const places = new Map(placed.map(({ name, offset, byteLength }) => [name, { file: dataFile, offset, byteLength }]));
   const emitted = (batch: number, tokens: number) =>
     emit(batch, tokens, (name) => expectDefined(places.get(name), name));
-  const { window, maxTokens } = readingToAsk(trained);
-  const mostTokens = Math.max(leastTokens, window ?? maxTokens);
-  const { nodes, initializers } = forAnySize((batch, tokens) => emitted(batch, tokens).model, 'input_ids', mostTokens);
+  const { window, maxTokens } = readingForInference(trained);
+  const mostTokens = Math.max(minPositionTokens, window ?? maxTokens);
+  const { nodes, initializers } = withDynamicShapes(
+    (batch, tokens) => emitted(batch, tokens).model,
+    'input_ids',
+    mostTokens,
+  );
   const { leaves, outputs } = emitted(11, 101);
   const given = leaves.flatMap((leaf) => (leaf.kind === 'input' ? [leaf] : []));
   const parameters = leaves.flatMap((leaf) =>
@@ -166,7 +170,7 @@ export function encoderOnnx({ trained }: ExportJob): Exported {
         : 'It gives `logits`, and the calibrated `probabilities` of a text that is one window.',
     ],
     cautions: [
-      `model.onnx reads one window. Ask it through classify.py, or do as that does: ${outsideOfModel(trained).join('; ')}.`,
+      `model.onnx reads one window. Ask it through classify.py, or do as that does: ${stepsOutsideNetwork(trained).join('; ')}.`,
     ],
   };
 }

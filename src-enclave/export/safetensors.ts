@@ -6,9 +6,9 @@ import { publishedPooling } from '../model/adapters/stored-head.ts';
 import { isEncoder, type ModelConfig } from '../model/config.ts';
 import { gemma3TextFields } from '../model/families/gemma3.ts';
 import { isTokenHead } from '../model/model-definition.ts';
-import { isStoredTurned, turned } from '../model/weights/renamed-store.ts';
+import { isStoredTransposed, transposeMatrix } from '../model/weights/renamed-store.ts';
 import { baseJson, licenceFiles, tokenizerJson } from './base-files.ts';
-import { classifierFiles, isMultiLabel, labelsOf, outsideOfModel } from './classifier-files.ts';
+import { classifierFiles, isMultiLabel, labelsOf, stepsOutsideNetwork } from './classifier-files.ts';
 import {
   cannotHold,
   codeBlock,
@@ -62,7 +62,7 @@ type Kind = Omit<Exported, 'files'> & {
   readonly template?: string;
 };
 
-function writer(trained: Trained): Kind {
+function generativeModel(trained: Trained): Kind {
   const { config } = trained.definition;
   const { jinja, endIds } = trainedTemplate(trained);
   const tensors = mergedWeights(trained);
@@ -109,7 +109,7 @@ function classifier(trained: Trained): Kind {
   const labels = isByToken
     ? ['O', ...labelsOf(trained).flatMap((label) => [`B-${label}`, `I-${label}`])]
     : labelsOf(trained);
-  const outside = outsideOfModel(trained);
+  const outside = stepsOutsideNetwork(trained);
   return {
     tensors: [...mergedWeights(trained).filter(isUsed), ...own],
     fields: {
@@ -148,11 +148,11 @@ export function mergedSafetensors({ trained, precision }: ExportJob): Exported {
       'a model that came as a GGUF file, without the files of transformers',
       isWriter ? 'gguf' : null,
     );
-  const { tensors, fields, files, template, ...said } = isWriter ? writer(trained) : classifier(trained);
+  const { tensors, fields, files, template, ...said } = isWriter ? generativeModel(trained) : classifier(trained);
   const asStored = ({ name, shape, read }: LazyTensor): StoredTensor => {
     const [rows = 0, columns = 0] = shape;
-    return isStoredTurned(config, name)
-      ? { name, precision, shape: [columns, rows], read: () => turned(read(), rows, columns, false) }
+    return isStoredTransposed(config, name)
+      ? { name, precision, shape: [columns, rows], read: () => transposeMatrix(read(), rows, columns, false) }
       : { name, precision, shape, read };
   };
   const published = baseJson(checkpoint, 'config.json');

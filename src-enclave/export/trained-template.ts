@@ -44,7 +44,7 @@ export function trainedTemplate({ checkpoint, sidecar }: Pick<Trained, 'checkpoi
   const input = sidecar && specOf(sidecar.task).input;
   if (sidecar?.system !== undefined) jinja = withSystem(jinja, sidecar.system);
   else if (input === 'question' && render(jinja, ['user']) !== format.before + mark + format.between)
-    jinja = ofFormat(format);
+    jinja = templateFromFormat(format);
   const [id] = tokenizer.encode('', { addSpecialTokens: true }).ids;
   const [first] = tokenizer.encode(render(jinja, ['user']), { addSpecialTokens: false }).ids;
   return {
@@ -68,7 +68,7 @@ function withSystem(template: string, system: string): string {
  * Builds a template from the chat format. Single questions are trained without the default system turn that some templates add (see
  * chat-format.ts).
  */
-function ofFormat({ before, between, lead, after }: ChatFormat): string {
+function templateFromFormat({ before, between, lead, after }: ChatFormat): string {
   const said = (opening: string, closing: string): string =>
     `${literal(opening)}{{ message['content'] }}${literal(closing)}`;
   const isChatMl = before.startsWith('<|im_start|>user');

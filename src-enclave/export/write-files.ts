@@ -23,9 +23,9 @@ export type WriteControls = {
 };
 
 /** The destination of an export. `folder` must be new or empty unless `isShared` is true, in which case it may contain other files. */
-type Place = { readonly folder: string; readonly isShared: boolean };
+type Destination = { readonly folder: string; readonly isShared: boolean };
 
-function expectFree({ folder, isShared }: Place, files: readonly ExportFile[]): void {
+function expectFree({ folder, isShared }: Destination, files: readonly ExportFile[]): void {
   const isEmpty = (path: string): boolean =>
     !isShared && statSync(path).isDirectory() && readdirSync(path).length === 0;
   const paths = isShared ? files.map(({ name }) => join(folder, name)) : [folder];
@@ -38,7 +38,7 @@ function expectFree({ folder, isShared }: Place, files: readonly ExportFile[]): 
  * @throws Failure run-exists, disk-full, no-permission, option-invalid, cancelled, and whatever the files' `pieces` throw.
  */
 export async function writeFiles(
-  place: Place,
+  place: Destination,
   files: readonly ExportFile[],
   controls: WriteControls,
 ): Promise<readonly WrittenFile[]> {

@@ -1,10 +1,10 @@
 // Aggregates the gradients of one step of synchronous training. It takes their mean, weighted by the rows that each represents, after
 // clipping those of hospitals whose gradients are consistently too large. Sums follow the order of ids, never the order of arrival.
 
-import { clipGradient, followSquare, timesUsual } from '../aggregation/clip-gradients.ts';
+import { clipGradient, updateMeanSquare, ratioToTypicalNorm } from '../aggregation/clip-gradients.ts';
 import { federatedAverage } from '../aggregation/fedavg.ts';
 import type { NamedTensors } from '../base/named-tensors.ts';
-import { hopeless } from '../protocol/wire/aggregation-rule.ts';
+import { discardFactor } from '../protocol/wire/aggregation-rule.ts';
 import type { Outlier } from './coordinator-snapshot.ts';
 import { weightOf, withPart, type Share } from './shares.ts';
 
@@ -24,7 +24,7 @@ export function combineStep(
   const shares = before.map((share) => {
     const gradient = gradients.get(share.participant);
     if (gradient === undefined) return share;
-    const meanSquare = followSquare(share.meanSquare, gradient.tensors);
+    const meanSquare = updateMeanSquare(share.meanSquare, gradient.tensors);
     return { ...share, meanSquare, peakSquare: Math.max(meanSquare, peakOf(share)) };
   });
   const counted = shares.flatMap((share) => {
@@ -63,7 +63,7 @@ export function outliersOf(shares: readonly Share[], round: number, clip: number
     const times = suspicionOf(share, shares);
     if (meanSquare === 0) return [{ participant, round, what: 'unchanged', times }];
     if (times <= clip) return [];
-    return [{ participant, round, what: times > hopeless * clip ? 'huge' : 'large', times }];
+    return [{ participant, round, what: times > discardFactor * clip ? 'huge' : 'large', times }];
   });
 }
 
@@ -76,11 +76,11 @@ const peakOf = ({ peakSquare, meanSquare }: Share): number => peakSquare ?? mean
 const suspicionOf = (share: Share, shares: readonly Share[]): number =>
   Math.min(
     timesOf(share, shares),
-    timesUsual(peakOf(share), shares.filter(({ meanSquare }) => meanSquare !== null).map(peakOf)),
+    ratioToTypicalNorm(peakOf(share), shares.filter(({ meanSquare }) => meanSquare !== null).map(peakOf)),
   );
 
 const timesOf = ({ meanSquare }: Share, shares: readonly Share[]): number =>
-  timesUsual(
+  ratioToTypicalNorm(
     meanSquare ?? 0,
     shares.flatMap((share) => share.meanSquare ?? []),
   );

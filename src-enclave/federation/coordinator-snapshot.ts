@@ -207,7 +207,7 @@ export function remainingOf({
 }
 
 /** Returns the row count that each hospital has reported. Hospitals that have not reported one are omitted. */
-export function toldRows({
+export function reportedRows({
   stepping,
   receipts,
   previous,

@@ -8,7 +8,7 @@ import { remainingOf, type CoordinatorState } from './coordinator-snapshot.ts';
 import { awaitedIn, deadlineOf, shortageOf } from './steering.ts';
 import { membersOf, tuningRounds } from './step-course.ts';
 
-const namedAtMost = 5;
+const maxNamesListed = 5;
 
 /** Returns the first clause of a sentence, without final punctuation. */
 export const allRoundsAreComplete = (rounds: number): string =>
@@ -17,7 +17,7 @@ export const allRoundsAreComplete = (rounds: number): string =>
 export const describeShortage = (shortage: Shortage): string =>
   `${inWords(sentences(...shortageSentences(shortage)))}.`;
 
-type Words = {
+type StatusParts = {
   /** The position in the study, such as “Round 1 of 2”. */
   readonly place: string;
   readonly since: string;
@@ -29,7 +29,7 @@ type Words = {
  * Handles the states that all coordinators share, and calls `open` for a round in progress. `nowMs` only decides whether the deadline has
  * passed.
  */
-function describe(state: CoordinatorState, nowMs: number, open: (words: Words) => string): string {
+function describe(state: CoordinatorState, nowMs: number, open: (words: StatusParts) => string): string {
   const { round, rounds, quorum, waitingSinceMs } = state;
   if (round > rounds) return `${allRoundsAreComplete(rounds)}; the coordinator waits for nobody.`;
   const remaining = remainingOf(state).length;
@@ -190,7 +190,7 @@ export function isoTime(milliseconds: number): string {
 
 /** Formats names as “a, b and c”. A long list is truncated. */
 export function listOf(names: readonly string[]): string {
-  const shown = names.length > namedAtMost ? names.slice(0, namedAtMost - 1) : names;
+  const shown = names.length > maxNamesListed ? names.slice(0, maxNamesListed - 1) : names;
   const parts = shown.length < names.length ? [...shown, `${names.length - shown.length} others`] : shown;
   return parts.length < 2 ? parts.join('') : `${parts.slice(0, -1).join(', ')} and ${parts.at(-1)}`;
 }

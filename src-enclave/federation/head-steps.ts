@@ -2,7 +2,7 @@
 // head's gradient over many of its rows, which it has encoded once. This matches centralised gradient descent, however the labels are
 // distributed over the hospitals.
 
-import { clipGradient, followSquare, timesUsual } from '../aggregation/clip-gradients.ts';
+import { clipGradient, updateMeanSquare, ratioToTypicalNorm } from '../aggregation/clip-gradients.ts';
 import { federatedAverage } from '../aggregation/fedavg.ts';
 import type { NamedTensors } from '../base/named-tensors.ts';
 import { labelWeightRange } from '../protocol/wire/federation-messages.ts';
@@ -60,13 +60,13 @@ export function combineHeadStep(
   const counted = shares.flatMap(({ participant, rows }) => {
     const gradient = gradients.get(participant);
     if (gradient === undefined) return [];
-    const square = followSquare(null, gradient.tensors);
+    const square = updateMeanSquare(null, gradient.tensors);
     return [{ ...gradient, participant, rows, square, ofSum: square * rows * rows }];
   });
   const [squares, ofSums] = [counted.map(({ square }) => square), counted.map(({ ofSum }) => ofSum)];
   const mean = federatedAverage(
     counted.map(({ participant, rows, tensors, square, ofSum }) => {
-      const times = Math.min(timesUsual(square, squares), timesUsual(ofSum, ofSums));
+      const times = Math.min(ratioToTypicalNorm(square, squares), ratioToTypicalNorm(ofSum, ofSums));
       return {
         participant,
         examples: rows,

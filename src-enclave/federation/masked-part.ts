@@ -16,10 +16,10 @@ import { flatParameters, layOutParameters, type ParameterLayout } from '../engin
 import { bytesOf } from '../model/weights/float-buffer.ts';
 import { secretDraws } from '../privacy/noise.ts';
 import { allowsMembers, noiseShare, sumRule, type SumRule, type SumTerms } from '../protocol/study/contributors.ts';
-import { mostHeadRows } from '../protocol/study/study.ts';
-import { fewestInSum, isSecure } from '../protocol/wire/aggregation-rule.ts';
+import { maxHeadRows } from '../protocol/study/study.ts';
+import { minHospitalsInSum, isSecure } from '../protocol/wire/aggregation-rule.ts';
 import { encodeFrame, type Sender } from '../protocol/wire/federation-messages.ts';
-import { fewestRowsInSum, type Member, type Membership, type StepSum } from '../protocol/wire/masked-steps.ts';
+import { minRowsInSum, type Member, type Membership, type StepSum } from '../protocol/wire/masked-steps.ts';
 import { StepMasks } from '../secagg/step-masks.ts';
 import { noisyWords, wordsOfMean } from '../secagg/step-words.ts';
 import type { Draw, Sampling } from '../training/federated/step-gradients.ts';
@@ -31,7 +31,7 @@ import type { ExpectedShapes } from './tensor-checks.ts';
 type Question = MessageOf<'step'> & { readonly sum: StepSum };
 
 /** The DP-SGD settings from the terms. */
-export type SharedNoise = Sampling & {
+export type DistributedDpSgd = Sampling & {
   /** The noise multiplier of the sum over all hospitals, not of one hospital's share. */
   readonly noiseMultiplier: number;
   /** The planned number of steps. The hospital responds to no more than this, however often the server repeats a request. */
@@ -44,7 +44,7 @@ export type SharedNoise = Sampling & {
  * Returns the number of steps that must be charged to the dataset's privacy account before step `part` is answered. Steps are charged in
  * advance, a tenth of the plan at a time.
  */
-export function stepsCharged({ steps }: Pick<SharedNoise, 'steps'>, part: number): number {
+export function stepsCharged({ steps }: Pick<DistributedDpSgd, 'steps'>, part: number): number {
   const tenth = Math.ceil(steps / 10);
   return Math.min(steps, tenth * Math.ceil((part + 1) / tenth));
 }
@@ -55,13 +55,13 @@ export type MaskingOptions = SumRule & {
   readonly hospitals: readonly string[];
   /** The maximum number of rows that one hospital is weighted by. Undefined means no limit. */
   readonly mostRows: number | undefined;
-  readonly noise: SharedNoise | null;
+  readonly noise: DistributedDpSgd | null;
 };
 
 /** Returns the options for secure aggregation, or undefined if the study does not use it. */
 export function maskingOf(
   terms: SumTerms,
-  { membership, noise }: { readonly membership?: Membership | undefined; readonly noise: SharedNoise | null },
+  { membership, noise }: { readonly membership?: Membership | undefined; readonly noise: DistributedDpSgd | null },
 ): MaskingOptions | undefined {
   const { aggregation, hospitals } = terms;
   if (!isSecure(aggregation)) return undefined;
@@ -97,7 +97,7 @@ export const sumId = ({ part, sum }: Pick<Question, 'part' | 'sum'>): string =>
 export const layoutOfSum = (shapes: ExpectedShapes): ParameterLayout =>
   layOutParameters([...shapes].toSorted(([left], [right]) => (left < right ? -1 : 1)));
 
-export const unsafe = (what: string): Failure =>
+export const unsafeRequest = (what: string): Failure =>
   new Failure(
     'contribution-refused',
     `The server ${what}: it could find out what this hospital sent. Nothing more was sent. Tell the study office.`,
@@ -110,11 +110,11 @@ export const unsafe = (what: string): Failure =>
 export function checkedRows(masks: StepMasks, members: StepSum['members'], rule: SumRule): readonly number[] {
   const ids = members.map(({ id }) => id);
   if (members.some(({ id }, place) => place > 0 && id <= (members[place - 1]?.id ?? '')))
-    throw unsafe('named hospitals twice or out of order');
-  if (members.length < rule.fewest) throw unsafe('asked for a sum of fewer hospitals than the terms say');
-  if (!allowsMembers(rule, ids)) throw unsafe('named a hospital that the terms do not name');
+    throw unsafeRequest('named hospitals twice or out of order');
+  if (members.length < rule.fewest) throw unsafeRequest('asked for a sum of fewer hospitals than the terms say');
+  if (!allowsMembers(rule, ids)) throw unsafeRequest('named a hospital that the terms do not name');
   const rows = masks.rowsOf(members);
-  if (rows === null) throw unsafe('named a key that is not its hospital’s');
+  if (rows === null) throw unsafeRequest('named a key that is not its hospital’s');
   return rows;
 }
 
@@ -125,7 +125,7 @@ export class MaskedPart {
   readonly #layout: ParameterLayout;
   readonly #masks: StepMasks;
   /** For each mask context, the hash of the words that were masked with it. */
-  readonly #covered = new Map<string, string>();
+  readonly #maskedDigests = new Map<string, string>();
   #answered: z.infer<typeof answeredSchema> | null = null;
 
   constructor(options: MaskingOptions, sender: Sender, own: Own, shapes: ExpectedShapes) {
@@ -147,9 +147,9 @@ export class MaskedPart {
    * @throws Failure contribution-refused for a request that could reveal this hospital's contribution.
    */
   taskOf({ sum, ...step }: MessageOf<'step'>, values: NamedTensors): Task | null {
-    if (sum === undefined) throw unsafe('asked for a gradient without masks');
+    if (sum === undefined) throw unsafeRequest('asked for a gradient without masks');
     if (step.labelOffsets && (step.labelWeights || !this.#own.hasLinearStage))
-      throw unsafe('sent label offsets that this study does not have');
+      throw unsafeRequest('sent label offsets that this study does not have');
     const question = { ...step, sum };
     const { part, batch, labelWeights = null, labelOffsets, isHeadOnly = false } = question;
     const { members, isCount = false } = sum;
@@ -177,7 +177,7 @@ export class MaskedPart {
         ? flatParameters(this.#layout, computed.gradient)
         : new Float32Array(this.#layout.length);
       const words = await wordsOf(gradient, computed?.loss ?? 0);
-      if (words !== null) this.#hide(words, members, context);
+      if (words !== null) this.#applyMasks(words, members, context);
       const answer = { kind: 'masked-gradient', ...this.#sender, sum: sumId(question) } as const;
       return encodeFrame(answer, words && new Map([[sumTensor, tensorOf(words)]]));
     };
@@ -188,25 +188,25 @@ export class MaskedPart {
    * Masks the words in place. Reusing masks on different words would reveal their difference, so in that case it throws `transport-closed`,
    * and the words are sent after reconnecting with new keys.
    */
-  #hide(words: Uint32Array, members: StepSum['members'], context: string): void {
+  #applyMasks(words: Uint32Array, members: StepSum['members'], context: string): void {
     const digest = sha256Hex(new Uint8Array(words.buffer));
-    if ((this.#covered.get(context) ?? digest) !== digest)
+    if ((this.#maskedDigests.get(context) ?? digest) !== digest)
       throw new Failure('transport-closed', 'A step that was asked again came out otherwise here, and was not sent.');
-    this.#covered.set(context, digest);
+    this.#maskedDigests.set(context, digest);
     this.#masks.hide(words, members, context);
   }
 
   #work(question: Question, { name, place, rows }: Asked): Work {
     const { noise, hospitals, membership } = this.#options;
     const { part, batch, labelWeights, labelOffsets, isHeadOnly, sum } = question;
-    if (noise !== null) return this.#underNoise(question, name, noise);
+    if (noise !== null) return this.#dpSgdWork(question, name, noise);
     // There is only one set of all hospitals. For any other set, rows are sampled secretly and independently for each request.
     const isOfAll = sum.members.length === hospitals.length && sum.members.every(({ id }) => hospitals.includes(id));
     // The linear stage may already have counted the rows of a different set of hospitals exactly.
     const isExact = isOfAll && !(sum.isCount && this.#own.hasLinearStage);
     const secret = isExact ? null : createHmac('sha256', membership.own).update(name).digest('hex');
     if (sum.isCount) return { draw: null, wordsOf: () => this.#counts(rows[place] ?? 0, secret) };
-    if (batch < fewestRowsInSum) throw unsafe(`asked for a sum over fewer than ${fewestRowsInSum} rows`);
+    if (batch < minRowsInSum) throw unsafeRequest(`asked for a sum over fewer than ${minRowsInSum} rows`);
     const order = secret ?? sha256OfJson([batch, labelOffsets ?? labelWeights ?? null, rows, isHeadOnly ? name : null]);
     const { weight, ...taken } = takenRows({ part, batch, isHeadOnly }, { place, rows, own: this.#own.rows });
     return {
@@ -225,9 +225,9 @@ export class MaskedPart {
     return counts.map((count) => Array.from({ length: count }).filter(() => random.integer(2) === 0).length * 2);
   }
 
-  #underNoise({ part, isHeadOnly, sum }: Question, name: string, noise: SharedNoise): Work {
-    if (sum.isCount || isHeadOnly) throw unsafe('asked for something that differential privacy does not cover');
-    if (part >= noise.steps) throw unsafe('asked for more steps than the noise was planned for');
+  #dpSgdWork({ part, isHeadOnly, sum }: Question, name: string, noise: DistributedDpSgd): Work {
+    if (sum.isCount || isHeadOnly) throw unsafeRequest('asked for something that differential privacy does not cover');
+    if (part >= noise.steps) throw unsafeRequest('asked for more steps than the noise was planned for');
     const own = `${this.#sender.participant} ${name}`;
     const ids = sum.members.map(({ id }) => id);
     const share = noiseShare(this.#options, this.#sender.participant, ids);
@@ -249,7 +249,7 @@ export class MaskedPart {
    * Records that a step is being answered. Returns false for any step up to the last one recorded, unless it repeats that response exactly.
    * Each step number thus releases at most one noisy result, and a retry with other inputs uses up a planned step.
    */
-  async #spend(next: z.infer<typeof answeredSchema>, { journal }: SharedNoise): Promise<boolean> {
+  async #spend(next: z.infer<typeof answeredSchema>, { journal }: DistributedDpSgd): Promise<boolean> {
     const entry = this.#answered === null ? await journal?.read() : null;
     const last = entry ? answeredSchema.parse(parseJsonBytes(entry.bytes)) : this.#answered;
     if (last !== null && next.part <= last.part) return next.digest === last.digest;
@@ -281,8 +281,8 @@ function takenRows(
   const share = shareOf(rows.slice(place, place + 1));
   const half = Math.ceil(own / 2);
   // The three largest hospitals contribute rows to every step, even if one of them dwarfs the others.
-  const isLarge = rows.filter((count, at) => (count - (rows[place] ?? 0) || place - at) > 0).length < fewestInSum;
-  const pace = Math.min(half, isHeadOnly ? mostHeadRows : Math.max(batch * share, isLarge ? 1 : 0));
+  const isLarge = rows.filter((count, at) => (count - (rows[place] ?? 0) || place - at) > 0).length < minHospitalsInSum;
+  const pace = Math.min(half, isHeadOnly ? maxHeadRows : Math.max(batch * share, isLarge ? 1 : 0));
   // Stagger the hospitals' turns, so that all steps have a similar number of rows.
   const ahead = batch * shareOf(rows.slice(0, place));
   const begun = isHeadOnly ? 0 : part * pace + (ahead % 1);

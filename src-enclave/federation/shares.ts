@@ -33,7 +33,7 @@ export type Share = z.infer<typeof shareSchema>;
 type Pace = { readonly batch: number; readonly leastRows: number };
 
 /** The minimum number of hospitals in a step. With only one, the updated weights would reveal its gradient to the others. */
-export const fewestInStep = 2;
+export const minHospitalsInStep = 2;
 /** The tolerance for rounding errors in sums of fractions. */
 const rounding = 1e-9;
 
@@ -87,7 +87,7 @@ export function nextTurn(
   const byLag = moved
     .filter(({ participant }) => present.has(participant))
     .toSorted((left, right) => lag(right) - lag(left));
-  const asked = byLag.filter((share, index) => index < fewestInStep || lag(share) >= 1 - rounding);
+  const asked = byLag.filter((share, index) => index < minHospitalsInStep || lag(share) >= 1 - rounding);
   return { shares: moved, asked: asked.map(({ participant }) => participant).toSorted() };
 }
 

@@ -3,13 +3,13 @@
 
 import { assertNever, expectDefined } from '../base/expect.ts';
 import type { NamedTensors } from '../base/named-tensors.ts';
-import { mostHeadRows } from '../protocol/study/study.ts';
+import { maxHeadRows } from '../protocol/study/study.ts';
 import { combineStep, outliersOf, type Gradient } from './combine-step.ts';
 import type { MessageOf } from './common-coordinator.ts';
 import { combineHeadStep, isHeadStep } from './head-steps.ts';
 import { describeOutliers } from './outliers.ts';
 import { readSent } from './read-sent.ts';
-import { beginShares, fewestInStep, nextTurn, withRows } from './shares.ts';
+import { beginShares, minHospitalsInStep, nextTurn, withRows } from './shares.ts';
 import { heardFrom, openedAt } from './steering.ts';
 import { withAway } from './step-course.ts';
 import { SteppingCoordinator, type RoundOutcome } from './stepping-coordinator.ts';
@@ -103,7 +103,7 @@ export class StepCoordinator extends SteppingCoordinator {
     const missing = this.missing();
     if (this.present().size - missing.length < quorum || (missing.length > 0 && !this.isOverdue)) return;
     this.#setAway(missing, true);
-    if (this.#gradients.size < Math.min(fewestInStep, quorum)) return this.openStep(stepping.step);
+    if (this.#gradients.size < Math.min(minHospitalsInStep, quorum)) return this.openStep(stepping.step);
     const combine = isHeadStep(stepping, round) ? combineHeadStep : combineStep;
     const { mean, loss, shares } = combine(this.state.stepping.shares, this.#gradients, this.aggregation?.clip);
     this.change({ shares });
@@ -115,10 +115,10 @@ export class StepCoordinator extends SteppingCoordinator {
   /** Reports the same loss for every hospital, because the server knows only the pooled loss of the sums. */
   protected countSums(members: readonly string[], loss: number): void {
     for (const { participant, rows } of this.state.stepping.shares)
-      if (members.includes(participant)) this.#tellCounted(participant, rows, loss);
+      if (members.includes(participant)) this.#reportCounted(participant, rows, loss);
   }
 
-  #tellCounted(participant: string, examples: number, loss: number): void {
+  #reportCounted(participant: string, examples: number, loss: number): void {
     const own = { round: this.state.round, examples, loss };
     if (this.joined.has(participant)) this.outbox.send([participant], { kind: 'counted', ...own }, null);
     const { bytesUp, bytesDown } = this.outbox.exchangeOf(participant);
@@ -130,7 +130,7 @@ export class StepCoordinator extends SteppingCoordinator {
     const counted = stepping.shares.filter(({ examples }) => examples > 0);
     const examples = counted.reduce((sum, share) => sum + share.examples, 0);
     const loss = counted.reduce((sum, share) => sum + share.lossSum, 0) / examples;
-    for (const share of counted) this.#tellCounted(share.participant, share.examples, share.lossSum / share.examples);
+    for (const share of counted) this.#reportCounted(share.participant, share.examples, share.lossSum / share.examples);
     for (const found of outliersOf(stepping.shares, round, this.aggregation?.clip)) this.noteOutlier(found);
     this.change({ shares: stepping.shares.map((share) => ({ ...share, examples: 0, lossSum: 0 })) });
     return { hospitals: counted.length, examples, loss };
@@ -152,7 +152,7 @@ export class StepCoordinator extends SteppingCoordinator {
     const own = this.state.stepping.shares.find((share) => share.participant === participant);
     const { parts, batch, rows } = expectDefined(own, 'share');
     const taken = question.isHeadOnly
-      ? { part: question.step - 1, batch: Math.min(rows, mostHeadRows) }
+      ? { part: question.step - 1, batch: Math.min(rows, maxHeadRows) }
       : { part: parts, batch };
     this.outbox.send([participant], { ...question, ...taken }, this.values);
   }

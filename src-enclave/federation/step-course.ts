@@ -4,12 +4,12 @@
 
 import { linearSchedule, scheduleFactor } from '../training/optimizer/schedule.ts';
 import {
-  gentlerRate,
+  rateAfterRestarts,
   isStuck,
-  lossOfMix,
-  mixOnly,
+  labelEntropy,
+  priorOnlyStats,
   noNorms,
-  stepsBetweenLooks,
+  stepsBetweenChecks,
   withNorm,
 } from '../training/collapse-detection.ts';
 import type { Stepping } from './coordinator-snapshot.ts';
@@ -19,12 +19,12 @@ const [nothingLeft, littleLeft, muchLeft] = [0.02, 0.15, 0.5];
 /** The length of a round once nothing is left to learn: just enough steps to finish the learning-rate schedule. */
 const lastSteps = 10;
 /** Training has plateaued, and more steps would not help, unless the loss is below this fraction of its value two checks earlier. */
-const stillFalls = 0.9;
+const plateauRatio = 0.9;
 /** The factor by which the last round may be extended. */
-const longer = 2;
+const lastRoundFactor = 2;
 
 /** The initial state, before the row counts are known. */
-export const notBegun: Stepping = {
+export const initialStepping: Stepping = {
   planned: 0,
   steps: 0,
   before: 0,
@@ -61,7 +61,10 @@ export function rateOfStep(
   const ownBegin = round === 1 ? begunAfter : 0;
   const share = (step - 1 - ownBegin) / (steps - ownBegin);
   const place = (round - 1 + share) * planned;
-  return gentlerRate(rateShare * scheduleFactor(linearSchedule(rounds * planned, warmupFraction), place), restarts);
+  return rateAfterRestarts(
+    rateShare * scheduleFactor(linearSchedule(rounds * planned, warmupFraction), place),
+    restarts,
+  );
 }
 
 /** Returns the number of steps in earlier rounds and the planned number in later rounds, for progress displays. */
@@ -95,26 +98,26 @@ export function labelsOf({ pool, shares }: Stepping): readonly number[] {
   return first.map((_, label) => told.reduce((sum, counts) => sum + (counts[label] ?? 0), 0));
 }
 
-type Followed = Pick<Stepping, 'taken' | 'lossSum' | 'looks' | 'firstNorm' | 'normSum'>;
+type MonitoringStats = Pick<Stepping, 'taken' | 'lossSum' | 'looks' | 'firstNorm' | 'normSum'>;
 
 /** Updates the monitoring statistics after a step with the given loss and mean-gradient norm. */
-export function withStep(stepping: Stepping, loss: number, gradientNorm: number): Followed {
+export function withStep(stepping: Stepping, loss: number, gradientNorm: number): MonitoringStats {
   const taken = stepping.taken + 1;
   const lossSum = stepping.lossSum + loss;
   const followed = { taken, ...withNorm(stepping, gradientNorm, taken) };
-  if (taken % stepsBetweenLooks !== 0) return { ...followed, lossSum, looks: stepping.looks };
-  return { ...followed, lossSum: 0, looks: [...stepping.looks.slice(-2), lossSum / stepsBetweenLooks] };
+  if (taken % stepsBetweenChecks !== 0) return { ...followed, lossSum, looks: stepping.looks };
+  return { ...followed, lossSum: 0, looks: [...stepping.looks.slice(-2), lossSum / stepsBetweenChecks] };
 }
 
 /** Returns true if a monitoring interval has just ended and shows that training has collapsed. */
-export function learnsNothing(stepping: Stepping): boolean {
+export function hasCollapsed(stepping: Stepping): boolean {
   const { taken, looks, batch } = stepping;
-  if (taken % stepsBetweenLooks !== 0) return false;
-  return isStuck(looks.at(-1) ?? 0, stepping, taken, mixOnly(labelsOf(stepping), batch));
+  if (taken % stepsBetweenChecks !== 0) return false;
+  return isStuck(looks.at(-1) ?? 0, stepping, taken, priorOnlyStats(labelsOf(stepping), batch));
 }
 
 /** Returns the state changes for a restart from the initial adapter. Step numbers keep counting, so the first round becomes longer. */
-export function begunAgain({ step, planned, restarts }: Stepping): Partial<Stepping> {
+export function restartedStepping({ step, planned, restarts }: Stepping): Partial<Stepping> {
   return {
     begunAfter: step,
     steps: step + planned,
@@ -132,10 +135,10 @@ export function stepsOfNext(
   { round, rounds, isOpen }: Rounds & { readonly isOpen: boolean },
 ): number {
   const { planned, looks } = stepping;
-  const ofMix = isOpen ? lossOfMix(labelsOf(stepping)) : null;
+  const ofMix = isOpen ? labelEntropy(labelsOf(stepping)) : null;
   const [last, earlier = Infinity] = [looks.at(-1), looks.at(-3) ?? looks.at(0)];
   if (ofMix === null || last === undefined) return planned;
-  if (last < littleLeft * ofMix) return Math.min(planned, last < nothingLeft * ofMix ? lastSteps : stepsBetweenLooks);
-  const isWorthIt = last > muchLeft * ofMix && last < stillFalls * earlier;
-  return round === rounds && isWorthIt ? longer * planned : planned;
+  if (last < littleLeft * ofMix) return Math.min(planned, last < nothingLeft * ofMix ? lastSteps : stepsBetweenChecks);
+  const isWorthIt = last > muchLeft * ofMix && last < plateauRatio * earlier;
+  return round === rounds && isWorthIt ? lastRoundFactor * planned : planned;
 }

@@ -25,11 +25,11 @@ import { isHeadStep, labelWeightsOf, rateOfHeadStep, withPenalty } from './head-
 import { initialState } from './initial-state.ts';
 import { awaitedIn, deadlineOf, isOverdue, openedAt } from './steering.ts';
 import {
-  begunAgain,
+  restartedStepping,
   labelsOf,
-  learnsNothing,
+  hasCollapsed,
   membersOf,
-  notBegun,
+  initialStepping,
   rateOfStep,
   rowsOf,
   stepsAround,
@@ -47,7 +47,7 @@ export abstract class SteppingCoordinator extends LinearCoordinator {
   readonly #optimiser: StepOptimiser;
 
   constructor(options: StepCoordinatorOptions) {
-    super(options, { ...initialState(options), stepping: notBegun });
+    super(options, { ...initialState(options), stepping: initialStepping });
     this.plan = options.stepping;
     this.#optimiser = new StepOptimiser(adapterIn(options.initialAdapter), options.stepping.rateOf);
   }
@@ -192,7 +192,7 @@ export abstract class SteppingCoordinator extends LinearCoordinator {
     this.outbox.tell({ kind: 'step-completed', round, rounds, step, steps, loss, gradientNorm });
     if (isOfHead) return;
     this.change(withStep(stepping, loss, gradientNorm));
-    this.#beginAgainIfVain();
+    this.#restartIfCollapsed();
   }
 
   /**
@@ -215,12 +215,12 @@ export abstract class SteppingCoordinator extends LinearCoordinator {
    * Restarts with lower learning rates if training has collapsed. This happens only in the first round of fine-tuning, because others rely
    * on the results that are published after it.
    */
-  #beginAgainIfVain(): void {
+  #restartIfCollapsed(): void {
     const { round, stepping } = this.state;
     const { restarts: most = 0 } = this.plan;
-    if (tuningRounds(stepping, this.state).round > 1 || stepping.restarts >= most || !learnsNothing(stepping)) return;
+    if (tuningRounds(stepping, this.state).round > 1 || stepping.restarts >= most || !hasCollapsed(stepping)) return;
     this.#optimiser.reset(this.adapter);
-    this.change(begunAgain(stepping));
+    this.change(restartedStepping(stepping));
     this.outbox.tell({ kind: 'begun-again', round, steps: stepping.step });
   }
 

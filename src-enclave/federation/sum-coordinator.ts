@@ -25,13 +25,13 @@ import { announcementOf } from './outbox.ts';
 import { readSent } from './read-sent.ts';
 import { awaitedIn, heardFrom, isOverdue, openedAt, type SteeringOrder } from './steering.ts';
 import { sumTensor, tensorOf, wordsOf } from './sum-tensor.ts';
-import { readTotals, summandLength, mostRowsOf, type Totals } from './summand.ts';
+import { readTotals, summandLength, maxRowsOf, type Totals } from './summand.ts';
 import { hasOnlyFiniteValues } from './tensor-checks.ts';
 
 type State = CoordinatorState & { readonly summing: Summing };
 
 /** If rounds have a deadline, each stage of secure aggregation waits for a tenth of a round's time limit, but at least a minute. */
-const [shareOfDeadline, leastWaitMs] = [0.1, 60_000];
+const [shareOfDeadline, minWaitMs] = [0.1, 60_000];
 const maskedSum = 'masked sum';
 
 export type SumCoordinatorOptions = Omit<CoordinatorOptions, 'contributions'>;
@@ -172,15 +172,15 @@ export class SumCoordinator extends CommonCoordinator<State> {
       fewest: quorum,
       length: summandLength(this.adapter),
       usual: summing.usual,
-      mostRows: this.#mostRows,
+      mostRows: this.#maxRows,
     });
     this.#change({ attempt, isAdding: true, closed: null });
     this.#askNext();
     return true;
   }
 
-  get #mostRows(): number {
-    return mostRowsOf(this.aggregation, this.state.previous);
+  get #maxRows(): number {
+    return maxRowsOf(this.aggregation, this.state.previous);
   }
 
   #advance(sum: SecureSum): boolean {
@@ -231,7 +231,7 @@ export class SumCoordinator extends CommonCoordinator<State> {
   /** Starts the deadline of one stage. It is a fraction of a round's time limit, because the hospitals have already trained. */
   #wait(): void {
     const { deadlineMs } = this.state;
-    const waitMs = deadlineMs === null ? null : Math.max(leastWaitMs, shareOfDeadline * deadlineMs);
+    const waitMs = deadlineMs === null ? null : Math.max(minWaitMs, shareOfDeadline * deadlineMs);
     this.state = openedAt(this.state, this.clock.now(), waitMs);
   }
 
@@ -250,7 +250,7 @@ export class SumCoordinator extends CommonCoordinator<State> {
     const hospitals = sum.hospitals.length;
     const rounding = {
       hospitals: summing.closed?.joined.length ?? hospitals,
-      mostRows: this.#mostRows,
+      mostRows: this.#maxRows,
     };
     const totals = readTotals(this.adapter, words, hospitals, rounding);
     const adapter = this.#combine(totals);

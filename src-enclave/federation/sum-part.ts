@@ -10,8 +10,14 @@ import type { NamedTensors } from '../base/named-tensors.ts';
 import { encodeFrame, type FederationMessage, type Sender } from '../protocol/wire/federation-messages.ts';
 import { sumRule, type SumRule, type SumTerms } from '../protocol/study/contributors.ts';
 import { isSecure } from '../protocol/wire/aggregation-rule.ts';
-import { hide } from '../secagg/masks.ts';
-import { sumMemorySchema, respond, UnsafeQuestion, type SumMemory, type Told } from '../secagg/sum-hospital.ts';
+import { maskedCopy } from '../secagg/masks.ts';
+import {
+  sumMemorySchema,
+  respond,
+  UnsafeQuestion,
+  type SumMemory,
+  type SumParameters,
+} from '../secagg/sum-hospital.ts';
 import { adapterHash } from './adapter-hash.ts';
 import { sumTensor, tensorOf } from './sum-tensor.ts';
 import { summandOf, type Trained } from './summand.ts';
@@ -91,7 +97,7 @@ export class SumPart {
       only,
       digest: trained.digest,
       start: trained.startHash,
-      summand: ({ parties, mostRows, usual }: Told) => {
+      summand: ({ parties, mostRows, usual }: SumParameters) => {
         if (mostRows > maxRows) throw new UnsafeQuestion('lets a hospital count for more rows than the terms allow');
         const limit = clip === undefined || usual === null ? Infinity : clip * usual * Math.sqrt(trained.examples);
         return summandOf(trained.start, trained, limit, { hospitals: parties, mostRows });
@@ -101,7 +107,7 @@ export class SumPart {
       const { memory, answer, part } = respond(hospital, { round, attempt, question }, known, randomBytes);
       this.#memory = memory;
       await journal?.write([Buffer.from(JSON.stringify(memory))]);
-      return { frame: frameOf(answer, part && (await hide(part))), sent: part === null ? null : trained };
+      return { frame: frameOf(answer, part && (await maskedCopy(part))), sent: part === null ? null : trained };
     } catch (error) {
       if (!(error instanceof UnsafeQuestion)) throw error;
       throw new Failure(

@@ -8,13 +8,13 @@ import type { AggregationRule } from '../protocol/wire/aggregation-rule.ts';
 import { dequantise, quantise, toNearest, type Grid } from '../secagg/quantise.ts';
 
 /** The maximum number of rows that a hospital is weighted by in the first round, unless the terms set a lower limit. */
-const firstMostRows = 100_000;
+const firstRoundMaxRows = 100_000;
 
 /** Returns the cap on one hospital's weight. Too high a cap costs precision, so it is at most the total row count of the previous round. */
-export const mostRowsOf = (
+export const maxRowsOf = (
   aggregation: Pick<AggregationRule, 'mostRows'> | undefined,
   previous: { readonly examples: number } | null,
-): number => Math.min(aggregation?.mostRows ?? Infinity, previous?.examples ?? firstMostRows);
+): number => Math.min(aggregation?.mostRows ?? Infinity, previous?.examples ?? firstRoundMaxRows);
 
 /** Updates are quantised within ± this range. No honest training moves a value that far in one round. */
 const range = 8;
@@ -29,7 +29,7 @@ const largestLoss = 2 ** 14;
  * The histogram of update norms, each divided by the square root of the row count: its number of bins, and the base-2 logarithm of its
  * smallest norm. Bins are a factor of √2 apart.
  */
-const [lengths, shortest] = [64, -24];
+const [normBins, minLog2Norm] = [64, -24];
 
 export type Rounding = {
   readonly hospitals: number;
@@ -42,7 +42,7 @@ export function summandLength(adapter: NamedTensors): number {
   return [...adapter.values()].reduce((count, { values }) => count + values.length, counts * pieces);
 }
 /** The number of counts before the update: the rows, the weight, the weighted loss and the histogram's bins. */
-const counts = 3 + lengths;
+const counts = 3 + normBins;
 
 /** Encodes a hospital's contribution. @param limit The maximum norm of the update. The hospital clips a larger one itself. */
 export function summandOf(
@@ -54,12 +54,12 @@ export function summandOf(
   const weight = Math.min(examples, mostRows);
   const norm = changeNorm(start, adapter);
   const boundedLoss = Math.round(Math.min(Math.max(loss, 0), largestLoss) * lossUnit);
-  const place = placeOf(norm / Math.sqrt(examples));
+  const place = normBinOf(norm / Math.sqrt(examples));
   const told = [
     BigInt(examples),
     BigInt(weight),
     BigInt(boundedLoss) * BigInt(weight),
-    ...Array.from({ length: lengths }, (_, index) => (index === place ? 1n : 0n)),
+    ...Array.from({ length: normBins }, (_, index) => (index === place ? 1n : 0n)),
   ];
   const words = new Uint32Array(summandLength(start));
   for (const [index, count] of told.entries())
@@ -116,24 +116,24 @@ export function readTotals(
     adapter,
     examples,
     loss: loss / lossUnit / weight,
-    usual: usualOf(Array.from({ length: lengths }, (_, index) => Number(count(3 + index)))),
+    usual: medianNormOf(Array.from({ length: normBins }, (_, index) => Number(count(3 + index)))),
   };
 }
 
 const gridFor = (hospitals: number): Grid => ({ range, levels: Math.floor(largestWord / hospitals) });
 
 /** Returns the histogram bin of a norm. Bin 0 is reserved for hospitals that changed nothing. */
-function placeOf(length: number): number {
+function normBinOf(length: number): number {
   if (length === 0) return 0;
-  return Math.min(lengths - 1, Math.max(1, 1 + Math.round(2 * (Math.log2(length) - shortest))));
+  return Math.min(normBins - 1, Math.max(1, 1 + Math.round(2 * (Math.log2(length) - minLog2Norm))));
 }
 
 /** Returns the median norm of the hospitals that changed something, or null if there are fewer than three. */
-function usualOf(places: readonly number[]): number | null {
+function medianNormOf(places: readonly number[]): number | null {
   const moved = places.slice(1);
   const all = moved.reduce((sum, count) => sum + count, 0);
   if (all < 3) return null;
   let below = 0;
   const place = moved.findIndex((count) => (below += count) * 2 >= all);
-  return 2 ** (shortest + place / 2);
+  return 2 ** (minLog2Norm + place / 2);
 }

@@ -9,13 +9,13 @@ import type { SealedClass } from '../protocol/study/hospital-events.ts';
 import { answers, decodeFleet, encodeFleet, type FleetType } from './fleet-messages.ts';
 
 /** An HTTP response. `date` is the value of its Date header. */
-export type HttpAnswer = { readonly status: number; readonly body: Uint8Array; readonly date?: string | undefined };
+export type HttpResponse = { readonly status: number; readonly body: Uint8Array; readonly date?: string | undefined };
 export type Post = (
   path: string,
   headers: Readonly<Record<string, string>>,
   body: Uint8Array,
   use: SealedClass,
-) => Promise<HttpAnswer>;
+) => Promise<HttpResponse>;
 
 type Call<T> = {
   readonly path: string;
@@ -62,7 +62,7 @@ export class FleetRefusal extends Error {
 
 const problemSchema = z.object({ detail: z.string(), extra: z.string().nullish() });
 
-function told(body: Uint8Array): string {
+function errorDetail(body: Uint8Array): string {
   try {
     const { detail, extra } = problemSchema.parse(parseJsonBytes(body));
     return `${detail} ${extra ?? ''}`.trim().slice(0, 300);
@@ -72,7 +72,7 @@ function told(body: Uint8Array): string {
 }
 
 /** How far a signed timestamp may be from the SuperLink's clock (SYSTEM_TIME_TOLERANCE and TIMESTAMP_TOLERANCE of flwr 1.42). */
-const [mostSecondsAhead, mostSecondsBehind] = [5, 305];
+const [maxSecondsAhead, maxSecondsBehind] = [5, 305];
 
 /**
  * Throws if our clock is outside the SuperLink's tolerance. `serverMs` comes from the Date header, so it has a resolution of one second and
@@ -80,10 +80,10 @@ const [mostSecondsAhead, mostSecondsBehind] = [5, 305];
  */
 function expectSameTime(signedMs: number, serverMs: number): void {
   const ahead = Math.floor((signedMs - serverMs) / 1000);
-  if (!(ahead >= mostSecondsAhead || -ahead >= mostSecondsBehind)) return;
+  if (!(ahead >= maxSecondsAhead || -ahead >= maxSecondsBehind)) return;
   throw new Failure(
     'enrolment-refused',
-    `This computer’s clock is about ${Math.abs(ahead)} seconds ${ahead > 0 ? 'ahead of' : 'behind'} the SuperLink’s, which allows ${mostSecondsAhead} seconds ahead and ${mostSecondsBehind} behind. Set the clock that is wrong, and join again.`,
+    `This computer’s clock is about ${Math.abs(ahead)} seconds ${ahead > 0 ? 'ahead of' : 'behind'} the SuperLink’s, which allows ${maxSecondsAhead} seconds ahead and ${maxSecondsBehind} behind. Set the clock that is wrong, and join again.`,
   );
 }
 
@@ -122,6 +122,6 @@ export class FleetClient {
     if (status === 502 || status === 503 || status === 504)
       throw new Failure('server-unreachable', `The SuperLink is not ready (${status}).`);
     if (status === 401) expectSameTime(Date.parse(time), Date.parse(date ?? ''));
-    throw new FleetRefusal(status, told(body));
+    throw new FleetRefusal(status, errorDetail(body));
   }
 }

@@ -7,22 +7,22 @@ import { Failure } from '../base/failure.ts';
 import { FleetRefusal, fleetCalls, type FleetClient } from './fleet-client.ts';
 import type { Metadata } from './fleet-messages.ts';
 import { allObjects, idsOf, treeOf } from './objects.ts';
-import { readAsked, replyObject, type Asked, type Refusal, type Reply } from './records.ts';
+import { readRequestContent, replyObject, type RequestContent, type Refusal, type Reply } from './records.ts';
 import type { TakenMessage, TakenMessageFile } from './taken-message.ts';
 
 /** The heartbeat interval. The SuperLink waits for two intervals (HEARTBEAT_DEFAULT_INTERVAL and HEARTBEAT_PATIENCE of flwr 1.42). */
 const heartbeatSeconds = 30;
-const usualPullMs = 3000;
+const defaultPullMs = 3000;
 /** How often to ask for an object. The server app uploads a message's objects after the message itself, so they may arrive late. */
 const objectTries = 120;
 const objectRetryMs = 500;
 /** The maximum number of upload sessions for one reply. If they all expire, the node starts again with a new connection. */
-const mostSessions = 10;
+const maxSessions = 10;
 
 /** Values of ErrorCode in flwr/common/constant.py. */
 export const refusalCodes = { failedPrecondition: 6, otherApp: 7 } as const;
 
-export type FlowerMessage = Asked & { readonly type: string; readonly taken: TakenMessage };
+export type FlowerMessage = RequestContent & { readonly type: string; readonly taken: TakenMessage };
 
 type FlowerNodeOptions = {
   readonly fleet: FleetClient;
@@ -77,7 +77,7 @@ export class FlowerNode {
    * and until then its key is "in use".
    */
   async #enrol(signal: AbortSignal): Promise<string> {
-    const { fleet, nowMs, onRefused, pullEveryMs = usualPullMs } = this.#options;
+    const { fleet, nowMs, onRefused, pullEveryMs = defaultPullMs } = this.#options;
     const key = { public_key: fleet.publicKey };
     const activate = async (): Promise<string> =>
       (await fleet.call(fleetCalls.activate, { ...key, heartbeat_interval: heartbeatSeconds })).node_id;
@@ -119,7 +119,7 @@ export class FlowerNode {
         continue;
       }
       try {
-        const refusal = await this.#otherApp(metadata);
+        const refusal = await this.#refusalIfUnapprovedApp(metadata);
         if (refusal === null) return { ...(await this.#content(taken, signal)), type: metadata.message_type, taken };
         await this.refuse(taken, refusal);
       } catch (error) {
@@ -139,7 +139,7 @@ export class FlowerNode {
 
   /** Polls for the next message. The SuperLink delivers each message only once, so it is saved to disk before anything else happens. */
   async #pull(signal: AbortSignal): Promise<TakenMessage> {
-    const { fleet, taken, nowMs, pullEveryMs = usualPullMs } = this.#options;
+    const { fleet, taken, nowMs, pullEveryMs = defaultPullMs } = this.#options;
     for (;;) {
       signal.throwIfAborted();
       const { messages_list: messages, message_object_trees: trees } = await fleet.call(fleetCalls.pullMessages, {
@@ -156,7 +156,7 @@ export class FlowerNode {
   }
 
   /** Returns a refusal if the message's run uses an app other than the approved one, and null otherwise. */
-  async #otherApp({ run_id: run }: Metadata): Promise<Refusal | null> {
+  async #refusalIfUnapprovedApp({ run_id: run }: Metadata): Promise<Refusal | null> {
     const { fleet, app } = this.#options;
     if (this.#approvedRuns.has(run)) return null;
     const { run: told } = await fleet.call(fleetCalls.getRun, { node: this.#node, run_id: run });
@@ -171,7 +171,7 @@ export class FlowerNode {
     return null;
   }
 
-  async #content({ metadata, tree }: TakenMessage, signal: AbortSignal): Promise<Asked> {
+  async #content({ metadata, tree }: TakenMessage, signal: AbortSignal): Promise<RequestContent> {
     const contents = new Map<string, Uint8Array>();
     let size = 0;
     for (const id of idsOf(tree)) {
@@ -180,7 +180,7 @@ export class FlowerNode {
       if (size > this.#options.mostBytes) throw new TypeError('it is larger than an adapter of this study can be');
       contents.set(id, content);
     }
-    return readAsked(contents, tree.object_id);
+    return readRequestContent(contents, tree.object_id);
   }
 
   async #object(run: string, id: string, signal: AbortSignal): Promise<Uint8Array> {
@@ -241,7 +241,7 @@ export class FlowerNode {
     };
     try {
       for (let tries = 0, isWhole = false; !isWhole; tries++) {
-        if (tries === mostSessions)
+        if (tries === maxSessions)
           throw new Failure('server-unreachable', 'The SuperLink lets go of an answer again and again.');
         const { objects_to_push: wanted, session_id: session } = await fleet.call(fleetCalls.pushMessages, request);
         isWhole = true;

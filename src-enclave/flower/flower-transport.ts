@@ -9,7 +9,11 @@ import { decodeFrame, encodeFrame, type FederationMessage } from '../protocol/wi
 import { refusalCodes, type FlowerMessage, type FlowerNode } from './flower-node.ts';
 
 /** The metrics of the shared adapter on this hospital's own held-out rows. */
-export type Judged = { readonly examples: number; readonly loss: number; readonly accuracy?: number | undefined };
+export type EvaluationMetrics = {
+  readonly examples: number;
+  readonly loss: number;
+  readonly accuracy?: number | undefined;
+};
 
 type FlowerStudy = {
   /** The hash of the terms that this hospital approved. Training and evaluation messages from the server app must carry the same hash. */
@@ -20,7 +24,7 @@ type FlowerStudy = {
   readonly initialAdapter: string;
 };
 
-const whole = (value: unknown, least: number): number | null =>
+const integerAtLeast = (value: unknown, least: number): number | null =>
   typeof value === 'number' && Number.isSafeInteger(value) && value >= least ? value : null;
 
 export class FlowerTransport implements Transport {
@@ -30,7 +34,7 @@ export class FlowerTransport implements Transport {
   #training: FlowerMessage | null = null;
   /** The pending `evaluate` message with a round's result. It is answered after the adapter has been evaluated locally. */
   #result: { readonly message: FlowerMessage; readonly round: number } | null = null;
-  #judged: Judged | null = null;
+  #evaluationMetrics: EvaluationMetrics | null = null;
   #hasLeft = false;
   #isClosed = false;
 
@@ -40,8 +44,8 @@ export class FlowerTransport implements Transport {
   }
 
   /** Records the shared adapter's metrics for the pending `evaluate` message. Call this before the next `receive`. */
-  tellJudged(judged: Judged): void {
-    this.#judged = judged;
+  tellJudged(judged: EvaluationMetrics): void {
+    this.#evaluationMetrics = judged;
   }
 
   async send(frame: Uint8Array): Promise<void> {
@@ -78,8 +82,8 @@ export class FlowerTransport implements Transport {
   }
 
   async #answerResult({ taken }: FlowerMessage): Promise<void> {
-    const { examples, loss, accuracy } = this.#judged ?? { examples: 0, loss: 0 };
-    this.#judged = null;
+    const { examples, loss, accuracy } = this.#evaluationMetrics ?? { examples: 0, loss: 0 };
+    this.#evaluationMetrics = null;
     const metrics = { 'num-examples': examples, loss, ...(accuracy !== undefined && { accuracy }) };
     await this.#node.answer(taken, { metrics });
   }
@@ -93,7 +97,7 @@ export class FlowerTransport implements Transport {
       return null;
     }
     const problem = this.#problemOf(asked);
-    const round = whole(config.get('server-round'), 1);
+    const round = integerAtLeast(config.get('server-round'), 1);
     if (problem !== null || arrays === null || round === null) {
       const reason = problem ?? 'The message names no round or has no adapter.';
       await this.#node.refuse(taken, { code: refusalCodes.failedPrecondition, reason });
@@ -111,8 +115,8 @@ export class FlowerTransport implements Transport {
         kind: 'publish',
         round,
         adapterHash: hash,
-        hospitals: whole(config.get('cloister-hospitals'), 1) ?? 1,
-        examples: whole(config.get('cloister-examples'), 1) ?? 1,
+        hospitals: integerAtLeast(config.get('cloister-hospitals'), 1) ?? 1,
+        examples: integerAtLeast(config.get('cloister-examples'), 1) ?? 1,
         loss: typeof loss === 'number' && Number.isFinite(loss) ? loss : 0,
       };
     }
@@ -126,7 +130,7 @@ export class FlowerTransport implements Transport {
       return `This node answers train, evaluate and query, not ${type.slice(0, 40)}.`;
     if (config.get('cloister-terms') !== termsHash)
       return 'The message is of other terms than this hospital approved. Start the app with the folder of this study.';
-    const round = whole(config.get('server-round'), 1);
+    const round = integerAtLeast(config.get('server-round'), 1);
     if (round !== null && round > rounds) return `The terms are for ${rounds} rounds; round ${round} was not approved.`;
     if (type === 'train' && round === 1 && arrays !== null && adapterHash(arrays) !== initialAdapter)
       return 'Round 1 starts from another adapter than the terms name. Start the app with the folder of this study.';

@@ -8,11 +8,11 @@ import { callbackify } from 'node:util';
 import { asError, Failure } from '../base/failure.ts';
 import type { Transport } from '../channel/transport.ts';
 import type { SealedClass } from '../protocol/study/hospital-events.ts';
-import type { HttpAnswer, Post } from './fleet-client.ts';
+import type { HttpResponse, Post } from './fleet-client.ts';
 
 /** The size limit for a response. A Flower object has at most 5 MiB of content plus a header. */
-const largestAnswerBytes = 8 * 1024 * 1024;
-const silenceMs = 60_000;
+const maxResponseBytes = 8 * 1024 * 1024;
+const responseTimeoutMs = 60_000;
 
 /** Wraps the relay's pipe as a socket for Node's HTTP client. The socket methods that only set options do nothing. */
 class PipeSocket extends Duplex {
@@ -95,7 +95,7 @@ export function httpOverPipe({ server, open, authorities }: HttpOptions): {
     return undefined;
   };
   const post: Post = async (path, headers, body, what) =>
-    await new Promise<HttpAnswer>((resolve, reject) => {
+    await new Promise<HttpResponse>((resolve, reject) => {
       use = what;
       const fail = (error: Error): void => {
         reject(
@@ -113,7 +113,7 @@ export function httpOverPipe({ server, open, authorities }: HttpOptions): {
           let size = 0;
           response.on('data', (part: Buffer) => {
             size += part.length;
-            if (size > largestAnswerBytes) call.destroy(new Failure('message-invalid', 'The SuperLink sent too much.'));
+            if (size > maxResponseBytes) call.destroy(new Failure('message-invalid', 'The SuperLink sent too much.'));
             else parts.push(part);
           });
           response.on('end', () =>
@@ -126,7 +126,7 @@ export function httpOverPipe({ server, open, authorities }: HttpOptions): {
           response.on('error', fail);
         },
       );
-      const silence = setTimeout(() => call.destroy(new Error('it says nothing')), silenceMs);
+      const silence = setTimeout(() => call.destroy(new Error('it says nothing')), responseTimeoutMs);
       call.on('error', fail);
       call.on('close', () => clearTimeout(silence));
       call.end(body);

@@ -45,11 +45,11 @@ export function readNpy(bytes: Uint8Array): NamedTensor {
       : width === 8
         ? Float32Array.from(new Float64Array(data.buffer))
         : Float32Array.from({ length: count }, (_, index) => halfAt(data, 2 * index));
-  return { shape, values: order === 'True' ? rowsFirst(shape, values) : values };
+  return { shape, values: order === 'True' ? toRowMajor(shape, values) : values };
 }
 
 /** Converts values from Fortran order, in which the first index varies fastest, to row-major order. */
-function rowsFirst(shape: readonly number[], values: Float32Array): Float32Array {
+function toRowMajor(shape: readonly number[], values: Float32Array): Float32Array {
   const result = new Float32Array(values.length);
   const index = shape.map(() => 0);
   for (const value of values) {

@@ -79,8 +79,11 @@ export function replyObject(metadata: Metadata, reply: Reply | { readonly refusa
   return makeObject('Message', encodeFleet('Message', body), [content]);
 }
 
-export type Choice = string | number | boolean;
-export type Asked = { readonly arrays: NamedTensors | null; readonly config: ReadonlyMap<string, Choice> };
+export type ConfigValue = string | number | boolean;
+export type RequestContent = {
+  readonly arrays: NamedTensors | null;
+  readonly config: ReadonlyMap<string, ConfigValue>;
+};
 
 const arraySchema = z.object({ stype: z.literal('numpy.ndarray'), arraychunk_ids: z.array(z.int().nonnegative()) });
 
@@ -98,7 +101,7 @@ function readArrays(contents: ReadonlyMap<string, Uint8Array>, id: string): Name
   );
 }
 
-function readConfig(contents: ReadonlyMap<string, Uint8Array>, id: string): ReadonlyMap<string, Choice> {
+function readConfig(contents: ReadonlyMap<string, Uint8Array>, id: string): ReadonlyMap<string, ConfigValue> {
   const { items } = decodeFleet('ConfigRecord', configSchema, readObject(contents, id, 'ConfigRecord').body);
   return new Map(
     items.flatMap(({ key, value: { bool, string, double, sint64, uint64 } }) => {
@@ -110,7 +113,7 @@ function readConfig(contents: ReadonlyMap<string, Uint8Array>, id: string): Read
 }
 
 /** Decodes a request's arrays and settings. @throws TypeError, SyntaxError, ZodError or Failure if the content is malformed. */
-export function readAsked(contents: ReadonlyMap<string, Uint8Array>, messageId: string): Asked {
+export function readRequestContent(contents: ReadonlyMap<string, Uint8Array>, messageId: string): RequestContent {
   const { children } = readObject(contents, messageId, 'Message');
   const records = readNames(contents, children[0] ?? '', 'RecordDict');
   const [arrays, config] = [records.get('arrays'), records.get('config')];

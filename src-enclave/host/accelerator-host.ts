@@ -54,7 +54,7 @@ async function startOne(args: readonly string[], { fork, modulePath }: Accelerat
 }
 
 /** Combines accelerators that are starting. If one of them fails, the others are stopped and the error is thrown. */
-async function together(starting: readonly Promise<Accelerators>[]): Promise<Accelerators> {
+async function combineAccelerators(starting: readonly Promise<Accelerators>[]): Promise<Accelerators> {
   const started = (await Promise.allSettled(starting)).flatMap((one) => (one.status === 'fulfilled' ? one.value : []));
   const stop = async (): Promise<void> => void (await Promise.all(started.map(async (one) => await one.stop())));
   if (started.length < starting.length) await stop();
@@ -70,7 +70,9 @@ export async function startAccelerators(
   threads: number,
   program = sourceProgram,
 ): Promise<Accelerators> {
-  return await together(Array.from({ length: count }, async () => await startOne([String(threads)], program)));
+  return await combineAccelerators(
+    Array.from({ length: count }, async () => await startOne([String(threads)], program)),
+  );
 }
 
 /**
@@ -82,8 +84,8 @@ export async function startAcceleratorRelay(address: string): Promise<string> {
 }
 
 /** Returns the same accelerators, with each remote one replaced by a local socket that this process relays. */
-export async function throughThisProcess({ addresses, stop }: Accelerators): Promise<Accelerators> {
-  const near = await together(
+export async function relayRemoteAccelerators({ addresses, stop }: Accelerators): Promise<Accelerators> {
+  const near = await combineAccelerators(
     addresses.map(async (address) => {
       const remote = parseHostPort(address);
       if (remote === null) return { addresses: [address], stop: async () => {} };

@@ -138,10 +138,10 @@ export class EnclaveHost {
     const { endTimeoutMs } = this.config;
     const gone = new Promise<void>((resolve) => running.process.onExit(() => resolve()));
     const prepared = this.client.process.prepareToEnd().catch(() => {});
-    await atMost(endTimeoutMs, Promise.race([prepared, gone]));
+    await waitAtMost(endTimeoutMs, Promise.race([prepared, gone]));
     running.process.kill();
     // Do not wait for ever for a process that even the operating system cannot kill.
-    await atMost(endTimeoutMs, gone);
+    await waitAtMost(endTimeoutMs, gone);
   }
 
   #fork(): EnclaveProcess {
@@ -149,7 +149,7 @@ export class EnclaveHost {
     try {
       return fork({ modulePath, args: ['--data-root', dataRoot], environment, name: 'Cloister enclave', onOutput });
     } catch {
-      this.#tellExit({ reason: 'launch-failed', code: null, atMs: this.config.clock.now() });
+      this.#emitExit({ reason: 'launch-failed', code: null, atMs: this.config.clock.now() });
       throw launchFailed();
     }
   }
@@ -203,10 +203,10 @@ export class EnclaveHost {
     running.pending.clear();
     const found = isOutOfMemory ? 'out-of-memory' : exitReason(running.hasAnswered, code);
     const reason = running.reason ?? found;
-    this.#tellExit({ reason, code, atMs: this.config.clock.now() });
+    this.#emitExit({ reason, code, atMs: this.config.clock.now() });
   }
 
-  #tellExit(exit: EnclaveExit): void {
+  #emitExit(exit: EnclaveExit): void {
     for (const listener of this.#exitListeners) listener(exit);
   }
 }
@@ -222,7 +222,7 @@ export function launchFailed(): RemoteFailure {
 }
 
 /** Resolves when the work finishes or the timeout expires, whichever comes first. */
-async function atMost(timeoutMs: number, work: Promise<void>): Promise<void> {
+async function waitAtMost(timeoutMs: number, work: Promise<void>): Promise<void> {
   let timer: NodeJS.Timeout | null = null;
   const late = new Promise<void>((resolve) => {
     timer = setTimeout(resolve, timeoutMs);

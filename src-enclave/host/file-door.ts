@@ -10,15 +10,15 @@ import { dataFolders } from '../base/data-root.ts';
 import { sha256Hex } from '../base/digest.ts';
 import { jsonOrNull } from '../base/json.ts';
 import { readTextIfThere } from '../base/read-if-there.ts';
-import { notChosen, sendDescriptor, type Handed } from '../confinement/descriptors.ts';
+import { notChosen, sendDescriptor, type BrokerReply } from '../confinement/descriptors.ts';
 import { hasLibc, openLibc } from '../confinement/libc.ts';
 import { entriesOf, isUnder, pathsNamedIn, withLinked } from '../confinement/places.ts';
 import type { Fork } from './enclave-process.ts';
-import { isNoiseKey, isOfHiddenStates, isTraceOfRun } from './foreign-runs.ts';
+import { isNoiseKey, isHiddenStatesPath, isTraceOfRun } from './foreign-runs.ts';
 import { localSocket } from './local-socket.ts';
 import { throughOutbox } from './outbox.ts';
 
-export type FileDoor = {
+export type FileBroker = {
   /** Wraps a fork so that each enclave that it starts gets a socket for file requests. */
   readonly forking: (fork: Fork) => Fork;
   /** Allows a path to be read if it contains a model, because study terms may name their model by a path. */
@@ -31,11 +31,11 @@ export type FileDoor = {
 };
 
 /** The maximum number of chosen paths to remember. They let an interrupted import resume after a restart. */
-const mostRemembered = 500;
+const maxRememberedPaths = 500;
 const rememberedSchema = z.array(z.string()).catch([]);
 
 /** Opens the file broker. Returns null on systems where processes are not confined. */
-export async function openFileDoor(dataRoot: string): Promise<FileDoor | null> {
+export async function openFileBroker(dataRoot: string): Promise<FileBroker | null> {
   const libc = hasLibc ? await openLibc().catch(() => null) : null;
   if (libc === null) return null;
   const folders = dataFolders(dataRoot);
@@ -48,19 +48,19 @@ export async function openFileDoor(dataRoot: string): Promise<FileDoor | null> {
   const stored = new Set(pathsNamedIn([join(dataRoot, 'pads.json'), ...descriptions]).flatMap(withLinked));
 
   const isChosen = (place: string): boolean => stored.has(place) || remembered.has(sha256Hex(place));
-  const granted = (wish: string, path: string): Handed => {
+  const granted = (wish: string, path: string): BrokerReply => {
     if (wish === 'read') {
       const real = realpathSync(path);
       if (!isUnder(real, isChosen) && !isTraceOfRun(real)) return { errno: notChosen };
       return { descriptor: openSync(real, constants.O_RDONLY | constants.O_NOFOLLOW | constants.O_NONBLOCK) };
     }
     const real = join(realpathSync(dirname(path)), basename(path));
-    if (!isOfHiddenStates(real) && !(wish === 'remove' && isNoiseKey(real))) return { errno: notChosen };
+    if (!isHiddenStatesPath(real) && !(wish === 'remove' && isNoiseKey(real))) return { errno: notChosen };
     if (wish === 'remove') rmSync(real, { recursive: true, force: true });
     else writeFileSync(real, '', { mode: 0o600, flush: true });
     return { errno: 0 };
   };
-  const answerTo = (question: string): Handed => {
+  const answerTo = (question: string): BrokerReply => {
     const [wish = '', ...path] = question.split(' ');
     try {
       return granted(wish, resolve(path.join(' ')));
@@ -93,7 +93,9 @@ export async function openFileDoor(dataRoot: string): Promise<FileDoor | null> {
     if (fresh.length === 0) return;
     for (const hash of fresh) remembered.add(hash);
     // If the list cannot be saved, the user has to choose the file again after a restart.
-    await writeFileAtomically(listFile, JSON.stringify([...remembered].slice(-mostRemembered)), 0o600).catch(() => {});
+    await writeFileAtomically(listFile, JSON.stringify([...remembered].slice(-maxRememberedPaths)), 0o600).catch(
+      () => {},
+    );
   };
   const isOwn = (path: string): boolean => isUnder(resolve(path), (place) => place === resolve(dataRoot));
 

@@ -9,7 +9,7 @@ import { noiseKeyFile } from '../privacy/noise-key.ts';
 import { hiddenStatesFolder } from '../storage/sent-states.ts';
 import { studyEventsFile } from '../storage/study-events.ts';
 
-const isOfRun = (path: string): boolean =>
+const isInRunFolder = (path: string): boolean =>
   isUnder(path, (folder) =>
     [
       ['options.json', 'metrics.jsonl'],
@@ -22,9 +22,10 @@ const isOfRun = (path: string): boolean =>
  * @param path A path with symbolic links resolved, as for the functions below.
  */
 export const isTraceOfRun = (path: string): boolean =>
-  isOfRun(path) && (isLockFile(basename(path)) || basename(path) === studyEventsFile || statSync(path).isDirectory());
+  isInRunFolder(path) &&
+  (isLockFile(basename(path)) || basename(path) === studyEventsFile || statSync(path).isDirectory());
 
-export const isOfHiddenStates = (path: string): boolean =>
-  isOfRun(dirname(path)) && [path, dirname(path)].some((one) => basename(one) === hiddenStatesFolder);
+export const isHiddenStatesPath = (path: string): boolean =>
+  isInRunFolder(dirname(path)) && [path, dirname(path)].some((one) => basename(one) === hiddenStatesFolder);
 
-export const isNoiseKey = (path: string): boolean => basename(path) === noiseKeyFile && isOfRun(dirname(path));
+export const isNoiseKey = (path: string): boolean => basename(path) === noiseKeyFile && isInRunFolder(dirname(path));

@@ -19,14 +19,14 @@ import {
 } from '../protocol/study/hospital-events.ts';
 import type { AskingJob, HospitalJob, LeavingJob, OfficeJob, StudyStart } from '../protocol/study/hospital-job.ts';
 import type { OfficeNews, OfficeOrder } from '../protocol/study/office.ts';
-import { throughThisProcess, type Accelerators } from './accelerator-host.ts';
+import { relayRemoteAccelerators, type Accelerators } from './accelerator-host.ts';
 import type { Fork, ProcessExit } from './enclave-process.ts';
 import { nodeFork } from './node-fork.ts';
 import { openRelay, proxyOfEnvironment, type Relay } from './relay.ts';
 import { openTunnel } from './tunnel.ts';
 import { smallYoungHeap } from '../base/source-program.ts';
 import { driverSettings, scrubbedEnvironment } from './scrubbed-environment.ts';
-import type { Learning } from '../protocol/dp/dp-plan.ts';
+import type { PrivacySpend } from '../protocol/dp/dp-plan.ts';
 
 const endMs = 10_000;
 const ownProgram = fileURLToPath(ownModule(import.meta.url, '../client/hospital/hospital-process.ts', 'hospital'));
@@ -54,7 +54,7 @@ export type DataKeeper = {
    * @param learning The DP-SGD settings and steps to charge to the privacy budget; null without differential privacy.
    * @throws Failure not-permitted.
    */
-  readonly expectPermitted: (learning: Learning | null) => void | Promise<void>;
+  readonly expectPermitted: (learning: PrivacySpend | null) => void | Promise<void>;
 };
 
 export type HospitalProcessOptions = {
@@ -285,7 +285,7 @@ export function startHospital(options: HospitalProcessOptions): HospitalProcess 
   ended.catch(() => {});
   const begin = async (): Promise<void> => {
     if (options.openAccelerators === undefined) return post({ kind: 'begin', job });
-    const { addresses, stop } = await throughThisProcess(await options.openAccelerators());
+    const { addresses, stop } = await relayRemoteAccelerators(await options.openAccelerators());
     void ended.catch(() => {}).finally(() => void stop());
     post({ kind: 'begin', job: { ...job, accelerators: [...addresses] } });
   };

@@ -1,13 +1,13 @@
 // Runs an enclave process as a Node child process. The browser shell, headless servers, tests and the app on Windows use this.
 
 import { spawn } from 'node:child_process';
-import { packedMark, packMessage, unpackMessage } from '../base/packed-messages.ts';
+import { packedMessagesVariable, packMessage, unpackMessage } from '../base/packed-messages.ts';
 import { sourceEnvironment, sourceOptions } from '../base/source-program.ts';
 import type { EnclaveProcess, Fork, ForkOptions, ProcessExit } from './enclave-process.ts';
 import { readLines, saysOutOfMemory } from './printed-lines.ts';
 
 /** How long to keep reading a process's output after it exits, because its last lines say why it ended. */
-const lastWordsMs = 1000;
+const outputDrainMs = 1000;
 
 /**
  * Starts a Node child with only the given environment and the setting for Node's compile cache. Its output goes to `onOutput` line by line.
@@ -20,7 +20,7 @@ export function programFork(program: string): Fork {
     startNode(
       {
         ...options,
-        environment: { ...environment, [packedMark]: '1' },
+        environment: { ...environment, [packedMessagesVariable]: '1' },
         nodeOptions: ['--disable-sigusr1', ...nodeOptions],
       },
       program,
@@ -55,7 +55,7 @@ function startNode(options: ForkOptions, program: string | null): EnclaveProcess
     const told = (): void => end({ code, isOutOfMemory: hasNoMemory && code !== 0 });
     child.on('close', told);
     // The pipes stay open if the child left a process of its own running, so `close` may never fire.
-    setTimeout(told, lastWordsMs).unref();
+    setTimeout(told, outputDrainMs).unref();
   });
   // This event means that the child could not be started or could not be killed. Only the first case counts as an exit.
   child.on('error', () => {

@@ -3,7 +3,7 @@
 import { fileURLToPath } from 'node:url';
 import { Failure, failureCodes } from '../base/failure.ts';
 import { ownModule } from '../base/source-program.ts';
-import { officeDoneSchema, type OfficeDone, type OfficeWork } from '../protocol/study/office-work.ts';
+import { officeReplySchema, type OfficeReply, type OfficeWork } from '../protocol/study/office-work.ts';
 import type { Fork } from './enclave-process.ts';
 import { scrubbedEnvironment } from './scrubbed-environment.ts';
 
@@ -12,7 +12,7 @@ const ownProgram = fileURLToPath(ownModule(import.meta.url, '../cli/office-proce
 
 export type OfficeProcess = {
   /** Resolves with what the process created, or once its server is listening. Rejects with a Failure. */
-  readonly done: Promise<Exclude<OfficeDone, { kind: 'failed' }>>;
+  readonly done: Promise<Exclude<OfficeReply, { kind: 'failed' }>>;
   readonly ended: Promise<void>;
   /** Stops the process gracefully, and kills it if that takes too long. */
   readonly stop: () => Promise<void>;
@@ -29,7 +29,7 @@ export function startOfficeWork(work: OfficeWork, fork: Fork, onOutput: (line: s
   const ended = new Promise<void>((resolve) => child.onExit(() => resolve()));
   const done: OfficeProcess['done'] = new Promise((resolve, reject) => {
     child.onMessage((message) => {
-      const { data } = officeDoneSchema.safeParse(message);
+      const { data } = officeReplySchema.safeParse(message);
       if (data === undefined) return;
       if (data.kind !== 'failed') return resolve(data);
       const { code, detail } = data.failure;

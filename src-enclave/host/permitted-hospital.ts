@@ -6,7 +6,7 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import { Failure } from '../base/failure.ts';
 import { RemoteFailure } from '../protocol/contracts/contract.ts';
-import type { Learning } from '../protocol/dp/dp-plan.ts';
+import type { PrivacySpend } from '../protocol/dp/dp-plan.ts';
 import type { HospitalEvent } from '../protocol/study/hospital-events.ts';
 import { startHospital, type HospitalProcess, type HospitalProcessOptions } from './hospital-host.ts';
 
@@ -17,7 +17,7 @@ export type PermitQuestion = {
    * The DP-SGD settings and steps of the training that is about to happen. Null if it has no differential privacy; omitted if no training
    * is about to happen.
    */
-  readonly learning?: Learning | null | undefined;
+  readonly learning?: PrivacySpend | null | undefined;
   /** True if the study's folder has recorded new events since the last check. */
   readonly hasNews: boolean;
 };
@@ -94,9 +94,10 @@ export class PermittedHospital implements HospitalProcess {
     const { permit } = this.#options;
     try {
       await permit.begin();
-      while (!this.#isStopped && (await this.#takePart()) === 'read-again') await permit.begin();
+      while (!this.#isStopped && (await this.#runOnce()) === 'read-again') await permit.begin();
     } catch (error) {
-      if (isRefusal(error) && !this.#isStopped && (await permit.hasStatesAtServer())) await this.#takeBack(error);
+      if (isRefusal(error) && !this.#isStopped && (await permit.hasStatesAtServer()))
+        await this.#requestStateDeletion(error);
       throw error;
     } finally {
       await permit.end(this.#isDone ? 'done' : this.#isStopped ? 'cancelled' : 'failed');
@@ -110,13 +111,13 @@ export class PermittedHospital implements HospitalProcess {
   }
 
   /** Runs one process until it exits. */
-  async #takePart(): Promise<PermitAnswer> {
+  async #runOnce(): Promise<PermitAnswer> {
     const { permit, optionsFor } = this.#options;
     const options = optionsFor(false);
     const over = new AbortController();
     /** Why this class stopped the process, if it did. */
     const why: { refusal?: Error; isStale?: true } = {};
-    const ask = async (learning?: Learning | null): Promise<PermitAnswer> => {
+    const ask = async (learning?: PrivacySpend | null): Promise<PermitAnswer> => {
       const hasNews = this.#hasNews;
       this.#hasNews = false;
       return await permit.ask({ learning, hasNews });
@@ -175,7 +176,7 @@ export class PermittedHospital implements HospitalProcess {
   }
 
   /** Tells the server to delete this hospital's hidden states. It retries until the server confirms or the user stops it. */
-  async #takeBack({ message: reason }: Error): Promise<void> {
+  async #requestStateDeletion({ message: reason }: Error): Promise<void> {
     const options = this.#options.optionsFor(true);
     const message = `${reason} The server is told to delete the hidden states of this hospital; until it has, it can learn from them.`;
     options.onEvent?.({ kind: 'status', message }, Date.now());

@@ -1,13 +1,13 @@
 // Reads an enclave process's output line by line. Line length is limited, so that endless output cannot exhaust the reader's memory.
 
 /** Longer lines are truncated. */
-const mostCharacters = 2000;
+const maxLineLength = 2000;
 
 /** Matches what V8 or a native library prints before it aborts for lack of memory. */
-const wantOfMemory = /heap out of memory|reached heap limit|bad_alloc/i;
+const outOfMemoryPattern = /heap out of memory|reached heap limit|bad_alloc/i;
 
 export function saysOutOfMemory(line: string): boolean {
-  return wantOfMemory.test(line);
+  return outOfMemoryPattern.test(line);
 }
 
 /** Calls `onLine` for every non-empty line of a stream, including a final line without a line break. */
@@ -17,8 +17,8 @@ export function readLines(stream: NodeJS.ReadableStream | null, onLine: (line: s
   stream.setEncoding('utf8');
   stream.on('data', (text: string) => {
     const lines = (rest + text).split(/\r?\n/);
-    rest = (lines.pop() ?? '').slice(0, mostCharacters);
-    for (const line of lines) if (line !== '') onLine(line.slice(0, mostCharacters));
+    rest = (lines.pop() ?? '').slice(0, maxLineLength);
+    for (const line of lines) if (line !== '') onLine(line.slice(0, maxLineLength));
   });
   stream.on('end', () => {
     if (rest !== '') onLine(rest);

@@ -4,25 +4,25 @@
 import { fileURLToPath } from 'node:url';
 import { z } from 'zod';
 import { ownModule } from '../base/source-program.ts';
-import { gpuProviderSchema, keepGpu, knownGpu } from '../engine/gpu-probe-result.ts';
+import { gpuProviderSchema, cacheGpu, knownGpu } from '../engine/gpu-probe-result.ts';
 import { confinementSchema, type Confinement } from '../protocol/contracts/app-records.ts';
 import type { Fork } from './enclave-process.ts';
 import { nodeFork } from './node-fork.ts';
 import { driverSettings, scrubbedEnvironment } from './scrubbed-environment.ts';
 
 /** The time limit for a probe, which the user has to wait for once. A real device responds within a few seconds. */
-const longestMs = 20_000;
+const probeTimeoutMs = 20_000;
 const answerSchema = z.object({ graphics: gpuProviderSchema.nullable() });
 
 type ProbeOptions = { readonly fork?: Fork; readonly modulePath?: string; readonly milliseconds?: number };
 
 /** Runs a probe and returns its result, or null if the process exits without one or times out. */
-async function answerOf(
+async function runProbe(
   args: readonly string[],
   {
     fork = nodeFork,
     modulePath = fileURLToPath(ownModule(import.meta.url, '../client/probe-process.ts', 'probe')),
-    milliseconds = longestMs,
+    milliseconds = probeTimeoutMs,
   }: ProbeOptions,
 ): Promise<unknown> {
   const child = fork({
@@ -50,13 +50,13 @@ async function answerOf(
  */
 export async function probeGpu(storeRoot: string, threads: number, probe: ProbeOptions = {}): Promise<void> {
   if ((await knownGpu(storeRoot)) !== undefined) return;
-  const answer = await answerOf(['graphics', storeRoot, String(threads)], probe);
-  await keepGpu(storeRoot, answerSchema.safeParse(answer).data?.graphics ?? null);
+  const answer = await runProbe(['graphics', storeRoot, String(threads)], probe);
+  await cacheGpu(storeRoot, answerSchema.safeParse(answer).data?.graphics ?? null);
 }
 
 /** Tests confinement in a separate process. Throws if the process returns no result. */
 export async function tryConfinement(): Promise<Confinement> {
-  return confinementSchema.parse(await answerOf(['confinement'], {}));
+  return confinementSchema.parse(await runProbe(['confinement'], {}));
 }
 
 /**
@@ -64,5 +64,5 @@ export async function tryConfinement(): Promise<Confinement> {
  * that needs the result measures it itself.
  */
 export async function tryIntegersApart(storeRoot: string, probe: ProbeOptions = {}): Promise<void> {
-  await answerOf(['integers', storeRoot], probe);
+  await runProbe(['integers', storeRoot], probe);
 }

@@ -5,10 +5,16 @@ import { connect } from 'node:net';
 import { HttpsProxyAgent } from 'https-proxy-agent';
 import { getProxyForUrl } from 'proxy-from-env';
 import { WebSocket } from 'ws';
-import { largestWireBytes } from '../channel/records.ts';
+import { maxWireBytes } from '../channel/records.ts';
 import { knownAuthorities } from './known-authorities.ts';
 import { readProxyAddress, schemesOf } from './proxy-address.ts';
-import { explainAnswer, explainLogin, explainUnreachable, unusableProxy, type WhyUnreached } from './why-unreached.ts';
+import {
+  explainHttpStatus,
+  explainLogin,
+  explainUnreachable,
+  unusableProxy,
+  type WhyUnreached,
+} from './why-unreached.ts';
 
 const openMs = 20_000;
 /** The connection is considered lost if nothing arrives for this long. The server pings every 20 seconds. */
@@ -46,7 +52,7 @@ export function openRelay(
   const through = proxy === '' ? null : readProxyAddress(proxy);
   if (through?.kind === 'unusable') return closedRelay(listener, unusableProxy);
   const socket = new WebSocket(server, {
-    maxPayload: largestWireBytes,
+    maxPayload: maxWireBytes,
     perMessageDeflate: false,
     handshakeTimeout: openMs,
     followRedirects: false,
@@ -81,7 +87,7 @@ export function openRelay(
     fault =
       statusCode === 407 && through !== null
         ? explainLogin(server, through, schemesOf(headersDistinct['proxy-authenticate'] ?? []))
-        : explainAnswer(statusCode, server);
+        : explainHttpStatus(statusCode, server);
     request.destroy();
     socket.terminate();
   });

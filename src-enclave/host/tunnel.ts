@@ -14,7 +14,7 @@ const openMs = 20_000;
 
 type UsableProxy = Extract<ProxyAddress, { kind: 'usable' }>;
 
-class LoginWanted extends Error {
+class ProxyLoginRequired extends Error {
   readonly schemes: readonly string[];
 
   constructor(schemes: readonly string[]) {
@@ -43,7 +43,7 @@ async function throughProxy(proxy: UsableProxy, target: string): Promise<Socket>
       if (statusCode === 200) return resolve(socket);
       socket.destroy();
       const schemes = schemesOf(headersDistinct['proxy-authenticate'] ?? []);
-      reject(statusCode === 407 ? new LoginWanted(schemes) : new Error(`the proxy answered ${statusCode}`));
+      reject(statusCode === 407 ? new ProxyLoginRequired(schemes) : new Error(`the proxy answered ${statusCode}`));
     });
     call.on('timeout', () => call.destroy(new Error('the proxy did not answer')));
     call.on('error', reject);
@@ -89,7 +89,7 @@ export function openTunnel(server: string, listener: RelayListener, proxy: strin
   };
   open().catch((error: unknown) => {
     const { code, message } =
-      error instanceof LoginWanted && through !== null
+      error instanceof ProxyLoginRequired && through !== null
         ? explainLogin(server, through, error.schemes)
         : explainUnreachable(asError(error), server, through !== null);
     end(code, message);

@@ -6,7 +6,7 @@ import { basicLogin } from './proxy-address.ts';
 export type WhyUnreached = { readonly code: 'server-unreachable' | 'proxy-login'; readonly message: string };
 
 /** @param status The HTTP status that was returned instead of the WebSocket upgrade. */
-export function explainAnswer(status: number, server: string): WhyUnreached {
+export function explainHttpStatus(status: number, server: string): WhyUnreached {
   const { host } = new URL(server);
   return {
     code: 'server-unreachable',

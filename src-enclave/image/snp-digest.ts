@@ -26,7 +26,7 @@ const sectionPages = new Map([
   [4, pageType.zero],
   [0x10, pageType.normal],
 ]);
-const largestSectionBytes = 1 << 26;
+const maxSectionBytes = 1 << 26;
 const vmsaAddress = 0xfffffffff000;
 const resetVector = 0xfffffff0;
 
@@ -60,7 +60,7 @@ function readFirmware(firmware: Buffer) {
   const sections: Section[] = [];
   for (let at = 16; sections.length < metadata.readUInt32LE(12); at += 12) {
     const [size, type] = [metadata.readUInt32LE(at + 4), sectionPages.get(metadata.readUInt32LE(at + 8))];
-    if (type === undefined || size > largestSectionBytes) throw new RangeError('an unknown section');
+    if (type === undefined || size > maxSectionBytes) throw new RangeError('an unknown section');
     sections.push({ address: metadata.readUInt32LE(at), size, type });
   }
   return {

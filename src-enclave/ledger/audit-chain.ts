@@ -6,13 +6,13 @@ import { randomBytes } from 'node:crypto';
 import { mkdir } from 'node:fs/promises';
 import { asFailure, Failure, hasCode, whileDoing } from '../base/failure.ts';
 import { type FolderLock, takeFolder } from '../base/folder-lock.ts';
-import { createInTurn } from '../base/in-turn.ts';
+import { createSerialQueue } from '../base/in-turn.ts';
 import { type AuditEvent, auditEventSchema } from '../protocol/datasets/audit-event.ts';
 import { type DeviceKey, openDeviceKey } from './device-key.ts';
 import { type Head, retentionStatement, signHead } from './head.ts';
 import { findEnd } from './open-end.ts';
 import { type AuditEntry, entryOf, type EntryRange, readEntries } from './read-chain.ts';
-import { type AuditRecord, momentOf, mostUnsigned, noHash } from './record.ts';
+import { type AuditRecord, momentOf, maxUnsigned, noHash } from './record.ts';
 import { planRetention, removeSegments } from './retention.ts';
 import { type OpenSegmentFile, openSegmentFile } from './segments.ts';
 import { asLogFailure, SegmentWriter, type Unplaced, type Waiting } from './segment-writer.ts';
@@ -61,16 +61,16 @@ export type AuditChain = {
   close(): Promise<void>;
 };
 
-const mostAtOnce = 10_000;
+const entriesPerPage = 10_000;
 
 /** Yields all entries in order, in batches. */
 export async function* everyEntry(
   chain: Pick<AuditChain, 'entries'>,
 ): AsyncGenerator<readonly AuditEntry[], void, undefined> {
   for (let next = 1; ;) {
-    const entries = await chain.entries({ from: next, limit: mostAtOnce });
+    const entries = await chain.entries({ from: next, limit: entriesPerPage });
     yield entries;
-    if (entries.length < mostAtOnce) return;
+    if (entries.length < entriesPerPage) return;
     next = (entries.at(-1)?.index ?? next) + 1;
   }
 }
@@ -80,7 +80,7 @@ export type Removed = {
   readonly entries: { readonly first: number; readonly last: number };
 };
 
-const mostInBatch = 512;
+const maxBatchSize = 512;
 
 /**
  * Opens the chain in a folder, or creates one. A last line that a crash left incomplete is removed, and an entry records this.
@@ -89,7 +89,7 @@ const mostInBatch = 512;
  */
 export async function openAuditChain(folder: string, options: AuditChainOptions): Promise<AuditChain> {
   const { nowMs, signEvery = 64, segmentBytes = 4 * 1024 * 1024, openFile = openSegmentFile } = options;
-  expectInteger(signEvery, 1, mostUnsigned, 'signEvery');
+  expectInteger(signEvery, 1, maxUnsigned, 'signEvery');
   expectInteger(segmentBytes, 4096, 32 * 1024 * 1024, 'segmentBytes');
   let lock: FolderLock | null = null;
   try {
@@ -132,15 +132,15 @@ type Parts = {
 };
 
 function chainOver({ folder, chain, key, nowMs, writer, lock }: Parts): AuditChain {
-  const inTurn = createInTurn();
+  const inTurn = createSerialQueue();
   let queue: Waiting[] = [];
   let isClosed = false;
   const now = (): string => momentOf(nowMs());
 
   const flush = async (): Promise<void> => {
     while (queue.length > 0) {
-      const batch = queue.slice(0, mostInBatch);
-      queue = queue.slice(mostInBatch);
+      const batch = queue.slice(0, maxBatchSize);
+      queue = queue.slice(maxBatchSize);
       await writer.append(batch);
     }
   };

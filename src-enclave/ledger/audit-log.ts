@@ -1,7 +1,7 @@
 // Gives access to the audit chain for programs that write only occasionally. The chain is locked for each entry and then released, so that
 // a long run, the app and a command can all write to this computer's single chain.
 
-import { createInTurn } from '../base/in-turn.ts';
+import { createSerialQueue } from '../base/in-turn.ts';
 import type { AuditEvent } from '../protocol/datasets/audit-event.ts';
 import { openAuditChain, type AuditChain } from './audit-chain.ts';
 import type { AuditEntry } from './read-chain.ts';
@@ -19,13 +19,13 @@ export type AuditLog = {
 };
 
 /** How long to wait for the lock. Another program normally holds it for a few milliseconds. */
-const patienceMs = 8000;
+const lockTimeoutMs = 8000;
 
 export function openAuditLog(folder: string, nowMs: () => number): AuditLog {
-  const inTurn = createInTurn();
+  const inTurn = createSerialQueue();
   const use: AuditLog['use'] = async (work) =>
     await inTurn(async () => {
-      const chain = await openAuditChain(folder, { nowMs, patienceMs });
+      const chain = await openAuditChain(folder, { nowMs, patienceMs: lockTimeoutMs });
       try {
         return await work(chain);
       } finally {

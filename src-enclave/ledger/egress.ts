@@ -2,7 +2,7 @@
 // own entry before it is sent. A byte count covers only the time since the previous entry, so entries can be summed.
 
 import { Failure } from '../base/failure.ts';
-import { createInTurn } from '../base/in-turn.ts';
+import { createSerialQueue } from '../base/in-turn.ts';
 import type { AuditEvent } from '../protocol/datasets/audit-event.ts';
 import type { StudyEgress } from '../protocol/datasets/data-view.ts';
 import type { LoggedDisclosure } from '../protocol/study/disclosures.ts';
@@ -14,7 +14,7 @@ const page = 10_000;
 
 const total = (bytes: SealedBytes): number => sealedClasses.reduce((sum, name) => sum + bytes[name], 0);
 
-const less = (now: SealedBytes, before: SealedBytes): SealedBytes => ({
+const subtractCounts = (now: SealedBytes, before: SealedBytes): SealedBytes => ({
   handshake: now.handshake - before.handshake,
   adapters: now.adapters - before.adapters,
   activations: now.activations - before.activations,
@@ -28,7 +28,7 @@ const less = (now: SealedBytes, before: SealedBytes): SealedBytes => ({
  */
 export function egressEvent(study: string, now: CountedBytes, before: CountedBytes): AuditEvent | null {
   const received = now.received - before.received;
-  const [enclave, relay] = [less(now.enclave, before.enclave), less(now.relay, before.relay)];
+  const [enclave, relay] = [subtractCounts(now.enclave, before.enclave), subtractCounts(now.relay, before.relay)];
   if (total(enclave) === 0 && total(relay) === 0 && received === 0) return null;
   const isSame = sealedClasses.every((name) => enclave[name] === relay[name]);
   return {
@@ -73,7 +73,7 @@ export type CountedBytes = {
 export class EgressLog {
   readonly #study: string;
   readonly #log: Pick<AuditLog, 'append'>;
-  readonly #inTurn = createInTurn();
+  readonly #inTurn = createSerialQueue();
   /** The counts that are already in the log. */
   #before: CountedBytes = { enclave: noBytes, relay: noBytes, received: 0 };
 

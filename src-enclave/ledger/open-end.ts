@@ -41,7 +41,7 @@ export async function findEnd(folder: string): Promise<FoundEnd> {
 }
 
 /** Returns false if a record has an invalid signature. This matters because a removal that the key did not sign must not be carried out. */
-function isVouched(record: AuditRecord, { chain, key }: Pick<ChainEnd, 'chain' | 'key'>): boolean {
+function hasValidSignature(record: AuditRecord, { chain, key }: Pick<ChainEnd, 'chain' | 'key'>): boolean {
   const { event } = record;
   if (event.kind === 'head') return verifierOf(key)(statementOf(chain, record), event.signature);
   if (event.kind === 'retention') return verifierOf(key)(retentionStatement(chain, event, record), event.signature);
@@ -64,7 +64,7 @@ async function readEnd(folder: string, segment: number): Promise<{ end: ChainEnd
       throw brokenChain(last === null ? (record?.index ?? 1) : last.index + 1);
     start ??= record;
     last = record;
-    if (start.event.kind === 'segment' && !isVouched(record, start.event)) throw brokenChain(record.index);
+    if (start.event.kind === 'segment' && !hasValidSignature(record, start.event)) throw brokenChain(record.index);
     unsigned = record.event.kind === 'head' ? 0 : unsigned + 1;
     sizeBytes += line.length + 1;
     if (record.event.kind === 'retention') retention = record.event;

@@ -2,7 +2,7 @@
 // integrity of the whole chain.
 
 import { asFailure, Failure, hasCode } from '../base/failure.ts';
-import { type AuditRecord, decodeLine, longestLineBytes, type RecordEvent } from './record.ts';
+import { type AuditRecord, decodeLine, maxLineBytes, type RecordEvent } from './record.ts';
 import { listSegments, readFirstLine, readSegment } from './segments.ts';
 
 export type AuditEntry = {
@@ -20,7 +20,7 @@ export type EntryRange = {
   readonly limit?: number;
 };
 
-const mostEntries = 10_000;
+const maxEntries = 10_000;
 
 export function newerChain(): Failure {
   return new Failure(
@@ -69,7 +69,7 @@ async function segmentOf(folder: string, segments: readonly number[], index: num
   let high = segments.length - 1;
   while (low < high) {
     const middle = Math.ceil((low + high) / 2);
-    const line = await readFirstLine(folder, segments[middle] ?? 0, longestLineBytes);
+    const line = await readFirstLine(folder, segments[middle] ?? 0, maxLineBytes);
     const record = line === null ? null : decodeLine(line);
     if (record === 'newer') throw newerChain();
     // The last segment may exist but have no line yet.
@@ -82,8 +82,8 @@ async function segmentOf(folder: string, segments: readonly number[], index: num
 /** @throws Failure run-missing, run-invalid, state-newer, no-permission. */
 export async function readEntries(folder: string, { from = 1, limit = 100 }: EntryRange): Promise<AuditEntry[]> {
   if (!Number.isSafeInteger(from) || from < 1) throw new RangeError(`from must be a positive integer, got ${from}`);
-  if (!Number.isSafeInteger(limit) || limit < 1 || limit > mostEntries)
-    throw new RangeError(`limit must be an integer from 1 to ${mostEntries}, got ${limit}`);
+  if (!Number.isSafeInteger(limit) || limit < 1 || limit > maxEntries)
+    throw new RangeError(`limit must be an integer from 1 to ${maxEntries}, got ${limit}`);
   const entries: AuditEntry[] = [];
   try {
     for await (const record of readRecords(folder, from)) {

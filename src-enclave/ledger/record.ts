@@ -8,8 +8,8 @@ import { readAuditEventSchema } from '../protocol/datasets/audit-event.ts';
 
 export const chainFormat = 1;
 /** The maximum length of a line that is read. Events that `append` accepts are far shorter. */
-export const longestLineBytes = 16_384;
-export const mostUnsigned = 256;
+export const maxLineBytes = 16_384;
+export const maxUnsigned = 256;
 /** The value of `previous` in the first record. */
 export const noHash = '0'.repeat(64);
 
@@ -40,7 +40,7 @@ const segmentStartSchema = z.strictObject({
    * The number of records after which a head follows in this segment. At most this many can be unsigned, plus those that opening the log
    * adds.
    */
-  signEvery: z.int().min(1).max(mostUnsigned),
+  signEvery: z.int().min(1).max(maxUnsigned),
 });
 
 /** The device key's signature over the previous record, and therefore over all earlier ones. */
@@ -92,21 +92,21 @@ export function encodeRecord(body: Omit<AuditRecord, 'hash'>): Encoded {
 
 /** Decodes a line without its line feed. Returns null if it is invalid, and `newer` if it starts a segment in a newer format. */
 export function decodeLine(line: Uint8Array): AuditRecord | 'newer' | null {
-  if (line.length > longestLineBytes) return null;
+  if (line.length > maxLineBytes) return null;
   try {
     // ignoreBOM keeps a byte order mark in the text, so that adding one is detected.
     const text = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true }).decode(line);
     const json: unknown = JSON.parse(text);
     const { data } = recordSchema.safeParse(json);
-    if (data !== undefined) return isItself(data, text) ? data : null;
+    if (data !== undefined) return isCanonicalWithValidHash(data, text) ? data : null;
     const newer = newerSchema.safeParse(json).data;
-    return newer !== undefined && isItself(newer, text) ? 'newer' : null;
+    return newer !== undefined && isCanonicalWithValidHash(newer, text) ? 'newer' : null;
   } catch {
     return null;
   }
 }
 
-function isItself(record: z.infer<typeof newerSchema> | AuditRecord, text: string): boolean {
+function isCanonicalWithValidHash(record: z.infer<typeof newerSchema> | AuditRecord, text: string): boolean {
   const { hash, ...body } = record;
   return canonicalJson(record) === text && sha256Hex(canonicalJson(body)) === hash;
 }
@@ -119,7 +119,7 @@ function isItself(record: z.infer<typeof newerSchema> | AuditRecord, text: strin
 export function looksUnfinished(tail: Uint8Array): boolean {
   let end = tail.length;
   while (end > 0 && tail[end - 1] === 0) end--;
-  if (end > 2 * longestLineBytes) return false;
+  if (end > 2 * maxLineBytes) return false;
   const text = Buffer.from(tail.subarray(0, end)).toString('latin1');
   if (!/^[ -~]*$/.test(text)) return false;
   const size = objectSize(text);

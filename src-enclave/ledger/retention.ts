@@ -35,7 +35,7 @@ export async function planRetention(
     if (first === undefined || last === undefined || records.length !== lines.length)
       throw brokenChain((old.at(-1)?.last.index ?? 0) + 1);
     if (records.some(isWithdrawal)) newestWithdrawal = segment;
-    if (records.some(isOfPrivacy)) firstSpending = Math.min(firstSpending, segment);
+    if (records.some(isPrivacyEvent)) firstSpending = Math.min(firstSpending, segment);
     areOld &&= segment < openSegment && records.every((one) => Date.parse(one.at) < beforeMs);
     if (areOld) old.push({ segment, first, last });
   }
@@ -56,7 +56,7 @@ function isWithdrawal({ event }: AuditRecord): boolean {
   return event.kind === 'event' && event.action === 'records.withdrawn';
 }
 
-function isOfPrivacy({ event }: AuditRecord): boolean {
+function isPrivacyEvent({ event }: AuditRecord): boolean {
   return event.kind === 'event' && event.action.startsWith('privacy.');
 }
 

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { hasCode } from '../base/failure.ts';
 
 /** This program never writes a larger segment, so larger files are not read. */
-export const largestSegmentBytes = 64 * 1024 * 1024;
+export const maxSegmentBytes = 64 * 1024 * 1024;
 
 const namePattern = /^segment-(\d{6}|[1-9]\d{6,9})\.ndjson$/;
 
@@ -36,7 +36,7 @@ type SegmentLines = {
 /** Reads a segment. Returns null if it exceeds the maximum size. File system errors are passed on unchanged. */
 export async function readSegment(folder: string, segment: number): Promise<SegmentLines | null> {
   const path = segmentPath(folder, segment);
-  if ((await stat(path)).size > largestSegmentBytes) return null;
+  if ((await stat(path)).size > maxSegmentBytes) return null;
   const bytes = await readFile(path);
   const lines: Uint8Array[] = [];
   let start = 0;

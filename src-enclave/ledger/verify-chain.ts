@@ -49,7 +49,7 @@ type VerifyOptions = {
   readonly signal?: AbortSignal;
 };
 
-const mostAttempts = 3;
+const maxAttempts = 3;
 /** Opening the log can add two records before the next head: one for a torn line and one for an unclosed log. */
 const addedByOpening = 2;
 
@@ -61,7 +61,7 @@ export async function verifyChain(folder: string, options: VerifyOptions = {}): 
         return await new ChainWalk(folder, options).walk();
       } catch (error) {
         // Retry if retention removed a segment after it was listed and before it was read.
-        if (!hasCode(error, 'ENOENT') || attempt === mostAttempts) throw error;
+        if (!hasCode(error, 'ENOENT') || attempt === maxAttempts) throw error;
       }
   } catch (error) {
     throw asReadFailure(error);
@@ -79,7 +79,7 @@ class ChainWalk {
   #isSigned: Verifier = () => false;
   #last: AuditRecord | null = null;
   #unsigned = 0;
-  #mostUnsigned = 0;
+  #maxUnsigned = 0;
   #lastSigned: Signed | null = null;
   #retention: Retention | null = null;
   #depositedHash: string | null = null;
@@ -133,7 +133,7 @@ class ChainWalk {
       throw noChain(this.#folder);
     }
     const firstSegment = segments[0] ?? 1;
-    if (firstSegment > 1 && !this.#isRemovalSaid(firstSegment, origin))
+    if (firstSegment > 1 && !this.#isRemovalRecorded(firstSegment, origin))
       return {
         ...this.#broken({ index: 1, reason: 'missing' }, 1),
         intactBefore: 0,
@@ -164,7 +164,7 @@ class ChainWalk {
   }
 
   /** Returns true if a signed retention entry accounts for the segments that are missing at the start. */
-  #isRemovalSaid(firstSegment: number, { first, previous }: { first: number; previous: string }): boolean {
+  #isRemovalRecorded(firstSegment: number, { first, previous }: { first: number; previous: string }): boolean {
     const said = this.#retention;
     if (said === null || said.segments.last < firstSegment - 1) return false;
     if (said.segments.last === firstSegment - 1) return said.entries.last === first - 1 && said.lastHash === previous;
@@ -205,7 +205,7 @@ class ChainWalk {
       case 'segment':
         if (event.segment !== segment || event.chain !== chain || event.key !== this.#origin?.key)
           return here('changed');
-        this.#mostUnsigned = event.signEvery + addedByOpening;
+        this.#maxUnsigned = event.signEvery + addedByOpening;
         break;
       case 'head':
         if (!this.#isSigned(statementOf(chain, record), event.signature)) return here('bad-signature');
@@ -219,7 +219,7 @@ class ChainWalk {
         break;
     }
     this.#unsigned = event.kind === 'head' ? 0 : this.#unsigned + 1;
-    if (this.#unsigned > this.#mostUnsigned) return here('bad-signature');
+    if (this.#unsigned > this.#maxUnsigned) return here('bad-signature');
     if (this.#options.deposited?.index === index) this.#depositedHash = record.hash;
     this.#last = record;
     return null;

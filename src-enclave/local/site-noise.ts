@@ -1,14 +1,14 @@
 // The DP-SGD settings of one site, and what they mean for its trainer and for the privacy account of its dataset.
 
-import type { SharedNoise } from '../federation/masked-part.ts';
-import type { Learning } from '../protocol/dp/dp-plan.ts';
+import type { DistributedDpSgd } from '../federation/masked-part.ts';
+import type { PrivacySpend } from '../protocol/dp/dp-plan.ts';
 import type { DpSgdOptions } from '../training/dp/dp-sgd.ts';
 
 /** `steps` covers all rounds. `party` and `sharesPeople` identify the site in the privacy account. */
-export type SiteNoise = Omit<SharedNoise, 'journal'> & Pick<Learning, 'party' | 'sharesPeople'>;
+export type SiteNoise = Omit<DistributedDpSgd, 'journal'> & Pick<PrivacySpend, 'party' | 'sharesPeople'>;
 
 /** Returns the entry for the privacy account after `steps` DP-SGD steps. */
-export function privacySpent(noise: Omit<SiteNoise, 'clipNorm' | 'key'>, steps: number): Learning {
+export function privacySpent(noise: Omit<SiteNoise, 'clipNorm' | 'key'>, steps: number): PrivacySpend {
   const { noiseMultiplier, sampleRate, steps: planned, party, sharesPeople } = noise;
   return { noiseMultiplier, sampleRate, steps, planned, party, sharesPeople };
 }

@@ -4,17 +4,17 @@
 
 import type { NamedTensors } from '../base/named-tensors.ts';
 import { flatParameters, splitParameters, type ParameterLayout } from '../engine/parameter-layout.ts';
-import { maskingOf, stepsCharged, type SharedNoise } from '../federation/masked-part.ts';
+import { maskingOf, stepsCharged, type DistributedDpSgd } from '../federation/masked-part.ts';
 import type { Train } from '../federation/participant.ts';
 import type { Stepping } from '../federation/step-part.ts';
 import { Failure } from '../base/failure.ts';
-import type { Learning } from '../protocol/dp/dp-plan.ts';
+import type { PrivacySpend } from '../protocol/dp/dp-plan.ts';
 import type { StudyTerms } from '../protocol/study/study.ts';
 import type { Membership } from '../protocol/wire/masked-steps.ts';
 import { trainerOptions, type TrainerNumbers } from '../recipe/schedule.ts';
 import type { EncodedText } from '../training/batching/encode.ts';
 import { countLabels } from '../training/collapse-detection.ts';
-import { roundRules, toldLabels } from '../training/federated/round-rules.ts';
+import { roundRules, reportedLabelCounts } from '../training/federated/round-rules.ts';
 import { StepGradients } from '../training/federated/step-gradients.ts';
 import type { FrozenModel } from '../training/head-first/frozen-model.ts';
 import type { ModelSession } from '../training/model-session.ts';
@@ -49,14 +49,14 @@ type StepHost<Event> = {
   /** Required for secure aggregation. */
   readonly membership: Membership | undefined;
   /** Records the last DP-SGD step that was answered. Null if the site cannot outlive its server. */
-  readonly journal: SharedNoise['journal'];
+  readonly journal: DistributedDpSgd['journal'];
   /** Given if the terms have a linear stage. */
   readonly linear: LinearHost<Event> | undefined;
   /**
    * Charges the privacy account of a virtual hospital, which has no disclosure gate to do so. It is called before every step and sum, with
    * null if there is no differential privacy, and throws if the step is not permitted.
    */
-  readonly charge?: (spent: Learning | null) => Promise<void>;
+  readonly charge?: (spent: PrivacySpend | null) => Promise<void>;
   /** Called before the gradient is sent. `examples` is the number of rows or answer tokens behind it. */
   readonly report: (step: AnsweredStep, examples: number) => AsyncIterable<Event> | Iterable<Event>;
 };
@@ -94,7 +94,7 @@ export type LocalRound = {
   readonly adapter: NamedTensors;
   readonly options: TrainerOptions;
   /** The privacy account's entry at the end of this round, or null without differential privacy. */
-  readonly spent: Learning | null;
+  readonly spent: PrivacySpend | null;
 };
 
 /**
@@ -134,7 +134,7 @@ export function roundTrainer<Event>(site: Site, layout: ParameterLayout, runRoun
       examples: texts.length,
       // The loss is not protected by differential privacy, so 0 is sent in its place.
       loss: noise ? 0 : trained.meanLoss,
-      ...toldLabels(aggregation, texts, classes),
+      ...reportedLabelCounts(aggregation, texts, classes),
     };
   };
 }

@@ -23,7 +23,7 @@ import { withCanonicalNames, type CanonicalStore } from './weights/renamed-store
 import { openSafetensors, weightFilesOf } from './weights/safetensors.ts';
 import type { WeightFormat, WeightStore } from './weights/weight-store.ts';
 
-const LARGEST_CONFIG_BYTES = 16_000_000;
+const MAX_CONFIG_BYTES = 16_000_000;
 
 export type Checkpoint = {
   readonly path: string;
@@ -64,14 +64,14 @@ export function openCheckpoint(path: string): Checkpoint {
 
 /** Returns the model with every matrix as int8 rows. Matrices that are not already stored that way are quantised when read. */
 export function withInt8Weights(checkpoint: Checkpoint): Checkpoint {
-  return { ...checkpoint, weights: withInt8Rows(checkpoint.weights), weightFormat: formatForPeople('INT8_ROWS') };
+  return { ...checkpoint, weights: withInt8Rows(checkpoint.weights), weightFormat: formatLabel('INT8_ROWS') };
 }
 
 /** Returns the model with its linear layers in 4-bit groups and all other matrices as int8 rows, quantising where necessary. */
 export function withInt4Weights(checkpoint: Checkpoint): Checkpoint {
   const linears = adaptableLinears(checkpoint.config, 'languageModel').map(({ path }) => `${path}.weight`);
   const weights = withInt4Groups(checkpoint.weights, new Set(linears));
-  return { ...checkpoint, weights, weightFormat: formatForPeople('INT4_GROUPS') };
+  return { ...checkpoint, weights, weightFormat: formatLabel('INT4_GROUPS') };
 }
 
 function openFolder(path: string): Checkpoint {
@@ -79,7 +79,7 @@ function openFolder(path: string): Checkpoint {
   const store = openSafetensors(path);
   return checked(store, () => {
     const loadTokenizer = (): TextTokenizer =>
-      expectMarks(loadFolderTokenizer(path, config.vocabSize), config, basename(path));
+      expectSpecialTokens(loadFolderTokenizer(path, config.vocabSize), config, basename(path));
     return makeCheckpoint({
       path,
       kind: 'folder',
@@ -101,7 +101,7 @@ function openGgufCheckpoint(path: string): Checkpoint {
 }
 
 /** Checks that an encoder's tokenizer adds special tokens such as [CLS] and [SEP]. One that does not belongs to another model. */
-function expectMarks(tokenizer: TextTokenizer, config: ModelConfig, name: string): TextTokenizer {
+function expectSpecialTokens(tokenizer: TextTokenizer, config: ModelConfig, name: string): TextTokenizer {
   if (!isEncoder(config)) return tokenizer;
   if (tokenizer.encode('', { addSpecialTokens: true }).ids.length >= 2) return tokenizer;
   throw new Failure(
@@ -181,7 +181,7 @@ function readConfig(folder: string): ModelConfig {
       `${basename(folder)} has no config.json, so it is not a model. Give a folder with config.json, ` +
         'model.safetensors and tokenizer.json.',
     );
-  if (statSync(path).size > LARGEST_CONFIG_BYTES)
+  if (statSync(path).size > MAX_CONFIG_BYTES)
     throw new Failure('model-corrupt', `${shownName} is far too large for a configuration. Get the model again.`);
   return parseModelConfig(parseJson(readFileSync(path, 'utf8'), shownName), shownName);
 }
@@ -195,10 +195,10 @@ function mostUsedFormat(weights: WeightStore): string {
   for (const { format, shape } of weights.tensors.values())
     elements.set(format, (elements.get(format) ?? 0) + elementCount(shape));
   const [first] = [...elements].sort(([, left], [, right]) => right - left);
-  return formatForPeople(expectDefined(first, 'weight format')[0]);
+  return formatLabel(expectDefined(first, 'weight format')[0]);
 }
 
-const formatsForPeople: Readonly<Partial<Record<WeightFormat, string>>> = {
+const formatLabels: Readonly<Partial<Record<WeightFormat, string>>> = {
   F32: 'fp32',
   F16: 'fp16',
   BF16: 'bf16',
@@ -206,7 +206,7 @@ const formatsForPeople: Readonly<Partial<Record<WeightFormat, string>>> = {
   INT8_ROWS: 'int8 rows',
   INT4_GROUPS: 'int4 groups',
 };
-const formatForPeople = (format: WeightFormat): string => formatsForPeople[format] ?? format;
+const formatLabel = (format: WeightFormat): string => formatLabels[format] ?? format;
 
 function digestOf(paths: readonly string[]): string {
   const hash = createHash('sha256');

@@ -38,7 +38,7 @@ import {
   type ClassificationHead,
 } from './heads/classification-head.ts';
 import type { WordHead } from './heads/word-head.ts';
-import { lossesInParts, withGradients, withoutPadding } from './program-parts.ts';
+import { chunkedLosses, withGradients, withoutPadding } from './program-parts.ts';
 import { objectives } from './objectives/index.ts';
 import type { Objective, Target } from './objectives/objective.ts';
 
@@ -295,7 +295,7 @@ export class ModelDefinition {
         options,
         op.gather(textRows(graph, last, inputs, text), graph.input('rows', [bucket.labelled], 'int32')),
       );
-      rowLosses = lossesInParts(graph, rows, head, graph.input('labels', [bucket.labelled], 'int32'), bias);
+      rowLosses = chunkedLosses(graph, rows, head, graph.input('labels', [bucket.labelled], 'int32'), bias);
     }
     const loss = op.reshape(op.reduceSum(op.mul(rowLosses, graph.input('rowWeights', [bucket.labelled])), 0), []);
     outputs.set('loss', loss).set('rowLosses', rowLosses);

@@ -11,16 +11,16 @@ import { packRows } from '../tensor/pack-rows.ts';
 type Grid = { readonly batch: number; readonly tokens: number; readonly packed?: number };
 
 /** A training step whose activations exceed this size uses activation checkpointing. */
-const mostActivationBytes = 3e9;
+const maxActivationBytes = 3e9;
 
 /** The maximum number of logits in one chunk of the loss. */
-const mostLogits = 5e7;
+const maxLogits = 5e7;
 
 /** Applies `linearCrossEntropy` to chunks of rows, so that the logits of all rows are never in memory at once. */
-export function lossesInParts(graph: Graph, rows: Tensor, head: Tensor, labels: Tensor, bias: Tensor | null): Tensor {
+export function chunkedLosses(graph: Graph, rows: Tensor, head: Tensor, labels: Tensor, bias: Tensor | null): Tensor {
   const op = operators(graph);
   const [count = 0, vocabulary = 1] = [rows.shape[0], head.shape[0]];
-  const size = Math.max(1, Math.floor(mostLogits / vocabulary));
+  const size = Math.max(1, Math.floor(maxLogits / vocabulary));
   if (count <= size) return op.linearCrossEntropy(rows, head, labels, bias);
   const parts = Array.from({ length: Math.ceil(count / size) }, (_, part) => {
     const [start, end] = [part * size, Math.min(count, (part + 1) * size)];
@@ -46,7 +46,7 @@ export function withGradients(program: Program): Program {
   const { graph } = program;
   const loss = expectDefined(program.outputs.get('loss'), 'loss');
   const parameters = program.layout.entries.map(({ name, shape }) => graph.parameter(name, shape));
-  if (activationBytes(graph, loss, parameters) <= mostActivationBytes)
+  if (activationBytes(graph, loss, parameters) <= maxActivationBytes)
     return { ...program, gradients: gradients(graph, loss, parameters) };
   const names = [...program.outputs.keys()];
   const lean = checkpointedGradients(graph, [...program.outputs.values()], loss, parameters);

@@ -14,10 +14,10 @@ type Direction = 'with' | 'without';
 type Losses = { readonly first: number; readonly masses: Float64Array };
 
 /** The Gaussian is truncated at this many standard deviations. The probability of each tail is about 10⁻¹⁹. */
-const farthest = 9;
+const tailDeviations = 9;
 /** The grid width as a fraction of the standard deviation of one step's loss. Discretisation then changes ε by less than 0.1%. */
 const gridShare = 0.04;
-const mostPoints = 2 ** 17;
+const maxGridPoints = 2 ** 17;
 
 /** Returns the x at which the privacy loss log(1 − q + q·exp((2x − 1) / 2σ²)) equals `loss`, or −∞ if the loss is never that low. */
 function placeOfLoss(loss: number, { noiseMultiplier: sigma, sampleRate: rate }: NoisySteps): number {
@@ -37,8 +37,8 @@ function between(from: number, to: number): number {
 
 function lossesOfStep(step: NoisySteps, width: number, direction: Direction): Losses {
   const { noiseMultiplier: sigma, sampleRate: rate } = step;
-  const lowest = Math.floor(lossAt(-farthest * sigma, step) / width);
-  const highest = Math.ceil(lossAt(1 + farthest * sigma, step) / width);
+  const lowest = Math.floor(lossAt(-tailDeviations * sigma, step) / width);
+  const highest = Math.ceil(lossAt(1 + tailDeviations * sigma, step) / width);
   const isWith = direction === 'with';
   const first = isWith ? lowest : -highest;
   const masses = new Float64Array(highest - lowest + 1);
@@ -59,7 +59,12 @@ function lossesOfStep(step: NoisySteps, width: number, direction: Direction): Lo
 }
 
 /** Returns a Chernoff bound that the total loss exceeds (`sign` 1) or falls below (`sign` -1) with a probability of less than `rare`. */
-function bound(parts: readonly (Losses & { steps: number })[], width: number, rare: number, sign: 1 | -1): number {
+function chernoffBound(
+  parts: readonly (Losses & { steps: number })[],
+  width: number,
+  rare: number,
+  sign: 1 | -1,
+): number {
   let best = Infinity;
   for (let power = 2 ** -6; power <= 2 ** 9; power *= 2) {
     let logMoment = 0;
@@ -109,14 +114,14 @@ function epsilonOf({ first, masses }: Losses, width: number, delta: number): num
 }
 
 /** Returns δ at ε = 0, which is the total variation distance. */
-function differenceOf({ first, masses }: Losses, width: number): number {
+function totalVariation({ first, masses }: Losses, width: number): number {
   return masses.reduce((sum, mass, i) => sum + Math.max(0, mass) * Math.max(0, -Math.expm1(-(first + i) * width)), 0);
 }
 
 /** Returns the composed loss distribution of all phases. Each tail may be truncated by a probability of up to `rare`. */
 function lossesOfAll(phases: readonly NoisySteps[], rare: number, width: number, direction: Direction): Losses {
   const parts = phases.map((phase) => ({ ...lossesOfStep(phase, width, direction), steps: phase.steps }));
-  const [lowest, highest] = [bound(parts, width, rare, -1), bound(parts, width, rare, 1)];
+  const [lowest, highest] = [chernoffBound(parts, width, rare, -1), chernoffBound(parts, width, rare, 1)];
   const start = Math.floor(lowest / width);
   const length = 2 ** Math.ceil(Math.log2(Math.ceil(highest / width) - start + 1));
   const fourier = fourierOf(length);
@@ -149,8 +154,8 @@ function fittingWidth(phases: readonly NoisySteps[]): number {
     const { noiseMultiplier: sigma, sampleRate: rate } = phase;
     // For small losses, the variance of a step's loss is approximately its χ² divergence.
     const deviation = Math.min(1 / sigma, rate * Math.sqrt(Math.expm1(Math.min(50, 1 / sigma ** 2))));
-    const range = lossAt(1 + farthest * sigma, phase) - lossAt(-farthest * sigma, phase);
-    return Math.max(gridShare * deviation, range / mostPoints);
+    const range = lossAt(1 + tailDeviations * sigma, phase) - lossAt(-tailDeviations * sigma, phase);
+    return Math.max(gridShare * deviation, range / maxGridPoints);
   });
   return Math.min(...widths);
 }
@@ -192,7 +197,7 @@ export function privacyLossEpsilon(phases: readonly NoisySteps[], delta: number,
  * Returns the accuracy of the best possible membership inference attack on one person, if membership and non-membership are equally likely:
  * (1 + δ(0)) / 2 (Wasserman and Zhou 2010, Journal of the American Statistical Association 105).
  */
-export function rightGuesses(phases: readonly NoisySteps[]): number {
+export function bestAttackAccuracy(phases: readonly NoisySteps[]): number {
   phases.forEach(expectNoisySteps);
   const taken = counted(phases);
   if (taken.length === 0) return 0.5;
@@ -200,7 +205,7 @@ export function rightGuesses(phases: readonly NoisySteps[]): number {
   const width = fittingWidth(taken);
   const difference =
     signal === null
-      ? Math.max(...directions.map((direction) => differenceOf(lossesOfAll(taken, 1e-9, width, direction), width)))
+      ? Math.max(...directions.map((direction) => totalVariation(lossesOfAll(taken, 1e-9, width, direction), width)))
       : gaussianDelta(0, signal);
   return Math.min(1, (1 + difference) / 2);
 }

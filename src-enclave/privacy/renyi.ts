@@ -15,7 +15,7 @@ const renyiOrders: readonly number[] = [
 ];
 
 /** Returns log E[(P/Q)^α] for an integer order α, as a binomial sum (section 3.3). */
-function logMomentOfWhole(order: number, { noiseMultiplier: sigma, sampleRate: rate }: Step): number {
+function logMomentOfInteger(order: number, { noiseMultiplier: sigma, sampleRate: rate }: Step): number {
   let [sum, logBinomial] = [-Infinity, 0];
   for (let i = 0; i <= order; i++) {
     const term = logBinomial + i * Math.log(rate) + (order - i) * Math.log1p(-rate) + (i * i - i) / (2 * sigma * sigma);
@@ -45,7 +45,7 @@ function logMoment(order: number, { noiseMultiplier: sigma, sampleRate: rate }: 
 export function renyiOfStep(order: number, step: Step): number {
   expectNoisySteps({ ...step, steps: 1 });
   if (step.sampleRate === 1) return order / (2 * step.noiseMultiplier ** 2);
-  return (Number.isInteger(order) ? logMomentOfWhole : logMoment)(order, step) / (order - 1);
+  return (Number.isInteger(order) ? logMomentOfInteger : logMoment)(order, step) / (order - 1);
 }
 
 /**

@@ -2,7 +2,7 @@
 // depends only on the options, the model and the data. A run that is resumed reads its recipe instead (stored.ts).
 
 import { deltaFor } from '../privacy/plan-noise.ts';
-import { usualDelta } from '../protocol/dp/dp-plan.ts';
+import { fallbackDelta } from '../protocol/dp/dp-plan.ts';
 import type { TrainingNumber } from '../protocol/results/run-events.ts';
 import { supports } from '../protocol/tasks/index.ts';
 import { isSecure } from '../protocol/wire/aggregation-rule.ts';
@@ -117,7 +117,7 @@ function privateSettings(inputs: Inputs): Partial<Recipe> {
 
 /** δ must suit the largest group of people that one party adds noise for. */
 function defaultDelta({ options: { federation }, data }: Inputs): number {
-  if (data === null) return usualDelta;
+  if (data === null) return fallbackDelta;
   const parties = federation === null || federation.split ? [data] : data.hospitals;
   return deltaFor(Math.max(1, ...parties.map(({ people }) => people)));
 }

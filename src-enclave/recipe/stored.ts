@@ -6,7 +6,7 @@ import { planOptions } from '../protocol/options/recorded.ts';
 import type { RunPlan, TrainingNumber } from '../protocol/results/run-events.ts';
 import type { StudyTerms } from '../protocol/study/study.ts';
 import type { ModelDefinition } from '../model/model-definition.ts';
-import { leastRows } from '../training/federated/stepping-plan.ts';
+import { minRowsPerHospital } from '../training/federated/stepping-plan.ts';
 import { tensorRates } from '../training/optimizer/tensor-rates.ts';
 import { maxGradientNorm } from '../training/recipe.ts';
 import { expectDefined } from '../base/expect.ts';
@@ -112,7 +112,7 @@ export function termsOfRecipe(recipe: Recipe, definition: ModelDefinition): Reci
   return {
     ...terms,
     steps: {
-      leastRows,
+      leastRows: minRowsPerHospital,
       passes,
       fitted: [...length, ...steps.fitted],
       ...(restarts !== null && { restarts }),

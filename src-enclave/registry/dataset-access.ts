@@ -6,14 +6,14 @@ import { Failure, hasCode } from '../base/failure.ts';
 import type { TaskDataset } from '../data/task-data.ts';
 import type { AuditEvent } from '../protocol/datasets/audit-event.ts';
 import type { DatasetCard } from '../protocol/datasets/dataset.ts';
-import type { Learning } from '../protocol/dp/dp-plan.ts';
+import type { PrivacySpend } from '../protocol/dp/dp-plan.ts';
 import type { Permission, Retraining } from '../protocol/datasets/records.ts';
 import { trialStudy } from '../protocol/results/trial.ts';
 import { sealGrant } from '../storage/key-grant.ts';
 import type { HospitalData } from './hospital-data.ts';
 import { permissionFor, requirePermission } from './permission.ts';
 import { rowsOf } from './card-facts.ts';
-import { expectBudgetFor, hasBudget, hasPaid, spendPrivacy } from './privacy-account.ts';
+import { expectBudgetFor, hasBudget, hasSpentPrivacy, spendPrivacy } from './privacy-account.ts';
 import { leftOutOf } from './left-out.ts';
 import { deleteDueSecrets, withdrawSecrets } from './run-secrets.ts';
 import { catchUp, removeStates } from './run-traces.ts';
@@ -70,12 +70,12 @@ export type OpenDataset = {
    * differential privacy, which any budget forbids. If it is omitted, only the permission is checked.
    * @throws Failure not-permitted or people-withdrawn, with the reason in the message; disk-full if it cannot be logged.
    */
-  expectPermitted(learning?: Learning | null): Promise<void>;
+  expectPermitted(learning?: PrivacySpend | null): Promise<void>;
   /**
    * Checks before training that the privacy budget covers the whole run. `planned` is null without differential privacy.
    * @throws Failure not-permitted if the budget is insufficient.
    */
-  expectBudget(planned: readonly Learning[] | null): Promise<void>;
+  expectBudget(planned: readonly PrivacySpend[] | null): Promise<void>;
   /** Returns true if this dataset, or one about the same people, has a privacy budget. */
   hasBudget(): Promise<boolean>;
   /** Returns true if people were withdrawn since the rows were last read or granted. A run that continues must then read them again. */
@@ -97,7 +97,7 @@ export type OpenDataset = {
 /** @throws Failure not-permitted, dataset-missing, option-invalid. */
 export type OpenDatasets = (request: AccessRequest) => Promise<OpenDataset>;
 
-const budgetLookMs = 10_000;
+const budgetCheckIntervalMs = 10_000;
 
 type Registry = Pick<HospitalData, 'vault' | 'datasets' | 'records' | 'log'>;
 
@@ -169,15 +169,15 @@ async function openDataset(
   });
   /** The steps that have been charged to the privacy account since the dataset was opened, by party. */
   const paid = new Map<string, number>();
-  const spend = async (name: string, learning: Learning | null): Promise<void> => {
+  const spend = async (name: string, learning: PrivacySpend | null): Promise<void> => {
     // Without differential privacy, time stands in for steps, so that a newly set budget is checked for every few seconds.
     const [party, steps] =
-      learning === null ? ['', Math.floor(nowMs() / budgetLookMs)] : [learning.party, learning.steps];
+      learning === null ? ['', Math.floor(nowMs() / budgetCheckIntervalMs)] : [learning.party, learning.steps];
     const before = paid.get(party);
     if (before !== undefined && steps <= before) return;
     const learner = learnerOf(name);
     // Check the budget for the whole study first, because the other hospitals would be left waiting for one that cannot finish.
-    if (kind === 'join' && (before ?? 0) === 0 && !(await hasPaid(log, name)))
+    if (kind === 'join' && (before ?? 0) === 0 && !(await hasSpentPrivacy(log, name)))
       await expectBudgetFor(log, learner, learning && [{ ...learning, steps: learning.planned ?? steps }]);
     await spendPrivacy(log, learner, learning);
     paid.set(party, steps);
@@ -282,7 +282,7 @@ async function openDataset(
 async function unusedName(wanted: string, { datasets, log }: Registry): Promise<string> {
   for (let count = 1; ; count++) {
     const name = count === 1 ? wanted : `${wanted}.${count}`;
-    if (datasets.placeOf(name) === null && !(await hasPaid(log, name))) return name;
+    if (datasets.placeOf(name) === null && !(await hasSpentPrivacy(log, name))) return name;
   }
 }
 

@@ -9,7 +9,7 @@ import { misreadingsOf } from './misreadings.ts';
 import { nullIfUnreadable } from './row-marks.ts';
 
 type Registry = { readonly vault: Pick<Vault, 'database'>; readonly datasets: DatasetRegistry };
-type Left = Pick<DatasetView, 'withdrawn' | 'rowsLeft'>;
+type RemainingRows = Pick<DatasetView, 'withdrawn' | 'rowsLeft'>;
 
 const leftRow = z.object({ people: z.number(), train: z.number(), validation: z.number(), test: z.number() });
 
@@ -17,11 +17,19 @@ const leftRow = z.object({ people: z.number(), train: z.number(), validation: z.
 export async function datasetView(dataset: string, registry: Registry): Promise<DatasetView> {
   const version = registry.datasets.version(dataset, null);
   const misread = version.state === 'removed' ? [] : misreadingsOf(version.card);
-  return { ...version, ...(await leftOf(version, registry)), uses: [...registry.datasets.usesOf(dataset)], misread };
+  return {
+    ...version,
+    ...(await remainingRowsOf(version, registry)),
+    uses: [...registry.datasets.usesOf(dataset)],
+    misread,
+  };
 }
 
 /** Returns the number of withdrawn people and the rows that remain. The result is cached until the next withdrawal. */
-async function leftOf({ card, state }: RegisteredVersion, { vault, datasets }: Registry): Promise<Left> {
+async function remainingRowsOf(
+  { card, state }: RegisteredVersion,
+  { vault, datasets }: Registry,
+): Promise<RemainingRows> {
   const all = { withdrawn: 0, rowsLeft: card.rows };
   const onList = leftOutOf(vault, card.dataset);
   if (onList.size === 0 || state === 'removed') return all;

@@ -14,7 +14,7 @@ import {
   type DatasetUse,
 } from '../protocol/datasets/dataset.ts';
 import { retrainingSchema, type Retraining } from '../protocol/datasets/records.ts';
-import { countedAs } from '../storage/person-key.ts';
+import { shortHash } from '../storage/person-key.ts';
 import type { Vault } from '../storage/vault.ts';
 import { specOf } from '../protocol/tasks/index.ts';
 import { rowsOf } from './card-facts.ts';
@@ -36,9 +36,9 @@ const registered = ({ state, card }: z.infer<typeof versionRow>): RegisteredVers
 });
 
 /** The maximum number of rows that are scanned for a sample. */
-const mostLookedAt = 5000;
+const maxScannedRows = 5000;
 
-/** The people in a version, identified by their shortened hashes (`countedAs`). */
+/** The people in a version, identified by their shortened hashes (`shortHash`). */
 export type People = {
   /** The number of each person's rows that are still loaded, which is 0 after a withdrawal. */
   readonly rows: ReadonlyMap<number, number>;
@@ -162,7 +162,7 @@ export class DatasetRegistry {
 
   /** Returns up to `most` rows, spread evenly over the start of a version, for taking measurements. They stay in this process. */
   async someRows(card: DatasetCard, most: number, leftOut: LeftOut = new Set()): Promise<readonly Example[]> {
-    const every = Math.max(1, Math.floor(Math.min(rowsOf(card), mostLookedAt) / most));
+    const every = Math.max(1, Math.floor(Math.min(rowsOf(card), maxScannedRows) / most));
     const some: Example[] = [];
     let row = -1;
     for await (const stored of this.rows(card)) {
@@ -212,7 +212,7 @@ export class DatasetRegistry {
     hashes: ReadonlySet<string>,
   ): Promise<Pick<DatasetCard, 'rows'> & { people: number }> {
     const rows = { train: 0, validation: 0, test: 0 };
-    const wanted = new Set([...hashes].map(countedAs));
+    const wanted = new Set([...hashes].map(shortHash));
     const people = new Set<number>();
     for (const { part, person, stored } of wanted.size === 0 ? [] : await this.marks.of(card)) {
       if (person === null || !(wanted.has(person) || (stored !== null && wanted.has(stored)))) continue;
@@ -226,9 +226,9 @@ export class DatasetRegistry {
     const [rows, byStored] = [new Map<number, number>(), new Map<number, string>()];
     for await (const row of this.rows(card)) {
       if (row.person === null) continue;
-      const person = countedAs(row.person);
+      const person = shortHash(row.person);
       rows.set(person, (rows.get(person) ?? 0) + (isAmong(row, leftOut) ? 0 : 1));
-      if (row.stored !== undefined) byStored.set(countedAs(row.stored), row.person);
+      if (row.stored !== undefined) byStored.set(shortHash(row.stored), row.person);
     }
     return { rows, byStored };
   }

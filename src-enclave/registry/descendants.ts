@@ -18,7 +18,7 @@ export type ReadableLog = Chain | AuditLog;
 
 type Descent = { readonly id: string; readonly isStudy: boolean; readonly ancestor: string; readonly rounds: number };
 
-/** Reads the entries that `logDescent` writes. */
+/** Reads the entries that `logAncestors` writes. */
 async function loggedDescents(chain: Chain): Promise<readonly Descent[]> {
   const descents: Descent[] = [];
   for await (const entries of everyEntry(chain))

@@ -4,19 +4,19 @@ import { createSecretKey, type KeyObject } from 'node:crypto';
 import { Failure } from '../base/failure.ts';
 import type { WithdrawalEffect } from '../protocol/datasets/data-view.ts';
 import type { DatasetCard } from '../protocol/datasets/dataset.ts';
-import { countedAs, personHash } from '../storage/person-key.ts';
+import { shortHash, personHash } from '../storage/person-key.ts';
 import type { Vault } from '../storage/vault.ts';
 import { wasMisread } from './card-facts.ts';
 import type { People } from './datasets.ts';
-import { misreadWritings, paddedWritings, roundedWritings, sameWritings } from './key-writings.ts';
+import { misreadSpellings, paddedSpellings, roundedSpellings, equivalentSpellings } from './key-writings.ts';
 import { nearKeys } from './near-keys.ts';
 
-const mostKeys = 1_000_000;
+const maxKeys = 1_000_000;
 /** The maximum number of unmatched keys that get suggestions. Each one costs hundreds of hashes. */
-const mostSuggested = 100;
-const longestKey = 300;
+const maxSuggestedKeys = 100;
+const maxKeyLength = 300;
 
-type Asked = {
+type RequestedKey = {
   /** The key as it was given. `place` is its position in the list, starting at 1. */
   readonly key: string;
   readonly place: number;
@@ -38,45 +38,45 @@ type Found = {
 
 export class PeopleSearch {
   readonly #secret: KeyObject;
-  readonly #asked: readonly Asked[];
+  readonly #requested: readonly RequestedKey[];
   readonly #everyone = new Set<number>();
 
   /** @throws Failure option-invalid if there are no keys or too many. */
   constructor(vault: Pick<Vault, 'subkey'>, keys: readonly string[]) {
-    if (keys.length > mostKeys)
+    if (keys.length > maxKeys)
       throw new Failure('option-invalid', 'More than 1,000,000 keys. Withdraw the dataset instead.');
     this.#secret = createSecretKey(vault.subkey('person-key'));
-    const asked = new Map<string, Asked>();
+    const asked = new Map<string, RequestedKey>();
     for (const [index, key] of keys.entries()) {
-      const writings = sameWritings(key);
+      const writings = equivalentSpellings(key);
       const [plain] = writings;
       if (plain === undefined || asked.has(plain)) continue;
       const hashes = writings.map((writing) => this.#hash(writing));
       asked.set(plain, { key: key.trim(), place: index + 1, plain, hashes, isKnown: false, foundAs: null });
     }
     if (asked.size === 0) throw new Failure('option-invalid', 'No key of a person is given: one a line.');
-    this.#asked = [...asked.values()];
+    this.#requested = [...asked.values()];
   }
 
   /** The hashes to add to the exclusion list whether or not they matched, so that they also apply to future datasets. */
   get hashes(): readonly string[] {
-    return this.#asked.flatMap(({ hashes }) => hashes);
+    return this.#requested.flatMap(({ hashes }) => hashes);
   }
 
   findIn(card: DatasetCard, { rows, byStored }: People): Found {
     for (const person of [...rows.keys(), ...byStored.keys()]) this.#everyone.add(person);
-    const isThere = (hash: string): boolean => rows.has(countedAs(hash)) || byStored.has(countedAs(hash));
+    const isThere = (hash: string): boolean => rows.has(shortHash(hash)) || byStored.has(shortHash(hash));
     const [places, hashes, people] = [new Set<number>(), new Set<string>(), new Set<number>()];
-    for (const asked of this.#asked) {
+    for (const asked of this.#requested) {
       const same = asked.hashes.filter(isThere);
-      const others = otherWritings(asked.plain, card, same.length > 0).filter((one) => isThere(this.#hash(one)));
+      const others = otherSpellings(asked.plain, card, same.length > 0).filter((one) => isThere(this.#hash(one)));
       asked.foundAs ??= others[0] ?? null;
       for (const hash of [...same, ...others.map((one) => this.#hash(one))]) {
         asked.isKnown = true;
-        for (const person of [hash, byStored.get(countedAs(hash)) ?? hash]) {
+        for (const person of [hash, byStored.get(shortHash(hash)) ?? hash]) {
           if (!asked.hashes.includes(person)) hashes.add(person);
-          if ((rows.get(countedAs(person)) ?? 0) === 0 || people.has(countedAs(person))) continue;
-          people.add(countedAs(person));
+          if ((rows.get(shortHash(person)) ?? 0) === 0 || people.has(shortHash(person))) continue;
+          people.add(shortHash(person));
           places.add(asked.place);
         }
       }
@@ -87,16 +87,16 @@ export class PeopleSearch {
 
   /** Returns the unmatched keys and those found under another spelling. Call it after all versions have been searched. */
   outcome(): Pick<WithdrawalEffect, 'unmatched' | 'foundAs'> {
-    const isKnown = (key: string): boolean => this.#everyone.has(countedAs(this.#hash(key)));
+    const isKnown = (key: string): boolean => this.#everyone.has(shortHash(this.#hash(key)));
     const nearOf = (key: string): string[] =>
-      key.length > longestKey
+      key.length > maxKeyLength
         ? []
-        : [...new Set([...roundedWritings(key), ...nearKeys(key)])].filter(isKnown).slice(0, 3);
+        : [...new Set([...roundedSpellings(key), ...nearKeys(key)])].filter(isKnown).slice(0, 3);
     return {
-      unmatched: this.#asked
+      unmatched: this.#requested
         .filter((asked) => !asked.isKnown)
-        .map(({ key, place, plain }, index) => ({ key, place, near: index < mostSuggested ? nearOf(plain) : [] })),
-      foundAs: this.#asked.flatMap(({ key, foundAs }) => (foundAs === null ? [] : [{ key, as: foundAs }])),
+        .map(({ key, place, plain }, index) => ({ key, place, near: index < maxSuggestedKeys ? nearOf(plain) : [] })),
+      foundAs: this.#requested.flatMap(({ key, foundAs }) => (foundAs === null ? [] : [{ key, as: foundAs }])),
     };
   }
 
@@ -109,8 +109,8 @@ export class PeopleSearch {
  * Returns other spellings under which this version may hold the key.
  * @param isThere True if the version has the key as it was given.
  */
-function otherWritings(key: string, card: DatasetCard, isThere: boolean): readonly string[] {
+function otherSpellings(key: string, card: DatasetCard, isThere: boolean): readonly string[] {
   // One cell may have held the key as text and another as a number. But "A-12" must not match 12 if "A-12" itself is in the data.
-  const misread = wasMisread(card) && (!isThere || /^-?\d+$/.test(key)) ? misreadWritings(key, card.source) : [];
-  return [...misread, ...(isThere ? [] : paddedWritings(key))].filter((writing) => writing !== key);
+  const misread = wasMisread(card) && (!isThere || /^-?\d+$/.test(key)) ? misreadSpellings(key, card.source) : [];
+  return [...misread, ...(isThere ? [] : paddedSpellings(key))].filter((writing) => writing !== key);
 }

@@ -146,7 +146,7 @@ export function stagingHash({ answers }: Draft): string {
 /** Returns a hash of everything that determines the split. */
 export function splitHash(draft: Draft): string {
   const { split, identifiers } = draft.answers;
-  const left = leftOf(draft);
+  const left = missedIdentifiersOf(draft);
   return sha256OfJson({
     ...(left.length === 0 ? {} : { left: [...left] }),
     staged: draft.stagedBy,
@@ -157,7 +157,7 @@ export function splitHash(draft: Draft): string {
 }
 
 /** Returns the identifiers that a steward found left in redacted texts, provided that those texts are still the staged ones. */
-export function leftOf({ answers, facts }: Draft): readonly string[] {
+export function missedIdentifiersOf({ answers, facts }: Draft): readonly string[] {
   const sample = answers.identifiers?.sample ?? null;
   return sample !== null && sample.of === facts.sample?.of ? sample.left : [];
 }

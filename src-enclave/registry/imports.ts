@@ -9,7 +9,7 @@ import { readOptionsOf, readSource } from '../data/import/read-source.ts';
 import { planContent, writeContent } from '../data/import/build-content.ts';
 import { firstRows, sampleRows } from '../data/import/sample-rows.ts';
 import { FindingDecisions } from '../data/import/finding-decisions.ts';
-import { LeftWords } from '../data/import/left-words.ts';
+import { MissedIdentifiers } from '../data/import/left-words.ts';
 import { sampleTexts } from '../data/import/text-sample.ts';
 import { readStaging, type Staged } from '../data/import/staging.ts';
 import type { DatasetCard } from '../protocol/datasets/dataset.ts';
@@ -36,7 +36,7 @@ import type {
 import { DatasetRegistry } from './datasets.ts';
 import { expectKnownClasses, viewOf } from './import-answers.ts';
 import { cardOfImport } from './import-card.ts';
-import { ImportDrafts, leftOf, splitHash, stagingHash, type Draft } from './import-draft.ts';
+import { ImportDrafts, missedIdentifiersOf, splitHash, stagingHash, type Draft } from './import-draft.ts';
 import type { BeginControls, ImportsOptions, WorkControls } from './import-surroundings.ts';
 import { expectLabelsKept } from './given-labels.ts';
 import { sourceFacts } from './source-facts.ts';
@@ -223,10 +223,10 @@ export class Imports {
   async #decisions(draft: Draft): Promise<FindingDecisions> {
     const { identifiers } = draft.answers;
     const secret = this.#options.vault.subkey('findings');
-    const left = leftOf(draft);
+    const left = missedIdentifiersOf(draft);
     return left.length === 0
       ? new FindingDecisions(identifiers, secret)
-      : new FindingDecisions(identifiers, secret, await LeftWords.of(this.#staged(draft), left, secret));
+      : new FindingDecisions(identifiers, secret, await MissedIdentifiers.of(this.#staged(draft), left, secret));
   }
 
   /** Returns a random sample of redacted texts, which a steward reads to find missed identifiers. */

@@ -6,7 +6,7 @@ import type { DatasetCard } from '../protocol/datasets/dataset.ts';
 
 const isNumber = (key: string): boolean => /^\d+$/.test(key);
 const withoutZeros = (digits: string): string => digits.replace(/^0+(?=\d)/, '');
-const widestNumber = 20;
+const maxDigits = 20;
 
 /** Strips what a list may add to a key: CSV quotes, a trailing separator and invisible characters. */
 function bare(key: string): string {
@@ -23,7 +23,7 @@ const plain = (key: string): string => key.replace(/^(\d+)\.0+$/, '$1');
  * Returns the equivalent spellings of a key, with the normalised key first. They include "1234.0", because many programs write numbers that
  * way if a column has an empty cell.
  */
-export function sameWritings(key: string): readonly string[] {
+export function equivalentSpellings(key: string): readonly string[] {
   const keys = bare(key) === '' ? [] : [plain(bare(key)), plain(key.trim()), key.trim()];
   return [...new Set(keys.flatMap((one) => (isNumber(one) ? [one, `${one}.0`] : [one])))];
 }
@@ -32,10 +32,10 @@ export function sameWritings(key: string): readonly string[] {
  * Returns the key with more or fewer leading zeros, which spreadsheets add and remove. If a dataset has the exact key, these spellings
  * denote other people.
  */
-export function paddedWritings(key: string): readonly string[] {
+export function paddedSpellings(key: string): readonly string[] {
   if (!isNumber(key)) return [];
   const digits = withoutZeros(key);
-  const widths = Array.from({ length: widestNumber - digits.length }, (_, more) => digits.length + more + 1);
+  const widths = Array.from({ length: maxDigits - digits.length }, (_, more) => digits.length + more + 1);
   return [digits, `${digits}.0`, ...widths.map((width) => digits.padStart(width, '0'))];
 }
 
@@ -43,10 +43,10 @@ export function paddedWritings(key: string): readonly string[] {
  * Returns what the first version of the file readers made of a key. In workbooks they read a number without its format, to 15 digits, and
  * as a date if its format was Text. In JSON and Parquet decimals they read it as the nearest float64.
  */
-export function misreadWritings(key: string, { kind }: DatasetCard['source']): readonly string[] {
+export function misreadSpellings(key: string, { kind }: DatasetCard['source']): readonly string[] {
   const writings: string[] = [];
   const digits = withoutZeros(key.replaceAll(/\D/g, ''));
-  if ((kind === 'workbook' || kind === 'table-folder') && digits !== '' && digits.length <= widestNumber) {
+  if ((kind === 'workbook' || kind === 'table-folder') && digits !== '' && digits.length <= maxDigits) {
     writings.push(BigInt(Number(Number(digits).toPrecision(15))).toString());
     if (key === digits) writings.push(dateText(digits, false), dateText(digits, true));
   }
@@ -57,7 +57,7 @@ export function misreadWritings(key: string, { kind }: DatasetCard['source']): r
 /**
  * Returns a long number as rounded by programs without 64-bit integers. The result may be another person's key, so it is only suggested.
  */
-export function roundedWritings(key: string): readonly string[] {
+export function roundedSpellings(key: string): readonly string[] {
   if (!/^\d{16,}$/.test(key)) return [];
   return [String(Number(key)), String(Number(Number(key).toPrecision(15))), key.slice(0, 15).padEnd(key.length, '0')];
 }

@@ -37,7 +37,7 @@ export function cardToLabel({ datasets, records }: Registry, dataset: string, at
 }
 
 /** The approximate number of unlabelled rows that the pool holds in addition to the labelled ones. */
-const mostOpen = 5000;
+const unlabelledPoolSize = 5000;
 
 /**
  * Returns the rows to label in a reproducible random order, excluding withdrawn people. `pool` has every row that was already handled and
@@ -46,7 +46,7 @@ const mostOpen = 5000;
  */
 export async function poolOf(registry: Registry, card: DatasetCard, answered: ReadonlyMap<number, unknown>) {
   const leftOut = leftOutOf(registry.vault, card.dataset);
-  const share = (mostOpen + answered.size) / rowsOf(card);
+  const share = (unlabelledPoolSize + answered.size) / rowsOf(card);
   const drawn: { readonly lot: number; readonly row: PooledRow }[] = [];
   let [row, rows] = [-1, 0];
   for await (const stored of registry.datasets.rows(card)) {
@@ -60,7 +60,7 @@ export async function poolOf(registry: Registry, card: DatasetCard, answered: Re
 }
 
 /** Returns true if the training rows have at least two different label sets and at least one test row is labelled. */
-export function isEnough(given: readonly Pick<GivenLabel & DatasetRow, 'labels' | 'part'>[]): boolean {
+export function hasEnoughLabels(given: readonly Pick<GivenLabel & DatasetRow, 'labels' | 'part'>[]): boolean {
   const kinds = new Set(given.filter(({ part }) => part === 'train').map(({ labels }) => labels.join()));
   return kinds.size >= 2 && given.some(({ part }) => part === 'test');
 }
@@ -84,7 +84,7 @@ export async function keepLabels(
     const label = answered.get(row.row);
     return label?.state === 'given' ? [{ ...row, ...label }] : [];
   });
-  if (!isEnough(given))
+  if (!hasEnoughLabels(given))
     throw new Failure(
       'data-empty',
       `${source.title} has too few labels: two different ones at least. Label more rows.`,

@@ -53,7 +53,7 @@ export function permissionFor(question: PermissionQuestion, { datasets, records 
     .consentsOf(question.dataset)
     .filter((consent) => termsHash === undefined || isForTerms(consent, study, termsHash))
     .filter((consent) => consent.study === study.id && coversVersion(consent, version.card));
-  const outcomes = consents.map((consent) => ofConsent(consent, atMs, records));
+  const outcomes = consents.map((consent) => permissionFromConsent(consent, atMs, records));
   const permitted = outcomes.find((outcome) => outcome.kind === 'permitted');
   if (permitted === undefined) return outcomes.at(-1) ?? refuse('consent-missing', study.id);
   const untilMs = Math.min(permitted.untilMs, endOf(study.endsOn));
@@ -80,7 +80,7 @@ function refusalOfLocalUse(card: DatasetCard, records: Registry['records'], atMs
       const study = records.find(consent.study);
       if (study?.kind === 'study' && endOf(study.endsOn) <= atMs)
         return refuse('study-ended', study.id, endOf(study.endsOn));
-      const outcome = ofConsent(consent, atMs, records);
+      const outcome = permissionFromConsent(consent, atMs, records);
       // A consent that is not yet in force is treated like no consent, so it does not block local use.
       const hasEnded = consent.withdrawnAtMs !== null || (outcome.untilMs ?? Infinity) <= atMs;
       return outcome.kind === 'refused' && hasEnded ? outcome : null;
@@ -110,7 +110,7 @@ function unusableVersion({ state, card }: RegisteredVersion): Permission | null 
   }
 }
 
-function ofConsent(consent: Consent, atMs: number, records: Registry['records']): Permission {
+function permissionFromConsent(consent: Consent, atMs: number, records: Registry['records']): Permission {
   if (consent.withdrawnAtMs !== null) return refuse('consent-withdrawn', consent.id, consent.withdrawnAtMs);
   if (consent.needsSecondSignature && consent.signatures.length < 2) return refuse('consent-unsigned', consent.id);
   const approval = records.find(consent.approval);

@@ -6,11 +6,11 @@ import { Failure } from '../base/failure.ts';
 import { everyEntry, type AuditChain } from '../ledger/audit-chain.ts';
 import type { AuditLog } from '../ledger/audit-log.ts';
 import type { NoisySteps } from '../privacy/mechanism.ts';
-import { usualGuesses } from '../protocol/dp/gaussian-noise.ts';
-import { privacyLossEpsilon, rightGuesses } from '../privacy/privacy-loss.ts';
+import { gaussianAttackAccuracy } from '../protocol/dp/gaussian-noise.ts';
+import { privacyLossEpsilon, bestAttackAccuracy } from '../privacy/privacy-loss.ts';
 import { renyiEpsilon } from '../privacy/renyi.ts';
 import type { ReadAuditEvent } from '../protocol/datasets/audit-event.ts';
-import { usualDelta, type Learning, type PrivacyAccount, type WantedPrivacy } from '../protocol/dp/dp-plan.ts';
+import { fallbackDelta, type PrivacySpend, type PrivacyAccount, type WantedPrivacy } from '../protocol/dp/dp-plan.ts';
 import type { Related } from './same-people.ts';
 
 /** The tolerance when comparing with a budget, because ε is shown to two decimal places. */
@@ -101,7 +101,7 @@ class Spending {
     return Math.floor(phases.reduce((sum, phase) => sum + worth(phase), 1e-6));
   }
 
-  take(run: string, { party, sharesPeople }: Pick<Learning, 'party' | 'sharesPeople'>, phase: Phase): void {
+  take(run: string, { party, sharesPeople }: Pick<PrivacySpend, 'party' | 'sharesPeople'>, phase: Phase): void {
     const parties = this.runs.get(run) ?? new Map<string, Party>();
     const own = parties.get(party) ?? { phases: [], sharesPeople };
     const same = own.phases.findIndex(
@@ -130,14 +130,14 @@ class Spending {
    * earlier results, so several runs use the Rényi accountant, which also holds for adaptive choices.
    */
   get epsilon(): number {
-    const delta = this.budget?.delta ?? usualDelta;
+    const delta = this.budget?.delta ?? fallbackDelta;
     const runs = [...this.runs.keys()].map((run) => this.ofRun(run, delta));
     return runs.length === 1 ? privacyLossEpsilon(runs.flat(), delta) : renyiEpsilon(runs.flat(), delta);
   }
 
   account(): PrivacyAccount {
     const { budget, epsilon } = this;
-    const delta = budget?.delta ?? usualDelta;
+    const delta = budget?.delta ?? fallbackDelta;
     const runs = [...this.runs.keys()].map((run) => {
       const phases = this.ofRun(run, delta);
       return { run, steps: stepsOf(phases), epsilon: privacyLossEpsilon(phases, delta) };
@@ -151,8 +151,8 @@ class Spending {
         epsilon === 0
           ? 0.5
           : this.runs.size === 1 && only !== undefined
-            ? rightGuesses(this.ofRun(only, delta))
-            : usualGuesses(epsilon, delta),
+            ? bestAttackAccuracy(this.ofRun(only, delta))
+            : gaussianAttackAccuracy(epsilon, delta),
       runs,
       withoutNoise: [...this.#learned].filter((run) => !this.runs.has(run)).length,
       ...(this.sharedWith.length > 0 && { sharedWith: [...this.sharedWith] }),
@@ -184,7 +184,7 @@ export async function datasetsWithAccount(chain: Chain): Promise<readonly string
 }
 
 /** Returns true if the log records privacy spending for a run of this name. The log survives even if the stored data is lost. */
-export async function hasPaid(log: AuditLog, run: string): Promise<boolean> {
+export async function hasSpentPrivacy(log: AuditLog, run: string): Promise<boolean> {
   return (await log.use(accountEntries)).some(({ event }) => event.object?.kind === 'run' && event.object.id === run);
 }
 
@@ -217,7 +217,11 @@ export async function hasBudget(log: AuditLog, { dataset, related = unrelated }:
  * Sets a dataset's privacy budget: the limit on its total ε that applies from now on.
  * @throws Failure disk-full.
  */
-export async function limitPrivacy(log: AuditLog, dataset: string, { epsilon, delta }: WantedPrivacy): Promise<void> {
+export async function setPrivacyBudget(
+  log: AuditLog,
+  dataset: string,
+  { epsilon, delta }: WantedPrivacy,
+): Promise<void> {
   await log.append({
     action: 'privacy.limited',
     role: 'steward',
@@ -227,14 +231,14 @@ export async function limitPrivacy(log: AuditLog, dataset: string, { epsilon, de
   });
 }
 
-export const toldEpsilon = (epsilon: number): string => String(Number(epsilon.toFixed(2)));
+export const formatEpsilon = (epsilon: number): string => String(Number(epsilon.toFixed(2)));
 
 /**
  * Adds steps to the account and returns those not charged before, or null if there are none. A run is charged once for each step: after a
  * crash it repeats the same steps with the same noise, and after a withdrawal only the remainder is planned again.
  * @throws Failure not-permitted if the steps would exceed the budget.
  */
-function take(spending: Spending, { dataset, run }: Learner, learning: Learning): Phase | null {
+function take(spending: Spending, { dataset, run }: Learner, learning: PrivacySpend): Phase | null {
   const noiseMultiplier = Math.floor(learning.noiseMultiplier * units.noise) / units.noise;
   const sampleRate = Math.min(1, Math.ceil(learning.sampleRate * units.rate) / units.rate);
   const { party, steps, planned } = learning;
@@ -251,7 +255,7 @@ function take(spending: Spending, { dataset, run }: Learner, learning: Learning)
   if (budget !== null && spending.epsilon > budget.epsilon + rounding)
     throw new Failure(
       'not-permitted',
-      `The privacy budget of ${named(dataset, spending)} does not last for this: ε ${toldEpsilon(spent)} of ${toldEpsilon(budget.epsilon)} is spent, and it would become ${toldEpsilon(spending.epsilon)}. Nothing more is learned from it. Train with more noise (a smaller --epsilon), or leave the dataset as it is.`,
+      `The privacy budget of ${named(dataset, spending)} does not last for this: ε ${formatEpsilon(spent)} of ${formatEpsilon(budget.epsilon)} is spent, and it would become ${formatEpsilon(spending.epsilon)}. Nothing more is learned from it. Train with more noise (a smaller --epsilon), or leave the dataset as it is.`,
     );
   return added;
 }
@@ -261,10 +265,10 @@ type Learner = { readonly dataset: string; readonly run: string; readonly relate
 const named = (dataset: string, { sharedWith }: Spending): string =>
   sharedWith.length === 0 ? dataset : `${dataset} (with the same people as ${sharedWith.join(', ')})`;
 
-function withoutNoise(dataset: string, { epsilon }: WantedPrivacy): Failure {
+function dpRequiredFailure(dataset: string, { epsilon }: WantedPrivacy): Failure {
   return new Failure(
     'not-permitted',
-    `${dataset} has a privacy budget (ε ${toldEpsilon(epsilon)}), and without noise nothing keeps within one. Train with --epsilon, or in a study that asks for it.`,
+    `${dataset} has a privacy budget (ε ${formatEpsilon(epsilon)}), and without noise nothing keeps within one. Train with --epsilon, or in a study that asks for it.`,
   );
 }
 
@@ -277,12 +281,13 @@ function withoutNoise(dataset: string, { epsilon }: WantedPrivacy): Failure {
 export async function expectBudgetFor(
   log: AuditLog,
   learner: Learner,
-  planned: readonly Learning[] | null,
+  planned: readonly PrivacySpend[] | null,
 ): Promise<void> {
   const { dataset, run, related = unrelated } = learner;
   await withSpending(log, dataset, related, async (spending, chain) => {
     try {
-      if (planned === null && spending.budget !== null) throw withoutNoise(named(dataset, spending), spending.budget);
+      if (planned === null && spending.budget !== null)
+        throw dpRequiredFailure(named(dataset, spending), spending.budget);
       for (const learning of planned ?? []) take(spending, learner, learning);
     } catch (error) {
       await chain.append({
@@ -301,12 +306,12 @@ export async function expectBudgetFor(
  * Logs steps before they are taken, unless a budget forbids them. `learning` is null without differential privacy.
  * @throws Failure not-permitted, or disk-full if they cannot be logged.
  */
-export async function spendPrivacy(log: AuditLog, learner: Learner, learning: Learning | null): Promise<void> {
+export async function spendPrivacy(log: AuditLog, learner: Learner, learning: PrivacySpend | null): Promise<void> {
   const { dataset, run, related = unrelated } = learner;
   await withSpending(log, dataset, related, async (spending, chain) => {
     if (learning === null) {
       if (spending.budget === null) return;
-      throw withoutNoise(named(dataset, spending), spending.budget);
+      throw dpRequiredFailure(named(dataset, spending), spending.budget);
     }
     const added = take(spending, learner, learning);
     if (added === null) return;

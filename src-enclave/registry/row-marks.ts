@@ -6,12 +6,12 @@ import { z } from 'zod';
 import { Failure } from '../base/failure.ts';
 import { mayReadRows } from '../confinement/row-guard.ts';
 import type { DatasetCard, DatasetRow } from '../protocol/datasets/dataset.ts';
-import { countedAs } from '../storage/person-key.ts';
+import { shortHash } from '../storage/person-key.ts';
 import { readSealedWithFileKey } from '../storage/sealed-stream.ts';
 import type { Vault } from '../storage/vault.ts';
 import { rowsOfContent } from './stored-rows.ts';
 
-/** The hashes have 52 bits each (`countedAs`). `person` and `stored` correspond to the fields of `DatasetRow`. */
+/** The hashes have 52 bits each (`shortHash`). `person` and `stored` correspond to the fields of `DatasetRow`. */
 export type RowMark = {
   readonly part: DatasetRow['part'];
   readonly person: number | null;
@@ -37,10 +37,10 @@ const marksInPiece = 2048;
 /** Reads the rows and yields their marks in pieces. @throws Failure dataset-damaged, dataset-missing. */
 export async function* encodeMarks({ path, fileKey, contentSha256 }: SealedRows): AsyncGenerator<Uint8Array> {
   const rows = rowsOfContent({ contentSha256 }, readSealedWithFileKey(path, Buffer.from(fileKey, 'base64')));
-  const shortened = (person: string | null | undefined): number => (person ? countedAs(person) : absent);
+  const shortened = (person: string | null | undefined): number => (person ? shortHash(person) : absent);
   let [piece, filled] = [Buffer.alloc(marksInPiece * markBytes), 0];
   for await (const { part, person, stored, first, second } of rows) {
-    const text = countedAs(hash('sha256', `${first}\u0000${second ?? ''}`));
+    const text = shortHash(hash('sha256', `${first}\u0000${second ?? ''}`));
     for (const value of [parts.indexOf(part), shortened(person), shortened(stored), text])
       filled = piece.writeDoubleLE(value, filled);
     if (filled < piece.length) continue;

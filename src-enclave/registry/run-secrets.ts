@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { hasCode } from '../base/failure.ts';
 import { noiseKeyFile } from '../privacy/noise-key.ts';
 import { trialStudy } from '../protocol/results/trial.ts';
-import { removeOfStates } from '../storage/sent-states.ts';
+import { removeRunFile } from '../storage/sent-states.ts';
 import type { DatasetRegistry, UsePlace } from './datasets.ts';
 import { permissionFor } from './permission.ts';
 import type { Records } from './records.ts';
@@ -16,7 +16,7 @@ import { foldersOfParties } from './run-traces.ts';
 export async function deleteNoiseKeys(folder: string): Promise<void> {
   for (const party of await foldersOfParties(folder)) {
     const path = join(party, noiseKeyFile);
-    if (existsSync(path)) await removeOfStates(path);
+    if (existsSync(path)) await removeRunFile(path);
   }
 }
 

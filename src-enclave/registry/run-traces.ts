@@ -11,14 +11,14 @@ import {
   hiddenStatesFolder,
   markVoided,
   maybeAtServer,
-  removeOfStates,
+  removeRunFile,
   removeParts,
 } from '../storage/sent-states.ts';
 import { eventsOfFolder } from '../storage/study-events.ts';
 import type { DatasetRegistry, UsePlace } from './datasets.ts';
 
 /** Returns true if a process is still running this use. If its folder is unknown, it counts as running until it has ended normally. */
-export async function isAtWork({ folder, hasEnded }: UsePlace): Promise<boolean> {
+export async function isRunActive({ folder, hasEnded }: UsePlace): Promise<boolean> {
   if (hasEnded || folder === null) return !hasEnded;
   return await isFolderTaken(folder).catch((error: unknown) => !hasCode(error, 'ENOENT', 'ENOTDIR'));
 }
@@ -47,14 +47,14 @@ export function areStatesDeleted(use: UsePlace): boolean {
 export async function voidStates(use: UsePlace): Promise<void> {
   const states = statesOf(use);
   if (states !== null && maybeAtServer(states)) await markVoided(states);
-  if (await isAtWork(use)) return;
+  if (await isRunActive(use)) return;
   await (states === null ? removeStates(use) : removeParts(states));
 }
 
 /** Deletes the hidden states of a local run, including those of its virtual hospitals and their server. */
 export async function removeStates({ folder }: UsePlace): Promise<void> {
   if (folder === null || !existsSync(folder)) return;
-  for (const holder of await foldersOfParties(folder)) await removeOfStates(join(holder, hiddenStatesFolder));
+  for (const holder of await foldersOfParties(folder)) await removeRunFile(join(holder, hiddenStatesFolder));
 }
 
 /** Returns the folder of a run, and those of its virtual hospitals and their server. */

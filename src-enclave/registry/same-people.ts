@@ -6,7 +6,7 @@ import type { Vault } from '../storage/vault.ts';
 import type { DatasetRegistry } from './datasets.ts';
 
 /** Fewer identical texts may be a coincidence, because "No findings." appears in many files. */
-const leastSameTexts = 10;
+const minSharedTexts = 10;
 /** The number of person hashes, and of text hashes, that are kept after the rows are erased. */
 const marksKept = 256;
 
@@ -53,7 +53,7 @@ function overlap(one: Marks, other: Marks): boolean {
   const inBoth = (kind: keyof Marks): number => [...one[kind]].filter((mark) => other[kind].has(mark)).length;
   if (inBoth('person') > 0) return true;
   const same = inBoth('text');
-  return same > 0 && same >= Math.min(leastSameTexts, one.text.size, other.text.size);
+  return same > 0 && same >= Math.min(minSharedTexts, one.text.size, other.text.size);
 }
 
 async function marksOf(dataset: string, { vault, datasets }: Registry): Promise<Marks> {

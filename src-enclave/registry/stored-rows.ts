@@ -8,7 +8,7 @@ import { linesOf } from '../data/import/staging.ts';
 import type { Example, TaskDataset } from '../data/task-data.ts';
 import {
   datasetRowSchema,
-  isSelected,
+  isActivelySampled,
   type DatasetCard,
   type DatasetGrant,
   type DatasetRow,
@@ -93,7 +93,7 @@ export async function taskDatasetOf(
     rowsDropped: { withoutText: 0, withoutLabel: 0, outsideSplit: 0 },
     notes: [
       ...misreadWarning(card),
-      ...(isSelected(card) ? [noteOf('labels-proposed')] : []),
+      ...(isActivelySampled(card) ? [noteOf('labels-proposed')] : []),
       ...(card.isModelLabelled ? [noteOf('model-labelled')] : []),
     ],
     masking: maskingOfReport(card.identifiers),

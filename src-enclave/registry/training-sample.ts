@@ -22,7 +22,7 @@ export type TryTraining = (sample: TrainingSample, signal?: AbortSignal) => Prom
 
 const sampleRows = 512;
 /** A large source is sampled from this many rows at its start. */
-const mostRead = 50_000;
+const maxScannedRows = 50_000;
 
 /**
  * Returns rows spread evenly over the first 50,000.
@@ -33,7 +33,7 @@ export async function trainingSample(
   decisions: FindingDecisions,
   { task, rows, signal }: { readonly task: Task; readonly rows: number; readonly signal: AbortSignal | undefined },
 ): Promise<TrainingSample> {
-  const every = Math.max(1, Math.floor(Math.min(rows, mostRead) / sampleRows));
+  const every = Math.max(1, Math.floor(Math.min(rows, maxScannedRows) / sampleRows));
   const labels: string[] = [];
   const numberOf = (label: string): number => (labels.includes(label) ? labels.indexOf(label) : labels.push(label) - 1);
   const examples: Example[] = [];

@@ -5,8 +5,8 @@ import { isDeepStrictEqual } from 'node:util';
 import { unconfirmedOf, type Certificate, type SignedCertificate } from '../protocol/datasets/records.ts';
 import type { DatasetRegistry } from './datasets.ts';
 import type { HospitalData } from './hospital-data.ts';
-import { areStatesDeleted, catchUp, isAtWork, removeStates } from './run-traces.ts';
-import { certificateOf, listCertificates, signAnew } from './withdrawal.ts';
+import { areStatesDeleted, catchUp, isRunActive, removeStates } from './run-traces.ts';
+import { certificateOf, listCertificates, reissueCertificate } from './withdrawal.ts';
 
 type Registry = Pick<HospitalData, 'vault' | 'datasets' | 'log'>;
 
@@ -16,18 +16,18 @@ type Registry = Pick<HospitalData, 'vault' | 'datasets' | 'log'>;
  */
 export async function confirmedCertificates({ vault, datasets, log }: Registry): Promise<readonly SignedCertificate[]> {
   for (const { certificate } of listCertificates(vault)) {
-    const now = await asItStands(certificate, datasets);
+    const now = await updatedCertificate(certificate, datasets);
     if (isDeepStrictEqual(now, certificate)) continue;
     await log.use(async (chain) => {
       // Another program may have updated the certificate first.
       if (certificateOf(vault, certificate.id).certificate.audit.hash === certificate.audit.hash)
-        await signAnew(now, { vault, log: chain });
+        await reissueCertificate(now, { vault, log: chain });
     });
   }
   return listCertificates(vault);
 }
 
-async function asItStands(certificate: Certificate, datasets: DatasetRegistry): Promise<Certificate> {
+async function updatedCertificate(certificate: Certificate, datasets: DatasetRegistry): Promise<Certificate> {
   const { runsStopping = [], hiddenStates, ...fromNowOn } = certificate.fromNowOn;
   const states = hiddenStates?.map(({ run, isDeleted }) => {
     const place = datasets.placeOf(run);
@@ -37,7 +37,7 @@ async function asItStands(certificate: Certificate, datasets: DatasetRegistry): 
   for (const run of runsStopping) {
     const place = datasets.placeOf(run);
     // A run that the user allowed to resume has reloaded its rows, so it counts as having stopped.
-    const isAtIt = place === null || (datasets.stoppedBy(run) !== null && (await isAtWork(place)));
+    const isAtIt = place === null || (datasets.stoppedBy(run) !== null && (await isRunActive(place)));
     if (isAtIt || states?.some((one) => one.run === run && !one.isDeleted) === true) stopping.push(run);
     else if (place.kind !== 'join') await removeStates(place);
   }

@@ -11,7 +11,7 @@ import { affectedUse, descendantsOf, type ReadableLog } from './descendants.ts';
 import { PeopleSearch } from './find-people.ts';
 import { leftOutOf } from './left-out.ts';
 import type { Records } from './records.ts';
-import { catchUp, hasStatesAtServer, isAtWork } from './run-traces.ts';
+import { catchUp, hasStatesAtServer, isRunActive } from './run-traces.ts';
 
 export type WithdrawalRequest =
   /** `keys` are person keys as the hospital writes them. A null `dataset` means all datasets, including future ones. */
@@ -74,7 +74,7 @@ async function effectOnPeople(
   const listed = [{ dataset: request.dataset, hashes: search.hashes }];
   const people = new Set<number>();
   const withoutKeys = new Set<string>();
-  const meant: Meant[] = [];
+  const meant: AffectedDataset[] = [];
   let rows = 0;
   for (const name of datasetsOf(request, datasets)) {
     const before = leftOutOf(vault, name);
@@ -111,10 +111,10 @@ async function effectOnPeople(
   };
 }
 
-type Meant = { readonly dataset: string; readonly hasRows: (version: number) => boolean };
+type AffectedDataset = { readonly dataset: string; readonly hasRows: (version: number) => boolean };
 
 async function effectOnRuns(
-  meant: readonly Meant[],
+  meant: readonly AffectedDataset[],
   datasets: DatasetRegistry,
   stops: (use: UsePlace) => boolean,
 ): Promise<Pick<Effect, 'runsStopped' | 'runsBarred' | 'notUndone' | 'touched' | 'statesOut'>> {
@@ -136,7 +136,7 @@ async function effectOnRuns(
       if (isOut) statesOut.add(use.run);
       if (!stops(use) || (use.hasEnded && !isOut)) continue;
       barred.add(use.run);
-      if (isOut || (await isAtWork(use))) stopped.add(use.run);
+      if (isOut || (await isRunActive(use))) stopped.add(use.run);
     }
     for (const use of uses())
       notUndone.push({ ...affectedUse(use), ...(unfinished.has(use.run) && { hasLaterModels: true }) });

@@ -38,7 +38,7 @@ type WithdrawalOptions = {
   readonly nowMs: () => number;
 };
 
-const mostCertified = 100;
+const maxListedUnmatched = 100;
 
 /**
  * Carries out a withdrawal and issues its certificate.
@@ -52,7 +52,7 @@ export async function withdraw(request: WithdrawalRequest, options: WithdrawalOp
     options,
   );
   const { unmatched, withoutKeys } = found;
-  const first = unmatched.slice(0, mostCertified).map(({ place, near }) => ({ place, nearKeys: near.length }));
+  const first = unmatched.slice(0, maxListedUnmatched).map(({ place, near }) => ({ place, nearKeys: near.length }));
   const id = nextCertificate(vault);
   const atMs = options.nowMs();
   const dataset = request.scope === 'hospital' ? null : request.dataset;
@@ -113,14 +113,14 @@ export async function certifyRetraining(
 ): Promise<SignedCertificate> {
   const { certificate } = certificateOf(options.vault, id);
   const retrained = [...certificate.retrained, { run, by, atMs: options.nowMs() }];
-  return await signAnew({ ...certificate, retrained }, options);
+  return await reissueCertificate({ ...certificate, retrained }, options);
 }
 
 /**
  * Signs a certificate again, replacing the stored one with the same ID.
  * @throws Failure disk-full if it cannot be logged.
  */
-export async function signAnew(
+export async function reissueCertificate(
   { audit: _audit, ...body }: Certificate,
   options: Pick<WithdrawalOptions, 'vault' | 'log'>,
 ): Promise<SignedCertificate> {

@@ -1,7 +1,7 @@
 // Formats a study's status for the study office as lines of text: hospitals, rounds, contributions, and refusals with their reasons.
 
 import type { OfficeHospital, OfficeRound, OfficeView } from '../protocol/study/office.ts';
-import { toldLoss } from '../protocol/dp/dp-plan.ts';
+import { reportedLoss } from '../protocol/dp/dp-plan.ts';
 import { plural } from './format.ts';
 import type { StudyTerms } from '../protocol/study/study.ts';
 import { countLines } from './describe-counts.ts';
@@ -29,22 +29,22 @@ function describeRound({ round, hospitals, examples, loss, completedAt, contribu
   const shares = contributions.map((one) => `${one.hospital} ${one.examples}`).join(', ');
   const counted = examples === 0 ? '' : `${plural(examples, 'example', 'examples')} of `;
   const who = `${counted}${plural(hospitals, 'hospital', 'hospitals')}`;
-  return `  Round ${round}, complete ${completedAt}: ${who}${shares === '' ? '' : ` (${shares})`}${toldLoss(loss) === null ? '' : `, mean loss ${loss.toPrecision(4)}`}`;
+  return `  Round ${round}, complete ${completedAt}: ${who}${shares === '' ? '' : ` (${shares})`}${reportedLoss(loss) === null ? '' : `, mean loss ${loss.toPrecision(4)}`}`;
 }
 
 /** Waits shorter than this are normal and are not reported. */
-const worthTellingMs = 60_000;
+const longWaitMs = 60_000;
 /** After this long without news, the status is repeated to show that the study is still running. */
 const quietMs = 600_000;
 
 const isLong = ({ waitingSince, hospitals }: OfficeView, nowMs: number): boolean =>
-  hospitals.some(({ isAwaited }) => isAwaited) && nowMs - Date.parse(waitingSince) >= worthTellingMs;
+  hospitals.some(({ isAwaited }) => isAwaited) && nowMs - Date.parse(waitingSince) >= longWaitMs;
 
 /** Reports the notable changes between successive views of a study, rather than every step. */
 export class StudyNews {
   #last: OfficeView | null = null;
-  #toldWait = '';
-  #toldAtMs = 0;
+  #reportedWait = '';
+  #reportedAtMs = 0;
 
   since(view: OfficeView, nowMs: number, terms?: StudyTerms): readonly string[] {
     const [before, now] = [this.#last, view].map((one) =>
@@ -55,9 +55,9 @@ export class StudyNews {
         ? [...countLines(now, terms), 'Begin: cloister office resume. Call it off: cloister office end.']
         : [];
     const news = [...this.#newsOf(view, nowMs), ...decision];
-    if (news.length > 0) this.#toldAtMs = nowMs;
-    if (nowMs - this.#toldAtMs < quietMs) return news;
-    this.#toldAtMs = nowMs;
+    if (news.length > 0) this.#reportedAtMs = nowMs;
+    if (nowMs - this.#reportedAtMs < quietMs) return news;
+    this.#reportedAtMs = nowMs;
     return [view.sentence];
   }
 
@@ -71,8 +71,8 @@ export class StudyNews {
       last.state !== view.state ||
       JSON.stringify(last.shortage) !== JSON.stringify(view.shortage) ||
       (last.trouble === null) !== (view.trouble === null);
-    const isLongWait = isLong(view, nowMs) && this.#toldWait !== view.waitingSince;
-    if (isLongWait || isNews) this.#toldWait = view.waitingSince;
+    const isLongWait = isLong(view, nowMs) && this.#reportedWait !== view.waitingSince;
+    if (isLongWait || isNews) this.#reportedWait = view.waitingSince;
     if (last === null) return [view.sentence];
     const known = new Map(last.hospitals.map(({ hospital, state }) => [hospital, state]));
     const [newest] = last.refusals;

@@ -1,9 +1,9 @@
 // Explains in the terminal what differential privacy means for a person in the data. Plain language comes first and ε and δ follow. The
 // text always says against whom the guarantee holds and how strong it is.
 
-import { usualGuesses } from '../protocol/dp/gaussian-noise.ts';
+import { gaussianAttackAccuracy } from '../protocol/dp/gaussian-noise.ts';
 import { formatIn } from '../protocol/words/number-format.ts';
-import { rightOfHundred, type PlannedPrivacy, type WantedPrivacy } from '../protocol/dp/dp-plan.ts';
+import { attackAccuracyPercent, type PlannedPrivacy, type WantedPrivacy } from '../protocol/dp/dp-plan.ts';
 import { en } from './words/en.ts';
 
 const { epsilon: written } = formatIn('en');
@@ -13,12 +13,12 @@ export const describePrivacy = (privacy: PlannedPrivacy, from: string | undefine
   from === undefined ? people.says(privacy) : people.continues(privacy, from);
 
 function guessed({ epsilon, delta }: WantedPrivacy, whom: 'person' | 'row'): string {
-  const right = rightOfHundred({ rightGuesses: usualGuesses(epsilon, delta) });
+  const right = attackAccuracyPercent({ rightGuesses: gaussianAttackAccuracy(epsilon, delta) });
   return `guesses whether a given ${whom} was in the data is right at most about ${right} times in 100; a coin is right 50 times (ε ${written(epsilon)}, δ ${written(delta)})`;
 }
 
 /** Of one hospital, once its rows are read. */
-export function describeHidden(wanted: WantedPrivacy, isByPerson: boolean): string {
+export function describeHospitalPrivacy(wanted: WantedPrivacy, isByPerson: boolean): string {
   const noise = `Differential privacy: an attacker who has the model and ${guessed(wanted, isByPerson ? 'person' : 'row')}.`;
   return isByPerson ? noise : `${noise} ${en.people.onlyRows}`;
 }

@@ -4,7 +4,7 @@ import type { Proposal } from '../training/federated/choose-together.ts';
 import { formatBytes, formatCount, formatDuration } from './format.ts';
 
 /** @param stepSeconds A hospital's computing time per step on a computer like this one. Null if the run will report it itself. */
-export function describeTogether(
+export function describeTrainingMode(
   { reason, steps, bytesEachWay, lineSeconds }: Proposal,
   megabitsPerSecond: number,
   stepSeconds: number | null,

@@ -14,7 +14,7 @@ import { lossCard, scoreCard } from './sections/learning.ts';
 import { headline, keyFigures, simulatedBanner, titleBlock } from './sections/overview.ts';
 import { privacyCard } from './sections/privacy.ts';
 import { machineCard, planCard, warningNotes } from './sections/record.ts';
-import { writtenCard } from './sections/written.ts';
+import { generatedTextCard } from './sections/written.ts';
 import { cardRow } from './tables.ts';
 
 const arch = html`<svg class="arch" width="22" height="22" viewBox="0 0 24 24" aria-hidden="true">
@@ -72,7 +72,7 @@ export function renderReport(events: readonly RunEvent[], language: ResultLangua
   const { plan, say } = view;
   const isSimulated = plan.command === 'simulate';
   const main = html`${textureDefinitions()}${titleBlock(view)}${simulatedBanner(view)}${warningNotes(view)}
-  ${headline(view)} ${keyFigures(view)} ${caseCards(view)} ${writtenCard(view)}
+  ${headline(view)} ${keyFigures(view)} ${caseCards(view)} ${generatedTextCard(view)}
   ${cardRow([scoreCard(view), lossCard(view)])} ${cardRow([comparisonCard(view), labelsCard(view)])}
   ${hospitalsCard(view)} ${confusionRows(view)} ${cardRow([privacyCard(view)])} ${planCard(view)} ${machineCard(view)}`;
   return renderPage({

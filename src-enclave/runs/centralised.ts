@@ -16,7 +16,7 @@ import { plannedRecipe } from '../protocol/results/run-events.ts';
 import type { TimedStep } from '../training/resumable-training.ts';
 
 /** The number of windows that the frozen model processes between two progress events. */
-const windowsInPiece = 128;
+const windowsPerChunk = 128;
 
 /** Runs the texts that are not yet cached through the frozen model, and reports progress. Does nothing if the run has no frozen model. */
 export async function* readOnce(
@@ -33,7 +33,7 @@ export async function* readOnce(
   for (const [place, text] of missing.entries()) {
     piece.push(text);
     windows += text.windows?.length ?? 1;
-    if (windows < windowsInPiece && place + 1 < missing.length) continue;
+    if (windows < windowsPerChunk && place + 1 < missing.length) continue;
     await frozen.read(piece, context);
     doneBytes += bytesOf(piece);
     [piece, windows] = [[], 0];
@@ -70,7 +70,7 @@ export function plainTuning(context: RunContext, { name, stream, numbers, toEven
   };
 }
 
-type InOnePlace = {
+type CentralisedTraining = {
   readonly train: readonly EncodedText[];
   readonly validation: readonly EncodedText[];
   readonly tune: Tune<RunEvent>;
@@ -83,9 +83,9 @@ type InOnePlace = {
 /**
  * Fits the linear model and then fine-tunes the adapter if that is needed. The texts must already have gone through the run's frozen model.
  */
-export async function* learnInOnePlace(
+export async function* trainCentralised(
   context: RunContext,
-  { tune, isOwn = false, ...toLearn }: InOnePlace,
+  { tune, isOwn = false, ...toLearn }: CentralisedTraining,
 ): AsyncGenerator<RunEvent, Learned, void> {
   const { prepared, state, signal, onSign } = context;
   const { plan, evaluator, frozen, definition } = prepared;

@@ -14,7 +14,7 @@ import { TokenPool } from '../training/batching/token-pool.ts';
 import { encodeExamples } from '../tasks/index.ts';
 import type { DataControls } from './run-data.ts';
 
-const together = 128;
+const rowsPerChunk = 128;
 
 /** The encoded texts of one part of the split, in their original order, and the number that were truncated. */
 type EncodedPart = { readonly texts: readonly EncodedText[]; readonly truncated: number };
@@ -47,7 +47,7 @@ export async function encodeRows(
     ? placesOf(parts)
     : readPlaces(parts, dataset.readAgain, { signal, onReading })) {
     piece.push(placed);
-    if (piece.length < together) continue;
+    if (piece.length < rowsPerChunk) continue;
     await encode(piece);
     piece = [];
   }

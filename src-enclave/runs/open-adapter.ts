@@ -56,7 +56,7 @@ export function namedBaseModel(folder: string): string {
 }
 
 /** A model that is ready for inference: an adapter with its base model, a published classifier, or a published generative model. */
-export type Answerer = Pick<LoadedAdapter, 'definition' | 'parameters' | 'sidecar' | 'decision'> & {
+export type InferenceModel = Pick<LoadedAdapter, 'definition' | 'parameters' | 'sidecar' | 'decision'> & {
   readonly checkpoint: Checkpoint;
   readonly published: PublishedClassifier | null;
 };
@@ -65,7 +65,7 @@ export type Answerer = Pick<LoadedAdapter, 'definition' | 'parameters' | 'sideca
  * Opens the adapter, or the published model if no adapter is given.
  * @throws Failure model-unsupported if a model without an adapter can neither classify nor generate, and as `openAdapter` does.
  */
-export async function openAnswerer(options: EvaluateChoice): Promise<Answerer> {
+export async function openInferenceModel(options: EvaluateChoice): Promise<InferenceModel> {
   const { adapter, model, task } = options;
   if (adapter !== null) return { ...(await openAdapter({ ...options, adapter })), published: null };
   const checkpoint = await openNamedModel(
@@ -73,7 +73,7 @@ export async function openAnswerer(options: EvaluateChoice): Promise<Answerer> {
     expectDefined(model ?? undefined, 'model'),
     options.weights,
   );
-  const answering = (definition: ModelDefinition): Pick<Answerer, 'definition' | 'parameters'> => ({
+  const answering = (definition: ModelDefinition): Pick<InferenceModel, 'definition' | 'parameters'> => ({
     definition,
     parameters: splitParameters(definition.layout, initialParameters(definition, 0, checkpoint)),
   });

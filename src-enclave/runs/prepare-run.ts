@@ -21,14 +21,14 @@ import type { SimulateOptions, TrainOptions } from '../protocol/options/run-opti
 import { fingerprintTexts, type EncodedText } from '../training/batching/encode.ts';
 import { openSession } from '../training/activations/activation-cache.ts';
 import type { ModelSession } from '../training/model-session.ts';
-import { isSelected } from '../protocol/datasets/dataset.ts';
+import { isActivelySampled } from '../protocol/datasets/dataset.ts';
 import type { OpenDataset, OpenDatasets } from '../registry/dataset-access.ts';
 import { FrozenModel } from '../training/head-first/frozen-model.ts';
 import { writes, expectSupport, supports } from '../protocol/tasks/index.ts';
 import type { Evaluator } from '../training/evaluation/evaluation.ts';
 import { evaluatorOf } from '../tasks/index.ts';
-import { chooseReading, expectMostlyRead } from './plan/choose-reading.ts';
-import { labelsOutsideNoise } from './plan/dp-labels.ts';
+import { chooseReading, expectMostlyUntruncated } from './plan/choose-reading.ts';
+import { unprotectedLabelsNote } from './plan/dp-labels.ts';
 import { encodeRows } from './encode-rows.ts';
 import { startRunFromDescriptions } from './label-descriptions.ts';
 import { dataFields, openChosenData, type DataControls } from './run-data.ts';
@@ -188,7 +188,7 @@ function expectFolds({ task, headFirst }: Recipe, canHold: boolean): void {
 }
 
 /** If the texts have more characters than this in total, only their tokens are kept in memory. */
-const mostCharacters = 16_000_000;
+const maxCharactersInMemory = 16_000_000;
 
 async function prepareWith(
   checkpoint: Checkpoint,
@@ -208,7 +208,7 @@ async function prepareWith(
     command,
     datasets,
     {},
-    { ...controls, mostCharacters },
+    { ...controls, mostCharacters: maxCharactersInMemory },
   );
   if (chosen.examples.test.length === 0)
     throw new Failure(
@@ -216,12 +216,12 @@ async function prepareWith(
       'The split leaves no test rows, so nothing could be said about the result. Give a split with test rows, or more data.',
     );
   const folds = 'folds' in options ? options.folds : null;
-  if (registered !== null && isSelected(registered.card) && folds !== null)
+  if (registered !== null && isActivelySampled(registered.card) && folds !== null)
     throw new Failure(
       'option-invalid',
       `Proposals chose the training rows of ${registered.card.title}, so cross-validation would not test on a random sample. Leave it out, or label all rows.`,
     );
-  const ofLabels = await labelsOutsideNoise(options, chosen);
+  const ofLabels = await unprotectedLabelsNote(options, chosen);
   const isAlone = 'newHead' in options;
   const { dataset, published, note } = startingClassifier(
     checkpoint,
@@ -233,7 +233,7 @@ async function prepareWith(
   const reading = chooseReading(options, asked);
   const tokenizer = checkpoint.tokenizer();
   const { train, validation, test } = await encodeRows(dataset, tokenizer, config, reading, controls);
-  expectMostlyRead({ ...options, task: dataset.task }, reading, train.truncated, train.texts.length);
+  expectMostlyUntruncated({ ...options, task: dataset.task }, reading, train.truncated, train.texts.length);
   const parts = 'hospitals' in options ? partitionTrain(options, dataset) : null;
   const hospitals = planHospitals(parts ?? [], dataset);
   const sites = hospitals.map((hospital, index) => {

@@ -4,7 +4,7 @@
 import { rm } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { expectDefined } from '../base/expect.ts';
-import { hidingOf, type Learning } from '../protocol/dp/dp-plan.ts';
+import { privacySummaryOf, type PrivacySpend } from '../protocol/dp/dp-plan.ts';
 import type { Metrics, RunEvent, RunResult, Task } from '../protocol/results/run-events.ts';
 import type { SimulateOptions, TrainOptions } from '../protocol/options/run-options.ts';
 import { splitParameters } from '../engine/parameter-layout.ts';
@@ -16,15 +16,15 @@ import { Trainer, type TrainerOptions, type TrainerSnapshot, type TrainingStep }
 import type { EncodedText } from '../training/batching/encode.ts';
 import { writes } from '../protocol/tasks/index.ts';
 import type { Decision } from '../protocol/results/decision.ts';
-import { besideUntrained } from './evaluation/beside-untrained.ts';
+import { withUntrainedPerplexity } from './evaluation/beside-untrained.ts';
 import { environment } from './folder/environment.ts';
 import { MemoryWatch } from './compute/memory-watch.ts';
-import { isByPerson, whose } from './plan/plan-dp-sgd.ts';
+import { isByPerson, accountingParty } from './plan/plan-dp-sgd.ts';
 import { profileOf, writeProfile } from './predict/text-profile.ts';
 import type { PreparedRun } from './prepare-run.ts';
 import { linearFolder, saveRunAdapter } from './folder/run-adapter.ts';
 import { RunFolder } from './folder/run-folder.ts';
-import { RunJudge, type Judged, type Split, type Trained } from './evaluation/run-judge.ts';
+import { RunEvaluator, type EvaluatedRows, type Split, type Trained } from './evaluation/run-judge.ts';
 import { rareLabelWarnings } from './plan/rare-label-warning.ts';
 import { initialRunState, type RunState } from './folder/run-state.ts';
 import {
@@ -35,7 +35,7 @@ import {
   warningsOf,
   type RunWarning,
 } from './plan/run-warnings.ts';
-import { seenWarnings } from './plan/seen-rows.ts';
+import { leakageWarnings } from './plan/seen-rows.ts';
 import { journalPace, trainResumably, type Next, type TimedStep } from '../training/resumable-training.ts';
 import { deleteNoiseKeys } from '../registry/run-secrets.ts';
 import { withParents, type Lineage } from '../protocol/results/provenance.ts';
@@ -64,11 +64,11 @@ type RunTraining = {
   readonly isRound: boolean;
   readonly session?: ModelSession;
   /** Returns the privacy budget used after `steps` DP-SGD steps. Absent if the training does not use differential privacy. */
-  readonly learningOf?: ((steps: number) => Learning) | undefined;
+  readonly learningOf?: ((steps: number) => PrivacySpend) | undefined;
 };
 
 /** The number of instalments in which a training is charged to the privacy budget, which sets how precisely a budget can stop it. */
-const spendings = 10;
+const budgetInstalments = 10;
 
 export type RunHandles = {
   readonly signal: AbortSignal;
@@ -81,7 +81,7 @@ export type RunHandles = {
 async function expectPrivacy({ plan, registered }: PreparedRun): Promise<void> {
   const trainings = plan.privacy && Object.entries(plan.privacy.parties);
   await registered?.expectBudget(
-    trainings?.map(([name, noisy]) => privacySpent({ ...noisy, ...whose(plan, name) }, noisy.steps)) ?? null,
+    trainings?.map(([name, noisy]) => privacySpent({ ...noisy, ...accountingParty(plan, name) }, noisy.steps)) ?? null,
   );
 }
 
@@ -110,7 +110,7 @@ export class RunContext {
   readonly #memory: MemoryWatch;
   readonly #secondsBefore: number;
   readonly #pausePoint: PausePoint;
-  readonly #judge: RunJudge;
+  readonly #evaluator: RunEvaluator;
   #pausedMs = 0;
   #isRemasked = false;
 
@@ -130,7 +130,7 @@ export class RunContext {
     this.signal = signal;
     this.onSign = onSign;
     this.#pausePoint = pausePoint;
-    this.#judge = new RunJudge(prepared, signal, onSign);
+    this.#evaluator = new RunEvaluator(prepared, signal, onSign);
     this.#isResumed = isResumed && state.eventsBytes > 0;
     this.#secondsBefore = state.seconds;
     this.#memory = new MemoryWatch(state.peakMemoryBytes);
@@ -209,7 +209,7 @@ export class RunContext {
     else {
       yield* this.emit(event);
       const { prepared } = this;
-      const known = [...warningsOf(prepared), ...fewCasesWarnings(prepared), ...seenWarnings(prepared.texts)];
+      const known = [...warningsOf(prepared), ...fewCasesWarnings(prepared), ...leakageWarnings(prepared.texts)];
       const rare = rareLabelWarnings(prepared.plan, prepared.texts.train);
       for (const warning of [...known, ...rare, ...warnings, ...(await longRunWarnings(prepared, this.options))])
         yield* this.emit({ kind: 'warning', ...warning });
@@ -227,12 +227,12 @@ export class RunContext {
    * The one place where a run checks its permission and charges the privacy account. `emit`, `progress` and `train` call it, so their
    * callers need not. @param learning See `OpenDataset.expectPermitted`. @throws Failure not-permitted.
    */
-  async permit(learning?: Learning | null): Promise<void> {
+  async permit(learning?: PrivacySpend | null): Promise<void> {
     await this.prepared.registered?.expectPermitted(learning);
   }
 
   /** Writes an event to the run's folder, if the run is still permitted. @throws Failure not-permitted. */
-  async record(event: RunEvent, learning?: Learning | null): Promise<void> {
+  async record(event: RunEvent, learning?: PrivacySpend | null): Promise<void> {
     if (event.kind === 'step') this.prepared.registered?.roundBegun(event.round ?? 1);
     await this.permit(learning);
     await this.folder.append(event);
@@ -285,8 +285,8 @@ export class RunContext {
     const from = progress?.party === training.name ? { snapshot: progress.snapshot } : start;
     const trainer = new Trainer(training.session ?? this.prepared.session, texts, options, from);
     if (this.state.earlyStopping.shouldStop) return trainer;
-    const each = training.isRound ? trainer.steps : Math.ceil(trainer.steps / spendings);
-    const learningAfter = (done: number): Learning | null =>
+    const each = training.isRound ? trainer.steps : Math.ceil(trainer.steps / budgetInstalments);
+    const learningAfter = (done: number): PrivacySpend | null =>
       training.learningOf?.(Math.min(trainer.steps, (Math.floor(done / each) + 1) * each)) ?? null;
     // Charge the privacy budget in advance, so that steps begun before a crash are accounted for.
     await this.permit(learningAfter(0));
@@ -310,7 +310,7 @@ export class RunContext {
   /** Adds to a generative model's metrics the comparison with the untrained model on the same split. */
   besideUntrained(metrics: Metrics, parameters: Float32Array, split: 'validation' | 'test'): Promise<Metrics> {
     const evaluate = (values: Float32Array, limit: number) => this.evaluate(values, split, limit);
-    return besideUntrained(metrics, { parameters, initial: this.prepared.initial, evaluate });
+    return withUntrainedPerplexity(metrics, { parameters, initial: this.prepared.initial, evaluate });
   }
 
   /** Evaluates on a split, or on at most `limit` evenly spaced rows of it. */
@@ -319,25 +319,30 @@ export class RunContext {
   }
 
   /** Like `evaluate`, but also returns the prediction for each row. */
-  judge(trained: Trained, split: Split, limit = Infinity, decision: Decision | null = null): Promise<Judged> {
-    return this.#judge.judge(trained, split, limit, decision);
+  judge(trained: Trained, split: Split, limit = Infinity, decision: Decision | null = null): Promise<EvaluatedRows> {
+    return this.#evaluator.judge(trained, split, limit, decision);
   }
 
   /** Tests a comparison model (local-only or centralised) with a decision rule of its own, which is not saved. */
-  async testOther(trained: Trained, limit = Infinity): Promise<Judged> {
-    const judged = await this.#judge.judge(trained, 'test', limit, await this.#judge.decisionOf(trained, limit));
-    return await this.#judge.withAnswers(judged, trained, false);
+  async testOther(trained: Trained, limit = Infinity): Promise<EvaluatedRows> {
+    const judged = await this.#evaluator.judge(
+      trained,
+      'test',
+      limit,
+      await this.#evaluator.decisionOf(trained, limit),
+    );
+    return await this.#evaluator.withAnswers(judged, trained, false);
   }
 
   /**
    * Tests the run's main model with the decision rule that `finish` saves. Under DP-SGD there is no such rule, because fitting it would use
    * the held-out patients' rows without differential privacy.
    */
-  async test(trained: Trained): Promise<Judged> {
-    if (this.prepared.plan.privacy === undefined) this.state.decision = await this.#judge.decisionOf(trained);
-    const { evaluation, said } = await this.#judge.test(trained, this.state.decision);
+  async test(trained: Trained): Promise<EvaluatedRows> {
+    if (this.prepared.plan.privacy === undefined) this.state.decision = await this.#evaluator.decisionOf(trained);
+    const { evaluation, said } = await this.#evaluator.test(trained, this.state.decision);
     const metrics = await this.besideUntrained(evaluation.metrics, trained.parameters, 'test');
-    return await this.#judge.withAnswers({ evaluation: { ...evaluation, metrics }, said }, trained, true);
+    return await this.#evaluator.withAnswers({ evaluation: { ...evaluation, metrics }, said }, trained, true);
   }
 
   /** Deletes the noise keys, saves the adapter, records the result, writes the report and marks the run as finished. */
@@ -367,7 +372,7 @@ export class RunContext {
       seconds: this.seconds,
       out: this.folder.path,
       ...(this.#isResumed ? { resumed: true } : {}),
-      ...(plan.privacy === undefined ? {} : { hiding: hidingOf(plan.privacy) }),
+      ...(plan.privacy === undefined ? {} : { hiding: privacySummaryOf(plan.privacy) }),
       peakMemoryBytes: this.#memory.peakBytes(),
       environment: environment(executor.name, this.options.threads),
     };

@@ -13,20 +13,20 @@ import type { Learned, Tune } from '../training/head-first/head-first.ts';
 import { ModelSession } from '../training/model-session.ts';
 import { withPasses } from '../training/recipe.ts';
 import { Diverged, Trainer } from '../training/trainer.ts';
-import { gentlerRate } from '../training/collapse-detection.ts';
+import { rateAfterRestarts } from '../training/collapse-detection.ts';
 import { chosenOptions } from './plan/chosen-options.ts';
 import { computeStates } from './split/compute-states.ts';
 import { hiddenStatesFolder } from '../storage/sent-states.ts';
 import { crossValidate, crossValidated, withFoldsIfFew, type FoldedOptions } from './evaluation/cross-validation.ts';
 import { trainerOptions, isTuningChosen, trainerNumbers } from '../recipe/schedule.ts';
-import { learnInOnePlace, readOnce } from './centralised.ts';
+import { trainCentralised, readOnce } from './centralised.ts';
 import { plannedNoise } from './plan/plan-dp-sgd.ts';
 import { prepareRun } from './prepare-run.ts';
 import type { DataControls } from './run-data.ts';
 import type { OpenEngine } from './compute/run-engine.ts';
 import { RunContext, type RunHandles } from './run-context.ts';
 import type { Trained } from './evaluation/run-judge.ts';
-import { beginAgain, watchTraining } from './watch-training.ts';
+import { restartTraining, watchTraining } from './watch-training.ts';
 import { supports } from '../protocol/tasks/index.ts';
 import { dpSgdOptions, privacySpent } from '../local/site-noise.ts';
 import { withResolved } from '../recipe/stored.ts';
@@ -58,8 +58,8 @@ async function* trainToEnd(
     const { restarts } = state.watch;
     const gentler = {
       ...asked,
-      learningRate: gentlerRate(asked.learningRate, restarts),
-      headLearningRate: gentlerRate(asked.headLearningRate, restarts),
+      learningRate: rateAfterRestarts(asked.learningRate, restarts),
+      headLearningRate: rateAfterRestarts(asked.headLearningRate, restarts),
     };
     try {
       const trainer = yield* context.train(
@@ -78,7 +78,7 @@ async function* trainToEnd(
       if (state.watch.restarts === restarts) return trainer;
     } catch (error) {
       if (!(error instanceof Diverged) || error.step === 1 || restarts >= maxRestarts) throw error;
-      yield* beginAgain(context, `The loss was no longer a number at step ${error.step}.`);
+      yield* restartTraining(context, `The loss was no longer a number at step ${error.step}.`);
       await context.journal();
     }
   }
@@ -131,7 +131,7 @@ async function* learn(
   const isTuningAsked = isTuningChosen(options) || options.patience > 0;
   yield* readOnce(context, [...texts.train, ...texts.validation, ...texts.test]);
   if (plan.training.folds !== undefined) yield* crossValidate(context, options, isTuningAsked);
-  const learned = yield* learnInOnePlace(context, { ...texts, tune, isTuningAsked, isOwn: true });
+  const learned = yield* trainCentralised(context, { ...texts, tune, isTuningAsked, isOwn: true });
   yield* context.emit({ kind: 'status', message: whatIsKept(learned) });
   for (const message of earlierWordsWarning(learned.words)) yield* context.emit({ kind: 'status', message });
   return learned;

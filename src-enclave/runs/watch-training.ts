@@ -11,14 +11,14 @@ import {
   initialWatch,
   isStuck,
   learnedNothing,
-  mixOnly,
-  stepsBetweenLooks,
+  priorOnlyStats,
+  stepsBetweenChecks,
   withNorm,
 } from '../training/collapse-detection.ts';
 import type { AfterStep, RunContext } from './run-context.ts';
 
 /** Resets the run's state after a collapse and emits a warning. The caller then restarts from the first step with lower learning rates. */
-export async function* beginAgain(context: RunContext, what: string): AsyncGenerator<RunEvent, void, void> {
+export async function* restartTraining(context: RunContext, what: string): AsyncGenerator<RunEvent, void, void> {
   const { state } = context;
   state.watch = { ...initialWatch, restarts: state.watch.restarts + 1 };
   state.best = null;
@@ -31,17 +31,18 @@ export function watchTraining(context: RunContext, options: Pick<TrainOptions, '
   const { texts, plan } = prepared;
   // Null for a run of an earlier release, which resumes without restarts.
   const restarts = plan.training.restarts ?? null;
-  const mix = restarts === null ? null : mixOnly(countLabels(texts.train, prepared.labels.length), options.batch);
+  const mix =
+    restarts === null ? null : priorOnlyStats(countLabels(texts.train, prepared.labels.length), options.batch);
   const stepsPerEpoch = Trainer.stepsPerEpoch(texts.train.length, options.batch);
   return async function* (trainer, step) {
     state.watch = { ...state.watch, ...withNorm(state.watch, step.gradientNorm, step.step) };
-    if (restarts !== null && step.step % stepsBetweenLooks === 0) {
+    if (restarts !== null && step.step % stepsBetweenChecks === 0) {
       const { lossSum } = trainer.snapshot();
-      const meanLoss = (lossSum - state.watch.lossSum) / stepsBetweenLooks;
+      const meanLoss = (lossSum - state.watch.lossSum) / stepsBetweenChecks;
       const learnsNothing = isStuck(meanLoss, state.watch, step.step, mix);
       state.watch = { ...state.watch, lossSum };
       if (learnsNothing && state.watch.restarts < restarts) {
-        yield* beginAgain(context, learnedNothing(step.step));
+        yield* restartTraining(context, learnedNothing(step.step));
         return 'stop';
       }
     }

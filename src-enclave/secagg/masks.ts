@@ -8,10 +8,10 @@ import { setImmediate } from 'node:timers/promises';
 export type Mask = { readonly seed: Uint8Array; readonly sign: 1 | -1 };
 
 /** A hospital's unmasked input to a sum, and the masks that must be applied before it is sent. */
-export type OpenPart = { readonly words: Uint32Array; readonly masks: readonly Mask[] };
+export type UnmaskedInput = { readonly words: Uint32Array; readonly masks: readonly Mask[] };
 
 /** Returns a masked copy of the input. It yields to the event loop after each mask, because a large one takes about a second. */
-export async function hide({ words, masks }: OpenPart): Promise<Uint32Array> {
+export async function maskedCopy({ words, masks }: UnmaskedInput): Promise<Uint32Array> {
   const hidden = words.slice();
   for (const mask of masks) {
     applyMask(hidden, mask);

@@ -9,20 +9,20 @@ import { sha256Hex } from '../base/digest.ts';
  * With 1,000 hospitals of which 10% drop out, a secret is unrecoverable with probability 2·10⁻¹⁵. If 10% collude with the server, they
  * learn a hospital's secret with probability 10⁻¹⁴. At 20%, these probabilities are 10⁻⁵ and 2·10⁻⁵.
  */
-const mostNeighbours = 64;
+const maxNeighbours = 64;
 
 export const thresholdOf = (holders: number): number => Math.floor(holders / 2) + 1;
 
 export function ringOf(hospitals: readonly string[], context: string): readonly string[] {
-  if (hospitals.length <= mostNeighbours + 1) return hospitals.toSorted(byCodeUnit);
+  if (hospitals.length <= maxNeighbours + 1) return hospitals.toSorted(byCodeUnit);
   const place = new Map(hospitals.map((id) => [id, sha256Hex(`${context} ${id}`)]));
   return hospitals.toSorted((left, right) => byCodeUnit(place.get(left) ?? '', place.get(right) ?? ''));
 }
 
 export function holdersOf(ring: readonly string[], index: number): readonly string[] {
-  if (ring.length <= mostNeighbours + 1) return ring;
-  const half = mostNeighbours / 2;
-  return Array.from({ length: mostNeighbours + 1 }, (_, offset) => {
+  if (ring.length <= maxNeighbours + 1) return ring;
+  const half = maxNeighbours / 2;
+  return Array.from({ length: maxNeighbours + 1 }, (_, offset) => {
     const place = (index + offset - half + ring.length) % ring.length;
     return ring[place] ?? '';
   });
@@ -35,7 +35,7 @@ export function holdersOf(ring: readonly string[], index: number): readonly stri
 export function isConnected(ring: readonly string[], counted: ReadonlySet<string>): boolean {
   const places = ring.flatMap((id, place) => (counted.has(id) ? [place] : []));
   const gaps = places.map((place, index) => (places[index + 1] ?? (places[0] ?? 0) + ring.length) - place);
-  return gaps.filter((gap) => gap > mostNeighbours / 2).length < 2;
+  return gaps.filter((gap) => gap > maxNeighbours / 2).length < 2;
 }
 
 export const byCodeUnit = (left: string, right: string): number => (left < right ? -1 : left > right ? 1 : 0);

@@ -4,7 +4,7 @@
 
 import { createCipheriv, createDecipheriv, createHmac, randomBytes } from 'node:crypto';
 import { expectDefined } from '../base/expect.ts';
-import { isProved, prove } from '../channel/membership.ts';
+import { isSignedByMember, signAsMember } from '../channel/membership.ts';
 import type { Member, Members, Membership } from '../protocol/wire/masked-steps.ts';
 import { applyMask } from './masks.ts';
 import { derive, pairSeed, privateKeyOf, publicKeyOf } from './sum-keys.ts';
@@ -13,7 +13,7 @@ import { derive, pairSeed, privateKeyOf, publicKeyOf } from './sum-keys.ts';
  * The number of neighbours on each side of the ring of names that a hospital shares masks with. Any ring hides every sum except the total,
  * and more neighbours tolerate more colluding hospitals.
  */
-const reach = 4;
+const neighboursPerSide = 4;
 /** A fixed nonce is safe, because each key encrypts only one message. */
 const nonce = new Uint8Array(12);
 const rowsBytes = 4;
@@ -44,7 +44,7 @@ export class StepMasks {
     plain.writeUInt32LE(rows);
     const cipher = createCipheriv('aes-256-gcm', this.#boxKey(owner.id, key), nonce);
     const box = Buffer.concat([cipher.update(plain), cipher.final(), cipher.getAuthTag()]).toString('base64');
-    this.member = { key, box, proof: prove(owner.membership, this.#statement(key, box)) };
+    this.member = { key, box, proof: signAsMember(owner.membership, this.#statement(key, box)) };
   }
 
   /** Returns the row count of each member, or null if any member cannot be authenticated as a hospital of the study. */
@@ -63,7 +63,7 @@ export class StepMasks {
     const own = members.findIndex((member) => member.id === id);
     for (const [place, member] of members.entries()) {
       const distance = Math.abs(place - own);
-      if (distance === 0 || Math.min(distance, members.length - distance) > reach) continue;
+      if (distance === 0 || Math.min(distance, members.length - distance) > neighboursPerSide) continue;
       const peer = expectDefined(this.#peer(member), 'peer');
       // Mixing in the hospitals' shared secret means that breaking X25519 in the future is not enough to recover a mask.
       peer.pairKey ??= hmac(this.#shared, pairSeed(this.#privateKey, member.key, `steps ${termsHash}`));
@@ -74,7 +74,7 @@ export class StepMasks {
   #peer({ id, key, box, proof }: Members[number]): Peer | undefined {
     const known = this.#peers.get(id);
     if (known?.member.key === key && known.member.box === box) return known;
-    if (!isProved(this.#owner.membership, id, this.#statement(key, box), proof)) return undefined;
+    if (!isSignedByMember(this.#owner.membership, id, this.#statement(key, box), proof)) return undefined;
     const bytes = Buffer.from(box, 'base64');
     const decipher = createDecipheriv('aes-256-gcm', this.#boxKey(id, key), nonce);
     decipher.setAuthTag(bytes.subarray(rowsBytes));

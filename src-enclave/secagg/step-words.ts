@@ -4,7 +4,7 @@
 /**
  * Gradient values and the loss are clamped to ± this value. The hospitals' weights add up to about 1, and the sum has room for twice that.
  */
-const largest = 32;
+const maxAbsValue = 32;
 const unitsInOne = 2 ** 25;
 
 const signed = ({ buffer, byteOffset, length }: Uint32Array): Int32Array => new Int32Array(buffer, byteOffset, length);
@@ -14,7 +14,7 @@ type Mean = { readonly gradient: Float32Array; readonly loss: number };
 /** Encodes the weighted gradient, followed by the weighted loss. @param weight This hospital's share of the step. */
 export function wordsOfMean({ gradient, loss }: Mean, weight: number): Uint32Array {
   const scale = weight * unitsInOne;
-  const wordOf = (value: number): number => Math.round(scale * Math.max(-largest, Math.min(largest, value)));
+  const wordOf = (value: number): number => Math.round(scale * Math.max(-maxAbsValue, Math.min(maxAbsValue, value)));
   const words = new Uint32Array(gradient.length + 1);
   for (let i = 0; i < gradient.length; i++) words[i] = wordOf(gradient[i] ?? 0);
   words[gradient.length] = wordOf(loss);

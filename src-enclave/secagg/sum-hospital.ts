@@ -8,7 +8,7 @@ import { canonicalJson } from '../base/digest.ts';
 import { expectDefined } from '../base/expect.ts';
 import { allowsMembers, isolatesBySubtraction, type SumRule } from '../protocol/study/contributors.ts';
 import { sumQuestionSchema, type SumAnswer, type SumQuestion } from '../protocol/wire/secure-sum.ts';
-import type { OpenPart } from './masks.ts';
+import type { UnmaskedInput } from './masks.ts';
 import { byCodeUnit, holdersOf, isConnected, ringOf, thresholdOf } from './neighbours.ts';
 import {
   areGenuine,
@@ -22,7 +22,7 @@ import {
   type SumSecrets,
 } from './sum-keys.ts';
 import { shareSecret, type Sharing } from './shamir.ts';
-import { haveVouched, statementOf, vouch } from './sum-view.ts';
+import { verifyAggregateMac, statementOf, statementMac } from './sum-view.ts';
 
 export const sumMemorySchema = z.strictObject({
   round: z.int().positive(),
@@ -63,21 +63,21 @@ export type SummingHospital = SumRule & {
   /** A secret that all hospitals share and the server does not have. It is empty if no attacker can come between them. */
   readonly peersSecret: Uint8Array;
   /** Returns the hospital's input, encoded for the number of parties and the parameters that the server stated. */
-  readonly summand: (told: Told) => Uint32Array;
+  readonly summand: (told: SumParameters) => Uint32Array;
   /** The hash of the adapter that the round started from. It must be the same at all hospitals. */
   readonly start: string;
   /** A digest of all local data that `summand` depends on. */
   readonly digest: string;
 };
 
-export type Told = Pick<Of<'masked'>, 'mostRows' | 'usual'> & { readonly parties: number };
+export type SumParameters = Pick<Of<'masked'>, 'mostRows' | 'usual'> & { readonly parties: number };
 
 type Asked = { readonly round: number; readonly attempt: number; readonly question: SumQuestion };
 export type Response = {
   readonly memory: SumMemory;
   readonly answer: SumAnswer;
   /** The input to mask and send with the response. Null unless the request asked for it. */
-  readonly part: OpenPart | null;
+  readonly part: UnmaskedInput | null;
 };
 
 export const contextOf = (study: string, { round, attempt }: Pick<Asked, 'round' | 'attempt'>): string =>
@@ -141,7 +141,7 @@ function answerOf(
   memory: SumMemory,
   secrets: SumSecrets,
   context: string,
-): { readonly answer: SumAnswer; readonly part?: OpenPart } {
+): { readonly answer: SumAnswer; readonly part?: UnmaskedInput } {
   switch (question.kind) {
     case 'keys':
       return { answer: { kind: 'keys', keys: publicKeysOf(secrets, { ...hospital, context }) } };
@@ -152,20 +152,20 @@ function answerOf(
       // Two sums that were scaled or clipped differently could differ in only one hospital's input, which would reveal it.
       if (memory.numbers !== undefined && memory.numbers !== numbersOf(question))
         throw new UnsafeQuestion('wants a second sum with other numbers than the first');
-      const proof = vouch(hospital.peersSecret, hospital.id, viewOf(hospital, shares, question, context));
+      const proof = statementMac(hospital.peersSecret, hospital.id, viewOf(hospital, shares, question, context));
       return { answer: { kind: 'masked', proof }, part: partOf(hospital, question, shares, secrets, context) };
     }
     case 'agree': {
       const { view, sum } = expectSafeSum(hospital, question.counted, memory, context);
-      if (!haveVouched(hospital.peersSecret, question.counted, view, question.proof))
+      if (!verifyAggregateMac(hospital.peersSecret, question.counted, view, question.proof))
         throw new UnsafeQuestion('counts hospitals that have sent nothing, or were told something else');
-      return { answer: { kind: 'agree', proof: vouch(hospital.peersSecret, hospital.id, sum) } };
+      return { answer: { kind: 'agree', proof: statementMac(hospital.peersSecret, hospital.id, sum) } };
     }
     case 'open': {
       const { counted, agreed, proof } = question;
       const { sum } = expectSafeSum(hospital, counted, memory, context);
       const isMajority = agreed.length >= thresholdOf(questionOf(memory, 'shares').ring.length);
-      if (!isMajority || !isAmong(agreed, counted) || !haveVouched(hospital.peersSecret, agreed, sum, proof))
+      if (!isMajority || !isAmong(agreed, counted) || !verifyAggregateMac(hospital.peersSecret, agreed, sum, proof))
         throw new UnsafeQuestion('wants to open a sum that hospitals have not agreed on');
       return { answer: { kind: 'open', shares: sharesFor(hospital, counted, memory, secrets, context) } };
     }
@@ -234,7 +234,7 @@ function partOf(
   { neighbours, ring }: Of<'shares'>,
   secrets: SumSecrets,
   context: string,
-): OpenPart {
+): UnmaskedInput {
   const partners = boxes.map(({ from }) => from);
   const known = new Map(neighbours.map(({ id, keys }) => [id, keys.mask]));
   const due = [...known.keys()].filter((id) => id !== hospital.id && !absent.includes(id));

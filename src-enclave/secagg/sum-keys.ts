@@ -35,7 +35,7 @@ export function publicKeyOf(seed: Uint8Array): string {
 }
 
 /** Returns the X25519 shared secret. @throws Error if the public key is invalid or has small order. */
-function agreed(privateKey: KeyObject, publicKey: string): Uint8Array {
+function sharedSecret(privateKey: KeyObject, publicKey: string): Uint8Array {
   const key = Buffer.concat([publicPrefix, Buffer.from(publicKey, 'base64')]);
   return diffieHellman({
     privateKey,
@@ -45,7 +45,7 @@ function agreed(privateKey: KeyObject, publicKey: string): Uint8Array {
 
 /** Derives the seed of two hospitals' pairwise mask from the private key of one and the public key of the other. */
 export function pairSeed(privateKey: KeyObject, publicKey: string, context: string): Uint8Array {
-  return derive(agreed(privateKey, publicKey), `mask of two ${context}`);
+  return derive(sharedSecret(privateKey, publicKey), `mask of two ${context}`);
 }
 
 export type SumSecrets = {
@@ -85,19 +85,19 @@ function proofOf({ seal, mask, own }: Omit<PublicKeys, 'proof'>, { id, context, 
 export const areGenuine = (keys: PublicKeys, owner: Owner): boolean =>
   timingSafeEqual(Buffer.from(keys.proof, 'base64'), Buffer.from(proofOf(keys, owner), 'base64'));
 
-type Way = { readonly from: string; readonly to: string; readonly context: string };
+type BoxRoute = { readonly from: string; readonly to: string; readonly context: string };
 
 /** Derives the key for one sender, recipient and sum. Each key encrypts only one message. */
-const boxKey = (privateKey: KeyObject, publicKey: string, { from, to, context }: Way): Uint8Array =>
-  derive(agreed(privateKey, publicKey), `shares ${JSON.stringify([from, to])} ${context}`);
+const boxKey = (privateKey: KeyObject, publicKey: string, { from, to, context }: BoxRoute): Uint8Array =>
+  derive(sharedSecret(privateKey, publicKey), `shares ${JSON.stringify([from, to])} ${context}`);
 
-export function sealBox(privateKey: KeyObject, publicKey: string, way: Way, plain: Uint8Array): string {
+export function sealBox(privateKey: KeyObject, publicKey: string, way: BoxRoute, plain: Uint8Array): string {
   const cipher = createCipheriv('aes-256-gcm', boxKey(privateKey, publicKey, way), new Uint8Array(12));
   return Buffer.concat([cipher.update(plain), cipher.final(), cipher.getAuthTag()]).toString('base64');
 }
 
 /** Decrypts a box. Returns null if authentication fails. */
-export function openBox(privateKey: KeyObject, publicKey: string, way: Way, box: string): Uint8Array | null {
+export function openBox(privateKey: KeyObject, publicKey: string, way: BoxRoute, box: string): Uint8Array | null {
   const bytes = Buffer.from(box, 'base64');
   const decipher = createDecipheriv('aes-256-gcm', boxKey(privateKey, publicKey, way), new Uint8Array(12));
   decipher.setAuthTag(bytes.subarray(-tagBytes));

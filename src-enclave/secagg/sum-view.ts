@@ -6,7 +6,7 @@ import { createHmac, timingSafeEqual } from 'node:crypto';
 import { canonicalJson, sha256Hex } from '../base/digest.ts';
 
 /** Returns a hospital's MAC on a statement. @param statement A digest from `statementOf`. */
-export const vouch = (peersSecret: Uint8Array, id: string, statement: string): string =>
+export const statementMac = (peersSecret: Uint8Array, id: string, statement: string): string =>
   createHmac('sha256', peersSecret).update(`${statement} ${id}`).digest('base64');
 
 export const statementOf = (...parts: readonly unknown[]): string => sha256Hex(canonicalJson(parts));
@@ -19,12 +19,12 @@ export function aggregate(proofs: readonly string[]): string {
 }
 
 /** Verifies an aggregate MAC. @param ids They must be distinct, because the MAC of an id that occurs twice cancels out. */
-export function haveVouched(
+export function verifyAggregateMac(
   peersSecret: Uint8Array,
   ids: readonly string[],
   statement: string,
   proof: string,
 ): boolean {
-  const expected = aggregate(ids.map((id) => vouch(peersSecret, id, statement)));
+  const expected = aggregate(ids.map((id) => statementMac(peersSecret, id, statement)));
   return timingSafeEqual(Buffer.from(expected, 'base64'), Buffer.from(proof, 'base64'));
 }

@@ -6,7 +6,7 @@ import type { Clock } from '../base/clock.ts';
 import { Failure } from '../base/failure.ts';
 import type { NamedTensors } from '../base/named-tensors.ts';
 import { termsHash } from '../channel/invitation.ts';
-import { toldRows, type CoordinatorState } from '../federation/coordinator-snapshot.ts';
+import { reportedRows, type CoordinatorState } from '../federation/coordinator-snapshot.ts';
 import type { CoordinatorEvent, CoordinatorStep } from '../federation/coordinator-step.ts';
 import type { AnyCoordinator } from '../federation/open-coordinator.ts';
 import { deadlineOf } from '../federation/steering.ts';
@@ -20,7 +20,7 @@ import type { NewRound } from './study-history.ts';
 /** How often steps of synchronous training are saved. If the server is killed, the steps since the last save are repeated. */
 const saveStepsEveryMs = 2000;
 /** Timer delays are limited to 31 bits. For a longer wait, the timer is armed again when it fires. */
-const longestTimerMs = 2 ** 31 - 1;
+const maxTimerMs = 2 ** 31 - 1;
 
 type DurableRoundsOptions = {
   readonly terms: StudyTerms;
@@ -77,7 +77,7 @@ export class DurableRounds {
       step = transition(this.#coordinator);
       if (this.#mustSave(before)) this.#save(step.events);
     } catch (error) {
-      if (!isRefusal(error)) this.#forgetUnsaved(error);
+      if (!isRefusal(error)) this.#rollBack(error);
       throw error;
     }
     const { round, left, receipts } = this.state;
@@ -100,7 +100,7 @@ export class DurableRounds {
     if (this.#isClosed || this.isFinished || deadlineMs === null || !isStarted || steering.isPaused) return;
     const left = deadlineMs - this.#options.clock.now();
     if (left < 0 && receipts.length < quorum) return;
-    this.#deadline = setTimeout(() => this.#onDeadline(), Math.min(Math.max(left, 0) + 1, longestTimerMs)).unref();
+    this.#deadline = setTimeout(() => this.#onDeadline(), Math.min(Math.max(left, 0) + 1, maxTimerMs)).unref();
   }
 
   close(): void {
@@ -114,7 +114,7 @@ export class DurableRounds {
   }
 
   /** Rolls the state back to what is on disk. */
-  #forgetUnsaved(error: unknown): void {
+  #rollBack(error: unknown): void {
     this.#options.saving.failed(error);
     this.#options.onForgotten();
     [this.#coordinator, this.#contributions] = this.#open();
@@ -152,7 +152,7 @@ export class DurableRounds {
     const { previous } = this.state;
     const isNew = events.some(({ kind }) => kind === 'round-completed');
     if (previous === null || !(isNew || (this.#savedAtMs === 0 && !database.history.has(previous.round)))) return null;
-    const rows = toldRows(this.state);
+    const rows = reportedRows(this.state);
     const counted = events.flatMap((event) => {
       if (event.kind !== 'contribution-accepted' || event.round !== previous.round) return [];
       const { participant: hospital, examples, loss } = event;

@@ -12,7 +12,7 @@ import { createMetrics, type ServerMetrics } from './metrics.ts';
 import { socketPipe } from './socket-pipe.ts';
 import type { ServerLog } from './server-log.ts';
 import type { StudyServer } from './study-server.ts';
-import { largestWireBytes } from '../channel/records.ts';
+import { maxWireBytes } from '../channel/records.ts';
 
 const pingMs = 20_000;
 /** The first application-defined WebSocket close code (RFC 6455, section 7.4.2). The close reason is one of our error codes. */
@@ -74,7 +74,7 @@ export async function listen(options: ListenOptions): Promise<Listening> {
   const sockets = new WebSocketServer({
     server: http,
     path: '/',
-    maxPayload: largestWireBytes,
+    maxPayload: maxWireBytes,
     perMessageDeflate: false,
     clientTracking: true,
   });

@@ -21,7 +21,7 @@ type OfficeDeskWork = {
 };
 
 /** The size limit for a request from the office, which is a query, an order or a policy. */
-const largestQuestionBytes = 4_000_000;
+const maxRequestBytes = 4_000_000;
 
 /** Answers requests until the connection ends. @throws ChannelError or Failure with the reason why it ended. */
 export async function serveOffice(
@@ -30,7 +30,7 @@ export async function serveOffice(
   work: OfficeDeskWork,
 ): Promise<never> {
   const partials = new PartialTransfers();
-  const transport = new TransferTransport(connection, { ...options, partials, largestBytes: largestQuestionBytes });
+  const transport = new TransferTransport(connection, { ...options, partials, largestBytes: maxRequestBytes });
   try {
     for (;;) {
       const [answer, tensors] = answerTo(await transport.receive(), work);

@@ -67,7 +67,7 @@ export function readOfficeFolder(named: string): OfficeFolder {
 }
 
 /** Returns a policy for testing, valid for a year, that accepts a simulated server, which is not attested. */
-export function trialPolicy(now: Date): string {
+export function testPolicy(now: Date): string {
   const at = (days: number): string => new Date(now.getTime() + days * dayMs).toISOString();
   const policy = {
     name: 'trial',

@@ -11,7 +11,7 @@ import { deadlineOf, shortageOf } from '../federation/steering.ts';
 
 /** The minimum wait that hospitals are told about. Shorter waits occur in every step. */
 const longWaitMs = 3000;
-const namedAtMost = 5;
+const maxNamed = 5;
 
 type Heard = { readonly atMs: number; readonly progress: ProgressNote | null };
 type Connection = {
@@ -34,9 +34,9 @@ export class Presence {
   /** For each hospital, the id of the process that was admitted last, and the ids of the processes that it replaced. */
   readonly #processes = new Map<string, { readonly current: string; readonly replaced: ReadonlySet<string> }>();
   /** The wait notice that was last sent on each connection. */
-  readonly #told = new WeakMap<Connection, string>();
+  readonly #lastWaitNotice = new WeakMap<Connection, string>();
   /** The departed hospitals that each connection has already been told about. */
-  readonly #toldLeft = new WeakMap<Connection, readonly string[]>();
+  readonly #notifiedDepartures = new WeakMap<Connection, readonly string[]>();
 
   constructor(clock: Clock) {
     this.#clock = clock;
@@ -94,23 +94,24 @@ export class Presence {
   tellWaiting(state: CoordinatorState, awaited: readonly string[]): void {
     const sinceMs = Math.floor(state.waitingSinceMs);
     const isLong = this.#clock.now() - sinceMs >= longWaitMs && !state.steering.isPaused;
-    const hospitals = awaited.slice(0, namedAtMost);
+    const hospitals = awaited.slice(0, maxNamed);
     const others = awaited.length - hospitals.length;
     const over: WaitNote = { hospitals: [], others: 0, sinceMs: 0, deadlineMs: null };
     const shortage = shortageOf(state);
     const outlook = shortage
-      ? { deadlineMs: null, shortage: { ...shortage, left: shortage.left.slice(0, namedAtMost), away: hospitals } }
+      ? { deadlineMs: null, shortage: { ...shortage, left: shortage.left.slice(0, maxNamed), away: hospitals } }
       : { deadlineMs: deadlineOf(state) };
     const wait = isLong && awaited.length > 0 ? { hospitals, others, sinceMs, ...outlook } : over;
     const [waitText, overText] = [JSON.stringify(wait), JSON.stringify(over)];
     const atWork = new Set(awaited);
     for (const [hospital, connection] of this.#connected) {
       const [note, text] = atWork.has(hospital) ? [over, overText] : [wait, waitText];
-      const known = this.#toldLeft.get(connection) ?? [];
-      const left = state.left.filter((other) => other !== hospital && !known.includes(other)).slice(0, namedAtMost);
-      if (connection.suite === 1 || (left.length === 0 && text === (this.#told.get(connection) ?? overText))) continue;
-      this.#told.set(connection, text);
-      this.#toldLeft.set(connection, [...known, ...left]);
+      const known = this.#notifiedDepartures.get(connection) ?? [];
+      const left = state.left.filter((other) => other !== hospital && !known.includes(other)).slice(0, maxNamed);
+      if (connection.suite === 1 || (left.length === 0 && text === (this.#lastWaitNotice.get(connection) ?? overText)))
+        continue;
+      this.#lastWaitNotice.set(connection, text);
+      this.#notifiedDepartures.set(connection, [...known, ...left]);
       // A failed send is ignored, because a hospital that lost its connection gets the notice again when it rejoins.
       connection.transport
         .note(Buffer.from(JSON.stringify({ ...note, ...(left.length > 0 && { left }) })))

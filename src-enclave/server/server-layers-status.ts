@@ -2,7 +2,7 @@
 
 import { allRoundsAreComplete, describeDeadline, isoTime, listOf } from '../federation/coordinator-status.ts';
 
-export type ServerLayersPlace = {
+export type ServerLayersStatus = {
   /** `partners` are the hospitals that have not withdrawn. `ready` are those whose hidden states have all arrived. */
   readonly partners: readonly string[];
   readonly ready: readonly string[];
@@ -17,7 +17,7 @@ export type ServerLayersPlace = {
   readonly rounds: number;
 };
 
-export function describeServerLayers(place: ServerLayersPlace): string {
+export function describeServerLayers(place: ServerLayersStatus): string {
   const { partners, ready, trained, minimum, sinceMs, deadlineMs, nowMs, round, rounds } = place;
   const roundNow = `Round ${round} of ${rounds}`;
   if (partners.length < minimum)

@@ -28,10 +28,10 @@ import type { HiddenStates, CutExamples, Offer } from './hidden-states.ts';
 /** The participant id of the server, which is the only participant in the rounds of a split study. */
 export const serverLayersId = 'server';
 
-type BackStep = Omit<Extract<SplitMessage, { kind: 'step' }>, 'kind' | 'round'>;
+type ServerLayersStep = Omit<Extract<SplitMessage, { kind: 'step' }>, 'kind' | 'round'>;
 
 /** A round's result with its evaluation on the hospitals' held-out rows. That is null if they sent none, or under differential privacy. */
-type BackResult = TrainingResult & { readonly evaluation: Evaluation | null };
+type ServerLayersResult = TrainingResult & { readonly evaluation: Evaluation | null };
 
 /** Trains one round on all examples, starting from `adapter`. After a restart it resumes from its own journal. */
 type TrainServerLayers = (
@@ -39,7 +39,7 @@ type TrainServerLayers = (
   round: number,
   adapter: NamedTensors,
   signal?: AbortSignal,
-) => AsyncGenerator<BackStep, BackResult, void>;
+) => AsyncGenerator<ServerLayersStep, ServerLayersResult, void>;
 
 export type ServerLayersWork = {
   /** The limits on the hidden states that are accepted from a hospital. */
@@ -70,7 +70,7 @@ type ServerLayersOptions = {
 type Received = Offer & { readonly missing: Set<string> };
 type Chosen = { readonly offers: ReadonlyMap<string, Offer>; readonly examples: CutExamples };
 
-const longestTimerMs = 2 ** 31 - 1;
+const maxTimerMs = 2 ** 31 - 1;
 
 export class ServerLayers {
   readonly #options: ServerLayersOptions;
@@ -156,7 +156,7 @@ export class ServerLayers {
         if (this.#taken?.has(hospital)) this.#stopTraining();
         await cache.remove(hospital);
         send(hospital, encodeSplitMessage({ kind: 'withdrawn' }));
-        this.#tellIfTooFew();
+        this.#notifyIfTooFew();
         return this.#trainWhenReady();
       case 'predict':
       case 'write':
@@ -265,7 +265,7 @@ export class ServerLayers {
 
   #trainWhenReady(): void {
     if (this.#training !== null || this.#isFinished) return;
-    if (!this.#mayTrain()) return this.#lookAgainAtDeadline();
+    if (!this.#mayTrain()) return this.#armDeadline();
     const stop = new AbortController();
     const { client, server } = memoryTransport();
     this.#training = { stop, take: (frame) => void server.send(frame) };
@@ -284,12 +284,11 @@ export class ServerLayers {
     });
   }
 
-  #lookAgainAtDeadline(): void {
+  #armDeadline(): void {
     const leftMs = (this.#deadlineMs() ?? 0) - this.#options.clock.now();
     if (this.#timer !== null) clearTimeout(this.#timer);
     this.#timer = null;
-    if (leftMs > 0)
-      this.#timer = setTimeout(() => this.#trainWhenReady(), Math.min(leftMs + 1, longestTimerMs)).unref();
+    if (leftMs > 0) this.#timer = setTimeout(() => this.#trainWhenReady(), Math.min(leftMs + 1, maxTimerMs)).unref();
   }
 
   #stopTraining(): void {
@@ -299,21 +298,21 @@ export class ServerLayers {
     this.#taken = null;
   }
 
-  #tellIfTooFew(): void {
+  #notifyIfTooFew(): void {
     const { minimumHospitals } = this.#options.terms;
     const { length } = this.#partners();
     if (length < minimumHospitals && !this.#isFinished)
-      this.#tellFailed(`Other hospitals have left: ${length} remain and the study needs ${minimumHospitals}.`);
+      this.#notifyFailure(`Other hospitals have left: ${length} remain and the study needs ${minimumHospitals}.`);
   }
 
-  #tellFailed(reason: string): void {
+  #notifyFailure(reason: string): void {
     const message = encodeSplitMessage({ kind: 'failed', reason });
     for (const hospital of this.#partners()) this.#options.send(hospital, message);
   }
 
   #failed(error: unknown): void {
     this.#stopTraining();
-    this.#tellFailed(error instanceof Failure ? error.message : 'Its log has the reason.');
+    this.#notifyFailure(error instanceof Failure ? error.message : 'Its log has the reason.');
     // Training starts again once the hospitals have sent new offers.
     this.#offers.clear();
     this.#sinceMs = null;
@@ -327,7 +326,7 @@ export class ServerLayers {
       this.#evaluation = result.evaluation;
       return result;
     };
-    const participant = new Participant<BackStep>({
+    const participant = new Participant<ServerLayersStep>({
       id: serverLayersId,
       transport,
       termsHash,

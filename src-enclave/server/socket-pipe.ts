@@ -6,7 +6,7 @@ import { Arrivals } from '../base/arrivals.ts';
 import { Failure } from '../base/failure.ts';
 import type { Transport } from '../channel/transport.ts';
 
-const mostWaiting = 8;
+const maxQueued = 8;
 
 /** @param onBytes Receives the number of bytes received (`up`) and sent (`down`). */
 export function socketPipe(socket: WebSocket, onBytes: (up: number, down: number) => void = () => {}): Transport {
@@ -19,7 +19,7 @@ export function socketPipe(socket: WebSocket, onBytes: (up: number, down: number
     if (!isBinary || !Buffer.isBuffer(data)) return socket.terminate();
     onBytes(data.length, 0);
     arrivals.push(data);
-    if (arrivals.length >= mostWaiting) socket.pause();
+    if (arrivals.length >= maxQueued) socket.pause();
   });
   const end = (): void => {
     isClosed = true;
@@ -37,7 +37,7 @@ export function socketPipe(socket: WebSocket, onBytes: (up: number, down: number
     },
     receive: async (signal) => {
       const next = await arrivals.next(signal);
-      if (arrivals.length < mostWaiting) socket.resume();
+      if (arrivals.length < maxQueued) socket.resume();
       return next;
     },
     close: () => {

@@ -18,7 +18,7 @@ import {
   isCountFrame,
   type CountMessage,
 } from '../protocol/wire/count-messages.ts';
-import { sayStanding } from '../protocol/words/count-words.ts';
+import { sayCountStatus } from '../protocol/words/count-words.ts';
 import type { DurableRounds } from './durable-rounds.ts';
 import type { StudyDatabase } from './study-database.ts';
 
@@ -77,7 +77,7 @@ export class StudyCounts {
         send: (hospital, message) => this.#send(hospital, message),
       });
     this.#sums = new Map(countTopics.filter(isOfStudy).map((topic) => [topic, sumOf(topic)]));
-    this.#timer = this.#sums.size === 0 ? null : setInterval(() => this.#lookAgain(), tickMs).unref();
+    this.#timer = this.#sums.size === 0 ? null : setInterval(() => this.#tickSafely(), tickMs).unref();
   }
 
   validates(hospital: string): boolean {
@@ -135,7 +135,7 @@ export class StudyCounts {
     const views = this.views();
     const isOver = isCalledOff(views) || this.#options.terms.counts?.given !== undefined;
     const count = pendingCount(views) ?? (isOver ? views[0] : undefined);
-    return count === undefined ? null : sayStanding(count, 'en');
+    return count === undefined ? null : sayCountStatus(count, 'en');
   }
 
   /** Adds the counts to the office's view of the rounds. */
@@ -216,7 +216,7 @@ export class StudyCounts {
   }
 
   /** Runs the periodic tick. If the state cannot be saved now, the next tick tries again. */
-  #lookAgain(): void {
+  #tickSafely(): void {
     try {
       this.#tick();
     } catch (error) {

@@ -19,7 +19,7 @@ export const historyTables = `
 `;
 
 /** The maximum number of refusals to keep. Older ones are deleted. */
-const mostRefusals = 1000;
+const maxRefusals = 1000;
 const shownRefusals = 100;
 
 const roundRow = officeRoundSchema
@@ -91,7 +91,7 @@ export class StudyHistory {
       const added = this.#database
         .prepare('insert into refusal (at, hospital, round, code, reason) values (?, ?, ?, ?, ?)')
         .run([at, hospital, round, code, reason]);
-      this.#database.prepare('delete from refusal where id <= ?').run([Number(added.lastInsertRowid) - mostRefusals]);
+      this.#database.prepare('delete from refusal where id <= ?').run([Number(added.lastInsertRowid) - maxRefusals]);
     } catch {
       // The disk is probably full, which is reported elsewhere.
     }

@@ -3,7 +3,7 @@
 
 import { join } from 'node:path';
 import { Failure } from '../base/failure.ts';
-import { AttestedConnection, handshakeMs, shakeHands } from '../channel/attested-connection.ts';
+import { AttestedConnection, handshakeMs, runHandshake } from '../channel/attested-connection.ts';
 import { officePolicyId, policyIdOf, ServerHandshake, type Session } from '../channel/handshake.ts';
 import { termsHash, transferKeyOf } from '../channel/invitation.ts';
 import { PadBook } from '../channel/pad-book.ts';
@@ -11,12 +11,12 @@ import { answerRenewal } from '../channel/policy-renewal.ts';
 import { directBytesOf, PartialTransfers, Slots, stallMs, TransferTransport } from '../channel/transfers.ts';
 import type { Transport } from '../channel/transport.ts';
 import { adapterHash } from '../federation/adapter-hash.ts';
-import { toldRows } from '../federation/coordinator-snapshot.ts';
+import { reportedRows } from '../federation/coordinator-snapshot.ts';
 import type { CoordinatorStep, OutgoingFrame } from '../federation/coordinator-step.ts';
 import type { OfficeOrder, OfficeView } from '../protocol/study/office.ts';
 import { everyoneIn } from '../protocol/study/count-terms.ts';
-import { mostFrameBytes } from '../protocol/wire/tensor-frame.ts';
-import { mostPartBytes } from '../training/activations/cut-parts.ts';
+import { frameBytesUpperBound } from '../protocol/wire/tensor-frame.ts';
+import { maxPartBytes } from '../training/activations/cut-parts.ts';
 import { Admission, type Admitted } from './admission.ts';
 import { releaseCheck } from './release-check.ts';
 import { ServerLayers, serverLayersId } from './server-layers.ts';
@@ -51,7 +51,7 @@ export class StudyServer {
   readonly #partials = new Map<string, PartialTransfers>();
   readonly #serverLayers: ServerLayers | null;
   #counted = 0;
-  #standouts = 0;
+  #outliers = 0;
   #isClosed = false;
 
   private constructor(options: StudyServerOptions, database: StudyDatabase) {
@@ -71,7 +71,7 @@ export class StudyServer {
       saving: this.#saving,
       policyVersion: () => this.#policy.version,
       contributionsOf: () => this.#serverLayers?.contributions() ?? null,
-      onStep: (step) => this.#tell(step),
+      onStep: (step) => this.#dispatch(step),
       onForgotten: () => {
         this.#serverLayers?.close();
         for (const hospital of this.#presence.names) this.#presence.close(hospital);
@@ -130,7 +130,7 @@ export class StudyServer {
       rounds,
       contributed: receipts.length,
       counted: this.#counted,
-      standouts: this.#standouts,
+      standouts: this.#outliers,
       connected: this.#presence.names.length,
       waitingSinceMs,
       awaited: this.#awaited(),
@@ -140,7 +140,7 @@ export class StudyServer {
   }
 
   tellWaiting = (): void => this.#presence.tellWaiting(this.#rounds.state, this.#awaited());
-  toldRows = (): ReadonlyMap<string, number> => toldRows(this.#rounds.coordinator.state);
+  toldRows = (): ReadonlyMap<string, number> => reportedRows(this.#rounds.coordinator.state);
 
   hospitals(): readonly (ReturnType<Presence['statusOf']>[number] & { readonly hasLeft: boolean })[] {
     const places = this.#places();
@@ -189,10 +189,10 @@ export class StudyServer {
         },
         enrolmentSecret: (admitted) => admitted.enrolmentSecret,
       });
-      const session = await shakeHands(pipe, handshake, withinMs);
+      const session = await runHandshake(pipe, handshake, withinMs);
       const { hospital } = session.peer;
       if (hospital !== null) {
-        this.#letIn(hospital, session.peer);
+        this.#admit(hospital, session.peer);
         // Close any earlier connection, because a pad book can be open only once at a time.
         this.#presence.close(hospital);
         pad = await this.#padOf(hospital);
@@ -205,7 +205,7 @@ export class StudyServer {
           adapterOf: (round) => this.#database.history.adapterOf(round),
           carryOut: (order) => this.#carryOut(order),
         });
-      else await this.#converse(hospital, connection, session);
+      else await this.#serveHospital(hospital, connection, session);
     } finally {
       given.close();
       await pad?.close();
@@ -224,7 +224,7 @@ export class StudyServer {
   }
 
   /** Enrols a hospital. This must follow the handshake, in which the hospital proves that it has the invitation's secret. */
-  #letIn(hospital: string, { deviceKey, process, validates }: Admitted): void {
+  #admit(hospital: string, { deviceKey, process, validates }: Admitted): void {
     const isNew = !this.#places().some((place) => place.hospital === hospital);
     this.#admission.enrol(hospital, deviceKey);
     this.#presence.expectAlone(hospital, process);
@@ -316,7 +316,7 @@ export class StudyServer {
     this.#serverLayers?.lookAgain();
   }
 
-  async #converse(
+  async #serveHospital(
     hospital: string,
     connection: AttestedConnection<Admitted>,
     { peer, suite }: Pick<Session<Admitted>, 'peer' | 'suite'>,
@@ -329,8 +329,8 @@ export class StudyServer {
       partials,
       largestBytes:
         work === null
-          ? mostFrameBytes(initialAdapter) + (terms.steps?.linear?.maxBytes ?? 0)
-          : mostPartBytes(work.limits),
+          ? frameBytesUpperBound(initialAdapter) + (terms.steps?.linear?.maxBytes ?? 0)
+          : maxPartBytes(work.limits),
       onNote: (bytes) => this.#presence.note(hospital, bytes),
     });
     this.#counts.forget(hospital);
@@ -359,19 +359,19 @@ export class StudyServer {
   }
 
   /** Sends the frames and logs the events of a coordinator transition, after any necessary save. */
-  #tell({ frames, events }: CoordinatorStep): void {
+  #dispatch({ frames, events }: CoordinatorStep): void {
     for (const frame of frames) this.#send(frame);
     for (const event of events) {
       const line = logged(event);
       if (line !== null) this.#options.log(...line);
       if (event.kind === 'contribution-accepted' || event.kind === 'part-counted') this.#counted++;
-      if (event.kind === 'contribution-stands-out') this.#standouts++;
+      if (event.kind === 'contribution-stands-out') this.#outliers++;
       if (event.kind === 'message-refused') {
         const { participant: hospital, round, code, reason } = event;
         const at = new Date(this.#options.clock.now()).toISOString();
         this.#database.history.addRefusal({ at, hospital, round, code, reason });
       }
-      if (event.kind === 'round-completed') this.#tellResult();
+      if (event.kind === 'round-completed') this.#sendResult();
     }
   }
 
@@ -388,7 +388,7 @@ export class StudyServer {
     transport?.send(frame).catch(() => transport.close());
   }
 
-  #tellResult(): void {
+  #sendResult(): void {
     if (this.isFinished) this.#endServerLayers();
     const result = this.#serverLayers?.lastResult() ?? null;
     if (result !== null) for (const hospital of this.#presence.names) this.#sendTo(hospital, result);

@@ -5,20 +5,20 @@
 import { expectDefined } from '../base/expect.ts';
 import type { RunEvent, Setting } from '../protocol/results/run-events.ts';
 import type { SimulateOptions } from '../protocol/options/run-options.ts';
-import { usualNumbers } from '../protocol/options/usual-numbers.ts';
+import { defaultHyperparameters } from '../protocol/options/usual-numbers.ts';
 import { remarks } from '../protocol/words/en/findings.ts';
-import { aloneRows } from '../runs/evaluation/evaluated-rows.ts';
+import { localOnlyTestRows } from '../runs/evaluation/evaluated-rows.ts';
 import { trainingHospitals } from '../runs/plan/planned-steps.ts';
-import { learnInOnePlace, plainTuning, readOnce } from '../runs/centralised.ts';
+import { trainCentralised, plainTuning, readOnce } from '../runs/centralised.ts';
 import type { RunContext } from '../runs/run-context.ts';
-import type { Judged } from '../runs/evaluation/run-judge.ts';
+import type { EvaluatedRows } from '../runs/evaluation/run-judge.ts';
 import type { EncodedText } from '../training/batching/encode.ts';
 import { evenlySpread } from '../training/evaluation/evaluation.ts';
 import { besideShared } from '../training/evaluation/paired.ts';
 import { trainingRecipe, type TrainingNumbers } from '../training/recipe.ts';
 import { Trainer } from '../training/trainer.ts';
 import { areLong } from '../training/batching/windows.ts';
-import { measured } from './measured.ts';
+import { evaluationEvent } from './measured.ts';
 import { isTuningChosen } from '../recipe/schedule.ts';
 import type { TimedStep } from '../training/resumable-training.ts';
 
@@ -34,11 +34,11 @@ type Party = {
   readonly toldSteps: number;
 };
 
-async function* tried(
+async function* trainAndTest(
   context: RunContext,
   options: SimulateOptions,
   { setting, hospital, stream, limit, toldSteps, ...rows }: Party,
-): AsyncGenerator<RunEvent, Judged, void> {
+): AsyncGenerator<RunEvent, EvaluatedRows, void> {
   const { plan, initial, texts } = context.prepared;
   const name = hospital === null ? setting : `${setting} ${hospital}`;
   const toEvent = (step: TimedStep): RunEvent | null =>
@@ -51,13 +51,13 @@ async function* tried(
   // Training in rounds fixes the number of epochs, unless the DP-SGD recipe chose it.
   const arePassesOpen = options.together === 'steps' || options.dpSgd !== undefined;
   const open = options.open.filter((number) => number !== 'epochs' || arePassesOpen);
-  const usual = usualNumbers(options);
+  const usual = defaultHyperparameters(options);
   const given = { ...ofFederation, ...Object.fromEntries(open.map((number) => [number, usual[number]])) };
   const numbers = (own: readonly EncodedText[]): TrainingNumbers =>
     trainingRecipe(given, { rows: own.length, task: plan.data.task, open, isLong: areLong(own) });
   const tune = plainTuning(context, { name, stream, numbers, toEvent });
   yield* readOnce(context, [...rows.train, ...rows.validation, ...evenlySpread(texts.test, limit)]);
-  const learned = yield* learnInOnePlace(context, {
+  const learned = yield* trainCentralised(context, {
     ...rows,
     tune,
     isTuningAsked: isTuningChosen({ ...options, open }),
@@ -77,7 +77,7 @@ export async function* mayCompare(
 }
 
 /** Trains and tests the remaining local-only models. @param shared The federated model's predictions on the same test rows. */
-export async function* eachAlone(
+export async function* localOnlyBaselines(
   context: RunContext,
   options: SimulateOptions,
   shared: Parameters<typeof besideShared>[1],
@@ -95,12 +95,12 @@ export async function* eachAlone(
       stream,
       train,
       validation: [],
-      limit: aloneRows,
+      limit: localOnlyTestRows,
       toldSteps,
     } as const;
-    const { evaluation, said } = yield* tried(context, options, party);
+    const { evaluation, said } = yield* trainAndTest(context, options, party);
     const metrics = { ...evaluation.metrics, ...besideShared(said, shared) };
-    yield* context.emit(measured('localOnly', hospital, null, 'test', { ...evaluation, metrics }));
+    yield* context.emit(evaluationEvent('localOnly', hospital, null, 'test', { ...evaluation, metrics }));
     state.results.localOnly.push(metrics);
     state.progress = null;
     await context.journal();
@@ -108,13 +108,16 @@ export async function* eachAlone(
   }
 }
 
-export async function* inOnePlace(context: RunContext, options: SimulateOptions): AsyncGenerator<RunEvent, void, void> {
+export async function* centralisedBaseline(
+  context: RunContext,
+  options: SimulateOptions,
+): AsyncGenerator<RunEvent, void, void> {
   const { prepared, state } = context;
   if (state.results.centralised) return;
   const { train, validation } = prepared.texts;
   const party = { setting: 'centralised', hospital: null, stream: 0, limit: Infinity, toldSteps: 0 } as const;
-  const { evaluation } = yield* tried(context, options, { ...party, train, validation });
-  yield* context.emit(measured('centralised', null, null, 'test', evaluation));
+  const { evaluation } = yield* trainAndTest(context, options, { ...party, train, validation });
+  yield* context.emit(evaluationEvent('centralised', null, null, 'test', evaluation));
   state.results.centralised = evaluation.metrics;
   state.progress = null;
   await context.journal();

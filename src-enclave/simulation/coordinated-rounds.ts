@@ -45,7 +45,7 @@ export async function* coordinatedRounds(
   for await (const event of runFederation<RunEvent>({ coordinator, participants: whole, signal })) {
     if (event.kind !== 'round-completed') {
       if (event.kind === 'contribution-accepted' && contributionsTo !== undefined) continue;
-      yield* tell(context, event, coordinator, isDue);
+      yield* handleEvent(context, event, coordinator, isDue);
       continue;
     }
     const { round, loss, adapter, exchange } = event;
@@ -66,7 +66,7 @@ export async function* coordinatedRounds(
   }
 }
 
-async function* tell(
+async function* handleEvent(
   context: RunContext,
   event: Exclude<FederationEvent<RunEvent>, { kind: 'round-completed' }>,
   coordinator: AnyCoordinator,

@@ -11,7 +11,7 @@ import { meanMetrics } from './mean-metrics.ts';
  * @param shared The shared model's metrics on held-out rows.
  * @param events The run's events so far. They include evaluations of local models only for training in rounds.
  */
-export function worseThanAlone(shared: Metrics, events: readonly RunEvent[]): RunWarning | null {
+export function worseThanLocalOnly(shared: Metrics, events: readonly RunEvent[]): RunWarning | null {
   const own = events.flatMap((event) =>
     event.kind === 'evaluation' && event.setting === 'federated' && event.hospital !== null ? [event.metrics] : [],
   );

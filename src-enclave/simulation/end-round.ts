@@ -8,12 +8,12 @@ import type { Exchanged, RunEvent } from '../protocol/results/run-events.ts';
 import type { RunContext } from '../runs/run-context.ts';
 
 type Round = Extract<RunEvent, { kind: 'round' }>;
-type Told = Pick<Round, 'round' | 'hospitals' | 'loss'> & { readonly exchange: readonly Exchanged[] };
+type RoundSummary = Pick<Round, 'round' | 'hospitals' | 'loss'> & { readonly exchange: readonly Exchanged[] };
 
 /** @param coordinator The coordinator's snapshot after the round. Null if it runs in another process, which stores its own state. */
 export async function* endRound(
   context: RunContext,
-  { exchange, ...told }: Told,
+  { exchange, ...told }: RoundSummary,
   adapter: NamedTensors,
   coordinator: CoordinatorSnapshot | null,
 ): AsyncGenerator<RunEvent, void, void> {

@@ -6,7 +6,7 @@ import { createServer } from 'node:http';
 import type { ListenOptions } from 'node:net';
 import { WebSocketServer } from 'ws';
 import { makeSimulated } from '../attestation/simulated/verify.ts';
-import { shakeHands } from '../channel/attested-connection.ts';
+import { runHandshake } from '../channel/attested-connection.ts';
 import { encodeEvidence } from '../channel/evidence-message.ts';
 import { policyIdOf, ServerHandshake } from '../channel/handshake.ts';
 import { ChannelError } from '../channel/errors.ts';
@@ -52,7 +52,7 @@ export async function falseServer(
       verifyPeer: async () => null,
       enrolmentSecret: null,
     });
-    shakeHands(socketPipe(socket), handshake, AbortSignal.timeout(30_000)).then(
+    runHandshake(socketPipe(socket), handshake, AbortSignal.timeout(30_000)).then(
       () => socket.close(),
       (error: unknown) => socket.close(4000, error instanceof ChannelError ? error.code : ''),
     );

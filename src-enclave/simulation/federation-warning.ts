@@ -6,11 +6,11 @@ import { describeOutlier } from '../federation/outliers.ts';
 import type { RunEvent } from '../protocol/results/run-events.ts';
 import { beginsAgain, learnedNothing } from '../training/collapse-detection.ts';
 
-type Told =
+type ProblemEvent =
   | Extract<FederationEvent<RunEvent>, { kind: 'warning' }>
   | Extract<CoordinatorEvent, { kind: 'message-refused' | 'contribution-stands-out' | 'begun-again' }>;
 
-export function federationWarning(event: Told): Extract<RunEvent, { kind: 'warning' }> {
+export function federationWarning(event: ProblemEvent): Extract<RunEvent, { kind: 'warning' }> {
   switch (event.kind) {
     case 'warning':
       return { kind: 'warning', code: event.code, message: `${event.hospital}: ${event.message}` };

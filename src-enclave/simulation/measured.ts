@@ -4,7 +4,7 @@ import type { RunEvent, Setting } from '../protocol/results/run-events.ts';
 import type { Evaluation } from '../training/evaluation/evaluation.ts';
 
 /** `hospital` is null if the model does not belong to a single hospital, and `round` is null if it does not belong to a round. */
-export function measured(
+export function evaluationEvent(
   setting: Setting,
   hospital: string | null,
   round: number | null,

@@ -15,7 +15,7 @@ import type { HospitalEvent } from '../protocol/study/hospital-events.ts';
 import type { Exchanged, RunEvent } from '../protocol/results/run-events.ts';
 import { decodeTensorFrame } from '../protocol/wire/tensor-frame.ts';
 import { formatBytes } from '../report/format.ts';
-import { measured } from './measured.ts';
+import { evaluationEvent } from './measured.ts';
 import type { OrderedTurns } from './ordered-turns.ts';
 import { localSocket } from '../host/local-socket.ts';
 import { simulatedServer, startServerChild, type ServerChild } from './server-child.ts';
@@ -30,12 +30,12 @@ type CompletedRound = {
   readonly adapter: NamedTensors;
   readonly exchange: readonly Exchanged[];
 };
-type Told = RunEvent | CompletedRound;
+type SimulationEvent = RunEvent | CompletedRound;
 
 /** The maximum number of consecutive restarts of a process that dies without making progress. */
-const mostVainStarts = 5;
+const maxFailedStarts = 5;
 
-type ToldRound = {
+type RoundEvents = {
   steps: Of<'step'>[];
   own: Of<'evaluation'> | null;
   contributed: Of<'contributed'> | null;
@@ -43,7 +43,7 @@ type ToldRound = {
 };
 
 /** The steps, evaluations, contributions and rounds that were already reported before the simulation was resumed. */
-export type ToldBefore = {
+export type AlreadyReported = {
   readonly steps: ReadonlyMap<string, number>;
   readonly evaluations: ReadonlySet<string>;
   readonly contributions: ReadonlySet<string>;
@@ -73,7 +73,7 @@ export class ProcessFederation {
   readonly #hooks: FaultHooks | null;
   readonly #data: DataKeeper | null;
   readonly #engine: EngineLender;
-  readonly #told = new Map<string, ToldRound>();
+  readonly #roundEvents = new Map<string, RoundEvents>();
   /** The latest round whose result each hospital has. In split training, the server does not wait for a hospital that was away. */
   readonly #newest = new Map<string, number>();
   /** The bytes that each hospital has exchanged since they were last reported. */
@@ -100,7 +100,7 @@ export class ProcessFederation {
   }
 
   /** Runs to the end of the last round, skipping events that were already reported. @throws Failure, or the signal's reason. */
-  async *run(already: ToldBefore): AsyncGenerator<Told, void, void> {
+  async *run(already: AlreadyReported): AsyncGenerator<SimulationEvent, void, void> {
     const { hospitals, rounds } = this.study.terms;
     const onAbort = (): void => this.#wake?.();
     this.#signal.addEventListener('abort', onAbort, { once: true });
@@ -112,7 +112,7 @@ export class ProcessFederation {
         for (const hospital of hospitals) yield* this.#ofHospital(round, hospital, already);
         yield* this.#ofRound(round);
       }
-      while (this.#finished.size < hospitals.length) await this.#news();
+      while (this.#finished.size < hospitals.length) await this.#waitForEvent();
       yield* this.#takeNotes();
     } finally {
       this.#signal.removeEventListener('abort', onAbort);
@@ -143,19 +143,23 @@ export class ProcessFederation {
       .catch((error: unknown) => this.#fail(error));
   }
 
-  async *#ofHospital(round: number, hospital: string, already: ToldBefore): AsyncGenerator<Told, void, void> {
+  async *#ofHospital(
+    round: number,
+    hospital: string,
+    already: AlreadyReported,
+  ): AsyncGenerator<SimulationEvent, void, void> {
     const place = placeOf(round, hospital);
     // In synchronous training, the steps have already been reported in step order.
     let steps = this.study.terms.steps === undefined ? (already.steps.get(place) ?? 0) : Infinity;
     for (;;) {
-      const told = this.#toldOf(round, hospital);
+      const told = this.#eventsOf(round, hospital);
       yield* this.#takeNotes();
       for (; steps < told.steps.length; steps++) yield this.#stepOf(hospital, expectDefined(told.steps[steps], 'step'));
       if (told.contributed !== null) {
         const { own, contributed } = told;
         if (own !== null && !already.evaluations.has(place)) {
           const { metrics, confusion } = own;
-          yield measured('federated', hospital, round, 'validation', { metrics, confusion });
+          yield evaluationEvent('federated', hospital, round, 'validation', { metrics, confusion });
         }
         if (!already.contributions.has(place)) {
           yield { ...contributed, kind: 'contribution', ...this.#takeBytes(hospital) };
@@ -163,7 +167,7 @@ export class ProcessFederation {
         return;
       }
       if (this.#hasPassed(round, hospital)) return;
-      await this.#news();
+      await this.#waitForEvent();
     }
   }
 
@@ -171,13 +175,13 @@ export class ProcessFederation {
    * Emits the events of synchronous training step by step. Not every hospital is asked in every step, but a step begins only when all that
    * were asked have answered the previous one. An event of a later step therefore shows that this step is complete.
    */
-  async *#ofSteps(round: number, already: ToldBefore): AsyncGenerator<Told, void, void> {
+  async *#ofSteps(round: number, already: AlreadyReported): AsyncGenerator<SimulationEvent, void, void> {
     const { hospitals } = this.study.terms;
     const places = new Map(hospitals.map((name) => [name, already.steps.get(placeOf(round, name)) ?? 0]));
     for (;;) {
       yield* this.#takeNotes();
       const heads = hospitals.map((hospital) => {
-        const { steps, contributed } = this.#toldOf(round, hospital);
+        const { steps, contributed } = this.#eventsOf(round, hospital);
         const event = steps[places.get(hospital) ?? 0];
         const isOver = contributed !== null || this.#hasPassed(round, hospital);
         return { hospital, event, isOpen: event === undefined && !isOver, newest: steps.at(-1)?.step ?? 0 };
@@ -186,7 +190,7 @@ export class ProcessFederation {
         (head.event?.step ?? Infinity) < (least.event?.step ?? Infinity) ? head : least,
       );
       const isComplete = heads.some(({ newest }) => newest > (next.event?.step ?? Infinity));
-      if (!isComplete && heads.some(({ isOpen }) => isOpen)) await this.#news();
+      if (!isComplete && heads.some(({ isOpen }) => isOpen)) await this.#waitForEvent();
       else if (next.event === undefined) break;
       else {
         places.set(next.hospital, (places.get(next.hospital) ?? 0) + 1);
@@ -195,24 +199,24 @@ export class ProcessFederation {
     }
   }
 
-  async *#ofRound(round: number): AsyncGenerator<Told, void, void> {
+  async *#ofRound(round: number): AsyncGenerator<SimulationEvent, void, void> {
     const { hospitals, rounds } = this.study.terms;
     const hospital = expectDefined(hospitals[0], 'hospital');
     for (;;) {
       yield* this.#takeNotes();
-      const { published } = this.#toldOf(round, hospital);
+      const { published } = this.#eventsOf(round, hospital);
       if (published !== null) {
         const bytes = await readFile(join(this.study.folder, hospital, 'rounds', `${round}.adapter`));
         const adapter = expectDefined(decodeTensorFrame(bytes).tensors, 'adapter');
         // Wait until every hospital has the final adapter before any is stopped and before the traffic is reported.
-        if (round === rounds) while (this.#finished.size < hospitals.length) await this.#news();
+        if (round === rounds) while (this.#finished.size < hospitals.length) await this.#waitForEvent();
         const exchange = hospitals.map((name) => this.#takeBytes(name));
         yield { kind: 'round-completed', event: published, adapter, exchange };
         this.#forget(round);
         return;
       }
       if (this.#hasPassed(round, hospital)) return this.#forget(round);
-      await this.#news();
+      await this.#waitForEvent();
     }
   }
 
@@ -234,7 +238,7 @@ export class ProcessFederation {
     for (const message of this.#notes.splice(0)) yield { kind: 'status', message };
   }
 
-  async #news(): Promise<void> {
+  async #waitForEvent(): Promise<void> {
     if (this.#fault === null && !this.#signal.aborted)
       await new Promise<void>((resolve) => {
         this.#wake = resolve;
@@ -249,15 +253,15 @@ export class ProcessFederation {
     this.#wake?.();
   }
 
-  #toldOf(round: number, hospital: string): ToldRound {
+  #eventsOf(round: number, hospital: string): RoundEvents {
     const place = placeOf(round, hospital);
-    const told = this.#told.get(place) ?? { steps: [], own: null, contributed: null, published: null };
-    this.#told.set(place, told);
+    const told = this.#roundEvents.get(place) ?? { steps: [], own: null, contributed: null, published: null };
+    this.#roundEvents.set(place, told);
     return told;
   }
 
   #forget(round: number): void {
-    for (const hospital of this.study.terms.hospitals) this.#told.delete(placeOf(round, hospital));
+    for (const hospital of this.study.terms.hospitals) this.#roundEvents.delete(placeOf(round, hospital));
   }
 
   #takeBytes(hospital: string): Exchanged {
@@ -281,7 +285,7 @@ export class ProcessFederation {
         onEvent: (event) => {
           if (event.kind === 'finished') this.#finished.add(hospital);
           if (event.kind !== 'connecting' && event.kind !== 'verified') vainStarts = 0;
-          this.#heard(hospital, event);
+          this.#onHospitalEvent(hospital, event);
         },
         onBytes: (up, down) => {
           const { bytesUp, bytesDown } = this.#takeBytes(hospital);
@@ -292,7 +296,7 @@ export class ProcessFederation {
       try {
         await started.ended;
       } catch (error) {
-        const isHopeless = !(error instanceof HospitalKilled) || ++vainStarts > mostVainStarts;
+        const isHopeless = !(error instanceof HospitalKilled) || ++vainStarts > maxFailedStarts;
         if (isHopeless && !this.#isOver) return this.#fail(error);
       }
       if (!this.#isOver) await engine.end();
@@ -322,10 +326,10 @@ export class ProcessFederation {
     this.#begunAgain.add(message);
   }
 
-  #heard(hospital: string, event: HospitalEvent): void {
+  #onHospitalEvent(hospital: string, event: HospitalEvent): void {
     switch (event.kind) {
       case 'step': {
-        const { steps } = this.#toldOf(event.round, hospital);
+        const { steps } = this.#eventsOf(event.round, hospital);
         // A process that was killed reports its last step again, so duplicates are dropped.
         if (event.step > (steps.at(-1)?.step ?? 0)) steps.push(event);
         break;
@@ -333,20 +337,20 @@ export class ProcessFederation {
       case 'server-step':
         // Every hospital receives the server's steps, so only the first hospital's copy is reported.
         if (hospital === this.study.terms.hospitals[0])
-          this.#toldOf(event.round, hospital).steps.push({ ...event, kind: 'step' });
+          this.#eventsOf(event.round, hospital).steps.push({ ...event, kind: 'step' });
         break;
       case 'states':
         if (event.doing === 'send' && event.done === event.parts && event.totalBytes > 0)
           this.note(`${hospital} has sent its hidden states, sealed: ${formatBytes(event.totalBytes)}.`);
         break;
       case 'evaluation':
-        this.#toldOf(event.round, hospital).own ??= event;
+        this.#eventsOf(event.round, hospital).own ??= event;
         break;
       case 'contributed':
-        this.#toldOf(event.round, hospital).contributed ??= event;
+        this.#eventsOf(event.round, hospital).contributed ??= event;
         break;
       case 'published':
-        this.#toldOf(event.round, hospital).published ??= event;
+        this.#eventsOf(event.round, hospital).published ??= event;
         this.#newest.set(hospital, event.round);
         break;
       case 'warning':

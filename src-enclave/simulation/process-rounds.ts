@@ -9,12 +9,12 @@ import { simulatedMeasurement } from '../server/evidence/simulated.ts';
 import { executorToLend } from '../training/activations/activation-cache.ts';
 import { endRound } from './end-round.ts';
 import { FaultSchedule } from './faults.ts';
-import { placeOf, ProcessFederation, type ToldBefore } from './process-federation.ts';
+import { placeOf, ProcessFederation, type AlreadyReported } from './process-federation.ts';
 import { OrderedTurns } from './ordered-turns.ts';
 import type { RunRounds } from './simulation-parts.ts';
-import { whose } from '../runs/plan/plan-dp-sgd.ts';
+import { accountingParty } from '../runs/plan/plan-dp-sgd.ts';
 import { openSimulatedStudy } from './simulated-study.ts';
-import type { Learning } from '../protocol/dp/dp-plan.ts';
+import type { PrivacySpend } from '../protocol/dp/dp-plan.ts';
 
 /** The name under which this process takes its turn, to evaluate the shared adapter. */
 const ownTurn = 'this computer';
@@ -30,8 +30,8 @@ export const roundsOnProcesses: RunRounds = async function* (context, options, f
     const { registered } = prepared;
     const data = registered && {
       grantTo: async (publicKey: string) => await registered.grantTo(publicKey),
-      expectPermitted: async (learning: Learning | null) => {
-        const spent = learning && { ...learning, ...whose(prepared.plan, learning.party) };
+      expectPermitted: async (learning: PrivacySpend | null) => {
+        const spent = learning && { ...learning, ...accountingParty(prepared.plan, learning.party) };
         // Under differential privacy, a request without steps checks only the permission.
         await context.permit(spent ?? (prepared.plan.privacy ? undefined : null));
       },
@@ -44,7 +44,7 @@ export const roundsOnProcesses: RunRounds = async function* (context, options, f
     state.roundSince ??= context.seconds;
     const events = await folder.events();
     let contributed = events.slice(events.findLastIndex(({ kind }) => kind === 'round') + 1).filter(isContribution);
-    for await (const event of federation.run(toldBefore(events))) {
+    for await (const event of federation.run(alreadyReported(events))) {
       if (event.kind !== 'round-completed') {
         yield* context.emit(event);
         if (isContribution(event)) {
@@ -80,7 +80,7 @@ function addExchange(rest: Exchanged, contributed: readonly Contribution[]): Exc
 }
 
 /** Works out from the events in the run's folder what was already reported before the run was stopped. */
-function toldBefore(events: readonly RunEvent[]): ToldBefore {
+function alreadyReported(events: readonly RunEvent[]): AlreadyReported {
   const steps = new Map<string, number>();
   const evaluations = new Set<string>();
   const contributions = new Set<string>();

@@ -8,7 +8,7 @@ import { flatParameters, splitParameters } from '../engine/parameter-layout.ts';
 import type { RunEvent } from '../protocol/results/run-events.ts';
 import type { SimulateOptions } from '../protocol/options/run-options.ts';
 import { chosenOptions } from '../runs/plan/chosen-options.ts';
-import { aloneRows, evaluationBatch, glanceRows } from '../runs/evaluation/evaluated-rows.ts';
+import { localOnlyTestRows, evaluationBatch, quickCheckRows } from '../runs/evaluation/evaluated-rows.ts';
 import { readOnce } from '../runs/centralised.ts';
 import type { Trained } from '../runs/evaluation/run-judge.ts';
 import { reportLinearModel } from '../runs/linear-result.ts';
@@ -17,23 +17,23 @@ import { unpackModel } from '../training/linear/published-model.ts';
 import { prepareRun } from '../runs/prepare-run.ts';
 import { withinBudget } from '../runs/plan/round-budget.ts';
 import { RunContext } from '../runs/run-context.ts';
-import { evenlySpread, type Said } from '../training/evaluation/evaluation.ts';
+import { evenlySpread, type Prediction } from '../training/evaluation/evaluation.ts';
 import { classOf } from '../model/objectives/objective.ts';
-import { eachAlone, inOnePlace, mayCompare } from './comparisons.ts';
-import { worseThanAlone } from './early-comparison.ts';
+import { localOnlyBaselines, centralisedBaseline, mayCompare } from './comparisons.ts';
+import { worseThanLocalOnly } from './early-comparison.ts';
 import { meanMetrics } from './mean-metrics.ts';
-import { measured } from './measured.ts';
+import { evaluationEvent } from './measured.ts';
 import type { RunRounds, SimulationParts } from './simulation-parts.ts';
 import { splitRounds } from './split-rounds.ts';
 import { roundsOfHospitals } from './virtual-hospitals.ts';
 import { withResolved } from '../recipe/stored.ts';
-import { describeTogether } from '../report/describe-together.ts';
+import { describeTrainingMode } from '../report/describe-together.ts';
 
 class Simulation {
   readonly #context: RunContext;
   readonly #options: SimulateOptions;
   /** The federated model's predictions on the test rows that the local-only models are evaluated on. */
-  #sharedSaid: readonly Said[] = [];
+  #sharedPredictions: readonly Prediction[] = [];
 
   constructor(context: RunContext, options: SimulateOptions) {
     this.#context = context;
@@ -52,14 +52,14 @@ class Simulation {
    * Evaluates the shared model after a round; round 0 is before any training. It uses the validation set so that the test set stays unseen
    * until the end, and uses the test set only if there is no validation set.
    */
-  async *#followShared(trained: Trained, round: number): AsyncGenerator<RunEvent, void, void> {
+  async *#evaluateShared(trained: Trained, round: number): AsyncGenerator<RunEvent, void, void> {
     const split = this.#context.prepared.texts.validation.length > 0 ? 'validation' : 'test';
     const { evaluation } = await this.#context.judge(trained, split, Infinity, trained.decision);
-    yield* this.#context.emit(measured('federated', null, round, split, evaluation));
+    yield* this.#context.emit(evaluationEvent('federated', null, round, split, evaluation));
     if (round !== 1 || round === this.#options.rounds) return;
     if (trained.logits) yield* reportLinearModel(this.#context, trained, evaluation.metrics, split);
     yield* this.#context.judgeEarly(evaluation.metrics, trained.parameters);
-    const worse = worseThanAlone(evaluation.metrics, await this.#context.folder.events());
+    const worse = worseThanLocalOnly(evaluation.metrics, await this.#context.folder.events());
     if (worse !== null) yield* this.#context.emit({ kind: 'warning', ...worse });
   }
 
@@ -71,7 +71,7 @@ class Simulation {
 
   /** Finishes a round by evaluating its shared adapter and journalling that. */
   async *#followRound(shared: NamedTensors, round: number): AsyncGenerator<RunEvent, void, void> {
-    yield* this.#followShared(this.#trainedOf(shared), round);
+    yield* this.#evaluateShared(this.#trainedOf(shared), round);
     this.#context.state.unfollowedRound = null;
     await this.#context.journal();
     await this.#context.pausePoint();
@@ -82,9 +82,9 @@ class Simulation {
     const { state } = this.#context;
     if (state.results.federated) return;
     const { evaluation, said } = await this.#context.test(trained);
-    this.#sharedSaid = evenlySpread(said, aloneRows);
+    this.#sharedPredictions = evenlySpread(said, localOnlyTestRows);
     const round = this.#options.rounds;
-    yield* this.#context.emit(measured('federated', null, round, 'test', evaluation));
+    yield* this.#context.emit(evaluationEvent('federated', null, round, 'test', evaluation));
     state.results.federated = evaluation.metrics;
     await this.#context.journal();
     await this.#context.pausePoint();
@@ -98,7 +98,7 @@ class Simulation {
     if (prepared.plan.federation?.headSteps !== undefined && (state.shared?.round ?? 0) === 0)
       yield* readOnce(this.#context, Object.values(prepared.texts).flat());
     if (state.shared === null) {
-      yield* this.#followShared(this.#untrained(), 0);
+      yield* this.#evaluateShared(this.#untrained(), 0);
       state.shared = { round: 0, adapter: splitParameters(layout, prepared.initial) };
       await this.#context.journal();
       await this.#context.pausePoint();
@@ -111,15 +111,15 @@ class Simulation {
   }
 
   /** Returns the federated model's predictions on the test rows that the local-only models are evaluated on. */
-  async sharedAnswers(together: Trained): Promise<Parameters<typeof eachAlone>[2]> {
+  async sharedAnswers(together: Trained): Promise<Parameters<typeof localOnlyBaselines>[2]> {
     const { prepared, state } = this.#context;
     // The predictions are not journalled, so a run that resumed after its test must compute them again.
-    if (this.#sharedSaid.length === 0 && prepared.labels.length > 0)
-      this.#sharedSaid = (await this.#context.judge(together, 'test', aloneRows, state.decision)).said;
+    if (this.#sharedPredictions.length === 0 && prepared.labels.length > 0)
+      this.#sharedPredictions = (await this.#context.judge(together, 'test', localOnlyTestRows, state.decision)).said;
     return {
       labels: prepared.labels,
-      truth: evenlySpread(prepared.texts.test, aloneRows).map(classOf),
-      said: this.#sharedSaid,
+      truth: evenlySpread(prepared.texts.test, localOnlyTestRows).map(classOf),
+      said: this.#sharedPredictions,
       metrics: expectDefined(state.results.federated, 'federated metrics'),
     };
   }
@@ -144,7 +144,11 @@ export async function* simulate(
   // A resumed run keeps its plan, so the time budget applies only to a new run.
   const { prepared, options, warnings } =
     resumed === null
-      ? await withinBudget(whole, { evaluation: evaluationBatch, glance: glanceRows, alone: aloneRows }, signal)
+      ? await withinBudget(
+          whole,
+          { evaluation: evaluationBatch, glance: quickCheckRows, alone: localOnlyTestRows },
+          signal,
+        )
       : { ...whole, warnings: [] };
   const context = await RunContext.open(prepared, options, resumed, { signal, pausePoint, onSign });
   try {
@@ -152,14 +156,14 @@ export async function* simulate(
     const finished = await context.finishedResult();
     if (finished) return yield finished;
     if (ready.proposal !== null)
-      yield* context.emit({ kind: 'status', message: describeTogether(ready.proposal, options.line, null) });
+      yield* context.emit({ kind: 'status', message: describeTrainingMode(ready.proposal, options.line, null) });
     const simulation = new Simulation(context, options);
     const here = options.method === 'split' ? splitRounds : roundsOfHospitals;
     // With shielding, the hospitals run in this process, because it owns the accelerators.
     const trained = yield* simulation.federated(options.shielding === null ? (runRounds ?? here) : here);
     if (yield* mayCompare(context, options)) {
-      if (options.local) yield* eachAlone(context, options, await simulation.sharedAnswers(trained));
-      if (options.compare) yield* inOnePlace(context, options);
+      if (options.local) yield* localOnlyBaselines(context, options, await simulation.sharedAnswers(trained));
+      if (options.compare) yield* centralisedBaseline(context, options);
     }
     const { federated, localOnly, centralised } = context.state.results;
     yield* context.finish(trained, {

@@ -17,7 +17,7 @@ import { encodeTensorFrame } from '../protocol/wire/tensor-frame.ts';
 import { writeStudy } from '../studies/create-study.ts';
 import type { PreparedRun } from '../runs/prepare-run.ts';
 import { textsSha256 } from '../training/batching/encode.ts';
-import { glanceRows } from '../runs/evaluation/evaluated-rows.ts';
+import { quickCheckRows } from '../runs/evaluation/evaluated-rows.ts';
 import type { Policy } from '../attestation/context.ts';
 import { termsOfRecipe } from '../recipe/stored.ts';
 
@@ -124,7 +124,7 @@ export async function openSimulatedStudy(
         padFolder: null,
         // In synchronous training all hospitals compute at the same time, so they do not take turns.
         hasTurns: !isTogether,
-        ownRows: glanceRows,
+        ownRows: quickCheckRows,
         evaluatesShared: false,
         keepsRounds: true,
         reattestEveryMs: 30 * 60_000,

@@ -6,15 +6,15 @@ import { membershipOf } from '../channel/membership.ts';
 import { flatParameters } from '../engine/parameter-layout.ts';
 import type { Stepping } from '../federation/step-part.ts';
 import type { RunEvent } from '../protocol/results/run-events.ts';
-import { glanceRows } from '../runs/evaluation/evaluated-rows.ts';
+import { quickCheckRows } from '../runs/evaluation/evaluated-rows.ts';
 import { plannedNoise } from '../runs/plan/plan-dp-sgd.ts';
 import type { RunContext } from '../runs/run-context.ts';
 import { coordinatedRounds } from './coordinated-rounds.ts';
-import { measured } from './measured.ts';
+import { evaluationEvent } from './measured.ts';
 import type { RunRounds } from './simulation-parts.ts';
 import { roundTrainer, stepsPerRound, stepTrainer, type RunRound, type Site } from '../local/trainer.ts';
 import { validationShare } from '../local/linear-sums.ts';
-import { leastRows } from '../training/federated/stepping-plan.ts';
+import { minRowsPerHospital } from '../training/federated/stepping-plan.ts';
 import { trainerNumbers } from '../recipe/schedule.ts';
 
 export const roundsOfHospitals: RunRounds = async function* (context, options, followRound) {
@@ -58,8 +58,8 @@ function virtualRound(context: RunContext, site: Site): RunRound<RunEvent> {
     );
     state.progress = null;
     if (prepared.texts.validation.length > 0) {
-      const evaluation = await context.evaluate(trainer.parameters, 'validation', glanceRows);
-      yield* context.emit(measured('federated', hospital, round, 'validation', evaluation));
+      const evaluation = await context.evaluate(trainer.parameters, 'validation', quickCheckRows);
+      yield* context.emit(evaluationEvent('federated', hospital, round, 'validation', evaluation));
     }
     return trainer;
   };
@@ -73,7 +73,7 @@ function virtualSteps(context: RunContext, site: Site, office: KeyObject): Stepp
   return stepTrainer(site, {
     session: () => session,
     frozen: frozen === null ? undefined : () => Promise.resolve(frozen),
-    minRows: leastRows,
+    minRows: minRowsPerHospital,
     sendsLabelCounts: plan.training.restarts !== undefined,
     membership: membershipOf(office, site.name),
     journal: null,

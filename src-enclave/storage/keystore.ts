@@ -25,14 +25,14 @@ export const noKeystore: Keystore = {
 };
 
 /** Requires the Secret Service on Linux. Otherwise the library would fall back to the kernel keyring, which is lost on reboot. */
-const lasting = { linux: { store: 'secret-service' } } as const;
+const persistentStoreOptions = { linux: { store: 'secret-service' } } as const;
 
 /** Returns the system's keystore. Its native module is loaded on first use. */
 export function systemKeystore(): Keystore {
   let known: Promise<boolean> | null = null;
   const entryOf = async (name: string) => {
     const { Entry } = await import('@napi-rs/keyring');
-    return new Entry(service, name, lasting);
+    return new Entry(service, name, persistentStoreOptions);
   };
   const read = async (name: string): Promise<Uint8Array | null> => {
     const text = (await entryOf(name)).getPassword();

@@ -13,6 +13,6 @@ export function personHash(secret: Uint8Array | KeyObject, key: string): string 
 }
 
 /** Shortens a hash to a 52-bit number. This is enough to tell millions of people apart and uses less memory than the full hash. */
-export function countedAs(hash: string): number {
+export function shortHash(hash: string): number {
   return Number.parseInt(hash.slice(0, 13), 16);
 }

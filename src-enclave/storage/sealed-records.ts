@@ -14,7 +14,7 @@ const magic = Buffer.from('CLRECS01', 'latin1');
 const saltBytes = 32;
 const fixedBytes = magic.length + saltBytes + 4;
 const tagBytes = 16;
-const largestHeadBytes = 1 << 24;
+const maxHeadBytes = 1 << 24;
 const headSchema = z.strictObject({ sizes: z.array(z.int().nonnegative()), about: z.unknown() });
 
 export type SealedRecords = {
@@ -90,7 +90,7 @@ async function openWith(readAt: ReadAt, key: Uint8Array): Promise<SealedRecords>
   if (!magic.equals(fixed.subarray(0, magic.length))) throw damaged();
   const fileKey = fileKeyOf(key, fixed.subarray(magic.length, magic.length + saltBytes));
   const headBytes = fixed.readUInt32BE(fixedBytes - 4);
-  if (headBytes < tagBytes || headBytes > largestHeadBytes) throw damaged();
+  if (headBytes < tagBytes || headBytes > maxHeadBytes) throw damaged();
   const { sizes, about } = headSchema.parse(parseJsonBytes(unseal(fileKey, 0, await readAt(fixedBytes, headBytes))));
   const starts: number[] = [];
   let position = fixedBytes + headBytes;

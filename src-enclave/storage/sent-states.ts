@@ -29,7 +29,7 @@ export const maybeAtServer = (states: string): boolean =>
 export const areVoided = (states: string): boolean =>
   maybeAtServer(states) && existsSync(join(states, statesFiles.voided));
 
-export async function removeOfStates(path: string): Promise<void> {
+export async function removeRunFile(path: string): Promise<void> {
   await rm(path, { recursive: true, force: true }).catch((error: unknown) => orAtDoor(error, 'remove', path));
 }
 
@@ -41,5 +41,5 @@ export async function markVoided(states: string): Promise<void> {
 /** Deletes the local hidden states, but keeps the files that record that the server may hold them. */
 export async function removeParts(states: string): Promise<void> {
   for (const name of existsSync(states) ? await readdir(states) : [])
-    if (name.includes(statesFiles.partSuffix)) await removeOfStates(join(states, name));
+    if (name.includes(statesFiles.partSuffix)) await removeRunFile(join(states, name));
 }

@@ -13,8 +13,8 @@ import { prompts } from '../protocol/words/en/prompts.ts';
 
 /** The scrypt parameters, which take 128 MiB and about half a second (RFC 7914; OWASP's values for interactive use). */
 const scryptCost = { N: 131_072, r: 8, p: 1 } as const;
-export const shortestPassphrase = 12;
-const longestPassphrase = 1024;
+export const minPassphraseLength = 12;
+const maxPassphraseLength = 1024;
 
 const sealedKeySchema = z.strictObject({
   nonce: z.base64().length(16),
@@ -152,8 +152,11 @@ async function byKeystore(dataKey: Uint8Array, keystore: Keystore): Promise<Vaul
 }
 
 async function byPassphrase(dataKey: Uint8Array, passphrase: string): Promise<VaultFile['protection']> {
-  if (passphrase.length < shortestPassphrase || passphrase.length > longestPassphrase)
-    throw new Failure('option-invalid', `A passphrase has ${shortestPassphrase} to ${longestPassphrase} characters.`);
+  if (passphrase.length < minPassphraseLength || passphrase.length > maxPassphraseLength)
+    throw new Failure(
+      'option-invalid',
+      `A passphrase has ${minPassphraseLength} to ${maxPassphraseLength} characters.`,
+    );
   return { kind: 'passphrase', ...(await wrappedBy(passphrase, dataKey)) };
 }
 

@@ -45,7 +45,7 @@ export type Vault = {
 };
 
 /** How long to wait for the lock, because another command may be about to finish. */
-const patienceMs = 2000;
+const lockTimeoutMs = 2000;
 export const inUse = 'Another Cloister has the stored data open. Close it, then try again.';
 
 export const vaultFolder = (dataRoot: string): string => dataFolders(dataRoot).vault;
@@ -107,7 +107,7 @@ async function openWith(
 ): Promise<Vault> {
   const paths = pathsIn(vaultFolder(dataRoot));
   await whileDoing('opening the data folder', mkdir(paths.drafts, { recursive: true, mode: 0o700 }), 'try again');
-  const lock = beside ?? (await takeFolder(paths.folder, inUse, patienceMs));
+  const lock = beside ?? (await takeFolder(paths.folder, inUse, lockTimeoutMs));
   try {
     const dataKey = await dataKeyOf(paths.key);
     const subkey = (purpose: string): Uint8Array => subkeyOf(dataKey, purpose);

@@ -12,7 +12,7 @@ import { writeSafetensorsFile } from '../model/weights/safetensors-file.ts';
 import { studyFiles, termsSchema, type StudyTerms } from '../protocol/study/study.ts';
 import { encodeTensorFrame, largestFrameBytes, largestHeaderBytes } from '../protocol/wire/tensor-frame.ts';
 import type { ModelDefinition } from '../model/model-definition.ts';
-import { mostStepBytes } from '../training/batching/step-memory.ts';
+import { maxStepBytes } from '../training/batching/step-memory.ts';
 import { initialParameters, openNamedModel, startPrefix } from '../runs/run-model.ts';
 import { expectDpCompatible } from '../runs/plan/plan-dp-sgd.ts';
 import { makeNewFolder } from '../base/new-folder.ts';
@@ -20,7 +20,7 @@ import { beginFrom } from '../runs/plan/earlier-adapter.ts';
 import { chooseReading } from '../runs/plan/choose-reading.ts';
 import { writes, expectSupport, specOf } from '../protocol/tasks/index.ts';
 import { withPooling } from '../runs/choose-pooling.ts';
-import { hasMeanToRead } from '../model/heads/published-classifier.ts';
+import { prefersMeanPooling } from '../model/heads/published-classifier.ts';
 import { writeFlowerStudy } from './flower-study.ts';
 import { givenFiles, givenTerms } from './given-adapter.ts';
 import { releaseToStudy, type StudyRelease } from './release-to-study.ts';
@@ -59,9 +59,9 @@ export async function resolveStudyRecipe(asked: Omit<RecipeOptions, 'reading'>):
   try {
     expectAskedLayers(asked, checkpoint.config.layers);
     // Older versions reject this field, so it is only set for models where it makes a difference.
-    const stated = { ...withPooling(checkpoint, asked), readsMean: asked.readsMean && hasMeanToRead(checkpoint) };
+    const stated = { ...withPooling(checkpoint, asked), readsMean: asked.readsMean && prefersMeanPooling(checkpoint) };
     const definition = defineAskedModel(checkpoint, stated);
-    const options = { ...stated, reading: chooseReading({ ...stated, stepBytes: mostStepBytes }, definition) };
+    const options = { ...stated, reading: chooseReading({ ...stated, stepBytes: maxStepBytes }, definition) };
     return resolveRecipe(options, await modelFactsOf(checkpoint, options, definition), null);
   } finally {
     checkpoint.close();

@@ -20,12 +20,12 @@ const idleMs = 3000;
  * The initial timeout before an unanswered node is asked again, since a message may be lost with a hospital's process. It doubles on each
  * retry.
  */
-const firstPatienceMs = 10_000;
-const longestPatienceMs = 600_000;
+const firstTimeoutMs = 10_000;
+const maxTimeoutMs = 600_000;
 
 export type Carried = { readonly node: string; readonly frames: readonly Uint8Array[] };
 
-type Line = {
+type NodeState = {
   hospital: string | null;
   waiting: Uint8Array[];
   /** When the node is next sent a message, even if no frame is waiting. */
@@ -58,7 +58,7 @@ function joining(frame: Uint8Array): string | null {
 
 export class FlowerSteps {
   readonly #options: FlowerStepsOptions;
-  readonly #lines = new Map<string, Line>();
+  readonly #lines = new Map<string, NodeState>();
   #finishedAtMs: number | null = null;
   readonly rounds: DurableRounds;
 
@@ -89,7 +89,7 @@ export class FlowerSteps {
       const frames = line.patienceMs === null ? this.#nextFrames(line) : [];
       if (frames.length === 0 && nowMs < line.dueMs) return [];
       line.hasAnswered &&= frames.length === 0;
-      line.patienceMs = Math.min(longestPatienceMs, 2 * (line.patienceMs ?? firstPatienceMs / 2));
+      line.patienceMs = Math.min(maxTimeoutMs, 2 * (line.patienceMs ?? firstTimeoutMs / 2));
       line.dueMs = nowMs + line.patienceMs;
       return [{ node, frames }];
     });
@@ -99,9 +99,9 @@ export class FlowerSteps {
   get isOver(): boolean {
     const { terms, clock } = this.#options;
     if (this.#finishedAtMs === null) return false;
-    const told = [...this.#lines.values()].filter((line) => this.#isTold(line));
+    const told = [...this.#lines.values()].filter((line) => this.#hasResult(line));
     const members = membersOf(expectDefined(this.rounds.state.stepping, 'steps'));
-    const patienceMs = terms.deadlineSeconds === null ? longestPatienceMs : 1000 * terms.deadlineSeconds;
+    const patienceMs = terms.deadlineSeconds === null ? maxTimeoutMs : 1000 * terms.deadlineSeconds;
     return told.length >= members.length || clock.now() - this.#finishedAtMs > patienceMs;
   }
 
@@ -109,7 +109,7 @@ export class FlowerSteps {
    * Returns true if the hospital has the result. A reply alone does not prove that, because it may answer an earlier message while the last
    * one was lost. A hospital that has the result also goes offline.
    */
-  #isTold({ hospital, waiting, hasAnswered, isOnline }: Line): boolean {
+  #hasResult({ hospital, waiting, hasAnswered, isOnline }: NodeState): boolean {
     return hospital !== null && waiting.length === 0 && hasAnswered && !isOnline;
   }
 
@@ -136,7 +136,7 @@ export class FlowerSteps {
   }
 
   /** Takes the next waiting frames, up to the size of two adapters, because a node rejects messages that are much larger. */
-  #nextFrames({ waiting }: Line): Uint8Array[] {
+  #nextFrames({ waiting }: NodeState): Uint8Array[] {
     let bytes = 0;
     const beyond = waiting.findIndex(
       ({ length }, place) => (bytes += length) > 2 * this.#options.terms.adapterBytes && place > 0,
@@ -144,7 +144,7 @@ export class FlowerSteps {
     return waiting.splice(0, beyond < 0 ? waiting.length : beyond);
   }
 
-  #lineOf(node: string): Line {
+  #lineOf(node: string): NodeState {
     const line = this.#lines.get(node) ?? {
       hospital: null,
       waiting: [],

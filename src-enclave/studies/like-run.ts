@@ -4,7 +4,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { Failure } from '../base/failure.ts';
 import { defaultPooling } from '../model/heads/published-classifier.ts';
-import { usualDelta } from '../protocol/dp/dp-plan.ts';
+import { fallbackDelta } from '../protocol/dp/dp-plan.ts';
 import type { SimulateOptions, TrainOptions } from '../protocol/options/run-options.ts';
 import { adapterOptions, federationOptions } from '../protocol/options/table.ts';
 import { trainingNumberSchema, type RunPlan, type TrainingNumber } from '../protocol/results/run-events.ts';
@@ -12,7 +12,7 @@ import { likeTopicSchema, type LikeTopic } from '../protocol/study/like-topics.t
 import type { StudyTerms } from '../protocol/study/study.ts';
 import { specOf } from '../protocol/tasks/index.ts';
 import { aggregationNames, defaultAggregation, isSecure, type Aggregation } from '../protocol/wire/aggregation-rule.ts';
-import { fewestRowsInSum } from '../protocol/wire/masked-steps.ts';
+import { minRowsInSum } from '../protocol/wire/masked-steps.ts';
 import type { FederationOptions } from '../recipe/facts.ts';
 import { passesOf, type Recipe, type SharedOptions } from '../recipe/recipe.ts';
 import { recipeOfRun, recipeOfTerms } from '../recipe/stored.ts';
@@ -116,7 +116,7 @@ export async function likeRun(run: EarlierRun, explicit: Flags, storeRoot: strin
       (chosen['cut'] === undefined) === (recipe.split === undefined);
     const inherited = {
       ...(trainsTheSame && recipe.adapter === 'lora' && !recipe.split && { frozenLayers: recipe.frozenLayers }),
-      ...(isPrivate && recipe.privacy?.delta !== usualDelta && { delta: recipe.privacy?.delta }),
+      ...(isPrivate && recipe.privacy?.delta !== fallbackDelta && { delta: recipe.privacy?.delta }),
       ...(hasSameLabels && { meanings: options.meanings }),
     };
     const flags = Object.entries({ ...inherited, ...chosen }).filter(([, value]) => (value ?? false) !== false);
@@ -150,7 +150,7 @@ export function withNumbersOf(like: LikeRun, asked: TrainOptions, federation: Fe
   // A head has only one learning rate, which either flag sets.
   const hasHeadRate = recipe.adapter === 'head' && ('learningRate' in flags || 'headLearningRate' in flags);
   const isInherited = (name: TrainingNumber): boolean => !(name in flags) && !(hasHeadRate && name.endsWith('Rate'));
-  const minBatch = isInSteps && isSecure(federation.aggregation) ? fewestRowsInSum : 1;
+  const minBatch = isInSteps && isSecure(federation.aggregation) ? minRowsInSum : 1;
   const numbers = {
     ...recipe,
     batch: Math.max(recipe.batch, minBatch),

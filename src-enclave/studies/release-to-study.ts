@@ -8,7 +8,7 @@ import { makeNewFolder } from '../base/new-folder.ts';
 import type { StudyTerms } from '../protocol/study/study.ts';
 import { keepParentLineage } from '../runs/provenance/office-lineage.ts';
 import { releaseModel } from '../runs/release/release-model.ts';
-import { logDescent, type LocalRecords } from '../runs/release/withdrawals.ts';
+import { logAncestors, type LocalRecords } from '../runs/release/withdrawals.ts';
 
 export type StudyRelease = {
   readonly records: LocalRecords;
@@ -40,7 +40,7 @@ export async function releaseToStudy(
     await makeNewFolder(folder);
     try {
       await release.log({ sha256: terms.initialAdapter, sizeBytes: terms.adapterBytes });
-      if (isContinued) await logDescent(records.log, { kind: 'study', id: terms.id, rounds: terms.rounds }, lineage);
+      if (isContinued) await logAncestors(records.log, { kind: 'study', id: terms.id, rounds: terms.rounds }, lineage);
     } catch (error) {
       await rmdir(folder);
       throw error;

@@ -9,14 +9,14 @@ import { weightSource } from '../model/weights/weight-source.ts';
 import type { StudyTerms } from '../protocol/study/study.ts';
 import { computingFor } from '../runs/compute/model-computing.ts';
 import { defineModel, initialParameters, openNamedModel } from '../runs/run-model.ts';
-import { leastRows } from '../training/federated/stepping-plan.ts';
+import { minRowsPerHospital } from '../training/federated/stepping-plan.ts';
 import { kindOf } from '../tasks/index.ts';
 import { withSession } from '../local/open-model.ts';
 import { madeUpTexts, timeStep } from '../local/time-step.ts';
 import { sumOf } from '../base/sums.ts';
 
 /** The assumed number of tokens per text, unless the terms set a lower limit. */
-const usualTokens = 64;
+const assumedTokens = 64;
 
 /** @throws Failure model-missing, engine-failed. */
 export async function secondsPerStep({ model, recipe }: Pick<StudyTerms, 'model' | 'recipe'>, storeRoot: string) {
@@ -29,12 +29,15 @@ export async function secondsPerStep({ model, recipe }: Pick<StudyTerms, 'model'
       : ({ engine: 'onnx', arithmetic: 'int16' } as const);
     const { task, labels, maxTokens, seed, keptLayers } = recipe;
     const definition = defineModel(checkpoint, recipe, { task, classes: labels.length, keptLayers });
-    const length = Math.min(usualTokens, maxTokens);
-    const texts = madeUpTexts(leastRows, length, kindOf(task).anyTarget(length));
+    const length = Math.min(assumedTokens, maxTokens);
+    const texts = madeUpTexts(minRowsPerHospital, length, kindOf(task).anyTarget(length));
     const initial = initialParameters(definition, seed, checkpoint);
     const executor = createExecutor(computing, weightSource(checkpoint.weights), threads);
     const seconds = await withSession(definition, executor, (session) =>
-      timeStep(() => session.step(texts, leastRows, leastRows, initial, { seed, step: 0 }), { warmUps: 2, timed: 1 }),
+      timeStep(() => session.step(texts, minRowsPerHospital, minRowsPerHospital, initial, { seed, step: 0 }), {
+        warmUps: 2,
+        timed: 1,
+      }),
     );
     return sumOf(seconds);
   } finally {

@@ -18,12 +18,13 @@ type TextRows = {
   readonly picked: Tensor | null;
 };
 
-const notByText = (kind: string): TypeError => new TypeError(`${kind}: no rule for the gradients of single texts`);
+const noPerExampleRule = (kind: string): TypeError =>
+  new TypeError(`${kind}: no rule for the gradients of single texts`);
 
 /** The operations that may be applied to trainable tensors before they are combined with per-text data. */
-const rearranging: ReadonlySet<string> = new Set(['parameter', 'reshape', 'transpose', 'slice', 'sub']);
+const rearrangingKinds: ReadonlySet<string> = new Set(['parameter', 'reshape', 'transpose', 'slice', 'sub']);
 /** The operations that may combine trainable tensors with per-text data. */
-const meeting: ReadonlySet<string> = new Set(['matmul', 'add', 'mul', 'layerNorm', 'expand']);
+const combiningKinds: ReadonlySet<string> = new Set(['matmul', 'add', 'mul', 'layerNorm', 'expand']);
 
 /** Returns the nodes computed only from trainable tensors, constants and frozen weights. All texts share these. */
 function sharedNodes(nodes: readonly GraphNode[], targets: readonly Tensor[], batch: number): ReadonlySet<GraphNode> {
@@ -51,15 +52,15 @@ export function exampleGradients(
   const shared = sharedNodes(nodes, targets, batch);
   const users = nodes.filter((node) => !shared.has(node) && node.inputs.some((input) => shared.has(input.node)));
   const unknown = [
-    ...[...shared].filter(({ operation }) => !rearranging.has(operation.kind)),
-    ...users.filter(({ operation }) => !meeting.has(operation.kind)),
+    ...[...shared].filter(({ operation }) => !rearrangingKinds.has(operation.kind)),
+    ...users.filter(({ operation }) => !combiningKinds.has(operation.kind)),
   ];
-  if (unknown[0]) throw notByText(unknown[0].operation.kind);
+  if (unknown[0]) throw noPerExampleRule(unknown[0].operation.kind);
   if (picked !== null) {
     const behind = new Set([picked.node]);
     for (const node of nodes) if (node.inputs.some((input) => behind.has(input.node))) behind.add(node);
     const wrong = users.find((node) => behind.has(node));
-    if (wrong) throw notByText(wrong.operation.kind);
+    if (wrong) throw noPerExampleRule(wrong.operation.kind);
   }
   const slopes = gradients(
     graph,
@@ -72,7 +73,7 @@ export function exampleGradients(
     const grid =
       packing !== null && count === packing.packed ? op.selectRows(rows, packing.gridRows, packing.packedRows) : rows;
     const [all = 0] = grid.shape;
-    if (rows.shape.length !== 2 || all % batch !== 0) throw notByText(`rows [${rows.shape.join()}]`);
+    if (rows.shape.length !== 2 || all % batch !== 0) throw noPerExampleRule(`rows [${rows.shape.join()}]`);
     return op.reshape(grid, [batch, all / batch, width]);
   };
   /** Sums each text's rows, which gives the gradient of a vector that was broadcast over them. */
@@ -105,7 +106,7 @@ export function exampleGradients(
     switch (operation.kind) {
       case 'matmul': {
         if (place === 2) return sumByText(slope);
-        if (place !== 1 || operation.transposeA) throw notByText(operation.kind);
+        if (place !== 1 || operation.transposeA) throw noPerExampleRule(operation.kind);
         const [rows, back] = [byText(input(0)), byText(slope)];
         const { alpha } = operation;
         return operation.transposeB
@@ -133,7 +134,7 @@ export function exampleGradients(
         return spread.length > 0 ? op.reduceSum(slope, ...spread) : slope;
       }
       default:
-        throw notByText(operation.kind);
+        throw noPerExampleRule(operation.kind);
     }
   }
 
@@ -156,7 +157,7 @@ export function exampleGradients(
       case 'sub':
         return gradient;
       default:
-        throw notByText(operation.kind);
+        throw noPerExampleRule(operation.kind);
     }
   }
 }

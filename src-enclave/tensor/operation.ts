@@ -62,7 +62,7 @@ type Primitive =
  * with the last keys. Any earlier keys form a prefix, which is always visible if `isPrefixSeen`.
  */
 export type Band = { readonly before: number | null; readonly after: number | null; readonly isPrefixSeen: boolean };
-export type Attending = { readonly scale: number; readonly band: Band };
+export type AttentionOptions = { readonly scale: number; readonly band: Band };
 
 export type Composite =
   /** (x [n, h], gamma [h], beta [h]) to (y, mean [n, 1], inverse deviation [n, 1]). */
@@ -84,9 +84,9 @@ export type Composite =
    * heads, t, 1]). The bias is 0, or a large negative value for a masked key. A query whose own key is masked is padding: its output may be
    * any finite values, and its output gradient must be zero.
    */
-  | ({ readonly kind: 'attention' } & Attending)
+  | ({ readonly kind: 'attention' } & AttentionOptions)
   /** (the inputs of an attention, its outputs, dy) to the gradients of (q, k, v). */
-  | ({ readonly kind: 'attentionGradient' } & Attending)
+  | ({ readonly kind: 'attentionGradient' } & AttentionOptions)
   /** (logits [n, c], labels [n]) to (loss [n]). */
   | { readonly kind: 'softmaxCrossEntropy' }
   /**

@@ -3,7 +3,7 @@
 
 import { expectDefined } from '../base/expect.ts';
 import type { Graph, Tensor } from './graph.ts';
-import type { Attending, Band } from './operation.ts';
+import type { AttentionOptions, Band } from './operation.ts';
 import { operators } from './operators.ts';
 
 /** The bias for a masked score. It is large enough to suppress the score, but does not overflow when two masks are added. */
@@ -29,7 +29,7 @@ function partsOf(rows: Tensor): readonly Tensor[] {
   return operation.kind === 'concat' && operation.axis === 2 ? inputs.flatMap(partsOf) : [rows];
 }
 
-function scoresOf(graph: Graph, { scale, band }: Attending, inputs: readonly Tensor[]) {
+function scoresOf(graph: Graph, { scale, band }: AttentionOptions, inputs: readonly Tensor[]) {
   const op = operators(graph);
   const input = (index: number): Tensor => expectDefined(inputs[index], `attention input ${index}`);
   const [batch = 0, heads = 0, queries = 0, width = 0] = input(0).shape;
@@ -46,7 +46,11 @@ function scoresOf(graph: Graph, { scale, band }: Attending, inputs: readonly Ten
   return { input, folded, apart, scores };
 }
 
-export function wholeAttention(graph: Graph, attending: Attending, inputs: readonly Tensor[]): readonly Tensor[] {
+export function wholeAttention(
+  graph: Graph,
+  attending: AttentionOptions,
+  inputs: readonly Tensor[],
+): readonly Tensor[] {
   const op = operators(graph);
   const { input, apart, scores } = scoresOf(graph, attending, inputs);
   const { shape } = input(0);
@@ -69,7 +73,7 @@ export function wholeAttention(graph: Graph, attending: Attending, inputs: reado
 
 export function wholeAttentionGradient(
   graph: Graph,
-  attending: Attending,
+  attending: AttentionOptions,
   inputs: readonly Tensor[],
 ): readonly Tensor[] {
   const op = operators(graph);

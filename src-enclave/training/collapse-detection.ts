@@ -17,36 +17,36 @@ export type WatchState = Norms & {
 };
 export const initialWatch: WatchState = { restarts: 0, lossSum: 0, ...noNorms };
 
-export const stepsBetweenLooks = 50;
+export const stepsBetweenChecks = 50;
 const firstSteps = 20;
 /**
  * A model has learned nothing if its loss is at least this fraction of the label prior's loss. One that is learning soon falls well below
  * it.
  */
-const knowsNothing = 0.98;
+const priorLossRatio = 0.98;
 /** If the loss exceeds the label prior's by both this factor and this margin, the learning rate is too high. */
-const worseThanNothing = { times: 1.15, more: 0.1 };
+const divergenceMargins = { times: 1.15, more: 0.1 };
 /**
  * The threshold for collapse, relative to the initial gradient norm. A collapsed model predicts the same for every input, and its gradients
  * fall below half of the initial norm. A model that is only slow to start, as on text pairs, keeps the initial norm for up to 150 steps
  * (docs/accuracy.md).
  */
-const collapsed = 0.6;
+const collapsedNormRatio = 0.6;
 /** The factor by which the learning rates are multiplied at each restart. */
-const gentler = 1 / 3;
+const restartRateFactor = 1 / 3;
 
 /**
  * Returns the entropy of the label distribution in nats, which is the loss of a model that has learned only the label prior. Returns null
  * if there are no rows.
  */
-export function lossOfMix(labelCounts: readonly number[]): number | null {
+export function labelEntropy(labelCounts: readonly number[]): number | null {
   const all = labelCounts.reduce((sum, count) => sum + count, 0);
   if (all === 0) return null;
   return labelCounts.reduce((sum, count) => (count === 0 ? sum : sum - (count / all) * Math.log(count / all)), 0);
 }
 
 /** The expected statistics of a model that has learned only the label prior. */
-type MixOnly = {
+type PriorOnlyStats = {
   readonly loss: number;
   /**
    * Its gradient norm relative to the initial one. The ratio is smaller if some labels are rare, because the initial gradients also learn
@@ -60,8 +60,8 @@ type MixOnly = {
  * proportional to the mean error of its batch. Initially that is the error of uniform predictions, part of which is the same in every
  * batch.
  */
-export function mixOnly(labelCounts: readonly number[], batch: number): MixOnly | null {
-  const loss = lossOfMix(labelCounts);
+export function priorOnlyStats(labelCounts: readonly number[], batch: number): PriorOnlyStats | null {
+  const loss = labelEntropy(labelCounts);
   if (loss === null) return null;
   const all = labelCounts.reduce((sum, count) => sum + count, 0);
   const squares = labelCounts.reduce((sum, count) => sum + (count / all) ** 2, 0);
@@ -79,25 +79,32 @@ export function countLabels(texts: readonly Targeted[], classes: number): number
 export function withNorm({ firstNorm, normSum }: Norms, norm: number, step: number): Norms {
   return {
     firstNorm: step <= firstSteps ? firstNorm + norm / firstSteps : firstNorm,
-    normSum: (step % stepsBetweenLooks === 1 ? 0 : normSum) + norm,
+    normSum: (step % stepsBetweenChecks === 1 ? 0 : normSum) + norm,
   };
 }
 
 /**
  * Returns true if the steps since the last check, with this mean loss, learned nothing and further steps would not either. Call it every
- * `stepsBetweenLooks` steps.
+ * `stepsBetweenChecks` steps.
  */
-export function isStuck(meanLoss: number, { firstNorm, normSum }: Norms, step: number, mix: MixOnly | null): boolean {
+export function isStuck(
+  meanLoss: number,
+  { firstNorm, normSum }: Norms,
+  step: number,
+  mix: PriorOnlyStats | null,
+): boolean {
   // The first interval is not judged, because it includes the warm-up.
-  if (mix === null || step <= stepsBetweenLooks) return false;
-  const { times, more } = worseThanNothing;
+  if (mix === null || step <= stepsBetweenChecks) return false;
+  const { times, more } = divergenceMargins;
   if (meanLoss >= Math.max(times * mix.loss, mix.loss + more)) return true;
-  return meanLoss >= knowsNothing * mix.loss && normSum / stepsBetweenLooks < collapsed * mix.length * firstNorm;
+  return (
+    meanLoss >= priorLossRatio * mix.loss && normSum / stepsBetweenChecks < collapsedNormRatio * mix.length * firstNorm
+  );
 }
 
 /** Returns the learning rate after the given number of restarts. */
-export function gentlerRate(rate: number, restarts: number): number {
-  return rate * gentler ** restarts;
+export function rateAfterRestarts(rate: number, restarts: number): number {
+  return rate * restartRateFactor ** restarts;
 }
 
 /** This sentence and `beginsAgain` are shown when training restarts, locally or on a server. */

@@ -2,14 +2,14 @@
 
 import type { CompiledProgram, Executor, Program } from '../engine/executor.ts';
 
-export class KeptPrograms {
+export class ProgramCache {
   readonly #executor: Executor;
-  readonly #most: number;
+  readonly #capacity: number;
   readonly #programs = new Map<string, CompiledProgram>();
 
   constructor(executor: Executor, most: number) {
     this.#executor = executor;
-    this.#most = most;
+    this.#capacity = most;
   }
 
   async compiled(key: string, build: () => Program): Promise<CompiledProgram> {
@@ -18,7 +18,7 @@ export class KeptPrograms {
     const program = known ?? (await this.#executor.compile(build()));
     this.#programs.set(key, program);
     const [oldest] = this.#programs.keys();
-    if (this.#programs.size > this.#most && oldest !== undefined) {
+    if (this.#programs.size > this.#capacity && oldest !== undefined) {
       await this.#programs.get(oldest)?.dispose();
       this.#programs.delete(oldest);
     }

@@ -20,7 +20,7 @@ import { windowsOf } from './batching/windows.ts';
 import { leadProgram } from '../model/lead-program.ts';
 import { textLoss } from '../model/objectives/index.ts';
 import { gradientNorm } from './optimizer/clip.ts';
-import { KeptPrograms } from './kept-programs.ts';
+import { ProgramCache } from './kept-programs.ts';
 import { TextGenerator } from './generation/generation.ts';
 import {
   addScaled,
@@ -47,7 +47,7 @@ const noDropout: Dropout = { seed: 0, step: 0 };
 const hasWindows = ({ windows }: EncodedText): boolean => windows !== undefined;
 const tokensOf = (texts: readonly EncodedText[]): number => texts.reduce((sum, { ids }) => sum + ids.length, 0);
 
-const keptPrograms = 64;
+const maxCachedPrograms = 64;
 
 /** The interface that evaluation and generation need, wherever the model's layers are computed. */
 export type AnsweringModel = Pick<ModelSession, 'definition'> & {
@@ -64,13 +64,13 @@ export class ModelSession {
   readonly states: CutStates | BorrowedStates | null;
   readonly #executor: Executor;
   readonly #stateBatches: StateBatches | null;
-  readonly #programs: KeptPrograms;
+  readonly #programs: ProgramCache;
 
   /** With `states`, only the layers after their cut are computed, and the texts need no input tokens. */
   constructor(definition: ModelDefinition, executor: Executor, states: CutStates | BorrowedStates | null = null) {
     this.definition = definition;
     this.#executor = executor;
-    this.#programs = new KeptPrograms(executor, keptPrograms);
+    this.#programs = new ProgramCache(executor, maxCachedPrograms);
     this.states = states;
     this.#stateBatches = states && new StateBatches(states, definition.config.hiddenSize);
     this.generator = new TextGenerator(definition, executor);
@@ -134,7 +134,7 @@ export class ModelSession {
     signal?: AbortSignal,
     labelOffsets: Float32Array | null = null,
   ): Promise<StepResult> {
-    if (this.#addsUp && texts.some(hasWindows)) {
+    if (this.#hasTokenLoss && texts.some(hasWindows)) {
       const size = isTokenHead(this.definition.head) ? windowsAtOnce : batchSize;
       return await this.step(texts.flatMap(windowsOf), size, divisor, parameters, dropout, signal);
     }
@@ -175,7 +175,7 @@ export class ModelSession {
     parameters: Float32Array,
     signal?: AbortSignal,
   ): Promise<StepResult> {
-    const isTooLarge = this.#addsUp && texts.length > fittingTexts(this.definition, texts);
+    const isTooLarge = this.#hasTokenLoss && texts.length > fittingTexts(this.definition, texts);
     if (isTooLarge || texts.some(hasWindows))
       return await this.#stepPersonByPerson(texts, people, clipNorm, parameters, signal);
     const batch = batchInputs(texts, this.shape(batchSize), 1);
@@ -207,7 +207,7 @@ export class ModelSession {
     for (const person of new Set(people)) {
       const own = texts.filter((_, place) => people[place] === person);
       ofPerson.fill(0);
-      loss += this.#addsUp
+      loss += this.#hasTokenLoss
         ? await this.#addSequences(own.flatMap(windowsOf), parameters, ofPerson, signal)
         : await addWindowGradients(model, own, { weight: 1 / own.length }, ofPerson);
       addScaled(gradients, ofPerson, Math.min(1, clipNorm / (gradientNorm(ofPerson) + 1e-6)));
@@ -232,7 +232,7 @@ export class ModelSession {
   }
 
   /** True if the loss is a sum over tokens, so that windows are independent sequences and nothing is pooled. */
-  get #addsUp(): boolean {
+  get #hasTokenLoss(): boolean {
     return this.definition.head.kind === 'languageModel' || isTokenHead(this.definition.head);
   }
 
@@ -303,7 +303,7 @@ export class ModelSession {
     const [{ words, head }, classes] = [this.definition, this.#classes];
     const atOnce = isTokenHead(head) ? windowsAtOnce : Math.min(batchSize, fittingTexts(this.definition, texts));
     const evaluate = (batch: readonly EncodedText[]) => this.#evaluate(batch, atOnce, parameters, signal);
-    if (this.#addsUp) return await predictTokens(texts, { classes, atOnce }, evaluate);
+    if (this.#hasTokenLoss) return await predictTokens(texts, { classes, atOnce }, evaluate);
     if (words === null && !texts.some(hasWindows)) {
       const { batch, outputs } = await this.#evaluate(texts, batchSize, parameters, signal);
       const logits = outputs.get('logits') ?? new Float32Array();

@@ -3,7 +3,7 @@
 // recipe can be recomputed wherever it is needed. docs/accuracy.md has the measurements behind each number.
 
 import type { Task, TrainingNumber } from '../protocol/results/run-events.ts';
-import { usualBatch } from '../protocol/options/usual-numbers.ts';
+import { defaultBatchSize } from '../protocol/options/usual-numbers.ts';
 import { writes, specOf } from '../protocol/tasks/index.ts';
 
 /** The settings from the options: the user's choices, and otherwise the defaults for a large dataset. */
@@ -73,7 +73,7 @@ export function trainingRecipe(
   if (!isLong) halveTo(smallestBatch);
   if (writes(task)) addPasses();
   // If the user chose the batch size, the learning rates are not scaled.
-  const share = isOpen('batch') ? Math.sqrt(Math.min(1, batch / usualBatch(task))) : 1;
+  const share = isOpen('batch') ? Math.sqrt(Math.min(1, batch / defaultBatchSize(task))) : 1;
   return {
     batch,
     epochs,

@@ -12,7 +12,7 @@ export type Next = 'continue' | 'journal' | 'stop';
  * The longest time between snapshots. Sleep or log-off leaves a program about two seconds, less than one step on long documents, so
  * progress must be saved in advance.
  */
-const mostUnsavedMs = 10_000;
+const maxUnsavedMs = 10_000;
 
 /** Returns a function that says whether to write a snapshot after a step: every `every` steps, or sooner if they take long. */
 export function journalPace(every: number, nowMs = (): number => performance.now()): (step: number) => boolean {
@@ -20,7 +20,7 @@ export function journalPace(every: number, nowMs = (): number => performance.now
   return (step) => {
     const atMs = nowMs();
     savedMs ??= atMs;
-    const isDue = step % every === 0 || atMs - savedMs >= mostUnsavedMs;
+    const isDue = step % every === 0 || atMs - savedMs >= maxUnsavedMs;
     if (isDue) savedMs = atMs;
     return isDue;
   };

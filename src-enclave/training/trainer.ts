@@ -91,7 +91,7 @@ export class Trainer {
   readonly #adam: AdamWState;
   readonly #lengths: readonly number[];
   readonly #sum: Float32Array;
-  readonly #personal: DpSgdGradients | null;
+  readonly #dpSgd: DpSgdGradients | null;
   #lossSum = 0;
 
   /** Starts from `initial` parameters, or resumes from the snapshot of a trainer with the same texts and options. */
@@ -110,7 +110,7 @@ export class Trainer {
     const { length } = session.definition.layout;
     this.parameters = sharedFloats(length);
     this.#sum = new Float32Array(length);
-    this.#personal = options.privacy ? new DpSgdGradients(texts, options.privacy) : null;
+    this.#dpSgd = options.privacy ? new DpSgdGradients(texts, options.privacy) : null;
     this.#adam = initAdamW(length);
     if ('initial' in start) {
       this.parameters.set(start.initial);
@@ -146,7 +146,7 @@ export class Trainer {
     const { definition } = this.#session;
     const rateOf = tensorRates(definition, this.#options);
     return definition.layout.entries
-      .filter(({ name }) => !this.#isHeld(name))
+      .filter(({ name }) => !this.#isFrozen(name))
       .map(({ name, offset, length }) => ({
         start: offset,
         end: offset + length,
@@ -156,11 +156,11 @@ export class Trainer {
   }
 
   /** Works like `#batch`, but computes the DP-SGD gradient of the people sampled for this step. */
-  async #people(personal: DpSgdGradients, step: number, signal?: AbortSignal) {
+  async #dpSgdBatch(personal: DpSgdGradients, step: number, signal?: AbortSignal) {
     const { stream, firstEpoch } = this.#options;
     const result = await personal.of(this.#session, `${stream} ${firstEpoch} ${step}`, this.parameters, signal);
     this.#sum.set(result.gradients);
-    this.#keepRules();
+    this.#applyRoundRules();
     return result;
   }
 
@@ -189,20 +189,20 @@ export class Trainer {
       loss += result.loss;
       tokens += result.tokens;
     }
-    this.#keepRules();
+    this.#applyRoundRules();
     return { loss, tokens };
   }
 
-  #isHeld(name: string): boolean {
+  #isFrozen(name: string): boolean {
     return this.#options.roundRules?.isHeld?.(name) ?? false;
   }
 
   /** Applies the round's rules to the gradients of a whole batch, before they are clipped by their global norm. */
-  #keepRules(): void {
+  #applyRoundRules(): void {
     const proximal = this.#options.roundRules?.proximal;
     if (proximal) addProximalGradient(this.#sum, this.parameters, proximal.start, proximal.strength);
     for (const { name, offset, length } of this.#session.definition.layout.entries)
-      if (this.#isHeld(name)) this.#sum.fill(0, offset, offset + length);
+      if (this.#isFrozen(name)) this.#sum.fill(0, offset, offset + length);
   }
 
   /**
@@ -224,8 +224,8 @@ export class Trainer {
     for (let step = this.#adam.step; step < steps; step++) {
       if (signal?.aborted) throw new Failure('cancelled', 'Stopped on request.');
       const globalStep = Math.round(firstEpoch * perEpoch) + step;
-      const { loss, tokens } = this.#personal
-        ? await this.#people(this.#personal, globalStep, signal)
+      const { loss, tokens } = this.#dpSgd
+        ? await this.#dpSgdBatch(this.#dpSgd, globalStep, signal)
         : await this.#batch(batchOf(step), globalStep, signal);
       const gradientNorm = clipByGlobalNorm(this.#sum, maxGradientNorm);
       if (!Number.isFinite(loss) || !Number.isFinite(gradientNorm)) {

@@ -62,7 +62,7 @@ export function answer(
   response.end(response.req.method === 'HEAD' ? undefined : body);
 }
 
-export function answerJson(response: ServerResponse, status: number, reply: Reply): void {
+export function sendJson(response: ServerResponse, status: number, reply: Reply): void {
   answer(response, status, { 'content-type': 'application/json; charset=utf-8' }, JSON.stringify(reply));
 }
 
@@ -82,7 +82,7 @@ const plainPolicy = `default-src 'none'; style-src 'sha256-${styleHash}'; base-u
 export type PlainPage = { readonly title: string; readonly sentences: readonly string[] };
 
 /** Sends a static HTML page to a visitor who was refused. The page never echoes any part of the request. */
-export function answerPage(response: ServerResponse, status: number, { title, sentences }: PlainPage): void {
+export function sendPage(response: ServerResponse, status: number, { title, sentences }: PlainPage): void {
   const paragraphs = sentences.map((sentence) => `<p>${sentence}</p>`).join('\n');
   answer(
     response,

@@ -13,7 +13,7 @@ function isSame(secret: string, digest: Buffer | null): boolean {
   return digest !== null && timingSafeEqual(digestOf(secret), digest);
 }
 
-export class Door {
+export class SessionAuth {
   readonly #cookieName: string;
   #token: Buffer | null = null;
   #session: Buffer | null = null;

@@ -2,7 +2,7 @@
 
 import type { IncomingMessage } from 'node:http';
 
-export const mostCallBytes = 1024 * 1024;
+export const maxCallBytes = 1024 * 1024;
 
 type ReadJson =
   { readonly ok: true; readonly value: unknown } | { readonly ok: false; readonly status: 400 | 413 | 415 };
@@ -16,7 +16,7 @@ function isJsonType(type: string | undefined): boolean {
  * Reads and parses the request body. An empty body and `null` both mean that the call has no input.
  * @throws Error if the connection breaks.
  */
-export async function readJson(request: IncomingMessage, mostBytes: number = mostCallBytes): Promise<ReadJson> {
+export async function readJson(request: IncomingMessage, mostBytes: number = maxCallBytes): Promise<ReadJson> {
   const { headers } = request;
   if (!isJsonType(headers['content-type']) || headers['content-encoding'] !== undefined)
     return { ok: false, status: 415 };

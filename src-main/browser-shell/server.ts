@@ -6,8 +6,8 @@ import { createServer, type IncomingMessage, type Server, type ServerResponse } 
 import { hasCode } from '../../src-enclave/base/failure.ts';
 import type { AppServices } from '../services/app-services.ts';
 import { readStaticFile } from '../static-files.ts';
-import { answer, answerJson, answerPage, type PlainPage } from './answers.ts';
-import { Door } from './door.ts';
+import { answer, sendJson, sendPage, type PlainPage } from './answers.ts';
+import { SessionAuth } from './door.ts';
 import { EventStreams, type EventStreamLimits } from './event-streams.ts';
 import { pathOf, refusalOf } from './guard.ts';
 import { readJson } from './read-json.ts';
@@ -64,7 +64,7 @@ const outsidePage: PlainPage = {
 class BrowserRequests {
   readonly #options: BrowserServerOptions;
   readonly #port: number;
-  readonly #door: Door;
+  readonly #door: SessionAuth;
   readonly #streams: EventStreams;
   readonly #uploads: Uploads;
   readonly #dispatchUpload: AppServices['dispatch'];
@@ -72,7 +72,7 @@ class BrowserRequests {
   constructor(options: BrowserServerOptions, port: number) {
     this.#options = options;
     this.#port = port;
-    this.#door = new Door(port);
+    this.#door = new SessionAuth(port);
     this.#streams = new EventStreams(options.services, options.eventStreamLimits);
     this.#uploads = new Uploads(options.uploads);
     this.#dispatchUpload = createUploadDispatch(this.#uploads, options.services);
@@ -95,7 +95,7 @@ class BrowserRequests {
     const { method = '', url = '', headers, rawHeaders } = request;
     const refusal = refusalOf({ method, url, headers, rawHeaders }, this.#port);
     if (refusal !== null) {
-      answerPage(response, refusal.status, { title: 'Cloister did not answer this', sentences: [refusal.sentence] });
+      sendPage(response, refusal.status, { title: 'Cloister did not answer this', sentences: [refusal.sentence] });
       return;
     }
     const path = pathOf(url);
@@ -110,7 +110,7 @@ class BrowserRequests {
     const isVisit = method === 'GET' && headers['sec-purpose'] === undefined;
     const cookie = isVisit ? this.#door.enter(token) : null;
     if (cookie === null) {
-      answerPage(response, 403, spentPage);
+      sendPage(response, 403, spentPage);
       return;
     }
     // The open event streams belong to the previous session, which has just ended.
@@ -134,20 +134,20 @@ class BrowserRequests {
         answer(response, file.status, file.headers, file.body);
       }
     } else if (method === 'POST' && path.startsWith('/call/'))
-      answerJson(response, 404, { ok: false, code: 'call-unknown', detail: 'There is no such call.' });
+      sendJson(response, 404, { ok: false, code: 'call-unknown', detail: 'There is no such call.' });
     else answer(response, 405, {});
   }
 
   async #call(request: IncomingMessage, response: ServerResponse, name: string): Promise<void> {
     const body = await readJson(request);
     if (!body.ok) {
-      answerJson(response, body.status, { ok: false, ...callFailures[body.status] });
+      sendJson(response, body.status, { ok: false, ...callFailures[body.status] });
       return;
     }
     // Some calls take a long time, so the idle timeout is disabled.
     request.socket.setTimeout(0);
     const dispatch = isUploadCall(name) ? this.#dispatchUpload : this.#options.services.dispatch;
-    answerJson(response, 200, await dispatch(name, body.value));
+    sendJson(response, 200, await dispatch(name, body.value));
   }
 
   /**
@@ -172,12 +172,12 @@ class BrowserRequests {
 /** Rejects a request without a valid session: with a JSON error for API calls and the event stream, and otherwise with an HTML page. */
 function refuseOutsider(response: ServerResponse, method: string, path: string): void {
   if (method === 'POST' || path === '/events')
-    answerJson(response, 401, {
+    sendJson(response, 401, {
       ok: false,
       code: 'not-allowed',
       detail: 'This page is no longer signed in. Press Enter in the terminal of Cloister and open the new address.',
     });
-  else answerPage(response, 401, outsidePage);
+  else sendPage(response, 401, outsidePage);
 }
 
 function limit(server: Server): void {
@@ -207,7 +207,7 @@ export async function startBrowserServer(options: BrowserServerOptions): Promise
   const requests = new BrowserRequests(options, port);
   server.on('request', (request, response) => {
     requests.handle(request, response).catch(() => {
-      answerJson(response, 500, { ok: false, code: 'internal', detail: 'The program behind this page failed.' });
+      sendJson(response, 500, { ok: false, code: 'internal', detail: 'The program behind this page failed.' });
     });
   });
   server.on('clientError', (error, socket) => {

@@ -4,7 +4,7 @@ import { Failure } from '../../src-enclave/base/failure.ts';
 import { createDispatch, type Dispatch, type Handlers } from '../../src-enclave/protocol/contracts/contract.ts';
 import { uploadContract, type UploadContract } from '../contract/uploads.ts';
 import type { AppServices } from '../services/app-services.ts';
-import { mostCallBytes } from './read-json.ts';
+import { maxCallBytes } from './read-json.ts';
 import type { Uploads } from './uploads.ts';
 
 export function isUploadCall(name: string): boolean {
@@ -26,6 +26,6 @@ export function createUploadDispatch(uploads: Uploads, services: Pick<AppService
       error instanceof Failure
         ? { code: error.code, detail: error.message }
         : { code: 'internal', detail: 'The upload could not be received. Choose the model again.' },
-    mostCallBytes,
+    maxCallBytes,
   );
 }

@@ -4,8 +4,8 @@
 import { Failure } from '../../src-enclave/base/failure.ts';
 import type { UploadBegin } from '../contract/uploads.ts';
 
-const mostDepth = 8;
-const mostNameBytes = 200;
+const maxDepth = 8;
+const maxNameBytes = 200;
 
 /**
  * Matches letters and digits of any script, plus the punctuation found in model names. A leading dot or space is not allowed, nor is a
@@ -17,7 +17,7 @@ const deviceName = /^(?:con|prn|aux|nul|com\d|lpt\d)(?:\.|$)/i;
 
 function isPlainName(name: string): boolean {
   return (
-    plainName.test(name) && !/[. ]$/.test(name) && !deviceName.test(name) && Buffer.byteLength(name) <= mostNameBytes
+    plainName.test(name) && !/[. ]$/.test(name) && !deviceName.test(name) && Buffer.byteLength(name) <= maxNameBytes
   );
 }
 
@@ -27,7 +27,7 @@ function isPlainName(name: string): boolean {
  */
 export function uploadSegments({ kind, files }: UploadBegin): readonly (readonly string[])[] {
   const all = files.map(({ name }) => name.normalize('NFC').split('/'));
-  if (!all.every((segments) => segments.length <= mostDepth && segments.every(isPlainName)))
+  if (!all.every((segments) => segments.length <= maxDepth && segments.every(isPlainName)))
     throw new Failure(
       'option-invalid',
       'A file has a name that cannot be used. Rename it with letters, digits, dots and hyphens, and choose it again.',

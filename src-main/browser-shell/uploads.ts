@@ -38,7 +38,7 @@ export class Uploads {
   readonly #folder: string;
   readonly #freeBytes: FreeBytes;
   readonly #idleMs: number;
-  readonly #mostAtOnce: number;
+  readonly #maxConcurrent: number;
   readonly #uploads = new Map<string, Upload>();
   /** The IDs of completed uploads. Their files have a new owner and must not be deleted as leftovers. */
   readonly #handedOver = new Set<string>();
@@ -47,13 +47,13 @@ export class Uploads {
     this.#folder = folder;
     this.#freeBytes = freeBytes;
     this.#idleMs = idleMs;
-    this.#mostAtOnce = mostAtOnce;
+    this.#maxConcurrent = mostAtOnce;
   }
 
   /** @throws Failure option-invalid, disk-full, no-permission. */
   async begin(wanted: UploadBegin): Promise<string> {
     const names = uploadSegments(wanted);
-    if (this.#uploads.size >= this.#mostAtOnce)
+    if (this.#uploads.size >= this.#maxConcurrent)
       throw new Failure('option-invalid', 'Other models are being uploaded. Wait until they are done and try again.');
     const id = randomBytes(16).toString('hex');
     const folder = join(this.#folder, id);
@@ -73,14 +73,14 @@ export class Uploads {
     };
     this.#uploads.set(id, upload);
     try {
-      await expectRoom(this.#folder, this.#awaitedBytes(), 'The model', this.#freeBytes);
+      await expectRoom(this.#folder, this.#pendingBytes(), 'The model', this.#freeBytes);
       for (const path of new Set([folder, ...parts.map((part) => dirname(part.path))]))
         await mkdir(path, { recursive: true, mode: 0o700 });
     } catch (error) {
-      await this.#forget(upload);
+      await this.#discard(upload);
       throw asFailure(error, 'receiving the model', tryAgain);
     }
-    this.#watch(upload);
+    this.#resetIdleTimer(upload);
     return id;
   }
 
@@ -111,7 +111,7 @@ export class Uploads {
       await rm(upload.folder, { recursive: true, force: true });
       throw upload.failure;
     } finally {
-      this.#watch(upload);
+      this.#resetIdleTimer(upload);
     }
   }
 
@@ -127,7 +127,7 @@ export class Uploads {
         ? null
         : new Failure('cancelled', 'The upload is not whole. Choose the model again.'));
     if (failure !== null) {
-      await this.#forget(upload);
+      await this.#discard(upload);
       throw failure;
     }
     if (upload.idle !== null) clearTimeout(upload.idle);
@@ -137,7 +137,7 @@ export class Uploads {
       return await handOver(upload.chosen);
     } catch (error) {
       this.#handedOver.delete(id);
-      await this.#forget(upload);
+      await this.#discard(upload);
       throw error;
     }
   }
@@ -145,7 +145,7 @@ export class Uploads {
   /** Cancels an upload and deletes its files. An unknown ID is ignored. */
   async abort(id: string): Promise<void> {
     const upload = this.#uploads.get(id);
-    if (upload !== undefined) await this.#forget(upload);
+    if (upload !== undefined) await this.#discard(upload);
   }
 
   /** Deletes uploads left over from earlier launches. Call it only if no other process is using the data folder. */
@@ -156,7 +156,7 @@ export class Uploads {
   }
 
   async close(): Promise<void> {
-    await Promise.all([...this.#uploads.values()].map((upload) => this.#forget(upload)));
+    await Promise.all([...this.#uploads.values()].map((upload) => this.#discard(upload)));
   }
 
   #find(id: string): Upload {
@@ -170,20 +170,20 @@ export class Uploads {
    * Returns the total size of the files that all uploads have yet to finish. Finished files are excluded, because the free disk space
    * already reflects them.
    */
-  #awaitedBytes(): number {
+  #pendingBytes(): number {
     const parts = [...this.#uploads.values()].flatMap((upload) => (upload.failure === null ? upload.parts : []));
     return parts.reduce((sum, { state, sizeBytes }) => sum + (state === 'done' ? 0 : sizeBytes), 0);
   }
 
-  #watch(upload: Upload): void {
+  #resetIdleTimer(upload: Upload): void {
     if (!this.#uploads.has(upload.id)) return;
     if (upload.idle !== null) clearTimeout(upload.idle);
     if (upload.parts.some(({ state }) => state === 'arriving') && upload.failure === null) return;
-    upload.idle = setTimeout(() => void this.#forget(upload), this.#idleMs);
+    upload.idle = setTimeout(() => void this.#discard(upload), this.#idleMs);
     upload.idle.unref();
   }
 
-  async #forget(upload: Upload): Promise<void> {
+  async #discard(upload: Upload): Promise<void> {
     this.#uploads.delete(upload.id);
     if (upload.idle !== null) clearTimeout(upload.idle);
     upload.cancel.abort();

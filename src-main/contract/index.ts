@@ -47,7 +47,7 @@ export {
   simulationChoiceSchema,
   trainingChoiceSchema,
   trialRun,
-  type RunAhead,
+  type RunEstimateRequest,
   type ChosenRun,
   type SimulationChoice,
 } from '../../src-enclave/protocol/contracts/enclave-contract.ts';
@@ -55,8 +55,8 @@ export * from '../../src-enclave/protocol/results/case-figures.ts';
 export * from '../../src-enclave/protocol/words/case-words.ts';
 export type { CaseFigures, Measure } from '../../src-enclave/protocol/results/metrics.ts';
 export * from '../../src-enclave/protocol/results/certainty.ts';
-export { pointToFind, usualToFind } from '../../src-enclave/protocol/results/decision.ts';
-export { fewestInSum, isSecure } from '../../src-enclave/protocol/wire/aggregation-rule.ts';
+export { pointAtSensitivity, targetSensitivities } from '../../src-enclave/protocol/results/decision.ts';
+export { minHospitalsInSum, isSecure } from '../../src-enclave/protocol/wire/aggregation-rule.ts';
 export * from '../../src-enclave/protocol/words/finding-words.ts';
 export * from '../../src-enclave/protocol/words/hospital-names.ts';
 export * from '../../src-enclave/protocol/words/mistake-words.ts';
@@ -64,9 +64,14 @@ export { partsOf, type ShownAnswer } from '../../src-enclave/protocol/results/wr
 export { writtenRows, writtenWords } from '../../src-enclave/protocol/words/written-words.ts';
 export { noteInWords, type DataNote } from '../../src-enclave/protocol/words/note-words.ts';
 export { createFormat, formatIn, type Format } from '../../src-enclave/protocol/words/number-format.ts';
-export { usualGuesses } from '../../src-enclave/protocol/dp/gaussian-noise.ts';
+export { gaussianAttackAccuracy } from '../../src-enclave/protocol/dp/gaussian-noise.ts';
 export { costSentence, sizeSentence, type NoisyRun } from '../../src-enclave/protocol/dp/noise-costs.ts';
-export { rightOfHundred, toldLoss, usualDelta, type PrivacyAccount } from '../../src-enclave/protocol/dp/dp-plan.ts';
+export {
+  attackAccuracyPercent,
+  reportedLoss,
+  fallbackDelta,
+  type PrivacyAccount,
+} from '../../src-enclave/protocol/dp/dp-plan.ts';
 export * from '../../src-enclave/protocol/results/run-events.ts';
 export * from '../../src-enclave/protocol/results/run-finding.ts';
 export * from '../../src-enclave/protocol/results/run-record.ts';
@@ -77,7 +82,7 @@ export type {
   OfficeRound,
   OfficeView,
 } from '../../src-enclave/protocol/study/office.ts';
-export type { OfficeRecord, OfficeWish } from '../../src-enclave/protocol/study/office-record.ts';
+export type { OfficeRecord, OfficeAction } from '../../src-enclave/protocol/study/office-record.ts';
 export {
   allSheets,
   encodingOptions,
@@ -87,7 +92,7 @@ export {
 export { suggestedModels } from '../../src-enclave/protocol/results/suggested-models.ts';
 export type { ExportChoice } from '../../src-enclave/protocol/results/export-formats.ts';
 export { minTermPeople } from '../../src-enclave/protocol/wire/linear-sums.ts';
-export { trainsWords, type StudyRecipe, type StudyTerms } from '../../src-enclave/protocol/study/study.ts';
+export { trainsEmbeddings, type StudyRecipe, type StudyTerms } from '../../src-enclave/protocol/study/study.ts';
 export * from '../../src-enclave/protocol/study/study-form.ts';
 export { padUseOf, type PadUse } from '../../src-enclave/protocol/study/pad-use.ts';
 export { likeSentence, type LikeTopic } from '../../src-enclave/protocol/study/like-topics.ts';
@@ -102,7 +107,7 @@ export { unconfirmedOf } from '../../src-enclave/protocol/datasets/records.ts';
 export { spanParts, type Span } from '../../src-enclave/protocol/tasks/spans/offsets.ts';
 export { catalogues, clauses, inWords, sentence, type Sentence } from '../../src-enclave/protocol/words/sentence.ts';
 export { countAwaited, isCalledOff, pendingCount, type CountView } from '../../src-enclave/protocol/study/counts.ts';
-export { describeCount, sayStanding } from '../../src-enclave/protocol/words/count-words.ts';
+export { describeCount, sayCountStatus } from '../../src-enclave/protocol/words/count-words.ts';
 export { countsAlone } from '../../src-enclave/protocol/study/count-terms.ts';
 export { shortageSentences, type Shortage } from '../../src-enclave/protocol/study/shortage.ts';
 export { countsOutsideOwnEpsilon, hospitalWarnings } from '../../src-enclave/protocol/study/sum-cautions.ts';

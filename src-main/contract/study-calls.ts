@@ -7,9 +7,9 @@ import { invoke, notify } from '../../src-enclave/protocol/contracts/contract.ts
 import {
   officeIdSchema,
   officeRecordSchema,
-  officeWishSchema,
+  officeActionSchema,
 } from '../../src-enclave/protocol/study/office-record.ts';
-import { hidingEpsilonSchema } from '../../src-enclave/protocol/dp/dp-plan.ts';
+import { epsilonSchema } from '../../src-enclave/protocol/dp/dp-plan.ts';
 import {
   columnChoiceSchema,
   columnLabelsSchema,
@@ -49,7 +49,7 @@ export const studyCalls = {
       data: z.union([studyDatasetSchema, z.strictObject({ ticket, columns: columnChoiceSchema })]).nullable(),
       labelMap: labelMapSchema.optional(),
       padBook: z.string().max(64).nullable(),
-      epsilon: hidingEpsilonSchema.optional(),
+      epsilon: epsilonSchema.optional(),
       showsOwn: z.literal(true).optional(),
     }),
     studyViewSchema,
@@ -119,7 +119,7 @@ export const officeCalls = {
   /** Opens a hospital's invitation on this computer, for a study office that is also that hospital. */
   takePart: invoke(office.extend({ hospital: z.string().max(128) }), studyViewSchema),
   /** Sends a command to the study's server, and resolves when the server has carried it out. */
-  order: invoke(office.extend({ wish: officeWishSchema }), z.void()),
+  order: invoke(office.extend({ wish: officeActionSchema }), z.void()),
   renewPolicy: invoke(office.extend({ ticket }), z.void()),
   /** Creates an invitation in the study's `send` folder. */
   invite: invoke(

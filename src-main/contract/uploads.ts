@@ -9,7 +9,7 @@ import { z } from 'zod';
 import { invoke } from '../../src-enclave/protocol/contracts/contract.ts';
 import { chosenFileSchema } from './files.ts';
 
-const mostUploadFiles = 1000;
+const maxUploadFiles = 1000;
 
 const upload = z.object({ id: z.string().max(64) });
 
@@ -20,7 +20,7 @@ const uploadBeginSchema = z.object({
   files: z
     .array(z.object({ name: z.string().min(1).max(1000), sizeBytes: z.int().nonnegative() }))
     .min(1)
-    .max(mostUploadFiles),
+    .max(maxUploadFiles),
 });
 export type UploadBegin = z.infer<typeof uploadBeginSchema>;
 export type UploadKind = UploadBegin['kind'];

@@ -15,9 +15,9 @@ import { electronShell } from './electron-shell.ts';
 import { platformUpdater } from './platform-updater.ts';
 import { serveWindow } from './ipc.ts';
 import { openMainWindow, type MainWindow } from './main-window.ts';
-import { watchMemoryDeaths } from './memory-deaths.ts';
+import { watchOutOfMemoryExits } from './memory-deaths.ts';
 import { menuBar } from './menu-bar.ts';
-import { awakeWhile, leaveWithSession } from './power.ts';
+import { awakeWhile, quitOnSessionEnd } from './power.ts';
 import { guardUtilityProcesses, guardContents } from './session-guard.ts';
 import { wordsFor, type Words } from './words.ts';
 
@@ -31,8 +31,8 @@ export class CloisterApp {
   #main: MainWindow | null = null;
   #settings: Settings = settingsSchema.parse({});
   #closeReason: CloseReason = 'close';
-  #isLeaving = false;
-  #hasLeft = false;
+  #isShuttingDown = false;
+  #hasShutDown = false;
 
   constructor(root: string) {
     this.#dataRoot = root;
@@ -41,11 +41,11 @@ export class CloisterApp {
     app.on('activate', () => this.#main?.bringToFront());
     app.on('window-all-closed', () => {});
     app.on('before-quit', (event) => {
-      if (this.#hasLeft) return;
+      if (this.#hasShutDown) return;
       event.preventDefault();
       this.#requestEnd('quit');
     });
-    for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.on(signal, () => void this.#leave());
+    for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.on(signal, () => void this.#shutDown());
   }
 
   /** Call once the app is ready. Throws what openAppServices throws. */
@@ -63,13 +63,18 @@ export class CloisterApp {
       hasDevTools,
       words: () => this.#words(),
       mayClose: () => {
-        if (!this.#isLeaving) this.#requestEnd('close');
-        return this.#isLeaving;
+        if (!this.#isShuttingDown) this.#requestEnd('close');
+        return this.#isShuttingDown;
       },
     });
     this.#main = main;
     const hasRunUnderWay = (): boolean => this.#services?.hasRunUnderWay() === true;
-    leaveWithSession({ monitor: powerMonitor, window: main.window, hasRunUnderWay, leave: () => void this.#leave() });
+    quitOnSessionEnd({
+      monitor: powerMonitor,
+      window: main.window,
+      hasRunUnderWay,
+      leave: () => void this.#shutDown(),
+    });
     const services = await opening;
     this.#services = services;
     const adjustAwake = awakeWhile(powerSaveBlocker, hasRunUnderWay);
@@ -78,7 +83,7 @@ export class CloisterApp {
     this.#apply(services.settings());
     services.onSettings((settings) => this.#apply(settings));
     await main.isDrawn;
-    if (!this.#isLeaving) main.bringToFront();
+    if (!this.#isShuttingDown) main.bringToFront();
   }
 
   #words(): Words {
@@ -87,7 +92,7 @@ export class CloisterApp {
 
   #shell() {
     return electronShell({
-      fork: appFork(electronFork(utilityProcess, watchMemoryDeaths(app))),
+      fork: appFork(electronFork(utilityProcess, watchOutOfMemoryExits(app))),
       enclaveModule: join(import.meta.dirname, 'enclave.js'),
       hospitalModule: join(import.meta.dirname, 'hospital.js'),
       acceleratorModule: join(import.meta.dirname, 'accelerator.js'),
@@ -98,7 +103,7 @@ export class CloisterApp {
       bringToFront: () => this.#main?.bringToFront(),
       requestQuit: () => this.#requestEnd('quit'),
       proxyLogin: async () => (await this.#services?.proxyLogin()) ?? null,
-      updater: platformUpdater((then) => void this.#leave(then)),
+      updater: platformUpdater((then) => void this.#shutDown(then)),
       answerClose: (answer) => this.#perform(decideAnswer(answer)),
     });
   }
@@ -134,7 +139,7 @@ export class CloisterApp {
   }
 
   #requestEnd(reason: CloseReason): void {
-    if (this.#isLeaving) return;
+    if (this.#isShuttingDown) return;
     this.#closeReason = reason;
     this.#perform(
       decideClose(reason, {
@@ -156,7 +161,7 @@ export class CloisterApp {
         this.#main?.window.hide();
         break;
       case 'leave':
-        void this.#leave();
+        void this.#shutDown();
         break;
       case 'stay':
         break;
@@ -167,9 +172,9 @@ export class CloisterApp {
    * Journals the running work, stops the enclave and quits, within a time limit even if the services hang.
    * @param end Ends the process once the services have stopped. The default quits the app.
    */
-  async #leave(end: () => void = () => app.quit()): Promise<void> {
-    if (this.#isLeaving) return;
-    this.#isLeaving = true;
+  async #shutDown(end: () => void = () => app.quit()): Promise<void> {
+    if (this.#isShuttingDown) return;
+    this.#isShuttingDown = true;
     this.#main?.rememberPlace();
     this.#main?.window.hide();
     const limit = setTimeout(() => app.exit(1), disposeLimitMs);
@@ -177,7 +182,7 @@ export class CloisterApp {
       await this.#services?.dispose();
     } finally {
       clearTimeout(limit);
-      this.#hasLeft = true;
+      this.#hasShutDown = true;
       end();
     }
   }

@@ -7,7 +7,7 @@ import type { App } from 'electron';
 const nodeService = 'node.mojom.NodeService';
 
 /** Returns a function that returns true once for each out-of-memory exit. Call this before forking any process. */
-export function watchMemoryDeaths(app: App): () => boolean {
+export function watchOutOfMemoryExits(app: App): () => boolean {
   let deaths = 0;
   app.on('child-process-gone', (_event, { type, reason, serviceName }) => {
     if (type === 'Utility' && reason === 'oom' && serviceName === nodeService) deaths++;

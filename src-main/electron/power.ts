@@ -18,7 +18,7 @@ type SessionOptions = {
   readonly leave: () => void;
 };
 
-export function leaveWithSession({ monitor, window, hasRunUnderWay, leave }: SessionOptions): void {
+export function quitOnSessionEnd({ monitor, window, hasRunUnderWay, leave }: SessionOptions): void {
   monitor.on('shutdown', (event) => {
     event?.preventDefault();
     leave();

@@ -18,7 +18,7 @@ export type Log = {
   close(): Promise<void>;
 };
 
-const mostBytes = 1_000_000;
+const maxLogBytes = 1_000_000;
 
 /**
  * @param folder The app's folder. The log is `logs/cloister.log` inside it, and one rotated file is kept.
@@ -35,7 +35,7 @@ export async function openLog(folder: string): Promise<Log> {
   logger.transports.console.level = false;
   logger.transports.file.resolvePathFn = () => join(logs, 'cloister.log');
   logger.transports.file.writeOptions = { flag: 'a', mode: 0o600, encoding: 'utf8' };
-  logger.transports.file.maxSize = mostBytes;
+  logger.transports.file.maxSize = maxLogBytes;
   logger.transports.file.format = '[{y}-{m}-{d} {h}:{i}:{s}.{ms}] [{level}] {text}';
   const write = (level: Level, event: string, values: Readonly<Record<string, Value>>): void => {
     const parts = Object.entries(values).map(([name, value]) => `${name}=${String(value)}`);

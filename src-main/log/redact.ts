@@ -3,7 +3,7 @@
 
 import { homedir } from 'node:os';
 
-const mostCharacters = 4000;
+const maxInputCharacters = 4000;
 
 const rules: readonly { readonly pattern: RegExp; readonly word: string }[] = [
   { pattern: /\bBearer\s+\S+/gi, word: '<token>' },
@@ -25,7 +25,7 @@ const rules: readonly { readonly pattern: RegExp; readonly word: string }[] = [
 export function redact(text: string): string {
   const home = homedir();
   // A line break inside a value would look like a separate log entry.
-  const line = text.slice(0, mostCharacters).replaceAll(/\p{Cc}+/gu, ' ');
+  const line = text.slice(0, maxInputCharacters).replaceAll(/\p{Cc}+/gu, ' ');
   const start = home.length > 1 ? line.replaceAll(home, '<home>') : line;
   return rules.reduce((rest, { pattern, word }) => rest.replace(pattern, word), start).slice(0, 500);
 }

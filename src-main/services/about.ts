@@ -67,7 +67,7 @@ export function versionLine(updates: Updates | null): readonly CheckLine[] {
 /** Returns the `ws:` or `wss:` URLs of the servers of all studies that this hospital has joined. */
 type StudyServers = () => Promise<readonly string[]>;
 
-const answerMs = 10_000;
+const responseTimeoutMs = 10_000;
 
 /**
  * Runs the main process's part of the check-up; the enclave runs the rest. It contacts only `servers`, each with one GET /health, and never
@@ -76,16 +76,16 @@ const answerMs = 10_000;
 export async function checkupOfMain(
   shell: Pick<Shell, 'secrets' | 'proxyOf'>,
   servers: StudyServers,
-  { timeoutMs, now } = { timeoutMs: answerMs, now: systemClock.now },
+  { timeoutMs, now } = { timeoutMs: responseTimeoutMs, now: systemClock.now },
 ): Promise<readonly CheckLine[]> {
   const options = { timeoutMs, now, proxyOf: shell.proxyOf };
   return [
     { id: 'keystore', verdict: (await shell.secrets.isEncrypted()) ? 'proved' : 'caution', args: {} },
-    ...(await checkWays(servers, (server) => checkNetwork(server, options))),
+    ...(await checkServerRoutes(servers, (server) => checkNetwork(server, options))),
   ];
 }
 
-async function checkWays(
+async function checkServerRoutes(
   servers: StudyServers,
   look: (server: URL) => Promise<readonly Check<NetworkCheckId>[]>,
 ): Promise<readonly CheckLine[]> {

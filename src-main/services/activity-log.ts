@@ -7,9 +7,9 @@ import { asFailure } from '../../src-enclave/base/failure.ts';
 import { rename } from '../../src-enclave/base/rename.ts';
 import { activityEntrySchema, type ActivityEntry } from '../contract/app-contract.ts';
 
-const mostEntries = 2000;
-/** How much is read from the end of a file. This is enough for `mostEntries` entries of the longest kind. */
-const mostTailBytes = 1_500_000;
+const maxEntries = 2000;
+/** How much is read from the end of a file. This is enough for `maxEntries` entries of the longest kind. */
+const maxTailBytes = 1_500_000;
 
 type ActivityLogOptions = {
   /** The folder of the log. It is created if it does not exist. */
@@ -52,8 +52,8 @@ export class ActivityLog {
     }
     const path = join(options.folder, 'activity.jsonl');
     const tail = await readTail(path);
-    const older = tail.entries.length < mostEntries ? (await readTail(olderPath(path))).entries : [];
-    return new ActivityLog(path, options, [...older, ...tail.entries].slice(-mostEntries), tail);
+    const older = tail.entries.length < maxEntries ? (await readTail(olderPath(path))).entries : [];
+    return new ActivityLog(path, options, [...older, ...tail.entries].slice(-maxEntries), tail);
   }
 
   /** The most recent entries, in chronological order. */
@@ -66,7 +66,7 @@ export class ActivityLog {
     const { nowMs = Date.now, onAppended } = this.#options;
     const entry: ActivityEntry = { atMs: nowMs(), kind, object: object.slice(0, 300), outcome, code };
     this.#entries.push(entry);
-    if (this.#entries.length > mostEntries) this.#entries.shift();
+    if (this.#entries.length > maxEntries) this.#entries.shift();
     this.#writing = this.#writing.then(() => this.#append(`${JSON.stringify(entry)}\n`)).catch(() => {});
     onAppended(entry);
   }
@@ -103,7 +103,7 @@ async function readTail(path: string): Promise<Tail> {
   if (file === null) return { entries: [], sizeBytes: 0, isTorn: false };
   try {
     const { size } = await file.stat();
-    const buffer = Buffer.alloc(Math.min(size, mostTailBytes));
+    const buffer = Buffer.alloc(Math.min(size, maxTailBytes));
     const { bytesRead } = await file.read(buffer, 0, buffer.length, size - buffer.length);
     const text = buffer.toString('utf8', 0, bytesRead);
     return {

@@ -4,7 +4,7 @@
 import { homedir } from 'node:os';
 import { systemClock } from '../../src-enclave/base/clock.ts';
 import { dataFolders } from '../../src-enclave/base/data-root.ts';
-import { openFileDoor } from '../../src-enclave/host/file-door.ts';
+import { openFileBroker } from '../../src-enclave/host/file-door.ts';
 import {
   createDispatch,
   listenToAll,
@@ -26,7 +26,7 @@ import {
 import { openLog } from '../log/log.ts';
 import { AcceleratorProcesses } from './accelerators.ts';
 import { ActivityLog } from './activity-log.ts';
-import { boundReports } from './bounded-reports.ts';
+import { rateLimitReports } from './bounded-reports.ts';
 import { describeFailure } from './described-failures.ts';
 import { EgressMeter } from './egress-meter.ts';
 import { EnclaveSupervisor } from './enclave-supervisor.ts';
@@ -67,7 +67,7 @@ export type AppServices = {
 type AppServicesOptions = { readonly shell: Shell; readonly dataRoot: string };
 
 /** The maximum number of log lines per minute for each kind of child-process output or rejected message. */
-const mostReportsAMinute = 60;
+const maxReportsPerMinute = 60;
 
 /**
  * Opens the data folder and starts the enclave without waiting for it. Calls wait until the enclave is ready.
@@ -91,10 +91,10 @@ export async function openAppServices({ shell: given, dataRoot }: AppServicesOpt
   const egress = new EgressMeter((counts) => emit('app.egressChanged', counts));
   const runs = new RunActivity();
   const bounded = (event: string, valueName: string): ((value: string) => void) =>
-    boundReports((value: string) => log.warn(event, { [valueName]: value }), {
+    rateLimitReports((value: string) => log.warn(event, { [valueName]: value }), {
       clock: systemClock,
       windowMs: 60_000,
-      mostInWindow: mostReportsAMinute,
+      mostInWindow: maxReportsPerMinute,
       onLeftOut: (count) => log.warn(`${event}-left-out`, { count }),
     });
   const reportRefused = bounded('enclave-message-refused', 'name');
@@ -105,7 +105,7 @@ export async function openAppServices({ shell: given, dataRoot }: AppServicesOpt
     return described;
   };
 
-  const door = await openFileDoor(dataRoot);
+  const door = await openFileBroker(dataRoot);
   const supervisor = new EnclaveSupervisor({
     shell,
     dataRoot,

@@ -11,7 +11,7 @@ type BoundedReports = {
 };
 
 /** Wraps `report` so that it is called at most `mostInWindow` times per window. */
-export function boundReports<T>(
+export function rateLimitReports<T>(
   report: (value: T) => void,
   { clock, windowMs, mostInWindow, onLeftOut }: BoundedReports,
 ): (value: T) => void {

@@ -3,7 +3,7 @@
 
 import { systemClock, type Clock } from '../../src-enclave/base/clock.ts';
 import { EnclaveHost, launchFailed, stopped, type EnclaveExit } from '../../src-enclave/host/enclave-host.ts';
-import type { FileDoor } from '../../src-enclave/host/file-door.ts';
+import type { FileBroker } from '../../src-enclave/host/file-door.ts';
 import { scrubbedEnvironment } from '../../src-enclave/host/scrubbed-environment.ts';
 import {
   createClient,
@@ -16,9 +16,9 @@ import type { EnclaveStatus } from '../contract/app-contract.ts';
 import { residentBytes } from './resident-memory.ts';
 import type { Shell } from './shell.ts';
 
-/** The supervisor stops restarting the enclave after more than `mostCrashes` exits within this time. */
+/** The supervisor stops restarting the enclave after more than `maxCrashes` exits within this time. */
 const crashWindowMs = 60_000;
-const mostCrashes = 5;
+const maxCrashes = 5;
 const firstRetryMs = 200;
 /** How long a call waits for an enclave that is starting. */
 const startingLimitMs = 45_000;
@@ -29,7 +29,7 @@ type SupervisorOptions = {
   readonly shell: Pick<Shell, 'fork' | 'enclaveModule'>;
   readonly dataRoot: string;
   /** Gives a confined enclave access to files outside its own folders. Without it, the enclave can reach only its own files. */
-  readonly door?: FileDoor | null;
+  readonly door?: FileBroker | null;
   readonly onOutput: (line: string) => void;
   readonly onStatus: (status: EnclaveStatus) => void;
   readonly onEnded: (exit: EnclaveExit) => void;
@@ -54,7 +54,7 @@ export class EnclaveSupervisor {
   #status: EnclaveStatus;
   /** The error with which calls are rejected while the state is `failed` or `stopped`. */
   #refusal: RemoteFailure = stopped();
-  #endsMs: number[] = [];
+  #exitTimesMs: number[] = [];
   #cancelRetry: (() => void) | null = null;
   /** True while the enclave is being stopped on purpose, so that its exit does not count as a crash. */
   #isEnding = false;
@@ -115,8 +115,8 @@ export class EnclaveSupervisor {
 
   async restart(): Promise<void> {
     if (this.#isOver || this.#isEnding) return;
-    this.#takeBackRetry();
-    this.#endsMs = [];
+    this.#clearRetry();
+    this.#exitTimesMs = [];
     this.#status = { ...this.#status, restarts: this.#status.restarts + 1 };
     this.#set('restarting');
     await this.#endHost();
@@ -126,7 +126,7 @@ export class EnclaveSupervisor {
   /** Stops the enclave permanently, within a time limit. */
   async end(): Promise<void> {
     this.#isOver = true;
-    this.#takeBackRetry();
+    this.#clearRetry();
     this.#settle(({ refuse }) => refuse(stopped()));
     await this.#endHost();
     this.#refuse('stopped', stopped());
@@ -139,12 +139,12 @@ export class EnclaveSupervisor {
   }
 
   async #call(name: string, input: unknown): Promise<unknown> {
-    await this.#isReady();
+    await this.#waitUntilReady();
     const call = async (given: unknown): Promise<unknown> => await this.#host.bridge.call(name, given);
     return await (this.#options.door?.carry(input, call) ?? call(input));
   }
 
-  async #isReady(): Promise<void> {
+  async #waitUntilReady(): Promise<void> {
     const { state } = this.#status;
     if (this.#isOver || state === 'stopped' || state === 'failed') throw this.#refusal;
     if (state === 'ready') return;
@@ -175,17 +175,17 @@ export class EnclaveSupervisor {
     const elapsed = this.#clock.elapsed();
     // Launch failures always count, because each failed launch may take longer than the crash window.
     const isCounted = (moment: number): boolean => reason === 'launch-failed' || elapsed - moment < crashWindowMs;
-    this.#endsMs = [...this.#endsMs.filter(isCounted), elapsed];
-    if (this.#endsMs.length > mostCrashes) {
+    this.#exitTimesMs = [...this.#exitTimesMs.filter(isCounted), elapsed];
+    if (this.#exitTimesMs.length > maxCrashes) {
       this.#refuse('failed', crashing());
       return;
     }
     this.#status = { ...this.#status, restarts: this.#status.restarts + 1 };
     this.#set('restarting');
-    this.#cancelRetry = this.#later(() => void this.start(), firstRetryMs * 2 ** (this.#endsMs.length - 1));
+    this.#cancelRetry = this.#later(() => void this.start(), firstRetryMs * 2 ** (this.#exitTimesMs.length - 1));
   }
 
-  #takeBackRetry(): void {
+  #clearRetry(): void {
     this.#cancelRetry?.();
     this.#cancelRetry = null;
   }

@@ -2,7 +2,7 @@
 // result.
 
 import { availableParallelism } from 'node:os';
-import { createInTurn } from '../../src-enclave/base/in-turn.ts';
+import { createSerialQueue } from '../../src-enclave/base/in-turn.ts';
 import { probeGpu } from '../../src-enclave/host/probes.ts';
 import { usualThreads } from '../../src-enclave/protocol/options/run-options.ts';
 import type { Shell } from './shell.ts';
@@ -12,7 +12,7 @@ export function gpuProbe(
   storeRoot: string,
 ): () => Promise<void> {
   // Probes run one at a time, because concurrent probes would each measure the device as slow.
-  const inTurn = createInTurn();
+  const inTurn = createSerialQueue();
   return async () => {
     if (probeModule === undefined) return;
     await inTurn(() => probeGpu(storeRoot, usualThreads(availableParallelism()), { fork, modulePath: probeModule }));

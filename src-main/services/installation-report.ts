@@ -41,7 +41,7 @@ type InstallationReport = {
   readonly checks: readonly Check[];
 };
 
-const answerMs = 10_000;
+const responseTimeoutMs = 10_000;
 const updatesTexts = {
   id: 'updates',
   title: 'New versions',
@@ -88,7 +88,7 @@ export async function reportOnInstallation(options: ReportOptions): Promise<Inst
           hasKeystore: async () => (await enclave.client.vault.status()).isKeystoreAvailable,
         },
         confinement: async () => await enclave.client.process.confinement(),
-        timeoutMs: answerMs,
+        timeoutMs: responseTimeoutMs,
         now: systemClock.now,
       })),
     ];

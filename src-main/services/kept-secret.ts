@@ -6,7 +6,7 @@ import { writeFileAtomically } from '../../src-enclave/base/atomic-file.ts';
 import { readIfThere } from '../../src-enclave/base/read-if-there.ts';
 import type { Shell } from './shell.ts';
 
-export class KeptSecret {
+export class StoredSecret {
   readonly #path: string;
   readonly #secrets: Shell['secrets'];
   #bytes: Uint8Array | null;
@@ -17,8 +17,8 @@ export class KeptSecret {
     this.#bytes = bytes;
   }
 
-  static async open(path: string, secrets: Shell['secrets']): Promise<KeptSecret> {
-    return new KeptSecret(path, secrets, await readIfThere(path));
+  static async open(path: string, secrets: Shell['secrets']): Promise<StoredSecret> {
+    return new StoredSecret(path, secrets, await readIfThere(path));
   }
 
   get isSet(): boolean {

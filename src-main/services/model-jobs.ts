@@ -7,7 +7,7 @@ import { basename, join } from 'node:path';
 import { checkHubRequest, downloadModel, type HubRequest } from '../../src-enclave/host/hub/download-model.ts';
 import type { HubFetch } from '../../src-enclave/host/hub/hub-client.ts';
 import { withoutDownload } from '../../src-enclave/host/hub/hub-cache.ts';
-import { discardUseless } from '../../src-enclave/host/hub/partial-downloads.ts';
+import { discardIfUnrecoverable } from '../../src-enclave/host/hub/partial-downloads.ts';
 import type { Client } from '../../src-enclave/protocol/contracts/contract.ts';
 import type { EnclaveContract } from '../../src-enclave/protocol/contracts/enclave-contract.ts';
 import type { FailureRecord } from '../../src-enclave/protocol/results/run-record.ts';
@@ -15,7 +15,7 @@ import type { Job } from '../contract/index.ts';
 import type { TicketedPath } from './tickets.ts';
 
 const noticeMs = 100;
-const mostEndedJobs = 20;
+const maxEndedJobs = 20;
 
 type ModelJobsOptions = {
   readonly enclave: { readonly models: Pick<Client<EnclaveContract>['models'], 'add' | 'cancelAdd' | 'expectUsable'> };
@@ -44,7 +44,7 @@ export class ModelJobs {
   readonly #running = new Set<Promise<void>>();
   /** Maps each download folder's name to the ID of the job that writes to it. */
   readonly #downloading = new Map<string, string>();
-  #toldAtMs = -Infinity;
+  #notifiedAtMs = -Infinity;
 
   constructor(options: ModelJobsOptions) {
     this.#options = options;
@@ -96,7 +96,7 @@ export class ModelJobs {
         await rm(folder, { recursive: true, force: true });
         return added;
       } catch (error) {
-        await discardUseless(folder, this.#options.describe(error).code);
+        await discardIfUnrecoverable(folder, this.#options.describe(error).code);
         throw error;
       }
     });
@@ -199,13 +199,13 @@ export class ModelJobs {
     const job = { ...before, ...change };
     this.#jobs.set(id, job);
     const now = performance.now();
-    if (job.state === before.state && now - this.#toldAtMs < noticeMs) return;
-    this.#toldAtMs = now;
+    if (job.state === before.state && now - this.#notifiedAtMs < noticeMs) return;
+    this.#notifiedAtMs = now;
     this.#options.onJob(job);
   }
 
   #forgetOldest(): void {
     const ended = [...this.#jobs.values()].filter(({ id }) => !this.#aborts.has(id));
-    for (const { id } of ended.slice(0, Math.max(0, ended.length - mostEndedJobs))) this.#jobs.delete(id);
+    for (const { id } of ended.slice(0, Math.max(0, ended.length - maxEndedJobs))) this.#jobs.delete(id);
   }
 }

@@ -14,10 +14,10 @@ import {
   type SettingsChange,
   type SettingsView,
 } from '../contract/settings.ts';
-import { KeptSecret } from './kept-secret.ts';
+import { StoredSecret } from './kept-secret.ts';
 import type { Shell } from './shell.ts';
 
-type Secrets = { readonly hubToken: KeptSecret; readonly proxyLogin: KeptSecret };
+type Secrets = { readonly hubToken: StoredSecret; readonly proxyLogin: StoredSecret };
 
 export class SettingsStore {
   readonly #folder: string;
@@ -34,7 +34,7 @@ export class SettingsStore {
     // The system may prompt the user before it answers, so startup does not wait for this.
     void isEncrypted.then((is) => {
       this.#isTokenEncrypted = is;
-      if (is) this.#tell();
+      if (is) this.#notifyListeners();
     });
   }
 
@@ -43,8 +43,8 @@ export class SettingsStore {
     try {
       await mkdir(folder, { recursive: true, mode: 0o700 });
       const kept = {
-        hubToken: await KeptSecret.open(join(folder, 'hub-token.bin'), secrets),
-        proxyLogin: await KeptSecret.open(join(folder, 'proxy-login.bin'), secrets),
+        hubToken: await StoredSecret.open(join(folder, 'hub-token.bin'), secrets),
+        proxyLogin: await StoredSecret.open(join(folder, 'proxy-login.bin'), secrets),
       };
       return new SettingsStore(folder, secrets.isEncrypted(), await readSettings(join(folder, 'settings.json')), kept);
     } catch (error) {
@@ -77,7 +77,7 @@ export class SettingsStore {
     // A key can be present with the value undefined if the shell passes objects rather than JSON.
     const given = Object.fromEntries(Object.entries(change).filter(([, value]) => value !== undefined));
     let changed: readonly string[] = [];
-    await this.#inTurn(async () => {
+    await this.#enqueueWrite(async () => {
       changed = await this.#write(given);
     });
     return changed;
@@ -90,15 +90,15 @@ export class SettingsStore {
     if (changed.length === 0) return changed;
     await writeFileAtomically(join(this.#folder, 'settings.json'), `${JSON.stringify(after, null, 2)}\n`, 0o600);
     this.#settings = after;
-    this.#tell();
+    this.#notifyListeners();
     return changed;
   }
 
   /** @throws Failure disk-full, no-permission. */
   async setHubToken(token: string | null): Promise<void> {
-    await this.#inTurn(async () => {
+    await this.#enqueueWrite(async () => {
       await this.#secrets.hubToken.set(token);
-      this.#tell();
+      this.#notifyListeners();
     });
   }
 
@@ -112,7 +112,7 @@ export class SettingsStore {
 
   /** @throws Failure disk-full, no-permission. */
   async setProxyLogin(login: ProxyLogin | null): Promise<void> {
-    await this.#inTurn(async () => {
+    await this.#enqueueWrite(async () => {
       await this.#secrets.proxyLogin.set(login === null ? null : JSON.stringify(login));
       await this.#write({ proxyWithLogin: login?.proxy ?? '' });
     });
@@ -128,13 +128,13 @@ export class SettingsStore {
   }
 
   /** Serialises writes, so that each change builds on the result of the previous one. */
-  async #inTurn(work: () => Promise<void>): Promise<void> {
+  async #enqueueWrite(work: () => Promise<void>): Promise<void> {
     const done = this.#writing.then(work);
     this.#writing = done.catch(() => {});
     await done;
   }
 
-  #tell(): void {
+  #notifyListeners(): void {
     for (const listener of this.#listeners) listener(this.answer);
   }
 }

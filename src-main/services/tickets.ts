@@ -7,7 +7,7 @@ import { basename } from 'node:path';
 import { RemoteFailure } from '../../src-enclave/protocol/contracts/contract.ts';
 import type { ChosenFile } from '../contract/files.ts';
 
-const mostTickets = 32;
+const maxTickets = 32;
 
 export type TicketedPath = { readonly path: string; readonly isOwned: boolean; readonly fileName: string };
 
@@ -22,7 +22,7 @@ export class Tickets {
     const fileName = basename(path);
     this.#paths.set(ticket, { path, isOwned, fileName });
     const [oldest] = this.#paths;
-    if (this.#paths.size > mostTickets && oldest !== undefined) await this.#forget(...oldest);
+    if (this.#paths.size > maxTickets && oldest !== undefined) await this.#forget(...oldest);
     return {
       ticket,
       fileName,

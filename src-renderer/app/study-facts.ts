@@ -42,7 +42,7 @@ export function isBeforeRun(study: StudyView, run: Pick<RunSummary, 'state' | 'c
   return study.progress.phaseSinceMs > run.createdAtMs;
 }
 
-export type Gate =
+export type ConnectionSummary =
   | { readonly state: 'closed' | 'opening' }
   | { readonly state: 'open' | 'openSimulated'; readonly servers: number }
   | { readonly state: 'failed'; readonly atMs: number };
@@ -51,7 +51,10 @@ export type Gate =
  * Combines the network connections of all studies into one state. A refused server takes precedence over everything else, and a simulated
  * server over an attested one.
  */
-export function gateOf(studies: readonly StudyView[], offices: readonly OfficeRecord[] = []): Gate {
+export function connectionSummaryOf(
+  studies: readonly StudyView[],
+  offices: readonly OfficeRecord[] = [],
+): ConnectionSummary {
   const active = studies.filter(isTakingPart);
   const refused = active.filter(({ progress }) => progress.link.state === 'refused');
   if (refused.length > 0)

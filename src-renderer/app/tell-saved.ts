@@ -7,7 +7,7 @@ import { toasts } from '../components/toast.tsx';
 type SavedText = 'common.savedTo' | 'runs.exported.report' | 'settings.stored.sheetSaved' | 'trust.server.saved';
 
 /** @param saved Null if the user cancelled, or undefined if saving failed and the error was already shown. Neither shows a toast. */
-export function tellSaved(saved: Saved | null | undefined, text: SavedText, timeoutMs = 0): void {
+export function showSavedToast(saved: Saved | null | undefined, text: SavedText, timeoutMs = 0): void {
   if (saved === undefined || saved === null) return;
   toasts.show({ message: i18next.t(text, { file: saved.fileName, folder: saved.folderName }), timeoutMs });
 }

@@ -4,7 +4,7 @@ import { useEffect, useState } from 'react';
 import type { FailureRecord } from '../../src-main/contract/index.ts';
 import { failureOf } from './failures.ts';
 
-type Answer<T> = {
+type CallResult<T> = {
   /** The call's result, or null until it arrives. */
   readonly answer: T | null;
   readonly failure: FailureRecord | null;
@@ -14,8 +14,12 @@ type Answer<T> = {
  * @param key Encodes everything that the call depends on. The call is repeated when it changes.
  * @param keepsBefore If true, the previous result is returned until the next one arrives.
  */
-export function useAnswer<T>(ask: () => Promise<T>, key = '', keepsBefore = false): Answer<T> {
-  const [answered, setAnswered] = useState<Answer<T> & { readonly key: string }>({ key, answer: null, failure: null });
+export function useCallResult<T>(ask: () => Promise<T>, key = '', keepsBefore = false): CallResult<T> {
+  const [answered, setAnswered] = useState<CallResult<T> & { readonly key: string }>({
+    key,
+    answer: null,
+    failure: null,
+  });
   useEffect(() => {
     let isWanted = true;
     ask().then(

@@ -9,13 +9,13 @@ import { Icon } from './icon.tsx';
 import { VerdictShape } from './verdict-shape.tsx';
 import '../styles/frame.css';
 
-type GateState = 'closed' | 'opening' | 'open' | 'openSimulated' | 'failed';
+type ConnectionState = 'closed' | 'opening' | 'open' | 'openSimulated' | 'failed';
 
 type BoundarySide = { readonly label?: string; readonly detail: ReactNode };
 
 type BoundaryBarProps = {
   readonly inside: BoundarySide;
-  readonly gate: { readonly state: GateState; readonly label: string; readonly onPress: () => void };
+  readonly gate: { readonly state: ConnectionState; readonly label: string; readonly onPress: () => void };
   readonly outside: BoundarySide;
 };
 
@@ -29,7 +29,7 @@ export function BoundaryBar({ inside, gate, outside }: BoundaryBarProps): ReactE
         <span className="detail">{inside.detail}</span>
       </div>
       <AriaButton className={classNames('gate', gate.state)} onPress={() => gate.onPress()}>
-        <GateShape state={gate.state} />
+        <ConnectionIcon state={gate.state} />
         {gate.label}
         <span className="visually-hidden">. {t('components.frame.gateHelp')}</span>
       </AriaButton>
@@ -41,7 +41,7 @@ export function BoundaryBar({ inside, gate, outside }: BoundaryBarProps): ReactE
   );
 }
 
-function GateShape({ state }: { readonly state: GateState }): ReactElement {
+function ConnectionIcon({ state }: { readonly state: ConnectionState }): ReactElement {
   switch (state) {
     case 'closed':
       return <Icon name="gate" size={18} />;

@@ -25,8 +25,8 @@ type ToastStore = {
 
 type ToastClock = (run: () => void, delayMs: number) => () => void;
 
-const shortestToastMs = 6_000;
-const mostToasts = 3;
+const minToastMs = 6_000;
+const maxToasts = 3;
 
 export function createToastStore(later: ToastClock): ToastStore {
   const listeners = new Set<() => void>();
@@ -44,11 +44,11 @@ export function createToastStore(later: ToastClock): ToastStore {
     timers.delete(id);
     if (items.some((item) => item.id === id)) change(items.filter((item) => item.id !== id));
   };
-  const startTimer = ({ id, timeoutMs = shortestToastMs }: ToastItem): void => {
+  const startTimer = ({ id, timeoutMs = minToastMs }: ToastItem): void => {
     timers.get(id)?.();
     timers.set(
       id,
-      later(() => dismiss(id), Math.max(timeoutMs, shortestToastMs)),
+      later(() => dismiss(id), Math.max(timeoutMs, minToastMs)),
     );
   };
 
@@ -57,7 +57,7 @@ export function createToastStore(later: ToastClock): ToastStore {
       const item: ToastItem = { ...toast, tone: toast.tone ?? 'done', id: nextId };
       nextId += 1;
       const [oldest] = items;
-      if (items.length >= mostToasts && oldest !== undefined) dismiss(oldest.id);
+      if (items.length >= maxToasts && oldest !== undefined) dismiss(oldest.id);
       change([...items, item]);
       if (!isHeld) startTimer(item);
       return item.id;

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 
-import { isHeldBack } from '../../src-enclave/aggregation/lora-factors.ts';
+import { isFrozenInRound } from '../../src-enclave/aggregation/lora-factors.ts';
 import { labelOffsets } from '../../src-enclave/aggregation/label-mix.ts';
 
 describe('labelOffsets', () => {
@@ -29,10 +29,10 @@ describe('isHeldBack', () => {
     ['in-turn', 1, [true, false, false]],
     ['in-turn', 2, [false, true, false]],
   ] as const)('%s in round %i', (trained, round, wanted) => {
-    expect([a, b, other].map((name) => isHeldBack(name, trained, round))).toEqual(wanted);
+    expect([a, b, other].map((name) => isFrozenInRound(name, trained, round))).toEqual(wanted);
   });
   it('knows the factors of embeddings', () => {
-    expect(isHeldBack('base_model.model.x.lora_embedding_A', 'b', 1)).toBe(true);
-    expect(isHeldBack('base_model.model.x.lora_embedding_B', 'b', 1)).toBe(false);
+    expect(isFrozenInRound('base_model.model.x.lora_embedding_A', 'b', 1)).toBe(true);
+    expect(isFrozenInRound('base_model.model.x.lora_embedding_B', 'b', 1)).toBe(false);
   });
 });

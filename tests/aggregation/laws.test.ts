@@ -6,7 +6,7 @@ import { describe, expect, it } from 'vitest';
 import { bulyan } from '../../src-enclave/aggregation/bulyan.ts';
 import { combineRound } from '../../src-enclave/aggregation/combine-round.ts';
 import type { Contribution } from '../../src-enclave/aggregation/contribution.ts';
-import { stretchesOf } from '../../src-enclave/aggregation/coordinates.ts';
+import { coordinateChunks } from '../../src-enclave/aggregation/coordinates.ts';
 import { federatedAverage } from '../../src-enclave/aggregation/fedavg.ts';
 import { multiKrum } from '../../src-enclave/aggregation/krum.ts';
 import { averageProducts } from '../../src-enclave/aggregation/lora-product.ts';
@@ -55,10 +55,10 @@ describe.each(rules)('%s', (_, combine) => {
 describe('stretches of coordinates', () => {
   it('hold every value once, wherever they end', () => {
     const contributions = contributionsOf(1, 3);
-    const whole = [...stretchesOf(contributions)];
+    const whole = [...coordinateChunks(contributions)];
     expect(whole).toHaveLength(1);
     for (const most of [1, 7, 20, 33]) {
-      const parts = [...stretchesOf(contributions, most)];
+      const parts = [...coordinateChunks(contributions, most)];
       expect(parts.every(({ rows }) => rows.length * (rows[0]?.length ?? 0) <= Math.max(most, rows.length))).toBe(true);
       for (const [row, values] of (whole[0]?.rows ?? []).entries())
         expect(parts.flatMap(({ rows }) => [...(rows[row] ?? [])])).toEqual([...values]);

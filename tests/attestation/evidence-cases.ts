@@ -18,7 +18,7 @@ import {
 import { readPcsAnswer } from './pcs-answer.ts';
 import type { DcapCollateral, SignedJson } from '../../src-enclave/attestation/intel-dcap/collateral.ts';
 import { verifyDcap } from '../../src-enclave/attestation/intel-dcap/verify.ts';
-import type { Proved } from '../../src-enclave/attestation/proved.ts';
+import type { VerifiedEvidence } from '../../src-enclave/attestation/proved.ts';
 import { verifyRekor } from '../../src-enclave/attestation/rekor/verify.ts';
 import { readTpmEvidence, verifyTpm } from '../../src-enclave/attestation/tpm2/verify.ts';
 import { evidenceFolder, hasCases } from '../support/genuine-evidence.ts';
@@ -271,7 +271,7 @@ function rootsOf(root: string | null): readonly Certificate[] {
 }
 
 /** Verifies a case. @throws VerificationError, PolicyError. */
-export function verifyCase(one: EvidenceCase): Proved {
+export function verifyCase(one: EvidenceCase): VerifiedEvidence {
   return verifyFiles(one, filesOf(one));
 }
 
@@ -280,7 +280,7 @@ export function casesNamed(name: string): readonly EvidenceCase[] {
 }
 
 /** The same with other files. */
-export function verifyFiles(one: EvidenceCase, files: Files): Proved {
+export function verifyFiles(one: EvidenceCase, files: Files): VerifiedEvidence {
   const get = (role: string): Uint8Array | null => files.get(role) ?? null;
   const main = (role: string): Uint8Array => get(role) ?? new Uint8Array();
   const context: VerifyContext = {

@@ -2,14 +2,14 @@
 
 import { describe, expect, it } from 'vitest';
 import { AttestationError, PolicyError } from '../../src-enclave/attestation/errors.ts';
-import type { Check, Proved } from '../../src-enclave/attestation/proved.ts';
+import type { Check, VerifiedEvidence } from '../../src-enclave/attestation/proved.ts';
 import { hasCases } from '../support/genuine-evidence.ts';
 import { readCases, verifyCase, type EvidenceCase } from './evidence-cases.ts';
 
 type Outcome = {
   readonly verdict: string;
   readonly code: string | null;
-  readonly facts: Proved['facts'];
+  readonly facts: VerifiedEvidence['facts'];
   readonly checks: readonly Check[];
 };
 

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { createInTurn } from '../../src-enclave/base/in-turn.ts';
+import { createSerialQueue } from '../../src-enclave/base/in-turn.ts';
 
 describe('work in turn', () => {
   it('begins a piece when the one before has ended, in the order given', async () => {
-    const inTurn = createInTurn();
+    const inTurn = createSerialQueue();
     const seen: string[] = [];
     const piece = async (name: string): Promise<string> =>
       await inTurn(async () => {
@@ -17,7 +17,7 @@ describe('work in turn', () => {
   });
 
   it('goes on behind a piece that fails, and tells its giver alone', async () => {
-    const inTurn = createInTurn();
+    const inTurn = createSerialQueue();
     const failing = inTurn(async () => await Promise.reject(new RangeError('no')));
     const next = inTurn(async () => await Promise.resolve('yes'));
     await expect(failing).rejects.toThrow(new RangeError('no'));

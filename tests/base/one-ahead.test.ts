@@ -1,6 +1,6 @@
 import { setImmediate as turn } from 'node:timers/promises';
 import { expect, it } from 'vitest';
-import { oneAhead } from '../../src-enclave/base/one-ahead.ts';
+import { prefetchOne } from '../../src-enclave/base/one-ahead.ts';
 
 async function* counting(log: string[], failsAt: number): AsyncGenerator<number, void, void> {
   try {
@@ -16,7 +16,7 @@ async function* counting(log: string[], failsAt: number): AsyncGenerator<number,
 
 it('makes one item ahead, and closes its source when it is left', async () => {
   const log: string[] = [];
-  for await (const item of oneAhead(counting(log, 9))) {
+  for await (const item of prefetchOne(counting(log, 9))) {
     await turn();
     log.push(`used ${item}`);
     if (item === 1) break;
@@ -27,7 +27,7 @@ it('makes one item ahead, and closes its source when it is left', async () => {
 it('fails only after the items before the failure were used', async () => {
   const used: number[] = [];
   const use = async (): Promise<void> => {
-    for await (const item of oneAhead(counting([], 2))) used.push(await turn(item));
+    for await (const item of prefetchOne(counting([], 2))) used.push(await turn(item));
   };
   await expect(use()).rejects.toThrow('no more');
   expect(used).toEqual([0, 1]);

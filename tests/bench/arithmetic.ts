@@ -5,7 +5,7 @@ import { homedir } from 'node:os';
 import { dataFolders, dataRoot } from '../../src-enclave/base/data-root.ts';
 import { expectDefined } from '../../src-enclave/base/expect.ts';
 import { median } from '../../src-enclave/bench/bench-report.ts';
-import { processorExecutor } from '../../src-enclave/engine/processor-executor.ts';
+import { cpuExecutor } from '../../src-enclave/engine/processor-executor.ts';
 import { relativeDistance } from '../../src-enclave/engine/relative-distance.ts';
 import { isEncoder } from '../../src-enclave/model/config.ts';
 import { weightSource } from '../../src-enclave/model/weights/weight-source.ts';
@@ -45,7 +45,7 @@ for (const name of process.argv.slice(2)) {
       target: kindOf(isWriter ? 'generation' : 'pair').anyTarget(tokens),
     }));
   const ways = arithmeticSchema.options.map((arithmetic) => {
-    const executor = processorExecutor(arithmetic, weightSource(checkpoint.weights), { threads, restsAfterMs: 60_000 });
+    const executor = cpuExecutor(arithmetic, weightSource(checkpoint.weights), { threads, restsAfterMs: 60_000 });
     const session = new ModelSession(definition, executor);
     return { arithmetic, executor, session, seconds: new Array<number>(), gradients: new Float32Array() };
   });

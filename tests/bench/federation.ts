@@ -12,7 +12,7 @@ import { setImmediate } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
 import { WebSocket } from 'ws';
 import { systemClock } from '../../src-enclave/base/clock.ts';
-import { createInTurn } from '../../src-enclave/base/in-turn.ts';
+import { createSerialQueue } from '../../src-enclave/base/in-turn.ts';
 import type { NamedTensors } from '../../src-enclave/base/named-tensors.ts';
 import { createRandom } from '../../src-enclave/base/random.ts';
 import { makeInvitation, parseStudySecret, readInvitation, termsHash } from '../../src-enclave/channel/invitation.ts';
@@ -115,7 +115,7 @@ async function memoryOf(processId: number): Promise<Memory> {
 
 /** One after the other, each in a turn of the event loop: a thousand hospitals in one process must answer the server's pings meanwhile. */
 function inTurns(): (transport: Transport) => Transport {
-  const inTurn = createInTurn();
+  const inTurn = createSerialQueue();
   return (transport) => ({
     ...transport,
     receive: async (signal) => {

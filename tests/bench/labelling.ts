@@ -14,8 +14,8 @@ import { z } from 'zod';
 import { expectDefined } from '../../src-enclave/base/expect.ts';
 import { createRandom } from '../../src-enclave/base/random.ts';
 import { meanOf } from '../../src-enclave/base/sums.ts';
-import { asideShare } from '../../src-enclave/protocol/datasets/labelling.ts';
-import { doubtOf, fitLabelModel, gainOf, meanAuroc } from '../../src-enclave/runs/labelling/label-model.ts';
+import { labellingTestShare } from '../../src-enclave/protocol/datasets/labelling.ts';
+import { uncertaintyOf, fitLabelModel, gainOf, meanAuroc } from '../../src-enclave/runs/labelling/label-model.ts';
 import { nextRow } from '../../src-enclave/runs/labelling/next-row.ts';
 import { openTextReader } from '../../src-enclave/runs/labelling/text-reader.ts';
 
@@ -80,7 +80,7 @@ async function label(chapters: readonly string[], seed: number, proposes: boolea
     .shuffle(all.filter(({ isTest }) => !isTest))
     .map((text, at, { length }) => ({
       ...text,
-      part: at < asideShare * length ? ('test' as const) : ('train' as const),
+      part: at < labellingTestShare * length ? ('test' as const) : ('train' as const),
     }));
   const given = new Map<number, (typeof pool)[number]>();
   let doubts = new Map<number, number>();
@@ -94,7 +94,7 @@ async function label(chapters: readonly string[], seed: number, proposes: boolea
     const aside = [...given.values()].filter(({ part }) => part === 'test');
     const before = process.cpuUsage();
     const model = await fitLabelModel(labelled, shape);
-    if (proposes && model !== null) doubts = new Map(pool.map((text) => [text.row, doubtOf(model(text))]));
+    if (proposes && model !== null) doubts = new Map(pool.map((text) => [text.row, uncertaintyOf(model(text))]));
     const seconds = process.cpuUsage(before).user / 1e6;
     if (!isStop) continue;
     const gain = model && (await gainOf(model, { labelled, aside }, shape));

@@ -10,7 +10,7 @@ import { parseArgs } from 'node:util';
 import { expectDefined } from '../../src-enclave/base/expect.ts';
 import { elementCount } from '../../src-enclave/base/named-tensors.ts';
 import { createRandom } from '../../src-enclave/base/random.ts';
-import { processorExecutor } from '../../src-enclave/engine/processor-executor.ts';
+import { cpuExecutor } from '../../src-enclave/engine/processor-executor.ts';
 import { arithmeticSchema } from '../../src-enclave/protocol/results/run-events.ts';
 import { sharedFloats } from '../../src-enclave/engine/parameter-layout.ts';
 import { initialValues } from '../../src-enclave/model/adapters/adapter.ts';
@@ -90,7 +90,7 @@ function writeModel(folder: string, size: Size): void {
 
 async function measure(folder: string, threads: number, weights: string): Promise<void> {
   const checkpoint = (weights === 'int4' ? withInt4Weights : withInt8Weights)(openCheckpoint(folder));
-  const executor = processorExecutor(arithmeticSchema.parse(options.arithmetic), weightSource(checkpoint.weights), {
+  const executor = cpuExecutor(arithmeticSchema.parse(options.arithmetic), weightSource(checkpoint.weights), {
     threads,
     memory: 'low',
   });

@@ -3,7 +3,12 @@
 
 import { createRandom, type Random } from '../../src-enclave/base/random.ts';
 import { meanOf } from '../../src-enclave/base/sums.ts';
-import { areaOf, binOf, groupedScores, groupingError } from '../../src-enclave/federation/counts/score-histogram.ts';
+import {
+  histogramAuroc,
+  binOf,
+  groupedScores,
+  groupingError,
+} from '../../src-enclave/federation/counts/score-histogram.ts';
 
 const [repeats, bins] = [200, 4096];
 type Row = { readonly isCase: boolean; readonly score: number };
@@ -20,7 +25,7 @@ function hospitalRows(size: number, prevalence: number, distance: number, random
 
 function difference(hospitals: readonly (readonly Row[])[]): number[] {
   const sorted = hospitals.flat().toSorted((left, right) => left.score - right.score);
-  const exact = areaOf({
+  const exact = histogramAuroc({
     cases: sorted.map(({ isCase }) => Number(isCase)),
     others: sorted.map(({ isCase }) => Number(!isCase)),
   });
@@ -30,7 +35,7 @@ function difference(hospitals: readonly (readonly Row[])[]): number[] {
       const [cells, bin] = [rows[row]?.isCase ? cases : others, binOf(score, bins)];
       cells[bin] = (cells[bin] ?? 0) + 1;
     }
-  const pooled = areaOf({ cases, others });
+  const pooled = histogramAuroc({ cases, others });
   return exact && pooled ? [pooled.area - exact.area] : [];
 }
 

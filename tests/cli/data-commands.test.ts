@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { z } from 'zod';
-import { askedOf } from '../../src-enclave/cli/asked.ts';
+import { createInvocation } from '../../src-enclave/cli/asked.ts';
 import { runImport } from '../../src-enclave/cli/import-command.ts';
 import { runProgram } from '../../src-enclave/cli/program.ts';
 import type { Prompter } from '../../src-enclave/cli/prompter.ts';
@@ -115,7 +115,9 @@ describe('a steward', () => {
     };
     const environment = { CLOISTER_PASSPHRASE_FILE: file('passphrase.txt') };
     const context = fakeContext({ dataRoot: file('home'), environment, nowMs: at });
-    expect(await runImport(file('data.csv'), askedOf('import', {}, false, context), prompter, trialInTest)).toBe(0);
+    expect(
+      await runImport(file('data.csv'), createInvocation('import', {}, false, context), prompter, trialInTest),
+    ).toBe(0);
     expect(titles.slice(0, 5)).toEqual([
       'Are the letters and columns right?',
       'What is learned?',

@@ -2,7 +2,7 @@
 
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { askedOf } from '../../src-enclave/cli/asked.ts';
+import { createInvocation } from '../../src-enclave/cli/asked.ts';
 import { runImport } from '../../src-enclave/cli/import-command.ts';
 import type { Prompter } from '../../src-enclave/cli/prompter.ts';
 import { loadChosenData } from '../../src-enclave/runs/run-data.ts';
@@ -35,7 +35,7 @@ it.each([
     secret: async () => '',
   };
   const context = fakeContext({ dataRoot, environment: { CLOISTER_PASSPHRASE_FILE: writePassphrase(folder) } });
-  await runImport(data, askedOf('import', {}, false, context), prompter, trialInTest);
+  await runImport(data, createInvocation('import', {}, false, context), prompter, trialInTest);
   expect([asked, context.stdout.text]).toEqual([1, expect.stringContaining(`Read ${count} usable rows`)]);
 
   const columns = { text: 'chq', pair: 'faq', label: 'entails', answer: null, labels: null };

@@ -4,7 +4,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { describeCompared } from '../../src-enclave/cli/compare-alone.ts';
-import { describeLeft } from '../../src-enclave/cli/egress-command.ts';
+import { describeEgress } from '../../src-enclave/cli/egress-command.ts';
 import { describeHospitalEvent } from '../../src-enclave/cli/join-command.ts';
 import { takeFolder } from '../../src-enclave/base/folder-lock.ts';
 import { showStatus } from '../../src-enclave/cli/status-command.ts';
@@ -52,6 +52,8 @@ it('a hospital of a split study sends nothing in a round', () => {
 });
 
 it('hidden states that left are not called 0 bytes of records', () => {
-  expect(describeLeft(25_395, 'all sealed', false)).toBe('25.4 kB, all sealed; 0 bytes of records.');
-  expect(describeLeft(25_395, 'all sealed', true)).toMatch(/^25\.4 kB, all sealed\. Hidden states of texts are among/u);
+  expect(describeEgress(25_395, 'all sealed', false)).toBe('25.4 kB, all sealed; 0 bytes of records.');
+  expect(describeEgress(25_395, 'all sealed', true)).toMatch(
+    /^25\.4 kB, all sealed\. Hidden states of texts are among/u,
+  );
 });

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { openAuditLog } from '../../src-enclave/ledger/audit-log.ts';
 import { newestEntries } from '../../src-enclave/client/data/audit-reader.ts';
-import { noted, openActivity } from '../../src-enclave/client/activity.ts';
+import { withRunLogging, openActivity } from '../../src-enclave/client/activity.ts';
 import type { RunEvent } from '../../src-enclave/protocol/results/run-events.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 
@@ -19,7 +19,7 @@ async function* events(hasFailed: boolean): AsyncGenerator<RunEvent, void, undef
 }
 
 const run = async (hasFailed: boolean, ledger: string, signal = new AbortController().signal): Promise<void> => {
-  const followed = noted(
+  const followed = withRunLogging(
     events(hasFailed),
     { id: '2026-12-01-0900-ab12', isResumed: false, signal },
     openActivity(ledger, nowMs),

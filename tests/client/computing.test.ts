@@ -3,7 +3,7 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { computingIn } from '../../src-enclave/client/hospital/while-open.ts';
 import { fasterIntegers } from '../../src-enclave/engine/choose-arithmetic.ts';
-import { keepGpu } from '../../src-enclave/engine/gpu-probe-result.ts';
+import { cacheGpu } from '../../src-enclave/engine/gpu-probe-result.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 
 type Folder = Parameters<typeof computingIn>[0];
@@ -20,7 +20,7 @@ it('a study that begins takes the GPU that was found, and one that has begun sta
   await fasterIntegers(job.storeRoot, async () => await Promise.resolve({ int16: { distance: 0, ratio: 0.7 } }));
   const [begun, later, model] = [newFolder(), newFolder(), 'minilm-med'];
   expect(await computingIn(begun, job, model)).toEqual({ arithmetic: 'int16' });
-  await keepGpu(job.storeRoot, 'webgpu');
+  await cacheGpu(job.storeRoot, 'webgpu');
   expect(await computingIn(begun, job, model)).toEqual({ arithmetic: 'int16' });
   expect(await computingIn(later, job, model)).toEqual({ arithmetic: 'float32', engine: 'webgpu' });
   // An engine that is named holds, and only the CPU's has integers.

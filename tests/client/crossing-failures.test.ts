@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { Failure } from '../../src-enclave/base/failure.ts';
-import { bugTrace, crossingFailure, crossingSentence } from '../../src-enclave/client/crossing-failures.ts';
+import { bugTrace, sanitiseFailure, sanitiseMessage } from '../../src-enclave/client/crossing-failures.ts';
 
 describe('a sentence that leaves the enclave', () => {
   it.each([
@@ -12,18 +12,18 @@ describe('a sentence that leaves the enclave', () => {
     ['Run cloister model add again.', 'It could not be done.'],
     ['Give one of these, a model folder or a .gguf file.', 'Give one of these, a model folder or a .gguf file.'],
   ])('of %j is %j', (message, crossing) => {
-    expect(crossingSentence(message)).toBe(crossing);
+    expect(sanitiseMessage(message)).toBe(crossing);
   });
 
   it('has no folder with spaces that was named to it', () => {
     const path = '/home/me/my secret folder/x.gguf';
-    expect(crossingSentence(`${path} is damaged.`, ['/home/me', path])).toBe('x.gguf is damaged.');
+    expect(sanitiseMessage(`${path} is damaged.`, ['/home/me', path])).toBe('x.gguf is damaged.');
   });
 });
 
 describe('an error that leaves the enclave', () => {
   it('is a code and a sentence', () => {
-    expect(crossingFailure(new Failure('run-busy', 'A run is under way.'))).toEqual({
+    expect(sanitiseFailure(new Failure('run-busy', 'A run is under way.'))).toEqual({
       code: 'run-busy',
       detail: 'A run is under way.',
     });
@@ -31,7 +31,7 @@ describe('an error that leaves the enclave', () => {
 
   it('names the withdrawal that it comes from', () => {
     const ended = new Failure('not-permitted', 'This ended here.', { withdrawal: 'WC-0002' });
-    expect(crossingFailure(ended)).toEqual({
+    expect(sanitiseFailure(ended)).toEqual({
       code: 'not-permitted',
       detail: 'This ended here.',
       withdrawal: 'WC-0002',
@@ -40,7 +40,7 @@ describe('an error that leaves the enclave', () => {
 
   it('says of the system what to do, without advice for the command line', () => {
     const error = Object.assign(new Error('ENOSPC: /home/me'), { code: 'ENOSPC' });
-    expect(crossingFailure(error)).toMatchObject({
+    expect(sanitiseFailure(error)).toMatchObject({
       code: 'disk-full',
       detail: expect.stringMatching(/^The disk is full/),
     });
@@ -48,7 +48,7 @@ describe('an error that leaves the enclave', () => {
 
   it.each([[new TypeError('patient Smith')], ['patient Smith'], [null]])('that is a bug says only that', (thrown) => {
     const traces: string[] = [];
-    const { code, detail } = crossingFailure(thrown, [], (trace) => void traces.push(trace));
+    const { code, detail } = sanitiseFailure(thrown, [], (trace) => void traces.push(trace));
     expect(code).toBe('internal');
     expect(detail).not.toContain('Smith');
     expect(traces).toEqual([bugTrace(thrown)]);

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
-import { hospitalSite, privacyHere } from '../../src-enclave/client/hospital/hospital-site.ts';
+import { hospitalSite, effectivePrivacy } from '../../src-enclave/client/hospital/hospital-site.ts';
 import { privacyLossEpsilon } from '../../src-enclave/privacy/privacy-loss.ts';
 import type { WantedPrivacy } from '../../src-enclave/protocol/dp/dp-plan.ts';
 import { sampleTerms } from '../support/federation/sample-terms.ts';
@@ -48,9 +48,9 @@ it('a hospital keeps to the stricter of the terms and its own wish, over all rou
 });
 
 it('noise is asked for in vain where the server trains, or all together', () => {
-  expect(privacyHere(asked(), {})).toBeNull();
+  expect(effectivePrivacy(asked(), {})).toBeNull();
   const together = { ...asked(), steps: { leastRows: 4, passes: 1, fitted: [], rates: {} } };
-  expect(() => privacyHere(together, { privacy: { epsilon: 1, delta: 1e-5 } })).toThrow(
+  expect(() => effectivePrivacy(together, { privacy: { epsilon: 1, delta: 1e-5 } })).toThrow(
     /all hospitals share one noise/,
   );
 });

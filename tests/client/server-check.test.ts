@@ -4,11 +4,11 @@ import { createHash, generateKeyPairSync, sign } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
 import { z } from 'zod';
 import { approvesSoftware, type Policy } from '../../src-enclave/attestation/context.ts';
-import type { Proved } from '../../src-enclave/attestation/proved.ts';
+import type { VerifiedEvidence } from '../../src-enclave/attestation/proved.ts';
 import { makeSimulated } from '../../src-enclave/attestation/simulated/verify.ts';
 import { systemClock } from '../../src-enclave/base/clock.ts';
 import { encodeEvidence } from '../../src-enclave/channel/evidence-message.ts';
-import { expectProved, serverCheck, ServerRefused } from '../../src-enclave/client/hospital/server-check.ts';
+import { expectAttested, serverCheck, ServerRefused } from '../../src-enclave/client/hospital/server-check.ts';
 import type { StudyRecipe } from '../../src-enclave/protocol/study/study.ts';
 import { casesNamed, filesOf, verifyCase } from '../attestation/evidence-cases.ts';
 import { sampleTerms } from '../support/federation/sample-terms.ts';
@@ -77,8 +77,8 @@ it('refuses simulated evidence in a study that is none, whatever the policy lets
 it('takes the signature of a chip alone where hidden states are sent', () => {
   const recipe: StudyRecipe = { ...sampleTerms().recipe, split: { cut: 1, format: 'fp16', noise: 0 } };
   const terms = sampleTerms({ isSimulated: false, recipe });
-  const judged = (evidenceClass: Proved['class']) => (): void =>
-    expectProved(terms, {
+  const judged = (evidenceClass: VerifiedEvidence['class']) => (): void =>
+    expectAttested(terms, {
       kind: 'tpm2',
       class: evidenceClass,
       facts: {},
@@ -104,7 +104,7 @@ describe.runIf(casesNamed('azure-snp').length > 0)(
     const judged = (name: string, policy: Policy) => (): void => {
       const [one] = casesNamed(name);
       if (one === undefined) throw new TypeError('no such case');
-      expectProved(sampleTerms({ isSimulated: false }), verifyCase({ ...one, policy: { ...one.policy, ...policy } }));
+      expectAttested(sampleTerms({ isSimulated: false }), verifyCase({ ...one, policy: { ...one.policy, ...policy } }));
     };
     const refused = expect.objectContaining({ code: 'measurement-not-allowed' });
     const nitroImage =

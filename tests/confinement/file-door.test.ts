@@ -4,7 +4,7 @@ import { cpSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'nod
 import { basename, join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { hasLibc } from '../../src-enclave/confinement/libc.ts';
-import { openFileDoor, type FileDoor } from '../../src-enclave/host/file-door.ts';
+import { openFileBroker, type FileBroker } from '../../src-enclave/host/file-door.ts';
 import { nodeFork } from '../../src-enclave/host/node-fork.ts';
 import { trialReadingSchema } from '../../src-enclave/protocol/results/trial.ts';
 import { datasetAccess } from '../../src-enclave/registry/dataset-access.ts';
@@ -24,9 +24,12 @@ import { temporaryFolder } from '../support/temporary-folder.ts';
 const reading = trialReadingSchema.parse({});
 const termsHash = 'a1'.repeat(32);
 
-async function enclaveIn(dataRoot: string, change = (door: FileDoor): FileDoor => door): Promise<EnclaveSupervisor> {
+async function enclaveIn(
+  dataRoot: string,
+  change = (door: FileBroker): FileBroker => door,
+): Promise<EnclaveSupervisor> {
   mkdirSync(join(dataRoot, 'app'), { recursive: true });
-  const door = await openFileDoor(dataRoot);
+  const door = await openFileBroker(dataRoot);
   const supervisor = new EnclaveSupervisor({
     shell: { fork: nodeFork, enclaveModule: builtProgram('enclave') },
     dataRoot,

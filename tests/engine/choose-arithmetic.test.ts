@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { fasterIntegers } from '../../src-enclave/engine/choose-arithmetic.ts';
 import { resolveComputing } from '../../src-enclave/engine/choose-engine.ts';
-import { tryIntegers } from '../../src-enclave/engine/integer-probe.ts';
+import { probeIntegers } from '../../src-enclave/engine/integer-probe.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 
 const answer =
@@ -14,7 +14,7 @@ const never = async (): Promise<never> => {
 };
 
 it('integers come out right on this computer', async () => {
-  const { int8, int16 } = await tryIntegers();
+  const { int8, int16 } = await probeIntegers();
   expect(int8?.distance).toBeLessThan(0.1);
   expect(int16?.distance).toBeLessThan(0.001);
   for (const found of [int8, int16]) expect(found?.ratio).toBeGreaterThan(0);

@@ -5,7 +5,7 @@ import { afterAll, describe, expect, it } from 'vitest';
 import { expectDefined } from '../../src-enclave/base/expect.ts';
 import type { RunOutputs, WeightSource } from '../../src-enclave/engine/executor.ts';
 import { dequantiseRows, quantiseRows } from '../../src-enclave/engine/int8-rows.ts';
-import { findLargestStep } from '../../src-enclave/engine/onnx/largest-step.ts';
+import { findMaxQuantisedValue } from '../../src-enclave/engine/onnx/largest-step.ts';
 import type { MemorySetting } from '../../src-enclave/engine/onnx/messages.ts';
 import { OnnxExecutor } from '../../src-enclave/engine/onnx/onnx-executor.ts';
 import { ReferenceExecutor } from '../../src-enclave/engine/reference/reference-executor.ts';
@@ -86,7 +86,7 @@ const distance = (found: Float32Array, wanted: Float32Array): number =>
 
 describe('a frozen layer in integers', () => {
   it('gives the sums of rounded rows', async () => {
-    const steps = await findLargestStep();
+    const steps = await findMaxQuantisedValue();
     const { outputs } = await linear('int8');
     const y = expectDefined(outputs.get('y'), 'y');
     const largestOf = (row: number): number => Math.max(...x.subarray(row * width, (row + 1) * width).map(Math.abs));

@@ -23,7 +23,7 @@ import {
   writeSafetensorsFile,
 } from '../../src-enclave/model/weights/safetensors-file.ts';
 import type { Decision } from '../../src-enclave/protocol/results/decision.ts';
-import { openAnswerer } from '../../src-enclave/runs/open-adapter.ts';
+import { openInferenceModel } from '../../src-enclave/runs/open-adapter.ts';
 import { initialParameters } from '../../src-enclave/runs/run-model.ts';
 import { defaultPositions, makeExecutor, record, runOnce } from '../support/golden-models.ts';
 import { emptyRecords } from '../support/local-records.ts';
@@ -199,7 +199,13 @@ export async function exported(
 }
 
 export async function opened(asked: { readonly adapter?: string; readonly model?: string }) {
-  return await openAnswerer({ adapter: null, model: null, weights: 'stored', storeRoot: temporaryFolder(), ...asked });
+  return await openInferenceModel({
+    adapter: null,
+    model: null,
+    weights: 'stored',
+    storeRoot: temporaryFolder(),
+    ...asked,
+  });
 }
 
 /** Of an adapter or of a model alone, for one text: of the token after it, or of its labels. */

@@ -2,7 +2,7 @@
 
 import { describe, expect, it } from 'vitest';
 import { expectDefined } from '../../src-enclave/base/expect.ts';
-import { maskingOf, type SharedNoise } from '../../src-enclave/federation/masked-part.ts';
+import { maskingOf, type DistributedDpSgd } from '../../src-enclave/federation/masked-part.ts';
 import { SumPart, summingOf, inOneProcess } from '../../src-enclave/federation/sum-part.ts';
 import { planNoise } from '../../src-enclave/privacy/plan-noise.ts';
 import { privacyLossEpsilon } from '../../src-enclave/privacy/privacy-loss.ts';
@@ -30,7 +30,7 @@ const open: SumTerms = { ...closed, mayAddHospitals: true };
 async function step(
   terms: SumTerms,
   rows: Readonly<Record<string, number>>,
-  noiseOf: (id: string) => SharedNoise | null,
+  noiseOf: (id: string) => DistributedDpSgd | null,
   termsOf = (_id: string) => terms,
 ) {
   const hospitals = Object.entries(rows).map(([id, count]) => {

@@ -7,7 +7,7 @@ import type { MessageOf } from '../../src-enclave/federation/common-coordinator.
 import type { SteppingPlan } from '../../src-enclave/federation/coordinator-options.ts';
 import type { CoordinatorEvent } from '../../src-enclave/federation/coordinator-step.ts';
 import { MaskedCoordinator } from '../../src-enclave/federation/masked-coordinator.ts';
-import type { MaskingOptions, SharedNoise } from '../../src-enclave/federation/masked-part.ts';
+import type { MaskingOptions, DistributedDpSgd } from '../../src-enclave/federation/masked-part.ts';
 import { StepPart } from '../../src-enclave/federation/step-part.ts';
 import { sumTensor, wordsOf } from '../../src-enclave/federation/sum-tensor.ts';
 import { shapesOf } from '../../src-enclave/federation/tensor-checks.ts';
@@ -70,7 +70,7 @@ export class ToyHospital {
 
 type Setting = {
   readonly rows?: readonly number[];
-  readonly noise?: (id: string) => SharedNoise;
+  readonly noise?: (id: string) => DistributedDpSgd;
   readonly plan?: Partial<SteppingPlan>;
 };
 

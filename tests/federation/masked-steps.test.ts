@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { expectDefined } from '../../src-enclave/base/expect.ts';
-import type { SharedNoise } from '../../src-enclave/federation/masked-part.ts';
+import type { DistributedDpSgd } from '../../src-enclave/federation/masked-part.ts';
 import { encodeFrame } from '../../src-enclave/protocol/wire/federation-messages.ts';
 import { adapterOf, cosine, MaskedFederation, sumOf, width, type ToyHospital } from './masked-federation.ts';
 import { memoryJournal, planHash } from './toy-federation.ts';
@@ -77,7 +77,7 @@ describe('steps under masks', () => {
   });
 });
 
-const noiseOf = (): ((id: string) => SharedNoise) => (id) => ({
+const noiseOf = (): ((id: string) => DistributedDpSgd) => (id) => ({
   noiseMultiplier: 2,
   clipNorm: 1,
   sampleRate: 0.25,

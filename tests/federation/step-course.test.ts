@@ -3,9 +3,9 @@
 import { describe, expect, it } from 'vitest';
 import type { Stepping } from '../../src-enclave/federation/coordinator-snapshot.ts';
 import {
-  begunAgain,
-  learnsNothing,
-  notBegun,
+  restartedStepping,
+  hasCollapsed,
+  initialStepping,
   rateOfStep,
   stepsOfNext,
   withStep,
@@ -25,7 +25,7 @@ const share = (participant: string, labels?: number[]) => ({
 });
 /** Hospitals that have one answer each: together half of each, a loss of ln 2 for who knows no more. */
 const begun: Stepping = {
-  ...notBegun,
+  ...initialStepping,
   planned: 133,
   steps: 133,
   shares: [share('a', [100, 0]), share('b', [0, 100])],
@@ -73,9 +73,9 @@ describe('the learning rates', () => {
 
   it('are a third when all begin again, from the warm-up on', () => {
     const stuck = { ...looks(0.69, 0.69), step: 100 };
-    expect(learnsNothing(stuck)).toBe(true);
-    expect(learnsNothing(looks(0.69, 0.5))).toBe(false);
-    const again = { ...stuck, ...begunAgain(stuck) };
+    expect(hasCollapsed(stuck)).toBe(true);
+    expect(hasCollapsed(looks(0.69, 0.5))).toBe(false);
+    const again = { ...stuck, ...restartedStepping(stuck) };
     expect(again.steps).toBe(233);
     const [first, second] = [rates(begun, 1), rates(again, 1, 100)];
     expect(second).toHaveLength(133);

@@ -10,7 +10,7 @@ import { takingPart, type Train } from '../../src-enclave/federation/participant
 import { FleetClient } from '../../src-enclave/flower/fleet-client.ts';
 import { FlowerNode } from '../../src-enclave/flower/flower-node.ts';
 import { FlowerTransport } from '../../src-enclave/flower/flower-transport.ts';
-import { readAsked } from '../../src-enclave/flower/records.ts';
+import { readRequestContent } from '../../src-enclave/flower/records.ts';
 import { TakenMessageFile } from '../../src-enclave/flower/taken-message.ts';
 import { cut, SuperLinkInMemory } from '../support/super-link.ts';
 
@@ -83,7 +83,7 @@ async function serve(server: SuperLinkInMemory): Promise<NamedTensors> {
     const config = { 'cloister-terms': termsHash, 'server-round': round };
     const { contents, id, error } = await answered(server, 'train', adapter, config);
     if (error !== null) throw new Error(error);
-    adapter = readAsked(contents, id).arrays ?? start;
+    adapter = readRequestContent(contents, id).arrays ?? start;
     const tried = await answered(server, 'evaluate', adapter, { ...config, 'cloister-hospitals': 1 });
     expect(tried.error).toBeNull();
   }

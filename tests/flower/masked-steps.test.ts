@@ -18,7 +18,7 @@ import { arraysOf, framesOf } from '../../src-enclave/flower/carried-frames.ts';
 import { FleetClient, fleetCalls } from '../../src-enclave/flower/fleet-client.ts';
 import { FlowerNode } from '../../src-enclave/flower/flower-node.ts';
 import { FramesTransport } from '../../src-enclave/flower/frames-transport.ts';
-import { readAsked } from '../../src-enclave/flower/records.ts';
+import { readRequestContent } from '../../src-enclave/flower/records.ts';
 import { TakenMessageFile } from '../../src-enclave/flower/taken-message.ts';
 import type { StudyTerms } from '../../src-enclave/protocol/study/study.ts';
 import { openStudyCoordinator } from '../../src-enclave/server/open-coordinator.ts';
@@ -107,7 +107,9 @@ it('end with the adapter of the own server, though an answer is cut, the app is 
     const answers = asked.flatMap(({ node, id }) => {
       const answer = links.get(node)?.answerTo(id);
       expect(answer?.error ?? null).toBeNull();
-      return answer ? [{ node, id, frames: framesOf(readAsked(answer.contents, answer.id).arrays) ?? [] }] : [];
+      return answer
+        ? [{ node, id, frames: framesOf(readRequestContent(answer.contents, answer.id).arrays) ?? [] }]
+        : [];
     });
     asked = asked.filter(({ id }) => !answers.some((answer) => answer.id === id));
     const online = [...links].flatMap(([node, link]) => (link.nodeId === '' || ended.has(node) ? [] : [node]));

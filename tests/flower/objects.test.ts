@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { readNpy, writeNpy } from '../../src-enclave/flower/npy.ts';
 import { allObjects, idOf, idsOf, treeOf } from '../../src-enclave/flower/objects.ts';
-import { readAsked, replyObject } from '../../src-enclave/flower/records.ts';
+import { readRequestContent, replyObject } from '../../src-enclave/flower/records.ts';
 
 type Dump = { readonly id: string; readonly objects: Readonly<Record<string, string>> };
 const golden: { readonly asked: Dump; readonly reply: Dump; readonly npy: Readonly<Record<string, string>> } =
@@ -30,7 +30,7 @@ const metadata = {
 
 describe('objects of flwr 1.42', () => {
   it('reads what a ServerApp asks', () => {
-    const { arrays: found, config } = readAsked(contentsOf(golden.asked), golden.asked.id);
+    const { arrays: found, config } = readRequestContent(contentsOf(golden.asked), golden.asked.id);
     expect(found).toEqual(arrays);
     expect(Object.fromEntries(config)).toEqual({
       'server-round': 3,
@@ -57,18 +57,18 @@ describe('objects of flwr 1.42', () => {
     const long = new Map([['long', { shape: [1_400_000], values: new Float32Array(1_400_000).fill(0.5) }]]);
     const reply = replyObject(metadata, { arrays: long });
     const contents = new Map([...allObjects(reply)].map(([id, { content }]) => [id, content]));
-    expect(readAsked(contents, reply.id).arrays).toEqual(long);
+    expect(readRequestContent(contents, reply.id).arrays).toEqual(long);
   });
 
   it('refuses an object that is not what its id names', () => {
     const contents = contentsOf(golden.asked);
     for (const [id, content] of contents) {
       const changed = new Map(contents).set(id, Uint8Array.of(...content.subarray(0, -1), (content.at(-1) ?? 0) ^ 1));
-      expect(() => readAsked(changed, golden.asked.id)).toThrow('an object is not what its id names');
+      expect(() => readRequestContent(changed, golden.asked.id)).toThrow('an object is not what its id names');
     }
     const renamed = new Map([...contents.values()].map((content) => [idOf(content), content]));
     renamed.delete([...renamed.keys()][0] ?? '');
-    expect(() => readAsked(renamed, golden.asked.id)).toThrow('an object is missing');
+    expect(() => readRequestContent(renamed, golden.asked.id)).toThrow('an object is missing');
   });
 });
 

@@ -1,7 +1,7 @@
 // A training step in integers beside the same in float32, which the other golden tests hold to transformers and PEFT.
 
 import { expect, it, onTestFinished } from 'vitest';
-import { processorExecutor } from '../../src-enclave/engine/processor-executor.ts';
+import { cpuExecutor } from '../../src-enclave/engine/processor-executor.ts';
 import { relativeDistance } from '../../src-enclave/engine/relative-distance.ts';
 import { isEncoder } from '../../src-enclave/model/config.ts';
 import { ModelDefinition, type AdapterConfig } from '../../src-enclave/model/model-definition.ts';
@@ -36,7 +36,7 @@ it.each([...families])('%s has the gradients of float32, with each adapter', asy
     ids: Array.from(text.ids, (id) => id % checkpoint.config.vocabSize),
   }));
   const stepsIn = async (arithmetic: Arithmetic): Promise<readonly Float32Array[]> => {
-    const executor = processorExecutor(arithmetic, weightSource(checkpoint.weights), { threads: 1 });
+    const executor = cpuExecutor(arithmetic, weightSource(checkpoint.weights), { threads: 1 });
     onTestFinished(async () => await executor.dispose());
     const steps: Float32Array[] = [];
     for (const adapter of [...adapters, ...(['bert', 'llama'].includes(family) ? rarerAdapters : [])]) {
@@ -62,7 +62,7 @@ it.each(['llama_tied', 'gpt2'])('%s writes in 16 bits what it writes in float32'
   const { config, weights } = openGolden(name);
   const definition = new ModelDefinition(config, lora, languageModel);
   const writtenIn = async (arithmetic: Arithmetic): Promise<readonly (number | null)[]> => {
-    const executor = processorExecutor(arithmetic, weightSource(weights), { threads: 2 });
+    const executor = cpuExecutor(arithmetic, weightSource(weights), { threads: 2 });
     onTestFinished(async () => await executor.dispose());
     const { generator } = new ModelSession(definition, executor);
     const prompts = tinyTexts(languageModel, 3).map(({ ids }) => Array.from(ids));

@@ -8,7 +8,7 @@ import { createRandom } from '../../src-enclave/base/random.ts';
 import { openAuditChain } from '../../src-enclave/ledger/audit-chain.ts';
 import { readEntries } from '../../src-enclave/ledger/read-chain.ts';
 import { decodeLine, encodeRecord, looksUnfinished } from '../../src-enclave/ledger/record.ts';
-import { largestSegmentBytes, segmentPath } from '../../src-enclave/ledger/segments.ts';
+import { maxSegmentBytes, segmentPath } from '../../src-enclave/ledger/segments.ts';
 import { verifyChain } from '../../src-enclave/ledger/verify-chain.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 import { readFiles, writeChain, writeFiles } from './support/chains.ts';
@@ -49,7 +49,7 @@ describe('a segment of', () => {
   it('more bytes than any segment has is not read', async () => {
     const folder = temporaryFolder();
     writeFileSync(segmentPath(folder, 1), '');
-    truncateSync(segmentPath(folder, 1), largestSegmentBytes + 1);
+    truncateSync(segmentPath(folder, 1), maxSegmentBytes + 1);
     expect(await said(folder)).toEqual(['broken', 'run-invalid', 'run-invalid']);
   });
 

@@ -11,7 +11,7 @@ import {
   readSafetensorsFile,
   writeSafetensorsFile,
 } from '../../src-enclave/model/weights/safetensors-file.ts';
-import { writingModelsFor } from '../../src-enclave/protocol/results/suggested-models.ts';
+import { generativeModelsFor } from '../../src-enclave/protocol/results/suggested-models.ts';
 import { record } from '../support/golden-models.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 
@@ -88,5 +88,5 @@ it.each([
   [16e9, 'int8'],
   [32e9, 'stored'],
 ])('with %d bytes of memory, MedGemma 4B is suggested with the weights %s', (bytes, weights) => {
-  expect(writingModelsFor(bytes).find(({ repo }) => repo === 'google/medgemma-4b-it')?.weights).toBe(weights);
+  expect(generativeModelsFor(bytes).find(({ repo }) => repo === 'google/medgemma-4b-it')?.weights).toBe(weights);
 });

@@ -8,7 +8,7 @@ import { pathToFileURL } from 'node:url';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { z } from 'zod';
 import { hasLibc } from '../../src-enclave/confinement/libc.ts';
-import { limitPrivacy, privacyAccount } from '../../src-enclave/registry/privacy-account.ts';
+import { setPrivacyBudget, privacyAccount } from '../../src-enclave/registry/privacy-account.ts';
 import { cliHere } from '../support/cli-here.ts';
 import { HospitalAtWork } from '../support/hospital-at-work.ts';
 import { writeTinyModel } from '../support/tiny-model.ts';
@@ -56,7 +56,7 @@ async function serve(here: HospitalAtWork): Promise<string[]> {
 }
 
 const limit = async (here: HospitalAtWork, epsilon: number): Promise<void> =>
-  await here.steward(async ({ log }) => await limitPrivacy(log, 'notes', { epsilon, delta: 1e-5 }));
+  await here.steward(async ({ log }) => await setPrivacyBudget(log, 'notes', { epsilon, delta: 1e-5 }));
 const accountOf = async (here: HospitalAtWork) =>
   await here.steward(async ({ log }) => await privacyAccount(log, 'notes'));
 
@@ -103,7 +103,7 @@ it('reads no rows in the relay or in `dataset privacy`, not even of a dataset th
   const { here, joining } = await invited('--rounds 1 --epochs 1 --epsilon 8');
   const address = await serve(here);
   await here.steward(async (data) => await here.importAs(data, 'other'));
-  await here.steward(async ({ log }) => await limitPrivacy(log, 'other', { epsilon: 20, delta: 1e-5 }));
+  await here.steward(async ({ log }) => await setPrivacyBudget(log, 'other', { epsilon: 20, delta: 1e-5 }));
   writeFileSync(join(here.folder, 'observer.mjs'), observer);
   writeFileSync(join(here.folder, 'home', 'other-study.txt'), 'made up');
   vi.stubEnv('NODE_OPTIONS', `--import=${pathToFileURL(join(here.folder, 'observer.mjs')).href}`);

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { z } from 'zod';
 import { isConfirmed, type Certificate } from '../../src-enclave/protocol/datasets/records.ts';
-import { limitPrivacy, privacyAccount } from '../../src-enclave/registry/privacy-account.ts';
+import { setPrivacyBudget, privacyAccount } from '../../src-enclave/registry/privacy-account.ts';
 import { verifyCertificate, withdraw, type WithdrawalRequest } from '../../src-enclave/registry/withdrawal.ts';
 import { confirmedCertificates } from '../../src-enclave/registry/withdrawal-confirmation.ts';
 import { builtProgram } from '../support/built-programs.ts';
@@ -88,7 +88,9 @@ async function register(here: HospitalAtWork, has: Has, termsHash: string | null
   await here.register({ termsHash, onWithdrawal: has('people-on') ? 'continue' : 'stop' });
   // What is charged twice, or learned without noise, ends at this budget.
   if (has('noise'))
-    await here.steward(async ({ log }) => await limitPrivacy(log, 'notes', { epsilon: epsilon + 0.1, delta: 1e-5 }));
+    await here.steward(
+      async ({ log }) => await setPrivacyBudget(log, 'notes', { epsilon: epsilon + 0.1, delta: 1e-5 }),
+    );
 }
 
 async function expectAccount(here: HospitalAtWork, has: Has, isFinished: boolean): Promise<void> {

@@ -6,7 +6,7 @@ import {
   differenceOf,
   exactIntervalOf,
   intervalOf,
-  isClear,
+  isSignificant,
   pairedDifference,
 } from '../../src-enclave/protocol/results/certainty.ts';
 
@@ -53,7 +53,7 @@ describe('the interval of a difference', () => {
         const differing = onlyFirst + onlySecond;
         const { low, high } = exactIntervalOf(onlyFirst, differing);
         const doesSignTestTell = differing > 0 && (low > 0.5 || high < 0.5);
-        expect(isClear(found) && !doesSignTestTell).toBe(false);
+        expect(isSignificant(found) && !doesSignTestTell).toBe(false);
         // Whoever is named first changes the sign alone.
         const mirrored = pairedDifference(
           { onlyFirst: onlySecond, onlySecond: onlyFirst, examples },

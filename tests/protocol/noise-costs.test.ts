@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import {
-  fewestPeople,
+  minPeopleNeeded,
   minPositives,
   noiseCost,
   rareLabelNote,
@@ -30,7 +30,7 @@ it('is not made up for what was not measured', () => {
 });
 
 it('says when the people are too few', () => {
-  expect(fewestPeople(run)).toBe(280);
+  expect(minPeopleNeeded(run)).toBe(280);
   expect(sizeSentence(run, 279)?.code).toBe('noise.tooFew');
   expect(sizeSentence(run, 280)).toBeNull();
 });

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { simulationChoiceSchema, trainingChoiceSchema } from '../../src-enclave/protocol/contracts/enclave-contract.ts';
-import { cutBy, fewCasesAmong } from '../../src-enclave/protocol/datasets/text-lengths.ts';
+import { cutBy, expectedPositivesIfTooFew } from '../../src-enclave/protocol/datasets/text-lengths.ts';
 import { startTrialSchema } from '../../src-enclave/protocol/results/trial.ts';
 
 const lengths = { tokens: [100, 100, 200, 600] };
@@ -13,10 +13,10 @@ it('says of a limit how many texts it cuts, and how much of all text', () => {
 });
 
 it('says how many cases the test rows would hold, where a rare finding has too few', () => {
-  expect(fewCasesAmong({ rarerShare: 0.12 }, 100)).toBe(12);
-  expect(fewCasesAmong({ rarerShare: 0.12 }, 200)).toBeNull();
-  expect(fewCasesAmong({ rarerShare: 0.5 }, 20)).toBeNull();
-  expect(fewCasesAmong({ rarerShare: null }, 20)).toBeNull();
+  expect(expectedPositivesIfTooFew({ rarerShare: 0.12 }, 100)).toBe(12);
+  expect(expectedPositivesIfTooFew({ rarerShare: 0.12 }, 200)).toBeNull();
+  expect(expectedPositivesIfTooFew({ rarerShare: 0.5 }, 20)).toBeNull();
+  expect(expectedPositivesIfTooFew({ rarerShare: null }, 20)).toBeNull();
 });
 
 it('sets no limit unless a person does, wherever the app trains', () => {

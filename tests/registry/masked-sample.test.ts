@@ -3,7 +3,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { leftIdOf, sampleState } from '../../src-enclave/protocol/datasets/text-sample.ts';
+import { missedIdentifierId, sampleState } from '../../src-enclave/protocol/datasets/text-sample.ts';
 import { maskAll, openStewardData, questionAnswers } from '../support/steward.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 
@@ -66,7 +66,7 @@ it('what a steward marks in one masked text is masked in all, and stands on the 
   expect(await data.imports.sample(id, { after: 20, most: 5 })).toMatchObject({ texts: texts.slice(20, 25) });
   const [first] = texts;
   expect(first?.text).toMatch(/\[DATE\].*pim/s);
-  const left = [(first && leftIdOf(first, 'pim')) ?? ''];
+  const left = [(first && missedIdentifierId(first, 'pim')) ?? ''];
   const answered = await data.imports.answer(id, 'identifiers', { ...maskAll, sample: { of, read: 60, left } });
   expect(JSON.stringify(answered)).not.toContain('pim');
   expect(sampleState(answered)).toMatchObject({ wanted: 60, read: 60, textsLeft: 1 });

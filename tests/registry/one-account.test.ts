@@ -6,7 +6,7 @@ import { expect, it, onTestFinished } from 'vitest';
 import { makeBackup, restoreBackup } from '../../src-enclave/registry/backup.ts';
 import { datasetAccess } from '../../src-enclave/registry/dataset-access.ts';
 import type { HospitalData } from '../../src-enclave/registry/hospital-data.ts';
-import { limitPrivacy, privacyAccount } from '../../src-enclave/registry/privacy-account.ts';
+import { setPrivacyBudget, privacyAccount } from '../../src-enclave/registry/privacy-account.ts';
 import { relatedIn } from '../../src-enclave/registry/same-people.ts';
 import { withdraw } from '../../src-enclave/registry/withdrawal.ts';
 import { StudyPermit } from '../../src-enclave/runs/study-permit.ts';
@@ -42,7 +42,7 @@ async function hospital(home = temporaryFolder()): Promise<HospitalData> {
   data.records.add({ ...pilotStudy, termsHash }, nowMs());
   data.records.add(pilotApproval, nowMs());
   await register(data, 'first', rows.slice(0, 60));
-  await limitPrivacy(data.log, 'first', { epsilon: 3, delta: 1e-5 });
+  await setPrivacyBudget(data.log, 'first', { epsilon: 3, delta: 1e-5 });
   return data;
 }
 
@@ -60,7 +60,7 @@ it('charges a second run, and a second study, of the same name', async () => {
   expect(await train(data, 'first', true)).toBe('2027-01-05');
   await expect(train(data, 'first')).rejects.toThrow(/does not last/);
 
-  await limitPrivacy(data.log, 'first', { epsilon: 4.5, delta: 1e-5 });
+  await setPrivacyBudget(data.log, 'first', { epsilon: 4.5, delta: 1e-5 });
   const use = {
     dataset: 'first',
     study: 'pilot',
@@ -114,7 +114,7 @@ it('still counts a run that learned without noise when a later budget refuses to
     await open.expectBudget(null);
   };
   await start(false);
-  await limitPrivacy(data.log, 'second', { epsilon: 3, delta: 1e-5 });
+  await setPrivacyBudget(data.log, 'second', { epsilon: 3, delta: 1e-5 });
   await expect(start(true)).rejects.toThrow('has a privacy budget');
   await expect(start(false)).rejects.toThrow('has a privacy budget');
   expect(await privacyAccount(data.log, 'second')).toMatchObject({ withoutNoise: 1 });

@@ -5,18 +5,24 @@ import { openAuditChain } from '../../src-enclave/ledger/audit-chain.ts';
 import { openAuditLog, type AuditLog } from '../../src-enclave/ledger/audit-log.ts';
 import { privacyLossEpsilon } from '../../src-enclave/privacy/privacy-loss.ts';
 import { renyiEpsilon } from '../../src-enclave/privacy/renyi.ts';
-import type { Learning } from '../../src-enclave/protocol/dp/dp-plan.ts';
+import type { PrivacySpend } from '../../src-enclave/protocol/dp/dp-plan.ts';
 import {
   expectBudgetFor,
-  limitPrivacy,
+  setPrivacyBudget,
   privacyAccount,
   spendPrivacy,
 } from '../../src-enclave/registry/privacy-account.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 
 const dataset = 'letters';
-const learning: Learning = { noiseMultiplier: 1.5, sampleRate: 0.1, steps: 50, party: 'train', sharesPeople: false };
-const noise = ({ noiseMultiplier, sampleRate, steps }: Learning) => ({ noiseMultiplier, sampleRate, steps });
+const learning: PrivacySpend = {
+  noiseMultiplier: 1.5,
+  sampleRate: 0.1,
+  steps: 50,
+  party: 'train',
+  sharesPeople: false,
+};
+const noise = ({ noiseMultiplier, sampleRate, steps }: PrivacySpend) => ({ noiseMultiplier, sampleRate, steps });
 const other = { ...learning, noiseMultiplier: 3 };
 const delta = 1e-5;
 
@@ -71,7 +77,7 @@ describe('the privacy account of a dataset', () => {
     const folder = temporaryFolder();
     const log = newLog(folder);
     const [half, whole] = [25, 50].map((steps) => privacyLossEpsilon([{ ...noise(learning), steps }], delta));
-    await limitPrivacy(log, dataset, { epsilon: ((half ?? 0) + (whole ?? 0)) / 2, delta });
+    await setPrivacyBudget(log, dataset, { epsilon: ((half ?? 0) + (whole ?? 0)) / 2, delta });
     const run = { dataset, run: 'run-1' };
     await expect(spendPrivacy(log, run, null)).rejects.toMatchObject({ code: 'not-permitted' });
     await expect(expectBudgetFor(log, run, null)).rejects.toThrow(/without noise/);

@@ -1,7 +1,7 @@
 // What a model that writes learned is measured beside the model that training began with, on the same rows.
 
 import { expect, it } from 'vitest';
-import { besideUntrained } from '../../src-enclave/runs/evaluation/beside-untrained.ts';
+import { withUntrainedPerplexity } from '../../src-enclave/runs/evaluation/beside-untrained.ts';
 
 const [initial, parameters] = [Float32Array.of(0), Float32Array.of(1)];
 const asked: number[] = [];
@@ -13,10 +13,10 @@ const evaluate = async (values: Float32Array, limit: number) => {
 
 it('measures both on as many rows, and the trained one only where that is not known', async () => {
   const whole = { examples: 40, loss: 2, perplexity: 7 };
-  const few = await besideUntrained(whole, { parameters, initial, evaluate });
+  const few = await withUntrainedPerplexity(whole, { parameters, initial, evaluate });
   expect(few).toEqual({ ...whole, besideUntrained: { trained: 7, untrained: 12 } });
   expect(asked).toHaveLength(1);
-  const many = await besideUntrained(
+  const many = await withUntrainedPerplexity(
     { ...whole, examples: 4000 },
     { parameters, initial: async () => initial, evaluate },
   );
@@ -26,5 +26,5 @@ it('measures both on as many rows, and the trained one only where that is not kn
 
 it('leaves metrics of labels as they are', async () => {
   const labels = { examples: 40, loss: 0.5, accuracy: 0.8 };
-  expect(await besideUntrained(labels, { parameters, initial, evaluate })).toBe(labels);
+  expect(await withUntrainedPerplexity(labels, { parameters, initial, evaluate })).toBe(labels);
 });

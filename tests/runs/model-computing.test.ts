@@ -3,7 +3,7 @@ import { fasterIntegers } from '../../src-enclave/engine/choose-arithmetic.ts';
 import { withChangedTensors } from '../../src-enclave/model/weights/changed-store.ts';
 import { weightBytes } from '../../src-enclave/model/weights/weight-bytes.ts';
 import type { WeightFormat } from '../../src-enclave/model/weights/weight-store.ts';
-import { computingFor, movedByRounding, suitingArithmetic } from '../../src-enclave/runs/compute/model-computing.ts';
+import { computingFor, quantisationError, chooseArithmetic } from '../../src-enclave/runs/compute/model-computing.ts';
 import { openNamedModel } from '../../src-enclave/runs/run-model.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 
@@ -16,7 +16,7 @@ it('8 bits are for models that bear to be rounded, and not for one with a few hu
   );
   const builtIn = await openNamedModel(storeRoot, 'minilm-med');
   try {
-    expect(await movedByRounding(builtIn, 1)).toBeLessThan(0.15);
+    expect(await quantisationError(builtIn, 1)).toBeLessThan(0.15);
     expect((await computingFor(builtIn, choice)).arithmetic).toBe('int8');
 
     const name = 'bert.encoder.layer.2.output.LayerNorm.bias';
@@ -43,9 +43,9 @@ it('16 bits are for a model of any size, and come first for one that is held in 
     const tensors = new Map([['w', { name: 'w', shape: [size, size], format, region: null }]]);
     return { ...builtIn, weights: { ...builtIn.weights, tensors } };
   };
-  expect(await suitingArithmetic(withMatrix(1000, 'F16'), place)).toBe('int8');
-  expect(await suitingArithmetic(withMatrix(1000, 'INT4_GROUPS'), place)).toBe('int16');
-  expect(await suitingArithmetic({ ...withMatrix(3e6, 'F16'), path: '/elsewhere' }, place)).toBe('int16');
+  expect(await chooseArithmetic(withMatrix(1000, 'F16'), place)).toBe('int8');
+  expect(await chooseArithmetic(withMatrix(1000, 'INT4_GROUPS'), place)).toBe('int16');
+  expect(await chooseArithmetic({ ...withMatrix(3e6, 'F16'), path: '/elsewhere' }, place)).toBe('int16');
   const bytes = (format: WeightFormat): number[] =>
     (['int16', 'float32'] as const).map((way) => weightBytes(withMatrix(1024, format).weights, way) / 1024 ** 2);
   expect((['BF16', 'Q4_0', 'Q4_K', 'Q6_K'] as const).map(bytes)).toEqual([

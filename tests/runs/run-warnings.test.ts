@@ -2,7 +2,7 @@
 
 import { describe, expect, it } from 'vitest';
 import type { RunPlan } from '../../src-enclave/protocol/results/run-events.ts';
-import { cutTexts, earlyWarning, warningsOf } from '../../src-enclave/runs/plan/run-warnings.ts';
+import { truncatedTextsMessage, earlyWarning, warningsOf } from '../../src-enclave/runs/plan/run-warnings.ts';
 import { planIn, simulateEvents } from '../support/run-events.ts';
 
 const plan = planIn(simulateEvents());
@@ -36,8 +36,8 @@ describe('few steps', () => {
 });
 
 it('texts that were cut are told of in one number and many', () => {
-  expect(cutTexts(1, 24, 64)).toBe('1 of 24 texts is longer than 64 tokens and was cut.');
-  expect(cutTexts(7, 24, 64)).toBe('7 of 24 texts are longer than 64 tokens and were cut.');
+  expect(truncatedTextsMessage(1, 24, 64)).toBe('1 of 24 texts is longer than 64 tokens and was cut.');
+  expect(truncatedTextsMessage(7, 24, 64)).toBe('7 of 24 texts are longer than 64 tokens and were cut.');
 });
 
 it('a model that is no better than guessing is told of after its first pass, with what to change', () => {

@@ -6,7 +6,7 @@ import { createRandom } from '../../src-enclave/base/random.ts';
 import type { SumQuestion } from '../../src-enclave/protocol/wire/secure-sum.ts';
 import { isConnected } from '../../src-enclave/secagg/neighbours.ts';
 import { respond, sumMemorySchema } from '../../src-enclave/secagg/sum-hospital.ts';
-import { aggregate, vouch } from '../../src-enclave/secagg/sum-view.ts';
+import { aggregate, statementMac } from '../../src-enclave/secagg/sum-view.ts';
 import { beginSum, bytesFrom, hidden, membersOf, sumOf, type Member } from './summing.ts';
 
 const random = createRandom(7);
@@ -84,7 +84,10 @@ it('cannot tell each another set of who is missing, for the keys of all partners
 
 it('cannot agree in the name of hospitals, or count one twice', () => {
   for (const forge of [
-    (ids: string[]) => ({ agreed: ids, proof: aggregate(ids.map((id) => vouch(Buffer.from('its own'), id, ''))) }),
+    (ids: string[]) => ({
+      agreed: ids,
+      proof: aggregate(ids.map((id) => statementMac(Buffer.from('its own'), id, ''))),
+    }),
     (ids: string[]) => ({ agreed: [...ids, ...ids], proof: aggregate([]) }),
   ]) {
     const lie: Lie = (question) => (question.kind === 'open' ? { ...question, ...forge(question.agreed) } : question);

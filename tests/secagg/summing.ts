@@ -3,7 +3,7 @@
 import { expectDefined } from '../../src-enclave/base/expect.ts';
 import { createRandom, type Random } from '../../src-enclave/base/random.ts';
 import type { SumQuestion } from '../../src-enclave/protocol/wire/secure-sum.ts';
-import { applyMask, type OpenPart } from '../../src-enclave/secagg/masks.ts';
+import { applyMask, type UnmaskedInput } from '../../src-enclave/secagg/masks.ts';
 import { contextOf, respond, type SummingHospital, type SumMemory } from '../../src-enclave/secagg/sum-hospital.ts';
 import { SecureSum } from '../../src-enclave/secagg/sum-server.ts';
 
@@ -35,7 +35,7 @@ export const bytesFrom =
     Uint8Array.from({ length: bytes }, () => random.integer(256));
 
 /** As `hide`, at once. */
-export function hidden({ words, masks }: OpenPart): Uint32Array {
+export function hidden({ words, masks }: UnmaskedInput): Uint32Array {
   const copy = words.slice();
   for (const mask of masks) applyMask(copy, mask);
   return copy;

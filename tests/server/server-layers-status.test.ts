@@ -1,10 +1,10 @@
 // What the server of a split study says of itself: true at every moment.
 
 import { expect, it } from 'vitest';
-import { describeServerLayers, type ServerLayersPlace } from '../../src-enclave/server/server-layers-status.ts';
+import { describeServerLayers, type ServerLayersStatus } from '../../src-enclave/server/server-layers-status.ts';
 
 const sinceMs = Date.UTC(2026, 10, 27, 9);
-const place: ServerLayersPlace = {
+const place: ServerLayersStatus = {
   partners: ['ash', 'birch', 'cedar'],
   ready: ['ash'],
   trained: null,

@@ -3,7 +3,7 @@
 import { expect, it } from 'vitest';
 import type { ServerLayersWork } from '../../src-enclave/server/server-layers.ts';
 import { sealRecords } from '../../src-enclave/storage/sealed-records.ts';
-import { mostPartBytes } from '../../src-enclave/training/activations/cut-parts.ts';
+import { maxPartBytes } from '../../src-enclave/training/activations/cut-parts.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 import { invitationFor, openedToyServer, refusedBy, toyTerms, type ToyJoin } from './toy-study.ts';
 
@@ -19,7 +19,7 @@ it('refuses what is larger than a part can be', async () => {
   const server = openedToyServer(temporaryFolder(), { terms, serverLayers: work });
   const takePart: NonNullable<ToyJoin['change']>['takePart'] = async function* (transport) {
     yield* [];
-    await transport.send(sealRecords(new Uint8Array(32), null, [new Uint8Array(mostPartBytes(limits))]));
+    await transport.send(sealRecords(new Uint8Array(32), null, [new Uint8Array(maxPartBytes(limits))]));
     return new Map();
   };
   const refused = await refusedBy(server, { invitation: invitationFor('ash', { terms }), change: { takePart } });

@@ -2,7 +2,7 @@
 
 import { expect, it } from 'vitest';
 import type { RunEvent } from '../../src-enclave/protocol/results/run-events.ts';
-import { worseThanAlone } from '../../src-enclave/simulation/early-comparison.ts';
+import { worseThanLocalOnly } from '../../src-enclave/simulation/early-comparison.ts';
 
 const metrics = (accuracy: number, examples = 200) => ({ examples, loss: 0.5, accuracy, commonest: 0.3 });
 const own = (hospital: string | null, accuracy: number): RunEvent => ({
@@ -17,7 +17,7 @@ const own = (hospital: string | null, accuracy: number): RunEvent => ({
 const hospitals = [own(null, 0.3), own('ash', 0.8), own('birch', 0.9)];
 
 it('is told with both figures and what to do', () => {
-  const said = worseThanAlone(metrics(0.5), hospitals)?.message;
+  const said = worseThanLocalOnly(metrics(0.5), hospitals)?.message;
   expect(said).toContain('50.0% right together, 85.0% for a hospital by itself');
   expect(said).toContain('--together steps');
 });
@@ -26,4 +26,4 @@ it.each([
   ['the average is as good', metrics(0.84), hospitals],
   ['a handful of rows says nothing', metrics(0.5, 10), hospitals],
   ['hospitals have no models of their own', metrics(0.5), [own(null, 0.3)]],
-])('is not where %s', (_, shared, events) => expect(worseThanAlone(shared, events)).toBeNull());
+])('is not where %s', (_, shared, events) => expect(worseThanLocalOnly(shared, events)).toBeNull());

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { expectDefined } from '../../src-enclave/base/expect.ts';
-import { briefly } from '../../src-enclave/protocol/results/case-figures.ts';
+import { withoutDetails } from '../../src-enclave/protocol/results/case-figures.ts';
 import type { RunEvent } from '../../src-enclave/protocol/results/run-events.ts';
 import { pairFlags, writeSmallData } from '../support/cli-data.ts';
 import { resultOf, runCli, type CliEnd } from '../support/cli-process.ts';
@@ -41,7 +41,7 @@ describe('a federation of one hospital and one round, with a learning rate of on
     const result = resultOf(end);
     expect(stepsOf('federated')).toHaveLength(8);
     expect(stepsOf('federated')).toEqual(stepsOf('centralised'));
-    expect(briefly(withoutBaseline(result.federated))).toEqual(result.centralised);
+    expect(withoutDetails(withoutBaseline(result.federated))).toEqual(result.centralised);
     // Beside the shared adapter, it is right on the same rows.
     const { besideShared, ...alone } = expectDefined(result.localOnly, 'alone');
     expect(besideShared).toEqual({ onlyShared: 0, onlyThis: 0 });

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { expectDefined } from '../../src-enclave/base/expect.ts';
-import { privacyLossEpsilon, rightGuesses } from '../../src-enclave/privacy/privacy-loss.ts';
+import { privacyLossEpsilon, bestAttackAccuracy } from '../../src-enclave/privacy/privacy-loss.ts';
 import { planSchema } from '../../src-enclave/protocol/results/run-events.ts';
 import { writeSmallData } from '../support/cli-data.ts';
 import { runHere } from '../support/cli-here.ts';
@@ -31,7 +31,7 @@ it('trains with the noise that the wanted ε takes, says what it is worth, and f
   const epsilon = privacyLossEpsilon([party], 0.001);
   expect(epsilon).toBeLessThanOrEqual(3);
   expect(epsilon).toBeGreaterThan(2.99);
-  expect(privacy.rightGuesses).toBe(rightGuesses([party]));
+  expect(privacy.rightGuesses).toBe(bestAttackAccuracy([party]));
   expect(privacy.isByPerson).toBe(false);
   expect(existsSync(join(folder, 'hidden', 'noise-key'))).toBe(false);
   const report = readFileSync(join(folder, 'hidden', 'report.html'), 'utf8');

@@ -8,7 +8,7 @@ import { setTimeout as pause } from 'node:timers/promises';
 import { onTestFinished } from 'vitest';
 import { z } from 'zod';
 import type { NamedTensors } from '../../src-enclave/base/named-tensors.ts';
-import { readAsked } from '../../src-enclave/flower/records.ts';
+import { readRequestContent } from '../../src-enclave/flower/records.ts';
 import { SuperLinkInMemory } from './super-link.ts';
 
 /** Begins as a zip archive does. */
@@ -58,7 +58,7 @@ export async function openFlowerRounds(): Promise<FlowerRounds> {
       const config = { 'cloister-terms': termsHash, 'server-round': round };
       const trained = await answered('train', adapter, config);
       if (trained === null) return;
-      adapter = readAsked(trained.contents, trained.id).arrays ?? adapter;
+      adapter = readRequestContent(trained.contents, trained.id).arrays ?? adapter;
       await answered('evaluate', adapter, { ...config, 'cloister-hospitals': 1 });
     }
   };

@@ -4,7 +4,7 @@
 import { createHash, generateKeyPairSync, sign, type KeyObject } from 'node:crypto';
 import type { Policy } from '../../src-enclave/attestation/context.ts';
 import { verifyDcap } from '../../src-enclave/attestation/intel-dcap/verify.ts';
-import type { Proved } from '../../src-enclave/attestation/proved.ts';
+import type { VerifiedEvidence } from '../../src-enclave/attestation/proved.ts';
 import { der, derInteger, derObjectId, makeCertificate, makeRevocationList, pemOf } from './made-certificates.ts';
 
 const sgx = '1.2.840.113741.1.13.1';
@@ -108,7 +108,7 @@ export function judgeQuoteOf(
   policy: Policy,
   { at, evaluation = 22, platform: levels = [upToDate(9)], quotingEnclave = [upToDate(4)], module = [] }: Stated,
   quote: Uint8Array = makeQuote(),
-): Proved {
+): VerifiedEvidence {
   const day = (date: string): string => `${date}T00:00:00Z`;
   const atMs = Date.parse(day(at));
   const zeros = (bytes: number): string => '00'.repeat(bytes);

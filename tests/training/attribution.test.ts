@@ -4,7 +4,7 @@ import { expectDefined } from '../../src-enclave/base/expect.ts';
 import { openCheckpoint } from '../../src-enclave/model/checkpoint.ts';
 import { ModelDefinition } from '../../src-enclave/model/model-definition.ts';
 import { tokenizerFromJson } from '../../src-enclave/model/tokenizer/load.ts';
-import { contrastOf, tokenShares } from '../../src-enclave/training/attribution/attribution.ts';
+import { contrastOf, tokenAttributions } from '../../src-enclave/training/attribution/attribution.ts';
 import { ModelSession } from '../../src-enclave/training/model-session.ts';
 import { wordsIn } from '../../src-enclave/training/attribution/text-words.ts';
 import { goldenJson } from '../support/golden.ts';
@@ -43,7 +43,7 @@ it('what the words brought adds up to how far the answer moved ahead of that of 
   const lead = (row: number): number =>
     contrast.reduce((sum, weight, answer) => sum + weight * (logits[row * classes + answer] ?? 0), 0);
   const shares = expectDefined(
-    (await tokenShares(session, tokenizer, text, contrast, parameters)) ?? undefined,
+    (await tokenAttributions(session, tokenizer, text, contrast, parameters)) ?? undefined,
     'shares',
   );
   const total = shares.reduce((sum, share) => sum + share, 0);

@@ -2,7 +2,7 @@
 // turns the smallest difference into a whole rounding step, so the vectors must be identical.
 
 import { expect, it, onTestFinished } from 'vitest';
-import { processorExecutor } from '../../src-enclave/engine/processor-executor.ts';
+import { cpuExecutor } from '../../src-enclave/engine/processor-executor.ts';
 import { ModelDefinition } from '../../src-enclave/model/model-definition.ts';
 import { weightSource } from '../../src-enclave/model/weights/weight-source.ts';
 import { initialParameters, openNamedModel } from '../../src-enclave/runs/run-model.ts';
@@ -14,7 +14,7 @@ import { temporaryFolder } from '../support/temporary-folder.ts';
 it.each(['int8', 'int16'] as const)('a text has the same vectors alone and in a batch, in %s', async (arithmetic) => {
   const checkpoint = await openNamedModel(temporaryFolder(), 'minilm-med');
   onTestFinished(() => checkpoint.close());
-  const executor = processorExecutor(arithmetic, weightSource(checkpoint.weights), { threads: 1 });
+  const executor = cpuExecutor(arithmetic, weightSource(checkpoint.weights), { threads: 1 });
   onTestFinished(() => executor.dispose());
   const head = { kind: 'classification', pooling: 'mean', classes: 2, module: 'classifier', dropout: 0 } as const;
   const definition = new ModelDefinition(checkpoint.config, { kind: 'head' }, head);

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 
-import { describeTogether } from '../../src-enclave/report/describe-together.ts';
+import { describeTrainingMode } from '../../src-enclave/report/describe-together.ts';
 import { labelSkew, proposeTogether } from '../../src-enclave/training/federated/choose-together.ts';
 
 const builtIn = { steps: 200, adapterBytes: 300_000, megabitsPerSecond: 10 };
@@ -30,7 +30,7 @@ describe('how hospitals train together', () => {
 
   it('is step by step on an ordinary line, whatever their labels, and says why', () => {
     const reasonFor = (labelCounts: number[][] | null): string =>
-      describeTogether(proposeTogether({ ...builtIn, labelCounts }), 10, null);
+      describeTrainingMode(proposeTogether({ ...builtIn, labelCounts }), 10, null);
     for (const labelCounts of [alike, different, null])
       expect(proposeTogether({ ...builtIn, labelCounts }).together).toBe('steps');
     expect(reasonFor(different)).toContain('because they saw different cases');

@@ -4,8 +4,8 @@ import { describe, expect, it } from 'vitest';
 import {
   countLabels,
   isStuck,
-  lossOfMix,
-  mixOnly,
+  labelEntropy,
+  priorOnlyStats,
   noNorms,
   withNorm,
 } from '../../src-enclave/training/collapse-detection.ts';
@@ -15,9 +15,9 @@ const labelled = (labels: readonly number[]) => labels.map((label) => ({ target:
 
 describe('the loss of the mix of answers', () => {
   it('is the entropy of the labels, and unknown for texts without', () => {
-    expect(lossOfMix(countLabels(labelled([0, 1, 0, 1]), 3))).toBeCloseTo(Math.LN2);
-    expect(lossOfMix(countLabels(labelled([0, 0, 0, 1]), 2))).toBeCloseTo(0.5623, 4);
-    expect(lossOfMix(countLabels(labelled([-1, -1]), 0))).toBeNull();
+    expect(labelEntropy(countLabels(labelled([0, 1, 0, 1]), 3))).toBeCloseTo(Math.LN2);
+    expect(labelEntropy(countLabels(labelled([0, 0, 0, 1]), 2))).toBeCloseTo(0.5623, 4);
+    expect(labelEntropy(countLabels(labelled([-1, -1]), 0))).toBeNull();
   });
 });
 
@@ -29,7 +29,7 @@ describe('a training', () => {
       noNorms,
     );
   const collapsed = norms(0.85, 0.35);
-  const alike = mixOnly([50, 50], 8);
+  const alike = priorOnlyStats([50, 50], 8);
 
   it('is stuck where its steps since the last look knew no more than the mix, and its gradients have shrunk', () => {
     const stuck = (loss: number) => isStuck(loss, collapsed, 100, alike);
@@ -43,7 +43,7 @@ describe('a training', () => {
   });
 
   it('is not stuck where it has learned first that an answer is rare', () => {
-    const rare = mixOnly([92, 8], 8);
+    const rare = priorOnlyStats([92, 8], 8);
     expect(rare?.length).toBeCloseTo(0.21, 2);
     expect(isStuck(0.28, norms(1, 0.2), 100, rare)).toBe(false);
     expect(isStuck(0.28, norms(1, 0.1), 100, rare)).toBe(true);

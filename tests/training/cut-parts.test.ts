@@ -2,7 +2,7 @@
 
 import { describe, expect, it } from 'vitest';
 import { sealRecords } from '../../src-enclave/storage/sealed-records.ts';
-import { mostPartBytes, planParts, type PartAbout } from '../../src-enclave/training/activations/cut-parts.ts';
+import { maxPartBytes, planParts, type PartAbout } from '../../src-enclave/training/activations/cut-parts.ts';
 import { bytesPerToken } from '../../src-enclave/training/activations/state-bytes.ts';
 import { classTarget } from '../../src-enclave/model/objectives/objective.ts';
 
@@ -30,6 +30,6 @@ describe('a part', () => {
       texts.slice(from, to).map(() => states),
     );
     expect(sealed.length).toBeGreaterThan(1 << 22);
-    expect(sealed.length).toBeLessThanOrEqual(mostPartBytes({ width, maxTokens, vocabulary: 49_152, classes: 0 }));
+    expect(sealed.length).toBeLessThanOrEqual(maxPartBytes({ width, maxTokens, vocabulary: 49_152, classes: 0 }));
   });
 });

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { decisionSchema, findingLabel, pointToFind } from '../../src-enclave/protocol/results/decision.ts';
+import { decisionSchema, findingLabel, pointAtSensitivity } from '../../src-enclave/protocol/results/decision.ts';
 import { decide, fitDecision, softmax } from '../../src-enclave/tasks/single-label/decision.ts';
 import { scoredRows } from '../support/scored-rows.ts';
 
@@ -27,8 +27,8 @@ describe('fitDecision', () => {
     (seed) => {
       const { logits, truth } = scoredRows({ cases: 40, others: 200, apart: 12, seed });
       const { points = [], fitted = 0 } = fitDecision(logits, truth, labels)?.finding ?? {};
-      expect(pointToFind(points, 40, 95)).toMatchObject({ found: 40, falseAlarms: 0 });
-      expect(pointToFind(points, 40, 95)?.threshold).toBeLessThanOrEqual(fitted);
+      expect(pointAtSensitivity(points, 40, 95)).toMatchObject({ found: 40, falseAlarms: 0 });
+      expect(pointAtSensitivity(points, 40, 95)?.threshold).toBeLessThanOrEqual(fitted);
     },
   );
 

@@ -4,7 +4,7 @@
 import { describe, expect, it } from 'vitest';
 
 import { labelOffsets } from '../../src-enclave/aggregation/label-mix.ts';
-import { isHeldBack } from '../../src-enclave/aggregation/lora-factors.ts';
+import { isFrozenInRound } from '../../src-enclave/aggregation/lora-factors.ts';
 import { splitParameters } from '../../src-enclave/engine/parameter-layout.ts';
 import { ModelDefinition } from '../../src-enclave/model/model-definition.ts';
 import { classTarget } from '../../src-enclave/model/objectives/objective.ts';
@@ -48,7 +48,7 @@ const distance = (values: Float32Array): number =>
 
 describe('rules of a round', () => {
   it('hold one factor of LoRA to the bit, and train the other', async () => {
-    const [before, after] = [initial, await trained({ isHeld: (name) => isHeldBack(name, 'b', 1) })].map((flat) =>
+    const [before, after] = [initial, await trained({ isHeld: (name) => isFrozenInRound(name, 'b', 1) })].map((flat) =>
       splitParameters(layout, flat),
     );
     for (const [name, { values }] of after ?? []) {

@@ -2,13 +2,13 @@ import { expect, it } from 'vitest';
 import {
   fittingTexts,
   inParts,
-  mostStepBytes,
-  stepRoom,
+  maxStepBytes,
+  stepMemoryBudget,
   tokensWithin,
 } from '../../src-enclave/training/batching/step-memory.ts';
 import { labelledCount } from '../../src-enclave/training/batching/collate.ts';
 import type { HeadConfig } from '../../src-enclave/model/model-definition.ts';
-import { expectMemory, sayHours } from '../../src-enclave/runs/plan/what-fits.ts';
+import { expectMemory, longRunMessage } from '../../src-enclave/runs/plan/what-fits.ts';
 import { openGolden } from '../support/golden-models.ts';
 import { languageModel, meanHead, someParameters, tinySession, tinyTexts } from './tiny-models.ts';
 
@@ -18,9 +18,9 @@ const textOf = (tokens: number, start: number) =>
 
 it('holds a long letter by itself, and short texts in whole batches', () => {
   const config = { ...tinySession('llama_tied', languageModel).definition.config, ...smolLm2 };
-  expect(tokensWithin(config, mostStepBytes)).toBe(3456);
+  expect(tokensWithin(config, maxStepBytes)).toBe(3456);
   expect(tokensWithin(config, 1e9)).toBe(1920);
-  const fitting = (head: HeadConfig, tokens: number, start: number, room = mostStepBytes): number =>
+  const fitting = (head: HeadConfig, tokens: number, start: number, room = maxStepBytes): number =>
     fittingTexts({ config, head }, [textOf(tokens, start)], room);
   expect(fitting(languageModel, 3456, 3300)).toBe(1);
   expect(fitting(languageModel, 8192, 8000)).toBe(1);
@@ -30,7 +30,7 @@ it('holds a long letter by itself, and short texts in whole batches', () => {
   expect([fitting(meanHead(), 1024, 0), fitting(meanHead(), 1024, 0, 0.6e9)]).toEqual([8, 2]);
   expect(
     [16e9, 4e9, 1.2e9].map((memory) =>
-      Math.round(stepRoom({ ...config, keyValueHeads: 3, headDim: 64 }, memory) / 1e7),
+      Math.round(stepMemoryBudget({ ...config, keyValueHeads: 3, headDim: 64 }, memory) / 1e7),
     ),
   ).toEqual([240, 100, 26]);
 });
@@ -96,7 +96,7 @@ it('says the hours of a long training only', async () => {
   const computer = { storeRoot: '', threads: 1, engine: 'onnx', arithmetic: 'int16' } as const;
   const hours = async (passes: number, tokens = 50) => {
     const texts = Array.from({ length: 100_000 / tokens }, () => textOf(tokens, 0));
-    return await sayHours(model, texts, passes, computer, () => Promise.resolve(3e-11));
+    return await longRunMessage(model, texts, passes, computer, () => Promise.resolve(3e-11));
   };
   // Attention grows with the square.
   expect(await hours(30, 2000)).toMatch(/roughly 5\.2 hours/);

@@ -7,12 +7,12 @@ import { createRandom } from '../../src-enclave/base/random.ts';
 import { flatParameters, splitParameters } from '../../src-enclave/engine/parameter-layout.ts';
 import { readTotals, summandOf } from '../../src-enclave/federation/summand.ts';
 import { planNoise } from '../../src-enclave/privacy/plan-noise.ts';
-import { trainsWords } from '../../src-enclave/protocol/study/study.ts';
+import { trainsEmbeddings } from '../../src-enclave/protocol/study/study.ts';
 import type { EncodedText } from '../../src-enclave/training/batching/encode.ts';
 import type { ModelSession } from '../../src-enclave/training/model-session.ts';
 import { DpSgdGradients } from '../../src-enclave/training/dp/dp-sgd.ts';
 import { StepGradients } from '../../src-enclave/training/federated/step-gradients.ts';
-import { leastRows } from '../../src-enclave/training/federated/stepping-plan.ts';
+import { minRowsPerHospital } from '../../src-enclave/training/federated/stepping-plan.ts';
 import { Trainer } from '../../src-enclave/training/trainer.ts';
 import { stepViews } from '../secagg/step-views.ts';
 import { maskedView } from '../secagg/summing.ts';
@@ -25,7 +25,7 @@ const [places, words, hospitals] = [12, 140, 10];
 /** As many as the terms want in a gradient, at least. */
 const groups = Array.from({ length: hospitals }, (_, seed) => {
   const random = createRandom(seed, 'texts');
-  return Array.from({ length: leastRows }, (__, index): EncodedText => {
+  return Array.from({ length: minRowsPerHospital }, (__, index): EncodedText => {
     const ids = Array.from({ length: 4 + random.integer(places - 3) }, () => 5 + random.integer(words));
     return { ids, typeIds: ids.map(() => 0), target: classTarget(index % 3) };
   });
@@ -83,7 +83,7 @@ describe('the words of four texts', () => {
       (index) => trainer.parameters[offset + index] !== start[offset + index],
     );
     expect(new Set(changed.map((index) => index % vocabSize))).toEqual(new Set(texts.flatMap(({ ids }) => [...ids])));
-    expect(trainsWords({ adapter: 'lora', targets: ['q', 'embeddings'] })).toBe(true);
+    expect(trainsEmbeddings({ adapter: 'lora', targets: ['q', 'embeddings'] })).toBe(true);
   });
 
   it('all come back from a gradient whose rank is that of the texts, and some from one of a low rank', async () => {
@@ -94,7 +94,7 @@ describe('the words of four texts', () => {
   });
 
   it('do not come back from what a server sees under secure aggregation', async () => {
-    const rounding = { hospitals: 3, mostRows: leastRows };
+    const rounding = { hospitals: 3, mostRows: minRowsPerHospital };
     /** What the server reads where each part is one step along the gradient; masks hide it, or are left out. */
     const sumPart =
       (isMasked: boolean) =>

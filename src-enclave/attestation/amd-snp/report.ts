@@ -27,7 +27,7 @@ const signatureField = 72;
 const numberBytes = 48;
 
 /** Converts a zero-padded little-endian signature field to 48 big-endian bytes. Returns null if the number does not fit. */
-function numberOf(field: Uint8Array): Uint8Array | null {
+function readSignatureNumber(field: Uint8Array): Uint8Array | null {
   if (field.subarray(numberBytes).some((byte) => byte !== 0)) return null;
   return field.subarray(0, numberBytes).toReversed();
 }
@@ -41,8 +41,8 @@ export function readSnpReport(bytes: Uint8Array): SnpReport {
   const keyNumber = (u32(0x48) >> 2) & 7;
   if (version < 2 || version > 5 || u32(0x34) !== 1 || keyNumber > 1)
     throw new TypeError('the report is none that is known');
-  const r = numberOf(at(signedBytes, signatureField));
-  const s = numberOf(at(signedBytes + signatureField, signatureField));
+  const r = readSignatureNumber(at(signedBytes, signatureField));
+  const s = readSignatureNumber(at(signedBytes + signatureField, signatureField));
   return {
     version,
     guestPolicy: at(0x08, 8),

@@ -7,7 +7,7 @@ import { readCertificates, sameBytes, verifyChain, verifyRevocation, type Certif
 import { checking, type Checks } from '../checks.ts';
 import { isAllowed, type VerifyContext } from '../context.ts';
 import { parsing, permit, verify } from '../errors.ts';
-import type { Fact, Proved } from '../proved.ts';
+import type { Fact, VerifiedEvidence } from '../proved.ts';
 import { isSignedBy } from '../signatures.ts';
 import { reachesTcb, readChipKey, sameTcb, tcbOf, type ChipKey, type Tcb } from './chip-key.ts';
 import { readSnpReport, type SnpReport } from './report.ts';
@@ -73,7 +73,7 @@ export function verifySignedReport(
   return { report, chipId, chain, key, reportedTcb };
 }
 
-type Judged = { readonly facts: Readonly<Record<string, Fact>>; readonly validUntilMs: number };
+type ReportAppraisal = { readonly facts: Readonly<Record<string, Fact>>; readonly validUntilMs: number };
 
 /** Runs the checks that follow the binding check: debug mode, revocation and the rest of the policy. */
 export function judgeReport(
@@ -81,7 +81,7 @@ export function judgeReport(
   crl: Uint8Array | null,
   { policy, atMs }: VerifyContext,
   checks: Checks,
-): Judged {
+): ReportAppraisal {
   checks.begin('settings');
   permit(policy.allowDebug === true || !isBitSet(report.guestPolicy, debug), 'debug-enabled');
   checks.begin('certificate');
@@ -139,7 +139,7 @@ export function judgeReport(
  * Verifies an SEV-SNP report and checks it against the policy.
  * @throws VerificationError, PolicyError.
  */
-export function verifySnp(bytes: Uint8Array, collateral: SnpCollateral, context: VerifyContext): Proved {
+export function verifySnp(bytes: Uint8Array, collateral: SnpCollateral, context: VerifyContext): VerifiedEvidence {
   return checking((checks) => {
     const signed = verifySignedReport(bytes, collateral, context, checks);
     checks.begin('connection');

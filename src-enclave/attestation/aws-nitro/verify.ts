@@ -8,10 +8,10 @@ import { readCertificate, verifyChain, sameBytes } from '../certificates.ts';
 import { checking } from '../checks.ts';
 import { isAllowed, type VerifyContext } from '../context.ts';
 import { parsing, permit, verify } from '../errors.ts';
-import type { Proved } from '../proved.ts';
+import type { VerifiedEvidence } from '../proved.ts';
 import { isSignedBy } from '../signatures.ts';
 
-const largestDocumentBytes = 64_000;
+const maxDocumentBytes = 64_000;
 const coseSign1 = 18;
 const es384 = -35;
 const p384Raw = { kind: 'ecdsa', hash: 'sha384', form: 'ieee-p1363' } as const;
@@ -33,7 +33,7 @@ const documentSchema = z.object({
 });
 
 /** Decodes one item of strict CBOR: definite lengths, minimally encoded numbers, no duplicate keys and no trailing bytes. */
-function strict(data: Uint8Array): unknown {
+function decodeStrictCbor(data: Uint8Array): unknown {
   return decode(data, {
     useMaps: true,
     strict: true,
@@ -45,15 +45,15 @@ function strict(data: Uint8Array): unknown {
 }
 
 function readDocument(data: Uint8Array) {
-  if (data.length > largestDocumentBytes) throw new RangeError('a document is far smaller');
-  const [protectedBytes, , payload, signature] = signSchema.parse(strict(data));
-  const header = headerSchema.parse(strict(protectedBytes));
+  if (data.length > maxDocumentBytes) throw new RangeError('a document is far smaller');
+  const [protectedBytes, , payload, signature] = signSchema.parse(decodeStrictCbor(data));
+  const header = headerSchema.parse(decodeStrictCbor(protectedBytes));
   const algorithm = header.get(1);
   return { protectedBytes, payload, signature, algorithm };
 }
 
 function readPayload(payload: Uint8Array) {
-  const map = z.map(z.string(), z.unknown()).parse(strict(payload));
+  const map = z.map(z.string(), z.unknown()).parse(decodeStrictCbor(payload));
   const document = documentSchema.parse(Object.fromEntries(map));
   if (!(document.timestamp > 0 && document.timestamp < 8.64e15)) throw new RangeError('the time is out of range');
   return document;
@@ -87,7 +87,7 @@ const isZero = (value: Uint8Array | undefined): boolean => value === undefined |
  * Verifies a Nitro attestation document and checks it against the policy.
  * @throws VerificationError, PolicyError.
  */
-export function verifyNitro(data: Uint8Array, { roots, atMs, binding, policy }: VerifyContext): Proved {
+export function verifyNitro(data: Uint8Array, { roots, atMs, binding, policy }: VerifyContext): VerifiedEvidence {
   return checking((checks) => {
     const { protectedBytes, payload, signature, algorithm } = parsing(() => readDocument(data));
     verify(algorithm === es384, 'algorithm-not-allowed');

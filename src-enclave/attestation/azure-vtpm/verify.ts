@@ -12,7 +12,7 @@ import type { VerifyContext } from '../context.ts';
 import { parsing, permit, verify } from '../errors.ts';
 import { judgeQuote, verifySignedQuote } from '../intel-dcap/verify.ts';
 import type { DcapCollateral } from '../intel-dcap/collateral.ts';
-import type { Proved } from '../proved.ts';
+import type { VerifiedEvidence } from '../proved.ts';
 import { judgePcrs, verifyTpmQuote, type QuoteFacts, type TpmQuote } from '../tpm2/quote.ts';
 import type { AzureEvidence } from './evidence.ts';
 
@@ -81,7 +81,11 @@ function verifyInner(
  * Verifies the hardware report and the virtual TPM's quote, and checks both against the policy.
  * @throws VerificationError, PolicyError.
  */
-export function verifyAzure(evidence: AzureEvidence, collateral: AzureCollateral, context: VerifyContext): Proved {
+export function verifyAzure(
+  evidence: AzureEvidence,
+  collateral: AzureCollateral,
+  context: VerifyContext,
+): VerifiedEvidence {
   return checking((checks) => {
     const hcl = parsing(() => readHclReport(evidence.hclReport));
     const judge = hcl.type === 'snp' ? verifySnpInside : verifyTdxInside;

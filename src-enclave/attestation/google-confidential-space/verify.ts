@@ -7,14 +7,14 @@ import { readCertificate, verifyChain } from '../certificates.ts';
 import { checking } from '../checks.ts';
 import { isAllowed, type VerifyContext } from '../context.ts';
 import { parsing, permit, verify } from '../errors.ts';
-import type { Proved } from '../proved.ts';
+import type { VerifiedEvidence } from '../proved.ts';
 import { isSignedBy } from '../signatures.ts';
 import { parseJsonBytes } from '../../base/json.ts';
 
 /** Trusted RSA public keys, by key ID (RFC 7517). If null is passed instead, the token's certificate chain is verified. */
 export type PinnedKeys = ReadonlyMap<string, KeyObject>;
 
-const largestTokenBytes = 64_000;
+const maxTokenBytes = 64_000;
 const issuer = 'https://confidentialcomputing.googleapis.com';
 const workload = 'CONFIDENTIAL_SPACE';
 // According to Google's "Attestation token claims" and "Attestation assertions", GCP_SHIELDED_VM does not encrypt memory, and an image
@@ -60,7 +60,7 @@ export function readPinnedKeys(json: Uint8Array): PinnedKeys {
 }
 
 function partsOf(token: Uint8Array): readonly [string, string, string] {
-  if (token.length > largestTokenBytes) throw new RangeError('a token is far smaller');
+  if (token.length > maxTokenBytes) throw new RangeError('a token is far smaller');
   const parts = Buffer.from(token).toString('latin1').trim().split('.');
   const [header, claims, signature] = parts;
   if (parts.length !== 3 || header === undefined || claims === undefined || signature === undefined)
@@ -79,7 +79,7 @@ export function verifyConfidentialSpace(
   token: Uint8Array,
   pinned: PinnedKeys | null,
   { roots, atMs, binding, policy }: VerifyContext,
-): Proved {
+): VerifiedEvidence {
   return checking((checks) => {
     const [headerPart, claimsPart, signaturePart] = parsing(() => partsOf(token));
     const { alg, kid, x5c } = parsing(() => headerSchema.parse(json(headerPart)));

@@ -23,7 +23,7 @@ export type DcapCollateral = {
   readonly rootCaCrl: Uint8Array | null;
 };
 
-const largestTextBytes = 2_000_000;
+const maxTextBytes = 2_000_000;
 const svn = z.int().min(0).max(65_535);
 const hexText = z
   .string()
@@ -73,7 +73,7 @@ const tcbInfoFields = z.object({
  * Converts TCB info version 2 (from version 3 of Intel's PCS API) to the current format. It covers SGX only and has a separate field for
  * each component (`sgxtcbcomp01svn`).
  */
-const earlierTcbInfo = z
+const tcbInfoV2Schema = z
   .looseObject({
     version: z.literal(2),
     tcbLevels: z.array(z.looseObject({ tcb: z.record(z.string(), svn) })).max(1000),
@@ -88,7 +88,7 @@ const earlierTcbInfo = z
       return { ...level, tcb: { sgxtcbcomponents, pcesvn: tcb['pcesvn'] } };
     }),
   }));
-const tcbInfoSchema = z.union([tcbInfoFields, earlierTcbInfo.pipe(tcbInfoFields)]);
+const tcbInfoSchema = z.union([tcbInfoFields, tcbInfoV2Schema.pipe(tcbInfoFields)]);
 export type TcbInfo = z.infer<typeof tcbInfoSchema>;
 
 const qeIdentitySchema = z.object({
@@ -108,7 +108,11 @@ const qeIdentitySchema = z.object({
 export type QeIdentity = z.infer<typeof qeIdentitySchema>;
 
 /** A statement whose signature and dates have been verified. `chain` is the signer's certificate chain. */
-type Stated<T> = { readonly value: T; readonly chain: readonly Certificate[]; readonly validUntilMs: number };
+type VerifiedStatement<T> = {
+  readonly value: T;
+  readonly chain: readonly Certificate[];
+  readonly validUntilMs: number;
+};
 
 export const isGiven = (bytes: Uint8Array | null | undefined): bytes is Uint8Array =>
   bytes !== null && bytes !== undefined && bytes.length > 0;
@@ -123,11 +127,11 @@ function verifyStatement<T extends { issueDate: string; nextUpdate: string }>(
   chainBytes: Uint8Array,
   schema: z.ZodType<T>,
   { roots, atMs }: Pick<VerifyContext, 'roots' | 'atMs'>,
-): Stated<T> {
+): VerifiedStatement<T> {
   const chain = verifyChain(readCertificates(chainBytes), roots, atMs);
   const [signer] = chain;
   const isSigned =
-    text.length <= largestTextBytes &&
+    text.length <= maxTextBytes &&
     signer !== undefined &&
     // The root certifies the signer of statements directly, whereas platform keys have an intermediate CA. Requiring a chain of two stops a
     // key extracted from an old platform from vouching for that platform's firmware.
@@ -142,10 +146,14 @@ function verifyStatement<T extends { issueDate: string; nextUpdate: string }>(
   return { value, chain, validUntilMs };
 }
 
-export function verifyTcbInfo(json: SignedJson, chain: Uint8Array, context: VerifyContext): Stated<TcbInfo> {
+export function verifyTcbInfo(json: SignedJson, chain: Uint8Array, context: VerifyContext): VerifiedStatement<TcbInfo> {
   return verifyStatement(json, chain, tcbInfoSchema, context);
 }
 
-export function verifyQeIdentity(json: SignedJson, chain: Uint8Array, context: VerifyContext): Stated<QeIdentity> {
+export function verifyQeIdentity(
+  json: SignedJson,
+  chain: Uint8Array,
+  context: VerifyContext,
+): VerifiedStatement<QeIdentity> {
   return verifyStatement(json, chain, qeIdentitySchema, context);
 }

@@ -3,7 +3,7 @@
 
 import { Bytes, toHex } from '../bytes.ts';
 
-const largestQuoteBytes = 1 << 20;
+const maxQuoteBytes = 1 << 20;
 const intelQeVendor = '939a7233f79c4ca9940a0db3957f0607';
 const headerBytes = 48;
 const ecdsaP256 = 2;
@@ -113,7 +113,7 @@ function readBody(reader: Bytes, version: number, teeType: number): QuoteBody {
 
 /** Parses a quote, ignoring bytes after its declared length. Throws an ordinary error if the bytes are not a supported quote. */
 export function readQuote(bytes: Uint8Array): Quote {
-  if (bytes.length > largestQuoteBytes) throw new RangeError('a quote is far smaller');
+  if (bytes.length > maxQuoteBytes) throw new RangeError('a quote is far smaller');
   const reader = new Bytes(bytes);
   const version = reader.u16();
   const keyType = reader.u16();

@@ -1,7 +1,7 @@
 // Finds the TCB (trusted computing base) levels that the platform, the quoting enclave and the TDX module reach in Intel's collateral, and
 // combines them into one status.
 
-import { equalUnder, fromHex, toHex } from '../bytes.ts';
+import { equalUnderMask, fromHex, toHex } from '../bytes.ts';
 import { permit } from '../errors.ts';
 import type { QeIdentity, StatedStatus, TcbInfo } from './collateral.ts';
 import type { PckFacts } from './pck.ts';
@@ -62,7 +62,7 @@ export function moduleLevel({ tdxModule, tdxModuleIdentities }: TcbInfo, report:
   const isIntels =
     module !== undefined &&
     module.mrsigner.toLowerCase() === toHex(report.mrSignerSeam) &&
-    equalUnder(fromHex(module.attributesMask), fromHex(module.attributes), report.seamAttributes);
+    equalUnderMask(fromHex(module.attributesMask), fromHex(module.attributes), report.seamAttributes);
   permit(isIntels, 'tcb-level-not-found');
   if (version === 0) return null;
   const levels = 'tcbLevels' in module && Array.isArray(module.tcbLevels) ? module.tcbLevels : [];
@@ -125,7 +125,7 @@ const week = 7 * 86_400_000;
  * `standard`): the early one marks a level out of date on the day newer firmware is released, and the standard one 52 weeks later. A
  * response does not say which it is, so one seen 51 weeks or more after that day may be the standard one.
  */
-export function isInGrace(levels: readonly TcbLevel[], level: TcbLevel, atMs: number, graceMs: number): boolean {
+export function isInGracePeriod(levels: readonly TcbLevel[], level: TcbLevel, atMs: number, graceMs: number): boolean {
   const sinceMs = atMs - supersededMs(levels, level);
   return sinceMs <= graceMs || (sinceMs >= 51 * week && sinceMs <= 52 * week + graceMs);
 }

@@ -3,12 +3,12 @@
 // measurements. The Azure verifier reuses these steps for the quote inside its evidence.
 
 import { createHash } from 'node:crypto';
-import { equalUnder, fromHex, isBitSet, toHex } from '../bytes.ts';
+import { equalUnderMask, fromHex, isBitSet, toHex } from '../bytes.ts';
 import { readCertificates, sameBytes, verifyChain, verifyRevocation, type Certificate } from '../certificates.ts';
 import { checking, type Checks } from '../checks.ts';
 import { isAllowed, type VerifyContext } from '../context.ts';
 import { parsing, permit, verify, VerificationError } from '../errors.ts';
-import type { Fact, Proved } from '../proved.ts';
+import type { Fact, VerifiedEvidence } from '../proved.ts';
 import { isSignedBy, p256KeyOf } from '../signatures.ts';
 import {
   isGiven,
@@ -22,7 +22,7 @@ import {
 import { readPck, type PckFacts } from './pck.ts';
 import { readQuote, type Quote, type SgxReport } from './quote.ts';
 import {
-  isInGrace,
+  isInGracePeriod,
   isRelaunchEnough,
   mergedAdvisories,
   mergedStatus,
@@ -103,12 +103,12 @@ function isQe(
   return (
     mrsigner.toLowerCase() === toHex(qe.mrSigner) &&
     isvprodid === qe.isvProdId &&
-    equalUnder(fromHex(attributesMask), fromHex(attributes), qe.attributes) &&
-    equalUnder(fromHex(miscselectMask), fromHex(miscselect), qe.miscSelect)
+    equalUnderMask(fromHex(attributesMask), fromHex(attributes), qe.attributes) &&
+    equalUnderMask(fromHex(miscselectMask), fromHex(miscselect), qe.miscSelect)
   );
 }
 
-type Judged = { readonly facts: Readonly<Record<string, Fact>>; readonly validUntilMs: number };
+type QuoteAppraisal = { readonly facts: Readonly<Record<string, Fact>>; readonly validUntilMs: number };
 
 /** Runs the checks that follow the binding check: debug mode, revocation, firmware, settings, measurements and machine identity. */
 export function judgeQuote(
@@ -116,7 +116,7 @@ export function judgeQuote(
   collateral: DcapCollateral,
   context: VerifyContext,
   checks: Checks,
-): Judged {
+): QuoteAppraisal {
   const { policy, atMs } = context;
   const { body } = quote;
   checks.begin('settings');
@@ -204,7 +204,9 @@ function judgeFirmware(
   // The grace period excuses only being out of date. The rest of a level's status must still be allowed.
   const forgiven = mergedStatus(
     levels.map((level) =>
-      graceMs > 0 && isInGrace(tcb.tcbLevels, level, atMs, graceMs) ? withoutAge(level.tcbStatus) : level.tcbStatus,
+      graceMs > 0 && isInGracePeriod(tcb.tcbLevels, level, atMs, graceMs)
+        ? withoutAge(level.tcbStatus)
+        : level.tcbStatus,
     ),
   );
   const isGuestOld = body.tee === 'tdx' && isRelaunchEnough(tcb, pck, body.report, module, enclave);
@@ -271,7 +273,7 @@ export function verifyDcap(
   pckChain: Uint8Array | null,
   collateral: DcapCollateral,
   context: VerifyContext,
-): Proved {
+): VerifiedEvidence {
   return checking((checks) => {
     const signed = verifySignedQuote(quoteBytes, pckChain, context, checks);
     checks.begin('connection');

@@ -3,7 +3,7 @@
 
 import type { Policy } from '../context.ts';
 import { pinnedLogKey } from '../pinned-roots.ts';
-import type { Proved } from '../proved.ts';
+import type { VerifiedEvidence } from '../proved.ts';
 import { verifyRekor } from './verify.ts';
 
 const startOf = (bytes: Uint8Array): string => Buffer.from(bytes.subarray(0, 64)).toString('latin1').trimStart();
@@ -20,7 +20,7 @@ export function verifyEndorsementFiles(
   logEntry: Uint8Array,
   files: readonly Uint8Array[],
   context: { readonly atMs: number; readonly policy: Policy },
-): Proved {
+): VerifiedEvidence {
   const endorserKey = files.find((file) => startOf(file).startsWith('-----BEGIN PUBLIC KEY')) ?? null;
   const payload = files.find((file) => startOf(file).startsWith('{')) ?? new Uint8Array();
   const signature = files.find((file) => file !== endorserKey && file !== payload) ?? new Uint8Array();

@@ -8,7 +8,7 @@ import { pemBlocks, sameBytes } from '../certificates.ts';
 import { checking } from '../checks.ts';
 import { isAllowed, type Policy } from '../context.ts';
 import { parsing, permit, verify, VerificationError } from '../errors.ts';
-import type { Proved } from '../proved.ts';
+import type { VerifiedEvidence } from '../proved.ts';
 import { isSignedBy, publicKeyOf } from '../signatures.ts';
 
 type RekorEvidence = {
@@ -26,13 +26,13 @@ type RekorContext = {
   readonly policy: Policy;
 };
 
-const largestBytes = 1_000_000;
+const maxEntryBytes = 1_000_000;
 const p256Der = { kind: 'ecdsa', hash: 'sha256', form: 'der' } as const;
 
 const hash = z.string().regex(/^[0-9a-f]{64}$/);
 const count = z.int().nonnegative();
 const entrySchema = z.object({
-  body: z.base64().max(largestBytes),
+  body: z.base64().max(maxEntryBytes),
   integratedTime: count,
   logID: hash,
   logIndex: count,
@@ -73,7 +73,7 @@ const sha256 = (...parts: readonly Uint8Array[]): Buffer => {
 };
 
 function readEntry(bytes: Uint8Array): Entry {
-  if (bytes.length > largestBytes) throw new RangeError('an entry is far smaller');
+  if (bytes.length > maxEntryBytes) throw new RangeError('an entry is far smaller');
   const entries = Object.values(
     z.record(z.string(), z.unknown()).parse(JSON.parse(Buffer.from(bytes).toString('utf8'))),
   );
@@ -133,7 +133,7 @@ function isCheckpointOf({ checkpoint, treeSize, rootHash }: Inclusion, logKey: K
 }
 
 /** @throws VerificationError, PolicyError. */
-export function verifyRekor({ logEntry, payload, signature }: RekorEvidence, context: RekorContext): Proved {
+export function verifyRekor({ logEntry, payload, signature }: RekorEvidence, context: RekorContext): VerifiedEvidence {
   return checking((checks) => {
     const { atMs, policy } = context;
     const entry = parsing(() => readEntry(logEntry));

@@ -7,11 +7,11 @@ import { fromHex, toHex } from '../bytes.ts';
 import { checking } from '../checks.ts';
 import { isAllowed, type VerifyContext } from '../context.ts';
 import { parsing, permit, verify } from '../errors.ts';
-import type { Proved } from '../proved.ts';
+import type { VerifiedEvidence } from '../proved.ts';
 import { parseJsonBytes } from '../../base/json.ts';
 
 const label = 'cloister simulated evidence: proves nothing';
-const largestBytes = 4096;
+const maxEvidenceBytes = 4096;
 /** The DER prefix that precedes the 32 bytes of an Ed25519 private key (RFC 8410). This key is deliberately not secret. */
 const prefix = Buffer.from('302e020100300506032b657004220420', 'hex');
 const seed = Buffer.from(label.padEnd(64, '.').slice(0, 32), 'latin1');
@@ -47,10 +47,13 @@ export function isSimulated(bytes: Uint8Array): boolean {
 }
 
 /** @throws VerificationError, PolicyError simulated-not-allowed, measurement-not-allowed. */
-export function verifySimulated(bytes: Uint8Array, { binding, policy }: Omit<VerifyContext, 'roots'>): Proved {
+export function verifySimulated(
+  bytes: Uint8Array,
+  { binding, policy }: Omit<VerifyContext, 'roots'>,
+): VerifiedEvidence {
   return checking((checks) => {
     const { measurement, reportData, signature } = parsing(() => {
-      if (bytes.length > largestBytes) throw new RangeError('simulated evidence is far smaller');
+      if (bytes.length > maxEvidenceBytes) throw new RangeError('simulated evidence is far smaller');
       return evidenceSchema.parse(parseJsonBytes(bytes));
     });
     checks.begin('report');

@@ -22,7 +22,7 @@ const generated = 0xff544347;
 const attestQuote = 0x8018;
 const sha256 = 0x000b;
 const rsassa = 0x0014;
-const mostMessageBytes = 4096;
+const maxMessageBytes = 4096;
 
 type Attest = {
   readonly extraData: Uint8Array;
@@ -32,7 +32,7 @@ type Attest = {
 };
 
 function readAttest(message: Uint8Array): Attest {
-  if (message.length > mostMessageBytes) throw new RangeError('a quote is far smaller');
+  if (message.length > maxMessageBytes) throw new RangeError('a quote is far smaller');
   const reader = new Bytes(message);
   const sized = (): Uint8Array => reader.take(reader.u16be());
   // Only structures that the TPM generated itself start with this magic number. The check rules out external data that the key was asked to

@@ -6,7 +6,7 @@ import { sha256Hex } from '../../base/digest.ts';
 import { checking } from '../checks.ts';
 import { isAllowed, type VerifyContext } from '../context.ts';
 import { parsing, permit } from '../errors.ts';
-import type { Proved } from '../proved.ts';
+import type { VerifiedEvidence } from '../proved.ts';
 import { publicKeyOf } from '../signatures.ts';
 import { judgePcrs, verifyTpmQuote, type TpmQuote } from './quote.ts';
 
@@ -43,7 +43,7 @@ export function readTpmEvidence(json: Uint8Array): TpmEvidence {
 }
 
 /** @throws VerificationError, PolicyError. */
-export function verifyTpm({ akPublic, quote }: TpmEvidence, { binding, policy }: VerifyContext): Proved {
+export function verifyTpm({ akPublic, quote }: TpmEvidence, { binding, policy }: VerifyContext): VerifiedEvidence {
   return checking((checks) => {
     const key = parsing(() => publicKeyOf(akPublic));
     const facts = verifyTpmQuote(quote, key, binding, checks);

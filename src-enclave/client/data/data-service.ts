@@ -1,7 +1,7 @@
 // Handles the app's calls on this hospital's stored data, using the same registry as the command line.
 
 import { dataFolders } from '../../base/data-root.ts';
-import { createInTurn } from '../../base/in-turn.ts';
+import { createSerialQueue } from '../../base/in-turn.ts';
 import { openAuditLog } from '../../ledger/audit-log.ts';
 import type { Emit, Handlers } from '../../protocol/contracts/contract.ts';
 import type { DatasetEntry } from '../../protocol/datasets/data-view.ts';
@@ -20,8 +20,8 @@ import type { HospitalData } from '../../registry/hospital-data.ts';
 import { leftOutOf } from '../../registry/left-out.ts';
 import { permissionFor, requireLocalUse } from '../../registry/permission.ts';
 import { datasetView } from '../../registry/dataset-view.ts';
-import { limitPrivacy, privacyAccount } from '../../registry/privacy-account.ts';
-import { usualDelta } from '../../protocol/dp/dp-plan.ts';
+import { setPrivacyBudget, privacyAccount } from '../../registry/privacy-account.ts';
+import { fallbackDelta } from '../../protocol/dp/dp-plan.ts';
 import { withdrawSecrets } from '../../registry/run-secrets.ts';
 import { relatedIn } from '../../registry/same-people.ts';
 import { confirmedCertificates } from '../../registry/withdrawal-confirmation.ts';
@@ -54,7 +54,7 @@ type DataServiceOptions = {
 };
 
 /** The maximum number of texts whose length is measured. This is enough to estimate the share that is truncated. */
-const mostMeasured = 300;
+const maxMeasuredTexts = 300;
 
 export type DataService = {
   readonly handlers: Pick<
@@ -106,7 +106,7 @@ export function createDataService(options: DataServiceOptions): DataService {
     async (request) => {
       // Asking for the state opens a vault that the keystore protects, in case this is the first call.
       await vault.state();
-      return noticed(await datasetAccess(vault.expectOpen(), nowMs, allowsTrials)(request), changed);
+      return withChangeNotifications(await datasetAccess(vault.expectOpen(), nowMs, allowsTrials)(request), changed);
     };
   const end = async (): Promise<void> => {
     await Promise.all([work.endAll(), labelling.end()]);
@@ -114,7 +114,7 @@ export function createDataService(options: DataServiceOptions): DataService {
   };
   const ledger = dataFolders(dataRoot).ledger;
   // Form saves are queued, so that the latest edit is written last.
-  const formsInTurn = createInTurn();
+  const formsInTurn = createSerialQueue();
   return {
     vault,
     end,
@@ -167,17 +167,17 @@ export function createDataService(options: DataServiceOptions): DataService {
         lengths: async ({ dataset, model }) => {
           if (dataset === null) {
             const { task, examples } = await loadSample('letters');
-            return await measureLengths({ task, examples: examples.test.slice(0, mostMeasured) }, model);
+            return await measureLengths({ task, examples: examples.test.slice(0, maxMeasuredTexts) }, model);
           }
           const data = vault.expectOpen();
           const card = findDataset(data, dataset);
           requireLocalUse(card, data, nowMs());
-          const examples = await data.datasets.someRows(card, mostMeasured, leftOutOf(data.vault, card.dataset));
+          const examples = await data.datasets.someRows(card, maxMeasuredTexts, leftOutOf(data.vault, card.dataset));
           return await measureLengths({ task: card.task, examples }, model);
         },
         privacy: async ({ dataset }) => await accountOf(vault.expectOpen(), dataset),
         limitPrivacy: async ({ dataset, epsilon }) => {
-          await limitPrivacy(vault.expectOpen().log, dataset, { epsilon, delta: usualDelta });
+          await setPrivacyBudget(vault.expectOpen().log, dataset, { epsilon, delta: fallbackDelta });
           return await accountOf(vault.expectOpen(), dataset);
         },
         verify: async ({ dataset }) => {
@@ -290,7 +290,7 @@ async function entryOf(data: HospitalData, dataset: string, atMs: number): Promi
 }
 
 /** Wraps a dataset so that `changed` is called when a run starts, completes a round or ends. The screens show where a dataset was used. */
-function noticed(dataset: OpenDataset, changed: () => void): OpenDataset {
+function withChangeNotifications(dataset: OpenDataset, changed: () => void): OpenDataset {
   return {
     ...dataset,
     begin: async (run) => {

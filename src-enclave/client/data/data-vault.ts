@@ -1,7 +1,7 @@
 // Holds the enclave's handle on this computer's stored data. A vault protected by the system keystore opens automatically, and one
 // protected by a passphrase opens when the user enters it. Other code gets the data from here, and is refused while the vault is locked.
 
-import { createInTurn } from '../../base/in-turn.ts';
+import { createSerialQueue } from '../../base/in-turn.ts';
 import { Failure } from '../../base/failure.ts';
 import type { VaultState } from '../../protocol/datasets/data-view.ts';
 import { openHospitalData, type HospitalData } from '../../registry/hospital-data.ts';
@@ -18,7 +18,7 @@ type DataVaultOptions = {
 
 export class DataVault {
   readonly #options: DataVaultOptions;
-  readonly #inTurn = createInTurn();
+  readonly #inTurn = createSerialQueue();
   #data: HospitalData | null = null;
 
   constructor(options: DataVaultOptions) {

@@ -1,7 +1,7 @@
 // Runs the app's imports. Answers are saved immediately; the work that they enable continues in the background and reports its progress.
 // Each import has at most one running job, which a new answer cancels.
 
-import { createInTurn } from '../../base/in-turn.ts';
+import { createSerialQueue } from '../../base/in-turn.ts';
 import { inSmallHeap } from '../../base/small-heap.ts';
 import type { ImportAnswers, ImportStepId } from '../../protocol/datasets/import-steps.ts';
 import { importStepIds } from '../../protocol/datasets/import-steps.ts';
@@ -10,7 +10,7 @@ import type { FailureRecord } from '../../protocol/results/run-record.ts';
 import type { WorkControls } from '../../registry/import-surroundings.ts';
 import type { Imports } from '../../registry/imports.ts';
 import type { TryTraining } from '../../registry/training-sample.ts';
-import { crossingFailure } from '../crossing-failures.ts';
+import { sanitiseFailure } from '../crossing-failures.ts';
 import { Failure } from '../../base/failure.ts';
 
 type ImportWorkOptions = {
@@ -28,14 +28,14 @@ type ImportWorkOptions = {
 type Work = { readonly controller: AbortController; readonly ended: Promise<void>; progress: ImportProgress | null };
 
 /** The minimum interval between progress notifications. */
-const leastMsBetween = 150;
+const minProgressIntervalMs = 150;
 
 export class ImportWork {
   readonly #options: ImportWorkOptions;
   readonly #works = new Map<string, Work>();
   readonly #failures = new Map<string, FailureRecord>();
   /** Serialises calls, because two concurrent ones would each save the import without the other's changes. */
-  readonly #inTurn = createInTurn();
+  readonly #inTurn = createSerialQueue();
   #revision = 0;
 
   constructor(options: ImportWorkOptions) {
@@ -130,7 +130,7 @@ export class ImportWork {
     let toldAtMs = nowMs();
     const onProgress = (progress: ImportProgress): void => {
       work.progress = progress;
-      if (nowMs() - toldAtMs < leastMsBetween) return;
+      if (nowMs() - toldAtMs < minProgressIntervalMs) return;
       toldAtMs = nowMs();
       onChanged(this.view(before));
     };
@@ -141,7 +141,7 @@ export class ImportWork {
       try {
         after = await inSmallHeap(async () => await run({ signal: controller.signal, onProgress, openDetector }));
       } catch (error) {
-        if (!controller.signal.aborted) this.#failures.set(id, crossingFailure(error, paths));
+        if (!controller.signal.aborted) this.#failures.set(id, sanitiseFailure(error, paths));
       }
       this.#works.delete(id);
       if (!controller.signal.aborted) onChanged(this.view(after));

@@ -10,13 +10,13 @@ import { GivenLabels, type GivenLabel } from '../../registry/given-labels.ts';
 import type { HospitalData } from '../../registry/hospital-data.ts';
 import {
   cardToLabel,
-  isEnough,
+  hasEnoughLabels,
   poolOf,
   type PooledRow,
   type UnlabelledCard,
 } from '../../registry/labelled-versions.ts';
 import { leftOutOf } from '../../registry/left-out.ts';
-import { Follower } from '../../runs/labelling/follower.ts';
+import { ActiveLearner } from '../../runs/labelling/follower.ts';
 import { nextRow } from '../../runs/labelling/next-row.ts';
 import type { TextReader } from '../../runs/labelling/text-reader.ts';
 
@@ -35,7 +35,7 @@ type Opened = {
 };
 
 export class LabellingSession {
-  readonly follower: Follower;
+  readonly follower: ActiveLearner;
   readonly #options: SessionOptions;
   readonly #opened: Opened;
   readonly #rows: ReadonlyMap<number, PooledRow>;
@@ -50,7 +50,7 @@ export class LabellingSession {
     this.#rows = new Map(pool.map((one) => [one.row, one]));
     this.#store = new GivenLabels(options.data.vault, card);
     this.#labels = new Map([...this.#store.all()].filter(([row]) => this.#rows.has(row)));
-    this.follower = new Follower({
+    this.follower = new ActiveLearner({
       pool,
       classes: card.toLabel.labels.length,
       isMultiLabel: hasLabelSets(card.task),
@@ -167,7 +167,7 @@ export class LabellingSession {
       skipped: [...this.#labels.values()].filter(({ state }) => state === 'skipped').length,
       rows,
       byLabel: card.toLabel.labels.map((_, label) => given.filter(({ labels }) => labels.includes(label)).length),
-      isEnough: isEnough(given.map(({ row, labels }) => ({ labels, part: partOf(row) }))),
+      isEnough: hasEnoughLabels(given.map(({ row, labels }) => ({ labels, part: partOf(row) }))),
       gain: this.follower.gain,
       hasModelFailed: this.follower.hasFailed,
     };

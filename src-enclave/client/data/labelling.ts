@@ -1,7 +1,7 @@
 // Handles the app's labelling calls, one at a time. A call that needs a session opens one if there is none, so labelling resumes with the
 // next key press after a crash.
 
-import { createInTurn } from '../../base/in-turn.ts';
+import { createSerialQueue } from '../../base/in-turn.ts';
 import type { Handlers } from '../../protocol/contracts/contract.ts';
 import type { EnclaveContract } from '../../protocol/contracts/enclave-contract.ts';
 import type { LabellingProgress } from '../../protocol/datasets/labelling.ts';
@@ -16,7 +16,7 @@ type LabellingOptions = Pick<SessionOptions, 'openReader' | 'nowMs'> & {
 };
 
 export function createLabelling({ vault, onProgress, onChanged, ...options }: LabellingOptions) {
-  const inTurn = createInTurn();
+  const inTurn = createSerialQueue();
   let session: LabellingSession | null = null;
   const end = async (): Promise<void> => {
     const ending = session;

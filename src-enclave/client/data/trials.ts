@@ -48,7 +48,7 @@ type TrialsOptions = {
 };
 
 /** The maximum number of rows read to measure text lengths. This is enough for an estimate, and is quick to read. */
-const mostMeasured = 200;
+const maxMeasuredRows = 200;
 
 const readAs = (reading: TrialReading): ImportAnswer<'source'> => importAnswerSchemas.source.parse(reading);
 
@@ -59,7 +59,7 @@ export function trialHandlers(options: TrialsOptions): Handlers<EnclaveContract>
     path: string,
     { reading, task, text, pair, answer }: Omit<TrialChoice, 'mayUse'>,
   ): Promise<TextLengths> => {
-    const records = await readFirst(path, readOptionsOf(readAs(reading)), mostMeasured);
+    const records = await readFirst(path, readOptionsOf(readAs(reading)), maxMeasuredRows);
     const answers = records.map(({ fields }) => (fields.get(answer) ?? '').trim().toLowerCase());
     const examples = records.map(({ fields }, row): Example => {
       const first = defaultMasked(fields.get(text) ?? '');

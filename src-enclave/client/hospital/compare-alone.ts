@@ -8,14 +8,14 @@ import { openJournal, type Journal } from '../../base/journal.ts';
 import { createExecutor, resolveComputing } from '../../engine/choose-engine.ts';
 import { flatParameters, splitParameters } from '../../engine/parameter-layout.ts';
 import { weightSource } from '../../model/weights/weight-source.ts';
-import { briefly } from '../../protocol/results/case-figures.ts';
+import { withoutDetails } from '../../protocol/results/case-figures.ts';
 import { asTrained, type Decision } from '../../protocol/results/decision.ts';
 import type { HospitalEvent } from '../../protocol/study/hospital-events.ts';
 import type { HospitalJob } from '../../protocol/study/hospital-job.ts';
 import { isReadWhole } from '../../protocol/options/reading.ts';
 import { trainingNumberSchema } from '../../protocol/results/run-events.ts';
 import type { InvitationBody } from '../../protocol/study/study.ts';
-import { usualNumbers } from '../../protocol/options/usual-numbers.ts';
+import { defaultHyperparameters } from '../../protocol/options/usual-numbers.ts';
 import { evaluationBatch } from '../../runs/evaluation/evaluated-rows.ts';
 import { openAdapter } from '../../runs/open-adapter.ts';
 import { trainerOptions } from '../../recipe/schedule.ts';
@@ -32,7 +32,7 @@ import { classOf } from '../../model/objectives/objective.ts';
 import type { HospitalModel } from './hospital-model.ts';
 import { journalledRound } from './round-training.ts';
 import { answersOf, ownDecision, type Judge } from './shared-result.ts';
-import { adapterFolderIn, whileOpen, type Keepers, type Opened } from './while-open.ts';
+import { adapterFolderIn, whileOpen, type ParentServices, type Opened } from './while-open.ts';
 
 /**
  * Returns the trainer options for local-only training on `rows` rows, with the duration and learning rates of the terms. A study in rounds
@@ -40,7 +40,7 @@ import { adapterFolderIn, whileOpen, type Keepers, type Opened } from './while-o
  * number of rows.
  * @param usual If given, the default recipe of `cloister train` is used instead.
  */
-export function aloneOptions(
+export function localOnlyOptions(
   { terms, hospital }: Pick<InvitationBody, 'terms' | 'hospital'>,
   rows: number,
   usual: { readonly isLong: boolean; readonly isExtended?: boolean } | null = null,
@@ -50,7 +50,7 @@ export function aloneOptions(
   const rates = { learningRate, headLearningRate };
   const numbers = usual
     ? withPasses(
-        trainingRecipe(usualNumbers(recipe), { ...usual, rows, task, open: trainingNumberSchema.options }),
+        trainingRecipe(defaultHyperparameters(recipe), { ...usual, rows, task, open: trainingNumberSchema.options }),
         task,
         rows,
         usual.isExtended,
@@ -67,7 +67,7 @@ export function aloneOptions(
  * Trains the local-only model and evaluates it on the test set. It trains as `cloister train` would if the terms read whole texts and the
  * model has a linear head, and otherwise with the hyperparameters in the terms.
  */
-async function* triedAlone(
+async function* trainAndEvaluateLocalOnly(
   invitation: Pick<InvitationBody, 'terms' | 'hospital'>,
   model: HospitalModel,
   journal: Journal,
@@ -78,7 +78,7 @@ async function* triedAlone(
   const isHeadFirst = isReadWhole(invitation.terms.recipe) && hasLinearHead(definition);
   const tune: Tune<HospitalEvent> = async function* (texts, start, labelOffsets, isExtended = false) {
     const options = {
-      ...aloneOptions(invitation, texts.length, isHeadFirst ? { isLong: areLong(texts), isExtended } : null),
+      ...localOnlyOptions(invitation, texts.length, isHeadFirst ? { isLong: areLong(texts), isExtended } : null),
       ...(labelOffsets && { roundRules: { labelOffsets } }),
     };
     const runRound = journalledRound<HospitalEvent>(
@@ -121,16 +121,16 @@ async function* triedAlone(
 
 type Surroundings = { readonly emit: (event: HospitalEvent, atMs: number) => void; readonly signal: AbortSignal };
 
-export const aloneFolder = (folder: string): string => join(folder, 'alone');
+export const localOnlyFolder = (folder: string): string => join(folder, 'alone');
 
 /** Trains and evaluates the local-only model. Training resumes from its last step if its folder still exists. */
-export async function judgeAlone(
+export async function evaluateLocalOnly(
   { invitation, folder, model }: Opened,
   { emit, signal }: Surroundings,
 ): Promise<Judgement> {
-  const own = aloneFolder(folder.path);
+  const own = localOnlyFolder(folder.path);
   await mkdir(own, { recursive: true, mode: 0o700 });
-  const running = triedAlone(invitation, model, await openJournal(own, 'training'), signal);
+  const running = trainAndEvaluateLocalOnly(invitation, model, await openJournal(own, 'training'), signal);
   let next = await running.next();
   for (; next.done !== true; next = await running.next()) emit(next.value, Date.now());
   return next.value;
@@ -140,7 +140,7 @@ export async function judgeAlone(
  * Evaluates a saved adapter on the test set.
  * @param decided Turns the adapter's saved thresholds into the ones to use.
  */
-export async function judgeSaved(
+export async function evaluateSavedAdapter(
   { storeRoot, weights, threads, engine, arithmetic = 'float32' }: HospitalJob,
   { adapter, model, test }: { readonly adapter: string; readonly model: string; readonly test: HospitalModel },
   signal: AbortSignal,
@@ -177,9 +177,9 @@ export async function judgeSaved(
  * Runs the comparison, resuming from the last step if it was stopped.
  * @throws Failure, or the signal's reason if it is stopped.
  */
-export async function compareAlone(
+export async function compareWithLocalOnly(
   asked: HospitalJob,
-  { emit, signal, ...keepers }: Surroundings & Keepers,
+  { emit, signal, ...keepers }: Surroundings & ParentServices,
 ): Promise<void> {
   await whileOpen(asked, keepers, {
     expect: async ({ terms, validates }, folder) => {
@@ -200,20 +200,25 @@ export async function compareAlone(
       if (test.length === 0)
         throw new Failure('data-empty', 'This hospital has no test rows, so nothing can be compared.');
       const adapter = adapterFolderIn(folder.path, terms.isSimulated);
-      const alone = await judgeAlone(opened, { emit, signal });
+      const alone = await evaluateLocalOnly(opened, { emit, signal });
       // Release the first engine, because two at once would need twice the memory.
       await model.releaseEngine();
-      const together = await judgeSaved(job, { adapter, model: terms.model.name, test: model }, signal, asTrained);
+      const together = await evaluateSavedAdapter(
+        job,
+        { adapter, model: terms.model.name, test: model },
+        signal,
+        asTrained,
+      );
       const beside = besideShared(alone.said, { ...together, labels, truth: test.map(classOf) });
       const compared: HospitalEvent = {
         kind: 'compared',
-        together: briefly(together.metrics),
-        alone: { ...briefly(alone.metrics), ...beside },
+        together: withoutDetails(together.metrics),
+        alone: { ...withoutDetails(alone.metrics), ...beside },
         ...(terms.recipe.privacy === undefined ? {} : { hiding: terms.recipe.privacy }),
       };
       const atMs = Date.now();
       await folder.append(compared, atMs);
-      await rm(aloneFolder(folder.path), { recursive: true, force: true });
+      await rm(localOnlyFolder(folder.path), { recursive: true, force: true });
       emit(compared, atMs);
     },
   });

@@ -5,7 +5,7 @@
 import { asError, Failure, failureCodes } from '../../base/failure.ts';
 import { parseJsonBytes } from '../../base/json.ts';
 import type { TaskDataset } from '../../data/task-data.ts';
-import type { Learning } from '../../protocol/dp/dp-plan.ts';
+import type { PrivacySpend } from '../../protocol/dp/dp-plan.ts';
 import { datasetGrantSchema } from '../../protocol/datasets/dataset.ts';
 import type { LoggedDisclosure } from '../../protocol/study/disclosures.ts';
 import { type SealedBytes, type FromEnclave, type ToEnclave } from '../../protocol/study/hospital-events.ts';
@@ -20,7 +20,7 @@ export type DataQuestions = {
    * @param learning The privacy cost to charge, or null if differential privacy is not used.
    * @throws Failure not-permitted.
    */
-  readonly expectPermitted: (learning?: Learning | null) => Promise<void>;
+  readonly expectPermitted: (learning?: PrivacySpend | null) => Promise<void>;
 };
 
 type Answer = Extract<ToEnclave, { kind: 'data-granted' | 'round-permitted' | 'data-refused' }>;
@@ -52,7 +52,7 @@ export class DataPort implements DataQuestions {
     return await loadGranted(datasetGrantSchema.parse(parseJsonBytes(request.open(answer.sealed))));
   };
 
-  expectPermitted = async (learning: Learning | null = null): Promise<void> => {
+  expectPermitted = async (learning: PrivacySpend | null = null): Promise<void> => {
     await this.#ask({ kind: 'round-wanted', learning });
   };
 

@@ -3,10 +3,10 @@
 // then records the disclosure in the audit log. Protocol code only ever gets a guarded transport (hospital-connection.ts).
 
 import { Failure } from '../../base/failure.ts';
-import { createInTurn } from '../../base/in-turn.ts';
+import { createSerialQueue } from '../../base/in-turn.ts';
 import type { Transport } from '../../channel/transport.ts';
 import { stepsCharged } from '../../federation/masked-part.ts';
-import type { Learning } from '../../protocol/dp/dp-plan.ts';
+import type { PrivacySpend } from '../../protocol/dp/dp-plan.ts';
 import {
   disclosuresOf,
   type Discloser,
@@ -19,9 +19,9 @@ import { contentAskedFor, contentsOf, questionIn, type Content, type Question } 
 
 type RegisteredDataset = {
   /** Checks permission and withdrawals, and charges the budget. The argument is null for anything without differential privacy. */
-  readonly expectPermitted: (spent: Learning | null) => Promise<void>;
+  readonly expectPermitted: (spent: PrivacySpend | null) => Promise<void>;
   /** The planned privacy cost of the study, with no step taken yet. It is null without differential privacy. */
-  readonly planned: Learning | null;
+  readonly planned: PrivacySpend | null;
 };
 
 export type GateOptions = Discloser & {
@@ -43,7 +43,7 @@ export class DisclosureGate {
   readonly #disclosures: readonly Disclosure[];
   /** The disclosures already logged. The audit log has one entry for each disclosure and round, not one for each step. */
   readonly #logged = new Set<string>();
-  readonly #inTurn = createInTurn();
+  readonly #inTurn = createSerialQueue();
   #question: Question | null = null;
 
   constructor(options: GateOptions) {

@@ -12,7 +12,7 @@ import { termsHash } from '../../channel/invitation.ts';
 import type { Conversation } from '../../federation/participant.ts';
 import { FleetClient, FleetRefusal } from '../../flower/fleet-client.ts';
 import { FlowerNode } from '../../flower/flower-node.ts';
-import { FlowerTransport, type Judged } from '../../flower/flower-transport.ts';
+import { FlowerTransport, type EvaluationMetrics } from '../../flower/flower-transport.ts';
 import { FramesTransport } from '../../flower/frames-transport.ts';
 import { httpOverPipe } from '../../flower/http-over-pipe.ts';
 import { TakenMessageFile } from '../../flower/taken-message.ts';
@@ -27,7 +27,7 @@ const otherBytes = 4 * 1024 * 1024;
  * The node's settings for synchronous training. One message may carry both a round's result and the next step, and messages follow each
  * other quickly.
  */
-const inSteps = ({ adapterBytes, steps }: StudyTerms) => ({
+const synchronousNodeOptions = ({ adapterBytes, steps }: StudyTerms) => ({
   mostBytes: 2 * adapterBytes + (steps?.linear?.maxBytes ?? 0) + otherBytes,
   pullEveryMs: 200,
 });
@@ -62,7 +62,7 @@ export class FlowerLink {
   }
 
   /** Passes on the shared adapter's metrics on this hospital's validation set, which the Flower app requests in each round. */
-  tellJudged(judged: Judged): void {
+  tellJudged(judged: EvaluationMetrics): void {
     this.#transport?.tellJudged(judged);
   }
 
@@ -83,7 +83,7 @@ export class FlowerLink {
       fleet: new FleetClient(post, await nodeKey(this.#folder)),
       taken: new TakenMessageFile(join(this.#folder, 'flower-message.json')),
       app: expectDefined(terms.flower, 'app').app,
-      ...(terms.steps === undefined ? { mostBytes: terms.adapterBytes + otherBytes } : inSteps(terms)),
+      ...(terms.steps === undefined ? { mostBytes: terms.adapterBytes + otherBytes } : synchronousNodeOptions(terms)),
       onRefused: (message) => {
         warnings.push({ kind: 'warning', code: 'flower-refused', message });
         wake();

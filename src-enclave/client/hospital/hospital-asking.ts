@@ -23,7 +23,7 @@ import { sigmoid } from '../../model/objectives/label-set.ts';
 import { gateWithoutRows } from './disclosure-gate.ts';
 import type { HospitalSurroundings } from './hospital-enclave.ts';
 import { HospitalFolder } from './hospital-folder.ts';
-import { hospitalLink, toldOfLink } from './hospital-link.ts';
+import { hospitalLink, toHospitalEvent } from './hospital-link.ts';
 import { openStudyModel, type StudyModel } from './hospital-model.ts';
 import { HospitalConnection } from './hospital-connection.ts';
 import { readSplitMessage } from './split-part.ts';
@@ -68,7 +68,7 @@ export async function askServer(
       });
       for await (const event of connection.run(signal))
         if (event.kind === 'verified' || event.kind === 'offline' || event.kind === 'refused')
-          emit(toldOfLink(event), Date.now());
+          emit(toHospitalEvent(event), Date.now());
     } finally {
       await model.close();
     }

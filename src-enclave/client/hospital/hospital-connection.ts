@@ -4,30 +4,30 @@
 import { randomBytes, type KeyObject } from 'node:crypto';
 import { setTimeout as pause } from 'node:timers/promises';
 import { isNewerPolicy } from '../../attestation/policy-file.ts';
-import type { Check, Proved } from '../../attestation/proved.ts';
+import type { Check, VerifiedEvidence } from '../../attestation/proved.ts';
 import type { Clock } from '../../base/clock.ts';
 import { Failure, isAbort } from '../../base/failure.ts';
 import { parseJsonBytes } from '../../base/json.ts';
 import type { NamedTensors } from '../../base/named-tensors.ts';
-import { AttestedConnection, handshakeMs, shakeHands } from '../../channel/attested-connection.ts';
+import { AttestedConnection, handshakeMs, runHandshake } from '../../channel/attested-connection.ts';
 import { makeDeviceEvidence } from '../../channel/device-evidence.ts';
 import { ChannelError } from '../../channel/errors.ts';
 import { ClientHandshake, policyIdOf, type Session } from '../../channel/handshake.ts';
 import type { Suite } from '../../channel/key-schedule.ts';
 import { transferKeyOf } from '../../channel/invitation.ts';
 import type { PadBook } from '../../channel/pad-book.ts';
-import { askRenewal, readRenewal } from '../../channel/policy-renewal.ts';
+import { requestRenewal, readRenewal } from '../../channel/policy-renewal.ts';
 import { directBytesOf, PartialTransfers, Slots, stallMs, TransferTransport } from '../../channel/transfers.ts';
 import type { Transport } from '../../channel/transport.ts';
 import type { Conversation, ParticipantEvent } from '../../federation/participant.ts';
 import { waitNoteSchema, type InvitationBody, type ProgressNote, type WaitNote } from '../../protocol/study/study.ts';
 import type { DisclosureGate } from './disclosure-gate.ts';
 import { clear } from './message-contents.ts';
-import { isOfNetwork, type Connected } from './relay-pipe.ts';
+import { isNetworkFailure, type Connected } from './relay-pipe.ts';
 import { serverCheck, ServerRefused, type SeenEvidence } from './server-check.ts';
 
 const firstRetryMs = 500;
-const longestRetryMs = 30_000;
+const maxRetryMs = 30_000;
 
 export type Connect = (server: string, signal: AbortSignal) => Promise<Connected>;
 
@@ -47,7 +47,7 @@ export type HospitalConnectionOptions<Event, Result = NamedTensors> = {
   /** Called before each connection with the current policy. It throws if the policy's software has not been approved. */
   readonly expectApproved?: (policy: string) => Promise<void>;
   readonly onChecked?: (seen: SeenEvidence) => Promise<void>;
-  readonly onVerifiedAgain?: (proved: Proved) => Promise<void>;
+  readonly onVerifiedAgain?: (proved: VerifiedEvidence) => Promise<void>;
   readonly onWaiting?: (note: WaitNote) => void;
   /** The interval at which the server must pass attestation again. */
   readonly reattestEveryMs: number;
@@ -61,7 +61,7 @@ export type HospitalConnectionOptions<Event, Result = NamedTensors> = {
 
 export type HospitalConnectionEvent<Event> =
   | { readonly kind: 'connecting'; readonly server: string }
-  | { readonly kind: 'verified'; readonly proved: Proved; readonly isAgain: boolean }
+  | { readonly kind: 'verified'; readonly proved: VerifiedEvidence; readonly isAgain: boolean }
   | { readonly kind: 'refused'; readonly code: string; readonly checks: readonly Check[] }
   | {
       readonly kind: 'offline';
@@ -74,7 +74,7 @@ export type HospitalConnectionEvent<Event> =
   | ParticipantEvent<Event>;
 
 /** The channel errors that mean a lost connection, which is retried. Other channel errors count as refusals. */
-const passing = new Set<string>([
+const transientCodes = new Set<string>([
   'evidence-late',
   'record-forged',
   'record-malformed',
@@ -89,7 +89,7 @@ const passing = new Set<string>([
  * Refusals that occur before both sides are authenticated. Anybody who relays the messages could cause them, or forge the server's reason
  * for closing, so they are final only when they occur repeatedly.
  */
-const unproved = new Set<string>([
+const unauthenticatedCodes = new Set<string>([
   'channel-refused',
   'enrolment-refused',
   'evidence-forged',
@@ -106,19 +106,19 @@ const unproved = new Set<string>([
   'version-talked-down',
   'version-unsupported',
 ]);
-const refusalsInARow = 3;
+const maxRefusals = 3;
 
-const isUnproved = (error: unknown): boolean =>
-  (error instanceof ChannelError || error instanceof Failure) && unproved.has(error.code);
+const isUnauthenticatedRefusal = (error: unknown): boolean =>
+  (error instanceof ChannelError || error instanceof Failure) && unauthenticatedCodes.has(error.code);
 
-function isPassing(error: unknown): boolean {
-  if (error instanceof ChannelError) return passing.has(error.code);
-  if (error instanceof Failure) return isOfNetwork(error);
+function isTransient(error: unknown): boolean {
+  if (error instanceof ChannelError) return transientCodes.has(error.code);
+  if (error instanceof Failure) return isNetworkFailure(error);
   return error instanceof Error && error.name === 'TimeoutError';
 }
 
 /** True if the server failed the policy or uses a different one. In both cases the study office may have renewed the policy. */
-const isOfPolicy = (error: unknown): boolean =>
+const isPolicyFailure = (error: unknown): boolean =>
   error instanceof Failure && (error.code === 'policy-refused' || error.code === 'attestation-refused');
 
 function asRefusal(error: unknown): unknown {
@@ -181,15 +181,15 @@ export class HospitalConnection<Event, Result = NamedTensors> {
         }
       } catch (error) {
         if (isAbort(error, signal)) throw error;
-        if (isOfPolicy(error) && (await this.#renewPolicy(signal))) {
+        if (isPolicyFailure(error) && (await this.#renewPolicy(signal))) {
           yield { kind: 'notice', message: 'The study office has renewed the policy that the server is judged by.' };
           continue;
         }
         if (error instanceof ServerRefused) yield { kind: 'refused', code: error.reason, checks: error.checks };
-        const isDoubtful = isUnproved(error) && ++refusals < refusalsInARow;
-        if (!isDoubtful && !isPassing(error)) throw asRefusal(error);
+        const isDoubtful = isUnauthenticatedRefusal(error) && ++refusals < maxRefusals;
+        if (!isDoubtful && !isTransient(error)) throw asRefusal(error);
         sinceMs ??= clock.now();
-        const retryInMs = Math.min(longestRetryMs, firstRetryMs * 2 ** Math.min(attempts++, 10));
+        const retryInMs = Math.min(maxRetryMs, firstRetryMs * 2 ** Math.min(attempts++, 10));
         const { code, message } = described(error);
         yield { kind: 'offline', code, message, sinceMs, retryInMs };
         // An abort ends the pause. Its generic error is discarded, so that the next line throws the signal's own reason.
@@ -209,7 +209,7 @@ export class HospitalConnection<Event, Result = NamedTensors> {
     const { pipe, clockSkewMs, prove } = await connect(invitation.server, signal);
     let pad: PadBook | null = null;
     try {
-      const handshake = new ClientHandshake<Proved>(
+      const handshake = new ClientHandshake<VerifiedEvidence>(
         {
           policyId: policyIdOf(Buffer.from(policy, 'utf8')),
           makeEvidence: async (reportData) =>
@@ -220,7 +220,7 @@ export class HospitalConnection<Event, Result = NamedTensors> {
         this.#suite,
       );
       const withinMs = AbortSignal.any([signal, AbortSignal.timeout(handshakeMs)]);
-      const session = await this.#agree(pipe, handshake, withinMs);
+      const session = await this.#handshake(pipe, handshake, withinMs);
       yield { kind: 'verified', proved: session.peer, isAgain: this.#hasVerified };
       this.#hasVerified = true;
       pad = openPad === null ? null : await openPad();
@@ -280,9 +280,13 @@ export class HospitalConnection<Event, Result = NamedTensors> {
   }
 
   /** Performs the handshake. If the server needs a different protocol suite, remembers it for the next attempt. */
-  async #agree(pipe: Transport, handshake: ClientHandshake<Proved>, signal: AbortSignal): Promise<Session<Proved>> {
+  async #handshake(
+    pipe: Transport,
+    handshake: ClientHandshake<VerifiedEvidence>,
+    signal: AbortSignal,
+  ): Promise<Session<VerifiedEvidence>> {
     try {
-      return await shakeHands(pipe, handshake, signal);
+      return await runHandshake(pipe, handshake, signal);
     } catch (error) {
       if (error instanceof ChannelError && error.code === 'version-talked-down') this.#suite = 2;
       if (this.#suite === 1 || !(error instanceof Failure && error.code === 'channel-refused')) throw error;
@@ -299,7 +303,7 @@ export class HospitalConnection<Event, Result = NamedTensors> {
     if (renewal === undefined) return false;
     try {
       const { pipe } = await connect(invitation.server, signal);
-      const told = await askRenewal(pipe, AbortSignal.any([signal, AbortSignal.timeout(handshakeMs)]));
+      const told = await requestRenewal(pipe, AbortSignal.any([signal, AbortSignal.timeout(handshakeMs)]));
       const text = told === null ? null : readRenewal(told, invitation.terms.id, renewal.officeKey);
       if (told === null || text === null || !isNewerPolicy(text, this.#policy)) return false;
       await renewal.keep(Buffer.from(told).toString('utf8'));

@@ -9,9 +9,9 @@ import { rareLabelsOf, testCounts } from '../../federation/counts/test-counts.ts
 import type { ParticipantEvent } from '../../federation/participant.ts';
 import {
   countsAlone,
-  fewestOwnRows,
+  minOwnRows,
   minTestRows,
-  smallestCount,
+  minShownCount,
   type CountTopic,
 } from '../../protocol/study/count-terms.ts';
 import type { CountView } from '../../protocol/study/counts.ts';
@@ -23,13 +23,13 @@ import type { DisclosureGate } from './disclosure-gate.ts';
 import { countContent, type Content } from './message-contents.ts';
 import type { Opened } from './while-open.ts';
 
-type Told = AsyncGenerator<ParticipantEvent<CountEvent>, void, void>;
+type CountEvents = AsyncGenerator<ParticipantEvent<CountEvent>, void, void>;
 
 export class HospitalCounts {
   readonly #opened: Opened;
   readonly #gate: DisclosureGate;
   /** The latest state of each count that the server reported, to this process or an earlier one. */
-  readonly #heard = new Map<CountTopic, CountView>();
+  readonly #latestCounts = new Map<CountTopic, CountView>();
   readonly #warned = new Set<string>();
 
   constructor(opened: Opened, gate: DisclosureGate) {
@@ -38,7 +38,7 @@ export class HospitalCounts {
   }
 
   hear(event: HospitalEvent): void {
-    if (event.kind === 'count') this.#heard.set(event.count.topic, event.count);
+    if (event.kind === 'count') this.#latestCounts.set(event.count.topic, event.count);
     if (event.kind === 'warning') this.#warned.add(event.message);
   }
 
@@ -57,7 +57,7 @@ export class HospitalCounts {
 
   /** True if the test results have yet to be counted. */
   get wantsTest(): boolean {
-    const state = this.#heard.get(this.#topic)?.state;
+    const state = this.#latestCounts.get(this.#topic)?.state;
     return this.#opened.invitation.terms.counts?.results !== undefined && state !== 'done' && state !== 'too-few';
   }
 
@@ -65,9 +65,9 @@ export class HospitalCounts {
    * Takes part in the feasibility count, and returns when training may begin.
    * @throws Failure study-too-small if the study office has called off the study.
    */
-  async *beforeTraining(transport: Transport, signal: AbortSignal): Told {
+  async *beforeTraining(transport: Transport, signal: AbortSignal): CountEvents {
     const { invitation, model } = this.#opened;
-    if (!invitation.terms.counts?.feasibility || this.#heard.get('feasibility')?.training === 'begun') return;
+    if (!invitation.terms.counts?.feasibility || this.#latestCounts.get('feasibility')?.training === 'begun') return;
     const part = await this.#partOf('feasibility', model.rowCounts, invitation.terms.initialAdapter);
     expectNotCalledOff(yield* takeCountPart(part, transport, signal));
   }
@@ -89,11 +89,11 @@ export class HospitalCounts {
     const counts = tested && testCounts(terms.recipe, rows, tested, { groupsScores, hidden });
     const wantsOwn = job.showsOwn === true && !isAlone;
     const obstacle =
-      model.test.length < fewestOwnRows
-        ? `They need ${fewestOwnRows} test rows.`
-        : rare.size > 0 && `One of its labels has fewer than ${smallestCount} test cases.`;
+      model.test.length < minOwnRows
+        ? `They need ${minOwnRows} test rows.`
+        : rare.size > 0 && `One of its labels has fewer than ${minShownCount} test cases.`;
     const partOf = async () => await this.#partOf(this.#topic, counts, modelHash, wantsOwn && !obstacle);
-    return async function* (transport: Transport, signal: AbortSignal): Told {
+    return async function* (transport: Transport, signal: AbortSignal): CountEvents {
       if (wantsOwn && obstacle) yield notByName(obstacle);
       yield* takeCountPart(await partOf(), transport, signal);
     };

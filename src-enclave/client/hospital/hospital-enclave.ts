@@ -17,7 +17,7 @@ import type { HospitalEvent } from '../../protocol/study/hospital-events.ts';
 import { encodeTensorFrame } from '../../protocol/wire/tensor-frame.ts';
 import type { HospitalJob } from '../../protocol/study/hospital-job.ts';
 import type { InvitationBody, StudyRecipe } from '../../protocol/study/study.ts';
-import { describeHidden } from '../../report/describe-privacy.ts';
+import { describeHospitalPrivacy } from '../../report/describe-privacy.ts';
 import { isByPerson } from '../../runs/plan/plan-dp-sgd.ts';
 import { fewCasesIn } from '../../runs/plan/run-warnings.ts';
 import { evaluationBatch } from '../../runs/evaluation/evaluated-rows.ts';
@@ -29,20 +29,20 @@ import { CutFolder, cutKeyOf } from './cut-folder.ts';
 import { DisclosureGate, type GateOptions } from './disclosure-gate.ts';
 import type { HospitalFolder } from './hospital-folder.ts';
 import { adapterShapes, type HospitalModel } from './hospital-model.ts';
-import { hospitalLink, padBookLasts, toldOfLink, verified } from './hospital-link.ts';
+import { hospitalLink, padBookLasts, toHospitalEvent, verified } from './hospital-link.ts';
 import { HospitalConnection, type Connect, type HospitalConnectionEvent } from './hospital-connection.ts';
 import { HospitalStatusFile } from './hospital-status-file.ts';
-import { hospitalSite, plannedLearning, privacyHere } from './hospital-site.ts';
+import { hospitalSite, plannedLearning, effectivePrivacy } from './hospital-site.ts';
 import { clear } from './message-contents.ts';
 import { journalledRound } from './round-training.ts';
 import { HospitalCounts } from './hospital-counts.ts';
 import { HospitalResult } from './hospital-result.ts';
 import { takeBack, takeSplitPart, type SplitEvent } from './split-part.ts';
 import { stepAnswers } from './step-answers.ts';
-import { whileOpen, type Keepers, type Opened } from './while-open.ts';
+import { whileOpen, type ParentServices, type Opened } from './while-open.ts';
 import { roundTrainer } from '../../local/trainer.ts';
 
-export type HospitalSurroundings = Keepers & {
+export type HospitalSurroundings = ParentServices & {
   readonly connect: Connect;
   /** Waits for this hospital's turn to compute, and resolves to the function that ends the turn. */
   readonly takeTurn: () => Promise<() => void>;
@@ -99,7 +99,7 @@ class HospitalRun {
       terms: invitation.terms,
       hospital: invitation.hospital,
       validates: invitation.validates,
-      hasNoise: privacyHere(invitation.terms, job) !== null,
+      hasNoise: effectivePrivacy(invitation.terms, job) !== null,
       showsOwn: job.showsOwn === true,
       rows:
         job.data.dataset === null
@@ -121,14 +121,14 @@ class HospitalRun {
       this.#counts.hear(event);
       this.#surroundings.emit(event, atMs);
     }
-    await this.#tellRows();
+    await this.#reportRows();
     for (const event of await padBookLasts(terms, this.#job.padFolder)) await this.#emit(event);
     if (validates) {
-      const { round, tensors } = await this.#converse(modelToValidate);
+      const { round, tensors } = await this.#runWithReconnect(modelToValidate);
       this.#adapterHash = adapterHash(tensors);
       return await this.#finish(tensors, round);
     }
-    const final = await this.#converse(this.#train.bind(this));
+    const final = await this.#runWithReconnect(this.#train.bind(this));
     // The study office may have ended the study before its last planned round.
     await this.#finish(final, this.#lastPublished || terms.rounds);
   }
@@ -146,7 +146,7 @@ class HospitalRun {
   }
 
   /** Runs the protocol to completion, reconnecting when the connection drops. */
-  async #converse<Result>(takePart: Conversation<LocalEvent, Result>): Promise<Result> {
+  async #runWithReconnect<Result>(takePart: Conversation<LocalEvent, Result>): Promise<Result> {
     const { connect, signal, onCheckServer } = this.#surroundings;
     const { terms } = this.#invitation;
     const link = hospitalLink(this.#invitation, this.#job, this.#folder, connect);
@@ -164,7 +164,7 @@ class HospitalRun {
       for (;;) {
         const next = await running.next();
         if (next.done === true) return next.value;
-        for await (const event of this.#told(next.value)) {
+        for await (const event of this.#toEvents(next.value)) {
           // In synchronous training the server already knows the step, so no progress is sent.
           if (event.kind === 'step' && terms.steps === undefined)
             await connection.tellProgress({ round: event.round, step: event.step, steps: event.steps });
@@ -179,16 +179,16 @@ class HospitalRun {
   }
 
   /** Reports before training how many rows are used for what, with any notes and warnings about them. */
-  async #tellRows(): Promise<void> {
+  async #reportRows(): Promise<void> {
     if (!this.#job.evaluatesShared) return;
     const { train, validation, test, notes } = this.#model;
     const held = `${validation.length} to watch by, ${test.length} to test with`;
     const few = fewCasesIn(this.#model, this.#model.labels);
     const cases = few && `Too few cases of “${few.label}” to say how well it is found: ${few.count} in the test rows.`;
     const { terms, validates } = this.#invitation;
-    const hidden = validates ? null : privacyHere(terms, this.#job);
+    const hidden = validates ? null : effectivePrivacy(terms, this.#job);
     const rows = validates ? `${test.length} to test with` : `${train.length} to train on, ${held}`;
-    const noise = hidden && describeHidden(hidden, isByPerson(train));
+    const noise = hidden && describeHospitalPrivacy(hidden, isByPerson(train));
     for (const message of [`Rows: ${rows}.`, ...notes, cases, noise])
       if (message !== null) await this.#emit({ kind: 'status', message });
     for (const warning of this.#counts.warnings()) await this.#emit(warning);
@@ -208,13 +208,13 @@ class HospitalRun {
       expectedShapes: adapterShapes(this.#model),
       ...summingOf(terms, { journal: this.#folder.sums, peersSecret }),
       train:
-        terms.steps === undefined ? this.#trainingAlone() : stepAnswers(this.#model, this.#invitation, this.#folder),
+        terms.steps === undefined ? this.#localTrainer() : stepAnswers(this.#model, this.#invitation, this.#folder),
     });
     return participant.run(signal);
   }
 
   /** Returns the function that trains one round locally (FedAvg). */
-  #trainingAlone(): Train<LocalEvent> {
+  #localTrainer(): Train<LocalEvent> {
     const { definition, train, inputsSha256 } = this.#model;
     const site = hospitalSite({
       invitation: this.#invitation,
@@ -232,7 +232,7 @@ class HospitalRun {
       },
       {
         step: (round, step) => ({ kind: 'step', round, ...step }),
-        after: (round, session, parameters) => this.#tryOwn(round, session, parameters),
+        after: (round, session, parameters) => this.#evaluateOwn(round, session, parameters),
       },
     );
     return roundTrainer(site, definition.layout, runRound);
@@ -315,7 +315,7 @@ class HospitalRun {
     if (tested !== null)
       await this.#emit({ kind: 'evaluation', round: rounds, isShared: true, split: 'test', ...tested.evaluation });
     if (this.#counts.wantsTest) {
-      await this.#converse(this.#counts.afterTesting(tested && (await tested.contenders()), this.#adapterHash));
+      await this.#runWithReconnect(this.#counts.afterTesting(tested && (await tested.contenders()), this.#adapterHash));
       await this.#result.forgetAlone();
     }
     const folder = adapter && this.#result.folder;
@@ -323,7 +323,7 @@ class HospitalRun {
     await this.#status.written;
   }
 
-  async *#tryOwn(
+  async *#evaluateOwn(
     round: number,
     session: ModelSession,
     parameters: Float32Array,
@@ -336,7 +336,7 @@ class HospitalRun {
     yield { kind: 'evaluation', round, isShared: false, split: 'validation', ...evaluation };
   }
 
-  async *#told(event: HospitalConnectionEvent<LocalEvent>): AsyncGenerator<HospitalEvent, void, void> {
+  async *#toEvents(event: HospitalConnectionEvent<LocalEvent>): AsyncGenerator<HospitalEvent, void, void> {
     switch (event.kind) {
       case 'announced':
       case 'contributed':
@@ -348,7 +348,7 @@ class HospitalRun {
       case 'refused':
       case 'verified':
       case 'pad-burned':
-        yield toldOfLink(event);
+        yield toHospitalEvent(event);
         return;
       case 'training':
         yield event.event;

@@ -13,14 +13,14 @@ import { hiddenStatesFolder, removeParts } from '../../storage/sent-states.ts';
 import { gateWithoutRows } from './disclosure-gate.ts';
 import type { HospitalSurroundings } from './hospital-enclave.ts';
 import { HospitalFolder } from './hospital-folder.ts';
-import { hospitalLink, toldOfLink } from './hospital-link.ts';
+import { hospitalLink, toHospitalEvent } from './hospital-link.ts';
 import { writeLeft } from './hospital-status-file.ts';
 import { HospitalConnection } from './hospital-connection.ts';
 import { leaveSplit, takeBack } from './split-part.ts';
 import { leaveValidation } from '../../federation/counts/count-part.ts';
 
 /** @throws Failure if the user must decide something; the signal's reason if it is stopped. */
-export async function tellLeaving(
+export async function notifyLeaving(
   job: LeavingJob,
   { connect, emit, log, signal }: Pick<HospitalSurroundings, 'connect' | 'emit' | 'log' | 'signal'>,
 ): Promise<void> {
@@ -57,7 +57,7 @@ export async function tellLeaving(
         case 'refused':
         case 'verified':
         case 'pad-burned':
-          await tell(toldOfLink(event));
+          await tell(toHospitalEvent(event));
           break;
         case 'announced':
           await tell(event);

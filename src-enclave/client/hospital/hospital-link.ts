@@ -1,10 +1,10 @@
 // Builds the settings that every connection from a hospital to its study needs, whichever protocol runs over it: the invitation, the device
 // key, the policy and the pad book.
 
-import type { Proved } from '../../attestation/proved.ts';
+import type { VerifiedEvidence } from '../../attestation/proved.ts';
 import { systemClock } from '../../base/clock.ts';
 import { Failure } from '../../base/failure.ts';
-import { lookAtPadBook, PadBook } from '../../channel/pad-book.ts';
+import { readPadBookStatus, PadBook } from '../../channel/pad-book.ts';
 import type { HospitalEvent } from '../../protocol/study/hospital-events.ts';
 import type { LeavingJob } from '../../protocol/study/hospital-job.ts';
 import { padUseOf } from '../../protocol/study/pad-use.ts';
@@ -55,7 +55,7 @@ export function hospitalLink(
  */
 export async function padBookLasts(terms: StudyTerms, padFolder: string | null): Promise<readonly HospitalEvent[]> {
   if (terms.channel !== 'pad' || padFolder === null || terms.recipe.split !== undefined) return [];
-  const { left } = await lookAtPadBook(padFolder);
+  const { left } = await readPadBookStatus(padFolder);
   const { bytes, each } = padUseOf(terms);
   const count = Math.floor(Math.min(left.send, left.receive) / bytes);
   const message = `The pad book lasts for about ${formatCount(count)} ${each}${count === 1 ? '' : 's'} of ${formatBytes(bytes)} each way; every new connection burns about 1 MB more.`;
@@ -85,7 +85,7 @@ type LinkEvent = Extract<
 >;
 
 /** Converts a connection event to the form in which events leave this process. */
-export function toldOfLink(event: LinkEvent): HospitalEvent {
+export function toHospitalEvent(event: LinkEvent): HospitalEvent {
   switch (event.kind) {
     case 'connecting':
     case 'offline':
@@ -100,7 +100,7 @@ export function toldOfLink(event: LinkEvent): HospitalEvent {
 }
 
 export function verified(
-  { kind, class: evidenceClass, facts, validUntilMs, checks }: Proved,
+  { kind, class: evidenceClass, facts, validUntilMs, checks }: VerifiedEvidence,
   isAgain: boolean,
 ): HospitalEvent {
   const proof = { kind, class: evidenceClass, facts, validUntilMs, checks: checks.map((check) => ({ ...check })) };

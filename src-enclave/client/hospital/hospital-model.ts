@@ -19,8 +19,8 @@ import { defineModel, initialParameters, openNamedModel, startPrefix } from '../
 import { usualAnswers } from '../../protocol/results/written.ts';
 import { textsToAnswer } from '../../runs/evaluation/written-answers.ts';
 import { stepCost } from '../../runs/plan/expected-work.ts';
-import { cutTexts, earlierUnderNoise } from '../../runs/plan/run-warnings.ts';
-import { expectMemory, sayHours } from '../../runs/plan/what-fits.ts';
+import { truncatedTextsMessage, earlierAdapterPrivacyWarning } from '../../runs/plan/run-warnings.ts';
+import { expectMemory, longRunMessage } from '../../runs/plan/what-fits.ts';
 import { textsSha256, type EncodedText } from '../../training/batching/encode.ts';
 import { openSession } from '../../training/activations/activation-cache.ts';
 import type { ModelSession } from '../../training/model-session.ts';
@@ -231,7 +231,8 @@ async function rowsFor(
     expectMemory(checkpoint, definition, train, job.accelerators ? 'float32' : (job.arithmetic ?? 'float32'));
   const passes = stepCost * (steps?.passes ?? rounds * recipe.epochs);
   const computer = { ...job, engine: job.engine ?? 'auto', arithmetic: job.arithmetic ?? 'float32' } as const;
-  const hours = isOwnEngine && recipe.split === undefined ? await sayHours(definition, train, passes, computer) : null;
+  const hours =
+    isOwnEngine && recipe.split === undefined ? await longRunMessage(definition, train, passes, computer) : null;
   const validation = isFollowed ? encode(examples.validation) : [];
   const place = hospitals.indexOf(job.hospital ?? '');
   const isDealt = steps?.linear !== undefined && job.data.rows !== undefined;
@@ -250,9 +251,11 @@ async function rowsFor(
       ...dataset.notes.map(({ message }) => message),
       ...(truncated === 0
         ? []
-        : [`${cutTexts(truncated, train.length, recipe.maxTokens)} The terms of the study fix this length.`]),
+        : [
+            `${truncatedTextsMessage(truncated, train.length, recipe.maxTokens)} The terms of the study fix this length.`,
+          ]),
       ...(hours === null ? [] : [hours]),
-      ...(recipe.from !== undefined && recipe.privacy !== undefined ? [earlierUnderNoise] : []),
+      ...(recipe.from !== undefined && recipe.privacy !== undefined ? [earlierAdapterPrivacyWarning] : []),
       ...(kept?.change == null ? [] : [kept.change]),
     ],
   };

@@ -21,12 +21,12 @@ import { openParentPort } from '../../base/enclave-port.ts';
 import { enclaveExitCodes } from '../exit-codes.ts';
 import { runOffice } from '../office/office-run.ts';
 import { jobOfStudy } from '../studies/study-folder.ts';
-import { compareAlone } from './compare-alone.ts';
+import { compareWithLocalOnly } from './compare-alone.ts';
 import { DataPort } from './data-questions.ts';
 import { EnginePort } from './engine-questions.ts';
 import { askServer } from './hospital-asking.ts';
 import { runHospital } from './hospital-enclave.ts';
-import { tellLeaving } from './hospital-leaving.ts';
+import { notifyLeaving } from './hospital-leaving.ts';
 import { RelayPort } from './relay-pipe.ts';
 
 guardRows();
@@ -78,7 +78,7 @@ relay.onOther((message) => {
   }
 });
 
-function tellSent(): void {
+function reportBytesSent(): void {
   post({ kind: 'counted', sent: relay.sent });
 }
 
@@ -108,16 +108,16 @@ async function begin(given: unknown): Promise<void> {
       emit: (event: HospitalEvent, atMs: number) => {
         post({ kind: 'event', event, atMs });
         // Report the byte counts now, because a process that is killed cannot report what it has sent since its last count.
-        if (event.kind === 'published' || event.kind === 'contributed') tellSent();
+        if (event.kind === 'published' || event.kind === 'contributed') reportBytesSent();
       },
       log: async (disclosures: readonly LoggedDisclosure[]) => await data.logDisclosures(disclosures, relay.sent),
       signal: stop.signal,
     };
     if ('isOffice' in job)
       await runOffice(job, { ...surroundings, orders, tell: (news) => post({ kind: 'office', news }) });
-    else if ('isLeaving' in job) await tellLeaving(job, surroundings);
+    else if ('isLeaving' in job) await notifyLeaving(job, surroundings);
     else if ('isAsking' in job) await askServer(job, surroundings, (answer) => post({ kind: 'answered', answer }));
-    else if (job.isComparing === true) await compareAlone(job, { ...surroundings, data });
+    else if (job.isComparing === true) await compareWithLocalOnly(job, { ...surroundings, data });
     else
       await runHospital(job, {
         ...surroundings,
@@ -132,7 +132,7 @@ async function begin(given: unknown): Promise<void> {
       post({ kind: 'failed', code: error.code, message: error.code === 'disk-full' ? diskFull : error.message });
     }
   }
-  tellSent();
+  reportBytesSent();
   // Delay the exit, so that the last messages are delivered.
   setTimeout(() => process.exit(enclaveExitCodes.ok), 100);
 }

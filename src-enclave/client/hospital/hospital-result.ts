@@ -14,7 +14,7 @@ import type { Tested } from '../../federation/counts/test-counts.ts';
 import { hasOnlyFiniteValues, hasShapes } from '../../federation/tensor-checks.ts';
 import { readDecision } from '../../model/adapters/decision-file.ts';
 import { plusWords } from '../../model/heads/word-head.ts';
-import { briefly } from '../../protocol/results/case-figures.ts';
+import { withoutDetails } from '../../protocol/results/case-figures.ts';
 import { asTrained, type Decision } from '../../protocol/results/decision.ts';
 import type { Contender } from '../../protocol/study/counts.ts';
 import { evaluationBatch } from '../../runs/evaluation/evaluated-rows.ts';
@@ -27,13 +27,13 @@ import { profileOf, writeProfile } from '../../runs/predict/text-profile.ts';
 import { judgeModel, type Evaluation } from '../../training/evaluation/evaluation.ts';
 import type { CompleteModel } from '../../training/linear/fit-linear.ts';
 import { unpackModel, type PublishedModel } from '../../training/linear/published-model.ts';
-import { aloneFolder, judgeAlone, judgeSaved } from './compare-alone.ts';
+import { localOnlyFolder, evaluateLocalOnly, evaluateSavedAdapter } from './compare-alone.ts';
 import { adapterShapes } from './hospital-model.ts';
-import { privacyHere } from './hospital-site.ts';
+import { effectivePrivacy } from './hospital-site.ts';
 import { ownDecision, testShared, withMovedThreshold, type Judge } from './shared-result.ts';
 import { adapterFolderIn, type Opened } from './while-open.ts';
 
-type Surroundings = Parameters<typeof judgeAlone>[1] & { readonly takeTurn: () => Promise<() => void> };
+type Surroundings = Parameters<typeof evaluateLocalOnly>[1] & { readonly takeTurn: () => Promise<() => void> };
 
 export type TestedResult = {
   readonly evaluation: Evaluation;
@@ -82,7 +82,7 @@ export class HospitalResult {
   #unpack(tensors: NamedTensors): PublishedModel & { readonly parameters: Float32Array } {
     const { model } = this.#opened;
     const published = unpackModel(tensors, model.labels.length);
-    if (!hasShapes(published.adapter, adapterShapes(model)) || !hasOnlyFiniteValues(tensors)) throw another();
+    if (!hasShapes(published.adapter, adapterShapes(model)) || !hasOnlyFiniteValues(tensors)) throw adapterMismatch();
     return { ...published, parameters: flatParameters(model.definition.layout, published.adapter) };
   }
 
@@ -91,7 +91,7 @@ export class HospitalResult {
     const published = this.#unpack(tensors);
     const { parameters, decision } = published;
     const { metrics, confusion } = await this.#judgeOf(published)(parameters, this.#opened.model.validation, decision);
-    return { metrics: briefly(metrics), confusion };
+    return { metrics: withoutDetails(metrics), confusion };
   }
 
   async save(tensors: NamedTensors): Promise<void> {
@@ -162,7 +162,7 @@ export class HospitalResult {
         // Skipped with differential privacy, because the local-only model would learn from the training rows without it.
         alone:
           counts?.alone && !invitation.validates && !this.#isPrivate
-            ? await judgeAlone(this.#opened, this.#surroundings)
+            ? await evaluateLocalOnly(this.#opened, this.#surroundings)
             : null,
       }),
     };
@@ -170,28 +170,28 @@ export class HospitalResult {
 
   /** Deletes the local-only model. Call it once that model's counts are in the sum. */
   async forgetAlone(): Promise<void> {
-    await rm(aloneFolder(this.#opened.folder.path), { recursive: true, force: true });
+    await rm(localOnlyFolder(this.#opened.folder.path), { recursive: true, force: true });
   }
 
   get #isPrivate(): boolean {
-    return privacyHere(this.#opened.invitation.terms, this.#opened.job) !== null;
+    return effectivePrivacy(this.#opened.invitation.terms, this.#opened.job) !== null;
   }
 
   /** Saves and evaluates an external adapter exactly as it was published, with its own thresholds. */
   async #testGiven(files: NamedTensors): Promise<TestedResult> {
     const { invitation, job, model } = this.#opened;
-    if (adapterHash(files) !== invitation.terms.initialAdapter) throw another();
+    if (adapterHash(files) !== invitation.terms.initialAdapter) throw adapterMismatch();
     const write = async (): Promise<void> => {
       await mkdir(this.folder, { recursive: true, mode: 0o700 });
       for (const [name, bytes] of unpackFiles(files)) await writeFileAtomically(join(this.folder, name), bytes, 0o600);
     };
     await whileDoing('keeping the adapter', write(), 'join again');
     const saved = { adapter: this.folder, model: invitation.terms.model.name, test: model };
-    const judged = await judgeSaved(job, saved, this.#surroundings.signal, (decision) => decision);
+    const judged = await evaluateSavedAdapter(job, saved, this.#surroundings.signal, (decision) => decision);
     const { metrics, confusion } = judged;
     return { evaluation: { metrics, confusion }, contenders: async () => await Promise.resolve({ model: judged }) };
   }
 }
 
-const another = (): Failure =>
+const adapterMismatch = (): Failure =>
   new Failure('adapter-mismatch', 'The server sent another adapter than the terms name. Tell the study office.');

@@ -5,7 +5,7 @@ import { Failure } from '../../base/failure.ts';
 import { noiseKeyIn } from '../../privacy/noise-key.ts';
 import { planNoise } from '../../privacy/plan-noise.ts';
 import type { HospitalJob } from '../../protocol/study/hospital-job.ts';
-import type { Learning, WantedPrivacy } from '../../protocol/dp/dp-plan.ts';
+import type { PrivacySpend, WantedPrivacy } from '../../protocol/dp/dp-plan.ts';
 import type { InvitationBody, StudyTerms } from '../../protocol/study/study.ts';
 import { expectDpCompatible, isByPerson, strictest } from '../../runs/plan/plan-dp-sgd.ts';
 import { batchInStudy } from '../../training/batching/fitting-batch.ts';
@@ -27,7 +27,7 @@ type Training = {
  * Returns the stricter of the terms' and the hospital's own differential privacy settings, or null if neither has any.
  * @throws Failure option-invalid if this study cannot honour the hospital's own setting.
  */
-export function privacyHere(
+export function effectivePrivacy(
   { recipe, steps, aggregation }: StudyTerms,
   { privacy }: Pick<HospitalJob, 'privacy'>,
 ): WantedPrivacy | null {
@@ -54,7 +54,7 @@ export function privacyHere(
  * Returns the privacy cost that this hospital plans for the study, with no step taken yet. Returns null if its rows are used without
  * differential privacy, as a validator's always are.
  */
-export function plannedLearning(training: Training): Learning | null {
+export function plannedLearning(training: Training): PrivacySpend | null {
   const { terms, hospital, validates } = training.invitation;
   const { split, privacy, dpSgd } = terms.recipe;
   if (validates) return null;
@@ -70,7 +70,7 @@ export function plannedLearning(training: Training): Learning | null {
 export function hospitalSite({ invitation: { terms, hospital }, job, model, folder }: Training): Site {
   const { recipe, hospitals, mayAddHospitals, minimumHospitals, rounds, aggregation } = terms;
   const { train: texts, definition } = model;
-  const wanted = privacyHere(terms, job);
+  const wanted = effectivePrivacy(terms, job);
   if (wanted !== null) expectDpCompatible(definition);
   const schedule = scheduleOf(recipe, textsByPerson(texts).length, rounds);
   const noise = wanted && {

@@ -11,7 +11,7 @@ import { describeStanding, type StudyPlace } from './hospital-status.ts';
 const stepsEveryMs = 5000;
 
 /** Events that do not advance the rounds, and therefore do not clear the last status message, such as a notice from the study office. */
-const asides = new Set<HospitalEvent['kind']>(['verified', 'evaluation', 'warning', 'refused']);
+const backgroundEventKinds = new Set<HospitalEvent['kind']>(['verified', 'evaluation', 'warning', 'refused']);
 
 /** Writes the final status of a hospital that has left the study. */
 export async function writeLeft(folder: string, hospital: string): Promise<void> {
@@ -26,7 +26,7 @@ export class HospitalStatusFile {
   readonly #path: string;
   readonly #place: StudyPlace;
   #progress = noProgress(Date.now());
-  #told: string | null = null;
+  #lastMessage: string | null = null;
   #lastMs = 0;
   #written: Promise<void> = Promise.resolve();
 
@@ -42,13 +42,13 @@ export class HospitalStatusFile {
 
   apply(event: HospitalEvent, atMs: number): void {
     this.#progress = withEvent(this.#progress, { event, atMs }, true);
-    if (event.kind === 'status') this.#told = event.message;
-    else if (!asides.has(event.kind)) this.#told = null;
+    if (event.kind === 'status') this.#lastMessage = event.message;
+    else if (!backgroundEventKinds.has(event.kind)) this.#lastMessage = null;
     if (event.kind === 'step' && Date.now() - this.#lastMs < stepsEveryMs) return;
     this.#lastMs = Date.now();
     const text = statusFileText(process.pid, new Date(), {
       role: 'hospital',
-      sentence: this.#told ?? describeStanding(this.#progress, this.#place),
+      sentence: this.#lastMessage ?? describeStanding(this.#progress, this.#place),
       isFinished: this.#progress.phase === 'finished',
     });
     this.#written = this.#written

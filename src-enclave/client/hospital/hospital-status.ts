@@ -4,7 +4,7 @@ import { allRoundsAreComplete, describeShortage, describeWait, isoTime } from '.
 import type { InvitationBody } from '../../protocol/study/study.ts';
 import type { StudyProgress } from '../../protocol/study/study-record.ts';
 import { countAwaited } from '../../protocol/study/counts.ts';
-import { sayStanding } from '../../protocol/words/count-words.ts';
+import { sayCountStatus } from '../../protocol/words/count-words.ts';
 
 export type StudyPlace = Pick<InvitationBody, 'hospital' | 'terms'>;
 
@@ -22,7 +22,7 @@ export function describeStanding(
   if (phase === 'idle' || (link.state === 'checking' && !isWorking))
     return `${hospital} is connecting to the server and checking it, since ${isoTime(link.sinceMs)}.`;
   const count = countAwaited(counts);
-  if (count !== undefined) return sayStanding(count, 'en');
+  if (count !== undefined) return sayCountStatus(count, 'en');
   const place = `Round ${round} of ${terms.rounds}`;
   if (waiting?.shortage) return describeShortage(waiting.shortage);
   if (waiting !== null && phase !== 'computing-states' && phase !== 'sending-states')

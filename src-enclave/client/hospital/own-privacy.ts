@@ -7,12 +7,12 @@ import { writeFileAtomically } from '../../base/atomic-file.ts';
 import { Failure, orFail } from '../../base/failure.ts';
 import { readTextIfThere } from '../../base/read-if-there.ts';
 import { hasNoiseKey } from '../../privacy/noise-key.ts';
-import { toldLoss, wantedPrivacySchema, type WantedPrivacy } from '../../protocol/dp/dp-plan.ts';
+import { reportedLoss, wantedPrivacySchema, type WantedPrivacy } from '../../protocol/dp/dp-plan.ts';
 import type { HospitalFolder } from './hospital-folder.ts';
 
 const fileName = 'own-privacy.json';
 
-type Wishes = {
+type PrivacySettings = {
   /** The setting given for this start of the command. */
   readonly given: WantedPrivacy | undefined;
   readonly ofTerms: WantedPrivacy | undefined;
@@ -26,7 +26,7 @@ const refusal = (message: string): Failure => new Failure('option-invalid', mess
  */
 export async function ownPrivacyIn(
   folder: Pick<HospitalFolder, 'path' | 'earlierEvents'>,
-  { given, ofTerms }: Wishes,
+  { given, ofTerms }: PrivacySettings,
 ): Promise<WantedPrivacy | null> {
   const file = join(folder.path, fileName);
   const text = await readTextIfThere(file);
@@ -40,7 +40,9 @@ export async function ownPrivacyIn(
   // Earlier versions stored the DP noise key but not ε. If a withdrawal has deleted the key, contributions without a loss still show that
   // differential privacy was used.
   const hasHiddenLoss = async (): Promise<boolean> =>
-    (await folder.earlierEvents()).some(({ event }) => event.kind === 'contributed' && toldLoss(event.loss) === null);
+    (await folder.earlierEvents()).some(
+      ({ event }) => event.kind === 'contributed' && reportedLoss(event.loss) === null,
+    );
   const hadNoise = kept === undefined && (hasNoiseKey(folder.path) || (await hasHiddenLoss()));
   if (hadNoise && given === undefined && ofTerms === undefined)
     throw refusal('This hospital began the study with noise of its own. Give the same --epsilon again.');

@@ -70,19 +70,19 @@ const refusals: Readonly<Record<string, readonly [FailureCode, string]>> = {
 function failureOf(code: string, message: string): Failure {
   const refusal = Object.hasOwn(refusals, code) ? refusals[code] : undefined;
   if (refusal !== undefined) return new Failure(...refusal);
-  return new Failure(ofNetwork.find((known) => known === code) ?? 'transport-closed', message);
+  return new Failure(networkFailureCodes.find((known) => known === code) ?? 'transport-closed', message);
 }
 
-const ofNetwork: readonly FailureCode[] = ['server-unreachable', 'proxy-login', 'transport-closed'];
+const networkFailureCodes: readonly FailureCode[] = ['server-unreachable', 'proxy-login', 'transport-closed'];
 
 /** True for a network failure, which is worth retrying because it may clear up or be fixed in the meantime. */
-export const isOfNetwork = ({ code }: Failure): boolean => ofNetwork.includes(code);
+export const isNetworkFailure = ({ code }: Failure): boolean => networkFailureCodes.includes(code);
 
 /**
  * The limit on received bytes that have not been read yet. It exceeds the largest message, which a busy process may read late. A peer that
  * sends more is trying to exhaust memory, and is disconnected.
  */
-const mostWaitingBytes = 1 << 30;
+const maxWaitingBytes = 1 << 30;
 
 export type Connected = {
   readonly pipe: Transport;
@@ -205,7 +205,7 @@ export class RelayPort {
         return;
       case 'arrived':
         link.waitingBytes += message.bytes.length;
-        if (link.waitingBytes > mostWaitingBytes) return this.#close(message.link);
+        if (link.waitingBytes > maxWaitingBytes) return this.#close(message.link);
         link.arrivals.push(message.bytes);
         return;
       case 'evidence':

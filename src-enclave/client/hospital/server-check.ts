@@ -5,7 +5,7 @@ import { verifyEvidenceFile } from '../../attestation/evidence-file.ts';
 import { bindingFor } from '../../attestation/connection-binding.ts';
 import { PolicyError, VerificationError, type PolicyCode } from '../../attestation/errors.ts';
 import { acceptPolicy, PolicyFileError } from '../../attestation/policy-file.ts';
-import type { Check, CheckId, Proved } from '../../attestation/proved.ts';
+import type { Check, CheckId, VerifiedEvidence } from '../../attestation/proved.ts';
 import type { Clock } from '../../base/clock.ts';
 import { Failure, type FailureCode } from '../../base/failure.ts';
 import { decodeEvidence } from '../../channel/evidence-message.ts';
@@ -34,7 +34,7 @@ export type SeenEvidence = {
   readonly policy: Uint8Array;
   readonly policyVersion: number | null;
   readonly verdict:
-    | { readonly isAccepted: true; readonly proved: Proved }
+    | { readonly isAccepted: true; readonly proved: VerifiedEvidence }
     | { readonly isAccepted: false; readonly code: string; readonly checks: readonly Check[] };
 };
 
@@ -55,7 +55,11 @@ export class ServerRefused extends Failure {
   }
 }
 
-type ServerCheck = (evidence: Uint8Array, reportData: Uint8Array, clockSkewMs: number | null) => Promise<Proved>;
+type ServerCheck = (
+  evidence: Uint8Array,
+  reportData: Uint8Array,
+  clockSkewMs: number | null,
+) => Promise<VerifiedEvidence>;
 
 const nothing = 'Nothing of this hospital was sent.';
 
@@ -64,9 +68,9 @@ const nothing = 'Nothing of this hospital was sent.';
  * of machine says nothing about other kinds, and anybody can rent a genuine one of those and run arbitrary software on it.
  * @throws PolicyError.
  */
-export function expectProved(
+export function expectAttested(
   { isSimulated, recipe }: Pick<StudyTerms, 'isSimulated' | 'recipe'>,
-  proved: Proved,
+  proved: VerifiedEvidence,
 ): void {
   if (isSimulated) return;
   const refuse = (code: PolicyCode, failed: CheckId): never => {
@@ -111,7 +115,7 @@ export function serverCheck(
       const { kind, evidence, collateral } = decodeEvidence(message);
       const binding = bindingFor(kind, reportData, reportData.subarray(0, 32));
       const proved = verifyEvidenceFile(kind, { evidence, collateral }, { atMs, binding, policy });
-      expectProved(terms, proved);
+      expectAttested(terms, proved);
       await onSeen({ ...seen, policyVersion, verdict: { isAccepted: true, proved } });
       return proved;
     } catch (error) {

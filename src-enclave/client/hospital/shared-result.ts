@@ -2,9 +2,9 @@
 // its model and fitted the baseline on the rows of all hospitals. In other studies, each hospital does both on its own rows.
 
 import { isDeepStrictEqual } from 'node:util';
-import { besideUntrained } from '../../runs/evaluation/beside-untrained.ts';
+import { withUntrainedPerplexity } from '../../runs/evaluation/beside-untrained.ts';
 import type { Metrics } from '../../protocol/results/metrics.ts';
-import { scoreWriting } from '../../runs/evaluation/written-answers.ts';
+import { scoreGeneration } from '../../runs/evaluation/written-answers.ts';
 import { besideWords, judgeWords } from '../../training/evaluation/baseline.ts';
 import type { EncodedText } from '../../training/batching/encode.ts';
 import { evenlySpread, type Evaluation, type Judgement } from '../../training/evaluation/evaluation.ts';
@@ -45,7 +45,7 @@ export async function answersOf(
   signal: AbortSignal,
 ): Promise<Partial<Metrics>> {
   const writer = { session: session(), tokenizer: checkpoint.tokenizer(), parameters };
-  return await scoreWriting(writer, toAnswer, initial, { signal });
+  return await scoreGeneration(writer, toAnswer, initial, { signal });
 }
 
 /** @param isPrivate With differential privacy there is no baseline, because it would be fitted on the training rows without noise. */
@@ -62,6 +62,6 @@ export async function testShared(
   const metrics = baseline === null ? judgement.metrics : besideWords(judgement, baseline, model);
   const evaluate = (values: Float32Array, limit: number) => judge(values, evenlySpread(test, limit), null);
   const written = await answersOf(model, parameters, model.toAnswer.length === 0 ? null : await initial(), signal);
-  const beside = await besideUntrained(metrics, { parameters, initial, evaluate });
+  const beside = await withUntrainedPerplexity(metrics, { parameters, initial, evaluate });
   return { evaluation: { confusion: judgement.confusion, metrics: { ...beside, ...written } }, judgement, baseline };
 }

@@ -11,7 +11,7 @@ import { arithmeticSchema, type Arithmetic } from '../../protocol/results/run-ev
 import type { InvitationBody } from '../../protocol/study/study.ts';
 import { expectRegistered } from '../../registry/permission.ts';
 import { gpuProviderSchema, knownGpu } from '../../engine/gpu-probe-result.ts';
-import { suitingArithmetic } from '../../runs/compute/model-computing.ts';
+import { chooseArithmetic } from '../../runs/compute/model-computing.ts';
 import { openNamedModel } from '../../runs/run-model.ts';
 import { areVoided, hiddenStatesFolder, removeParts } from '../../storage/sent-states.ts';
 import type { DataQuestions } from './data-questions.ts';
@@ -19,7 +19,7 @@ import { HospitalFolder } from './hospital-folder.ts';
 import { openHospitalModel, type HospitalModel } from './hospital-model.ts';
 import { KeptRows } from './kept-rows.ts';
 import { ownPrivacyIn } from './own-privacy.ts';
-import { privacyHere } from './hospital-site.ts';
+import { effectivePrivacy } from './hospital-site.ts';
 
 export type Opened = {
   readonly invitation: InvitationBody;
@@ -44,7 +44,7 @@ type Computer = Pick<HospitalJob, 'storeRoot' | 'weights' | 'threads' | 'engine'
 async function arithmeticFor(model: string, { storeRoot, weights, threads }: Computer): Promise<Arithmetic> {
   const checkpoint = await openNamedModel(storeRoot, model, weights);
   try {
-    return await suitingArithmetic(checkpoint, { storeRoot, threads });
+    return await chooseArithmetic(checkpoint, { storeRoot, threads });
   } finally {
     checkpoint.close();
   }
@@ -72,14 +72,18 @@ export async function computingIn(
 }
 
 /** The services that a hospital's process gets from its parent process. */
-export type Keepers = {
+export type ParentServices = {
   readonly data: DataQuestions;
   /** Computes on behalf of this process. If absent, the process uses its own engine. */
   readonly lender?: AskLender;
 };
 
 /** @throws Failure if the user must decide something, or whatever `work` throws. */
-export async function whileOpen(job: HospitalJob, { data, lender }: Keepers, { expect, work }: Work): Promise<void> {
+export async function whileOpen(
+  job: HospitalJob,
+  { data, lender }: ParentServices,
+  { expect, work }: Work,
+): Promise<void> {
   expectPrimitives();
   const checked = readInvitation(Buffer.from(job.invitation, 'utf8'), job.officeKey);
   const { invitation, termsHash: hash } = checked;
@@ -96,7 +100,7 @@ export async function whileOpen(job: HospitalJob, { data, lender }: Keepers, { e
     // Delete the hidden states of withdrawn rows now, without waiting for a connection to the server.
     if (areVoided(states)) await removeParts(states);
     // Validate the hospital's own privacy setting before it is stored.
-    privacyHere(terms, job);
+    effectivePrivacy(terms, job);
     const privacy = await ownPrivacyIn(folder, { given: job.privacy, ofTerms: terms.recipe.privacy });
     const hasNoise = (privacy ?? terms.recipe.privacy) !== undefined;
     const own: LocalData = {

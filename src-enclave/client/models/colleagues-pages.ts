@@ -7,14 +7,14 @@ import { withConfusion, withLabelWords } from '../../protocol/results/case-figur
 import type { StudyEgress } from '../../protocol/datasets/data-view.ts';
 import { describeDisclosures } from '../../protocol/study/disclosures.ts';
 import type { TimedEvent } from '../../protocol/study/hospital-events.ts';
-import { usualGuesses } from '../../protocol/dp/gaussian-noise.ts';
+import { gaussianAttackAccuracy } from '../../protocol/dp/gaussian-noise.ts';
 import { hospitalName } from '../../protocol/words/hospital-names.ts';
-import { usualDelta } from '../../protocol/dp/dp-plan.ts';
+import { fallbackDelta } from '../../protocol/dp/dp-plan.ts';
 import { isReadWhole } from '../../protocol/options/reading.ts';
 import { rowsUsed } from '../../protocol/study/rows-used.ts';
 import { unconfirmedOf, type SignedCertificate } from '../../protocol/datasets/records.ts';
 import type { ResultLanguage } from '../../protocol/words/result-numbers.ts';
-import { compareWithAlone, mainMetrics, verdictOn } from '../../protocol/results/run-finding.ts';
+import { compareWithLocalOnly, mainMetrics, verdictOn } from '../../protocol/results/run-finding.ts';
 import type { RunRecord } from '../../protocol/results/run-record.ts';
 import type { StudyRecord } from '../../protocol/study/study-record.ts';
 import type { PageRequest } from '../../protocol/results/tried-models.ts';
@@ -49,7 +49,7 @@ function takenOutOf(certificates: Certificates, run: string): readonly TakenOut[
 function worseOffOf({ points, summary }: RunRecord): readonly string[] {
   return points.flatMap(({ setting, hospital, split, metrics }) => {
     if (setting !== 'localOnly' || hospital === null || split !== 'test') return [];
-    const comparison = compareWithAlone(mainMetrics(summary), metrics);
+    const comparison = compareWithLocalOnly(mainMetrics(summary), metrics);
     return comparison !== null && verdictOn(comparison) === 'worse' ? [hospitalName(hospital, String)] : [];
   });
 }
@@ -161,7 +161,7 @@ export function pageOfStudy(
   const { rounds, ...history } = historyOf(events);
   const sent = egress.find((one) => one.study === terms.id);
   const isRegistered = agreement.registered !== null;
-  const own = agreement.epsilon === null ? null : { epsilon: agreement.epsilon, delta: usualDelta };
+  const own = agreement.epsilon === null ? null : { epsilon: agreement.epsilon, delta: fallbackDelta };
   const wanted = strictest(recipe.privacy, own);
   return renderColleaguesPage({
     ...history,
@@ -204,7 +204,7 @@ export function pageOfStudy(
         ? null
         : {
             ...wanted,
-            rightGuesses: usualGuesses(wanted.epsilon, wanted.delta),
+            rightGuesses: gaussianAttackAccuracy(wanted.epsilon, wanted.delta),
             ...(!isRegistered && { isByPerson: false }),
           },
     version: productVersion(),

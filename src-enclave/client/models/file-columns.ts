@@ -13,14 +13,14 @@ import { sourceFacts } from '../../registry/source-facts.ts';
 import { LabelVotes } from '../../runs/predict/new-rows.ts';
 import { hasPair } from '../../protocol/tasks/index.ts';
 
-const mostLooked = 500;
+const maxInspectedRows = 500;
 const idName = /(?:^|[\s_.-])(?:id|nr|no|number|key)\.?$|nummer$|^file$/i;
 
 /** @throws Failure from inspecting the file. */
 export async function fileColumns(path: string, reading: TrialReading, model: ModelFacts): Promise<FileColumns> {
   const answer = importAnswerSchemas.source.parse(reading);
   const source = await sourceFacts(path, answer);
-  const records = await readFirst(path, readOptionsOf(answer), mostLooked);
+  const records = await readFirst(path, readOptionsOf(answer), maxInspectedRows);
   const names = source.columns.map(({ name }) => name);
   const labelled = names.filter((name) => {
     const votes = new LabelVotes(model);

@@ -6,8 +6,8 @@ import type { AuditLog } from '../../ledger/audit-log.ts';
 import { expectDefined } from '../../base/expect.ts';
 import { defaultMasked } from '../../data/identifiers/default-masked.ts';
 import {
-  mostMistakeLetters,
-  mostMistakes,
+  maxMistakeCharacters,
+  maxMistakes,
   type Mistakes,
   type TriedModel,
 } from '../../protocol/results/tried-models.ts';
@@ -21,7 +21,7 @@ import type { OpenedModel } from './opened-models.ts';
 import type { TestRows } from '../studies/study-rows.ts';
 
 /** The maximum number of generated texts to show. Each takes seconds to generate. */
-const mostWritten = 8;
+const maxGeneratedTexts = 8;
 
 /** @throws Failure not-permitted, vault-locked, or any failure from reading the rows. */
 export async function testRowsOfRun(
@@ -61,7 +61,7 @@ export async function mistakesOf(
       examples,
       { checkpoint, definition: session.definition },
       model,
-      mostWritten,
+      maxGeneratedTexts,
     );
     const written = await shownAnswers({ ...model, tokenizer: checkpoint.tokenizer() }, texts, isPublic, signal);
     await logShown(written.length);
@@ -77,14 +77,14 @@ export async function mistakesOf(
   const shown = isPublic ? (text: string) => text : defaultMasked;
   const rows = wrong
     .toSorted((a, b) => b.sure - a.sure)
-    .slice(0, mostMistakes)
+    .slice(0, maxMistakes)
     .map(({ said, sure, example: { first, second, label } }) => ({
       truth: labels[label ?? -1] ?? '',
       said: labels[said] ?? '',
       sure,
-      text: shown(first).slice(0, mostMistakeLetters),
-      pair: second === null ? null : shown(second).slice(0, mostMistakeLetters),
-      isCut: Math.max(first.length, second?.length ?? 0) > mostMistakeLetters,
+      text: shown(first).slice(0, maxMistakeCharacters),
+      pair: second === null ? null : shown(second).slice(0, maxMistakeCharacters),
+      isCut: Math.max(first.length, second?.length ?? 0) > maxMistakeCharacters,
     }));
   await logShown(rows.length);
   return { examples: examples.length, wrong: wrong.length, rows };

@@ -8,7 +8,7 @@ import type { AddProgress } from '../../model/store/model-store.ts';
 import type { Job, ModelRecord } from '../../protocol/contracts/app-records.ts';
 import type { Handlers } from '../../protocol/contracts/contract.ts';
 import type { EnclaveContract } from '../../protocol/contracts/enclave-contract.ts';
-import { crossingFailure } from '../crossing-failures.ts';
+import { sanitiseFailure } from '../crossing-failures.ts';
 import { expectNoPickle } from './pickled.ts';
 
 type AddModelInput = Parameters<Handlers<EnclaveContract>['models']['add']>[0];
@@ -78,7 +78,7 @@ export function createModelService(options: ModelServiceOptions): ModelService {
       tell({ state: 'done', model: added.name });
       return { name: added.name };
     } catch (error) {
-      const failure = crossingFailure(error, [path, ...paths]);
+      const failure = sanitiseFailure(error, [path, ...paths]);
       tell(failure.code === 'cancelled' ? { state: 'cancelled' } : { state: 'failed', failure });
       throw error instanceof Failure ? new Failure(error.code, failure.detail, { cause: error }) : error;
     }

@@ -4,7 +4,7 @@
 import { stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { Failure } from '../../base/failure.ts';
-import { createInTurn } from '../../base/in-turn.ts';
+import { createSerialQueue } from '../../base/in-turn.ts';
 import { readDecision } from '../../model/adapters/decision-file.ts';
 import type { TriedModel } from '../../protocol/results/tried-models.ts';
 import { askedReading, openPredictor, type Predictor } from '../../runs/predict/predictor.ts';
@@ -67,7 +67,7 @@ const writtenAtMs = async (adapter: string): Promise<number> =>
 export function openedModels({ files, surroundings, runs, studyAdapter }: OpenedModelsOptions): OpenedModels {
   let open: { readonly key: string; readonly model: OpenedModel } | null = null;
   let working: AbortController | null = null;
-  const inTurn = createInTurn();
+  const inTurn = createSerialQueue();
 
   const close = async (): Promise<void> => {
     const closing = open;

@@ -10,7 +10,7 @@ import { givenSpans } from '../../runs/predict/found-spans.ts';
 import { predictTexts, type Prediction } from '../../runs/predict/predict-texts.ts';
 import { expectTexts, type Predictor } from '../../runs/predict/predictor.ts';
 import { softmax } from '../../tasks/single-label/decision.ts';
-import { contrastOf, tokenShares } from '../../training/attribution/attribution.ts';
+import { contrastOf, tokenAttributions } from '../../training/attribution/attribution.ts';
 import { wordsIn } from '../../training/attribution/text-words.ts';
 import { windowsOf } from '../../training/batching/windows.ts';
 import type { Case } from '../../tasks/task-kind.ts';
@@ -82,7 +82,7 @@ export async function wordsOfCase(model: OpenedModel, given: Case): Promise<Deci
   const windows = windowsOf(read.encoded);
   const window = expectDefined(windows[passage.window], 'window');
   const contrast = contrastOf(Float32Array.from(probabilities, (share, index) => (index === label ? 2 : share)));
-  const shares = await tokenShares(session, tokenizer, window, contrast, parameters);
+  const shares = await tokenAttributions(session, tokenizer, window, contrast, parameters);
   if (shares === null) return null;
   const found = wordsIn(textsOfPassage(prediction), Array.from(window.ids), tokenizer);
   const head = session.definition.words;

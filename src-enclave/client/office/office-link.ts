@@ -5,8 +5,8 @@ import { createPublicKey, type KeyObject } from 'node:crypto';
 import { systemClock } from '../../base/clock.ts';
 import { Failure } from '../../base/failure.ts';
 import type { NamedTensors } from '../../base/named-tensors.ts';
-import type { Proved } from '../../attestation/proved.ts';
-import { AttestedConnection, handshakeMs, shakeHands } from '../../channel/attested-connection.ts';
+import type { VerifiedEvidence } from '../../attestation/proved.ts';
+import { AttestedConnection, handshakeMs, runHandshake } from '../../channel/attested-connection.ts';
 import { makeDeviceEvidence } from '../../channel/device-evidence.ts';
 import { ClientHandshake, officePolicyId } from '../../channel/handshake.ts';
 import { officeSecretOf, transferKeyOf } from '../../channel/invitation.ts';
@@ -51,13 +51,13 @@ export async function openOfficeLink(
   const { pipe, clockSkewMs } = await connect(server, signal);
   try {
     const withinMs = AbortSignal.any([signal, AbortSignal.timeout(handshakeMs)]);
-    const handshake = new ClientHandshake<Proved>({
+    const handshake = new ClientHandshake<VerifiedEvidence>({
       policyId: officePolicyId,
       makeEvidence: async (reportData) => await Promise.resolve(claimOf(terms.id, office, reportData)),
       verifyPeer: async (evidence, reportData) => await check(evidence, reportData, clockSkewMs),
       enrolmentSecret,
     });
-    const session = await shakeHands(pipe, handshake, withinMs);
+    const session = await runHandshake(pipe, handshake, withinMs);
     const verify = async (evidence: Uint8Array, reportData: Uint8Array): Promise<void> => {
       await check(evidence, reportData, clockSkewMs);
     };

@@ -20,19 +20,19 @@ import {
   type OfficeFolder,
 } from '../../server/office-folder.ts';
 import type { Connect } from '../hospital/hospital-connection.ts';
-import { isOfNetwork } from '../hospital/relay-pipe.ts';
+import { isNetworkFailure } from '../hospital/relay-pipe.ts';
 import { openOfficeLink, type OfficeLink } from './office-link.ts';
 import { OfficeResults } from './office-results.ts';
 import { isCalledOff, pendingCount, type CountView } from '../../protocol/study/counts.ts';
-import { sayStanding } from '../../protocol/words/count-words.ts';
+import { sayCountStatus } from '../../protocol/words/count-words.ts';
 
 /**
  * The polling interval is `ofAnswer` times the server's last response time, within these limits. A large study takes longer to describe,
  * and this keeps that work to about a twentieth of the server's time.
  */
-const askEveryMs = { least: 2000, most: 60_000, ofAnswer: 20 } as const;
-const sameAgainMs = 30_000;
-const [firstRetryMs, longestRetryMs] = [1000, 30_000];
+const pollIntervalMs = { least: 2000, most: 60_000, ofAnswer: 20 } as const;
+const repeatViewMs = 30_000;
+const [firstRetryMs, maxRetryMs] = [1000, 30_000];
 
 type OfficeSurroundings = {
   readonly connect: Connect;
@@ -82,8 +82,8 @@ export async function runOffice(job: OfficeJob, surroundings: OfficeSurroundings
           link.close();
         }
       } catch (error) {
-        if (isAbort(error, surroundings.signal) || !job.follows || !isPassing(error)) throw asFailureOf(error);
-        const retryInMs = Math.min(longestRetryMs, firstRetryMs * 2 ** Math.min(attempts++, 10));
+        if (isAbort(error, surroundings.signal) || !job.follows || !isTransient(error)) throw asFailureOf(error);
+        const retryInMs = Math.min(maxRetryMs, firstRetryMs * 2 ** Math.min(attempts++, 10));
         const code = error instanceof Failure ? error.code : 'server-unreachable';
         surroundings.tell({ kind: 'offline', code, message: error instanceof Error ? error.message : '', retryInMs });
         await pause(retryInMs, undefined, { signal: surroundings.signal }).catch(() => {});
@@ -116,7 +116,7 @@ function withInvited(view: OfficeView, folder: OfficeFolder): OfficeView {
     awaited: [...(known?.awaited ?? []), ...names],
   };
   const all = [...counts.filter((one) => one !== known), count];
-  return { ...view, hospitals, counts: all, sentence: sayStanding(pendingCount(all) ?? count, 'en') };
+  return { ...view, hospitals, counts: all, sentence: sayCountStatus(pendingCount(all) ?? count, 'en') };
 }
 
 const isOver = ({ state, counts }: OfficeView): boolean => state === 'finished' && pendingCount(counts) === undefined;
@@ -188,7 +188,7 @@ class Conversation {
 
   #show(view: OfficeView): void {
     // An unchanged view is reported again at intervals, because a long lack of change is itself worth showing.
-    if (isDeepStrictEqual(view, this.#shown) && Date.now() - this.#shownAtMs < sameAgainMs) return;
+    if (isDeepStrictEqual(view, this.#shown) && Date.now() - this.#shownAtMs < repeatViewMs) return;
     this.#shown = view;
     this.#shownAtMs = Date.now();
     this.#surroundings.tell({ kind: 'view', view });
@@ -197,7 +197,7 @@ class Conversation {
   /** Waits until the next poll is due or an order arrives. Returns true if there is an order. */
   async #wait(answerMs: number): Promise<boolean> {
     const { orders, signal } = this.#surroundings;
-    const { least, most, ofAnswer } = askEveryMs;
+    const { least, most, ofAnswer } = pollIntervalMs;
     const waitMs = Math.min(most, Math.max(least, ofAnswer * answerMs));
     for (let waited = 0; waited < waitMs && orders.length === 0; waited += 100) {
       await pause(100, undefined, { signal }).catch(() => {});
@@ -218,7 +218,7 @@ class Conversation {
       if (order.kind === 'policy') await writeForOperator(this.#folder, this.#folder.server ?? '', order.renewal);
       tell({ kind: 'carried-out', order: order.kind });
     } catch (error) {
-      if (!this.#job.follows || !(error instanceof Failure) || isOfNetwork(error)) throw error;
+      if (!this.#job.follows || !(error instanceof Failure) || isNetworkFailure(error)) throw error;
       tell({ kind: 'refused', code: error.code, reason: error.message });
     }
   }
@@ -235,9 +235,9 @@ class Conversation {
   }
 }
 
-function isPassing(error: unknown): boolean {
+function isTransient(error: unknown): boolean {
   if (error instanceof ChannelError) return !error.code.startsWith('version');
-  if (error instanceof Failure) return isOfNetwork(error);
+  if (error instanceof Failure) return isNetworkFailure(error);
   return error instanceof Error && error.name === 'TimeoutError';
 }
 

@@ -1,7 +1,7 @@
 // Supplies the study-specific content of the model card for a study's adapter. runs/release/model-card.ts writes the card.
 
 import type { OfficeRound, OfficeView } from '../../protocol/study/office.ts';
-import { toldLoss } from '../../protocol/dp/dp-plan.ts';
+import { reportedLoss } from '../../protocol/dp/dp-plan.ts';
 import type { StudyTerms } from '../../protocol/study/study.ts';
 import { isSecure } from '../../protocol/wire/aggregation-rule.ts';
 import { adapterName } from '../../report/adapter-name.ts';
@@ -38,7 +38,7 @@ function whoTookPart(last: OfficeRound, view: OfficeView): CardSection {
       ...names.map((name) => {
         const own = parts.filter(({ hospital }) => hospital === name);
         const examples = Math.max(...own.map((one) => one.examples));
-        const loss = toldLoss(own.at(-1)?.loss ?? 0)?.toPrecision(4) ?? '–';
+        const loss = reportedLoss(own.at(-1)?.loss ?? 0)?.toPrecision(4) ?? '–';
         const when = own.length === rounds.length ? 'all' : own.map(({ round }) => round).join(', ');
         return `| ${escaped(name)} | ${examples} | ${loss} | ${when} |`;
       }),

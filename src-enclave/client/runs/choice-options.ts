@@ -4,16 +4,16 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { trialSource, type RunChoice } from './run-files.ts';
 import type { FoldedOptions } from '../../runs/evaluation/cross-validation.ts';
-import { usualFolds } from '../../runs/plan/expected-work.ts';
+import { defaultFolds } from '../../runs/plan/expected-work.ts';
 import type { Task } from '../../protocol/results/run-events.ts';
-import { mostTrialRows, type KeptTrial } from '../../protocol/results/trial.ts';
+import { maxTrialRows, type KeptTrial } from '../../protocol/results/trial.ts';
 import {
   resolveRunOptions,
   simulateSchema,
   trainSchema,
   type SimulateOptions,
 } from '../../protocol/options/run-options.ts';
-import { fewestInSum } from '../../protocol/wire/aggregation-rule.ts';
+import { minHospitalsInSum } from '../../protocol/wire/aggregation-rule.ts';
 
 export type ChoiceSurroundings = {
   readonly cores: number;
@@ -46,7 +46,7 @@ function rowsOf(trial: KeptTrial, folder: string, crossValidates: boolean) {
     label: answer,
     split: `${100 - test}/0/${test}`,
     maskIdentifiers: true,
-    mostRows: mostTrialRows,
+    mostRows: maxTrialRows,
     ignoreCase: true,
   };
 }
@@ -70,12 +70,12 @@ export function optionsOf(
   };
   if (choice.kind === 'train') {
     const { kind, crossValidates, ...same } = choice;
-    const choices = trainSchema.parse({ ...same, ...place, folds: crossValidates ? usualFolds : null });
-    return { ...resolveRunOptions(kind, choices, surroundings), foldsIfFew: usualFolds };
+    const choices = trainSchema.parse({ ...same, ...place, folds: crossValidates ? defaultFolds : null });
+    return { ...resolveRunOptions(kind, choices, surroundings), foldsIfFew: defaultFolds };
   }
   const { kind, data, budgetSeconds, method: chosen, ...same } = choice;
   const { kind: method, isMasked, ...ofMethod } = { isMasked: false, ...chosen };
-  const masks = isMasked && same.hospitals >= fewestInSum && { together: 'steps', aggregate: 'secure' };
+  const masks = isMasked && same.hospitals >= minHospitalsInSum && { together: 'steps', aggregate: 'secure' };
   const federation = { ...ofMethod, ...masks, method, partition: partitions[data], budget: budgetSeconds };
   // For 'different' the partition is left unset, because the sample letters already differ enough when each stays with its own hospital.
   const given = data === 'different' ? named : [...named, 'partition'];

@@ -90,7 +90,7 @@ export async function readFold({ id, stored }: ManagedRun, files: EventFiles, no
 }
 
 /** Rebuilds a run's stored facts from its events, if its last start ended abnormally or an older version stored too little to assess it. */
-export async function recall(run: ManagedRun, files: EventFiles, nowMs: number): Promise<void> {
+export async function restoreFacts(run: ManagedRun, files: EventFiles, nowMs: number): Promise<void> {
   const { last, starts } = run.stored;
   const result = last && (last.federated ?? last.test);
   const isOlder = result?.accuracy !== undefined && result.mostGiven === undefined;

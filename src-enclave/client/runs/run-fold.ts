@@ -2,11 +2,11 @@
 // holds only counts and metrics.
 
 import { sumOf } from '../../base/sums.ts';
-import { hidingOf } from '../../protocol/dp/dp-plan.ts';
+import { privacySummaryOf } from '../../protocol/dp/dp-plan.ts';
 import type { RunEvent, RunPlan } from '../../protocol/results/run-events.ts';
 import type { RoundRow, RunNow, RunPatch, RunRecord, RunSummary } from '../../protocol/results/run-record.ts';
 import { RunHistory } from '../../report/run-history.ts';
-import { crossingSentence } from '../crossing-failures.ts';
+import { sanitiseMessage } from '../crossing-failures.ts';
 import type { RunFacts } from './run-files.ts';
 import { RunPlace } from './run-place.ts';
 
@@ -19,12 +19,12 @@ export type ExpectedRun = Pick<
 
 type Counts = { readonly points: number; readonly roundRows: number; readonly warnings: number };
 /** A snapshot of the record's version and size, from which the next patch is computed. */
-type Told = Counts & Pick<RunRecord, 'version' | 'plan' | 'confusion'>;
+type RecordSnapshot = Counts & Pick<RunRecord, 'version' | 'plan' | 'confusion'>;
 
 const nothing: Counts = { points: 0, roundRows: 0, warnings: 0 };
 
 /** Returns the share of the most frequent label among the training rows of all hospitals, or null if there are no labels. */
-function guessingOf(plan: RunPlan): number | null {
+function majorityShareOf(plan: RunPlan): number | null {
   const counts = plan.data.labels.map((_, label) =>
     sumOf((plan.federation?.hospitals ?? []).map(({ labelCounts }) => labelCounts[label] ?? 0)),
   );
@@ -34,17 +34,17 @@ function guessingOf(plan: RunPlan): number | null {
 
 export class RunFold {
   readonly #expected: ExpectedRun;
-  readonly #told = new RunHistory();
+  readonly #history = new RunHistory();
   readonly #place: RunPlace;
   /** The state of the record when the last patch was taken. */
-  #patched: Told;
+  #patched: RecordSnapshot;
 
   /** @param events The run's earlier events, if it is being resumed. */
   constructor(expected: ExpectedRun, nowMs: number, events: readonly RunEvent[] = []) {
-    for (const event of events) this.#told.apply(event);
+    for (const event of events) this.#history.apply(event);
     this.#expected = expected;
-    this.#place = new RunPlace(this.#told, expected.isLocal, nowMs);
-    this.#patched = this.#hereAndNow();
+    this.#place = new RunPlace(this.#history, expected.isLocal, nowMs);
+    this.#patched = this.#snapshot();
   }
 
   get now(): RunNow {
@@ -53,7 +53,7 @@ export class RunFold {
 
   get facts(): RunFacts {
     const { kind, model, dataset, adapter, rank, method, hospitals, rounds } = this.#expected;
-    const { plan, result, roundsDone, isResumed } = this.#told;
+    const { plan, result, roundsDone, isResumed } = this.#history;
     return {
       kind: plan?.command ?? kind,
       seconds: result?.seconds ?? null,
@@ -71,18 +71,18 @@ export class RunFold {
       localOnly: result?.localOnly ?? null,
       centralised: result?.centralised ?? null,
       test: result?.test ?? null,
-      guessing: plan === null ? null : guessingOf(plan),
+      guessing: plan === null ? null : majorityShareOf(plan),
       exchangedBytes: sumOf(
         [this.#sentIn(roundsDone + 1), ...this.#rowsFrom(0)].map((row) => row.bytesUp + row.bytesDown),
       ),
-      hiding: plan?.privacy === undefined ? null : hidingOf(plan.privacy),
+      hiding: plan?.privacy === undefined ? null : privacySummaryOf(plan.privacy),
       isResumed,
     };
   }
 
   record(summary: RunSummary, now: RunNow | null): RunRecord {
-    const { result } = this.#told;
-    const { plan, confusion, version } = this.#hereAndNow();
+    const { result } = this.#history;
+    const { plan, confusion, version } = this.#snapshot();
     return {
       summary,
       plan,
@@ -96,9 +96,9 @@ export class RunFold {
   }
 
   takePatch(summary: RunSummary, now: RunNow | null): RunPatch {
-    const here = this.#hereAndNow();
+    const here = this.#snapshot();
     // Patches can only append. If anything was replaced, the patch skips versions, so that the subscriber reloads the whole record.
-    const from = this.#told.replacedVersion > this.#patched.version ? here : this.#patched;
+    const from = this.#history.replacedVersion > this.#patched.version ? here : this.#patched;
     this.#patched = here;
     const { plan, confusion, version } = here;
     return {
@@ -124,12 +124,12 @@ export class RunFold {
   }
 
   apply(event: RunEvent, nowMs: number): void {
-    this.#told.apply(event);
+    this.#history.apply(event);
     this.#place.apply(event, nowMs);
   }
 
-  #hereAndNow(): Told {
-    const { plan, test, version, evaluations, rounds, warnings } = this.#told;
+  #snapshot(): RecordSnapshot {
+    const { plan, test, version, evaluations, rounds, warnings } = this.#history;
     return {
       version,
       plan,
@@ -141,7 +141,7 @@ export class RunFold {
   }
 
   #listsFrom(from: Counts): Pick<RunRecord, 'points' | 'roundRows' | 'warnings'> {
-    const { evaluations, warnings } = this.#told;
+    const { evaluations, warnings } = this.#history;
     return {
       points: [...evaluations.values()]
         .slice(from.points)
@@ -149,12 +149,12 @@ export class RunFold {
       roundRows: this.#rowsFrom(from.roundRows),
       warnings: [...warnings.values()]
         .slice(from.warnings)
-        .map(({ code, message, note }) => ({ code, message: crossingSentence(message), ...(note && { note }) })),
+        .map(({ code, message, note }) => ({ code, message: sanitiseMessage(message), ...(note && { note }) })),
     };
   }
 
   #rowsFrom(index: number): RoundRow[] {
-    return [...this.#told.rounds.values()].slice(index).map(({ round, hospitals, seconds, loss, ...bytes }) => ({
+    return [...this.#history.rounds.values()].slice(index).map(({ round, hospitals, seconds, loss, ...bytes }) => ({
       round,
       hospitals,
       seconds,
@@ -165,7 +165,7 @@ export class RunFold {
   }
 
   #sentIn(round: number): Pick<RoundRow, 'bytesUp' | 'bytesDown'> {
-    const sent = [...(this.#told.contributions.get(round)?.values() ?? [])];
+    const sent = [...(this.#history.contributions.get(round)?.values() ?? [])];
     return { bytesUp: sumOf(sent.map((one) => one.bytesUp)), bytesDown: sumOf(sent.map((one) => one.bytesDown)) };
   }
 }

@@ -3,16 +3,16 @@
 // when another run starts.
 
 import { Failure, isAbort } from '../../base/failure.ts';
-import { createInTurn } from '../../base/in-turn.ts';
+import { createSerialQueue } from '../../base/in-turn.ts';
 import type { RunEvent } from '../../protocol/results/run-events.ts';
 import type { RunPatch, RunRecord, RunState, RunSummary } from '../../protocol/results/run-record.ts';
 import { isTrialOver } from '../../protocol/results/trial.ts';
-import { crossingFailure } from '../crossing-failures.ts';
+import { sanitiseFailure } from '../crossing-failures.ts';
 import {
   managedRun,
   newRun,
   readFold,
-  recall,
+  restoreFacts,
   restingState,
   summaryOf,
   type ManagedRun,
@@ -51,9 +51,9 @@ type Active = {
 };
 
 /** After this many consecutive starts without progress, a run is no longer resumed automatically. */
-const vainStartsBorne = 3;
+const maxStartsWithoutProgress = 3;
 
-const unwanted = new Failure('cancelled', 'The run was stopped on request.');
+const stopRequested = new Failure('cancelled', 'The run was stopped on request.');
 
 export class RunManager {
   readonly #options: RunManagerOptions;
@@ -63,7 +63,7 @@ export class RunManager {
   #queue: string[] = [];
   #active: Active | null = null;
   /** Serialises the starting and ending of runs, so that pressing a button twice starts nothing twice. */
-  readonly #inTurn = createInTurn();
+  readonly #inTurn = createSerialQueue();
   #isEnding = false;
 
   private constructor(options: RunManagerOptions) {
@@ -75,12 +75,12 @@ export class RunManager {
   static async open(options: RunManagerOptions): Promise<RunManager> {
     const manager = new RunManager(options);
     for (const [id, stored] of await options.files.list()) manager.#runs.set(id, managedRun(id, stored));
-    for (const run of manager.#runs.values()) await recall(run, options.files, options.nowMs());
+    for (const run of manager.#runs.values()) await restoreFacts(run, options.files, options.nowMs());
     manager.#queue = manager
       .list()
       .filter(({ state, trial }) => state === 'interrupted' && !isTrialOver(trial, options.nowMs()))
       .map(({ id }) => id)
-      .filter((id) => manager.#expect(id).stored.vainStarts < vainStartsBorne);
+      .filter((id) => manager.#expect(id).stored.vainStarts < maxStartsWithoutProgress);
     manager.#startNext();
     return manager;
   }
@@ -245,7 +245,7 @@ export class RunManager {
   async #endActive(): Promise<void> {
     const active = this.#active;
     if (active === null) return;
-    active.abort.abort(unwanted);
+    active.abort.abort(stopRequested);
     this.#release();
     await active.ended;
   }
@@ -266,7 +266,7 @@ export class RunManager {
     const { nowMs } = this.#options;
     const { starts, vainStarts } = run.stored;
     await this.#store(run, { starts: starts + 1, vainStarts: vainStarts + 1, failure: null, last: null });
-    const fold = await this.#foldToGoOn(run);
+    const fold = await this.#foldToResume(run);
     run.fold = fold;
     const active: Active = {
       id: run.id,
@@ -283,7 +283,7 @@ export class RunManager {
     active.ended = this.#work(run, fold, active).then(() => this.#startNext());
   }
 
-  async #foldToGoOn(run: ManagedRun): Promise<RunFold> {
+  async #foldToResume(run: ManagedRun): Promise<RunFold> {
     const { files, canContinue, nowMs } = this.#options;
     if (!canContinue(files.folder(run.id))) await files.clear(run.id);
     return await readFold(run, files, nowMs());
@@ -309,7 +309,7 @@ export class RunManager {
       if (hasResult) change = { finishedAtMs: nowMs() };
       else if (!signal.aborted) throw new TypeError('the run ended without a result');
     } catch (error) {
-      if (!isAbort(error, signal)) change = { failure: crossingFailure(error, [folder, ...paths]) };
+      if (!isAbort(error, signal)) change = { failure: sanitiseFailure(error, [folder, ...paths]) };
     }
     const seconds = run.stored.seconds + (nowMs() - active.startedAtMs - active.pausedMs) / 1000;
     // Store the outcome before announcing it. If that fails, the next process recovers it from the run's journal.

@@ -9,7 +9,7 @@ import { TimeLeft } from './time-left.ts';
 const hasSent = (told: RunHistory, round: number, hospital: string): boolean =>
   told.contributions.get(round)?.has(hospital) === true;
 
-const hasTrainedAlone = (told: RunHistory, hospital: string): boolean =>
+const hasTrainedLocalOnly = (told: RunHistory, hospital: string): boolean =>
   told.isMeasured({ setting: 'localOnly', hospital, round: null, split: 'test' });
 
 function phaseOf(told: RunHistory, isLocal: boolean): Pick<RunNow, 'phase' | 'round'> {
@@ -27,7 +27,7 @@ function phaseOf(told: RunHistory, isLocal: boolean): Pick<RunNow, 'phase' | 'ro
     return { phase: isComplete ? 'combining' : 'round', round: round + 1 };
   }
   if (!isTested) return { phase: 'testing', round };
-  if (isLocal && !hospitals.every(({ id }) => hasTrainedAlone(told, id))) return { phase: 'alone', round };
+  if (isLocal && !hospitals.every(({ id }) => hasTrainedLocalOnly(told, id))) return { phase: 'alone', round };
   const isCentralised = told.isMeasured({ setting: 'centralised', hospital: null, round: null, split: 'test' });
   return { phase: compare && !isCentralised ? 'centralised' : 'saving', round };
 }
@@ -43,14 +43,14 @@ const atRest: Omit<HospitalNow, 'id'> = {
 };
 
 export class RunPlace {
-  readonly #told: RunHistory;
+  readonly #history: RunHistory;
   readonly #isLocal: boolean;
   readonly #timeLeft: TimeLeft;
   #now: RunNow;
 
   /** @param isLocal True if each hospital also trains a local-only model. */
   constructor(told: RunHistory, isLocal: boolean, nowMs: number) {
-    this.#told = told;
+    this.#history = told;
     this.#isLocal = isLocal;
     this.#timeLeft = new TimeLeft(isLocal);
     this.#now = {
@@ -98,25 +98,25 @@ export class RunPlace {
     if (event.kind === 'states') this.#sends(event, nowMs);
     if (event.kind === 'evaluation' && event.hospital !== null) {
       if (event.setting === 'localOnly') this.#change(event.hospital, { state: 'sent', sentAtMs: nowMs });
-      this.#nobody();
+      this.#clearActiveHospital();
     }
     if (event.kind === 'contribution') {
       this.#change(event.hospital, { state: 'sent', sentAtMs: nowMs });
-      this.#nobody();
+      this.#clearActiveHospital();
     }
     this.#settle(nowMs);
   }
 
   #settle(nowMs: number): void {
-    const { phase, round } = phaseOf(this.#told, this.#isLocal);
+    const { phase, round } = phaseOf(this.#history, this.#isLocal);
     const before = this.#now;
     if (before.phase === phase && before.round === round) return;
     this.#now = { ...before, phase, round, phaseStartedAtMs: nowMs, hospital: null, step: 0, steps: 0 };
     // Only these two phases reset the hospitals' states. A completed round keeps showing who sent what and when until the next one begins.
     if (phase !== 'round' && phase !== 'alone') return;
     const isOver = (id: string): boolean =>
-      phase === 'round' ? hasSent(this.#told, round, id) : hasTrainedAlone(this.#told, id);
-    const hospitals = (this.#told.plan?.federation?.hospitals ?? []).map(({ id }): HospitalNow => ({
+      phase === 'round' ? hasSent(this.#history, round, id) : hasTrainedLocalOnly(this.#history, id);
+    const hospitals = (this.#history.plan?.federation?.hospitals ?? []).map(({ id }): HospitalNow => ({
       ...atRest,
       id,
       state: isOver(id) ? 'sent' : 'waiting',
@@ -131,7 +131,7 @@ export class RunPlace {
       return this.#trains(hospital, { step, steps }, { loss, seconds }, nowMs);
     if (setting !== 'federated' || round === null) return;
     // The event counts steps across all rounds, but the user is shown those of the current round.
-    const federation = this.#told.plan?.federation;
+    const federation = this.#history.plan?.federation;
     const aRound = Math.round(steps / (federation?.rounds ?? 1));
     const { before = (round - 1) * aRound, ahead = steps - before - aRound } = event;
     const own = { step: step - before, steps: steps - before - ahead };
@@ -176,7 +176,7 @@ export class RunPlace {
     this.#now = { ...this.#now, ...own, hospitals };
   }
 
-  #nobody(): void {
+  #clearActiveHospital(): void {
     this.#now = { ...this.#now, hospital: null, step: 0, steps: 0 };
   }
 

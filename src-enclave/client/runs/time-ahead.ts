@@ -1,12 +1,12 @@
 // Estimates how long a run would take on this computer, before it is started.
 
 import { isEncoder, type ModelConfig } from '../../model/config.ts';
-import type { RunAhead, TimeAhead } from '../../protocol/contracts/enclave-contract.ts';
+import type { RunEstimateRequest, TimeEstimate } from '../../protocol/contracts/enclave-contract.ts';
 import { usualThreads } from '../../protocol/options/run-options.ts';
 import { writes, supports } from '../../protocol/tasks/index.ts';
 import { measurePace, tokenProducts } from '../../runs/compute/measure-pace.ts';
 import { computingFor } from '../../runs/compute/model-computing.ts';
-import { expectedWork, usualFolds, type RunShape } from '../../runs/plan/expected-work.ts';
+import { expectedWork, defaultFolds, type RunShape } from '../../runs/plan/expected-work.ts';
 import { openNamedModel } from '../../runs/run-model.ts';
 import type { ChoiceSurroundings } from './choice-options.ts';
 
@@ -15,12 +15,12 @@ const paceLastsMs = 60_000;
 /** The number of tokens above which a text is read in several windows. */
 const longTokens = 128;
 /** The fixed overhead of opening the rows and the model, fitting heads and saving. */
-const steadySeconds = 5;
+const overheadSeconds = 5;
 /** How many times longer a shielded step takes than a plain one (docs/shielding.md). */
 const shieldedFactor = 5;
 
 /** Predicts the shape of the run that recipe/resolve.ts will later derive from the actual texts. */
-function shapeOf({ choice, task, train, heldOut, tokens }: RunAhead, config: ModelConfig): RunShape {
+function shapeOf({ choice, task, train, heldOut, tokens }: RunEstimateRequest, config: ModelConfig): RunShape {
   const isSimulated = choice.kind === 'simulate';
   const method = isSimulated ? choice.method : ({ kind: 'federated' } as const);
   const isPlain = method.kind === 'federated' && choice.epsilon === null;
@@ -37,25 +37,25 @@ function shapeOf({ choice, task, train, heldOut, tokens }: RunAhead, config: Mod
     isHeadFirst,
     trainedShare: choice.adapter === 'head' && isReadOnce ? 0 : trainedShare,
     passes: isSimulated && !isPlain ? choice.rounds : null,
-    folds: !isSimulated && choice.crossValidates ? usualFolds : 0,
+    folds: !isSimulated && choice.crossValidates ? defaultFolds : 0,
     federation: isSimulated ? choice : null,
   };
 }
 
 /** @param pace The computer's speed, as returned by `measurePace`. */
-export function timeAhead(run: RunAhead, config: ModelConfig, pace: number): TimeAhead {
+export function timeAhead(run: RunEstimateRequest, config: ModelConfig, pace: number): TimeEstimate {
   const isShielded = run.choice.kind === 'simulate' && run.choice.method.kind === 'shielded';
   const shape = shapeOf(run, config);
   const sequence = shape.isLong ? longTokens / 2 : Math.min(run.tokens, config.maxPositions);
   const secondsPerRow = run.tokens * tokenProducts(config, sequence) * pace * (isShielded ? shieldedFactor : 1);
   const work = Object.values(expectedWork(shape));
   const secondsOf = (end: 'least' | 'most'): number =>
-    steadySeconds + secondsPerRow * work.reduce((sum, stage) => sum + stage[end], 0);
+    overheadSeconds + secondsPerRow * work.reduce((sum, stage) => sum + stage[end], 0);
   return { leastSeconds: secondsOf('least'), mostSeconds: secondsOf('most') };
 }
 
 /** @throws Failure model-missing, model-invalid, engine-failed. */
-export function timeEstimator(surroundings: ChoiceSurroundings): (run: RunAhead) => Promise<TimeAhead> {
+export function timeEstimator(surroundings: ChoiceSurroundings): (run: RunEstimateRequest) => Promise<TimeEstimate> {
   const measured = new Map<string, { readonly pace: Promise<number>; readonly atMs: number }>();
   const computer = { storeRoot: surroundings.modelsFolder, threads: usualThreads(surroundings.cores) };
   return async (run) => {

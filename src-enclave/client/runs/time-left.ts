@@ -11,7 +11,7 @@ type Place = { readonly stage: Stage; readonly share: number };
 /** The time constant with which older speed measurements decay. */
 const memorySeconds = 30;
 /** The minimum time to measure. A shorter measurement reflects start-up compilation more than the actual speed. */
-const leastSeconds = 2;
+const minMeasuredSeconds = 2;
 
 /** Returns the share of a stage that is done when hospitals train in turn. Each turn is weighted by the hospital's number of rows. */
 function shareOfTurns({ federation }: RunPlan, hospital: string | null, own: number): number {
@@ -61,7 +61,7 @@ export class TimeLeft {
       this.#planned === null ||
       this.#last === null ||
       rows === 0 ||
-      (seconds < leastSeconds && this.#last.stage !== 'folds')
+      (seconds < minMeasuredSeconds && this.#last.stage !== 'folds')
     )
       return null;
     const { work } = this.#planned;

@@ -12,7 +12,7 @@ import { readIfThere } from '../../base/read-if-there.ts';
 import { rename } from '../../base/rename.ts';
 import { readInvitation, type CheckedInvitation } from '../../channel/invitation.ts';
 import type { AskingJob, HospitalJob, LeavingJob, LocalData, StudyStart } from '../../protocol/study/hospital-job.ts';
-import { hidingEpsilonSchema, usualDelta } from '../../protocol/dp/dp-plan.ts';
+import { epsilonSchema, fallbackDelta } from '../../protocol/dp/dp-plan.ts';
 import {
   columnChoiceSchema,
   labelMapSchema,
@@ -40,7 +40,7 @@ const agreementSchema = z.strictObject({
   pad: z.strictObject({ book: z.string(), folder: z.string() }).nullable(),
   accelerator: studyAcceleratorSchema.nullable().default(null),
   /** The hospital's own differential privacy limit. Its ε is at most this, whatever the terms ask for. */
-  epsilon: hidingEpsilonSchema.optional(),
+  epsilon: epsilonSchema.optional(),
   showsOwn: z.literal(true).optional(),
   isPaused: z.boolean(),
 });
@@ -58,7 +58,7 @@ export function studyFolder(dataRoot: string, id: string): string {
 
 /** Returns the hospital's own differential privacy setting as part of a job, or an empty object if it has none. */
 export function ownPrivacy({ epsilon }: { readonly epsilon?: number | undefined }): Pick<HospitalJob, 'privacy'> {
-  return epsilon === undefined ? {} : { privacy: { epsilon, delta: usualDelta } };
+  return epsilon === undefined ? {} : { privacy: { epsilon, delta: fallbackDelta } };
 }
 
 export class StudyFolder {

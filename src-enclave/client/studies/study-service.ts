@@ -25,7 +25,7 @@ import { logRefused, logUsed } from '../../runs/compute/shielded-engine.ts';
 import { approveSoftware, softwareOfStudy } from '../../runs/study-software.ts';
 import { eventsOfFolder } from '../../storage/study-events.ts';
 import { evidenceFolder } from '../hospital/hospital-folder.ts';
-import { privacyHere } from '../hospital/hospital-site.ts';
+import { effectivePrivacy } from '../hospital/hospital-site.ts';
 import { adapterFolderIn } from '../hospital/while-open.ts';
 import { savingFailure, underFreeName } from '../../host/save-place.ts';
 import { studyDataHandlers } from './study-data.ts';
@@ -174,7 +174,7 @@ export function createStudyService(options: StudyServiceOptions): StudyService {
       if (terms.channel === 'pad' && padBook === null)
         throw new Failure('pad-unusable', 'This study sends under a pad book. Choose the pad book of this hospital.');
       // This throws if the study cannot honour the hospital's own ε.
-      privacyHere(terms, ownPrivacy({ epsilon }));
+      effectivePrivacy(terms, ownPrivacy({ epsilon }));
       const pad = padBook === null ? null : { book: padBook, folder: await padFolder(padBook) };
       const chosen = data !== null && 'path' in data ? tableOf(data) : data;
       const { allRows, ...rows } = await readStudyRows(

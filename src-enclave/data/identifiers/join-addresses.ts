@@ -46,7 +46,7 @@ const district =
 const between = /^(?:,? ?\n|, )\p{Lu}[\p{L}'’-]+(?:[ -]\p{L}[\p{L}'’-]+){0,2}(?:,? ?\n|, ?| )$/u;
 const streets = new Set(['address by label', 'street', 'Straße', 'rue', 'calle', 'flat', 'house before a town']);
 const addressEnds = new Set(['county', 'postcode', 'zip code', 'postcode and town']);
-const [longestBefore, longestBehind] = [16, 90];
+const [maxLengthBefore, maxLengthAfter] = [16, 90];
 
 /** Extends and merges the findings of places. Both the input and the result are in order and do not overlap. */
 export function joinAddresses(text: string, findings: readonly Finding[]): readonly Finding[] {
@@ -57,8 +57,8 @@ export function joinAddresses(text: string, findings: readonly Finding[]): reado
       continue;
     }
     const next = findings[index + 1];
-    const from = Math.max(joined.at(-1)?.end ?? 0, finding.start - longestBefore);
-    const to = Math.min(next?.start ?? text.length, finding.end + longestBehind);
+    const from = Math.max(joined.at(-1)?.end ?? 0, finding.start - maxLengthBefore);
+    const to = Math.min(next?.start ?? text.length, finding.end + maxLengthAfter);
     const isBeforeEnd = streets.has(finding.detector) && next?.start === to && addressEnds.has(next.detector);
     const start = finding.start - lengthBefore(text.slice(from, finding.start), text.slice(finding.start, finding.end));
     const end =
@@ -82,7 +82,7 @@ function lengthBehind(text: string, { end, detector }: Finding, to: number): num
   const isStreet = streets.has(detector);
   const doors = isStreet && detector !== 'street' && detector !== 'Straße' ? doorOfStreet : doorBehind;
   // Looks slightly past the limit, because the text after a part decides whether it belongs to the address.
-  const behind = text.slice(end, to === end + longestBehind ? to + 12 : to);
+  const behind = text.slice(end, to === end + maxLengthAfter ? to + 12 : to);
   let length = (district.exec(text)?.[0] ?? doors.exec(behind)?.[0] ?? '').length;
   let isAddress = isStreet || addressEnds.has(detector);
   for (;;) {

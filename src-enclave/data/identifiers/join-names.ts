@@ -4,7 +4,7 @@
 import type { Finding } from './identifier-class.ts';
 
 const initials = /(?<![\p{L}\p{N}.])(?:\p{Lu}h?\.[ -]?){1,3}$/u;
-const farthest = 12;
+const maxGap = 12;
 const smallWords =
   /^ (?:(?:von|van|vom|de|du|des|del|der|den|da|di|do|dos|du|ten|ter|zu|zum|bin|bint|ibn|al|el|la|le|af|av|ap|ní|mac|san|y|e|i) ){1,3}$|^ d['’]$|^-$/iu;
 /** Matches "an" inside an Irish name ("Fergal Mac an Bhaird"), but not the German preposition ("Brief von Klein an Weber"). */
@@ -21,7 +21,7 @@ export function joinNames(text: string, findings: readonly Finding[]): readonly 
     const gap = last === undefined ? '' : text.slice(last.end, finding.start);
     const isNext =
       last?.class === 'name' &&
-      gap.length < farthest &&
+      gap.length < maxGap &&
       (gap === ' ' || smallWords.test(gap) || irish.test(text.slice(Math.max(0, last.end - 5), finding.start)));
     if (finding.class !== 'name') {
       // If the last part was found as a place ("Adelaida de Nava"), the particles go to the name.
@@ -38,6 +38,6 @@ export function joinNames(text: string, findings: readonly Finding[]): readonly 
 }
 
 const initialsBefore = (text: string, from: number, start: number): number =>
-  initials.exec(text.slice(Math.max(from, start - farthest), start))?.[0].length ?? 0;
+  initials.exec(text.slice(Math.max(from, start - maxGap), start))?.[0].length ?? 0;
 const lengthBehind = (text: string, end: number, to: number): number =>
   behind.exec(text.slice(end, Math.min(to, end + 26)))?.[0].length ?? 0;

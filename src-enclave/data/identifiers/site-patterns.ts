@@ -16,23 +16,23 @@ type SitePatternSource = {
 
 export type SitePattern = SitePatternSource & { readonly find: (text: string) => readonly Finding[] };
 
-const longestPattern = 500;
-const largestProgram = 2000;
-const mostFindings = 100_000;
+const maxPatternLength = 500;
+const maxProgramSize = 2000;
+const maxFindings = 100_000;
 
 /** @throws Failure option-invalid, with a message that says why the pattern is refused. */
 export function compileSitePattern(source: SitePatternSource): SitePattern {
   const refused = (reason: string, cause?: unknown): Failure =>
     new Failure('option-invalid', `The pattern "${source.name}" ${reason}`, { cause });
-  if (source.pattern.length === 0 || source.pattern.length > longestPattern)
-    throw refused(`must have 1 to ${longestPattern} characters.`);
+  if (source.pattern.length === 0 || source.pattern.length > maxPatternLength)
+    throw refused(`must have 1 to ${maxPatternLength} characters.`);
   const compiled = compile(source.pattern, refused);
-  if (compiled.programSize() > largestProgram) throw refused('is too large: lower its repetitions.');
+  if (compiled.programSize() > maxProgramSize) throw refused('is too large: lower its repetitions.');
   if (compiled.matcher('').find()) throw refused('matches the empty text, and so everything. Require one character.');
   const find = (text: string): readonly Finding[] => {
     const findings: Finding[] = [];
     const matcher = compiled.matcher(text);
-    while (findings.length < mostFindings && matcher.find()) {
+    while (findings.length < maxFindings && matcher.find()) {
       const [start, end] = [matcher.start(), matcher.end()];
       if (end > start)
         findings.push({ class: source.class, start, end, confidence: 0.99, detector: `site: ${source.name}` });

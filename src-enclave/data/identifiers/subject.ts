@@ -148,10 +148,10 @@ function wordsOf(text: string): Pick<Subject, 'words' | 'keywords' | 'language'>
     previousEnd = index;
   }
   close();
-  return { words, keywords: found, language: mostVotes(votes) };
+  return { words, keywords: found, language: likeliestLanguage(votes) };
 }
 
-function mostVotes(votes: readonly number[]): Subject['language'] {
+function likeliestLanguage(votes: readonly number[]): Subject['language'] {
   const most = Math.max(...votes);
   const numbers = [1, 2, 3, 4] as const;
   return most === 0 ? 0 : (numbers[votes.indexOf(most)] ?? 0);
@@ -194,7 +194,7 @@ function wordAt(text: string, start: number, end: number, before: string): Word 
 }
 
 /** The maximum length of an upper-case word that can be part of a number: "GB29 NWBK 6016", "HD AB 123". */
-const longestPart = 6;
+const maxCodeWordLength = 6;
 
 function stretchesOf(text: string): Pick<Subject, 'numbers' | 'addresses' | 'hasHan'> {
   const numbers: NumberStart[] = [];
@@ -216,7 +216,7 @@ function stretchesOf(text: string): Pick<Subject, 'numbers' | 'addresses' | 'has
   };
   const endNumber = (end: number): void => {
     if (digits > digitsBefore) addStarts(text, numberStart, end, digitsBefore, numbers);
-    else if (hasLower || end - numberStart > longestPart) endRun();
+    else if (hasLower || end - numberStart > maxCodeWordLength) endRun();
     else if (hasLetter) numbers.push(numberAt(text, numberStart, digits));
     numberStart = end + 1;
     digitsBefore = digits;

@@ -36,7 +36,7 @@ type ArrangeOptions = {
 
 const nearBins = 7;
 /** The maximum number of earlier rows that each row is compared with in a bucket of similar rows. */
-const mostCompared = 20;
+const maxComparisons = 20;
 
 export function arrangeRows(index: RowIndex, options: ArrangeOptions): Arrangement {
   const { length } = index;
@@ -49,7 +49,7 @@ export function arrangeRows(index: RowIndex, options: ArrangeOptions): Arrangeme
     (row) => index.high[row] ?? 0,
     (row) => index.low[row] ?? 0,
   );
-  const repeated = dropRepeats(index, byText, place);
+  const repeated = dropDuplicates(index, byText, place);
   const byPerson = sorter.sort(
     rowsWhere(place, (row) => hasPerson(index, row)),
     (row) => index.personHigh[row] ?? 0,
@@ -97,7 +97,7 @@ function rowsWhere(place: Uint8Array, isWanted: (row: number) => boolean): Uint3
 }
 
 /** Drops rows with the same text and label as an earlier row, and returns their number. */
-function dropRepeats(index: RowIndex, order: Uint32Array, place: Uint8Array): number {
+function dropDuplicates(index: RowIndex, order: Uint32Array, place: Uint8Array): number {
   let repeated = 0;
   let labels = new Set<number>();
   let before = -1;
@@ -145,7 +145,7 @@ function forNearPairs(
     for (let end = 0, start = 0; end < rows.length; end++) {
       const row = rows[end] ?? 0;
       if (keyOf(rows[start] ?? 0) !== keyOf(row)) start = end;
-      for (let other = Math.max(start, end - mostCompared); other < end; other++) {
+      for (let other = Math.max(start, end - maxComparisons); other < end; other++) {
         const before = rows[other] ?? 0;
         if (isNear(index, before, row)) found(before, row, isKnownBefore(index, before, row, band));
       }

@@ -10,23 +10,23 @@ import type { MaskAction } from '../../protocol/datasets/masking.ts';
 import { specOf, type Task } from '../../protocol/tasks/index.ts';
 import type { Finding } from '../identifiers/identifier-class.ts';
 import { maskedParts, maskText, maskWithEdits } from '../identifiers/mask-text.ts';
-import { LeftWords } from './left-words.ts';
+import { MissedIdentifiers } from './left-words.ts';
 import { readStaging, textHash, textOf, unpackFindings, type Staged, type StagedRow } from './staging.ts';
 
 type Answer = ImportAnswer<'identifiers'>;
 type Decision = Answer['decisions'][string];
 
 const fields = ['first', 'second', 'outcome'] as const;
-const wordsAround = 80;
-const longestFound = 200;
+const contextCharacters = 80;
+const maxFindingLength = 200;
 
 export class FindingDecisions {
   readonly #classes: Answer['decisions'];
-  readonly #singly: Answer['findings'];
+  readonly #individual: Answer['findings'];
   /** The rows that have an individually decided finding. Finding IDs need a hash of the text, so they are computed only for these rows. */
   readonly #rows: ReadonlySet<string>;
   readonly #secret: Uint8Array;
-  readonly #left: LeftWords;
+  readonly #left: MissedIdentifiers;
   #maskedAgain = 0;
 
   /**
@@ -36,12 +36,12 @@ export class FindingDecisions {
   constructor(
     answer: Pick<Answer, 'decisions' | 'findings'> | undefined,
     secret: Uint8Array,
-    left: LeftWords = new LeftWords([]),
+    left: MissedIdentifiers = new MissedIdentifiers([]),
   ) {
     this.#left = left;
     this.#classes = answer?.decisions ?? {};
-    this.#singly = answer?.findings ?? {};
-    this.#rows = new Set(Object.keys(this.#singly).map((id) => id.slice(0, id.indexOf('.'))));
+    this.#individual = answer?.findings ?? {};
+    this.#rows = new Set(Object.keys(this.#individual).map((id) => id.slice(0, id.indexOf('.'))));
     this.#secret = secret;
   }
 
@@ -49,7 +49,7 @@ export class FindingDecisions {
   isDropped(row: StagedRow, singly: SinglyDecided): boolean {
     let isDropped = false;
     for (const field of fields.keys()) {
-      const single = this.#singlyOf(row, field);
+      const single = this.#individualDecisionsOf(row, field);
       for (const [index, [name]] of (row.findings[field] ?? []).entries()) {
         const decision = single?.[index];
         if (decision !== undefined) singly[decision]++;
@@ -69,7 +69,7 @@ export class FindingDecisions {
       if (row.row > last) break;
       for (const field of fields.keys())
         for (const [index, [name]] of (row.findings[field] ?? []).entries())
-          if (this.#singlyOf(row, field)?.[index] !== undefined) counts[name] = (counts[name] ?? 0) + 1;
+          if (this.#individualDecisionsOf(row, field)?.[index] !== undefined) counts[name] = (counts[name] ?? 0) + 1;
     }
     return counts;
   }
@@ -106,7 +106,7 @@ export class FindingDecisions {
   }
 
   #decided(row: StagedRow, field: number, text: string): readonly Finding[] {
-    const single = this.#singlyOf(row, field);
+    const single = this.#individualDecisionsOf(row, field);
     const decided = unpackFindings(row.findings[field] ?? []).map((finding, index) => ({
       ...finding,
       action: actionOf(single?.[index] ?? this.#classes[finding.class]),
@@ -127,9 +127,9 @@ export class FindingDecisions {
   }
 
   /** Returns the individual decisions for a field, in the order of its findings. Null if the row has none. */
-  #singlyOf(row: StagedRow, field: number): readonly (Decision | undefined)[] | null {
+  #individualDecisionsOf(row: StagedRow, field: number): readonly (Decision | undefined)[] | null {
     if (!this.#rows.has(String(row.row))) return null;
-    return this.#idsOf(row, field).map((id) => this.#singly[id]);
+    return this.#idsOf(row, field).map((id) => this.#individual[id]);
   }
 
   #idsOf(row: StagedRow, field: number): readonly string[] {
@@ -157,7 +157,7 @@ export class FindingDecisions {
           const found = row.findings[field]?.[index];
           if (found !== undefined && isPast && (wanted === null || found[0] === wanted)) {
             if (findings.length === most) return { findings, hasMore: true };
-            const single = this.#singly[id];
+            const single = this.#individual[id];
             findings.push({
               id,
               class: found[0],
@@ -192,11 +192,11 @@ function inContext(row: StagedRow, field: number, index: number) {
     before: parts
       .slice(0, 2 * index + 1)
       .join('')
-      .slice(-wordsAround),
-    found: text.slice(start, Math.min(end, start + longestFound)),
+      .slice(-contextCharacters),
+    found: text.slice(start, Math.min(end, start + maxFindingLength)),
     after: parts
       .slice(2 * index + 2)
       .join('')
-      .slice(0, wordsAround),
+      .slice(0, contextCharacters),
   };
 }

@@ -7,7 +7,7 @@ import { readStaging, textOf, textHash, type Staged } from './staging.ts';
 const letterOrDigit = String.raw`[\p{L}\p{N}]`;
 const escaped = (word: string): string => word.replaceAll(/[$()*+.?[\\\]^{|}]/gu, String.raw`\$&`);
 
-export class LeftWords {
+export class MissedIdentifiers {
   readonly #pattern: RegExp | null;
 
   constructor(words: readonly string[]) {
@@ -26,7 +26,7 @@ export class LeftWords {
    * @param ids The IDs from `answers.identifiers.sample.left`. Those whose text has changed since are ignored.
    * @throws Failure dataset-damaged, dataset-missing.
    */
-  static async of(staged: Staged, ids: readonly string[], secret: Uint8Array): Promise<LeftWords> {
+  static async of(staged: Staged, ids: readonly string[], secret: Uint8Array): Promise<MissedIdentifiers> {
     const wanted = new Map<number, { field: number; start: number; end: number; hash: string }[]>();
     for (const id of ids) {
       const [row = '', field = '', place = '', hash = ''] = id.split('.');
@@ -41,7 +41,7 @@ export class LeftWords {
         for (const { field, start, end, hash } of wanted.get(row.row) ?? [])
           if (textHash(secret, row, field) === hash) words.push(textOf(row, field).slice(start, end).trim());
       }
-    return new LeftWords(words);
+    return new MissedIdentifiers(words);
   }
 
   /** Returns the occurrences of the words in a text, except for the parts that `found` already covers. */

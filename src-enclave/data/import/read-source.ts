@@ -6,7 +6,7 @@ import { franc } from 'franc-min';
 import { readersVersion, type ColumnUse } from '../../protocol/datasets/dataset.ts';
 import type { ReadingFacts } from '../../protocol/datasets/import-facts.ts';
 import type { ImportAnswer } from '../../protocol/datasets/import-steps.ts';
-import { countedAs, personHash } from '../../storage/person-key.ts';
+import { shortHash, personHash } from '../../storage/person-key.ts';
 import { findIdentifiers } from '../identifiers/find-identifiers.ts';
 import {
   identifierClasses,
@@ -45,8 +45,8 @@ type ReadSourceOptions = {
 
 /** The field name for labels joined from a second table. No real column has this name. */
 const joinedLabels = '\0labels';
-const mostLabels = 1000;
-const longestGroup = 60;
+const maxLabels = 1000;
+const maxGroupLength = 60;
 const sampledLanguages = 300;
 
 export function readOptionsOf(source: ImportAnswer<'source'>): ReadOptions {
@@ -150,7 +150,7 @@ async function readInto(lines: SealedLines, options: ReadSourceOptions): Promise
         person,
         ...(person === null || number === null ? {} : { stored: number }),
         year,
-        group: field(columns.group)?.trim().slice(0, longestGroup) || null,
+        group: field(columns.group)?.trim().slice(0, maxGroupLength) || null,
         findings: [packFindings(found[0]), packFindings(found[1]), packFindings(found[2])],
       };
       tally.add(staged, found.flat(), target.labelsIn(outcome));
@@ -222,7 +222,7 @@ class ReadingTally {
     }
     this.#sampleLanguage(staged.first);
     for (const label of labels) this.#countLabel(label);
-    if (staged.person !== null) this.#people?.add(countedAs(staged.person));
+    if (staged.person !== null) this.#people?.add(shortHash(staged.person));
     const { year } = staged;
     if (year !== null)
       this.#years =
@@ -238,7 +238,7 @@ class ReadingTally {
   #countLabel(label: string): void {
     if (this.#labels === null) return;
     this.#labels.set(label, (this.#labels.get(label) ?? 0) + 1);
-    if (this.#labels.size > mostLabels) this.#labels = null;
+    if (this.#labels.size > maxLabels) this.#labels = null;
   }
 
   /** Detects the language of the first hundred texts, and then of every hundredth, up to `sampledLanguages` texts. */

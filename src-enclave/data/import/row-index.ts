@@ -4,7 +4,7 @@ import { Failure } from '../../base/failure.ts';
 import { signatureBins, type Signature } from './text-signatures.ts';
 
 /** The maximum number of rows in one import, which bounds the memory used. */
-const mostRows = 5_000_000;
+const maxRows = 5_000_000;
 
 type IndexedRow = {
   readonly signature: Signature;
@@ -33,7 +33,7 @@ export class RowIndex {
    * @throws Failure data-invalid for more than five million rows.
    */
   constructor(rows: number) {
-    if (rows > mostRows)
+    if (rows > maxRows)
       throw new Failure('data-invalid', 'The source has more than 5,000,000 usable rows. Import it in parts.');
     this.high = new Uint32Array(rows);
     this.low = new Uint32Array(rows);

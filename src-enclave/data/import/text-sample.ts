@@ -8,7 +8,7 @@ import type { FindingDecisions } from './finding-decisions.ts';
 import { readStaging, type Staged } from './staging.ts';
 
 const fields = ['first', 'second', 'outcome'] as const;
-const longestText = 20_000;
+const maxTextLength = 20_000;
 
 /**
  * Returns one page of the sample.
@@ -37,8 +37,8 @@ export async function sampleTexts(
           texts.push({
             number,
             field: name,
-            text: text.slice(0, longestText),
-            resumes: resumes.filter(([at]) => at <= longestText),
+            text: text.slice(0, maxTextLength),
+            resumes: resumes.filter(([at]) => at <= maxTextLength),
             row: `${row.row}.${field}`,
             hash: decisions.hashOf(row, field),
           });

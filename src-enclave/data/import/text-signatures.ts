@@ -4,7 +4,7 @@
 // The hashes are fast and not cryptographic. Anyone who could craft colliding texts could just as well leave them out of the file.
 
 export const signatureBins = 8;
-const fewestWords = 24;
+const minWords = 24;
 
 export type Signature = {
   /** With `low`, a 64-bit hash of the words. */
@@ -30,7 +30,7 @@ export function signatureOf(first: string, second: string | null): Signature {
     if (run < (minima[bin] ?? 0)) minima[bin] = run;
     [before, last] = [last, hash];
   }
-  return { high, low, bins: words.length < fewestWords ? null : Uint16Array.from(minima) };
+  return { high, low, bins: words.length < minWords ? null : Uint16Array.from(minima) };
 }
 
 /** Computes a 32-bit FNV-1a hash. A different odd `factor` gives a different hash function. */

@@ -15,7 +15,7 @@ const asItIs = (text: string): string => text;
 const generalFormat: CellFormat = { number: numberText, text: asItIs, isDressing: false };
 
 /** Excel's limit on the length of a format code. */
-const longestCode = 255;
+const maxCodeLength = 255;
 /**
  * True for an integer of 16 or more digits, which a float64 may not hold exactly. A program that wrote that many digits meant all of them.
  */
@@ -34,7 +34,7 @@ export function cellFormat(id: number, own: string | undefined, isFrom1904: bool
   if (own === undefined && isWithin(id, [27, 36], [50, 58], [71, 81])) return date;
   if (own === undefined && (isWithin(id, [5, 8], [41, 44]) || id > 49)) return generalFormat;
   const code = own ?? getFormatFromId(id);
-  if (code.length > longestCode || /^(?:general|@|)$/i.test(code)) return generalFormat;
+  if (code.length > maxCodeLength || /^(?:general|@|)$/i.test(code)) return generalFormat;
   if (/^0+$/.test(code)) return { ...byCode(code), number: padded(code) };
   const { type } = getFormatInfo(code);
   if (type === 'date' || type === 'datetime') return date;

@@ -9,7 +9,7 @@ import type { ReadContext, Records } from './read-context.ts';
 import { RowLog } from './row-log.ts';
 import type { SourceFile } from './source-file.ts';
 import type { Encoding, SourceRecord } from './source-types.ts';
-import { asUsual, shapeOf } from './table-form.ts';
+import { toStandardCsv, shapeOf } from './table-form.ts';
 import type { TableForm } from './table-form.ts';
 import { TableRows } from './table-rows.ts';
 
@@ -66,7 +66,7 @@ function readTable(
   context: ReadContext,
   watch = { hasNul: false },
 ): AsyncIterable<string> {
-  return asUsual(readText(file, encoding, context, watch), writing, file.name);
+  return toStandardCsv(readText(file, encoding, context, watch), writing, file.name);
 }
 
 /** True if quotes enclose fields in this file. It scans the whole file, because a single quote near the end can decide the question. */

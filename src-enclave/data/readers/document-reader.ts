@@ -4,12 +4,12 @@
 import { Worker } from 'node:worker_threads';
 
 import { ownModule, sourceOptions } from '../../base/source-program.ts';
-import type { Shown } from './documents/page.ts';
+import type { ExtractedText } from './documents/page.ts';
 import { formatBytes } from './source-failure.ts';
 
 type DocumentKind = 'office' | 'rtf' | 'pdf';
 export type DocumentRequest = { readonly kind: DocumentKind; readonly name: string; readonly bytes: Uint8Array };
-export type DocumentAnswer = Shown | { readonly wrong: string };
+export type DocumentAnswer = ExtractedText | { readonly wrong: string };
 
 export const maximumDocumentBytes = 64_000_000;
 const maximumMemoryMb = 512;
@@ -19,11 +19,11 @@ const maximumMemoryMb = 512;
  */
 const maximumGrowthBytes = 400_000_000;
 /**
- * The time limits for one document. It is stopped after `longestMs` once the process has used more than `longestAtWorkMs` of CPU time,
- * which allows for a busy computer, and after `longestBusyMs` in any case.
+ * The time limits for one document. It is stopped after `softTimeoutMs` once the process has used more than `maxCpuMs` of CPU time,
+ * which allows for a busy computer, and after `hardTimeoutMs` in any case.
  */
-const [longestMs, longestBusyMs, longestAtWorkMs] = [20_000, 120_000, 10_000];
-const lookEveryMs = 50;
+const [softTimeoutMs, hardTimeoutMs, maxCpuMs] = [20_000, 120_000, 10_000];
+const pollIntervalMs = 50;
 
 const workerFile = ownModule(import.meta.url, './document-worker.ts', 'document-worker');
 
@@ -47,7 +47,7 @@ function startWorker(): Worker {
   return worker;
 }
 
-type Begun = {
+type UsageBaseline = {
   readonly atMs: number;
   readonly cpu: NodeJS.CpuUsage;
   /**
@@ -56,17 +56,17 @@ type Begun = {
   leastBytes: number;
 };
 
-type TooMuch = 'memory' | 'time';
+type ExceededLimit = 'memory' | 'time';
 
-function tooMuch(begun: Begun): TooMuch | null {
+function exceededLimit(begun: UsageBaseline): ExceededLimit | null {
   const { atMs, cpu } = begun;
   const bytes = process.memoryUsage.rss();
   begun.leastBytes = Math.min(begun.leastBytes, bytes);
   if (bytes - begun.leastBytes > maximumGrowthBytes) return 'memory';
   const tookMs = performance.now() - atMs;
-  if (tookMs < longestMs) return null;
+  if (tookMs < softTimeoutMs) return null;
   const { user, system } = process.cpuUsage(cpu);
-  return tookMs > longestBusyMs || (user + system) / 1000 > longestAtWorkMs ? 'time' : null;
+  return tookMs > hardTimeoutMs || (user + system) / 1000 > maxCpuMs ? 'time' : null;
 }
 
 export class DocumentReader {
@@ -87,11 +87,11 @@ export class DocumentReader {
       : last;
   }
 
-  async #ask(request: DocumentRequest): Promise<DocumentAnswer | TooMuch> {
+  async #ask(request: DocumentRequest): Promise<DocumentAnswer | ExceededLimit> {
     const worker = (this.#worker ??= startWorker());
     const begun = { atMs: performance.now(), cpu: process.cpuUsage(), leastBytes: process.memoryUsage.rss() };
-    const answer = await new Promise<DocumentAnswer | TooMuch>((resolve) => {
-      const end = (found: DocumentAnswer | TooMuch): void => {
+    const answer = await new Promise<DocumentAnswer | ExceededLimit>((resolve) => {
+      const end = (found: DocumentAnswer | ExceededLimit): void => {
         clearInterval(timer);
         worker.off('message', end);
         worker.off('exit', fail);
@@ -99,9 +99,9 @@ export class DocumentReader {
       };
       const fail = (): void => end('time');
       const timer = setInterval(() => {
-        const much = tooMuch(begun);
+        const much = exceededLimit(begun);
         if (much !== null) end(much);
-      }, lookEveryMs);
+      }, pollIntervalMs);
       worker.on('message', end);
       worker.on('exit', fail);
       worker.postMessage(request);

@@ -7,18 +7,18 @@ import { parentPort } from 'node:worker_threads';
 import { Failure } from '../../base/failure.ts';
 import { maximumDocumentBytes } from './document-reader.ts';
 import type { DocumentAnswer, DocumentRequest } from './document-reader.ts';
-import type { Shown } from './documents/page.ts';
+import type { ExtractedText } from './documents/page.ts';
 import { damagedDocument } from './xml.ts';
 
 /** The maximum nesting depth of embedded documents. */
-const deepestLetter = 3;
+const maxEmbeddingDepth = 3;
 
 /** Extracts a document's text. Each format's reader is loaded when it is first needed. */
 async function textOf(
   request: DocumentRequest,
   allowance = { bytes: maximumDocumentBytes },
   depth = 0,
-): Promise<Shown> {
+): Promise<ExtractedText> {
   const { kind, name } = request;
   const bytes = Buffer.from(request.bytes.buffer, request.bytes.byteOffset, request.bytes.length);
   if (kind === 'pdf') return await (await import('./documents/pdf-text.ts')).textOfPdf(name, bytes);
@@ -29,7 +29,7 @@ async function textOf(
   }
   const { textOfOffice } = await import('./documents/office-text.ts');
   return await textOfOffice(name, bytes, allowance, async (part, inserted) => {
-    if (depth === deepestLetter) return null;
+    if (depth === maxEmbeddingDepth) return null;
     const { textOfDocument } = await import('./documents/document-text.ts');
     const document = { name, bytes: inserted, type: extname(part).toLowerCase() };
     const found = await textOfDocument(document, (inner) => textOf(inner, allowance, depth + 1)).catch(() => null);

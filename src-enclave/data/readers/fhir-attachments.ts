@@ -8,7 +8,7 @@ import { hasCode } from '../../base/failure.ts';
 import type { BinaryStore } from './binary-store.ts';
 import type { DocumentReader } from './document-reader.ts';
 import { textOfDocument } from './documents/document-text.ts';
-import type { Shown } from './documents/page.ts';
+import type { ExtractedText } from './documents/page.ts';
 import { idInReference } from './fhir-resource.ts';
 import type { Attachment } from './fhir-resource.ts';
 import { maximumLineBytes } from './limits.ts';
@@ -16,7 +16,7 @@ import { asSourceFailure, formatBytes, outsideFolder } from './source-failure.ts
 import { isInside, openSourceFile, readRange } from './source-file.ts';
 
 type AttachmentText =
-  | ({ readonly kind: 'text' } & Shown)
+  | ({ readonly kind: 'text' } & ExtractedText)
   /** The attachment is empty or is not text, such as an image or a scan. */
   | { readonly kind: 'other' }
   /** The attachment is stored outside the export. */

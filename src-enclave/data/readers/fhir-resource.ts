@@ -2,12 +2,12 @@
 // conform to FHIR is treated as absent.
 
 import { textOfHtml } from './documents/html-text.ts';
-import type { Shown } from './documents/page.ts';
+import type { ExtractedText } from './documents/page.ts';
 import { listOf, member, textAt } from './json-value.ts';
 
 export type Attachment = { readonly contentType: string; readonly data: string | null; readonly url: string };
 /** A raw string from the resource, or a narrative that has been converted from HTML. */
-type Text = string | Shown;
+type Text = string | ExtractedText;
 type ResourceText = { readonly texts: readonly Text[]; readonly attachments: readonly Attachment[] };
 
 // The resource types that messages may name. Any other value could contain arbitrary data and is counted as "other".
@@ -129,7 +129,7 @@ export function conceptOf(concept: unknown): string {
   return '';
 }
 
-const narrativeOf = (holder: unknown): Shown => textOfHtml(textAt(holder, 'text', 'div'));
+const narrativeOf = (holder: unknown): ExtractedText => textOfHtml(textAt(holder, 'text', 'div'));
 
 function withNarrative(found: ResourceText, resource: object): ResourceText {
   const hasWords = found.texts.some((text) => (typeof text === 'string' ? text : text.text).trim() !== '');

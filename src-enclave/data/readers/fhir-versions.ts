@@ -51,12 +51,12 @@ export class ResourceVersions {
     const [, type = '', id = '', meta = ''] = beginning.exec(line.slice(0, 2000)) ?? [];
     const updated = /"lastUpdated"\s*:\s*"([^"]+)"/.exec(meta)?.[1] ?? '';
     if (id === '' || updated === '') return true;
-    this.#add(`${type}/${id}`, newness(updated, /"versionId"\s*:\s*"([^"]+)"/.exec(meta)?.[1] ?? ''));
+    this.#add(`${type}/${id}`, recency(updated, /"versionId"\s*:\s*"([^"]+)"/.exec(meta)?.[1] ?? ''));
     return false;
   }
 
   seeParsed(resource: object): void {
-    if (textAt(resource, 'id') !== '') this.#add(`${typeOf(resource)}/${textAt(resource, 'id')}`, newnessOf(resource));
+    if (textAt(resource, 'id') !== '') this.#add(`${typeOf(resource)}/${textAt(resource, 'id')}`, recencyOf(resource));
   }
 
   delete(reference: string): void {
@@ -75,7 +75,7 @@ export class ResourceVersions {
     if (this.#deleted.has(reference) || this.#deleted.has(`Patient/${personOf(resource)}`)) return 'deleted';
     const newest = this.#repeated.get(reference);
     if (newest === undefined) return null;
-    if (newnessOf(resource) < newest || this.#given.has(reference)) return 'older-versions';
+    if (recencyOf(resource) < newest || this.#given.has(reference)) return 'older-versions';
     this.#given.add(reference);
     return null;
   }
@@ -88,11 +88,11 @@ export class ResourceVersions {
   }
 }
 
-const newnessOf = (resource: object): number =>
-  newness(textAt(resource, 'meta', 'lastUpdated'), textAt(resource, 'meta', 'versionId'));
+const recencyOf = (resource: object): number =>
+  recency(textAt(resource, 'meta', 'lastUpdated'), textAt(resource, 'meta', 'versionId'));
 
 /** Returns a sortable recency: the update time in milliseconds, with the version number as a fraction to break ties. */
-function newness(updated: string, version: string): number {
+function recency(updated: string, version: string): number {
   const time = Date.parse(updated);
   const number = /^\d{1,9}$/.test(version) ? Number(version) : 0;
   return Number.isNaN(time) ? number : time + Math.min(number, 4000) / 4096;

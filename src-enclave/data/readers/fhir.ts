@@ -5,7 +5,7 @@ import { Failure } from '../../base/failure.ts';
 import { BinaryStore } from './binary-store.ts';
 import { DocumentReader } from './document-reader.ts';
 import { shownOfMarkup } from './documents/marked-up-text.ts';
-import type { Shown } from './documents/page.ts';
+import type { ExtractedText } from './documents/page.ts';
 import { plainness, textOfAttachment } from './fhir-attachments.ts';
 import type { AttachmentPlaces } from './fhir-attachments.ts';
 import { conceptOf, dateOf, encounterOf, personOf, shownType, textOfResource, typeOf } from './fhir-resource.ts';
@@ -155,7 +155,7 @@ async function wordsOf(
   log: RowLog,
 ): Promise<string | null> {
   const { texts, attachments } = textOfResource(resource);
-  const forms: Shown[] = [];
+  const forms: ExtractedText[] = [];
   // Attachments are taken to be one document in several formats, so only the plainest readable format is used. Several attachments in that
   // format are its parts.
   let format: number | null = null;

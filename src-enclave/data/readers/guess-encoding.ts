@@ -80,11 +80,11 @@ const candidates: readonly (readonly [Encoding, readonly string[]])[] = [
   ['ibm850', western],
   ['windows-1250', central],
 ];
-const mostBytes = 100_000;
+const maxSampleBytes = 100_000;
 
 /** Guesses the legacy code page of bytes that are not UTF-8. */
 export function guessCodePage(pieces: readonly Uint8Array[]): Encoding {
-  const bytes = Buffer.concat(pieces.map(aroundLetters)).subarray(0, mostBytes);
+  const bytes = Buffer.concat(pieces.map(aroundLetters)).subarray(0, maxSampleBytes);
   const runs = bytes.toString('latin1').match(/[\u0080-\u00FF]+/g) ?? [];
   const length = runs.reduce((sum, run) => sum + run.length, 0);
   // Long runs of non-ASCII bytes indicate Chinese, Japanese, Korean, Cyrillic or Greek.

@@ -27,11 +27,11 @@ type Found = {
   readonly hasHeader: boolean;
 };
 
-const mostTitles = 30;
+const maxTitleRows = 30;
 
-/** Returns the index of the first record that contains all these names, or -1. Only the first `mostTitles` records are searched. */
+/** Returns the index of the first record that contains all these names, or -1. Only the first `maxTitleRows` records are searched. */
 export const headerNaming = (records: readonly TableRecord[], named: readonly string[]): number =>
-  records.slice(0, mostTitles).findIndex(({ cells }) => {
+  records.slice(0, maxTitleRows).findIndex(({ cells }) => {
     const names = cells.map((cell) => cell.trim());
     return named.every((name) => findColumn(names, name) !== undefined);
   });
@@ -52,7 +52,7 @@ export function findHeader(
     if (index !== -1) return { index, hasHeader: true };
   }
   const usual = usualExtent(rows.slice(1));
-  const first = rows.slice(0, mostTitles).findIndex((cells) => extent(cells) >= usual);
+  const first = rows.slice(0, maxTitleRows).findIndex((cells) => extent(cells) >= usual);
   if (first > 0) {
     const cells = rows[first] ?? [];
     const following = rows.slice(first + 1);

@@ -5,7 +5,7 @@ import type { TableRecord } from './header.ts';
 
 type Merged = { readonly column: number; readonly first: number; readonly last: number };
 
-const mostMerged = 100_000;
+const maxMergedRanges = 100_000;
 
 /**
  * Returns a sheet's merged ranges, sorted by first row. Excel lists them after the rows, so this takes an extra pass over the part.
@@ -24,7 +24,7 @@ export async function findMerged(
       /mergeCell [^<>]*ref="([A-Z]{1,3}\d{1,7}):([A-Z]{1,3}\d{1,7})"/g,
     )) {
       const [first, last] = [start, end].map((place) => Number(place.replace(/^[A-Z]+/, '')));
-      if (first !== undefined && last !== undefined && last > first && found.length < mostMerged)
+      if (first !== undefined && last !== undefined && last > first && found.length < maxMergedRanges)
         found.push({ column: columnOf(start), first, last });
     }
     rest = text.slice(Math.max(text.lastIndexOf('<'), text.length - 200));

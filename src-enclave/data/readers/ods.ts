@@ -4,7 +4,7 @@
 import { numberText } from './cell-format.ts';
 import { CellRuns } from './documents/cell-runs.ts';
 import { OdtStyles, lookOf } from './documents/odt-styles.ts';
-import { plainLook } from './documents/page.ts';
+import { plainFormat } from './documents/page.ts';
 import { RowCells } from './sheet-rows.ts';
 import type { Sheet } from './sheet-rows.ts';
 import { formatCount, invalid } from './source-failure.ts';
@@ -14,12 +14,12 @@ import type { ZipPackage } from './zip-package.ts';
 import type { TableRecord } from './header.ts';
 
 const content = 'content.xml';
-const mostColumns = 16_384;
+const maxSheetColumns = 16_384;
 /**
  * The maximum total number of row repetitions. The format stores a repeated row once with a count, and real patient data does not repeat
  * this often.
  */
-const mostRepeats = 100_000;
+const maxRepeats = 100_000;
 
 /**
  * Lists the sheets, which takes one pass over the file.
@@ -156,11 +156,11 @@ class TableReader implements XmlHandler {
     else if (this.#notes > 0) return;
     else if (name === 'table') this.isDone = true;
     else if (name === 'p') this.#isText = false;
-    else if (name === 'span') this.#runs.look = plainLook;
+    else if (name === 'span') this.#runs.look = plainFormat;
     else if (name === 'table-cell' || name === 'covered-table-cell') {
       const written = this.#runs.take();
       const [text, number] = this.#given === null ? ['', null] : shownBy(this.#given, written);
-      const end = Math.min(mostColumns, this.#column + this.#cellRepeats);
+      const end = Math.min(maxSheetColumns, this.#column + this.#cellRepeats);
       if (text !== '') for (let column = this.#column; column < end; column++) this.#cells.set(column, text, number);
       if (text !== '' && this.#spanned > 1) this.#merged.set(this.#column, { text, last: this.#line + this.#spanned });
       if (name === 'covered-table-cell')
@@ -171,9 +171,9 @@ class TableReader implements XmlHandler {
       const row = this.#cells.take();
       const { cells } = row;
       if (cells.length > 0) this.#repeated += this.#rowRepeats - 1;
-      if (this.#repeated > mostRepeats)
+      if (this.#repeated > maxRepeats)
         throw invalid(
-          `${this.#file} holds the same row more than ${formatCount(mostRepeats)} times, as no table of people does.`,
+          `${this.#file} holds the same row more than ${formatCount(maxRepeats)} times, as no table of people does.`,
         );
       if (cells.length > 0)
         for (let repeat = 1; repeat <= this.#rowRepeats; repeat++)

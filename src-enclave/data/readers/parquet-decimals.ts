@@ -3,7 +3,7 @@
 
 import { parquetSchema, type FileMetaData } from 'hyparquet';
 
-const mostDigits = 76;
+const maxDigits = 76;
 
 /** Returns the scale of each long decimal column, and modifies the schema so that these columns are read as raw values. */
 export function takeLongDecimals(metadata: FileMetaData): ReadonlyMap<string, number> {
@@ -11,7 +11,7 @@ export function takeLongDecimals(metadata: FileMetaData): ReadonlyMap<string, nu
   for (const { element } of parquetSchema(metadata).children) {
     const { name, type, converted_type: converted, precision = 0, scale = 0 } = element;
     const isRaw = type === 'INT64' || (type === 'FIXED_LEN_BYTE_ARRAY' && (element.type_length ?? 0) <= 32);
-    if (converted !== 'DECIMAL' || !isRaw || precision <= 15 || scale < 0 || scale > mostDigits) continue;
+    if (converted !== 'DECIMAL' || !isRaw || precision <= 15 || scale < 0 || scale > maxDigits) continue;
     delete element.converted_type;
     delete element.logical_type;
     scales.set(name, scale);

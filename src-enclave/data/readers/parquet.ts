@@ -20,7 +20,7 @@ import { flatColumns, readByPages } from './parquet-pages.ts';
 import { checkUnchanged, readRange } from './source-file.ts';
 import type { SourceFile } from './source-file.ts';
 
-const rowsTogether = 20_000;
+const batchRows = 20_000;
 const maximumGroupValues = 20_000_000;
 
 const bounded = (unpack: (input: Uint8Array, length: number) => Uint8Array) => (input: Uint8Array, length: number) => {
@@ -112,7 +112,7 @@ export async function* readParquet(table: ParquetTable, context: ReadContext): R
     const end = start + Number(group.num_rows);
     const batches = isTooLarge(group, chosen)
       ? byPages(table, group, columns, context)
-      : together(table, group, columns, start, isSample ? 500 : rowsTogether);
+      : readWholeGroup(table, group, columns, start, isSample ? 500 : batchRows);
     let line = start;
     for await (const rows of batches) {
       for (const row of rows) {
@@ -138,7 +138,7 @@ export async function* readParquet(table: ParquetTable, context: ReadContext): R
 type Batches = AsyncGenerator<readonly object[], void, undefined>;
 
 /** Decodes a row group whose columns fit in memory, yielding `count` rows at a time. */
-async function* together(
+async function* readWholeGroup(
   { file, metadata }: ParquetTable,
   group: RowGroup,
   columns: readonly string[],

@@ -32,7 +32,7 @@ export class QuoteGuard {
   /** The number of enclosed fields that need their quotes, because they contain a delimiter, a line break or a doubled quote. */
   #needed = 0;
   /** The number of opening quotes that are not closed properly or that enclose whole rows. */
-  #astray = 0;
+  #malformed = 0;
   readonly #shape: RowShape;
   readonly #onTrouble: (trouble: QuoteTrouble) => void;
   /** The buffered text, which starts with a record on line `#line`. Everything before `#from` has been checked. */
@@ -48,7 +48,7 @@ export class QuoteGuard {
   /** Returns whether quotes enclose fields in the text so far, or null if there is no evidence either way. */
   encloses(): boolean | null {
     if (this.#needed > 0 || (this.#enclosed > 0 && this.#enclosed * 2 >= this.#line)) return true;
-    return this.#astray > 0 ? false : null;
+    return this.#malformed > 0 ? false : null;
   }
 
   push(chunk: string): string {
@@ -93,7 +93,7 @@ export class QuoteGuard {
       const hasLines = !isSeen || lineEndFrom(this.#text, quote) < close;
       if (isClosed && !this.#takesRows(record, quote, close, hasLines)) this.#from = close + 1;
       else {
-        this.#astray++;
+        this.#malformed++;
         // A field on a single line, such as `"Weak" since Monday`, is passed on, and the parser keeps its quotes.
         const isCut = !isSeen && lineEndFrom(this.#text, quote) === this.#text.length;
         const kind = isClosed ? 'rows' : isCut ? 'cut' : 'open';

@@ -13,7 +13,7 @@ const names = {
   instance: /^(?:redcap_repeat_instance|Repeat Instance)$/,
 } as const;
 /** The maximum number of rows in one record. Further rows are treated as a new record. */
-const mostRows = 10_000;
+const maxRecordRows = 10_000;
 
 export const isOfRedcap = (columns: readonly string[]): boolean =>
   columns.some((name) => name === 'redcap_event_name' || names.instance.test(name));
@@ -27,7 +27,7 @@ export async function* filledForms(records: Records, sample: readonly SourceReco
   let rows: SourceRecord[] = [];
   for await (const record of records) {
     const [first] = rows;
-    if (first !== undefined && (!forms.areOfOne(first, record) || rows.length === mostRows)) {
+    if (first !== undefined && (!forms.areOfOne(first, record) || rows.length === maxRecordRows)) {
       yield* forms.fill(rows);
       rows = [];
     }

@@ -7,7 +7,7 @@ import type { ReadSummary, RowError, RowErrorKind, SourceNote, SourceNoteCode } 
 import { noteOf } from '../../protocol/words/note-words.ts';
 
 // The number of bad rows from which their share is already checked before the end of the file.
-const earlyVerdict = 1000;
+const earlyCheckBadRows = 1000;
 
 export class RowLog {
   rows = 0;
@@ -15,7 +15,7 @@ export class RowLog {
   readonly #onRowError: 'stop' | 'skip';
   readonly #kept: RowError[] = [];
   readonly #counts = new Map<SourceNoteCode, { count: number; more: string }>();
-  readonly #told: SourceNote[] = [];
+  readonly #sourceWideNotes: SourceNote[] = [];
   #bad = 0;
   #joined = 0;
   #formulaCells = 0;
@@ -36,7 +36,7 @@ export class RowLog {
     this.#passed++;
     if (this.#kept.length < keptRowErrors) this.#kept.push({ file, line, kind, message });
     if (this.#onRowError === 'stop') throw invalid(`${file}, line ${formatCount(line)}: ${message}`);
-    if (this.#bad >= earlyVerdict) this.#checkShare();
+    if (this.#bad >= earlyCheckBadRows) this.#checkShare();
   }
 
   /** Records a good row and returns its row number, counted from 0. */
@@ -71,7 +71,7 @@ export class RowLog {
 
   /** Adds a note that applies once to the whole source. */
   tell(note: SourceNote): void {
-    this.#told.push(note);
+    this.#sourceWideNotes.push(note);
   }
 
   /**
@@ -84,7 +84,7 @@ export class RowLog {
 
   summary(isComplete: boolean, sourceNotes: readonly SourceNote[] = []): ReadSummary {
     const notes = [...this.#counts].map(([code, { count, more }]) => noteOf(code, { count }, more));
-    notes.push(...this.#told);
+    notes.push(...this.#sourceWideNotes);
     if (this.#formulaCells > 0) notes.push(noteOf('formula-cells', { count: this.#formulaCells }));
     if (this.#bad > 0) notes.push(noteOf('row-errors', { count: this.#bad }, `Where: ${this.#places()}.`));
     return {

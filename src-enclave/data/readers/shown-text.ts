@@ -11,10 +11,10 @@ import type { ReadContext, Records } from './read-context.ts';
 import type { RowLog } from './row-log.ts';
 
 /** Matches markers for a missing value. "None" and "null" are excluded because they can be words; "null" is German for zero. */
-const nothing =
+const missingValue =
   /^(?:NULL|\(null\)|\\N|NaN|nan|#(?:N\/A|N\/D|NV|NAME\?|NOM\?|NULL!|NUM!|ZAHL!|DIV\/0!|VALUE!|WERT!|VALEUR!|REF!|BEZUG!))$/;
 /** Matches the Windows-1252 characters that result when the bytes of one UTF-8 character are decoded separately. */
-const twice = /[ÂÃÄÅâ][\u0080-\u00BF€‚ƒ„…†‡ˆ‰Š‹ŒŽ‘’“”•–—˜™š›œžŸ]/;
+const doubleEncoded = /[ÂÃÄÅâ][\u0080-\u00BF€‚ƒ„…†‡ˆ‰Š‹ŒŽ‘’“”•–—˜™š›œžŸ]/;
 /** Matches Symbol or Wingdings characters that were pasted from Word. Without their font, µ cannot be told from a circle. */
 const fontlessSigns = /[\uF020-\uF0FF]/;
 const accentMarks = /[\u0300-\u036F]/;
@@ -32,7 +32,7 @@ export async function* shownRecords(
   const nameOf = (name: string): string => {
     const known = names.get(name);
     if (known !== undefined) return known;
-    const shown = savedOnce(name).normalize('NFC');
+    const shown = repairDoubleEncoding(name).normalize('NFC');
     names.set(name, shown);
     return shown;
   };
@@ -41,7 +41,7 @@ export async function* shownRecords(
     for (const [name, value] of record.fields)
       fields.set(
         nameOf(name),
-        options.isVerbatim === true && !nothing.test(value) ? value : shownCell(value, log, name === read),
+        options.isVerbatim === true && !missingValue.test(value) ? value : shownCell(value, log, name === read),
       );
     yield { ...record, fields };
   }
@@ -56,11 +56,11 @@ function shownCell(value: string, log: RowLog, isRead: boolean): string {
 }
 
 function shownText(value: string, log: RowLog, isRead: boolean): string {
-  if (value.length <= 8 && nothing.test(value)) {
+  if (value.length <= 8 && missingValue.test(value)) {
     log.note('no-value');
     return '';
   }
-  let text = savedOnce(value);
+  let text = repairDoubleEncoding(value);
   if (text !== value) log.note('saved-twice');
   const shown = isRead ? null : shownOfMarkup(text);
   if (shown !== null) {
@@ -75,8 +75,8 @@ function shownText(value: string, log: RowLog, isRead: boolean): string {
   return accentMarks.test(text) ? text.normalize('NFC') : text;
 }
 
-function savedOnce(text: string): string {
-  if (!twice.test(text)) return text;
+function repairDoubleEncoding(text: string): string {
+  if (!doubleEncoded.test(text)) return text;
   // Bytes that are unassigned in Windows-1252 survive as control characters.
   const bytes = Buffer.concat(
     text

@@ -8,7 +8,7 @@ import { RowLog } from './row-log.ts';
 import type { SourceRecord } from './source-types.ts';
 import { WrittenCells } from './written-cells.ts';
 
-const [lookedAtBytes, lookedAtRows] = [1_000_000, 2000];
+const [maxSampleBytes, maxSampleRows] = [1_000_000, 2000];
 
 /** @param read Reads the table's rows from the start on every call. */
 export async function* exportedRecords(read: (context: ReadContext) => Records, context: ReadContext): Records {
@@ -16,7 +16,7 @@ export async function* exportedRecords(read: (context: ReadContext) => Records, 
     read({ ...context, sampleBytes, progress: context.progress.unseen(), log: new RowLog('skip', Infinity) });
   // The sample is read separately and only when needed, so that a preview and the full import make the same decisions.
   let beginning: Promise<readonly SourceRecord[]> | null = null;
-  const sample = async (): Promise<readonly SourceRecord[]> => await (beginning ??= firstOf(quietly(lookedAtBytes)));
+  const sample = async (): Promise<readonly SourceRecord[]> => await (beginning ??= firstOf(quietly(maxSampleBytes)));
   const rows = read(context);
   try {
     const first = await rows.next();
@@ -41,6 +41,6 @@ async function* following(first: SourceRecord, others: Records): Records {
 
 async function firstOf(records: Records): Promise<readonly SourceRecord[]> {
   const found: SourceRecord[] = [];
-  for await (const record of records) if (found.push(record) === lookedAtRows) break;
+  for await (const record of records) if (found.push(record) === maxSampleRows) break;
   return found;
 }

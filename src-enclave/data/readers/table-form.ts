@@ -24,7 +24,7 @@ export type TableForm = CsvForm &
   };
 
 /** Converts wrapped or backslash-escaped text to standard CSV. */
-export function asUsual(
+export function toStandardCsv(
   text: AsyncIterable<string>,
   writing: TableForm['writing'],
   name: string,
@@ -33,7 +33,7 @@ export function asUsual(
   return writing === 'wrapped' ? unwrapRows(text, name) : doubleQuotes(text);
 }
 
-const lookedAt = 1000;
+const maxSampleRecords = 1000;
 
 /** The candidate delimiters. "^" is used by MUMPS, on which many hospital systems run. */
 const delimiters = [',', ';', '\t', '|', '^'] as const;
@@ -62,7 +62,7 @@ export async function findTableForm(
   given: Given,
 ): Promise<{ readonly form: TableForm; readonly notes: readonly SourceNote[] }> {
   const writing = hasWrappedRows(written) ? 'wrapped' : hasBackslashQuotes(written) ? 'backslashes' : 'usual';
-  const text = await whole(asUsual(once(written), writing, name));
+  const text = await whole(toStandardCsv(once(written), writing, name));
   // Excel takes the delimiter from a first line such as "sep=;" and then skips that line.
   const hint = /^\uFEFF?[\r\n]*"?sep=(.)"?[\r\n]/i.exec(text);
   const formOf = async (delimiter: string, isQuoted: boolean) => {
@@ -111,7 +111,7 @@ async function recordsOf(text: string, name: string, form: CsvForm): Promise<rea
   try {
     for await (const batch of parseRecords(once(text), name, form)) {
       records.push(...batch);
-      if (records.length >= lookedAt) break;
+      if (records.length >= maxSampleRecords) break;
     }
   } catch (error) {
     if (records.length === 0) throw error;

@@ -10,7 +10,7 @@ import type { RowErrorKind, SourceRecord } from './source-types.ts';
 import type { TableLayout } from './table-layout.ts';
 
 /** The maximum number of blank or single-cell lines that are buffered to see whether the table continues. */
-const mostAfter = 1000;
+const maxBufferedLines = 1000;
 
 const tooMany =
   'it has more fields than there are columns. Look for a delimiter in a text or number without quotes, or a quote that is not closed.';
@@ -109,7 +109,7 @@ export class TableRows {
     const isAlone = filled === 1 && key !== null && columns.length > 2;
     if (filled === 0 || ((isShort || isAlone) && !hasKey) || isPageLine(cells, this.#layout)) {
       this.#after.push(record);
-      return this.#after.length > mostAfter ? this.#settle() : [];
+      return this.#after.length > maxBufferedLines ? this.#settle() : [];
     }
     if (this.#isHeader(cells)) return [...this.#settle(true), { line, kind: 'header-again' }];
     const settled = this.#settle();

@@ -35,13 +35,13 @@ export type WorkbookForm = SheetForm & {
   readonly more: readonly SheetForm[];
 };
 
-const lookedAt = 500;
-const fewestSampled = 30;
+const maxSampleRecords = 500;
+const minSampledRows = 30;
 /**
  * The maximum number of characters scanned to look at another sheet. OpenDocument stores all sheets in one part, so sheets beyond this
  * point are examined only if all are requested.
  */
-const mostGlanced = 20_000_000;
+const maxGlanceCharacters = 20_000_000;
 
 const listed = (names: readonly string[]): string => names.slice(0, 30).join(', ');
 
@@ -74,7 +74,7 @@ export async function findWorkbookForm(
     const alike: Sheet[] = [];
     const more: SheetForm[] = [];
     for (const sheet of sheets.filter((one) => one !== chosen && !one.isHidden && form.hasHeader)) {
-      const first = areAll ? await firstRecords(sheet) : await firstRecords(sheet, true, mostGlanced);
+      const first = areAll ? await firstRecords(sheet) : await firstRecords(sheet, true, maxGlanceCharacters);
       if (headerNaming(first, form.columns) === -1) continue;
       const { form: other } = layOut(first, sheet);
       if (!other.hasHeader || columnsKey(other.columns) !== columnsKey(form.columns)) continue;
@@ -130,7 +130,7 @@ export async function* readWorkbook(file: SourceFile, form: WorkbookForm, contex
     const sizeBytes = parts.reduce((sum, { sheet }) => sum + sheet.sizeBytes, 0);
     let [characters, told, shownRows] = [0, 0, 0];
     // A sample also needs enough visible rows, because a filter may hide the whole beginning.
-    const isSampled = (): boolean => characters > context.sampleBytes && shownRows > fewestSampled;
+    const isSampled = (): boolean => characters > context.sampleBytes && shownRows > minSampledRows;
     const progress = (): void => {
       const reached = Math.floor(file.sizeBytes * Math.min(1, characters / Math.max(1, sizeBytes)));
       if (isSample) context.progress.sample(reached - told);
@@ -216,9 +216,9 @@ async function firstRecords(
   let characters = 0;
   for await (const batch of sheet.read((length) => (characters += length), isGlance)) {
     records.push(...batch.filter(({ cells }) => extent(cells) > 0));
-    if (records.length >= lookedAt || characters > mostCharacters) break;
+    if (records.length >= maxSampleRecords || characters > mostCharacters) break;
   }
-  return records.slice(0, lookedAt);
+  return records.slice(0, maxSampleRecords);
 }
 
 const leftOut =

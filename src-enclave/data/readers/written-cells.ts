@@ -103,7 +103,7 @@ function unescaped(value: string): Reading | null {
 }
 
 /** The length from which an encoded value is a blob rather than a key. A 512-bit hash has only 128 hexadecimal digits. */
-const longestKey = 200;
+const minBlobLength = 200;
 
 function bytesOf(value: string): Buffer | null {
   const bare = value
@@ -122,7 +122,7 @@ function decoded(value: string): Reading | null {
   if (text !== null)
     return { text, isSure: /^\{\\rtf|\S\s+\S+\s+\S+\s+\S|\p{Script=Han}{6}/u.test(text), code: 'decoded' };
   // A DNA or amino acid sequence has only capitals and is not a blob.
-  const isBlob = value.length >= longestKey && /\d/.test(value) && /[a-z]|^[\dA-F]+$/.test(value);
+  const isBlob = value.length >= minBlobLength && /\d/.test(value) && /[a-z]|^[\dA-F]+$/.test(value);
   return isBlob ? { text: '', isSure: true, code: 'blobs-left-out' } : null;
 }
 

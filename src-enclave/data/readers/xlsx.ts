@@ -231,7 +231,7 @@ class SheetReader implements XmlHandler {
 
   readonly close: XmlHandler['close'] = (name) => {
     if (name === 'c' && this.#cell !== null) {
-      if (this.#cell.value !== '' && this.#column < mostColumns) this.#cells.push(this.#cell);
+      if (this.#cell.value !== '' && this.#column < maxSheetColumns) this.#cells.push(this.#cell);
       this.#cell = null;
     } else if (name === 'is' && this.#cell !== null) {
       this.#cell.value += this.#runs.take();
@@ -256,7 +256,7 @@ class SheetReader implements XmlHandler {
 }
 
 /** The maximum number of columns in a sheet; the last one in ECMA-376 is XFD. */
-const mostColumns = 16_384;
+const maxSheetColumns = 16_384;
 
 /** Returns the zero-based column of a cell reference, such as 1 for `B12`. */
 function columnOf(place: string): number {

@@ -71,7 +71,7 @@ export function withConstantWeights({ model, leaves, ...rest }: EmittedProgram):
 }
 
 /** The storage format of a quantised matrix: int8-rows.ts, or weight-groups.ts with 8 or 4 bits. */
-export type HeldForm = 'int8 rows' | 'int8 groups' | 'int4 groups';
+export type QuantisedFormat = 'int8 rows' | 'int8 groups' | 'int4 groups';
 
 /**
  * Decides how a weight reaches the session. It returns a byte range to memory-map from a file in the weight folder, null to feed the weight
@@ -80,7 +80,7 @@ export type HeldForm = 'int8 rows' | 'int8 groups' | 'int4 groups';
 export type WeightPlacement = (
   name: string,
   shape: Shape,
-) => { readonly file: string; readonly offset: number; readonly byteLength: number } | HeldForm | null;
+) => { readonly file: string; readonly offset: number; readonly byteLength: number } | QuantisedFormat | null;
 
 export const integersOf = (name: string): string => `${name} integers`;
 /** The name of a matrix's integers in transposed order. */

@@ -7,8 +7,8 @@ import type { Graph, GraphNode, Tensor } from '../../tensor/graph.ts';
 import { addDropoutMask } from './dropout-nodes.ts';
 import type { LeafInput, WeightPlacement } from './emitted-program.ts';
 import { GraphConstants } from './graph-constants.ts';
-import { HeldWeights } from './held-weights.ts';
-import { IntegerProducts, type LargestStep } from './integer-products.ts';
+import { QuantisedWeights } from './held-weights.ts';
+import { IntegerProducts, type MaxQuantisedValue } from './integer-products.ts';
 import { ScaledTensors, type ScaledRows } from './scaled-rows.ts';
 import type { OnnxAttribute, OnnxInitializer, OnnxNode } from './model-writer.ts';
 import type { NodeWriter } from './node-writer.ts';
@@ -32,7 +32,7 @@ export type EmitOptions = {
   /** True to embed all dimensions in the model, for providers that compile it for fixed shapes. */
   readonly hasFixedSizes: boolean;
   /** The activation range for integer products with int8-row matrices. Null to dequantise those matrices to float32. */
-  readonly largestStep: LargestStep | null;
+  readonly largestStep: MaxQuantisedValue | null;
   /** True if int8-row matrices are session constants loaded from memory, rather than inputs. */
   readonly hasOwnIntegers?: boolean;
 };
@@ -66,7 +66,7 @@ export class Emitter {
   readonly #emitted = new Set<string>();
   readonly #constants: GraphConstants;
   readonly #writer: NodeWriter;
-  readonly #held: HeldWeights;
+  readonly #held: QuantisedWeights;
   readonly #integerProducts: IntegerProducts | null;
   readonly #scaled: ScaledTensors;
 
@@ -82,7 +82,7 @@ export class Emitter {
     const { integers, sizes, byte, float, bytes } = this.#constants;
     const add: NodeWriter['add'] = (...node) => this.#add(...node);
     this.#writer = { add, name: (tensor) => this.name(tensor), integers, sizes, byte, float, bytes };
-    this.#held = new HeldWeights(this.#writer, hasOwnIntegers);
+    this.#held = new QuantisedWeights(this.#writer, hasOwnIntegers);
     this.#scaled = new ScaledTensors(this.#writer);
     this.#integerProducts = largestStep === null ? null : new IntegerProducts(this.#writer, largestStep);
   }

@@ -6,7 +6,7 @@ import type { Tensor } from '../../tensor/graph.ts';
 import { sharedFloats } from '../parameter-layout.ts';
 import { bitsOfSteps, isPlainGrouping, type WeightGroups } from '../weight-groups.ts';
 import type { IntegerMatrix } from './integer-products.ts';
-import { columnsOf, integersOf, scalesOf, type HeldForm, type LeafInput } from './emitted-program.ts';
+import { columnsOf, integersOf, scalesOf, type QuantisedFormat, type LeafInput } from './emitted-program.ts';
 import type { NodeWriter } from './node-writer.ts';
 
 const groupLength = 32;
@@ -18,7 +18,7 @@ const groupLength = 32;
  * @param isOnGpu If true, each value takes a whole byte. Otherwise the CPU would have to unpack the nibbles at every step (WebGPU has no
  * BitwiseAnd in ONNX Runtime 1.30).
  */
-export function heldGroups({ grouping, steps, scales }: WeightGroups, columns: number, isOnGpu: boolean) {
+export function packGroups({ grouping, steps, scales }: WeightGroups, columns: number, isOnGpu: boolean) {
   if (!isPlainGrouping(grouping)) return null;
   const shared = sharedFloats(scales.length);
   shared.set(scales);
@@ -34,9 +34,9 @@ export function heldGroups({ grouping, steps, scales }: WeightGroups, columns: n
   return { form: 'int4 groups', values, scales: shared } as const;
 }
 
-export class HeldWeights {
+export class QuantisedWeights {
   readonly #writer: NodeWriter;
-  readonly #forms = new Map<Tensor, HeldForm>();
+  readonly #forms = new Map<Tensor, QuantisedFormat>();
   readonly #hasConstants: boolean;
   /** The names of the weights whose integers are session constants. */
   readonly #constants = new Map<Tensor, string>();
@@ -51,7 +51,7 @@ export class HeldWeights {
     return this.#forms.has(tensor);
   }
 
-  leaves(tensor: Tensor, name: string, form: HeldForm): readonly LeafInput[] {
+  leaves(tensor: Tensor, name: string, form: QuantisedFormat): readonly LeafInput[] {
     this.#forms.set(tensor, form);
     const isConstant = this.#hasConstants && form === 'int8 rows';
     if (isConstant) this.#constants.set(tensor, name);
@@ -91,14 +91,19 @@ export class HeldWeights {
     const [rows = 0, columns = 0] = tensor.shape;
     const groups = columns / groupLength;
     const name = `${held}_for_${output}`;
-    const scales = this.#late(`${held}_scales`, form === 'int8 rows' ? [rows] : [rows, groups], output, other);
+    const scales = this.#delayed(`${held}_scales`, form === 'int8 rows' ? [rows] : [rows, groups], output, other);
     if (form === 'int8 rows') this.#writer.add('DequantizeLinear', [held, scales], [name], { axis: { int: 0 } });
-    else this.#ofGroups(form, [held, scales], [rows, groups], name);
+    else this.#dequantiseGroups(form, [held, scales], [rows, groups], name);
     return name;
   }
 
   /** Emits the nodes that dequantise a group-quantised matrix. @param sizes The shape of the scales. */
-  #ofGroups(form: HeldForm, [held, scales]: readonly [string, string], sizes: readonly number[], name: string): void {
+  #dequantiseGroups(
+    form: QuantisedFormat,
+    [held, scales]: readonly [string, string],
+    sizes: readonly number[],
+    name: string,
+  ): void {
     const { add, byte } = this.#writer;
     const axis = { int: sizes.length - 1 };
     const grouped = { axis, block_size: { int: groupLength } };
@@ -110,7 +115,7 @@ export class HeldWeights {
     add('DequantizeLinear', [`${name}_steps`, scales, `${name}_zero`], [name], grouped);
   }
 
-  #late(input: string, shape: readonly number[], output: string, other: Tensor | undefined): string {
+  #delayed(input: string, shape: readonly number[], output: string, other: Tensor | undefined): string {
     if (!other) return input;
     const { add, integers, name } = this.#writer;
     const waiting = `${input}_late_${output}`;
@@ -136,7 +141,7 @@ export class HeldWeights {
       bytes(`${held}_columns`, tensor.shape.toReversed(), columnsOf(constant));
       return { integers: `${held}_columns`, scales };
     }
-    const rows = this.#late(held, tensor.shape, output, x);
+    const rows = this.#delayed(held, tensor.shape, output, x);
     if (side === 'rows') return { integers: rows, scales };
     add('Transpose', [rows], [`${rows}_columns`], { perm: [{ int: 1 }, { int: 0 }] });
     return { integers: `${rows}_columns`, scales };
@@ -155,7 +160,7 @@ export class HeldWeights {
     add('Gather', [this.#integers(table), name(ids)], [rows], { axis: { int: 0 } });
     add('Gather', [`${name(table)}_scales`, name(ids)], [scales], { axis: { int: 0 } });
     if (form !== 'int8 rows')
-      return this.#ofGroups(form, [rows, scales], [...ids.shape, (table.shape[1] ?? 0) / groupLength], output);
+      return this.#dequantiseGroups(form, [rows, scales], [...ids.shape, (table.shape[1] ?? 0) / groupLength], output);
     add('Cast', [rows], [`${rows}_float`], { to: { int: 1 } });
     add('Reshape', [scales, sizes([...ids.shape, 1])], [`${scales}_each`]);
     add('Mul', [`${rows}_float`, `${scales}_each`], [output]);

@@ -6,7 +6,7 @@ import type { ScaledRows } from './scaled-rows.ts';
 import type { NodeWriter } from './node-writer.ts';
 
 /** The largest magnitude of a quantised activation: 127 if the CPU accumulates such products exactly, otherwise 63. */
-export type LargestStep = 63 | 127;
+export type MaxQuantisedValue = 63 | 127;
 
 type Rounded = { readonly integers: string; readonly scale: string };
 
@@ -18,10 +18,10 @@ const smallestMagnitude = 1e-30;
 
 export class IntegerProducts {
   readonly #writer: NodeWriter;
-  readonly #largest: LargestStep;
+  readonly #largest: MaxQuantisedValue;
   readonly #rounded = new Map<string, Rounded>();
 
-  constructor(writer: NodeWriter, largest: LargestStep) {
+  constructor(writer: NodeWriter, largest: MaxQuantisedValue) {
     this.#writer = writer;
     this.#largest = largest;
   }

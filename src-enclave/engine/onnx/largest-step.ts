@@ -2,13 +2,13 @@
 // saturate at 32767. Activations must then be quantised to 7 bits, so that no sum reaches that limit.
 
 import { InferenceSession, Tensor } from 'onnxruntime-node';
-import type { LargestStep } from './integer-products.ts';
+import type { MaxQuantisedValue } from './integer-products.ts';
 import { writeOnnxModel } from './model-writer.ts';
 
 const [rows, depth, columns] = [16, 64, 16];
 const [largestByte, largestWeight] = [255, 127];
 
-export async function findLargestStep(): Promise<LargestStep> {
+export async function findMaxQuantisedValue(): Promise<MaxQuantisedValue> {
   const model = writeOnnxModel({
     nodes: [{ type: 'MatMulInteger', domain: '', inputs: ['a', 'b'], outputs: ['sums'], attributes: {} }],
     inputs: [

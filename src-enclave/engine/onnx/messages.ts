@@ -2,7 +2,7 @@
 // SharedArrayBuffers are passed without a copy.
 
 import type { LeafInput } from './emitted-program.ts';
-import type { LargestStep } from './integer-products.ts';
+import type { MaxQuantisedValue } from './integer-products.ts';
 
 type OutputSlot = { readonly name: string; readonly onnxName: string; readonly shape: readonly number[] };
 /** Where a gradient is written: `offset` floats into the shared gradient array. */
@@ -43,7 +43,7 @@ export type WorkerRequest =
 
 export type WorkerAnswer =
   | { readonly kind: 'done' }
-  | { readonly kind: 'largest-step'; readonly step: LargestStep }
+  | { readonly kind: 'largest-step'; readonly step: MaxQuantisedValue }
   | { readonly kind: 'ran'; readonly outputs: ReadonlyMap<string, Float32Array>; readonly gradients: Float32Array };
 
 export type WorkerOptions = {

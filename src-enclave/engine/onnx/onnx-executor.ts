@@ -20,14 +20,14 @@ import {
 } from '../executor.ts';
 import { columnsOfRows, quantiseRows, type Int8Rows } from '../int8-rows.ts';
 import { emitOnnx } from './emit.ts';
-import { heldGroups } from './held-weights.ts';
-import type { LargestStep } from './integer-products.ts';
+import { packGroups } from './held-weights.ts';
+import type { MaxQuantisedValue } from './integer-products.ts';
 import {
   columnsOf,
   integersOf,
   scalesOf,
   withConstantWeights,
-  type HeldForm,
+  type QuantisedFormat,
   type WeightPlacement,
 } from './emitted-program.ts';
 import type { MemorySetting, Provider, WorkerAnswer, WorkerOptions, WorkerRequest } from './messages.ts';
@@ -51,9 +51,9 @@ export type OnnxExecutorOptions = {
 };
 
 /** A quantised matrix with at least this many values stays quantised. This needs at most a quarter of the memory and is slightly slower. */
-const smallestHeldMatrix = 750_000;
+const minQuantisedValues = 750_000;
 /** Up to this number of frozen values, pre-packed copies of the weights are cheap enough for the `speed` setting. */
-const mostPackedValues = 50_000_000;
+const maxPackedValues = 50_000_000;
 
 const workerFile = ownModule(import.meta.url, './worker.ts', 'onnx-worker');
 
@@ -83,9 +83,9 @@ export class OnnxExecutor implements Executor {
   readonly #memory: MemorySetting | null;
   readonly #provider: Provider;
   readonly #arithmetic: Arithmetic;
-  #largestStep: Promise<LargestStep> | null = null;
+  #largestStep: Promise<MaxQuantisedValue> | null = null;
   readonly #sentWeights = new Set<string>();
-  readonly #forms = new Map<string, HeldForm | null>();
+  readonly #forms = new Map<string, QuantisedFormat | null>();
   /** Getters for the integers and scales that may still have to be sent to the worker, by name. */
   readonly #integers = new Map<string, () => Int8Array | Uint8Array | Float32Array>();
   #nextId = 0;
@@ -110,17 +110,17 @@ export class OnnxExecutor implements Executor {
       (sum, { operation }) => sum + (operation.kind === 'weight' ? elementCount(operation.shape) : 0),
       0,
     );
-    return values <= mostPackedValues ? 'speed' : 'low';
+    return values <= maxPackedValues ? 'speed' : 'low';
   }
 
-  #heldForm(name: string, shape: readonly number[]): HeldForm | null {
-    if (elementCount(shape) < smallestHeldMatrix) return null;
+  #quantisedFormat(name: string, shape: readonly number[]): QuantisedFormat | null {
+    if (elementCount(shape) < minQuantisedValues) return null;
     const known = this.#forms.get(name);
     if (known !== undefined) return known;
     const groups = this.#weights.groups?.(name) ?? null;
     const rows = groups ? null : this.#weights.int8Rows(name);
     if (rows) return this.#holdRows(name, rows);
-    const held = groups && heldGroups(groups, shape[1] ?? 0, this.#provider !== 'cpu');
+    const held = groups && packGroups(groups, shape[1] ?? 0, this.#provider !== 'cpu');
     const form = held?.form ?? null;
     if (held) this.#hold(name, held);
     this.#forms.set(name, form);
@@ -142,13 +142,13 @@ export class OnnxExecutor implements Executor {
   }
 
   /** Stores a matrix as int8 rows for integer products. A 4-bit matrix keeps its format to save memory. */
-  #integerForm(name: string, shape: readonly number[]): HeldForm {
-    const form = this.#forms.get(name) ?? this.#heldForm(name, shape);
+  #integerForm(name: string, shape: readonly number[]): QuantisedFormat {
+    const form = this.#forms.get(name) ?? this.#quantisedFormat(name, shape);
     if (form === 'int4 groups' || form === 'int8 rows') return form;
     return this.#holdRows(name, this.#weights.int8Rows(name) ?? quantiseRows(this.#weights.read(name), shape[0] ?? 0));
   }
 
-  async #findLargestStep(): Promise<LargestStep> {
+  async #findMaxQuantisedValue(): Promise<MaxQuantisedValue> {
     const answer = await this.#thread.ask({ kind: 'largest-step' });
     if (answer.kind !== 'largest-step') throw new TypeError(`unexpected answer ${answer.kind}`);
     return answer.step;
@@ -171,12 +171,12 @@ export class OnnxExecutor implements Executor {
     const lookedUp = isFromMemory && !isOnGpu ? lookedUpWeights(program.graph) : new Set<string>();
     const placement: WeightPlacement = (name, shape) => {
       if (multiplied.has(name)) return this.#integerForm(name, shape);
-      if (lookedUp.has(name) && this.#heldForm(name, shape) === 'int8 rows') return 'int8 rows';
-      if (isFromMemory && isOnGpu) return memory === 'speed' ? null : this.#heldForm(name, shape);
+      if (lookedUp.has(name) && this.#quantisedFormat(name, shape) === 'int8 rows') return 'int8 rows';
+      if (isFromMemory && isOnGpu) return memory === 'speed' ? null : this.#quantisedFormat(name, shape);
       if (isFromMemory) {
         return { file: name, offset: 0, byteLength: 4 * elementCount(shape) };
       }
-      const form = memory === 'speed' ? null : this.#heldForm(name, shape);
+      const form = memory === 'speed' ? null : this.#quantisedFormat(name, shape);
       if (form) return form;
       const region = this.#weights.region(name);
       weightFolder ??= region && dirname(region.path);
@@ -184,7 +184,7 @@ export class OnnxExecutor implements Executor {
         ? { file: basename(region.path), offset: region.offset, byteLength: region.byteLength }
         : null;
     };
-    const largestStep = multiplied.size > 0 ? await (this.#largestStep ??= this.#findLargestStep()) : null;
+    const largestStep = multiplied.size > 0 ? await (this.#largestStep ??= this.#findMaxQuantisedValue()) : null;
     const fed = emitOnnx(program, placement, {
       hasFixedSizes,
       largestStep,

@@ -13,19 +13,19 @@ export type ScaledRows = {
   /** True if each column has already been multiplied by the scale of the next matrix. */
   readonly isWeighted?: boolean;
 };
-type Late = ScaledRows & { readonly bias: string | null; readonly name: string };
+type DeferredTensor = ScaledRows & { readonly bias: string | null; readonly name: string };
 
 /**
  * The step for the finite difference that approximates GELU's derivative. This lets the runtime's fused GELU compute it in one extra pass.
  * The error is below 0.001, a tenth of the error from quantisation.
  */
-const aside = 1 / 512;
+const differenceStep = 1 / 512;
 
 export class ScaledTensors {
   readonly #writer: NodeWriter;
-  readonly #late = new Map<Tensor, Late>();
+  readonly #deferred = new Map<Tensor, DeferredTensor>();
   /** The ONNX name of the GELU output for each input tensor. */
-  readonly #curves = new Map<Tensor, string>();
+  readonly #geluOutputs = new Map<Tensor, string>();
   readonly #written = new Set<string>();
 
   constructor(writer: NodeWriter) {
@@ -34,17 +34,17 @@ export class ScaledTensors {
 
   /** Records a tensor with deferred scaling. @param name The ONNX name that it will have once it is materialised. */
   put(tensor: Tensor, name: string, rows: ScaledRows, bias: string | null): void {
-    this.#late.set(tensor, { ...rows, bias, name });
+    this.#deferred.set(tensor, { ...rows, bias, name });
   }
 
   /** Returns a tensor's unscaled rows and their scales, or null if it has a bias or is not deferred. */
   rowsOf(tensor: Tensor): ScaledRows | null {
-    const late = this.#late.get(tensor);
+    const late = this.#deferred.get(tensor);
     return late && late.bias === null ? late : null;
   }
 
   /** Applies the scales but not the bias, and returns the name of the result. */
-  #scaled({ rows, scale, name, bias }: Late): string {
+  #scaled({ rows, scale, name, bias }: DeferredTensor): string {
     if (scale === null) return rows;
     const scaled = bias === null ? name : `${name}_rows`;
     if (!this.#written.has(scaled)) this.#writer.add('Mul', [rows, scale], [scaled]);
@@ -54,7 +54,7 @@ export class ScaledTensors {
 
   /** Materialises a deferred tensor. Call this before the tensor itself is read. */
   write(tensor: Tensor): void {
-    const late = this.#late.get(tensor);
+    const late = this.#deferred.get(tensor);
     if (!late || this.#written.has(late.name)) return;
     const scaled = this.#scaled(late);
     if (late.bias !== null) this.#writer.add('Add', [scaled, late.bias], [late.name]);
@@ -67,8 +67,8 @@ export class ScaledTensors {
   }
 
   gelu(x: Tensor, { approximation }: OperationOf<'gelu'>, output: string): void {
-    this.#curves.set(x, output);
-    const late = this.#late.get(x);
+    this.#geluOutputs.set(x, output);
+    const late = this.#deferred.get(x);
     if (late && late.bias !== null) this.#gelu(this.#scaled(late), late.bias, approximation, output);
     else this.#writer.add('Gelu', [this.#writer.name(x)], [output], { approximate: approximation });
   }
@@ -76,18 +76,18 @@ export class ScaledTensors {
   /** Emits dy · GELU′(x), with deferred scaling. */
   geluGradient(x: Tensor, dy: Tensor, { approximation }: OperationOf<'geluGradient'>, output: string): ScaledRows {
     const { add, name, float, integers } = this.#writer;
-    const late = this.#late.get(x);
+    const late = this.#deferred.get(x);
     const hasBias = late !== undefined && late.bias !== null;
     const rows = hasBias ? this.#scaled(late) : name(x);
-    if (!this.#curves.has(x)) this.gelu(x, { kind: 'gelu', approximation }, `${output}_here`);
-    const here = expectDefined(this.#curves.get(x), 'curve');
+    if (!this.#geluOutputs.has(x)) this.gelu(x, { kind: 'gelu', approximation }, `${output}_here`);
+    const here = expectDefined(this.#geluOutputs.get(x), 'curve');
     const bias = `${output}_bias`;
-    if (hasBias) add('Add', [expectDefined(late.bias ?? undefined, 'bias'), float(aside)], [bias]);
-    else add('Expand', [float(aside), integers([expectDefined(x.shape[1], 'width')])], [bias]);
+    if (hasBias) add('Add', [expectDefined(late.bias ?? undefined, 'bias'), float(differenceStep)], [bias]);
+    else add('Expand', [float(differenceStep), integers([expectDefined(x.shape[1], 'width')])], [bias]);
     this.#gelu(rows, bias, approximation, `${output}_beside`);
     add('Sub', [`${output}_beside`, here], [`${output}_slope`]);
     const given = this.rowsOf(dy);
-    const steep = float(1 / aside);
+    const steep = float(1 / differenceStep);
     add('Mul', [given?.rows ?? name(dy), `${output}_slope`], [`${output}_steep`]);
     if (!given?.scale) return { rows: `${output}_steep`, scale: steep };
     add('Mul', [given.scale, steep], [`${output}_scale`]);

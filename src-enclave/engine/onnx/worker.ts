@@ -7,10 +7,10 @@ import { InferenceSession, Tensor } from 'onnxruntime-node';
 import { expectDefined } from '../../base/expect.ts';
 import { elementCount } from '../../base/named-tensors.ts';
 import { dropoutDraws } from '../dropout.ts';
-import type { Question, Reply } from '../engine-thread.ts';
+import type { ThreadRequest, Reply } from '../engine-thread.ts';
 import { inRuntime, leaveRuntime } from '../runtime-thread.ts';
 import type { LeafInput } from './emitted-program.ts';
-import { findLargestStep } from './largest-step.ts';
+import { findMaxQuantisedValue } from './largest-step.ts';
 import type { WorkerAnswer, WorkerOptions, WorkerRequest } from './messages.ts';
 
 type CompileRequest = Extract<WorkerRequest, { kind: 'compile' }>;
@@ -78,7 +78,7 @@ async function release(program: number): Promise<void> {
 }
 
 /** Closes idle sessions to free their memory, e.g. the evaluation session during training, or a hospital's while it waits for others. */
-async function rest(): Promise<void> {
+async function closeIdleSessions(): Promise<void> {
   const before = performance.now() - options.restsAfterMs;
   const last = Math.max(...[...sessions.values()].map(({ usedAt }) => usedAt));
   for (const shared of sessions.values()) {
@@ -171,7 +171,7 @@ async function run(request: RunRequest): Promise<WorkerAnswer> {
   return { kind: 'ran', outputs, gradients: new Float32Array(gradientBuffer, 0, program.gradientLength) };
 }
 
-async function answer(request: WorkerRequest): Promise<WorkerAnswer> {
+async function handleRequest(request: WorkerRequest): Promise<WorkerAnswer> {
   switch (request.kind) {
     case 'weight':
       weights.set(request.name, forLibrary(request.values));
@@ -184,18 +184,18 @@ async function answer(request: WorkerRequest): Promise<WorkerAnswer> {
       await release(request.program);
       return { kind: 'done' };
     case 'largest-step':
-      return { kind: 'largest-step', step: await findLargestStep() };
+      return { kind: 'largest-step', step: await findMaxQuantisedValue() };
   }
 }
 
 /** Handles a request. The first time that the runtime rejects shared memory, it retries with unshared copies. */
-async function answerOnAnyRuntime(request: WorkerRequest): Promise<WorkerAnswer> {
+async function handleWithCopyFallback(request: WorkerRequest): Promise<WorkerAnswer> {
   try {
-    return await answer(request);
+    return await handleRequest(request);
   } catch (error) {
     if (!acceptsShared || !(error instanceof Error) || error.message !== 'Invalid argument') throw error;
     stopSharing();
-    return await answer(request);
+    return await handleRequest(request);
   }
 }
 
@@ -207,19 +207,19 @@ leaveRuntime();
 let queue = Promise.resolve();
 let waiting = 0;
 let idle: NodeJS.Timeout | undefined;
-port.on('message', ({ id, request }: Question<WorkerRequest>) => {
+port.on('message', ({ id, request }: ThreadRequest<WorkerRequest>) => {
   waiting++;
   clearTimeout(idle);
   queue = queue.then(async () => {
-    const reply: Reply<WorkerAnswer> = await inRuntime(async () => await answerOnAnyRuntime(request)).then(
+    const reply: Reply<WorkerAnswer> = await inRuntime(async () => await handleWithCopyFallback(request)).then(
       (result) => ({ id, answer: result }),
       (error: unknown) => ({ id, error: error instanceof Error ? error.message : String(error) }),
     );
     port.postMessage(reply);
-    await inRuntime(rest);
+    await inRuntime(closeIdleSessions);
     if (--waiting > 0) return;
     idle = setTimeout(() => {
-      queue = queue.then(async () => await inRuntime(rest));
+      queue = queue.then(async () => await inRuntime(closeIdleSessions));
     }, options.restsAfterMs);
   });
 });

@@ -1,7 +1,7 @@
 // Lends this process's engine to other processes on the same computer, so that the base model and the working memory of a step exist only
 // once. This process sees the inputs and parameters of every borrower.
 
-import { createInTurn } from '../../base/in-turn.ts';
+import { createSerialQueue } from '../../base/in-turn.ts';
 import { expectDefined } from '../../base/expect.ts';
 import type { CompiledProgram, Executor, RunInputs } from '../executor.ts';
 import { engineRequestSchema, readProgram, type EngineAnswer } from './messages.ts';
@@ -17,7 +17,7 @@ export type RemoteEngine = {
 export class EngineLender {
   readonly #executor: Executor;
   /** Serialises runs, because the executor overwrites its gradients on the next run. */
-  readonly #inTurn = createInTurn();
+  readonly #inTurn = createSerialQueue();
   #memory = new SharedArrayBuffer(0);
 
   constructor(executor: Executor) {

@@ -7,7 +7,7 @@ import {
   decodeHead,
   encodeHead,
   HEAD_BYTES,
-  LARGEST_FRAME_BYTES,
+  MAX_FRAME_BYTES,
   socketAddress,
   type FrameHead,
   type FrameKind,
@@ -15,7 +15,7 @@ import {
 import { openRing } from './ring-choice.ts';
 
 /** Connections are limited because anyone who can reach the port may connect, and each connection gets its own engine. */
-const mostConnections = 16;
+const MAX_CONNECTIONS = 16;
 
 /** A received frame. `bytes` is null if the header is not a valid request. */
 type Frame = { readonly head: FrameHead; readonly bytes: Uint8Array<ArrayBuffer> | null };
@@ -69,7 +69,7 @@ async function serve(socket: Socket, threads: number): Promise<void> {
     if (kind === 'load') return byteLength > 0 && inner % 16 === 0 && outer % 16 === 0 && byteLength === inner * outer;
     const sizes = matrices.get(matrix);
     if (kind !== 'multiply' || sizes === undefined) return false;
-    return byteLength % (4 * sizes.inner) === 0 && (byteLength / sizes.inner) * sizes.outer <= LARGEST_FRAME_BYTES;
+    return byteLength % (4 * sizes.inner) === 0 && (byteLength / sizes.inner) * sizes.outer <= MAX_FRAME_BYTES;
   };
   const take = reused();
   /** Sends a frame. Resolves once the operating system has taken the bytes, after which their memory can be reused. */
@@ -111,7 +111,7 @@ export async function listenAsAccelerator(address: string, threads: number): Pro
     socket.on('error', () => {});
     serve(socket, threads).catch(() => socket.destroy());
   });
-  server.maxConnections = mostConnections;
+  server.maxConnections = MAX_CONNECTIONS;
   await new Promise<void>((resolve, reject) => {
     server.once('error', reject);
     server.listen(socketAddress(address), resolve);

@@ -20,7 +20,7 @@ export type FrameHead = {
 };
 
 export const HEAD_BYTES = 20;
-export const LARGEST_FRAME_BYTES = 2 ** 31;
+export const MAX_FRAME_BYTES = 2 ** 31;
 
 export function encodeHead({ kind, matrix, inner, outer, byteLength }: FrameHead): Uint8Array {
   const bytes = new Uint8Array(HEAD_BYTES);
@@ -36,7 +36,7 @@ export function decodeHead(bytes: Uint8Array): FrameHead | null {
   const field = (index: number): number => view.getUint32(4 * index, true);
   const kind = frameKinds[field(0)];
   const byteLength = field(4);
-  if (kind === undefined || byteLength > LARGEST_FRAME_BYTES) return null;
+  if (kind === undefined || byteLength > MAX_FRAME_BYTES) return null;
   return { kind, matrix: field(1), inner: field(2), outer: field(3), byteLength };
 }
 

@@ -15,7 +15,7 @@ type Awaited = {
   readonly reject: (error: Error) => void;
 };
 
-const LARGEST_HELLO_BYTES = 4096;
+const MAX_HELLO_BYTES = 4096;
 const helloSchema = z.object({ protocol: z.literal(1), name: z.string().max(200) });
 
 const lost = (): Failure =>
@@ -78,7 +78,7 @@ export class Accelerator implements Multiplier {
       const head = decodeHead(this.#head);
       const isAsked =
         head?.kind === next.kind &&
-        (next.into === null ? head.byteLength <= LARGEST_HELLO_BYTES : head.byteLength === next.into.length);
+        (next.into === null ? head.byteLength <= MAX_HELLO_BYTES : head.byteLength === next.into.length);
       if (head === null || !isAsked) return this.#fail(wrong());
       this.#target = next.into ?? new Uint8Array(head.byteLength);
       this.#filled = 0;

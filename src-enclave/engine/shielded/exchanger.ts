@@ -4,12 +4,12 @@
 import { Failure } from '../../base/failure.ts';
 import type { Block } from '../block-heap.ts';
 import type { Kernels } from './kernels.ts';
-import { drawMasks } from './mask-stream.ts';
+import { drawPads } from './mask-stream.ts';
 import type { Multiplier, RingMatrix } from './multiplier.ts';
 import type { ShieldedMatrix } from './shielded-matrix.ts';
 
 /** The one-time pad R [rows, inner] for one exchange, and R·W [rows, outer], which may still be pending. A page is used only once. */
-export type MaskPage = { readonly masks: Block; readonly products: Promise<Block>; readonly byteLength: number };
+export type PadPage = { readonly masks: Block; readonly products: Promise<Block>; readonly byteLength: number };
 
 /** The cost of shielding since the counters were last reset. */
 export type ShieldingCosts = {
@@ -42,7 +42,7 @@ export class Exchanger {
   readonly costs = noCosts();
   readonly #kernels: Kernels;
   readonly #accelerator: Multiplier;
-  readonly #masks: Multiplier;
+  readonly #padMultiplier: Multiplier;
   readonly #onMisbehaviour: OnMisbehaviour;
   #refusal: Promise<Failure> | null = null;
 
@@ -55,7 +55,7 @@ export class Exchanger {
   ) {
     this.#kernels = kernels;
     this.#accelerator = accelerator;
-    this.#masks = masks;
+    this.#padMultiplier = masks;
     this.#onMisbehaviour = onMisbehaviour;
   }
 
@@ -86,32 +86,32 @@ export class Exchanger {
   }
 
   async load(matrix: ShieldedMatrix, ring: RingMatrix): Promise<void> {
-    await this.#both(matrix, this.#masks.load(matrix.id, ring), this.#accelerator.load(matrix.id, ring));
+    await this.#both(matrix, this.#padMultiplier.load(matrix.id, ring), this.#accelerator.load(matrix.id, ring));
   }
 
   #draw(rows: number, inner: number): Block {
     const masks = this.#kernels.take(4 * rows * inner);
-    drawMasks(this.#kernels.bytes(masks, 4 * rows * inner));
+    drawPads(this.#kernels.bytes(masks, 4 * rows * inner));
     return masks;
   }
 
-  async #multiplyMasks({ id, inner, outer }: ShieldedMatrix, rows: number, masks: Block): Promise<Block> {
+  async #multiplyPads({ id, inner, outer }: ShieldedMatrix, rows: number, masks: Block): Promise<Block> {
     const products = this.#kernels.take(4 * rows * outer);
     const question = this.#kernels.bytes(masks, 4 * rows * inner);
-    await this.#masks.multiply(id, question, this.#kernels.bytes(products, 4 * rows * outer));
+    await this.#padMultiplier.multiply(id, question, this.#kernels.bytes(products, 4 * rows * outer));
     return products;
   }
 
-  beginPage(matrix: ShieldedMatrix, rows: number): MaskPage {
+  beginPage(matrix: ShieldedMatrix, rows: number): PadPage {
     const masks = this.#draw(rows, matrix.inner);
-    const products = this.#multiplyMasks(matrix, rows, masks);
+    const products = this.#multiplyPads(matrix, rows, masks);
     // The page's user will see any failure. If the run ends first, the failure no longer matters.
     products.catch(() => undefined);
     return { masks, products, byteLength: 4 * rows * (matrix.inner + matrix.outer) };
   }
 
   /** Zeroes and frees a page once its pending product has been written. */
-  burn({ masks, products }: MaskPage): void {
+  burn({ masks, products }: PadPage): void {
     const burn = (...blocks: readonly Block[]): void => {
       // Fill with 8-byte words, because shared memory is filled one element at a time.
       for (const block of blocks) this.#kernels.doubles(block, block.byteLength / 8).fill(0);
@@ -132,7 +132,7 @@ export class Exchanger {
     rows: number,
     x: Block,
     results: readonly { readonly y: Block; readonly width: number }[],
-    page: MaskPage,
+    page: PadPage,
   ): Promise<void> {
     const kernels = this.#kernels;
     const { inner, outer } = matrix;

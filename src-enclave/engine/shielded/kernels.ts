@@ -15,7 +15,7 @@ type Functions = {
 
 const PAGE_BYTES = 65_536;
 /** One page less than the maximum, because a view of 2³² bytes arrives as empty when it is sent to another thread. */
-const LARGEST_PAGES = 65_535;
+const MAX_PAGES = 65_535;
 const modules = new Map<string, WebAssembly.Module>();
 
 function moduleOf(bytes: string): WebAssembly.Module {
@@ -48,7 +48,7 @@ export class Kernels {
 
   /** @param isShared Whether other threads use the memory too. If not, the next `take` may invalidate existing views. */
   constructor(isShared = true) {
-    this.#memory = new WebAssembly.Memory({ initial: 1, maximum: LARGEST_PAGES, shared: isShared });
+    this.#memory = new WebAssembly.Memory({ initial: 1, maximum: MAX_PAGES, shared: isShared });
     const module = moduleOf(isShared ? sharedKernelBytes : ownKernelBytes);
     this.#functions = functionsOf(new WebAssembly.Instance(module, { given: { memory: this.#memory } }).exports);
   }
@@ -75,7 +75,7 @@ export class Kernels {
     const held = this.#memory.buffer.byteLength / PAGE_BYTES;
     try {
       // Grow by more than is needed, since every growth is a system call.
-      this.#memory.grow(Math.min(Math.max(pages, Math.ceil(held / 4)), Math.max(pages, LARGEST_PAGES - held)));
+      this.#memory.grow(Math.min(Math.max(pages, Math.ceil(held / 4)), Math.max(pages, MAX_PAGES - held)));
     } catch (error) {
       throw new Failure(
         'engine-failed',

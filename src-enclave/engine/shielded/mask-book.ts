@@ -2,17 +2,17 @@
 // enclave does other work. Each page is used once and then overwritten. Pads exist only in memory
 // (docs/decisions/0011-mask-books-stay-in-memory.md).
 
-import type { Exchanger, MaskPage } from './exchanger.ts';
+import type { Exchanger, PadPage } from './exchanger.ts';
 import type { ShieldedMatrix } from './shielded-matrix.ts';
 
 /** The memory budget for pages that have been prepared but not yet used. */
 const AHEAD_BYTES = 2 ** 26;
 
-export class MaskBook {
+export class PadQueue {
   readonly #exchanger: Exchanger;
   /** The program's exchanges, in the order in which they run. */
   readonly #exchanges: readonly { readonly matrix: ShieldedMatrix; readonly rows: number }[];
-  readonly #pages: MaskPage[] = [];
+  readonly #pages: PadPage[] = [];
   #begun = 0;
 
   constructor(exchanger: Exchanger, exchanges: readonly { readonly matrix: ShieldedMatrix; readonly rows: number }[]) {
@@ -37,7 +37,7 @@ export class MaskBook {
     await Promise.all(this.#pages.map(async ({ products }) => await products));
   }
 
-  take(): MaskPage {
+  take(): PadPage {
     if (this.#pages.length === 0) this.fill(1);
     const page = this.#pages.shift();
     if (page === undefined) throw new RangeError('more exchanges than pages');

@@ -4,6 +4,6 @@
 import { randomFillSync } from 'node:crypto';
 
 /** Fills `target` with fresh random bytes. */
-export function drawMasks(target: Uint8Array): void {
+export function drawPads(target: Uint8Array): void {
   randomFillSync(target);
 }

@@ -13,7 +13,7 @@ import { productModel, type RingForm } from './ring-model.ts';
 
 const ROWS_TOGETHER = 512;
 /** The maximum number of terms in a float64 sum. 2³¹ · 127 · 2048 is below 2⁵¹, so `wrap` still gets exact low bits. */
-const LARGEST_SUM = 2048;
+const MAX_SUM_TERMS = 2048;
 const TILE_VALUES = 2 ** 20;
 
 type Strip = { readonly width: number; readonly tiles: readonly RingMatrix[] };
@@ -24,10 +24,10 @@ const pieces = (end: number, step: number): readonly { readonly from: number; re
   Array.from({ length: Math.ceil(end / step) }, (_, i) => ({ from: i * step, length: Math.min(step, end - i * step) }));
 
 function tiled({ values, inner, outer }: RingMatrix): TiledMatrix {
-  const width = 16 * Math.floor(TILE_VALUES / Math.min(inner, LARGEST_SUM) / 16);
+  const width = 16 * Math.floor(TILE_VALUES / Math.min(inner, MAX_SUM_TERMS) / 16);
   const strips = pieces(outer, width).map((columns) => ({
     width: columns.length,
-    tiles: pieces(inner, LARGEST_SUM).map((rows) => {
+    tiles: pieces(inner, MAX_SUM_TERMS).map((rows) => {
       const tile = new Int8Array(rows.length * columns.length);
       for (let row = 0; row < rows.length; row++) {
         const start = (rows.from + row) * outer + columns.from;
@@ -103,7 +103,7 @@ export class RingProduct implements Ring {
 
   /** Splits the rows into the column ranges that the tiles of a strip multiply, converted to the current form. */
   #operands(rows: Uint8Array, count: number, inner: number): readonly Block[] {
-    return pieces(inner, LARGEST_SUM).map(({ from, length }) => {
+    return pieces(inner, MAX_SUM_TERMS).map(({ from, length }) => {
       const words = this.#kernels.take(4 * count * length);
       copyRows(rows.subarray(4 * from), 4 * inner, this.#kernels.bytes(words, 4 * count * length), 0, 4 * length);
       if (this.#form === 'float64') return words;

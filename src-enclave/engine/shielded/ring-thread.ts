@@ -21,7 +21,7 @@ export class RingThread implements Multiplier {
   readonly #thread: RuntimeThread;
   readonly #pending: Pending[] = [];
   /** Resolves when the latest request has finished, whether it succeeded or failed. */
-  #atWork: Promise<void> = Promise.resolve();
+  #lastRequest: Promise<void> = Promise.resolve();
   #fault: Error | null = null;
 
   constructor(threads: number) {
@@ -51,7 +51,7 @@ export class RingThread implements Multiplier {
       this.#thread.worker.ref();
       this.#thread.worker.postMessage(request);
     });
-    this.#atWork = answered.catch(() => undefined);
+    this.#lastRequest = answered.catch(() => undefined);
     await answered;
   }
 
@@ -65,7 +65,7 @@ export class RingThread implements Multiplier {
 
   async dispose(): Promise<void> {
     this.#fault ??= new Failure('cancelled', 'The engine was closed.');
-    await this.#atWork;
+    await this.#lastRequest;
     await this.#thread.end();
   }
 }

@@ -11,7 +11,7 @@ const { threads }: ThreadOptions = workerData;
 const port = expectDefined(parentPort, 'parent port');
 const product = openRing(threads, 'processor');
 
-async function answer(request: ThreadRequest): Promise<void> {
+async function handleRequest(request: ThreadRequest): Promise<void> {
   const ring = await product;
   if (request.kind === 'load') ring.load(request.id, request.matrix);
   else await ring.multiply(request.id, request.rows, request.answer);
@@ -24,7 +24,7 @@ port.on('messageerror', (error) => {
 let queue = product.then(leaveRuntime, leaveRuntime);
 port.on('message', (request: ThreadRequest) => {
   queue = queue.then(async () => {
-    const reply: ThreadReply = await inRuntime(async () => await answer(request)).then(
+    const reply: ThreadReply = await inRuntime(async () => await handleRequest(request)).then(
       () => ({ error: null }),
       (error: unknown) => ({ error: error instanceof Error ? error.message : String(error) }),
     );

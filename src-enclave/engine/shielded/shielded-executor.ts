@@ -9,9 +9,9 @@ import { dropoutMask } from '../dropout.ts';
 import type { CompiledProgram, Executor, Program, RunInputs, RunOutputs, WeightSource } from '../executor.ts';
 import { sharedFloats } from '../parameter-layout.ts';
 import type { Block } from '../block-heap.ts';
-import { Exchanger, type MaskPage, type OnMisbehaviour, type ShieldingCosts } from './exchanger.ts';
+import { Exchanger, type PadPage, type OnMisbehaviour, type ShieldingCosts } from './exchanger.ts';
 import { Kernels } from './kernels.ts';
-import { MaskBook } from './mask-book.ts';
+import { PadQueue } from './mask-book.ts';
 import type { Multiplier } from './multiplier.ts';
 import { prepareMatrix, type ShieldedMatrix } from './shielded-matrix.ts';
 import { cutAtFrozenLinears, type Exchange, type Stage } from './stages.ts';
@@ -89,7 +89,7 @@ export class ShieldedExecutor implements Executor {
         exchanges.push({ ...exchange, matrix: await this.#matrix(exchange), rows: exchange.x.shape[0] ?? 0 });
       ready.push({ ...stage, compiled: compiled ?? null, exchanges });
     }
-    const book = new MaskBook(
+    const book = new PadQueue(
       this.#exchanger,
       ready.flatMap(({ exchanges }) => exchanges),
     );
@@ -184,7 +184,7 @@ class Run {
     }
   }
 
-  async stage(stage: ReadyStage, book: MaskBook, signal?: AbortSignal): Promise<void> {
+  async stage(stage: ReadyStage, book: PadQueue, signal?: AbortSignal): Promise<void> {
     const { segment, compiled, exchanges, released } = stage;
     if (segment && compiled) {
       const inputs = new Map(segment.inputs.map(({ name, tensor }) => [name, this.#value(tensor)]));
@@ -206,7 +206,7 @@ class Run {
     for (const tensor of released) this.#release(tensor);
   }
 
-  async #exchange({ matrix, rows, x, results }: ReadyExchange, page: MaskPage): Promise<void> {
+  async #exchange({ matrix, rows, x, results }: ReadyExchange, page: PadPage): Promise<void> {
     const operand = this.#blocks.get(x) ?? this.#kernels.keep(this.#value(x));
     this.#blocks.set(x, operand);
     const targets = results.map((result) => ({ y: this.#take(result), width: result.shape[1] ?? 0 }));

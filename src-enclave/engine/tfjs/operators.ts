@@ -11,7 +11,7 @@ import type { LoadedLibrary, TensorLibrary } from './load-library.ts';
 type Product = OperationOf<'matmul'>;
 
 /** Swaps the last two axes. */
-function turned(tf: TensorLibrary, x: Value): Value {
+function transposeLastAxes(tf: TensorLibrary, x: Value): Value {
   const axes = x.shape.map((_, axis) => axis);
   return tf.transpose(x, [...axes.slice(0, -2), x.rank - 1, x.rank - 2]);
 }
@@ -32,7 +32,7 @@ function product({ tf, backend }: LoadedLibrary, inputs: readonly Value[], opera
   return tf.tidy(() => {
     const [a, b] = inPairs(tf, expectDefined(first, 'a'), expectDefined(second, 'b'));
     const result = isWasm
-      ? tf.matMul(transposeA ? turned(tf, a) : a, transposeB ? turned(tf, b) : b)
+      ? tf.matMul(transposeA ? transposeLastAxes(tf, a) : a, transposeB ? transposeLastAxes(tf, b) : b)
       : tf.matMul(a, b, transposeA, transposeB);
     const scaled = alpha === 1 ? result : tf.mul(result, alpha);
     return addend ? tf.add(scaled, addend) : scaled;

@@ -14,7 +14,7 @@ import { loadLibrary, type LoadedLibrary, type TensorBackend } from './load-libr
 import { applyPrimitive } from './operators.ts';
 
 /** The executor yields to the event loop after this long, once the current operator has finished. */
-const longestHoldMs = 20;
+const maxBlockingMs = 20;
 
 type TfjsExecutorOptions = {
   /** The number of threads for the native library. It is process-wide, so the first executor's value applies. */
@@ -107,7 +107,7 @@ export class TfjsExecutor implements Executor {
     let since = performance.now();
     try {
       for (const { node, done } of plan.steps) {
-        if (performance.now() - since > longestHoldMs) {
+        if (performance.now() - since > maxBlockingMs) {
           await letOthersWork();
           since = performance.now();
         }

@@ -1,7 +1,7 @@
 // Quantises a frozen matrix to int16 with one scale per row. All rows are scaled to the same Euclidean norm: the largest that keeps the
-// norm of every column block within `weightLength`, since the backward pass sums along columns.
+// norm of every column block within `maxWeightNorm`, since the backward pass sums along columns.
 
-import { blocksOf, weightLength } from './sizes.ts';
+import { blocksOf, maxWeightNorm } from './sizes.ts';
 
 const largestInteger = 32_767;
 
@@ -26,7 +26,7 @@ export function roundToInt16(matrix: Float32Array, scales: Float32Array): (row: 
     longestSquare = columnSquares.reduce((most, one) => Math.max(most, one), longestSquare);
     columnSquares.fill(0);
   }
-  const wanted = Math.min(largestInteger, weightLength / Math.sqrt(longestSquare));
+  const wanted = Math.min(largestInteger, maxWeightNorm / Math.sqrt(longestSquare));
   for (const [row, length] of lengths.entries()) scales[row] = length / wanted;
   return (row, integers) => {
     const length = lengths[row] ?? 0;

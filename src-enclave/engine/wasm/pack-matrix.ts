@@ -5,15 +5,15 @@ import type { Int8Rows } from '../int8-rows.ts';
 import { bitsOfSteps, type WeightGroups } from '../weight-groups.ts';
 import { roundToInt16 } from './int16-rows.ts';
 import { factorUnit, firstWordOf, offsetUnit, type PackedMatrix, type Packing } from './packed-matrix.ts';
-import { mostTerms, panelColumns, stretchColumns, weightLength } from './sizes.ts';
+import { maxTerms, panelColumns, stretchColumns, maxWeightNorm } from './sizes.ts';
 
 export type FrozenMatrix = Float32Array | Int8Rows | WeightGroups;
 
 /**
- * With integers up to this size, no row or column block has a norm above `weightLength`. A row's scale then follows from its group scales
+ * With integers up to this size, no row or column block has a norm above `maxWeightNorm`. A row's scale then follows from its group scales
  * alone.
  */
-const largestInteger = Math.floor(weightLength / Math.sqrt(mostTerms)) - 1;
+const largestInteger = Math.floor(maxWeightNorm / Math.sqrt(maxTerms)) - 1;
 
 export function packingOf(matrix: FrozenMatrix): Packing {
   if (matrix instanceof Float32Array) return { bits: 16, groupLength: null };

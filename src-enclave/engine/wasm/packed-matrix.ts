@@ -15,7 +15,7 @@ export type Packing = {
 };
 
 export type PackedMatrix = { readonly packing: Packing; readonly rows: number; readonly columns: number };
-export type HeldMatrix = PackedMatrix & { readonly bank: number };
+export type BankedMatrix = PackedMatrix & { readonly bank: number };
 
 /**
  * The bit position of each pair of values within a word, by bit width. Two consecutive values have the same position in the two halves of

@@ -16,13 +16,13 @@ export const lineBytes = 4 * panelColumns;
 export const zerosAddress = 0;
 
 /**
- * The Euclidean norms of integer operands: `activationLength` for a block of an activation row, and at most `weightLength` for a block of a
+ * The Euclidean norms of integer operands: `activationNorm` for a block of an activation row, and at most `maxWeightNorm` for a block of a
  * matrix row or column. Rounding adds at most 14 to each. Every activation therefore fits in 16 bits and, by Cauchy–Schwarz, every sum in
  * 32 bits.
  */
-export const activationLength = 32_700;
-export const weightLength = 65_400;
-export const mostTerms = 768;
+export const activationNorm = 32_700;
+export const maxWeightNorm = 65_400;
+export const maxTerms = 768;
 /** The number of a frozen matrix's columns that are unpacked at once (a "stretch"). It is a multiple of every group length. */
 export const stretchColumns = 32;
 
@@ -36,7 +36,7 @@ export type Blocks = {
 
 /** Splits a sum of `depth` integer products into blocks. */
 export function blocksOf(depth: number): Blocks {
-  const terms = roundUp(depth / Math.ceil(depth / mostTerms), stretchColumns);
+  const terms = roundUp(depth / Math.ceil(depth / maxTerms), stretchColumns);
   return { count: Math.ceil(depth / terms), terms, bytes: 2 * terms + vectorBytes };
 }
 

@@ -3,14 +3,14 @@
 // threads.
 
 import { expectDefined, expectPositiveInteger } from '../../base/expect.ts';
-import { createInTurn } from '../../base/in-turn.ts';
+import { createSerialQueue } from '../../base/in-turn.ts';
 import { ownModule } from '../../base/source-program.ts';
 import type { Shape } from '../../tensor/operation.ts';
 import { EngineThread } from '../engine-thread.ts';
 import { expectInputs, type CompiledProgram, type Executor, type Program, type WeightSource } from '../executor.ts';
 import { sharedFloats } from '../parameter-layout.ts';
 import { ownBuffersOf } from './pack-matrix.ts';
-import type { HeldMatrix } from './packed-matrix.ts';
+import type { BankedMatrix } from './packed-matrix.ts';
 import { fittingPlan } from './plan/fitting-plan.ts';
 import { makePlan } from './plan/make-plan.ts';
 import { translate, type Translated } from './plan/translate.ts';
@@ -25,8 +25,8 @@ export class WasmExecutor implements Executor {
   readonly #threads: number;
   readonly #thread: EngineThread<WasmRequest, WasmAnswer>;
   readonly #sent = new Set<string>();
-  readonly #matrices = new Map<string, HeldMatrix>();
-  readonly #inTurn = createInTurn();
+  readonly #matrices = new Map<string, BankedMatrix>();
+  readonly #inTurn = createSerialQueue();
   #gradients = sharedFloats(0);
   #nextId = 0;
 

@@ -4,11 +4,11 @@ import { parentPort, workerData } from 'node:worker_threads';
 import { expectDefined } from '../../base/expect.ts';
 import { asError } from '../../base/failure.ts';
 import type { Shape } from '../../tensor/operation.ts';
-import type { Question, Reply } from '../engine-thread.ts';
+import type { ThreadRequest, Reply } from '../engine-thread.ts';
 import type { RunInputs } from '../executor.ts';
 import { leaveRuntime } from '../runtime-thread.ts';
 import { ownBuffersOf, pack, packingOf, type FrozenMatrix } from './pack-matrix.ts';
-import { matrixBytesOf, type HeldMatrix } from './packed-matrix.ts';
+import { matrixBytesOf, type BankedMatrix } from './packed-matrix.ts';
 import type { Plan } from './plan/steps.ts';
 import { Machine } from './run/machine.ts';
 
@@ -26,7 +26,7 @@ export type WasmRequest =
       /** The shared-memory array that receives the remaining results (the gradients), concatenated. */
       readonly gradients: Float32Array;
     };
-export type WasmAnswer = { readonly outputs?: readonly (Float32Array | null)[]; readonly held?: HeldMatrix };
+export type WasmAnswer = { readonly outputs?: readonly (Float32Array | null)[]; readonly held?: BankedMatrix };
 export type WasmOptions = {
   readonly threads: number;
   /** A smaller bank size, for tests. */ readonly bankBytes?: number | undefined;
@@ -61,7 +61,7 @@ function run({ id, given, targets, gradients }: Extract<WasmRequest, { kind: 'ru
   return { outputs };
 }
 
-function answer(request: WasmRequest): WasmAnswer {
+function handleRequest(request: WasmRequest): WasmAnswer {
   switch (request.kind) {
     case 'run':
       return run(request);
@@ -94,9 +94,9 @@ function answer(request: WasmRequest): WasmAnswer {
 port.on('messageerror', (error) => {
   throw error;
 });
-port.on('message', ({ id, request }: Question<WasmRequest>) => {
+port.on('message', ({ id, request }: ThreadRequest<WasmRequest>) => {
   try {
-    port.postMessage({ id, answer: answer(request) } satisfies Reply<WasmAnswer>);
+    port.postMessage({ id, answer: handleRequest(request) } satisfies Reply<WasmAnswer>);
   } catch (error) {
     port.postMessage({ id, error: asError(error).message } satisfies Reply<WasmAnswer>);
   }

@@ -14,7 +14,7 @@ import { sumTensor, tensorOf } from '../sum-tensor.ts';
 import { answerSumQuestion, mayLeaveByName, type CountSummand } from './count-summand.ts';
 
 export type CountEvent = Extract<HospitalEvent, { kind: 'count' | 'counts-sent' }>;
-type Told = ParticipantEvent<CountEvent>;
+type CountPartEvent = ParticipantEvent<CountEvent>;
 
 export type CountPart = CountSummand & {
   /** The counts to contribute. If null, the hospital contributes nothing but still receives the result. */
@@ -26,13 +26,13 @@ export type CountPart = CountSummand & {
   readonly objection: () => Promise<string | null>;
 };
 
-const tell = (event: CountEvent): Told => ({ kind: 'training', round: 1, event });
-const withheld = (why: string): Told => ({
+const countEvent = (event: CountEvent): CountPartEvent => ({ kind: 'training', round: 1, event });
+const withheld = (why: string): CountPartEvent => ({
   kind: 'warning',
   code: 'counts-withheld',
   message: `This hospital adds no counts. ${why}`,
 });
-export const notByName = (why: string): Told => ({
+export const notByName = (why: string): CountPartEvent => ({
   kind: 'warning',
   code: 'counts-withheld',
   message: `This hospital sends no figures by its name. ${why}`,
@@ -69,7 +69,7 @@ export async function* takeCountPart(
   part: CountPart,
   transport: Transport,
   signal: AbortSignal,
-): AsyncGenerator<Told, CountView, void> {
+): AsyncGenerator<CountPartEvent, CountView, void> {
   const { topic, invitation, allowsOwn } = part;
   const { terms, hospital } = invitation;
   const givesOwn = countsAlone(terms, topic, hospital) || (allowsOwn && terms.counts?.results === 'by-hospital');
@@ -79,7 +79,7 @@ export async function* takeCountPart(
     const gives = counts === null ? 'none' : isNamed ? 'own' : 'masked';
     await transport.send(encodeCountFrame({ kind: 'offer', topic, gives }));
   };
-  async function* withhold(why: string | null): AsyncGenerator<Told, void, void> {
+  async function* withhold(why: string | null): AsyncGenerator<CountPartEvent, void, void> {
     if (why === null) return;
     counts = null;
     yield withheld(why);
@@ -89,7 +89,7 @@ export async function* takeCountPart(
   for (;;) {
     const { message } = await nextOf(transport, signal);
     if (message.kind === 'state' && message.next !== 'own') {
-      yield tell({ kind: 'count', count: message.view });
+      yield countEvent({ kind: 'count', count: message.view });
       if (message.next === 'over') return message.view;
       continue;
     }
@@ -108,7 +108,7 @@ export async function* takeCountPart(
         (isMasked
           ? await answerTo(message, counts, part)
           : encodeCountFrame({ kind: 'own', topic }, tensorsOf(counts)));
-      if (frame !== null && doesLeave) yield tell({ kind: 'counts-sent', topic, isMasked });
+      if (frame !== null && doesLeave) yield countEvent({ kind: 'counts-sent', topic, isMasked });
       if (frame !== null) await transport.send(frame, 'counts');
     } catch (error) {
       if (!(error instanceof UnsafeQuestion)) throw error;
@@ -125,13 +125,13 @@ export async function* takeCountPart(
 export async function* modelToValidate(
   transport: Transport,
   signal: AbortSignal,
-): AsyncGenerator<Told, { readonly round: number; readonly tensors: NamedTensors }, void> {
+): AsyncGenerator<CountPartEvent, { readonly round: number; readonly tensors: NamedTensors }, void> {
   await transport.send(encodeCountFrame({ kind: 'model-wanted' }));
   for (;;) {
     const { message, tensors } = await nextOf(transport, signal);
     if (message.kind === 'model' && tensors !== null) return { round: message.round, tensors };
     if (message.kind !== 'state') continue;
-    yield tell({ kind: 'count', count: message.view });
+    yield countEvent({ kind: 'count', count: message.view });
     expectNotCalledOff(message.view);
   }
 }

@@ -35,7 +35,7 @@ export type KeptSum = z.infer<typeof keptSumSchema>;
 export const unopened: KeptSum = { attempt: 0, untilMs: null, abstained: [], outcome: null, owing: [], byHospital: [] };
 
 /** How long a hospital that lost its connection has to reconnect, even past the deadline. */
-const returnMs = 60_000;
+const reconnectGraceMs = 60_000;
 
 type CountSumOptions = {
   readonly terms: StudyTerms;
@@ -54,19 +54,19 @@ export class CountSum {
   /** The offers made over the current connections, by hospital. */
   readonly #offers = new Map<string, 'masked' | 'own'>();
   #sum: SecureSum | null = null;
-  #patientUntilMs: number;
+  #graceUntilMs: number;
 
   constructor(options: CountSumOptions) {
     this.#options = options;
-    this.#patientUntilMs = options.kept().untilMs === null ? 0 : options.nowMs() + returnMs;
+    this.#graceUntilMs = options.kept().untilMs === null ? 0 : options.nowMs() + reconnectGraceMs;
   }
 
   get isOpen(): boolean {
-    return this.#options.kept().outcome === null && this.#fewest > 1;
+    return this.#options.kept().outcome === null && this.#minHospitals > 1;
   }
 
   get hasEnough(): boolean {
-    return this.#offers.size >= this.#fewest;
+    return this.#offers.size >= this.#minHospitals;
   }
 
   offer(hospital: string, gives: 'none' | 'masked' | 'own'): void {
@@ -83,7 +83,7 @@ export class CountSum {
 
   /** Withdraws a hospital's offer, because its connection has ended or it is making a new offer. */
   forget(hospital: string, mayReturn = true): void {
-    if (this.#offers.delete(hospital) && mayReturn) this.#patientUntilMs = this.#options.nowMs() + returnMs;
+    if (this.#offers.delete(hospital) && mayReturn) this.#graceUntilMs = this.#options.nowMs() + reconnectGraceMs;
     if (this.#sum?.has(hospital) !== true) return;
     // Once all masked inputs have arrived, the other hospitals can unmask the sum without this one.
     if (this.#sum.isClosed) this.#sum.drop(hospital);
@@ -135,7 +135,7 @@ export class CountSum {
     const allowing = new Set(kept().named ?? this.#allowingOwn());
     const willing = hospitals.filter((hospital) => allowing.has(hospital));
     // Subtracting the per-hospital results from the total reveals the sum of the remaining hospitals, so these must not be too few.
-    const named = isolatesBySubtraction(hospitals, willing, this.#fewest) ? [] : willing;
+    const named = isolatesBySubtraction(hospitals, willing, this.#minHospitals) ? [] : willing;
     const outcome = { hospitals, ...(pooled && { pooled }), ...(feasibility && { feasibility }) };
     this.change({ outcome, owing: [...kept().owing, ...named] });
   }
@@ -147,7 +147,7 @@ export class CountSum {
   /** Stops waiting for a hospital. */
   leaveOut(hospital: string): void {
     this.forget(hospital, false);
-    this.#patientUntilMs = 0;
+    this.#graceUntilMs = 0;
   }
 
   view(): CountView {
@@ -158,7 +158,7 @@ export class CountSum {
     return {
       topic,
       state: this.isOpen || awaited.length > 0 ? 'open' : isEmpty ? 'too-few' : 'done',
-      fewest: this.#fewest,
+      fewest: this.#minHospitals,
       awaited,
       deadline: untilMs === null || !this.isOpen ? null : new Date(untilMs).toISOString(),
       hospitals: [],
@@ -170,7 +170,7 @@ export class CountSum {
   #awaited(): string[] {
     const { terms, topic, kept, expected, nowMs } = this.#options;
     const { abstained, owing, byHospital, untilMs } = kept();
-    const isPast = untilMs !== null && nowMs() >= Math.max(untilMs, this.#patientUntilMs);
+    const isPast = untilMs !== null && nowMs() >= Math.max(untilMs, this.#graceUntilMs);
     return expected().filter((hospital) => {
       if (abstained.includes(hospital) || isPast) return false;
       if (countsAlone(terms, topic, hospital)) return !byHospital.some((one) => one.hospital === hospital);
@@ -196,7 +196,7 @@ export class CountSum {
       topic !== 'feasibility' && terms.counts?.results === 'by-hospital' && terms.counts.hidesSmallCounts;
     this.change({ attempt, ...(hasNames && { named: kept().named ?? this.#allowingOwn() }) });
     const context = contextOf(`${termsHash(terms)} ${topic}`, { round: 1, attempt });
-    const sizes = { fewest: this.#fewest, length: this.#length, usual: null, mostRows: 1 };
+    const sizes = { fewest: this.#minHospitals, length: this.#length, usual: null, mostRows: 1 };
     this.#sum = new SecureSum({ context, hospitals: [...this.#offers.keys()], ...sizes });
     this.#ask(this.#sum);
   }
@@ -210,7 +210,7 @@ export class CountSum {
     }
   }
 
-  get #fewest(): number {
+  get #minHospitals(): number {
     return minContributors(this.#options.terms, this.#options.topic);
   }
 

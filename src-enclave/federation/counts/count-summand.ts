@@ -14,10 +14,10 @@ import { countsAlone, type CountTopic } from '../../protocol/study/count-terms.t
 import type { InvitationBody } from '../../protocol/study/study.ts';
 import type { CountMessage } from '../../protocol/wire/count-messages.ts';
 import type { SumAnswer } from '../../protocol/wire/secure-sum.ts';
-import { hide } from '../../secagg/masks.ts';
+import { maskedCopy } from '../../secagg/masks.ts';
 import { respond, sumMemorySchema, UnsafeQuestion } from '../../secagg/sum-hospital.ts';
 import { withoutSmallCounts } from './row-counts.ts';
-import { withMissingPartsSpoiled } from './test-counts.ts';
+import { withMissingPartsRandomised } from './test-counts.ts';
 
 export type CountSummand = {
   readonly invitation: Pick<InvitationBody, 'terms' | 'hospital' | 'peersSecret'>;
@@ -43,7 +43,7 @@ async function readMemory({ journal }: CountSummand): Promise<z.infer<typeof mem
  * @param secret Seeds the random rounding. It is the same in every attempt, so that repeated requests cannot average the rounding away.
  */
 function summandOf({ invitation: { terms }, topic }: CountSummand, counts: Uint32Array, secret: string): Uint32Array {
-  if (topic !== 'feasibility') return withMissingPartsSpoiled(terms.recipe, counts, randomBytes);
+  if (topic !== 'feasibility') return withMissingPartsRandomised(terms.recipe, counts, randomBytes);
   const { uniform } = secretDraws(Buffer.from(secret, 'base64'), 'rounding of counts');
   return terms.counts?.hidesSmallCounts ? withoutSmallCounts(counts, uniform) : counts;
 }
@@ -75,7 +75,7 @@ export async function answerSumQuestion(
   const { memory, answer, part } = respond(summing, { round: 1, attempt, question }, known, randomBytes);
   const isFixed = part !== null && terms.counts?.hidesSmallCounts;
   await journal.write([Buffer.from(JSON.stringify({ ...memory, named: isFixed ? (named ?? []) : known?.named }))]);
-  return { answer, words: part && (await hide(part)) };
+  return { answer, words: part && (await maskedCopy(part)) };
 }
 
 /**

@@ -7,14 +7,14 @@ import { findingLabel } from '../../protocol/results/decision.ts';
 import { contenders, type Figures, type Pooled } from '../../protocol/study/counts.ts';
 import { specOf } from '../../protocol/tasks/index.ts';
 import { intervalOfF1, macroF1Of, share, withF1 } from '../../training/evaluation/label-metrics.ts';
-import { areaOf, calibrationOf, groupingError, mirrored } from './score-histogram.ts';
-import { readTestCounts, writtenNames, type Counted, type ReadCounts } from './test-counts.ts';
+import { histogramAuroc, calibrationOf, groupingError, mirrored } from './score-histogram.ts';
+import { readTestCounts, generationMetricNames, type Counted, type ReadCounts } from './test-counts.ts';
 
 type Part = Partial<Figures>;
 
 /** Returns the mean AUROC over the labels. @param needsAll If true, as for classes, the AUROC is null unless every label has one. */
 function aurocOf({ histograms }: ReadCounts, needsAll: boolean): Part {
-  const areas = histograms.flatMap((histogram) => areaOf(histogram) ?? []);
+  const areas = histograms.flatMap((histogram) => histogramAuroc(histogram) ?? []);
   if (areas.length === 0 || (needsAll && areas.length < histograms.length)) return { auroc: null };
   return { auroc: meanOf(areas.map(({ area }) => area)), aurocError: meanOf(areas.map(({ error }) => error)) };
 }
@@ -26,7 +26,7 @@ function ofTwoLabels({ sum, byLabel, histograms: [histogram] }: ReadCounts): Par
   );
   const sought = byLabel[place];
   if (sought === undefined || histogram === undefined) return {};
-  const { area = 0, variance = 0 } = areaOf(histogram) ?? {};
+  const { area = 0, variance = 0 } = histogramAuroc(histogram) ?? {};
   const margin = 1.96 * Math.sqrt(variance);
   return {
     finding: caseFigures({ ...sought, others: sum('rows') - sought.cases }),
@@ -70,7 +70,7 @@ function figuresOf({ task }: Counted, counts: ReadCounts): Figures {
   const { kind } = specOf(task).target;
   if (kind === 'text') {
     const answers = sum('answers');
-    const written = Object.fromEntries(writtenNames.map((name) => [name, sum(name) / answers]));
+    const written = Object.fromEntries(generationMetricNames.map((name) => [name, sum(name) / answers]));
     const perplexity = loss === null ? Infinity : Math.exp(loss);
     return {
       ...common,
@@ -84,7 +84,7 @@ function figuresOf({ task }: Counted, counts: ReadCounts): Figures {
 
 /**
  * Returns the pooled metrics, or null if there are no rows. A model that some hospital has not tested is left out, because its sum is
- * random (`withMissingPartsSpoiled`).
+ * random (`withMissingPartsRandomised`).
  * @param groupedAt The number of hospitals in the sum if they grouped their scores, and 0 if they did not.
  */
 export function pooledFigures(counted: Counted, sum: Uint32Array, groupedAt = 0): Pooled | null {

@@ -1,7 +1,7 @@
 // Encodes a hospital's row counts, in total and by label, as integers that can be summed, and decides what may be shown of the sum.
 
 import type { Parts } from '../../data/split.ts';
-import { isSmallCount, smallestCount } from '../../protocol/study/count-terms.ts';
+import { isSmallCount, minShownCount } from '../../protocol/study/count-terms.ts';
 import type { Feasibility } from '../../protocol/study/counts.ts';
 import type { StudyTerms } from '../../protocol/study/study.ts';
 import type { RowTarget } from '../../protocol/tasks/spec.ts';
@@ -13,7 +13,7 @@ type Terms = Pick<StudyTerms, 'recipe' | 'counts'>;
 export const rowCountsLength = ({ recipe, counts }: Terms): number =>
   1 + 2 * (1 + recipe.labels.length) + (counts?.hidesSmallCounts ? 1 : 0);
 
-const roundedDown = (count: number): number => count - (count % smallestCount);
+const roundedDown = (count: number): number => count - (count % minShownCount);
 
 function countsOf(rows: readonly Row[], labels: number): readonly number[] {
   const counts = Array.from({ length: labels }, () => 0);
@@ -49,11 +49,11 @@ function hasSmallCount(counts: Uint32Array): boolean {
 
 /**
  * Returns what a hospital adds to the sum if the terms hide small counts. If one count is small, it and all counts by label are rounded to
- * multiples of `smallestCount`, up or down at random so that the total has no bias. One more word says whether they were rounded.
+ * multiples of `minShownCount`, up or down at random so that the total has no bias. One more word says whether they were rounded.
  */
 export function withoutSmallCounts(counts: Uint32Array, uniform: () => number): Uint32Array {
   if (!hasSmallCount(counts)) return Uint32Array.from([...counts, 0]);
-  const rounded = (count: number): number => roundedDown(count + Math.floor(smallestCount * uniform()));
+  const rounded = (count: number): number => roundedDown(count + Math.floor(minShownCount * uniform()));
   const total = (count: number): number => (isSmallCount(count) ? rounded(count) : count);
   const partOf = ([rows = 0, ...byLabel]: readonly number[]): number[] => [total(rows), ...byLabel.map(rounded)];
   const { people, training, test } = partsOf(counts);
@@ -62,7 +62,7 @@ export function withoutSmallCounts(counts: Uint32Array, uniform: () => number): 
 
 function shownAs(sum: Uint32Array, isRounded: boolean, round: (count: number) => number): Feasibility {
   const { people, training, test } = partsOf(sum);
-  const shown = (count: number): number | null => (!isRounded ? count : count < smallestCount ? null : round(count));
+  const shown = (count: number): number | null => (!isRounded ? count : count < minShownCount ? null : round(count));
   // Because counts are rounded independently, a label's count can exceed the total, so it is capped.
   const partOf = ([rows = 0, ...byLabel]: readonly number[]) => ({
     rows: shown(rows),

@@ -3,7 +3,7 @@
 // bounds the error.
 
 import { meanOf, sumOf } from '../../base/sums.ts';
-import { smallestCount } from '../../protocol/study/count-terms.ts';
+import { minShownCount } from '../../protocol/study/count-terms.ts';
 import type { Figures } from '../../protocol/study/counts.ts';
 
 /**
@@ -12,7 +12,7 @@ import type { Figures } from '../../protocol/study/counts.ts';
  */
 const [fine, widest] = [0.01, 30];
 const reach = Math.asinh(widest / fine);
-const fewestInTenth = 10;
+const minRowsPerCalibrationBin = 10;
 
 export type Histogram = { readonly cases: readonly number[]; readonly others: readonly number[] };
 
@@ -23,12 +23,12 @@ export function binOf(probability: number, bins: number): number {
 
 /**
  * Replaces each score by the mean of its group (microaggregation: Domingo-Ferrer and Mateo-Sanz 2002). A group is a run of at least
- * `smallestCount` rows in the order of their scores, whatever their labels. So no bin holds fewer rows, and none shows a row's own score.
- * @param scores There must be at least `smallestCount`.
+ * `minShownCount` rows in the order of their scores, whatever their labels. So no bin holds fewer rows, and none shows a row's own score.
+ * @param scores There must be at least `minShownCount`.
  */
 export function groupedScores(scores: readonly number[]): number[] {
   const sorted = scores.map((score, row) => ({ score, row })).toSorted((left, right) => left.score - right.score);
-  const groups = Math.max(1, Math.floor(scores.length / smallestCount));
+  const groups = Math.max(1, Math.floor(scores.length / minShownCount));
   const startOf = (group: number): number => Math.floor((group * scores.length) / groups);
   const grouped = [...scores];
   for (let group = 0; group < groups; group++) {
@@ -40,7 +40,7 @@ export function groupedScores(scores: readonly number[]): number[] {
 }
 
 /** Estimates the largest error that grouping adds to an AUROC: half the share of an average hospital's rows that one group holds. */
-export const groupingError = (rows: number, hospitals: number): number => (smallestCount * hospitals) / (2 * rows);
+export const groupingError = (rows: number, hospitals: number): number => (minShownCount * hospitals) / (2 * rows);
 
 const probabilityOf = (bin: number, bins: number): number =>
   1 / (1 + Math.exp(-fine * Math.sinh(((2 * bin + 1) / bins - 1) * reach)));
@@ -59,7 +59,7 @@ const weighted = (rows: readonly number[], value: (bin: number) => number): numb
  * Returns the AUROC, its maximum error from binning, and its variance (DeLong, DeLong and Clarke-Pearson 1988). Returns null unless there
  * are both positives and negatives.
  */
-export function areaOf({ cases, others }: Histogram): { area: number; error: number; variance: number } | null {
+export function histogramAuroc({ cases, others }: Histogram): { area: number; error: number; variance: number } | null {
   const [m, n] = [sumOf(cases), sumOf(others)];
   if (m === 0 || n === 0) return null;
   const [amongOthers, amongCases] = [placements(others), placements(cases)];
@@ -86,6 +86,6 @@ export function calibrationOf({ cases, others }: Histogram): NonNullable<Figures
     tenth.observed += here;
   }
   return tenths
-    .filter(({ rows }) => rows >= fewestInTenth)
+    .filter(({ rows }) => rows >= minRowsPerCalibrationBin)
     .map(({ rows, predicted, observed }) => ({ rows, predicted: predicted / rows, observed: observed / rows }));
 }

@@ -14,7 +14,7 @@ import { binOf, groupedScores, type Histogram } from './score-histogram.ts';
 
 export type Counted = Pick<StudyRecipe, 'task' | 'labels'>;
 
-export const writtenNames = ['exactMatch', 'rouge1', 'rouge2', 'rougeL'] as const;
+export const generationMetricNames = ['exactMatch', 'rouge1', 'rouge2', 'rougeL'] as const;
 /**
  * `rightSquared`, `rightByAll` and `allSquared` are sums over texts of right², right · all and all², where `right` counts correct
  * predictions and `all` is predicted plus true labels. They are needed for the variance of micro-F1.
@@ -28,13 +28,13 @@ const sumNames = [
   'rightByAll',
   'allSquared',
   'answers',
-  ...writtenNames,
+  ...generationMetricNames,
 ] as const;
 type SumName = (typeof sumNames)[number];
 
 /** Each sum takes two words: its integer part, and its fraction in units of 2⁻¹⁸. The fractions of 10,000 hospitals do not overflow. */
 const unitsInOne = 2 ** 18;
-const [fewestBins, mostBins, binsInAll] = [64, 4096, 65_536];
+const [minBins, maxBins, binsInAll] = [64, 4096, 65_536];
 
 function layoutOf({ task, labels: { length: labels } }: Counted) {
   const { kind } = specOf(task).target;
@@ -45,7 +45,7 @@ function layoutOf({ task, labels: { length: labels } }: Counted) {
     : kind === 'class' || kind === 'labels'
       ? Array.from({ length: labels }, (_, at) => at)
       : [];
-  const bins = Math.max(fewestBins, Math.min(mostBins, Math.floor(binsInAll / Math.max(1, scored.length))));
+  const bins = Math.max(minBins, Math.min(maxBins, Math.floor(binsInAll / Math.max(1, scored.length))));
   const byLabel = 2 * sumNames.length;
   const histograms = byLabel + 3 * labels;
   return { scored, bins, byLabel, histograms, length: histograms + 2 * bins * scored.length };
@@ -103,7 +103,7 @@ export function rareLabelsOf(tested: Tested | null | undefined): ReadonlySet<num
   return new Set(counts.flatMap(([cases], label) => (isSmallCount(cases) ? label : [])));
 }
 
-type Hiding = {
+type SuppressionOptions = {
   /** If true, scores are replaced by group means before they enter the histograms (`groupedScores`). */
   readonly groupsScores: boolean;
   /**
@@ -117,7 +117,7 @@ export function testCounts(
   counted: Counted,
   { texts, lossRows }: TestRows,
   tested: Readonly<Partial<Record<Contender, Tested | null>>>,
-  { groupsScores, hidden }: Hiding = { groupsScores: false, hidden: new Set() },
+  { groupsScores, hidden }: SuppressionOptions = { groupsScores: false, hidden: new Set() },
 ): Uint32Array {
   const { scored, bins, byLabel, histograms, length } = layoutOf(counted);
   const kept = [...texts.entries()].filter(([, { target }]) => target.kind !== 'class' || !hidden.has(target.label));
@@ -149,7 +149,7 @@ export function testCounts(
  * the total of the other hospitals, which may be a single one. Random words make the total random, so a model's section is readable only if
  * every hospital contributes to it.
  */
-export function withMissingPartsSpoiled(
+export function withMissingPartsRandomised(
   counted: Counted,
   counts: Uint32Array,
   draw: (bytes: number) => Uint8Array,

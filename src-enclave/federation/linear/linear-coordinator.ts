@@ -88,7 +88,7 @@ export abstract class LinearCoordinator extends CommonCoordinator<SteppingState>
     const awaited = awaitedIn(this.state);
     const late = isOverdue(this.state, this.clock.now()) ? this.missingSums() : [];
     const lost = members.filter((id) => !awaited.includes(id) || late.includes(id) || this.#declined.has(id));
-    if (lost.length > 0 && this.#goOnWithout(lost)) return;
+    if (lost.length > 0 && this.#continueWithout(lost)) return;
     if (!this.#sums.isRunning) this.#sums.start(members, stage === 'fitting' ? this.#fit() : this.#choose());
     const { round, rounds, planHash, quorum } = this.state;
     this.#sums.advance((hospitals, question, tensors) => {
@@ -104,7 +104,7 @@ export abstract class LinearCoordinator extends CommonCoordinator<SteppingState>
    * Continues without the lost hospitals, or abandons the linear stage. Returns false if it waits for them instead, because too few would
    * be left.
    */
-  #goOnWithout(lost: readonly string[]): boolean {
+  #continueWithout(lost: readonly string[]): boolean {
     const linear = expectDefined(this.linear, 'linear stage');
     const { quorum } = this.state;
     const rest = linear.members.filter((id) => !lost.includes(id));

@@ -15,7 +15,7 @@ import type { Member, Membership } from '../../protocol/wire/masked-steps.ts';
 import { StepMasks } from '../../secagg/step-masks.ts';
 import type { Question } from '../../training/linear/sums.ts';
 import type { MessageOf } from '../common-coordinator.ts';
-import { checkedRows, unsafe } from '../masked-part.ts';
+import { checkedRows, unsafeRequest } from '../masked-part.ts';
 import { sumTensor, tensorOf } from '../sum-tensor.ts';
 import { hasOnlyFiniteValues } from '../tensor-checks.ts';
 
@@ -72,7 +72,7 @@ export class LinearPart<Event> {
     const { terms, membership, rule, validationRows, rowsSha256, contribute } = this.#options;
     if (!members.some(({ id, key }) => id === this.#sender.participant && key === this.member.key)) return null;
     checkedRows(this.#masks, members, rule);
-    if (!terms.words && isAboutWords(query)) throw unsafe('asked for word counts, which the terms do not allow');
+    if (!terms.words && isAboutWords(query)) throw unsafeRequest('asked for word counts, which the terms do not allow');
     const tensors = this.#complete(sent ?? new Map(), repeated);
     const answer = { kind: 'linear-answer', ...this.#sender, sum } as const;
 
@@ -86,7 +86,7 @@ export class LinearPart<Event> {
     const takes = isExact ? undefined : Array.from({ length: validationRows }, () => random.integer(2) === 0);
 
     const words = yield* contribute({ query, tensors }, takes, signal);
-    if (words.byteLength > terms.maxBytes) throw unsafe('asked for a larger sum than the terms allow');
+    if (words.byteLength > terms.maxBytes) throw unsafeRequest('asked for a larger sum than the terms allow');
     // The masks depend on the whole request, so the sum is random if the server sent different requests to different hospitals.
     const digests = [...tensors].map(([name, tensor]) => `${name} ${this.#digestOf(tensor)}`).toSorted();
     this.#masks.hide(words, members, `linear ${sha256OfJson([sum, query, digests, members])}`);

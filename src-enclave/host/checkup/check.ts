@@ -73,7 +73,7 @@ type More = { readonly found?: string | false; readonly fix?: string | false };
 const joined = (...parts: readonly (string | false | null | undefined)[]): string => parts.filter(Boolean).join(' ');
 
 /** Builds the texts and findings of a network check from the catalogue that the app also uses. `more` adds text for the terminal. */
-export function worded<const Id extends keyof Catalogue['networkChecks']>(id: Id, moreWhy = '') {
+export function networkCheckTexts<const Id extends keyof Catalogue['networkChecks']>(id: Id, moreWhy = '') {
   const words = (key: string, args = {}): string => wordsFor(`networkChecks.${id}.${key}`, args) ?? '';
   return {
     texts: { id, title: words('title'), why: joined(words('why'), moreWhy) },

@@ -1,7 +1,7 @@
 // Checks whether the operating system can confine a process that handles patient records, based on an actual attempt.
 
 import type { CheckLine, Confinement } from '../../protocol/contracts/app-records.ts';
-import { makeCheck, worded, type Check } from './check.ts';
+import { makeCheck, networkCheckTexts, type Check } from './check.ts';
 
 export function confinementLine(found: Confinement): CheckLine {
   const { isNetworkClosed, areFilesClosed, obstacle, isRequired, firewall } = found;
@@ -13,7 +13,7 @@ export function confinementLine(found: Confinement): CheckLine {
   return { id, verdict: 'caution', cause: cause === 'network-only' ? cause : `unconfined-${cause}`, args: {} };
 }
 
-const { texts, finding } = worded('isolation');
+const { texts, finding } = networkCheckTexts('isolation');
 
 export async function checkConfinement(tried: () => Promise<Confinement>): Promise<Check> {
   return await makeCheck(texts, async () => {

@@ -3,13 +3,13 @@
 
 import type { CheckCause } from '../../protocol/contracts/app-records.ts';
 import { basicLogin } from '../proxy-address.ts';
-import { worded, type Finding } from './check.ts';
+import { networkCheckTexts, type Finding } from './check.ts';
 import type { Proxy } from './proxy-check.ts';
 import { defaultPort, type Visit } from './server-visit.ts';
 
 type Unreached = Extract<Visit, { kind: 'failed' }>;
 
-const { finding } = worded('server');
+const { finding } = networkCheckTexts('server');
 
 const causes: Readonly<Record<string, CheckCause>> = {
   ECONNREFUSED: 'refused',
@@ -21,7 +21,7 @@ const causes: Readonly<Record<string, CheckCause>> = {
   ENETUNREACH: 'no-route',
 };
 
-function ofTunnel(host: string, proxy: Proxy, { code, refusal }: Unreached): Finding {
+function describeTunnelFailure(host: string, proxy: Proxy, { code, refusal }: Unreached): Finding {
   const named = { host, proxy: proxy.kind === 'used' ? proxy.shown : '' };
   if (!refusal) return finding('failed', 'proxy-strange', { ...named, code });
   const { status } = refusal;
@@ -41,7 +41,7 @@ export function describeUnreached(server: URL, proxy: Proxy, visit: Unreached): 
     case 'proxy':
       return finding('failed', 'proxy-unreached', { host, proxy: proxy.kind === 'used' ? proxy.shown : '', code });
     case 'tunnel':
-      return ofTunnel(host, proxy, visit);
+      return describeTunnelFailure(host, proxy, visit);
     case 'connect':
       return finding(
         'failed',

@@ -8,7 +8,7 @@ import { describeBytes, freeDiskBytes } from '../../base/disk-space.ts';
 import { Failure } from '../../base/failure.ts';
 import { takeFolder } from '../../base/folder-lock.ts';
 import { type Check, caution, codeOf, failed, fine, makeCheck, notChecked } from './check.ts';
-import { diskState, littleDiskBytes } from './machine-facts.ts';
+import { diskState, lowDiskBytes } from './machine-facts.ts';
 
 const diskTexts = {
   id: 'disk',
@@ -31,7 +31,7 @@ const secondTexts = {
   why: 'One Cloister at a time works in a folder; a second one is refused, so that neither spoils what the other writes.',
 } as const;
 
-async function nearest(folder: string): Promise<{ readonly path: string; readonly isItself: boolean }> {
+async function nearestExistingPath(folder: string): Promise<{ readonly path: string; readonly isItself: boolean }> {
   const wanted = resolve(folder);
   for (let path = wanted; ; path = dirname(path)) {
     try {
@@ -43,10 +43,10 @@ async function nearest(folder: string): Promise<{ readonly path: string; readonl
   }
 }
 
-async function lookAtDisk(folder: string) {
+async function diskFinding(folder: string) {
   const freeBytes = await freeDiskBytes(folder);
   const found = `${describeBytes(freeBytes)} free where ${folder} is`;
-  const fix = `Please free some space on the disk that has ${folder}, or enlarge it: Cloister needs at least ${describeBytes(littleDiskBytes)} there.`;
+  const fix = `Please free some space on the disk that has ${folder}, or enlarge it: Cloister needs at least ${describeBytes(lowDiskBytes)} there.`;
   switch (diskState(freeBytes)) {
     case 'failed':
       return failed(`Only ${found}: too little to save a run.`, fix);
@@ -75,7 +75,7 @@ function describeUnwritable(path: string, code: string) {
     case 'ENOSPC':
       return failed(
         `${path} cannot be written to: the disk is full (${code}).`,
-        `Please free at least ${describeBytes(littleDiskBytes)} on the disk that has ${path}.`,
+        `Please free at least ${describeBytes(lowDiskBytes)} on the disk that has ${path}.`,
       );
     case 'EDQUOT':
       return failed(
@@ -101,10 +101,10 @@ function describeUnwritable(path: string, code: string) {
   }
 }
 
-async function lookAtFolder(folder: string, write: (folder: string) => Promise<void>) {
-  let place: Awaited<ReturnType<typeof nearest>>;
+async function folderFinding(folder: string, write: (folder: string) => Promise<void>) {
+  let place: Awaited<ReturnType<typeof nearestExistingPath>>;
   try {
-    place = await nearest(folder);
+    place = await nearestExistingPath(folder);
   } catch (error) {
     return describeUnwritable(folder, codeOf(error));
   }
@@ -145,7 +145,7 @@ async function exposedKeys(folder: string): Promise<readonly string[]> {
   return exposed;
 }
 
-async function lookAtKeystore(folder: string) {
+async function keystoreFinding(folder: string) {
   const isWindows = process.platform === 'win32';
   const [first, ...more] = isWindows ? [] : await exposedKeys(folder);
   if (first !== undefined)
@@ -162,8 +162,8 @@ async function lookAtKeystore(folder: string) {
   );
 }
 
-async function lookForSecond(folder: string) {
-  if (!(await nearest(folder)).isItself) return fine(`${folder} does not exist yet, so nothing uses it.`);
+async function secondInstanceFinding(folder: string) {
+  if (!(await nearestExistingPath(folder)).isItself) return fine(`${folder} does not exist yet, so nothing uses it.`);
   for (const each of await studyFolders(folder)) {
     try {
       // The lock is released immediately. A program that starts in the meantime retries for longer than this takes.
@@ -184,12 +184,12 @@ async function lookForSecond(folder: string) {
 /** @param write Creates a probe file in an existing folder and removes it again. */
 export async function checkFolder(folder: string, write = writeProbe): Promise<readonly Check[]> {
   return [
-    await makeCheck(diskTexts, () => lookAtDisk(folder)),
-    await makeCheck(folderTexts, () => lookAtFolder(folder, write)),
-    await makeCheck(keystoreTexts, () => lookAtKeystore(folder)),
+    await makeCheck(diskTexts, () => diskFinding(folder)),
+    await makeCheck(folderTexts, () => folderFinding(folder, write)),
+    await makeCheck(keystoreTexts, () => keystoreFinding(folder)),
   ];
 }
 
 export async function checkSecondProgram(folder: string): Promise<Check> {
-  return await makeCheck(secondTexts, () => lookForSecond(folder));
+  return await makeCheck(secondTexts, () => secondInstanceFinding(folder));
 }

@@ -22,7 +22,7 @@ const keystoreTexts = {
 const fix =
   'Please install Cloister again, and check whether a security program holds back or changes files of its folder "assets".';
 
-async function lookAtRoots(roots: InstallationTests['roots']) {
+async function rootsFinding(roots: InstallationTests['roots']) {
   try {
     return fine(machineWords.roots.proved({ keys: await roots() }));
   } catch (error) {
@@ -30,7 +30,7 @@ async function lookAtRoots(roots: InstallationTests['roots']) {
   }
 }
 
-async function lookAtEvidence(document: InstallationTests['document']) {
+async function evidenceFinding(document: InstallationTests['document']) {
   try {
     return fine(machineWords.evidence.proved({ day: await document() }));
   } catch (error) {
@@ -38,7 +38,7 @@ async function lookAtEvidence(document: InstallationTests['document']) {
   }
 }
 
-async function lookAtKeystore(hasKeystore: InstallationTests['hasKeystore']) {
+async function keystoreFinding(hasKeystore: InstallationTests['hasKeystore']) {
   if (await hasKeystore()) return fine('The keystore of the operating system gives back what it was given.');
   return caution(
     'There is none for this user, or it is locked: the stored data is opened with a passphrase.',
@@ -52,8 +52,8 @@ export async function checkInstallation({
   hasKeystore,
 }: InstallationTests): Promise<readonly Check[]> {
   return [
-    await makeCheck(textsOf('roots'), () => lookAtRoots(roots)),
-    await makeCheck(evidenceTexts, () => lookAtEvidence(document)),
-    await makeCheck(keystoreTexts, () => lookAtKeystore(hasKeystore)),
+    await makeCheck(textsOf('roots'), () => rootsFinding(roots)),
+    await makeCheck(evidenceTexts, () => evidenceFinding(document)),
+    await makeCheck(keystoreTexts, () => keystoreFinding(hasKeystore)),
   ];
 }

@@ -16,7 +16,7 @@ const primitivesTexts = {
   why: 'The channel rests on these. A library that computes something else must not be trusted with a record.',
 } as const;
 
-function lookAtProcessor({ state, cores, model, avx2 }: ProcessorFacts) {
+function processorFinding({ state, cores, model, avx2 }: ProcessorFacts) {
   const wide = { yes: ', with AVX2', no: ', without AVX2', unknown: '' }[avx2];
   const found = `${model === '' ? 'A processor whose name the system does not say' : model}: ${cores} ${cores === 1 ? 'core' : 'cores'}${wide}`;
   if (state === 'ok') return fine(`${found}.`);
@@ -26,7 +26,7 @@ function lookAtProcessor({ state, cores, model, avx2 }: ProcessorFacts) {
   );
 }
 
-function lookAtMemory({ state, freeBytes, totalBytes }: MemoryFacts) {
+function memoryFinding({ state, freeBytes, totalBytes }: MemoryFacts) {
   const sizes = { freeBytes: describeBytes(freeBytes), totalBytes: describeBytes(totalBytes) };
   if (state === 'ok') return fine(machineWords.memory.proved(sizes));
   return caution(
@@ -35,7 +35,7 @@ function lookAtMemory({ state, freeBytes, totalBytes }: MemoryFacts) {
   );
 }
 
-function lookAtPrimitives(broken: readonly string[]) {
+function primitivesFinding(broken: readonly string[]) {
   if (broken.length === 0)
     return fine(`${knownAnswers.map(({ name }) => name).join(', ')} give the answers of their standards.`);
   return failed(
@@ -44,7 +44,7 @@ function lookAtPrimitives(broken: readonly string[]) {
   );
 }
 
-async function lookAtEngine(test: EngineTest) {
+async function engineFinding(test: EngineTest) {
   const fix =
     'Please install Cloister again, and check whether a security program holds back or changes its native files (onnxruntime); on Windows, whether the Visual C++ runtime is installed.';
   try {
@@ -62,9 +62,9 @@ export async function checkMachine(
   facts = { processor: processorFacts(), memory: memoryFacts(), brokenPrimitives: failedPrimitives() },
 ): Promise<readonly Check[]> {
   return [
-    await makeCheck(processorTexts, () => lookAtProcessor(facts.processor)),
-    await makeCheck(textsOf('memory'), () => lookAtMemory(facts.memory)),
-    await makeCheck(primitivesTexts, () => lookAtPrimitives(facts.brokenPrimitives)),
-    await makeCheck(textsOf('engine'), () => lookAtEngine(engine)),
+    await makeCheck(processorTexts, () => processorFinding(facts.processor)),
+    await makeCheck(textsOf('memory'), () => memoryFinding(facts.memory)),
+    await makeCheck(primitivesTexts, () => primitivesFinding(facts.brokenPrimitives)),
+    await makeCheck(textsOf('engine'), () => engineFinding(engine)),
   ];
 }

@@ -5,12 +5,12 @@ import { readFileSync } from 'node:fs';
 import { availableParallelism, cpus, freemem, totalmem } from 'node:os';
 import type { CheckState } from './check.ts';
 
-export const littleDiskBytes = 2e9;
-const tooLittleDiskBytes = 2e8;
-const littleMemoryBytes = 1.5e9;
+export const lowDiskBytes = 2e9;
+const minDiskBytes = 2e8;
+const lowMemoryBytes = 1.5e9;
 
 export function diskState(freeBytes: number): CheckState {
-  return freeBytes < tooLittleDiskBytes ? 'failed' : freeBytes < littleDiskBytes ? 'caution' : 'ok';
+  return freeBytes < minDiskBytes ? 'failed' : freeBytes < lowDiskBytes ? 'caution' : 'ok';
 }
 
 /** Returns the memory that is available without swapping. On Linux, MemAvailable is a better estimate than free memory. */
@@ -27,11 +27,11 @@ export type MemoryFacts = { readonly state: CheckState; readonly freeBytes: numb
 
 export function memoryFacts(): MemoryFacts {
   const freeBytes = availableMemoryBytes();
-  return { state: freeBytes < littleMemoryBytes ? 'caution' : 'ok', freeBytes, totalBytes: totalmem() };
+  return { state: freeBytes < lowMemoryBytes ? 'caution' : 'ok', freeBytes, totalBytes: totalmem() };
 }
 
 /** Returns whether the CPU supports AVX2, which speeds up the engine. Null if the system does not report it. */
-function hasWideInstructions(): boolean | null {
+function hasAvx2(): boolean | null {
   try {
     const [flags] = /^flags\s*:.*$/m.exec(readFileSync('/proc/cpuinfo', 'utf8')) ?? [];
     return flags === undefined ? null : / avx2( |$)/.test(flags);
@@ -50,7 +50,7 @@ export type ProcessorFacts = {
 
 export function processorFacts(): ProcessorFacts {
   const cores = availableParallelism();
-  const wide = process.arch === 'x64' ? hasWideInstructions() : null;
+  const wide = process.arch === 'x64' ? hasAvx2() : null;
   return {
     state: cores < 2 || wide === false ? 'caution' : 'ok',
     cores,

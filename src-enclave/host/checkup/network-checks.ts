@@ -23,7 +23,7 @@ export async function checkNetwork(
   options: NetworkOptions,
 ): Promise<readonly Check<NetworkCheckId>[]> {
   const ofSystem = server === null ? null : await askSystem(server, options);
-  const target = server === null ? null : await lookAround(server, ofSystem ?? proxyFor(server), options);
+  const target = server === null ? null : await probeTarget(server, ofSystem ?? proxyFor(server), options);
   return [await checkProxy(server, ofSystem), ...(await checkServer(target))];
 }
 
@@ -33,7 +33,7 @@ async function askSystem(server: URL, { proxyOf }: NetworkOptions): Promise<Prox
   return proxyOfSystem(await proxyOf(server.href.replace(/^http/, 'ws')).catch(() => ''));
 }
 
-async function lookAround(server: URL, proxy: Proxy, { timeoutMs, now }: NetworkOptions) {
+async function probeTarget(server: URL, proxy: Proxy, { timeoutMs, now }: NetworkOptions) {
   // The relay would also fail with this proxy, so a direct connection would test a route that is never used.
   if (proxy.kind === 'unusable') return { server, proxy, visit: null };
   const visit = await visitServer({ server, proxy: proxy.kind === 'used' ? proxy.url : null, timeoutMs, now });

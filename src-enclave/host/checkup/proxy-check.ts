@@ -4,9 +4,9 @@
 
 import { getProxyForUrl } from 'proxy-from-env';
 import { readProxyAddress } from '../proxy-address.ts';
-import { type Check, makeCheck, type Finding, noServerNamed, worded } from './check.ts';
+import { type Check, makeCheck, type Finding, noServerNamed, networkCheckTexts } from './check.ts';
 
-const { texts, finding } = worded(
+const { texts, finding } = networkCheckTexts(
   'proxy',
   'The command line uses HTTPS_PROXY, HTTP_PROXY, ALL_PROXY and NO_PROXY in its environment; it does not read the settings of the system or a PAC file.',
 );
@@ -75,18 +75,18 @@ function withoutServer() {
 export async function checkProxy(server: URL | null, ofSystem: Proxy | null = null): Promise<Check<'proxy'>> {
   return await makeCheck(texts, () => {
     if (server === null) return withoutServer();
-    return ofSystem === null ? look(server) : lookAtSystem(server.hostname, ofSystem);
+    return ofSystem === null ? environmentProxyFinding(server) : systemProxyFinding(server.hostname, ofSystem);
   });
 }
 
-function lookAtSystem(host: string, proxy: Proxy): Finding {
+function systemProxyFinding(host: string, proxy: Proxy): Finding {
   if (proxy.kind === 'used') return finding('ok', 'system-used', { host, proxy: proxy.shown });
   return proxy.kind === 'unusable'
     ? finding('failed', 'system-unusable', { host })
     : finding('ok', 'system-none', { host });
 }
 
-function look(server: URL): Finding {
+function environmentProxyFinding(server: URL): Finding {
   const proxy = proxyFor(server);
   const host = server.hostname;
   switch (proxy.kind) {
@@ -104,11 +104,11 @@ function look(server: URL): Finding {
         variable: proxy.variable,
       });
     case 'used':
-      return lookAtUsed(host, proxy);
+      return usedProxyFinding(host, proxy);
   }
 }
 
-function lookAtUsed(
+function usedProxyFinding(
   host: string,
   { shown, variable, url, isSchemeGuessed }: Extract<Proxy, { kind: 'used' }>,
 ): Finding {

@@ -5,15 +5,15 @@
 import { z } from 'zod';
 import { Failure } from '../../base/failure.ts';
 import { jsonOrNull } from '../../base/json.ts';
-import { type Check, type Finding, makeCheck, noServerNamed, worded } from './check.ts';
+import { type Check, type Finding, makeCheck, noServerNamed, networkCheckTexts } from './check.ts';
 import { describeUnreached } from './describe-unreached.ts';
 import type { Proxy } from './proxy-check.ts';
 import type { Visit } from './server-visit.ts';
 import { checkTls } from './tls-check.ts';
 import { clockToleranceMs } from '../../protocol/study/study.ts';
 
-const ofServer = worded('server');
-const ofClock = worded('clock');
+const ofServer = networkCheckTexts('server');
+const ofClock = networkCheckTexts('clock');
 
 const healthSchema = z.object({
   product: z.literal('cloister'),
@@ -37,7 +37,7 @@ export function readServer(text: string): URL {
   return url;
 }
 
-function lookAtServer(server: URL, proxy: Proxy, visit: Visit): Finding {
+function serverFinding(server: URL, proxy: Proxy, visit: Visit): Finding {
   if (visit.kind === 'failed') return describeUnreached(server, proxy, visit);
   const found = proxy.kind === 'used' && `The way leads through ${proxy.shown}.`;
   const finding: typeof ofServer.finding = (state, cause, args) =>
@@ -52,7 +52,7 @@ function lookAtServer(server: URL, proxy: Proxy, visit: Visit): Finding {
   return finding('ok', health.data.status, { version: health.data.version });
 }
 
-function lookAtClock({ host }: URL, _proxy: Proxy, visit: Visit): Finding {
+function clockFinding({ host }: URL, _proxy: Proxy, visit: Visit): Finding {
   const { finding } = ofClock;
   if (visit.kind === 'failed') return finding('not-checked', 'not-reached', { host });
   const toldMs = Date.parse(visit.date ?? '');
@@ -74,7 +74,7 @@ function lookAtClock({ host }: URL, _proxy: Proxy, visit: Visit): Finding {
 export async function checkServer(
   target: { readonly server: URL; readonly proxy: Proxy; readonly visit: Visit | null } | null,
 ): Promise<readonly Check<'server' | 'tls' | 'clock'>[]> {
-  const check = ({ texts, finding }: typeof ofServer | typeof ofClock, look: typeof lookAtServer) =>
+  const check = ({ texts, finding }: typeof ofServer | typeof ofClock, look: typeof serverFinding) =>
     makeCheck<'server' | 'clock'>(texts, () => {
       if (target === null) return noServerNamed();
       const { server, proxy, visit } = target;
@@ -83,8 +83,8 @@ export async function checkServer(
         : look(server, proxy, visit);
     });
   return [
-    await check(ofServer, lookAtServer),
+    await check(ofServer, serverFinding),
     await checkTls(target?.server ?? null, target?.visit ?? null),
-    await check(ofClock, lookAtClock),
+    await check(ofClock, clockFinding),
   ];
 }

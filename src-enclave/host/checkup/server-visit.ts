@@ -43,7 +43,7 @@ type VisitOptions = {
   readonly now: () => number;
 };
 
-const largestBodyBytes = 65_536;
+const maxBodyBytes = 65_536;
 
 export const defaultPort = (url: URL): number =>
   url.port === '' ? (url.protocol === 'https:' ? 443 : 80) : Number(url.port);
@@ -51,7 +51,7 @@ const bareHost = (url: URL): string => url.hostname.replaceAll(/^\[|\]$/g, '');
 
 /** Probes the server. Never throws; errors are returned as a failed visit. */
 export async function visitServer(options: VisitOptions): Promise<Visit> {
-  const visit = new Visiting(options);
+  const visit = new ServerProbe(options);
   const timer = setTimeout(() => visit.giveUp(), options.timeoutMs);
   try {
     return await visit.make();
@@ -61,7 +61,7 @@ export async function visitServer(options: VisitOptions): Promise<Visit> {
   }
 }
 
-class Visiting {
+class ServerProbe {
   readonly #options: VisitOptions;
   readonly #sockets: Socket[] = [];
   #stage: Stage = 'connect';
@@ -206,7 +206,7 @@ async function bodyOf(response: IncomingMessage): Promise<string> {
     for await (const chunk of response as AsyncIterable<Buffer>) {
       chunks.push(chunk);
       bytes += chunk.length;
-      if (bytes > largestBodyBytes) break;
+      if (bytes > maxBodyBytes) break;
     }
   } catch {
     // The response was cut off, but the part that arrived is enough.

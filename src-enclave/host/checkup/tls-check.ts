@@ -2,11 +2,11 @@
 // stop, because Cloister's own channel to the attested server is encrypted independently of TLS.
 
 import { accessSync, constants } from 'node:fs';
-import { type Check, makeCheck, type Finding, noServerNamed, worded } from './check.ts';
+import { type Check, makeCheck, type Finding, noServerNamed, networkCheckTexts } from './check.ts';
 import type { Visit } from './server-visit.ts';
 import type { TlsFacts } from './tls-facts.ts';
 
-const { texts, finding } = worded('tls');
+const { texts, finding } = networkCheckTexts('tls');
 
 const nameCodes = new Set(['ERR_TLS_CERT_ALTNAME_INVALID', 'HOSTNAME_MISMATCH']);
 
@@ -33,7 +33,7 @@ function refused(host: string, code: string, { signer, isPublic, validUntil }: T
   return finding('failed', whyUnknown(), args, { found: `(${code})`, fix });
 }
 
-function look({ host, protocol }: URL, visit: Visit | null): Finding {
+function tlsFinding({ host, protocol }: URL, visit: Visit | null): Finding {
   if (protocol === 'http:') return finding('not-checked', 'plain', { host });
   const tls = visit?.tls ?? null;
   if (tls === null) return finding('not-checked', 'no-connection', { host });
@@ -43,5 +43,5 @@ function look({ host, protocol }: URL, visit: Visit | null): Finding {
 }
 
 export async function checkTls(server: URL | null, visit: Visit | null): Promise<Check<'tls'>> {
-  return await makeCheck(texts, () => (server === null ? noServerNamed() : look(server, visit)));
+  return await makeCheck(texts, () => (server === null ? noServerNamed() : tlsFinding(server, visit)));
 }

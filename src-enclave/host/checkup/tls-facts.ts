@@ -15,8 +15,8 @@ export type TlsFacts = {
   readonly validUntil: string;
 };
 
-const longestChain = 10;
-const longestNameCharacters = 80;
+const maxChainLength = 10;
+const maxNameLength = 80;
 
 let roots: ReadonlyMap<string, readonly X509Certificate[]> | null = null;
 
@@ -46,7 +46,7 @@ function isBundled(certificate: X509Certificate): boolean {
 /** Returns the chain upwards from the server's certificate, for as long as each one is really signed by the next. */
 function chainOf(leaf: X509Certificate): readonly X509Certificate[] {
   const chain = [leaf];
-  for (let last = leaf; chain.length < longestChain;) {
+  for (let last = leaf; chain.length < maxChainLength;) {
     const issuer = last.issuerCertificate;
     if (issuer === undefined || issuer.fingerprint256 === last.fingerprint256 || !isSignedBy(last, issuer)) break;
     chain.push(issuer);
@@ -59,7 +59,7 @@ function chainOf(leaf: X509Certificate): readonly X509Certificate[] {
 function organisationOf(lines: string): string {
   const [, found] = /^O=(.+)$/m.exec(lines) ?? /^CN=(.+)$/m.exec(lines) ?? [];
   // The name is untrusted, so remove control and format characters, which could manipulate a terminal or reverse the text.
-  const name = found?.replaceAll(/[\p{Cc}\p{Cf}]+/gu, ' ').slice(0, longestNameCharacters) ?? '';
+  const name = found?.replaceAll(/[\p{Cc}\p{Cf}]+/gu, ' ').slice(0, maxNameLength) ?? '';
   return name.trim() === '' ? 'an authority without a name' : name;
 }
 

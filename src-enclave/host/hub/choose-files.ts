@@ -24,15 +24,15 @@ type ChosenFiles = {
   readonly index: ChosenFile | null;
 };
 
-const LARGEST_SHARD_COUNT = 4096;
-const LARGEST_WEIGHT_FILE_BYTES = 2e12;
+const MAX_SHARD_COUNT = 4096;
+const MAX_WEIGHT_FILE_BYTES = 2e12;
 const SHARD = /^[A-Za-z0-9][A-Za-z0-9._-]{0,86}\.(safetensors|bin)$/;
 const LICENCE = /^LICEN[CS]E[A-Za-z0-9._-]{0,40}$/i;
 const PICKLED = /\.(bin|pt|pth|ckpt|pkl|pickle|joblib)$/i;
 const GGUF_SHARD = /-\d{5}-of-\d{5}\.gguf$/i;
 
 // The size limits for required files. A larger file cannot be what its name suggests.
-const LARGEST_REQUIRED_BYTES: ReadonlyMap<string, number> = new Map([
+const MAX_REQUIRED_BYTES: ReadonlyMap<string, number> = new Map([
   ['config.json', 16e6],
   ['tokenizer.json', 128e6],
   ['vocab.txt', 64e6],
@@ -41,7 +41,7 @@ const LARGEST_REQUIRED_BYTES: ReadonlyMap<string, number> = new Map([
   ['tokenizer_config.json', 16e6],
   ...weightFileNames.map(({ index }) => [index, 64e6] as const),
 ]);
-const LARGEST_TEXT_BYTES = 4e6;
+const MAX_TEXT_BYTES = 4e6;
 /** The alternative sets of tokenizer files. The first complete set is used. */
 const TOKENIZER_FILES = [['tokenizer.json'], ['vocab.txt'], ['vocab.json', 'merges.txt']] as const;
 
@@ -84,7 +84,7 @@ export function chooseFiles(files: readonly HubFile[], repo: string, wanted: str
   }
   small.push(...files.filter(({ path }) => isPoolingFile(path)).map((file) => required(file)));
   for (const file of files)
-    if ((LICENCE.test(file.path) || file.path === 'README.md') && file.sizeBytes <= LARGEST_TEXT_BYTES)
+    if ((LICENCE.test(file.path) || file.path === 'README.md') && file.sizeBytes <= MAX_TEXT_BYTES)
       small.push({ file, name: file.path });
   if (single !== undefined) return { kind: 'folder', small, weights: [weight(single, single.path)], index: null };
   return { kind: 'folder', small, weights: [], index: index === undefined ? null : required(index) };
@@ -98,7 +98,7 @@ export function chooseFiles(files: readonly HubFile[], repo: string, wanted: str
 export function shardFiles(text: string, files: readonly HubFile[], repo: string): readonly ChosenFile[] {
   const index = indexSchema.safeParse(jsonOrNull(text));
   const names = index.success ? [...new Set(Object.values(index.data.weight_map))].sort() : [];
-  if (names.length === 0 || names.length > LARGEST_SHARD_COUNT)
+  if (names.length === 0 || names.length > MAX_SHARD_COUNT)
     throw new Failure('model-corrupt', `The list of weight files of ${repo} cannot be read. Choose another model.`);
   const byName = new Map(files.map((file) => [file.path, file]));
   return names.map((name) => {
@@ -146,13 +146,13 @@ function nothingToOpen(files: readonly HubFile[], repo: string): Failure {
 }
 
 function required(file: HubFile): ChosenFile {
-  const largest = LARGEST_REQUIRED_BYTES.get(file.path) ?? LARGEST_TEXT_BYTES;
+  const largest = MAX_REQUIRED_BYTES.get(file.path) ?? MAX_TEXT_BYTES;
   if (file.sizeBytes > largest) throw tooLarge(file);
   return { file, name: file.path };
 }
 
 function weight(file: HubFile, name: string): ChosenFile {
-  if (file.sizeBytes > LARGEST_WEIGHT_FILE_BYTES) throw tooLarge(file);
+  if (file.sizeBytes > MAX_WEIGHT_FILE_BYTES) throw tooLarge(file);
   return { file, name };
 }
 

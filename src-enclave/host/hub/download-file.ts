@@ -10,13 +10,13 @@ import { rename } from '../../base/rename.ts';
 import type { HubClient, HubResponse } from './hub-client.ts';
 import { LostConnection, type HubSubject } from './hub-errors.ts';
 import type { HubFile } from './hub-listing.ts';
-import { waitForHub, type Patience } from './patience.ts';
+import { waitForHub, type RetryPolicy } from './patience.ts';
 
 type FileDownload = {
   readonly file: HubFile;
   readonly url: URL;
   readonly subject: HubSubject;
-  readonly patience: Patience;
+  readonly patience: RetryPolicy;
   /** The file's final path, without the .part suffix. */
   readonly path: string;
   /** The entity tag (ETag) under which an earlier attempt downloaded the .part file. Null if there is none. */

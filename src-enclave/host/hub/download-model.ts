@@ -16,7 +16,7 @@ import type { ModelAtHub } from './hub-cache.ts';
 import type { HubSubject } from './hub-errors.ts';
 import { checkedRevision, parseHubId } from './hub-id.ts';
 import { fileUrl, listFiles, resolveCommit, type HubFile } from './hub-listing.ts';
-import { patient, type Patience } from './patience.ts';
+import { patient, type RetryPolicy } from './patience.ts';
 import { describeMirror, parseMirror, PUBLIC_HUB } from './mirror.ts';
 
 export type HubRequest = {
@@ -60,7 +60,7 @@ export type HubDownloadOptions = {
   /** How long a server may send nothing. Defaults to one minute. */
   readonly silenceMs?: number;
   /** How often and how to retry when the hub is busy or the connection drops. */
-  readonly patience?: Partial<Patience>;
+  readonly patience?: Partial<RetryPolicy>;
   readonly signal?: AbortSignal;
 };
 
@@ -186,7 +186,7 @@ async function begin(client: HubClient, subject: HubSubject, folder: string, id:
 
 type FetcherParts = {
   readonly client: HubClient;
-  readonly patience: Patience;
+  readonly patience: RetryPolicy;
   readonly subject: HubSubject;
   readonly folder: string;
   readonly target: string;

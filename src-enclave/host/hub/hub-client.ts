@@ -4,7 +4,7 @@
 import { Failure, throwIfCancelled } from '../../base/failure.ts';
 import { silenceFailure, statusFailure, unreachableFailure, type HubSubject } from './hub-errors.ts';
 import { isAllowedTarget } from './mirror.ts';
-import { BUSY, patient, waitForHub, type Patience } from './patience.ts';
+import { BUSY, patient, waitForHub, type RetryPolicy } from './patience.ts';
 
 /** The subset of fetch that the client needs. A 3xx response must be returned unchanged, with its `location` header. */
 export type HubFetch = (
@@ -25,7 +25,7 @@ type HubClientOptions = {
   readonly signal: AbortSignal | undefined;
   readonly silenceMs: number;
   /** The retry policy. If omitted, the default policy is used. */
-  readonly patience?: Patience;
+  readonly patience?: RetryPolicy;
 };
 
 export type HubResponse = {
@@ -55,7 +55,7 @@ export type HubClient = {
   getJson(url: URL, subject: HubSubject, largestBytes: number): Promise<{ value: unknown; headers: Headers }>;
 };
 
-const LARGEST_REDIRECT_COUNT = 5;
+const MAX_REDIRECTS = 5;
 const REDIRECTS: ReadonlySet<number> = new Set([301, 302, 303, 307, 308]);
 const ACCEPTED: ReadonlySet<number> = new Set([200, 206, 416]);
 
@@ -99,7 +99,7 @@ export function createHubClient({
 
   const follow: HubClient['get'] = async (start, subject, headers = {}) => {
     let url = start;
-    for (let hop = 0; hop <= LARGEST_REDIRECT_COUNT; hop += 1) {
+    for (let hop = 0; hop <= MAX_REDIRECTS; hop += 1) {
       const response = await attempt(url, headers);
       if (ACCEPTED.has(response.status)) return response;
       await response.discard();
@@ -131,13 +131,13 @@ export function createHubClient({
       let size = 0;
       for await (const chunk of response.chunks()) {
         size += chunk.byteLength;
-        if (size > largestBytes) throw invalidAnswer(mirror, 'an answer that is far too large');
+        if (size > largestBytes) throw invalidResponse(mirror, 'an answer that is far too large');
         parts.push(chunk);
       }
       try {
         return { value: JSON.parse(Buffer.concat(parts).toString('utf8')), headers: response.headers };
       } catch {
-        throw invalidAnswer(mirror, 'an answer that is not JSON');
+        throw invalidResponse(mirror, 'an answer that is not JSON');
       }
     },
   };
@@ -162,7 +162,7 @@ class Busy extends Error {
  * Returns the standard failure for a response that violates the hub's API.
  * @param what A description such as `an answer that is not JSON`.
  */
-export function invalidAnswer(mirror: URL, what: string): Failure {
+export function invalidResponse(mirror: URL, what: string): Failure {
   return new Failure(
     'hub-invalid',
     `The model hub ${mirror.host} gave ${what}. Check its address, or whether a proxy answers in its place.`,

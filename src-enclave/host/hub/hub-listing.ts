@@ -3,7 +3,7 @@
 
 import { z } from 'zod';
 
-import { invalidAnswer, type HubClient } from './hub-client.ts';
+import { invalidResponse, type HubClient } from './hub-client.ts';
 import { licenceFailure, type HubSubject } from './hub-errors.ts';
 import { isInnerPath } from './hub-id.ts';
 
@@ -12,8 +12,8 @@ type HubDigest = { readonly kind: 'git-blob-sha1' | 'sha256'; readonly hex: stri
 
 export type HubFile = { readonly path: string; readonly sizeBytes: number; readonly digest: HubDigest };
 
-const LARGEST_ANSWER_BYTES = 32_000_000;
-const LARGEST_PAGE_COUNT = 50;
+const MAX_RESPONSE_BYTES = 32_000_000;
+const MAX_PAGE_COUNT = 50;
 
 const size = z.int().nonnegative();
 const revisionSchema = z.object({ sha: z.string().regex(/^[0-9a-f]{40}$/) });
@@ -33,9 +33,9 @@ const treeSchema = z.array(
  */
 export async function resolveCommit(client: HubClient, subject: HubSubject): Promise<string> {
   const url = apiUrl(client.mirror, subject.repo, 'revision', subject.revision);
-  const { value } = await client.getJson(url, subject, LARGEST_ANSWER_BYTES);
+  const { value } = await client.getJson(url, subject, MAX_RESPONSE_BYTES);
   const answer = revisionSchema.safeParse(value);
-  if (!answer.success) throw invalidAnswer(client.mirror, 'an answer that names no commit');
+  if (!answer.success) throw invalidResponse(client.mirror, 'an answer that names no commit');
   return answer.data.sha;
 }
 
@@ -49,14 +49,14 @@ export async function listFiles(client: HubClient, subject: HubSubject, commit: 
   const files: HubFile[] = [];
   let url: URL | null = first;
   for (let page = 0; url !== null; page += 1) {
-    if (page === LARGEST_PAGE_COUNT) throw invalidAnswer(client.mirror, 'a listing that does not end');
+    if (page === MAX_PAGE_COUNT) throw invalidResponse(client.mirror, 'a listing that does not end');
     const { value, headers }: { value: unknown; headers: Headers } = await client.getJson(
       url,
       subject,
-      LARGEST_ANSWER_BYTES,
+      MAX_RESPONSE_BYTES,
     );
     const entries = treeSchema.safeParse(value);
-    if (!entries.success) throw invalidAnswer(client.mirror, 'an answer that is no list of files');
+    if (!entries.success) throw invalidResponse(client.mirror, 'an answer that is no list of files');
     for (const { type, path, oid, size: sizeBytes, lfs } of entries.data) {
       // Skip paths that are invalid on some platform or that escape the folder. No model needs such a file.
       if (type !== 'file' || !isInnerPath(path)) continue;
@@ -65,7 +65,7 @@ export async function listFiles(client: HubClient, subject: HubSubject, commit: 
       const digest = digestOf(lfs?.oid, oid);
       const bytes = lfs?.size ?? sizeBytes;
       if (digest === null || bytes === null || bytes === undefined)
-        throw invalidAnswer(client.mirror, 'a file without size or digest');
+        throw invalidResponse(client.mirror, 'a file without size or digest');
       files.push({ path, sizeBytes: bytes, digest });
     }
     url = nextPage(headers.get('link'), first);

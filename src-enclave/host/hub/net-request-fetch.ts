@@ -15,7 +15,7 @@ type RequestOptions = {
 };
 
 /** The part of Electron.AuthInfo that is used. */
-type WhoAsks = { readonly isProxy: boolean; readonly host: string; readonly port: number };
+type AuthInfo = { readonly isProxy: boolean; readonly host: string; readonly port: number };
 type Login = { readonly name: string; readonly password: string };
 
 /** The part of Electron.ClientRequest that is used. */
@@ -26,7 +26,7 @@ type NetRequest = {
     listener: (statusCode: number, method: string, url: string, headers: Record<string, string[]>) => void,
   ): unknown;
   on(event: 'error', listener: (error: Error) => void): unknown;
-  on(event: 'login', listener: (who: WhoAsks, answer: (name?: string, password?: string) => void) => void): unknown;
+  on(event: 'login', listener: (who: AuthInfo, answer: (name?: string, password?: string) => void) => void): unknown;
   setHeader(name: string, value: string): void;
   abort(): void;
   end(): unknown;
@@ -45,7 +45,7 @@ type NetResponse = {
  */
 export function createNetRequestFetch(
   request: (options: RequestOptions) => NetRequest,
-  loginFor: (proxy: WhoAsks) => Promise<Login | null> = async () => null,
+  loginFor: (proxy: AuthInfo) => Promise<Login | null> = async () => null,
 ): HubFetch {
   return (url, { headers, redirect, credentials, cache, signal }) =>
     new Promise((resolve, reject) => {

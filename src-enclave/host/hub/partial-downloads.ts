@@ -19,7 +19,7 @@ export async function partialDownloads(downloads: string): Promise<readonly Part
   return found;
 }
 
-const useless: ReadonlySet<string> = new Set([
+const unrecoverableCodes: ReadonlySet<string> = new Set([
   'model-unsupported',
   'model-pickled',
   'model-corrupt',
@@ -27,8 +27,8 @@ const useless: ReadonlySet<string> = new Set([
 ]);
 
 /** Deletes a failed download if the failure code means that it can never become a usable model. Resumable downloads are kept. */
-export async function discardUseless(folder: string, code: string): Promise<void> {
-  if (useless.has(code)) await rm(folder, { recursive: true, force: true });
+export async function discardIfUnrecoverable(folder: string, code: string): Promise<void> {
+  if (unrecoverableCodes.has(code)) await rm(folder, { recursive: true, force: true });
 }
 
 /** Deletes the partial downloads of a hub model. Returns false if there are none. */

@@ -6,30 +6,30 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { throwIfCancelled } from '../../base/failure.ts';
 
 /** The longest delay that the hub may request. Its rate limit windows last five minutes. */
-const longestWaitMs = 330_000;
+const maxWaitMs = 330_000;
 /** The first and the maximum delay if the hub requests none. The delay doubles with each retry. */
-const [firstWaitMs, largestOwnWaitMs] = [1000, 60_000];
+const [firstWaitMs, maxBackoffMs] = [1000, 60_000];
 
 /** The statuses of a hub that is busy or restarting. These requests are retried. */
 export const BUSY: ReadonlySet<number> = new Set([429, 500, 502, 503, 504]);
 
 type HubWait = { readonly seconds: number; readonly status: number | null };
 
-export type Patience = {
+export type RetryPolicy = {
   /** The maximum number of consecutive retries before giving up. */
   readonly mostTries: number;
   readonly wait: (ms: number, signal: AbortSignal | undefined) => Promise<void>;
   readonly onWait: (wait: HubWait) => void;
 };
 
-export const patient: Patience = {
+export const patient: RetryPolicy = {
   mostTries: 6,
   wait: async (ms, signal) => await sleep(ms, undefined, signal === undefined ? {} : { signal }),
   onWait: () => undefined,
 };
 
 /** Returns the delay that the hub requests, in milliseconds, or null if it requests none. */
-function askedWaitMs(headers: Headers, nowMs: number = Date.now()): number | null {
+function requestedWaitMs(headers: Headers, nowMs: number = Date.now()): number | null {
   const after = headers.get('retry-after')?.trim();
   const limit = /(?:^|;)\s*t=(\d{1,6})\b/.exec(headers.get('ratelimit') ?? '')?.[1];
   const seconds = after !== undefined && /^\d{1,6}$/.test(after) ? after : null;
@@ -45,13 +45,13 @@ function askedWaitMs(headers: Headers, nowMs: number = Date.now()): number | nul
  * @throws Failure cancelled.
  */
 export async function waitForHub(
-  { wait, onWait }: Patience,
+  { wait, onWait }: RetryPolicy,
   tries: number,
   { status, headers }: { readonly status: number | null; readonly headers: Headers | null },
   signal: AbortSignal | undefined,
 ): Promise<void> {
-  const own = Math.min(largestOwnWaitMs, firstWaitMs * 2 ** tries);
-  const ms = Math.min(longestWaitMs, (headers && askedWaitMs(headers)) ?? own);
+  const own = Math.min(maxBackoffMs, firstWaitMs * 2 ** tries);
+  const ms = Math.min(maxWaitMs, (headers && requestedWaitMs(headers)) ?? own);
   if (ms >= 1000) onWait({ seconds: Math.round(ms / 1000), status });
   try {
     await wait(ms, signal);

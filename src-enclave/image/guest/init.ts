@@ -9,7 +9,7 @@ import { asError, Failure, orFail } from '../../base/failure.ts';
 import { ownRelease } from '../../base/release.ts';
 import { defaultTpm } from '../../server/evidence/provider.ts';
 import { tpmKeyOf } from '../../server/evidence/tpm.ts';
-import { bringUp, handOnFileOverride, loadModule, mount, mountFlags, powerOff, unmount } from './linux.ts';
+import { bringUp, inheritDacOverride, loadModule, mount, mountFlags, powerOff, unmount } from './linux.ts';
 import { commandOf, machineFileName, readMachineFile, studyFileOf, type Machine } from './machine-file.ts';
 import { diskBytes, openStateDisk } from './state-disk.ts';
 import { listArchive, unpack } from './tar.ts';
@@ -19,8 +19,8 @@ const forKernel = mountFlags.noSetuid | mountFlags.noDevices | mountFlags.noProg
 const forData = forKernel | mountFlags.noLinks;
 const state = '/state/study';
 /** The exit code of `cloister` for invalid input (`exitCodes.badInput`), after which restarting would not help. */
-const forAPerson = 2;
-const mostStarts = 5;
+const noRestartExitCode = 2;
+const maxStarts = 5;
 
 const say = (line: string): void => void process.stdout.write(`${line}\n`);
 
@@ -45,7 +45,7 @@ async function readStudyDisk(): Promise<Machine> {
     const disk = disks.find((name) => listArchive(`/dev/${name}`).some((entry) => entry.name === machineFileName));
     if (disk !== undefined) {
       unpack(`/dev/${disk}`, '/study');
-      handOver('/study');
+      chownToNobody('/study');
       return readMachineFile(readFileSync(join('/study', machineFileName)));
     }
     await pause(1000);
@@ -53,10 +53,10 @@ async function readStudyDisk(): Promise<Machine> {
   throw new Failure('option-invalid', `No disk is a tar archive with ${machineFileName}. Attach the study disk.`);
 }
 
-function handOver(folder: string): void {
+function chownToNobody(folder: string): void {
   lchownSync(folder, nobody, nobody);
   for (const entry of readdirSync(folder, { withFileTypes: true }))
-    if (entry.isDirectory()) handOver(join(folder, entry.name));
+    if (entry.isDirectory()) chownToNobody(join(folder, entry.name));
     else lchownSync(join(folder, entry.name), nobody, nobody);
 }
 
@@ -72,7 +72,7 @@ async function openState(machine: Machine): Promise<void> {
     mount(await openStateDisk(machine.stateDisk, studyFile), '/state', 'ext4', forData);
     say(`The state is on ${machine.stateDisk}, encrypted under a key that is sealed to this image.`);
   }
-  handOver('/state');
+  chownToNobody('/state');
 }
 
 /**
@@ -94,12 +94,12 @@ async function cloister(args: readonly string[], home: string): Promise<number |
  * Joins a study as a hospital. Only the adapter is exported from the state; the device key and everything else computed from records stay
  * inside.
  */
-async function takePart(machine: Extract<Machine, { join: string }>): Promise<void> {
+async function joinStudy(machine: Extract<Machine, { join: string }>): Promise<void> {
   const { homeDisk, nameserver } = machine;
   orFail('option-invalid', `The home disk ${homeDisk} is not there, or has no ext4 file system.`, () =>
     mount(`/dev/${homeDisk}`, '/home', 'ext4', forData),
   );
-  handOver('/home');
+  chownToNobody('/home');
   if (nameserver !== undefined) writeFileSync('/tmp/resolv.conf', `nameserver ${nameserver}\n`);
   if ((await cloister(commandOf(machine, state), '/home')) === 0) {
     const exported = join('exports', parse(machine.join).name);
@@ -121,11 +121,11 @@ async function run(): Promise<void> {
     throw new Failure('option-invalid', 'This machine has no virtio network card.');
   bringUp('lo', '127.0.0.1/8');
   bringUp('eth0', machine.address, machine.gateway);
-  if (machine.evidence === 'tsm') handOnFileOverride();
+  if (machine.evidence === 'tsm') inheritDacOverride();
   else if (existsSync(defaultTpm)) lchownSync(defaultTpm, nobody, nobody);
-  if ('join' in machine) return await takePart(machine);
-  for (let start = 0; start < mostStarts; start++)
-    if ((await cloister(commandOf(machine, state), '/study')) === forAPerson) return;
+  if ('join' in machine) return await joinStudy(machine);
+  for (let start = 0; start < maxStarts; start++)
+    if ((await cloister(commandOf(machine, state), '/study')) === noRestartExitCode) return;
 }
 
 await run().catch((error: unknown) => say(`error: ${asError(error).message}`));

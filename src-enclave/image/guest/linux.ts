@@ -50,7 +50,7 @@ export function powerOff(): void {
 }
 
 /** Lets programs that this process starts as another user keep CAP_DAC_OVERRIDE, but no other capability (capabilities(7)). */
-export function handOnFileOverride(): void {
+export function inheritDacOverride(): void {
   const capability = 1;
   const header = Buffer.from(Uint32Array.of(0x20080522, 0).buffer);
   const sets = Buffer.alloc(24);

@@ -13,7 +13,7 @@ import { mapDevice } from './linux.ts';
 import { claimDisk, headerSectors, writeHeader } from './state-header.ts';
 
 const sectorBytes = 512;
-const leastBytes = 1 << 26;
+const minDiskBytes = 1 << 26;
 
 /**
  * Returns the size of a disk in bytes.
@@ -32,7 +32,7 @@ export function diskBytes(name: string): number {
  */
 export async function openStateDisk(name: string, studyFile: Uint8Array): Promise<string> {
   const [disk, bytes] = [`/dev/${name}`, diskBytes(name)];
-  if (bytes < leastBytes) throw new Failure('option-invalid', `The state disk ${name} must have 64 MiB at least.`);
+  if (bytes < minDiskBytes) throw new Failure('option-invalid', `The state disk ${name} must have 64 MiB at least.`);
   const { salt, check } = claimDisk(disk);
   const secret = await sealedKey(defaultTpm, imagePcrs, createHash('sha256').update(studyFile).digest());
   const derived = (use: string, length: number): Buffer => Buffer.from(hkdfSync('sha256', secret, salt, use, length));

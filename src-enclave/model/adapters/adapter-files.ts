@@ -25,15 +25,15 @@ import { readSparseDeltas, writeSparseDeltas } from './sparse-files.ts';
 import { readWordHead, writeWordHead } from './word-file.ts';
 import { taskSchema } from '../../protocol/results/run-events.ts';
 
-const largestJsonBytes = 16_000_000;
+const maxJsonBytes = 16_000_000;
 const frozenEnding = '.base_layer.weight';
 const prefixKey = 'prompt_embeddings';
 const prefixParameter = 'prompt_encoder.embedding.weight';
 /** PEFT saves DoRA's magnitude vectors without the trailing `.weight` in their names. */
-const lengthsKey = '.lora_magnitude_vector';
+const magnitudeKey = '.lora_magnitude_vector';
 const trainedName = (key: string): string =>
-  key === prefixKey ? prefixParameter : key.endsWith(lengthsKey) ? `${key}.weight` : key;
-const savedName = (name: string): string => (name.endsWith(`${lengthsKey}.weight`) ? name.slice(0, -7) : name);
+  key === prefixKey ? prefixParameter : key.endsWith(magnitudeKey) ? `${key}.weight` : key;
+const savedName = (name: string): string => (name.endsWith(`${magnitudeKey}.weight`) ? name.slice(0, -7) : name);
 
 const sidecarSchema = z.object({
   schema: z.literal(1),
@@ -176,7 +176,7 @@ export type LoadedAdapter = {
 function readJson(folder: string, file: string): unknown {
   const path = join(folder, file);
   if (!existsSync(path)) return null;
-  if (statSync(path).size > largestJsonBytes)
+  if (statSync(path).size > maxJsonBytes)
     throw new Failure('adapter-invalid', `${file} in ${basename(folder)} is far too large. Export the adapter again.`);
   return orFail('adapter-invalid', `${file} in ${basename(folder)} is not valid JSON. Export the adapter again.`, () =>
     JSON.parse(readFileSync(path, 'utf8')),

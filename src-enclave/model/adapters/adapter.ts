@@ -30,7 +30,7 @@ export type Adapter = {
 };
 
 /** Returns the Euclidean norms of a matrix's `count` rows or columns, summed in float64. */
-export function vectorLengths(matrix: Float32Array, count: number, of: 'rows' | 'columns'): Float32Array {
+export function vectorNorms(matrix: Float32Array, count: number, of: 'rows' | 'columns'): Float32Array {
   const size = matrix.length / count;
   const [next, step] = of === 'rows' ? [size, 1] : [1, count];
   return Float32Array.from({ length: count }, (_, vector) => {
@@ -70,6 +70,6 @@ export function initialValues(
     case 'weight':
       return readWeight(parameter.init.weight);
     case 'lengths':
-      return vectorLengths(readWeight(parameter.init.weight), values.length, parameter.init.of);
+      return vectorNorms(readWeight(parameter.init.weight), values.length, parameter.init.of);
   }
 }

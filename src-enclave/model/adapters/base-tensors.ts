@@ -4,7 +4,7 @@
 import type { NamedTensor, NamedTensors } from '../../base/named-tensors.ts';
 import { expectedTensors } from '../family-tensors.ts';
 import type { ModelDefinition } from '../model-definition.ts';
-import { isStoredTurned } from '../weights/renamed-store.ts';
+import { isStoredTransposed } from '../weights/renamed-store.ts';
 
 /** With `bias: all`, PEFT saves the wrapper's two copies of a bias in addition to the one that is used. */
 const copy = /\.(?:modules_to_save|original_module)\./;
@@ -27,7 +27,7 @@ export function baseTensorsOf(
   const changed = new Map<string, NamedTensor>();
   const own = new Map(
     expectedTensors(config)
-      .filter(({ name }) => !isStoredTurned(config, name))
+      .filter(({ name }) => !isStoredTransposed(config, name))
       .map(({ name, shape }) => [definition.moduleName(name), { name, shape }]),
   );
   for (const [file, tensor] of tensors) {

@@ -9,7 +9,7 @@ import { Failure, orFail } from '../../base/failure.ts';
 import { decisionSchema, type Decision } from '../../protocol/results/decision.ts';
 
 export const decisionFileName = 'decision.json';
-const largestBytes = 1_000_000;
+const maxBytes = 1_000_000;
 
 /** Writes decision.json. Passing null removes any file that an earlier adapter left in this folder. */
 export async function writeDecision(folder: string, decision: Decision | null): Promise<void> {
@@ -28,7 +28,7 @@ export function readDecision(folder: string, classes?: number): Decision | null 
   const size = statSync(path, { throwIfNoEntry: false })?.size;
   if (size === undefined) return null;
   const damaged = `${decisionFileName} in ${basename(folder)} is damaged, or belongs to another adapter. Export the adapter again.`;
-  if (size > largestBytes) throw new Failure('adapter-invalid', damaged);
+  if (size > maxBytes) throw new Failure('adapter-invalid', damaged);
   const decision = orFail('adapter-invalid', damaged, () =>
     decisionSchema.parse(JSON.parse(readFileSync(path, 'utf8'))),
   );

@@ -90,7 +90,7 @@ export function loraNames(path: string, isEmbedding = false): LoraNames {
  * Returns DoRA's factor m / ‖W + s·B·A‖ for each output, [1, out]. The gradient treats the norm as a constant (section 4.3 of the paper).
  * `direction` is [out, in], or [in, out] for an embedding table.
  */
-function lengthFactor(graph: Graph, direction: Tensor, lengths: Tensor, isEmbedding = false): Tensor {
+function magnitudeFactor(graph: Graph, direction: Tensor, lengths: Tensor, isEmbedding = false): Tensor {
   const op = operators(graph);
   const shape = [1, ...lengths.shape];
   const norm = op.sqrt(op.reduceSum(op.mul(direction, direction), isEmbedding ? 0 : 1));
@@ -100,11 +100,11 @@ function lengthFactor(graph: Graph, direction: Tensor, lengths: Tensor, isEmbedd
 /**
  * Applies DoRA to a linear layer, given LoRA's additions to its output (`added`) and to its matrix (`change`). The bias is not rescaled.
  */
-function withLengths(graph: Graph, { node }: Tensor, added: Tensor, change: Tensor, lengths: Tensor): Tensor {
+function withMagnitudes(graph: Graph, { node }: Tensor, added: Tensor, change: Tensor, lengths: Tensor): Tensor {
   const op = operators(graph);
   const [input, weight, bias] = node.inputs;
   if (!input || !weight) throw new TypeError(`${node.operation.kind} is no linear whose lengths could be trained`);
-  const factor = lengthFactor(graph, op.add(weight, change), lengths);
+  const factor = magnitudeFactor(graph, op.add(weight, change), lengths);
   const scaled = op.mul(op.add(graph.apply(node.operation, input, weight), added), factor);
   return bias ? op.add(scaled, bias) : scaled;
 }
@@ -166,7 +166,7 @@ export function loraAdapter(
         const added = op.matmul(low, b, { transposeB: true, alpha });
         const adapted = lengths
           ? // Delay B·A until this layer runs. Otherwise it would be computed for all layers at once.
-            withLengths(graph, baseOutput, added, op.matmul(b, op.after(a, low), { alpha }), lengths)
+            withMagnitudes(graph, baseOutput, added, op.matmul(b, op.after(a, low), { alpha }), lengths)
           : op.add(baseOutput, added);
         return biasChange ? op.add(adapted, biasChange) : adapted;
       },
@@ -181,7 +181,7 @@ export function loraAdapter(
         if (!lengths) return adapted;
         const table = graph.weight(`${site.path}.weight`, [site.inputSize, site.outputSize]);
         const direction = op.add(table, op.matmul(a, b, { transposeA: true, transposeB: true, alpha }));
-        return op.mul(adapted, lengthFactor(graph, direction, lengths, true));
+        return op.mul(adapted, magnitudeFactor(graph, direction, lengths, true));
       },
     }),
   };

@@ -6,12 +6,12 @@ import { Failure } from '../../base/failure.ts';
 import type { AdapterConfig } from '../model-definition.ts';
 import { moduleMatcher } from './module-pattern.ts';
 
-const largestRank = 4096;
+const maxRank = 4096;
 const patternKey = z
   .string()
   .max(512, { abort: true })
   .refine((key) => moduleMatcher(key) !== null, 'the expression cannot be read');
-const rank = z.int().min(1).max(largestRank);
+const rank = z.int().min(1).max(maxRank);
 const alpha = z.number().min(-1e6).max(1e6);
 const lora = z.looseObject({
   peft_type: z.literal('LORA'),
@@ -46,11 +46,11 @@ const ia3 = z.looseObject({
 });
 const schema = z.discriminatedUnion('peft_type', [lora, prefix, prompt, ia3]);
 
-const otherStart =
+const changedInitRemedy =
   'The adapter was trained from weights that its initialisation had changed. Convert it with PEFT first (save_pretrained with path_initial_model_for_weight_conversion).';
 /** Advice for unsupported fields where saving the adapter without the field would not help. */
 const remedies: Readonly<Record<string, string>> = {
-  init_lora_weights: otherStart,
+  init_lora_weights: changedInitRemedy,
 };
 
 /** The allowed values of each of these fields. Any other value would change what the adapter computes. */

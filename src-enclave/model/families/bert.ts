@@ -23,7 +23,7 @@ import {
 } from './forward.ts';
 import {
   attentionWithScores,
-  besidePrefix,
+  padForPrefix,
   disentangledScores,
   distanceBias,
   distanceVectors,
@@ -100,7 +100,7 @@ function bertAttention(graph: Graph, config: BertConfig, inputs: ForwardInputs, 
   if (relative === null)
     return ({ query, keys, values }) => op.attention(query, keys, values, unpadded, 1 / Math.sqrt(headDim));
   if (relative.kind === 'bias') {
-    const bias = op.add(besidePrefix(graph, distanceBias(graph, relative, heads, tokens), virtualTokens), unpadded);
+    const bias = op.add(padForPrefix(graph, distanceBias(graph, relative, heads, tokens), virtualTokens), unpadded);
     return ({ query, keys, values }) => attentionWithScores(graph, query, keys, values, bias, 1 / Math.sqrt(headDim));
   }
   const norm = (name: string, x: Tensor): Tensor => layerNorm(graph, config, name, x);
@@ -113,7 +113,7 @@ function bertAttention(graph: Graph, config: BertConfig, inputs: ForwardInputs, 
     };
     const own = virtualTokens === 0 ? keys : op.slice(keys, 2, virtualTokens, virtualTokens + tokens);
     const scores = disentangledScores(graph, relative, { query, keys: own }, vectors, scale);
-    const added = op.add(besidePrefix(graph, scores, virtualTokens), unpadded);
+    const added = op.add(padForPrefix(graph, scores, virtualTokens), unpadded);
     return attentionWithScores(graph, query, keys, values, added, scale);
   };
 }

@@ -10,7 +10,7 @@ type Bias = Extract<RelativePositions, { kind: 'bias' }>;
 type Disentangled = Extract<RelativePositions, { kind: 'disentangled' }>;
 
 /** MPNet does not distinguish distances from this one upwards (`max_distance` in its relative_position_bucket). */
-const farthestBias = 128;
+const maxBiasDistance = 128;
 
 /** Returns the row of MPNet's table for a key that is `distance` tokens after its query. */
 function biasBucket(distance: number, buckets: number): number {
@@ -19,7 +19,7 @@ function biasBucket(distance: number, buckets: number): number {
   const apart = Math.abs(distance);
   const far =
     exact +
-    Math.trunc(Math.fround(Math.fround(Math.log(apart / exact)) / Math.log(farthestBias / exact)) * (half - exact));
+    Math.trunc(Math.fround(Math.fround(Math.log(apart / exact)) / Math.log(maxBiasDistance / exact)) * (half - exact));
   return (distance > 0 ? half : 0) + (apart < exact ? apart : Math.min(half - 1, far));
 }
 
@@ -123,7 +123,7 @@ export function attentionWithScores(
 }
 
 /** Pads scores [·, ·, tokens, tokens] with leading zeros for the keys of an adapter's prefix. */
-export function besidePrefix(graph: Graph, scores: Tensor, virtualTokens: number): Tensor {
+export function padForPrefix(graph: Graph, scores: Tensor, virtualTokens: number): Tensor {
   if (virtualTokens === 0) return scores;
   const op = operators(graph);
   return op.concat(3, op.expand(graph.scalar(0), scores.shape.with(3, virtualTokens)), scores);

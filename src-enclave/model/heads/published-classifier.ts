@@ -19,7 +19,7 @@ const configSchema = z.looseObject({
   problem_type: z.string().nullish(),
 });
 
-function whatConfigSays({ path, kind }: Pick<Checkpoint, 'path' | 'kind'>): z.infer<typeof configSchema> | null {
+function readConfigFields({ path, kind }: Pick<Checkpoint, 'path' | 'kind'>): z.infer<typeof configSchema> | null {
   const file = join(path, 'config.json');
   if (kind !== 'folder' || !existsSync(file)) return null;
   return configSchema.safeParse(JSON.parse(readFileSync(file, 'utf8'))).data ?? null;
@@ -30,7 +30,7 @@ function whatConfigSays({ path, kind }: Pick<Checkpoint, 'path' | 'kind'>): z.in
  * represent a text by the mean of its hidden states, and any pooler in it is left over from earlier training.
  */
 function isPublishedForMean(checkpoint: Pick<Checkpoint, 'path' | 'kind' | 'config'>): boolean {
-  const architectures = whatConfigSays(checkpoint)?.architectures ?? [];
+  const architectures = readConfigFields(checkpoint)?.architectures ?? [];
   return (
     isEncoder(checkpoint.config) && architectures.length > 0 && architectures.every((name) => name.endsWith('Model'))
   );
@@ -42,7 +42,7 @@ function isPublishedForMean(checkpoint: Pick<Checkpoint, 'path' | 'kind' | 'conf
  */
 export function publishedClassifier(checkpoint: Checkpoint): PublishedClassifier | null {
   const { config, weights } = checkpoint;
-  const said = whatConfigSays(checkpoint);
+  const said = readConfigFields(checkpoint);
   if (said === null) return null;
   const { architectures, id2label, problem_type: problem } = said;
   const isClassifier = architectures?.some((name) => name.endsWith('ForSequenceClassification')) ?? false;
@@ -83,7 +83,7 @@ export function inOrderOfClassifier(
 }
 
 /** Returns whether an encoder was trained for mean pooling but still has a leftover pooler. */
-export function hasMeanToRead(checkpoint: Checkpoint): boolean {
+export function prefersMeanPooling(checkpoint: Checkpoint): boolean {
   return hasPooler(checkpoint) && isPublishedForMean(checkpoint);
 }
 
@@ -97,7 +97,7 @@ export type PoolingChoice = { readonly pooling: SentencePooling | null; readonly
 
 /** Returns the pooling of an encoder that declares none. Runs of the first release (`readsMean` false) use any pooler that exists. */
 export function defaultPooling(checkpoint: Checkpoint, readsMean: boolean): 'pooler' | 'mean' {
-  return hasPooler(checkpoint) && !(readsMean && hasMeanToRead(checkpoint)) ? 'pooler' : 'mean';
+  return hasPooler(checkpoint) && !(readsMean && prefersMeanPooling(checkpoint)) ? 'pooler' : 'mean';
 }
 
 /** Returns a new classification head for a model. A decoder is always pooled by its last token. */

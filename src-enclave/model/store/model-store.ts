@@ -14,7 +14,7 @@ import { rename } from '../../base/rename.ts';
 import { weightFileNames } from '../../base/weight-files.ts';
 import { openCheckpoint, type Checkpoint } from '../checkpoint.ts';
 import { VOCABULARY_FILES } from '../tokenizer/vocabulary-files.ts';
-import { expectNumbers } from '../weights/expect-numbers.ts';
+import { expectFiniteWeights } from '../weights/expect-numbers.ts';
 import { areOnDiskOf, copyFiles, moveBack, moveFiles, sizesOf, type SourceFile } from './copy-files.ts';
 import {
   MANIFEST,
@@ -123,13 +123,13 @@ export function createModelStore(
   return {
     list,
     info,
-    freeName: (name, suggestedName) => freeName(root, embedded, name ?? fitName(suggestedName)),
+    freeName: (name, suggestedName) => freeName(root, embedded, name ?? sanitiseName(suggestedName)),
     async add(path, options) {
       try {
         throwIfCancelled(options.signal);
         const checked = await checkModel(path, options);
-        const name = freeName(root, embedded, options.name ?? fitName(options.suggestedName ?? checked.title));
-        return await bringIn(root, name, checked, options, freeBytes);
+        const name = freeName(root, embedded, options.name ?? sanitiseName(options.suggestedName ?? checked.title));
+        return await importModel(root, name, checked, options, freeBytes);
       } catch (error) {
         throw asFailure(error, `adding the model ${basename(path)}`, 'add it again');
       }
@@ -156,7 +156,7 @@ function modelPath(root: string, manifest: StoredModel): string {
   return file === undefined ? join(root, manifest.name) : join(root, manifest.name, file.name);
 }
 
-function fitName(text: string): string {
+function sanitiseName(text: string): string {
   const cleaned = text.replaceAll(/[^A-Za-z0-9._-]+/g, '-').replace(/^[^A-Za-z0-9]+/, '');
   return cleaned.slice(0, 100) || 'model';
 }
@@ -192,7 +192,7 @@ async function checkModel(
   try {
     // Load the tokenizer too, since a model without a working one is unusable.
     checkpoint.tokenizer();
-    await expectNumbers(checkpoint, signal);
+    await expectFiniteWeights(checkpoint, signal);
     return {
       described: {
         kind: checkpoint.kind,
@@ -210,7 +210,7 @@ async function checkModel(
   }
 }
 
-async function bringIn(
+async function importModel(
   root: string,
   name: string,
   { sources, described }: CheckedModel,

@@ -15,7 +15,7 @@ const configSchema = z.looseObject({
 
 /** Grapheme clusters with at least this many UTF-8 bytes are looked up character by character. */
 const longCluster = 6;
-const mostRemembered = 100_000;
+const maxCachedClusters = 100_000;
 
 const printableAscii = Array.from({ length: 95 }, (_, index) => String.fromCodePoint(32 + index)).join('');
 /** Matches runs of characters other than printable ASCII, together with the preceding character, which may belong to the same cluster. */
@@ -55,7 +55,7 @@ class CharacterMap extends Normalizer {
     let result = '';
     for (const { segment } of this.#segmenter.segment(text)) {
       const known = this.#known.get(segment) ?? this.#rewritten(segment);
-      if (this.#known.size < mostRemembered) this.#known.set(segment, known);
+      if (this.#known.size < maxCachedClusters) this.#known.set(segment, known);
       result += known;
     }
     return result;

@@ -6,7 +6,7 @@ import type { Message } from '../../data/conversation.ts';
 import type { ChatSource } from './chat-format.ts';
 import { renderChat, TemplateRefusal } from './chat-template.ts';
 
-export type WrittenConversation = {
+export type RenderedConversation = {
   readonly text: string;
   /** The [start, end) character range of each assistant turn that is trained on, in order. */
   readonly answers: Iterable<readonly [start: number, end: number]>;
@@ -23,33 +23,38 @@ export function templateOf({ template }: ChatSource, hasToken: (token: string) =
   return template ?? (hasToken('<|im_start|>') && hasToken('<|im_end|>') ? CHAT_ML : PLAIN);
 }
 
-const markOf = (turn: number): string => `TURN7f3a${turn}END`;
+const placeholderOf = (turn: number): string => `TURN7f3a${turn}END`;
 
 /**
  * Renders a conversation and locates the responses.
  * @throws Failure model-unsupported if the template is unusable, rejects these turns or omits one. The message never contains their text.
  */
-export function writeConversation(
+export function renderConversation(
   source: ChatSource & { readonly template: string },
   messages: readonly Message[],
-): WrittenConversation {
+): RenderedConversation {
   const render = (isMarked: (turn: number) => boolean): string =>
     renderChat(source.template, {
-      messages: messages.map(({ role, content }, turn) => ({ role, content: isMarked(turn) ? markOf(turn) : content })),
+      messages: messages.map(({ role, content }, turn) => ({
+        role,
+        content: isMarked(turn) ? placeholderOf(turn) : content,
+      })),
       add_generation_prompt: false,
       bos_token: source.bosToken,
       eos_token: source.eosToken,
     });
   // Render with placeholders first, because a template's error message may quote its input.
   const marked = orRefused(() => render(() => true), true);
-  const lost = messages.find((_, turn) => !marked.includes(markOf(turn)));
+  const lost = messages.find((_, turn) => !marked.includes(placeholderOf(turn)));
   if (lost !== undefined) throw refused(`it would leave out a ${lost.role} message`);
   const text = orRefused(() => render(() => false), false);
   function* answers(): Generator<readonly [number, number], void, void> {
     for (const [turn, { role, isContext }] of messages.entries()) {
       if (role !== 'assistant' || isContext) continue;
-      const [before = '', after = ''] = orRefused(() => render((other) => other === turn), false).split(markOf(turn));
-      const start = sharedStart(before, text);
+      const [before = '', after = ''] = orRefused(() => render((other) => other === turn), false).split(
+        placeholderOf(turn),
+      );
+      const start = commonPrefixLength(before, text);
       let end = text.length;
       while (end > start && text[end - 1] === after[after.length - 1 - (text.length - end)]) end--;
       yield [start, end];
@@ -59,7 +64,7 @@ export function writeConversation(
 }
 
 /** Returns the length of the common prefix of two lists or strings. */
-export function sharedStart<T>(one: ArrayLike<T>, other: ArrayLike<T>): number {
+export function commonPrefixLength<T>(one: ArrayLike<T>, other: ArrayLike<T>): number {
   let length = 0;
   while (length < one.length && one[length] === other[length]) length++;
   return length;

@@ -33,7 +33,7 @@ const CHAT_ML: ChatFormat = {
 
 // ChatML templates insert a default system turn ("You are …, trained by …") if the conversation has none. We remove it, because it would
 // add 20 to 30 tokens to every text.
-const UNASKED_SYSTEM_TURN = /^<\|im_start\|>system\n[^]*?<\|im_end\|>\n(?=<\|im_start\|>user)/;
+const DEFAULT_SYSTEM_TURN = /^<\|im_start\|>system\n[^]*?<\|im_end\|>\n(?=<\|im_start\|>user)/;
 
 const QUESTION = 'QUESTION7f3a';
 const ANSWER = 'ANSWER7f3a';
@@ -54,7 +54,7 @@ export function chatFormat(source: ChatSource, hasToken: (token: string) => bool
   const invited = render([question], true).split(QUESTION).at(-1) ?? '';
   const isInvited = between.startsWith(invited) && between.slice(invited.length).trim() === '';
   return {
-    before: before.replace(UNASKED_SYSTEM_TURN, ''),
+    before: before.replace(DEFAULT_SYSTEM_TURN, ''),
     between: isInvited ? invited : between,
     lead: isInvited ? between.slice(invited.length) : '',
     after,

@@ -7,7 +7,7 @@ import { z } from 'zod';
 import { Failure, orFail } from '../../base/failure.ts';
 import type { ChatSource } from './chat-format.ts';
 
-const LARGEST_FILE_BYTES = 16_000_000;
+const MAX_FILE_BYTES = 16_000_000;
 
 const token = z.union([z.string(), z.looseObject({ content: z.string() }).transform(({ content }) => content)]);
 
@@ -43,7 +43,7 @@ function parseConfig(text: string, folder: string): z.infer<typeof configSchema>
 function readSmall(folder: string, name: string): string | null {
   const path = join(folder, name);
   if (!existsSync(path)) return null;
-  if (statSync(path).size > LARGEST_FILE_BYTES)
+  if (statSync(path).size > MAX_FILE_BYTES)
     throw new Failure('tokenizer-invalid', `${basename(folder)}/${name} is far too large. Get the model again.`);
   return readFileSync(path, 'utf8');
 }

@@ -5,8 +5,8 @@ import { Environment, Interpreter, parse, tokenize } from '@huggingface/jinja';
 
 import { Failure } from '../../base/failure.ts';
 
-const LARGEST_TEMPLATE = 1_000_000;
-const LONGEST_RANGE = 10_000;
+const MAX_TEMPLATE = 1_000_000;
+const MAX_RANGE = 10_000;
 
 type ChatMessage = { readonly role: string; readonly content: string };
 
@@ -36,7 +36,7 @@ const parsed = new Map<string, ReturnType<typeof parse>>();
  * @throws Failure model-unsupported if the template cannot be parsed or rejects the conversation.
  */
 export function renderChat(template: string, variables: TemplateVariables): string {
-  if (template.length > LARGEST_TEMPLATE) throw unusable('it is far too long');
+  if (template.length > MAX_TEMPLATE) throw unusable('it is far too long');
   const environment = new Environment();
   const values = {
     true: true,
@@ -67,7 +67,7 @@ export function renderChat(template: string, variables: TemplateVariables): stri
 function boundedRange(start: number, stop?: number, step = 1): number[] {
   const [from, to] = stop === undefined ? [0, start] : [start, stop];
   const length = Math.max(0, Math.ceil((to - from) / step));
-  if (!(length <= LONGEST_RANGE)) throw new RangeError('a range of the template is too long');
+  if (!(length <= MAX_RANGE)) throw new RangeError('a range of the template is too long');
   return Array.from({ length }, (_, index) => from + index * step);
 }
 

@@ -7,12 +7,12 @@ import { correctedPreTokenizer, correctParts } from './library-corrections.ts';
 import type { LibraryTokenizer } from './library-types.ts';
 import type { TokenizerCore } from './text-tokenizer.ts';
 
-const LARGEST_ID = 1 << 22;
+const MAX_ID = 1 << 22;
 
-const id = z.int().min(0).max(LARGEST_ID);
+const id = z.int().min(0).max(MAX_ID);
 
 const isId = (value: unknown): boolean =>
-  typeof value === 'number' && Number.isInteger(value) && value >= 0 && value <= LARGEST_ID;
+  typeof value === 'number' && Number.isInteger(value) && value >= 0 && value <= MAX_ID;
 
 /** The vocabulary is checked by hand for speed: it has up to a quarter of a million entries, and every training process reads it. */
 const vocabSchema = z.custom<Readonly<Record<string, number>>>(

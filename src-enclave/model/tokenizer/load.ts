@@ -15,7 +15,7 @@ import { parseTemplate } from './template.ts';
 import { makeTextTokenizer, type TextTokenizer } from './text-tokenizer.ts';
 import { tokenizerJsonOfVocabulary } from './vocabulary-files.ts';
 
-const LARGEST_FILE_BYTES = 256_000_000;
+const MAX_FILE_BYTES = 256_000_000;
 
 /**
  * Loads a model folder's tokenizer from tokenizer.json or, failing that, from the older vocabulary files.
@@ -26,7 +26,7 @@ export function loadFolderTokenizer(folder: string, modelVocabSize: number): Tex
   const path = join(folder, 'tokenizer.json');
   const hasFile = existsSync(path);
   const shownName = hasFile ? join(basename(folder), 'tokenizer.json') : `in ${basename(folder)}`;
-  if (hasFile && statSync(path).size > LARGEST_FILE_BYTES) throw invalid(shownName, 'it is far too large');
+  if (hasFile && statSync(path).size > MAX_FILE_BYTES) throw invalid(shownName, 'it is far too large');
   const json = hasFile
     ? parseJson(readFileSync(path, 'utf8'), shownName)
     : withReason(shownName, () => tokenizerJsonOfVocabulary(folder));

@@ -3,7 +3,7 @@
 
 import { Failure } from '../../base/failure.ts';
 import type { Message } from '../../data/conversation.ts';
-import { templateOf, writeConversation, type WrittenConversation } from './chat-conversation.ts';
+import { templateOf, renderConversation, type RenderedConversation } from './chat-conversation.ts';
 import { chatFormat, type ChatFormat, type ChatSource } from './chat-format.ts';
 import { specialCount, type SpecialTemplate, type TemplatePiece } from './template.ts';
 
@@ -50,8 +50,8 @@ export interface TextTokenizer {
    * @throws Failure model-unsupported if its chat template cannot be used.
    */
   chat(): Chat;
-  /** Renders all turns with the model's chat template. @throws The same failures as `writeConversation`. */
-  conversation(messages: readonly Message[]): WrittenConversation;
+  /** Renders all turns with the model's chat template. @throws The same failures as `renderConversation`. */
+  conversation(messages: readonly Message[]): RenderedConversation;
   /** Decodes IDs to text. Special tokens are kept only if `keepSpecial` is set, and unknown IDs are skipped. */
   decode(ids: readonly number[], options?: { readonly keepSpecial?: boolean }): string;
 }
@@ -100,7 +100,7 @@ export function makeTextTokenizer(core: TokenizerCore, chatSource: ChatSource): 
     join,
     chat: () => (chat ??= readChat()),
     conversation: (messages) =>
-      writeConversation({ ...chatSource, template: templateOf(chatSource, hasToken) }, messages),
+      renderConversation({ ...chatSource, template: templateOf(chatSource, hasToken) }, messages),
     decode: (ids, options) => (ids.length === 0 ? '' : core.plainText(ids, options?.keepSpecial ?? false)),
   };
 }

@@ -5,7 +5,7 @@ import { existsSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
 
-const largestFileBytes = 64_000_000;
+const maxFileBytes = 64_000_000;
 
 /** The files that define such a tokenizer, in addition to tokenizer_config.json. */
 export const VOCABULARY_FILES = ['vocab.txt', 'vocab.json', 'merges.txt'] as const;
@@ -33,7 +33,7 @@ export function tokenizerJsonOfVocabulary(folder: string): unknown {
   const read = (name: string): string | null => {
     const path = join(folder, name);
     if (!existsSync(path)) return null;
-    if (statSync(path).size > largestFileBytes) throw new RangeError(`${name} is far too large`);
+    if (statSync(path).size > maxFileBytes) throw new RangeError(`${name} is far too large`);
     return readFileSync(path, 'utf8');
   };
   const config = configSchema.parse(JSON.parse(read('tokenizer_config.json') ?? '{}'));

@@ -9,7 +9,7 @@ import { widenBfloat16, widenFloat16 } from '../../base/half-floats.ts';
 import { bitsOf, bytesOf } from './float-buffer.ts';
 
 /** Reads are split into pieces of this size, because the operating system refuses single reads of 2 GiB or more. */
-const LARGEST_READ_BYTES = 1 << 28;
+const MAX_READ_BYTES = 1 << 28;
 
 export interface ByteSource {
   readonly path: string;
@@ -39,7 +39,7 @@ export function openByteSource(path: string): ByteSource {
       if (!isOpen) throw new TypeError(`${name} was closed`);
       let done = 0;
       while (done < target.byteLength) {
-        const wanted = Math.min(LARGEST_READ_BYTES, target.byteLength - done);
+        const wanted = Math.min(MAX_READ_BYTES, target.byteLength - done);
         const got = readSync(descriptor, target, done, wanted, offset + done);
         if (got === 0) throw corrupt(name, `the file ends at byte ${offset + done}, in the middle of its data`);
         done += got;

@@ -12,14 +12,14 @@ import type { WeightFormat } from './weight-store.ts';
 const floats: ReadonlySet<WeightFormat> = new Set(['F32', 'F16', 'BF16', 'F64']);
 
 /** @throws Failure model-corrupt, cancelled. */
-export async function expectNumbers(
+export async function expectFiniteWeights(
   { config, weights, name: model }: Pick<Checkpoint, 'config' | 'weights' | 'name'>,
   signal?: AbortSignal,
 ): Promise<void> {
   for (const { name } of expectedTensors(config)) {
     const info = weights.tensors.get(name);
     if (info === undefined || !floats.has(info.format)) continue;
-    if (!areNumbers(weights.read(name)))
+    if (!areFinite(weights.read(name)))
       throw new Failure(
         'model-corrupt',
         `The weights of ${model} are damaged: ${name} holds values that are not numbers (NaN or infinite). Get the model again, or another one.`,
@@ -29,7 +29,7 @@ export async function expectNumbers(
   }
 }
 
-function areNumbers(values: Float32Array): boolean {
+function areFinite(values: Float32Array): boolean {
   // A finite value times 0 is 0. NaN or infinity times 0 is NaN, which then stays in the sum.
   let sum = 0;
   for (let at = 0; at < values.length; at += 1) sum += (values[at] ?? 0) * 0;

@@ -8,10 +8,10 @@ import { GGUF_TYPES, type GgufType } from './gguf-types.ts';
 import { quote } from './strict-json.ts';
 
 const MAGIC = 0x46554747;
-const LARGEST_RANK = 4;
-const LARGEST_ALIGNMENT = 1 << 20;
-const LARGEST_ARRAY_DEPTH = 4;
-const LARGEST_KEY_LENGTH = 65_535;
+const MAX_RANK = 4;
+const MAX_ALIGNMENT = 1 << 20;
+const MAX_ARRAY_DEPTH = 4;
+const MAX_KEY_LENGTH = 65_535;
 
 /** A metadata value. 64-bit integers are bigints. */
 export type GgufValue = string | number | bigint | boolean | readonly GgufValue[];
@@ -60,7 +60,7 @@ function readMetadata(source: ByteSource, reader: ByteReader, count: number): Re
   const metadata = new Map<string, GgufValue>();
   for (let i = 0; i < count; i += 1) {
     const key = reader.string('a metadata key');
-    if (key.length > LARGEST_KEY_LENGTH) throw corrupt(source.name, 'a metadata key is too long');
+    if (key.length > MAX_KEY_LENGTH) throw corrupt(source.name, 'a metadata key is too long');
     if (metadata.has(key)) throw corrupt(source.name, `the metadata key ${quote(key)} is there twice`);
     metadata.set(key, readValue(source, reader, reader.uint32(), key, 0));
   }
@@ -96,12 +96,12 @@ function readValue(source: ByteSource, reader: ByteReader, type: number, key: st
   }
 }
 
-const LEAST_BYTES_OF_VALUE = [1, 1, 2, 2, 4, 4, 4, 1, 8, 12, 8, 8, 8] as const;
+const MIN_VALUE_BYTES = [1, 1, 2, 2, 4, 4, 4, 1, 8, 12, 8, 8, 8] as const;
 
 function readArray(source: ByteSource, reader: ByteReader, key: string, depth: number): readonly GgufValue[] {
-  if (depth > LARGEST_ARRAY_DEPTH) throw corrupt(source.name, `the lists of ${quote(key)} are nested too deeply`);
+  if (depth > MAX_ARRAY_DEPTH) throw corrupt(source.name, `the lists of ${quote(key)} are nested too deeply`);
   const type = reader.uint32();
-  const leastBytes = LEAST_BYTES_OF_VALUE[type];
+  const leastBytes = MIN_VALUE_BYTES[type];
   if (leastBytes === undefined) throw corrupt(source.name, `the list ${quote(key)} has the unknown type ${type}`);
   const count = reader.count(`the number of elements of ${quote(key)}`, leastBytes);
   const values: GgufValue[] = [];
@@ -112,7 +112,7 @@ function readArray(source: ByteSource, reader: ByteReader, key: string, depth: n
 function alignmentOf(source: ByteSource, metadata: ReadonlyMap<string, GgufValue>): number {
   const alignment = metadata.get('general.alignment') ?? 32;
   const isPowerOfTwo = typeof alignment === 'number' && alignment > 0 && Math.log2(alignment) % 1 === 0;
-  if (!isPowerOfTwo || alignment < 8 || alignment > LARGEST_ALIGNMENT)
+  if (!isPowerOfTwo || alignment < 8 || alignment > MAX_ALIGNMENT)
     throw corrupt(source.name, 'its general.alignment is not a power of two between 8 and 1048576');
   return alignment;
 }
@@ -122,7 +122,7 @@ function readTensor(source: ByteSource, reader: ByteReader, alignment: number): 
   const name = reader.string('a tensor name');
   const fail = (reason: string) => corrupt(source.name, `tensor ${quote(name)} ${reason}`);
   const rank = reader.uint32();
-  if (rank < 1 || rank > LARGEST_RANK) throw fail(`has ${rank} dimensions`);
+  if (rank < 1 || rank > MAX_RANK) throw fail(`has ${rank} dimensions`);
   const dimensions = Array.from({ length: rank }, () => reader.uint64());
   const elements = dimensions.reduce((product, size) => product * size, 1n);
   if (elements < 1n || elements > BigInt(source.sizeBytes) * 256n) throw fail('has more values than the file can hold');

@@ -282,7 +282,7 @@ function makeStore(
       const values = partOf(whole, firstRow * elementCount(shape.slice(1)), elementCount(shape), shared);
       if (offsetOf(name) !== 0) values.set(values.map((value) => value - offsetOf(name)));
       const paired = pairedHeads(name);
-      return paired === null ? values : withHalvesApart(values, shape, paired);
+      return paired === null ? values : deinterleaveRows(values, shape, paired);
     },
     int8Rows: () => null,
     groups(name) {
@@ -313,7 +313,7 @@ export function unpairedRow(row: number, headDim: number): number {
 }
 
 // De-interleaves the rows of [heads * headDim, columns] in place, using a temporary copy.
-function withHalvesApart(values: Float32Array, shape: readonly number[], heads: number): Float32Array {
+function deinterleaveRows(values: Float32Array, shape: readonly number[], heads: number): Float32Array {
   const rows = shape[0] ?? 0;
   const columns = elementCount(shape.slice(1));
   const headDim = rows / heads;

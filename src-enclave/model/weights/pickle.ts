@@ -21,8 +21,8 @@ export type Pickled =
 const knownNames =
   /^(collections\.OrderedDict|torch\.\w+Storage|torch\._utils\._rebuild_(tensor|tensor_v2|parameter))$/;
 /** The limit on opcodes per pickle. One tensor needs about thirty. */
-const mostOpcodes = 4_000_000;
-const longestText = 65_536;
+const maxOpcodes = 4_000_000;
+const maxTextLength = 65_536;
 
 /**
  * Reads one pickle, up to its STOP opcode.
@@ -50,12 +50,12 @@ export function readPickle(reader: ByteReader, fileName: string): Pickled {
   const marked = (): Pickled[] => last(stack.length - (marks.pop() ?? Number.NaN));
   const byte = (): number => Number(reader.number(1, 'getUint8'));
   const text = (length: number): string => {
-    if (length > longestText) throw broken();
+    if (length > maxTextLength) throw broken();
     return reader.bytes(length).toString();
   };
   const line = (): string => {
     let letters = '';
-    for (let next = byte(); next !== 10 && letters.length < longestText; next = byte())
+    for (let next = byte(); next !== 10 && letters.length < maxTextLength; next = byte())
       letters += String.fromCodePoint(next);
     return letters;
   };
@@ -127,7 +127,7 @@ export function readPickle(reader: ByteReader, fileName: string): Pickled {
     // BUILD sets the dictionary's attributes, which hold the versions of its modules. They are discarded.
     b: () => last(1),
   };
-  for (let count = 0; count < mostOpcodes; count++) {
+  for (let count = 0; count < maxOpcodes; count++) {
     const opcode = String.fromCodePoint(byte());
     if (opcode === '.') return top();
     const [value, effect] = [values[opcode], effects[opcode]];

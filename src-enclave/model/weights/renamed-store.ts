@@ -17,7 +17,7 @@ export type CanonicalStore = WeightStore & {
  * @throws Failure model-corrupt if two tensors in the file map to the same canonical name.
  */
 export function withCanonicalNames(store: WeightStore, config: ModelConfig, isAsTrained = true): CanonicalStore {
-  const isTurned = (name: string): boolean => isAsTrained && isStoredTurned(config, name);
+  const isTurned = (name: string): boolean => isAsTrained && isStoredTransposed(config, name);
   const prefix = prefixOf(store, config);
   const sourceNames = new Map<string, string>();
   const tensors = new Map<string, WeightInfo>();
@@ -42,7 +42,7 @@ export function withCanonicalNames(store: WeightStore, config: ModelConfig, isAs
     read: (name, shared = false) => {
       const [columns = 0, rows = 0] = tensors.get(name)?.shape ?? [];
       const values = store.read(sourceNames.get(name) ?? name, shared && !isTurned(name));
-      return isTurned(name) ? turned(values, rows, columns, shared) : values;
+      return isTurned(name) ? transposeMatrix(values, rows, columns, shared) : values;
     },
     // The stored scales belong to the original rows, so they do not apply to a transposed matrix.
     int8Rows: (name) => (isTurned(name) ? null : store.int8Rows(sourceNames.get(name) ?? name)),
@@ -52,7 +52,7 @@ export function withCanonicalNames(store: WeightStore, config: ModelConfig, isAs
 }
 
 /** Returns whether transformers stores this tensor transposed, as [in, out]. It does so for GPT-2's linear layers. */
-export function isStoredTurned({ architecture }: ModelConfig, name: string): boolean {
+export function isStoredTransposed({ architecture }: ModelConfig, name: string): boolean {
   return architecture === 'gpt2' && /\.(c_attn|c_proj|c_fc)\.weight$/.test(name);
 }
 
@@ -97,7 +97,7 @@ function isOfClassifier(name: string, classifier: OwnClassifier | null): boolean
   return classifier !== null && [classifier.dense, classifier.output].some((module) => name.startsWith(`${module}.`));
 }
 
-export function turned(values: Float32Array, rows: number, columns: number, isShared: boolean): Float32Array {
+export function transposeMatrix(values: Float32Array, rows: number, columns: number, isShared: boolean): Float32Array {
   const result = allocateFloats(values.length, isShared);
   for (let row = 0; row < rows; row += 1)
     for (let column = 0; column < columns; column += 1)

@@ -27,8 +27,8 @@ const BITS_PER_ELEMENT = new Map<string, number>([
 ]);
 
 /** The same limit as the reference library. */
-const LARGEST_HEADER_BYTES = 100_000_000;
-const LARGEST_RANK = 16;
+const MAX_HEADER_BYTES = 100_000_000;
+const MAX_RANK = 16;
 
 export type SafetensorsEntry = {
   readonly name: string;
@@ -50,7 +50,7 @@ export function readSafetensorsHeader(source: ByteSource): SafetensorsHeader {
   const lengthField = new Uint8Array(8);
   source.readInto(lengthField, 0);
   const headerLength = new DataView(lengthField.buffer).getBigUint64(0, true);
-  if (headerLength > BigInt(LARGEST_HEADER_BYTES)) throw corrupt(source.name, 'its header claims more than 100 MB');
+  if (headerLength > BigInt(MAX_HEADER_BYTES)) throw corrupt(source.name, 'its header claims more than 100 MB');
   const headerBytes = Number(headerLength);
   if (8 + headerBytes > source.sizeBytes) throw corrupt(source.name, 'its header is longer than the file');
   const bytes = new Uint8Array(headerBytes);
@@ -102,7 +102,7 @@ function parseEntry(fileName: string, name: string, value: StrictJson, dataStart
   const bits = typeof dtype === 'string' ? BITS_PER_ELEMENT.get(dtype) : undefined;
   if (typeof dtype !== 'string' || bits === undefined) throw fail('has an unknown dtype');
   const shape = integerList(value.get('shape'));
-  if (shape === null || shape.length > LARGEST_RANK) throw fail('has an invalid shape');
+  if (shape === null || shape.length > MAX_RANK) throw fail('has an invalid shape');
   const [start, end, ...rest] = integerList(value.get('data_offsets')) ?? [];
   if (start === undefined || end === undefined || rest.length > 0) throw fail('has invalid data_offsets');
   if (end < start) throw fail('ends before it starts');

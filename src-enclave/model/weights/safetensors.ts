@@ -17,8 +17,8 @@ import { gatherStrided, readTorchEntries, type TensorEntry } from './torch-file.
 import type { WeightFormat, WeightInfo, WeightStore } from './weight-store.ts';
 
 const SCALE_SUFFIX = '_scale';
-const LARGEST_INDEX_BYTES = 64_000_000;
-const LARGEST_SHARD_COUNT = 4096;
+const MAX_INDEX_BYTES = 64_000_000;
+const MAX_SHARD_COUNT = 4096;
 
 type Stored = {
   readonly source: ByteSource;
@@ -72,7 +72,7 @@ export function weightFilesOf(folder: string): readonly string[] {
   const index = indexSchema.safeParse(readSmallJson(indexPath));
   if (!index.success) throw corrupt(basename(indexPath), 'it has no weight_map of names');
   const shards = [...new Set(Object.values(index.data.weight_map))].sort();
-  if (shards.length > LARGEST_SHARD_COUNT) throw corrupt(basename(indexPath), 'it names too many files');
+  if (shards.length > MAX_SHARD_COUNT) throw corrupt(basename(indexPath), 'it names too many files');
   for (const shard of shards)
     if (shard !== basename(shard) || !shard.endsWith(names.ending))
       throw corrupt(
@@ -177,7 +177,7 @@ function announcesInt8Rows(folder: string): boolean {
 
 function readSmallJson(path: string): unknown {
   const name = basename(path);
-  if (statSync(path).size > LARGEST_INDEX_BYTES) throw corrupt(name, 'it is far too large');
+  if (statSync(path).size > MAX_INDEX_BYTES) throw corrupt(name, 'it is far too large');
   try {
     return JSON.parse(readFileSync(path, 'utf8'));
   } catch (error) {

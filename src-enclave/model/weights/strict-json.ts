@@ -4,7 +4,7 @@
 
 export type StrictJson = string | number | readonly StrictJson[] | ReadonlyMap<string, StrictJson>;
 
-const LARGEST_DEPTH = 8;
+const MAX_DEPTH = 8;
 
 /** @throws SyntaxError whose message gives the problem and its position, phrased to fit into a longer sentence. */
 export function parseStrictJson(text: string): StrictJson {
@@ -28,7 +28,7 @@ class StrictJsonParser {
   }
 
   #value(depth: number): StrictJson {
-    if (depth > LARGEST_DEPTH) throw this.#error('the JSON is nested too deeply');
+    if (depth > MAX_DEPTH) throw this.#error('the JSON is nested too deeply');
     this.#skipSpace();
     switch (this.#text[this.#position]) {
       case '{':

@@ -66,7 +66,7 @@ import {
   studyRecordSchema,
 } from '../study/study-record.ts';
 import { pageRequestSchema, reportRequestSchema, triedModelSchema, tryingCalls } from '../results/tried-models.ts';
-import { hidingEpsilonSchema, learningSchema } from '../dp/dp-plan.ts';
+import { epsilonSchema, privacySpendSchema } from '../dp/dp-plan.ts';
 import { formRanges } from '../options/table.ts';
 import { exportedAs } from '../results/export-formats.ts';
 
@@ -125,7 +125,7 @@ export const simulationChoiceSchema = z.strictObject({
   maxTokens: lengthLimitSchema,
   budgetSeconds: z.number().positive().nullable().default(null),
   /** The ε for differential privacy, or null to train without it. It cannot be used with a split model. */
-  epsilon: hidingEpsilonSchema.nullable().default(null),
+  epsilon: epsilonSchema.nullable().default(null),
 });
 export type SimulationChoice = z.infer<typeof simulationChoiceSchema>;
 
@@ -159,21 +159,21 @@ export function trialRun({ crossValidates, ...asked }: Omit<z.infer<typeof start
 }
 
 /** A planned run and the size of its data, for estimating its duration. `tokens` is the mean number of tokens read per row. */
-const runAheadSchema = z.strictObject({
+const runEstimateRequestSchema = z.strictObject({
   choice: chosenRunSchema,
   task: taskSchema,
   train: z.int().positive(),
   heldOut: z.int().nonnegative(),
   tokens: z.number().nonnegative(),
 });
-export type RunAhead = z.infer<typeof runAheadSchema>;
+export type RunEstimateRequest = z.infer<typeof runEstimateRequestSchema>;
 
 /** The estimated range of a run's duration. The bounds differ if a fitted head may make adapter training unnecessary. */
-const timeAheadSchema = z.object({ leastSeconds: z.number(), mostSeconds: z.number() });
-export type TimeAhead = z.infer<typeof timeAheadSchema>;
+const timeEstimateSchema = z.object({ leastSeconds: z.number(), mostSeconds: z.number() });
+export type TimeEstimate = z.infer<typeof timeEstimateSchema>;
 
 export const runCalls = {
-  estimate: invoke(runAheadSchema, timeAheadSchema),
+  estimate: invoke(runEstimateRequestSchema, timeEstimateSchema),
   list: invoke(z.void(), z.array(runSummarySchema)),
   get: invoke(id, runRecordSchema),
   start: invoke(chosenRunSchema, id),
@@ -249,7 +249,7 @@ export const enclaveContract = {
           .nullable(),
         labelMap: labelMapSchema.optional(),
         padBook: z.string().nullable(),
-        epsilon: hidingEpsilonSchema.optional(),
+        epsilon: epsilonSchema.optional(),
         showsOwn: z.literal(true).optional(),
       }),
       studyRecordSchema,
@@ -271,7 +271,7 @@ export const enclaveContract = {
     /** This call and those after it implement `Permit` (host/permitted-hospital.ts) for the study's registered dataset. */
     beginData: invoke(study.extend({ isCompared: z.boolean() }), z.void()),
     askPermit: invoke(
-      study.extend({ learning: learningSchema.nullish(), hasNews: z.boolean() }),
+      study.extend({ learning: privacySpendSchema.nullish(), hasNews: z.boolean() }),
       z.enum(['go-on', 'read-again']),
     ),
     hasStatesAtServer: invoke(study, z.boolean()),

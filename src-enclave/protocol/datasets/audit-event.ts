@@ -72,7 +72,7 @@ export type AuditRole = (typeof auditRoles)[number];
 export const auditOutcomes = ['done', 'refused', 'failed', 'cancelled'] as const;
 export type AuditOutcome = (typeof auditOutcomes)[number];
 
-const most = 16;
+const maxEntries = 16;
 const name = z.string().regex(/^[a-z][A-Za-z0-9]{0,31}$/, 'must be a name such as bytesOut');
 export const auditIdSchema = z
   .string()
@@ -88,7 +88,7 @@ const hash = z.string().regex(/^[0-9a-f]{64}$/, 'must be a SHA-256 in lower-case
 function table<Value extends z.ZodType>(value: Value) {
   return z
     .record(name, value)
-    .refine((entries) => Object.keys(entries).length <= most, `must hold at most ${most}`)
+    .refine((entries) => Object.keys(entries).length <= maxEntries, `must hold at most ${maxEntries}`)
     .optional();
 }
 

@@ -1,5 +1,5 @@
 // Schemas for a registered dataset. Its card holds names, counts, hashes and decisions, but never the content of a row. Counts of groups
-// with fewer than ten rows are suppressed as null (see `smallestCell`).
+// with fewer than ten rows are suppressed as null (see `minCellSize`).
 
 import { z } from 'zod';
 import { dataNoteSchema } from '../words/note-words.ts';
@@ -11,7 +11,7 @@ const hash = z.string().regex(/^[0-9a-f]{64}$/);
 const line = z.string().trim().min(1).max(300);
 
 /** The threshold for small-cell suppression: the count of a smaller group is never reported. */
-export const smallestCell = 10;
+export const minCellSize = 10;
 
 /** Increase this when the file readers' output changes for the same file. registry/misreadings.ts lists the faults of earlier versions. */
 export const readersVersion = 2;
@@ -203,7 +203,7 @@ export const datasetCardSchema = z.strictObject({
 export type DatasetCard = z.infer<typeof datasetCardSchema>;
 
 /** True if active learning chose some of the training rows. They are then not a random sample and must not be used for evaluation. */
-export function isSelected({ labelled }: Pick<DatasetCard, 'labelled'>): boolean {
+export function isActivelySampled({ labelled }: Pick<DatasetCard, 'labelled'>): boolean {
   return (labelled?.proposed ?? 0) > 0;
 }
 

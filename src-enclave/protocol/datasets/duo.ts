@@ -33,7 +33,7 @@ const onlyKinds =
       : conflicts(`The data is for ${name} only, and the study is also ${other.join(' and ')} research.`);
   };
 
-const needsWord =
+const needsStewardCheck =
   (what: string): Judge =>
   (_uses, value) =>
     undecided(`${what}${value === null ? '' : `: ${value}`}. The steward checks that the study does it.`);
@@ -71,9 +71,9 @@ const judges: Readonly<Record<DuoCode, Judge>> = {
     isForProfit
       ? conflicts('The data is for not-for-profit organisations only, and the sponsor works for profit.')
       : fits('The sponsor does not work for profit.'),
-  'DUO:0000012': needsWord('The data is for certain research only'),
-  'DUO:0000019': needsWord('Results must be published'),
-  'DUO:0000020': needsWord('The study must collaborate with those who gave the data'),
+  'DUO:0000012': needsStewardCheck('The data is for certain research only'),
+  'DUO:0000019': needsStewardCheck('Results must be published'),
+  'DUO:0000020': needsStewardCheck('The study must collaborate with those who gave the data'),
   'DUO:0000021': () => fits('Ethics approval is required, and no dataset is used without one.'),
   'DUO:0000022': ({ country }, value) => {
     if (value === null || country === null) return undecided('The data may be used in certain countries only.');
@@ -81,7 +81,7 @@ const judges: Readonly<Record<DuoCode, Judge>> = {
       ? fits(`The study is in ${value}.`)
       : conflicts(`The data may be used in ${value} only, and the study is in ${country}.`);
   },
-  'DUO:0000024': needsWord('Nothing may be published before a date'),
+  'DUO:0000024': needsStewardCheck('Nothing may be published before a date'),
   'DUO:0000025': (_uses, value, on) => {
     if (value === null || !/^\d{4}-\d{2}-\d{2}$/.test(value))
       return undecided('The data may be used for a limited time.');
@@ -89,15 +89,15 @@ const judges: Readonly<Record<DuoCode, Judge>> = {
       ? fits(`The data may be used until ${value}.`)
       : conflicts(`The data could be used until ${value}.`);
   },
-  'DUO:0000026': needsWord('The data is for certain people only'),
-  'DUO:0000027': needsWord('The data is for one project only'),
+  'DUO:0000026': needsStewardCheck('The data is for certain people only'),
+  'DUO:0000027': needsStewardCheck('The data is for one project only'),
   'DUO:0000028': ({ institution }, value) => {
     if (value === null || institution === null) return undecided('The data is for certain institutions only.');
     return isSameWord(value, institution)
       ? fits(`The study is run by ${value}.`)
       : conflicts(`The data is for ${value} only, and the study is run by ${institution}.`);
   },
-  'DUO:0000029': needsWord('Results must be returned to those who gave the data'),
+  'DUO:0000029': needsStewardCheck('Results must be returned to those who gave the data'),
 };
 
 /**

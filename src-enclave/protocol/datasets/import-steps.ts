@@ -66,7 +66,7 @@ const sitePatternSchema = z.strictObject({
   class: z.string(),
 });
 
-const mostSingly = 5000;
+const maxSingleDecisions = 5000;
 
 const identifiersAnswers = z.strictObject({
   sitePatterns: z.array(sitePatternSchema).max(50).default([]),
@@ -75,7 +75,7 @@ const identifiersAnswers = z.strictObject({
   /** Decisions on individual findings, by the ids from `imports.findings`. Each overrides the decision for its class. */
   findings: z
     .record(findingIdSchema, identifierDecisionSchema)
-    .refine((singly) => Object.keys(singly).length <= mostSingly, `must hold at most ${mostSingly}`)
+    .refine((singly) => Object.keys(singly).length <= maxSingleDecisions, `must hold at most ${maxSingleDecisions}`)
     .default({}),
   sample: readSampleSchema.nullable().default(null),
   /** A token classification model on this computer, whose findings are added to those of the rules. */
@@ -212,8 +212,8 @@ function problems(step: ImportStepId) {
   };
 }
 
-const mostLabels = 1000;
-const fewestPeople = 10;
+const maxLabels = 1000;
+const minPeople = 10;
 
 /** True if hidden rows were found in the part of the source that has been read so far. */
 export function hasHiddenRows({ source, reading }: ImportFacts): boolean {
@@ -263,7 +263,7 @@ function minimiseRules({ answers, facts }: ImportState): readonly ImportProblem[
     block('answer-empty', { percent: Math.round((100 * reading.withoutLabel) / read) });
   if (reading.rows === 0) block('nothing-left');
   else if (!writes(task) && answers.fields?.toLabel === undefined) {
-    if (reading.labels === null) block('too-many-answers', { most: mostLabels });
+    if (reading.labels === null) block('too-many-answers', { most: maxLabels });
     else if (reading.labels.length < (specOf(task).target.kind === 'class' ? 2 : 1)) block('one-answer');
     else if (specOf(task).target.kind === 'class' && areLists(reading.labels.map(({ label }) => label)))
       block('answer-lists');
@@ -273,8 +273,8 @@ function minimiseRules({ answers, facts }: ImportState): readonly ImportProblem[
       if (others > 0) tell('answers-alike', { others, answers: reading.labels.length });
     }
   }
-  if (reading.people !== null && reading.people < fewestPeople && reading.rows > 0)
-    block('too-few-people', { people: reading.people, fewest: fewestPeople });
+  if (reading.people !== null && reading.people < minPeople && reading.rows > 0)
+    block('too-few-people', { people: reading.people, fewest: minPeople });
   return found;
 }
 

@@ -101,7 +101,7 @@ export const samplePageSchema = z.object({
       /** The redacted text, as it will be stored. */
       text: z.string(),
       /**
-       * For each redaction, the offset at which the text continues after it, in the redacted text and in the original. `leftIdOf` uses
+       * For each redaction, the offset at which the text continues after it, in the redacted text and in the original. `missedIdentifierId` uses
        * these with `row` and `hash`.
        */
       resumes: z.array(z.tuple([count, count])),

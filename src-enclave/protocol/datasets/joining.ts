@@ -24,11 +24,11 @@ export type JoiningAnswers = Pick<Consent, 'hospital' | 'lawfulBasis'> & {
   readonly uses: StudyEntry['uses'];
   /** An existing approval, which may belong to another study, or the details that the user entered for a new one. */
   readonly approval: Approval | ApprovalFacts;
-  /** The names of the signers. There are two if `needsTwo` is true. */
+  /** The names of the signers. There are two if `needsTwoSignatures` is true. */
   readonly names: readonly string[];
 };
 
-const spelt = (title: string): string =>
+const normalisedTitle = (title: string): string =>
   title
     .normalize('NFKC')
     .toLowerCase()
@@ -44,7 +44,7 @@ export function studyOfTerms({ terms, termsHash, records, atMs }: Omit<Joining, 
   const signed = new Set(consentsIn(records).flatMap((one) => (one.termsHash === termsHash ? [one.study] : [])));
   return (
     open.findLast((study) => study.termsHash === termsHash || signed.has(study.id)) ??
-    open.findLast(({ title }) => spelt(title) === spelt(terms.title)) ??
+    open.findLast(({ title }) => normalisedTitle(title) === normalisedTitle(terms.title)) ??
     null
   );
 }
@@ -62,7 +62,7 @@ export function earlierConsent({ card, records }: Joining, study: StudyEntry | n
   return own.findLast((one) => one.study === study?.id) ?? own.at(-1) ?? null;
 }
 
-export const needsTwo = (joining: Joining, study: StudyEntry | null): boolean =>
+export const needsTwoSignatures = (joining: Joining, study: StudyEntry | null): boolean =>
   joining.card.identifiers.verdict.kind === 'override' || earlierConsent(joining, study)?.needsSecondSignature === true;
 
 /** Returns the records that are still missing, in an order in which they can be added. The consent comes last. */
@@ -113,7 +113,7 @@ export function recordsToJoin(joining: Joining, answers: JoiningAnswers): readon
     permittedUse: permittedUse.length > 0 ? permittedUse : [{ code: 'DUO:0000006', value: null }],
     statements: { noOtherIdentifiers: true, mayWithdraw: true },
     signatures: answers.names.map((name, place) => ({ name, role: place === 0 ? 'steward' : 'second-steward', atMs })),
-    needsSecondSignature: needsTwo(joining, answers.study),
+    needsSecondSignature: needsTwoSignatures(joining, answers.study),
     withdrawnAtMs: null,
   };
   return [...[study, approval].filter(({ id }) => !records.some((known) => known.id === id)), consent];

@@ -7,13 +7,13 @@ import { hasLabelSets, hasTarget, supports, type Task } from '../tasks/index.ts'
 const count = z.int().nonnegative();
 
 /** The fraction of people set aside as the test set. Their rows are only ever drawn at random, never proposed by a model. */
-export const asideShare = 0.25;
+export const labellingTestShare = 0.25;
 
 export const labellingSplit = {
   kind: 'ratio',
-  train: 1 - asideShare,
+  train: 1 - labellingTestShare,
   validation: 0,
-  test: asideShare,
+  test: labellingTestShare,
   seed: 1,
 } as const;
 

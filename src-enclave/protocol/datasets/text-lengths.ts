@@ -2,7 +2,7 @@
 // whether there are enough positives to test on. The app always reads texts in full unless the user sets a limit.
 
 import { z } from 'zod';
-import { fewCases } from '../results/case-figures.ts';
+import { minCasesForVerdict } from '../results/case-figures.ts';
 import { rareBelow } from '../results/decision.ts';
 
 /** The allowed range of the length limit, in tokens. */
@@ -39,8 +39,11 @@ export function cutBy(
 }
 
 /** Returns the expected number of positives of a rare label in `testRows` rows if that is too few to judge a model, and null otherwise. */
-export function fewCasesAmong({ rarerShare }: Pick<TextLengths, 'rarerShare'>, testRows: number): number | null {
+export function expectedPositivesIfTooFew(
+  { rarerShare }: Pick<TextLengths, 'rarerShare'>,
+  testRows: number,
+): number | null {
   if (rarerShare === null || rarerShare >= rareBelow) return null;
   const cases = Math.round(rarerShare * testRows);
-  return cases < fewCases ? cases : null;
+  return cases < minCasesForVerdict ? cases : null;
 }

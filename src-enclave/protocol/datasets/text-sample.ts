@@ -2,7 +2,7 @@
 // size, track what was read, and bound the miss rate over all texts.
 
 import { z } from 'zod';
-import { largestShareOf } from '../results/certainty.ts';
+import { proportionUpperBound } from '../results/certainty.ts';
 import type { ImportFacts } from './import-facts.ts';
 
 const count = z.int().nonnegative();
@@ -28,7 +28,7 @@ type SampledText = {
 };
 
 /** Returns a finding id for `words` in a redacted text, based on their position in the original. Null if the text does not contain them. */
-export function leftIdOf({ text, resumes, row, hash }: SampledText, words: string): string | null {
+export function missedIdentifierId({ text, resumes, row, hash }: SampledText, words: string): string | null {
   const start = words === '' ? -1 : text.indexOf(words);
   if (start === -1) return null;
   const origin = (offset: number): number => {
@@ -67,6 +67,6 @@ export function sampleState({ answers, facts }: SampledImport): SampleState | nu
     wanted: Math.min(sampleSize, facts.sample.texts),
     read,
     textsLeft,
-    mostShare: read === facts.sample.texts ? textsLeft / Math.max(1, read) : largestShareOf(textsLeft, read),
+    mostShare: read === facts.sample.texts ? textsLeft / Math.max(1, read) : proportionUpperBound(textsLeft, read),
   };
 }

@@ -6,10 +6,10 @@ import { z } from 'zod';
 const share = z.number().positive().max(1);
 
 /** The default δ, used if the user chooses none and the number of people is not known. */
-export const usualDelta = 1e-5;
+export const fallbackDelta = 1e-5;
 
 /** An ε as the user chooses it. A smaller value gives stronger privacy. */
-export const hidingEpsilonSchema = z.number().min(0.01).max(1000);
+export const epsilonSchema = z.number().min(0.01).max(1000);
 
 export const wantedPrivacySchema = z.strictObject({ epsilon: z.number().positive(), delta: share });
 export type WantedPrivacy = z.infer<typeof wantedPrivacySchema>;
@@ -55,8 +55,12 @@ export const plannedPrivacySchema = z.strictObject({
 export type PlannedPrivacy = z.infer<typeof plannedPrivacySchema>;
 
 /** The summary of the privacy guarantee that a result reports. */
-export const hidingSchema = plannedPrivacySchema.pick({ epsilon: true, isByPerson: true, rightGuesses: true });
-export const hidingOf = ({ epsilon, isByPerson, rightGuesses }: PlannedPrivacy): z.infer<typeof hidingSchema> => ({
+export const privacySummarySchema = plannedPrivacySchema.pick({ epsilon: true, isByPerson: true, rightGuesses: true });
+export const privacySummaryOf = ({
+  epsilon,
+  isByPerson,
+  rightGuesses,
+}: PlannedPrivacy): z.infer<typeof privacySummarySchema> => ({
   epsilon,
   isByPerson,
   rightGuesses,
@@ -66,10 +70,10 @@ export const hidingOf = ({ epsilon, isByPerson, rightGuesses }: PlannedPrivacy):
  * Returns a reported training loss, or null if it was withheld. Parties that use DP-SGD report 0, because a mean loss without noise would
  * reveal information about individuals.
  */
-export const toldLoss = (loss: number): number | null => (loss === 0 ? null : loss);
+export const reportedLoss = (loss: number): number | null => (loss === 0 ? null : loss);
 
 /** Returns the membership attack's accuracy as a percentage. It is rounded up, so that privacy is never overstated. */
-export const rightOfHundred = ({ rightGuesses }: Pick<PlannedPrivacy, 'rightGuesses'>): number =>
+export const attackAccuracyPercent = ({ rightGuesses }: Pick<PlannedPrivacy, 'rightGuesses'>): number =>
   Math.min(100, Math.ceil(100 * rightGuesses - 1e-9));
 
 /** A dataset's privacy account: the total privacy loss of all runs that trained on it with differential privacy. */
@@ -89,7 +93,7 @@ export const privacyAccountSchema = z.object({
 export type PrivacyAccount = z.infer<typeof privacyAccountSchema>;
 
 /** The DP-SGD steps that a party is about to charge to the privacy budget. `steps` is cumulative: it includes the party's earlier steps. */
-export const learningSchema = noisyTrainingSchema.omit({ people: true }).extend({
+export const privacySpendSchema = noisyTrainingSchema.omit({ people: true }).extend({
   /** Zero before training begins: the budget is then checked for `planned`, and nothing is spent. */
   steps: z.int().nonnegative(),
   /** Identifies the party, since several can train on different rows of a dataset in one run. */
@@ -99,4 +103,4 @@ export const learningSchema = noisyTrainingSchema.omit({ people: true }).extend(
   /** The total number of steps planned for the training. Absent if it is not known. */
   planned: z.int().positive().optional(),
 });
-export type Learning = z.infer<typeof learningSchema>;
+export type PrivacySpend = z.infer<typeof privacySpendSchema>;

@@ -21,7 +21,7 @@ export function gaussianNoise(epsilon: number, delta: number): number {
  * Returns the best membership attack's accuracy, like `rightGuesses` in privacy/privacy-loss.ts, for a single Gaussian mechanism with this
  * (ε, δ). It approximates the value for many subsampled steps.
  */
-export function usualGuesses(epsilon: number, delta: number): number {
+export function gaussianAttackAccuracy(epsilon: number, delta: number): number {
   const noise = gaussianNoise(epsilon, delta);
   return (1 + gaussianDelta(0, 1 / noise)) / 2;
 }
@@ -47,7 +47,7 @@ export function gaussianEpsilon(signal: number, delta: number): number {
  * @param isOneSum True if both contributions go into one noisy sum, which doubles the sensitivity. If false, each has its own noise and
  * they compose like two steps.
  */
-export function epsilonInTwo(epsilon: number, delta: number, isOneSum: boolean): number {
+export function epsilonInTwoHospitals(epsilon: number, delta: number, isOneSum: boolean): number {
   const noise = gaussianNoise(epsilon, delta);
   return gaussianEpsilon((isOneSum ? 2 : Math.SQRT2) / noise, delta);
 }

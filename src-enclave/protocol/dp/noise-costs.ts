@@ -4,10 +4,10 @@
 // twice the noise.
 
 import type { RunPlan } from '../results/run-events.ts';
-import { smallestCount } from '../study/count-terms.ts';
+import { minShownCount } from '../study/count-terms.ts';
 import { hasLabelSets, hasPair, specOf, type Task } from '../tasks/index.ts';
 import { sentence, type Sentence } from '../words/sentence.ts';
-import { usualDelta } from './dp-plan.ts';
+import { fallbackDelta } from './dp-plan.ts';
 import { gaussianNoise } from './gaussian-noise.ts';
 
 const measuredEpsilons = [1, 3, 8];
@@ -21,7 +21,7 @@ const measured = [
 ] as const;
 
 /** The minimum useful signal. Below it, runs ended near the majority-class baseline or lost half of their accuracy. */
-const leastSignal = 200;
+const minSignal = 200;
 /** The minimum signal from the people who have one label. Below it, the binary tasks in docs/privacy.md found few or no positives. */
 const minPositiveSignal = 50;
 
@@ -39,7 +39,7 @@ export type NoisyRun = {
 function signalOf({ epsilon, noise, hospitals }: NoisyRun): number {
   // For `each` (rounds), the noise accounts for a factor of hospitals ** 0.5. The rest is the loss from non-IID hospitals.
   const factors = { once: 1, shares: Math.sqrt(hospitals / Math.max(1, hospitals - 1)), each: hospitals ** 0.85 };
-  return 1 / (gaussianNoise(epsilon, usualDelta) * factors[noise]);
+  return 1 / (gaussianNoise(epsilon, fallbackDelta) * factors[noise]);
 }
 
 /**
@@ -47,7 +47,7 @@ function signalOf({ epsilon, noise, hospitals }: NoisyRun): number {
  * stays at the value measured there.
  */
 function costOn({ people, commonest, plain, noisy }: (typeof measured)[number], signal: number): number {
-  const places = measuredEpsilons.map((epsilon) => Math.log(people / gaussianNoise(epsilon, usualDelta)));
+  const places = measuredEpsilons.map((epsilon) => Math.log(people / gaussianNoise(epsilon, fallbackDelta)));
   const from = Math.log(signal) < (places[1] ?? 0) ? 0 : 1;
   const [left = 0, right = 1] = places.slice(from);
   const [low = 0, high = 0] = noisy.slice(from);
@@ -70,8 +70,8 @@ export function noiseCost(run: NoisyRun, people: number): number | null {
 }
 
 /** Returns the minimum number of people needed across all hospitals, to two significant digits. */
-export function fewestPeople(run: NoisyRun): number {
-  return Number((leastSignal / signalOf(run)).toPrecision(2));
+export function minPeopleNeeded(run: NoisyRun): number {
+  return Number((minSignal / signalOf(run)).toPrecision(2));
 }
 
 const labelsWholeTexts = (task: Task): boolean => specOf(task).target.kind === 'class' || hasLabelSets(task);
@@ -107,7 +107,7 @@ export function rareLabelNote(run: NoisyRun, counts: readonly LabelCount[], desc
     isBinary ? describedLabels.length > 0 : describedLabels.includes(label);
   const named = rare.find((count) => !isDescribed(count)) ?? rare[0];
   if (named === undefined) return null;
-  const args = { label: named.label, positives: named.positives ?? `< ${smallestCount}`, needed, epsilon: run.epsilon };
+  const args = { label: named.label, positives: named.positives ?? `< ${minShownCount}`, needed, epsilon: run.epsilon };
   if (isDescribed(named)) return { code: 'positives-few-described', args } as const;
   return { code: acceptsDescriptions(run) ? 'positives-few-undescribed' : 'positives-few', args } as const;
 }
@@ -117,7 +117,7 @@ export function rareLabelNote(run: NoisyRun, counts: readonly LabelCount[], desc
  * @param people The number of people, or null if it is unknown. The sentence then gives the loss for two sizes that are large enough.
  */
 export function costSentence(run: NoisyRun, people: number | null): Sentence {
-  const few = people ?? 2 * fewestPeople(run);
+  const few = people ?? 2 * minPeopleNeeded(run);
   const [points, fewer] = [noiseCost(run, few), noiseCost(run, 5 * few)];
   if (points === null) return sentence('noise.notMeasured');
   return people === null
@@ -127,7 +127,7 @@ export function costSentence(run: NoisyRun, people: number | null): Sentence {
 
 /** Returns a sentence on how many people are needed, or null if their number is known and large enough. */
 export function sizeSentence(run: NoisyRun, people: number | null): Sentence | null {
-  const args = { fewest: fewestPeople(run), epsilon: run.epsilon, people };
+  const args = { fewest: minPeopleNeeded(run), epsilon: run.epsilon, people };
   if (people === null) {
     const positives = minPositives(run);
     return sentence(positives === null ? 'noise.needs' : 'noise.needsPositives', { ...args, positives });

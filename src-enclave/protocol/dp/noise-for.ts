@@ -1,6 +1,6 @@
 // Finds the noise multiplier that achieves a target ε.
 
-const [leastNoise, mostNoise] = [0.05, 1e5];
+const [minNoise, maxNoise] = [0.05, 1e5];
 const precision = 1e-6;
 
 /**
@@ -15,13 +15,13 @@ export function noiseFor(wanted: number, epsilonOf: (noiseMultiplier: number) =>
   let [low, high] = [0, 0];
   let [above, below] = [excess(0), excess(0)];
   while (above <= 0) {
-    if (Math.exp(low) < leastNoise) return Math.exp(low);
+    if (Math.exp(low) < minNoise) return Math.exp(low);
     [high, below] = [low, above];
     low -= 0.5;
     above = excess(low);
   }
   while (below > 0) {
-    if (Math.exp(high) > mostNoise) throw new RangeError(`no noise gives an epsilon of ${wanted}`);
+    if (Math.exp(high) > maxNoise) throw new RangeError(`no noise gives an epsilon of ${wanted}`);
     [low, above] = [high, below];
     high += 0.5;
     below = excess(high);

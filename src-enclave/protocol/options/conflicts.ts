@@ -147,7 +147,7 @@ export function checkConflicts(choices: Choices, context: z.RefinementCtx): void
  * True if the other options imply training in rounds when `--together` is not given, for example by setting the number of rounds, the
  * epochs in them, or a deadline. One-time pads also imply rounds, because synchronous training would soon use up a pad book.
  */
-export function meansRounds(choices: Choices, given: readonly string[]): boolean {
+export function impliesRounds(choices: Choices, given: readonly string[]): boolean {
   const { aggregate = null, epsilon, channel } = choices;
   return (
     methodOf(choices)[0] !== 'federated' ||

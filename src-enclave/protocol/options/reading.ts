@@ -5,11 +5,11 @@ import { z } from 'zod';
 import { trainingOptions } from './table.ts';
 
 /** The maximum number of tokens in a text that is read in full, which is roughly a hundred pages. Longer texts are rejected. */
-export const mostTextTokens = trainingOptions.maxTokens.max;
+export const maxTextTokens = trainingOptions.maxTokens.max;
 
 export const readingFields = {
   /** The maximum number of tokens in one text, including the model's special tokens. */
-  maxTokens: z.int().min(1).max(mostTextTokens),
+  maxTokens: z.int().min(1).max(maxTextTokens),
   /**
    * When labelling, a text over `maxTokens` is rejected rather than truncated. When generating, the prompt may use the tokens that the
    * response does not need.

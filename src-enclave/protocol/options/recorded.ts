@@ -81,9 +81,9 @@ export const adapterSentence = ({ adapter, rank, virtualTokens: count, dora }: N
   sentence(`adapters.${adapter}`, { name: dora ? 'DoRA' : 'LoRA', rank, count });
 
 /** The options that get no row: the adapter's description covers the first four, and the sentence on training length covers `epochs`. */
-const saidElsewhere = ['adapter', 'rank', 'virtualTokens', 'dora', 'epochs'] as const;
-export type ShownName = Exclude<RecordedName, (typeof saidElsewhere)[number]>;
-const isShown = (name: RecordedName): name is ShownName => !saidElsewhere.some((said) => said === name);
+const shownElsewhere = ['adapter', 'rank', 'virtualTokens', 'dora', 'epochs'] as const;
+export type ShownName = Exclude<RecordedName, (typeof shownElsewhere)[number]>;
+const isShown = (name: RecordedName): name is ShownName => !shownElsewhere.some((said) => said === name);
 
 type Shown = Given & { readonly sparse?: { readonly ratio: number; readonly ranking: string } | undefined };
 

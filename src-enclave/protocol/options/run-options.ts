@@ -8,16 +8,16 @@ import type { DpSchedule } from '../dp/dp-plan.ts';
 import { checkData, columnsOf, partitionOf, type DataChoice } from './data-options.ts';
 import type { MaskStyle } from '../datasets/masking.ts';
 import { complainTo, type DataSplit } from './option-values.ts';
-import { usualBatch, usualNumbers } from './usual-numbers.ts';
+import { defaultBatchSize, defaultHyperparameters } from './usual-numbers.ts';
 import type { Retraining } from '../datasets/records.ts';
 import { trainingNumberSchema, type MaskMode, type Task, type TrainingNumber } from '../results/run-events.ts';
 import { samples } from '../datasets/samples.ts';
 import { specOf } from '../tasks/index.ts';
 import { commandOptions } from './commands.ts';
-import { checkConflicts, meansRounds, ruleOf } from './conflicts.ts';
+import { checkConflicts, impliesRounds, ruleOf } from './conflicts.ts';
 import { schemaOf } from './option-schemas.ts';
 
-function checkWhoAnswers(
+function checkModelOrAdapter(
   { adapter, model }: { readonly adapter: string | null; readonly model: string | null },
   context: z.RefinementCtx,
 ): void {
@@ -28,10 +28,10 @@ function checkWhoAnswers(
 export const simulateSchema = schemaOf(commandOptions.simulate).superRefine(checkData).superRefine(checkConflicts);
 export const trainSchema = schemaOf(commandOptions.train).superRefine(checkData).superRefine(checkConflicts);
 export const studySchema = schemaOf(commandOptions.study).superRefine(checkConflicts);
-export const evaluateSchema = schemaOf(commandOptions.evaluate).superRefine(checkData).superRefine(checkWhoAnswers);
-export const generateSchema = schemaOf(commandOptions.generate).superRefine(checkWhoAnswers);
-export const answerSchema = schemaOf(commandOptions.answer).superRefine(checkWhoAnswers);
-export const predictSchema = schemaOf(commandOptions.predict).superRefine(checkWhoAnswers);
+export const evaluateSchema = schemaOf(commandOptions.evaluate).superRefine(checkData).superRefine(checkModelOrAdapter);
+export const generateSchema = schemaOf(commandOptions.generate).superRefine(checkModelOrAdapter);
+export const answerSchema = schemaOf(commandOptions.answer).superRefine(checkModelOrAdapter);
+export const predictSchema = schemaOf(commandOptions.predict).superRefine(checkModelOrAdapter);
 
 export const weightsSchema = trainSchema.shape.weights;
 export type WeightsChoice = z.output<typeof weightsSchema>;
@@ -58,9 +58,9 @@ export const usualThreads = (cores: number): number => Math.max(1, Math.min(core
 type Dependent = 'task' | 'alpha' | 'epochs' | 'batch' | 'learningRate' | 'headLearningRate' | 'threads';
 
 /** The maximum number of restarts. Each restart divides the learning rates by three. */
-const mostRestarts = 2;
+const maxRestarts = 2;
 
-type OfTraining = {
+type ResolvedTrainingOptions = {
   /** The shielding mode. Null for a run without an accelerator. */
   readonly shielding: MaskMode | null;
   /** The hyperparameters that the user left unset, which may be adapted to the data (see training/recipe.ts). */
@@ -94,8 +94,8 @@ type OfTraining = {
 };
 
 export type SimulateOptions = Omit<Resolved<SimulateChoices, Dependent>, 'aggregate'> &
-  OfTraining & { readonly aggregate: Aggregation };
-export type TrainOptions = Resolved<TrainChoices, Dependent> & OfTraining;
+  ResolvedTrainingOptions & { readonly aggregate: Aggregation };
+export type TrainOptions = Resolved<TrainChoices, Dependent> & ResolvedTrainingOptions;
 export type EvaluateOptions = Resolved<EvaluateChoices, 'task' | 'batch' | 'threads'>;
 type OnMachine<Choices> = Readonly<Omit<Choices, 'threads'>> & { readonly threads: number; readonly storeRoot: string };
 export type GenerateOptions = OnMachine<z.output<typeof generateSchema>>;
@@ -130,7 +130,7 @@ export function resolveRunOptions(
   // If the user sets either learning rate, neither rate is adjusted automatically.
   const hasRates = choices.learningRate !== null || choices.headLearningRate !== null;
   const isShielded = 'method' in choices ? choices.method === 'shielded' : choices.shielded;
-  const usual = usualNumbers({ ...choices, ...shared });
+  const usual = defaultHyperparameters({ ...choices, ...shared });
   const headLearningRate = choices.headLearningRate ?? (isHead ? choices.learningRate : null) ?? usual.headLearningRate;
   // As in the SPF paper, LoRA goes on the attention output projection when attention heads are trained directly.
   const usualTargets = choices.spf === null ? specOf(shared.task).defaults.targets : ['o'];
@@ -141,7 +141,7 @@ export function resolveRunOptions(
     open: trainingNumberSchema.options.filter(
       (number) => choices[number] === null && !(hasRates && number.endsWith('Rate')),
     ),
-    restarts: hasRates ? 0 : mostRestarts,
+    restarts: hasRates ? 0 : maxRestarts,
     readsMean: true,
     pooling: 'auto' as const,
     readsWhole: true,
@@ -163,16 +163,21 @@ export function resolveRunOptions(
         : choices.resume,
   };
   return 'method' in choices
-    ? { ...choices, ...resolved, ...waysOf(choices, surroundings.given), partition: partitionOf(choices, shared) }
+    ? {
+        ...choices,
+        ...resolved,
+        ...federationModeOf(choices, surroundings.given),
+        partition: partitionOf(choices, shared),
+      }
     : { ...choices, ...resolved };
 }
 
-type Ways = Pick<SimulateOptions, 'together' | 'aggregate'>;
+type FederationMode = Pick<SimulateOptions, 'together' | 'aggregate'>;
 
-function waysOf(choices: SimulateChoices, given: readonly string[]): Ways {
+function federationModeOf(choices: SimulateChoices, given: readonly string[]): FederationMode {
   const { together, method } = choices;
   return {
-    together: together ?? (meansRounds(choices, given) ? 'rounds' : null),
+    together: together ?? (impliesRounds(choices, given) ? 'rounds' : null),
     aggregate: ruleOf(choices) ?? (method === 'split' ? 'fedavg' : defaultAggregation),
   };
 }
@@ -192,7 +197,7 @@ function resolveShared(
     task,
     ...columnsOf(choices),
     split: choices.split ?? (choices.data === null ? null : defaultSplit),
-    batch: choices.batch ?? usualBatch(task),
+    batch: choices.batch ?? defaultBatchSize(task),
     threads: choices.threads ?? usualThreads(surroundings.cores),
     storeRoot: surroundings.storeRoot,
     given: surroundings.given,

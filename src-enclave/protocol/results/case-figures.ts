@@ -6,7 +6,7 @@ import { findingLabel, rareBelow } from './decision.ts';
 import type { CaseFigures, Confusion, Measure, Metrics } from './metrics.ts';
 
 /** The minimum number of positives for a verdict. With 20 positives and 50% sensitivity, the interval is ±20 percentage points. */
-export const fewCases = 20;
+export const minCasesForVerdict = 20;
 
 type CaseCounts = Pick<CaseFigures, 'label' | 'cases' | 'others' | 'found' | 'falseAlarms'>;
 
@@ -100,7 +100,7 @@ export function withLabelWords(metrics: Metrics | null, wordOf: (label: string) 
 }
 
 /** Returns the metrics without the curves, threshold choices and per-label table, which only a run's final result needs. */
-export function briefly({ byLabel: _byLabel, ...metrics }: Metrics): Metrics {
+export function withoutDetails({ byLabel: _byLabel, ...metrics }: Metrics): Metrics {
   if (metrics.finding === undefined) return metrics;
   const { curves: _curves, choices: _choices, ...finding } = metrics.finding;
   return { ...metrics, finding };

@@ -18,11 +18,11 @@ export type Pairs = { readonly onlyFirst: number; readonly onlySecond: number; r
 const z = 1.959964;
 
 /** The minimum number of test rows for a verdict. With 50 rows and 50% accuracy, the interval is ±14 percentage points. */
-export const fewTestRows = 50;
-export const areTooFewToTell = (testRows: number): boolean => testRows < fewTestRows;
+export const minTestRowsForVerdict = 50;
+export const areTooFewForVerdict = (testRows: number): boolean => testRows < minTestRowsForVerdict;
 
 /** Predictions with at least this probability count as confident. */
-export const sureFrom = 0.9;
+export const confidentThreshold = 0.9;
 
 /** Returns Wilson's score interval for a proportion. With no rows the interval is [0, 1]. */
 export function intervalOf({ share, examples }: MeasuredShare): Interval {
@@ -38,7 +38,7 @@ export function intervalOf({ share, examples }: MeasuredShare): Interval {
  * True if an AUROC is significantly above the chance level of 0.5 (Hanley and McNeil, Radiology 143, 1982).
  * @param positives The number of positive rows among all `examples`.
  */
-export function isClearArea(area: number, positives: number, examples: number): boolean {
+export function isAurocAboveChance(area: number, positives: number, examples: number): boolean {
   const negatives = examples - positives;
   if (positives < 1 || negatives < 1) return false;
   const [two, both] = [area / (2 - area), (2 * area ** 2) / (1 + area)];
@@ -92,7 +92,7 @@ export function pairedDifference({ onlyFirst, onlySecond, examples }: Pairs, sec
 }
 
 /** True if the interval of a difference excludes 0, so that the difference is significant. */
-export const isClear = ({ low, high }: Interval): boolean => low > 0 || high < 0;
+export const isSignificant = ({ low, high }: Interval): boolean => low > 0 || high < 0;
 
 /** Returns the exact Clopper-Pearson interval for `right` successes in `all` trials. */
 export function exactIntervalOf(right: number, all: number): Interval {
@@ -103,7 +103,7 @@ export function exactIntervalOf(right: number, all: number): Interval {
 }
 
 /** Returns the one-sided 95% Clopper-Pearson upper bound on a proportion, given `seen` occurrences in `all` trials. */
-export function largestShareOf(seen: number, all: number): number {
+export function proportionUpperBound(seen: number, all: number): number {
   return seen >= all ? 1 : quantileOfBeta(0.95, seen + 1, all - seen);
 }
 
@@ -111,18 +111,18 @@ function quantileOfBeta(probability: number, a: number, b: number): number {
   let [low, high] = [0, 1];
   for (let step = 0; step < 50; step++) {
     const middle = (low + high) / 2;
-    if (shareOfBeta(middle, a, b) < probability) low = middle;
+    if (incompleteBeta(middle, a, b) < probability) low = middle;
     else high = middle;
   }
   return (low + high) / 2;
 }
 
 /** Computes the regularised incomplete beta function from its continued fraction (DLMF 8.17.22) by Lentz's method. */
-function shareOfBeta(x: number, a: number, b: number): number {
+function incompleteBeta(x: number, a: number, b: number): number {
   if (x <= 0) return 0;
   if (x >= 1) return 1;
   // The continued fraction converges quickly only below this point, so use the symmetry relation above it.
-  if (x > (a + 1) / (a + b + 2)) return 1 - shareOfBeta(1 - x, b, a);
+  if (x > (a + 1) / (a + b + 2)) return 1 - incompleteBeta(1 - x, b, a);
   const front = Math.exp(
     logGamma(a + b) - logGamma(a) - logGamma(b) + a * Math.log(x) + b * Math.log1p(-x) - Math.log(a),
   );

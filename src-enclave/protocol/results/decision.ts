@@ -12,15 +12,15 @@ export const operatingPointSchema = z.object({ threshold: probability, found: co
 export type OperatingPoint = z.infer<typeof operatingPointSchema>;
 
 /** The lowest target sensitivity, in per cent, that a user can move the threshold to. */
-export const fewestToFind = 50;
-export const toFindSchema = z.int().min(fewestToFind).max(100);
-export const usualToFind: readonly number[] = [50, 60, 70, 80, 90, 95, 99, 100];
+export const minTargetSensitivity = 50;
+export const targetSensitivitySchema = z.int().min(minTargetSensitivity).max(100);
+export const targetSensitivities: readonly number[] = [50, 60, 70, 80, 90, 95, 99, 100];
 
 /**
  * Returns the operating point with the fewest false positives that reaches a sensitivity of `find` per cent. Ties go to the lowest
  * threshold, since a higher one would miss positives for no gain. `points` must be sorted by descending threshold.
  */
-export function pointToFind<Point extends Pick<OperatingPoint, 'found' | 'falseAlarms'>>(
+export function pointAtSensitivity<Point extends Pick<OperatingPoint, 'found' | 'falseAlarms'>>(
   points: readonly Point[],
   cases: number,
   find: number,
@@ -47,7 +47,7 @@ export const decisionSchema = z.object({
       /** The threshold that training chose. */
       fitted: probability,
       /** The target sensitivity in per cent, if a user has moved the threshold. */
-      movedToFind: toFindSchema.optional(),
+      movedToFind: targetSensitivitySchema.optional(),
       /** The number of positives among the held-out rows. */
       cases: count,
       /** The selectable thresholds with their results on the held-out rows, highest threshold first. */

@@ -2,7 +2,7 @@
 // stored runs depend on them.
 
 import { z } from 'zod';
-import { operatingPointSchema, toFindSchema } from './decision.ts';
+import { operatingPointSchema, targetSensitivitySchema } from './decision.ts';
 import { unsupportedCountsSchema, writtenScoresSchema } from './written.ts';
 
 const count = z.int().nonnegative();
@@ -29,7 +29,7 @@ const caseFiguresSchema = z.object({
   f1: z.number(),
   /** The decision threshold. This field and those after it are absent if only a confusion matrix is known. */
   threshold: z.number().optional(),
-  movedToFind: toFindSchema.optional(),
+  movedToFind: targetSensitivitySchema.optional(),
   averagePrecision: z.number().optional(),
   /** `roc` is the sensitivity at false positive rates of 0% to 100%. `precisionRecall` is the PPV at sensitivities of 0% to 100%. */
   curves: z.object({ roc: z.array(z.number()), precisionRecall: z.array(z.number()) }).optional(),

@@ -8,8 +8,8 @@ import { maskingSchema } from '../datasets/masking.ts';
 
 import { aggregationSchema } from '../wire/aggregation-rule.ts';
 import { confusionSchema, epochScoreSchema, metricsSchema } from './metrics.ts';
-import { toldNoteSchema } from '../words/note-words.ts';
-import { hidingSchema, plannedPrivacySchema } from '../dp/dp-plan.ts';
+import { codedNoteSchema } from '../words/note-words.ts';
+import { privacySummarySchema, plannedPrivacySchema } from '../dp/dp-plan.ts';
 import { shownAnswerSchema } from './written.ts';
 import { readingFields } from '../options/reading.ts';
 import { planFields } from '../options/recorded.ts';
@@ -272,7 +272,7 @@ export const runEventSchema = z.discriminatedUnion('kind', [
   /** One sentence that says what the run is doing or whom it is waiting for. */
   z.object({ kind: z.literal('status'), message: z.string(), fold: foldSchema.optional() }),
   /** A warning. For a warning about the data, `note` is a structured form that consumers can word themselves. */
-  z.object({ kind: z.literal('warning'), code: z.string(), message: z.string(), note: toldNoteSchema.optional() }),
+  z.object({ kind: z.literal('warning'), code: z.string(), message: z.string(), note: codedNoteSchema.optional() }),
   /** The last event of a finished run, and the last thing that `--json` prints. */
   z.object({
     kind: z.literal('result'),
@@ -291,7 +291,7 @@ export const runEventSchema = z.discriminatedUnion('kind', [
     /** True if the run was stopped and resumed. It is recorded here because only the first `started` event is stored. */
     resumed: z.literal(true).optional(),
     /** The differential privacy guarantee, which does not apply to the local-only models. Absent without differential privacy. */
-    hiding: hidingSchema.optional(),
+    hiding: privacySummarySchema.optional(),
     peakMemoryBytes: z.int(),
     environment: z.object({
       machine: z.string(),

@@ -1,13 +1,13 @@
 // Derives the verdict on a run from its metrics, once for the terminal, the report and the app: whether there are enough test rows, whether
 // the model learned anything, and whether federation helped. The functions are pure, and the wording is in words/finding-words.ts.
 
-import { fewCases, rareFinding, withConfusion } from './case-figures.ts';
+import { minCasesForVerdict, rareFinding, withConfusion } from './case-figures.ts';
 import {
-  areTooFewToTell,
+  areTooFewForVerdict,
   differenceOf,
   intervalOf,
-  isClear,
-  isClearArea,
+  isSignificant,
+  isAurocAboveChance,
   pairedDifference,
   type Difference,
   type MeasuredShare,
@@ -15,9 +15,9 @@ import {
 import type { CaseFigures, Confusion, Measure, Metrics, Paired } from './metrics.ts';
 
 /** Perplexities that differ by less than this fraction count as equal. */
-const clearShare = 0.01;
+const perplexityTolerance = 0.01;
 /** With fewer rows than this, all of them may get the same predicted label by chance. */
-const fewestAlike = 10;
+const minRowsForConstantPrediction = 10;
 
 type Measured = Pick<
   Metrics,
@@ -62,7 +62,7 @@ export type Comparison = {
 };
 
 /** Compares the federated model with a local-only model. Returns null if either has neither accuracy nor micro-F1. */
-export function compareWithAlone(
+export function compareWithLocalOnly(
   shared: Measured | null | undefined,
   local: Measured | null | undefined,
 ): Comparison | null {
@@ -82,8 +82,8 @@ export function compareWithAlone(
 
 /** Returns the conclusion that a comparison supports. `few` means too few test rows, and `same` means no significant difference. */
 export function verdictOn({ together, alone, difference }: Comparison): 'few' | 'better' | 'same' | 'worse' {
-  if (areTooFewToTell(Math.min(together.examples, alone.examples))) return 'few';
-  if (!isClear(difference)) return 'same';
+  if (areTooFewForVerdict(Math.min(together.examples, alone.examples))) return 'few';
+  if (!isSignificant(difference)) return 'same';
   return difference.difference > 0 ? 'better' : 'worse';
 }
 
@@ -91,7 +91,7 @@ export function verdictOn({ together, alone, difference }: Comparison): 'few' | 
 type Noisy = { readonly isNoisy?: true };
 
 /** Optional details that accompany any verdict. `cases` holds the metrics of a rare positive label, which are then the headline. */
-type Beside = Pick<Metrics, 'folds' | 'unread'> & {
+type FindingDetails = Pick<Metrics, 'folds' | 'unread'> & {
   readonly cases?: CaseFigures;
   readonly baseline?: { readonly paired: Paired; readonly examples: number };
   readonly movedToFind?: number;
@@ -101,7 +101,7 @@ type Beside = Pick<Metrics, 'folds' | 'unread'> & {
   readonly written?: { readonly metrics: Metrics; readonly alone: number | null };
 };
 
-export type Finding = Verdict & Beside;
+export type Finding = Verdict & FindingDetails;
 
 type Verdict =
   | { readonly kind: 'none' }
@@ -148,7 +148,7 @@ export function hasLearnedNothing(finding: Finding): boolean {
 /** True if there were enough test rows to show that the model learned something. */
 export function showsLearning(finding: Finding): boolean {
   if (finding.kind === 'guessing') return finding.ranked !== null;
-  if ('perplexity' in finding) return finding.kind !== 'unlearned' && !areTooFewToTell(finding.examples);
+  if ('perplexity' in finding) return finding.kind !== 'unlearned' && !areTooFewForVerdict(finding.examples);
   return finding.kind !== 'few' && finding.kind !== 'none';
 }
 
@@ -177,22 +177,25 @@ export function mainMetrics({ federated, test, guessing }: Omit<RunMetrics, 'loc
   return { ...metrics, commonest: guessing };
 }
 
-function findingOfWriter({ perplexity, besideUntrained, examples }: Metrics, alone: number | null): Verdict {
+function generationVerdict({ perplexity, besideUntrained, examples }: Metrics, alone: number | null): Verdict {
   if (perplexity === undefined) return { kind: 'none' };
-  if (besideUntrained !== undefined && !(besideUntrained.trained < (1 - clearShare) * besideUntrained.untrained))
+  if (
+    besideUntrained !== undefined &&
+    !(besideUntrained.trained < (1 - perplexityTolerance) * besideUntrained.untrained)
+  )
     return { kind: 'unlearned', perplexity: besideUntrained.trained, untrained: besideUntrained.untrained, examples };
-  const isWorse = alone !== null && perplexity > (1 + clearShare) * alone && !areTooFewToTell(examples);
+  const isWorse = alone !== null && perplexity > (1 + perplexityTolerance) * alone && !areTooFewForVerdict(examples);
   const kind = isWorse ? 'worsePerplexity' : 'perplexity';
   return { kind, perplexity, alone, before: besideUntrained ?? null, examples };
 }
 
 /** Returns the AUROC if it is significantly above chance, else null. A model may rank rows well even if its predicted labels are poor. */
-function rankedBy({ auroc, examples, microF1, commonest = 0 }: Metrics): number | null {
+function significantAuroc({ auroc, examples, microF1, commonest = 0 }: Metrics): number | null {
   if (auroc === undefined || auroc === null || microF1 !== undefined) return null;
-  return isClearArea(auroc, Math.round((1 - commonest) * examples), examples) ? auroc : null;
+  return isAurocAboveChance(auroc, Math.round((1 - commonest) * examples), examples) ? auroc : null;
 }
 
-function besideOf(metrics: Metrics | null, alone: RunMetrics['localOnly']): Beside {
+function findingDetailsOf(metrics: Metrics | null, alone: RunMetrics['localOnly']): FindingDetails {
   if (metrics === null) return {};
   const { folds, unread, baseline, finding, examples } = metrics;
   const cases = rareFinding(metrics);
@@ -209,34 +212,36 @@ function besideOf(metrics: Metrics | null, alone: RunMetrics['localOnly']): Besi
 
 /** Returns the one label that the model predicted for every row even though their true labels differ, or null if that is not the case. */
 export function onlyLabelOf({ mostGiven, examples, commonest }: Metrics): string | null {
-  return mostGiven?.examples === examples && examples >= fewestAlike && commonest !== 1 ? mostGiven.label : null;
+  return mostGiven?.examples === examples && examples >= minRowsForConstantPrediction && commonest !== 1
+    ? mostGiven.label
+    : null;
 }
 
 export function findingOf(run: RunMetrics): Finding {
-  const found = { ...findingWithout(run), ...besideOf(mainMetrics(run), run.localOnly) };
+  const found = { ...baseVerdict(run), ...findingDetailsOf(mainMetrics(run), run.localOnly) };
   const hasNoise = run.hiding !== undefined && run.hiding !== null;
   if (!hasNoise || found.kind === 'none' || found.kind === 'few' || found.kind === 'measured') return found;
   return { ...found, isNoisy: true };
 }
 
 /** Returns the verdict without regard to whether the run used differential privacy. */
-function findingWithout(run: RunMetrics): Verdict {
+function baseVerdict(run: RunMetrics): Verdict {
   const metrics = mainMetrics(run);
   const measured = shareOf(metrics);
   if (metrics === null) return { kind: 'none' };
-  if (measured === null) return findingOfWriter(metrics, run.localOnly?.perplexity ?? null);
+  if (measured === null) return generationVerdict(metrics, run.localOnly?.perplexity ?? null);
   const guessing = {
     kind: 'guessing',
     measured,
     commonest: metrics.commonest ?? 0,
-    ranked: rankedBy(metrics),
+    ranked: significantAuroc(metrics),
   } as const;
   const only = onlyLabelOf(metrics);
   if (only !== null) return { ...guessing, only };
-  const hasFewCases = (rareFinding(metrics)?.cases ?? Infinity) < fewCases;
-  if (hasFewCases || areTooFewToTell(measured.examples)) return { kind: 'few', measured };
+  const hasFewCases = (rareFinding(metrics)?.cases ?? Infinity) < minCasesForVerdict;
+  if (hasFewCases || areTooFewForVerdict(measured.examples)) return { kind: 'few', measured };
   if (isGuessing(metrics)) return guessing;
-  const comparison = compareWithAlone(metrics, run.localOnly);
+  const comparison = compareWithLocalOnly(metrics, run.localOnly);
   if (comparison === null) return { kind: 'measured', measured };
   const kinds = { few: 'noGain', same: 'noGain', better: 'gain', worse: 'worse' } as const;
   return { kind: kinds[verdictOn(comparison)], ...comparison };

@@ -2,8 +2,8 @@
 // settings and metrics, never record text or adapter values. Times are in milliseconds since 1970 UTC.
 
 import { z } from 'zod';
-import { toldNoteSchema } from '../words/note-words.ts';
-import { hidingSchema } from '../dp/dp-plan.ts';
+import { codedNoteSchema } from '../words/note-words.ts';
+import { privacySummarySchema } from '../dp/dp-plan.ts';
 import {
   adapterKindSchema,
   confusionSchema,
@@ -19,7 +19,7 @@ import {
 const count = z.int().nonnegative();
 const timeMs = z.number();
 
-const warningSchema = z.object({ code: z.string(), message: z.string(), note: toldNoteSchema.optional() });
+const warningSchema = z.object({ code: z.string(), message: z.string(), note: codedNoteSchema.optional() });
 
 /** A run's id, which the enclave generates. It is also the name of the run's folder. */
 export const runIdSchema = z.string().regex(/^[0-9A-Za-z][0-9A-Za-z-]{0,63}$/);
@@ -98,7 +98,7 @@ export const runSummarySchema = z.object({
   /** The bytes exchanged between the virtual hospitals and their coordinator in both directions. None of them left this computer. */
   exchangedBytes: count,
   /** The differential privacy guarantee. Null if the run did not use differential privacy. */
-  hiding: hidingSchema.nullable().default(null),
+  hiding: privacySummarySchema.nullable().default(null),
   isResumed: z.boolean(),
   failure: failureSchema.nullable(),
   /**

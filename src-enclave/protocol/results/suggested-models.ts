@@ -67,7 +67,7 @@ export const suggestedModels: readonly SuggestedModel[] = [
  * Generative models, smallest first. `isTried` is true if Cloister has trained that exact model; for the others, only miniature models of
  * the same family were trained.
  */
-const writingModels = [
+const generativeModels = [
   { repo: 'HuggingFaceTB/SmolLM2-135M-Instruct', parameters: 135e6, isGated: false, isTried: true },
   { repo: 'HuggingFaceTB/SmolLM2-360M-Instruct', parameters: 362e6, isGated: false, isTried: true },
   { repo: 'Qwen/Qwen2.5-0.5B-Instruct', parameters: 494e6, isGated: false, isTried: false },
@@ -95,8 +95,8 @@ const usableShare = 0.8;
  * Returns each generative model with the most precise `--weights` at which its training is estimated to fit in memory. If none fits,
  * `weights` is null and `memoryBytes` is the minimum needed.
  */
-export function writingModelsFor(totalBytes: number) {
-  return writingModels.map((model) => {
+export function generativeModelsFor(totalBytes: number) {
+  return generativeModels.map((model) => {
     const ways = bytesPerParameter.map(([weights, bytes]) => {
       return { weights, memoryBytes: Math.round(model.parameters * bytes + besideWeightsBytes) };
     });

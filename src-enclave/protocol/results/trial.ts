@@ -5,7 +5,7 @@ import { z } from 'zod';
 import { columnUseSchema, datasetNameSchema } from '../datasets/dataset.ts';
 import { sourceFactsSchema } from '../datasets/import-facts.ts';
 import { firstRowsSchema } from '../datasets/import-view.ts';
-import { hidingEpsilonSchema } from '../dp/dp-plan.ts';
+import { epsilonSchema } from '../dp/dp-plan.ts';
 import { taskSchema } from './run-events.ts';
 import { encodings } from '../datasets/source-kinds.ts';
 import { lengthLimitSchema } from '../datasets/text-lengths.ts';
@@ -20,16 +20,16 @@ export const isTrialOver = (trial: { readonly endsAtMs: number } | null, nowMs: 
   trial !== null && trial.endsAtMs <= nowMs;
 
 /** The maximum number of rows in a test run. More rows would take longer and add little to a first attempt. */
-export const mostTrialRows = 2000;
+export const maxTrialRows = 2000;
 
-/** The target size of the test set, below which accuracy is unreliable. `mostTestShare` caps it so that enough rows remain for training. */
+/** The target size of the test set, below which accuracy is unreliable. `maxTestShare` caps it so that enough rows remain for training. */
 const wantedTestRows = 100;
-const mostTestShare = 0.4;
+const maxTestShare = 0.4;
 
 /** Returns how many rows a test run uses and which fraction of them it tests on, given the file's estimated number of rows. */
 export function trialRows(rowsEstimate: number): { readonly rows: number; readonly testShare: number } {
-  const rows = Math.min(Math.max(1, rowsEstimate), mostTrialRows);
-  return { rows, testShare: Math.min(mostTestShare, Math.max(0.1, wantedTestRows / rows)) };
+  const rows = Math.min(Math.max(1, rowsEstimate), maxTrialRows);
+  return { rows, testShare: Math.min(maxTestShare, Math.max(0.1, wantedTestRows / rows)) };
 }
 
 /** The number of virtual hospitals in a test run that is a simulation. */
@@ -65,7 +65,7 @@ export const startTrialSchema = z.object({
   /** Applies to `train` only. See `crossValidates` in `trainingChoiceSchema`. */
   crossValidates: z.boolean().default(false),
   /** The ε for differential privacy, or null to train without it. */
-  epsilon: hidingEpsilonSchema.nullable().default(null),
+  epsilon: epsilonSchema.nullable().default(null),
 });
 
 /** The preview of a file before a test run, with identifiers redacted and texts truncated. */

@@ -3,7 +3,7 @@
 
 import { z } from 'zod';
 import { invoke } from '../contracts/contract.ts';
-import { toFindSchema } from './decision.ts';
+import { targetSensitivitySchema } from './decision.ts';
 import type { Reading } from '../options/reading.ts';
 import type { Task } from './run-events.ts';
 import { resultLanguages } from '../words/result-numbers.ts';
@@ -22,10 +22,10 @@ export const triedModelSchema = z.object({
 export type TriedModel = z.infer<typeof triedModelSchema>;
 
 /** The maximum number of characters in one typed text. */
-export const mostTyped = 20_000;
+export const maxTypedCharacters = 20_000;
 const typedCaseSchema = triedModelSchema.extend({
-  text: z.string().max(mostTyped),
-  pair: z.string().max(mostTyped).nullable(),
+  text: z.string().max(maxTypedCharacters),
+  pair: z.string().max(maxTypedCharacters).nullable(),
 });
 
 export type ModelFacts = Reading & { readonly task: Task; readonly labels: readonly string[] };
@@ -60,9 +60,9 @@ const decidingWordsSchema = z.object({
 });
 export type DecidingWords = z.infer<typeof decidingWordsSchema>;
 
-export const mostMistakes = 50;
+export const maxMistakes = 50;
 /** The maximum number of characters shown of a misclassified text. */
-export const mostMistakeLetters = 3000;
+export const maxMistakeCharacters = 3000;
 
 /** The test rows that the model misclassified, most confident errors first. */
 const mistakesSchema = z.object({
@@ -79,9 +79,9 @@ const mistakesSchema = z.object({
         isCut: z.boolean(),
       }),
     )
-    .max(mostMistakes),
+    .max(maxMistakes),
   /** For a generative model, this replaces `rows` with some of its responses and the reference responses. */
-  written: z.array(shownAnswerSchema).max(mostMistakes).readonly().optional(),
+  written: z.array(shownAnswerSchema).max(maxMistakes).readonly().optional(),
 });
 export type Mistakes = z.infer<typeof mistakesSchema>;
 
@@ -101,7 +101,7 @@ export const tryingCalls = {
   mistakes: invoke(triedModelSchema, mistakesSchema),
   /** Moves the threshold to a sensitivity of `find` per cent, or resets it if `find` is null. The run or study announces its new result. */
   moveThreshold: invoke(
-    triedModelSchema.extend({ find: toFindSchema.nullable() }),
+    triedModelSchema.extend({ find: targetSensitivitySchema.nullable() }),
     z.object({ threshold: z.number() }),
   ),
   stopTrying: invoke(z.void(), z.void()),

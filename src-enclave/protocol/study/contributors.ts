@@ -1,7 +1,7 @@
 // The rules that protect a hospital in a sum: how many hospitals must be in it, who may be, and how much noise each adds. They follow
 // from the terms that the hospital approved. Nothing that the server says can weaken them.
 
-import { fewestInSum, isSecure } from '../wire/aggregation-rule.ts';
+import { minHospitalsInSum, isSecure } from '../wire/aggregation-rule.ts';
 import { namedFor, type CountTopic } from './count-terms.ts';
 import type { StudyTerms } from './study.ts';
 
@@ -15,8 +15,8 @@ type SumKind = 'training' | CountTopic;
 
 /** Returns the smallest number of hospitals whose sum may be opened. */
 export function minContributors(terms: SumTerms, sum: SumKind): number {
-  if (sum !== 'training') return Math.min(fewestInSum, namedFor(terms, sum).length);
-  return Math.max(terms.minimumHospitals, isSecure(terms.aggregation) ? fewestInSum : 1);
+  if (sum !== 'training') return Math.min(minHospitalsInSum, namedFor(terms, sum).length);
+  return Math.max(terms.minimumHospitals, isSecure(terms.aggregation) ? minHospitalsInSum : 1);
 }
 
 export type SumRule = {

@@ -34,10 +34,10 @@ export type CountTopic = (typeof countTopics)[number];
  * The small-cell threshold. Smaller counts are suppressed in feasibility counts and in a named hospital's results, and no group of scores
  * has fewer rows.
  */
-export const smallestCount = 5;
+export const minShownCount = 5;
 /** The minimum number of rows behind results that are reported under one hospital's name. */
-export const fewestOwnRows = 10;
-export const isSmallCount = (count: number): boolean => count > 0 && count < smallestCount;
+export const minOwnRows = 10;
+export const isSmallCount = (count: number): boolean => count > 0 && count < minShownCount;
 /** How long the server waits for the other hospitals after the first one has finished testing. */
 export const resultsWaitSeconds = 86_400;
 
@@ -66,8 +66,8 @@ export function countsAlone(terms: Terms, topic: CountTopic, hospital: string): 
 
 /** Returns the minimum number of test rows that a hospital needs in order to contribute to the results. */
 export function minTestRows(terms: Terms, topic: CountTopic, hospital: string): number {
-  if (countsAlone(terms, topic, hospital)) return fewestOwnRows;
-  return terms.counts?.hidesSmallCounts ? smallestCount : 1;
+  if (countsAlone(terms, topic, hospital)) return minOwnRows;
+  return terms.counts?.hidesSmallCounts ? minShownCount : 1;
 }
 
 type Chosen = {

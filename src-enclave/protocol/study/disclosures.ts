@@ -9,8 +9,8 @@ import { isSecure } from '../wire/aggregation-rule.ts';
 import { minTermPeople } from '../wire/linear-sums.ts';
 import { clauses, sentence, sentences, type Argument, type Sentence } from '../words/sentence.ts';
 import { minContributors } from './contributors.ts';
-import { countsAlone, countTopics, namedFor, smallestCount, type CountTopic } from './count-terms.ts';
-import { mostHeadRows, type StudyTerms } from './study.ts';
+import { countsAlone, countTopics, namedFor, minShownCount, type CountTopic } from './count-terms.ts';
+import { maxHeadRows, type StudyTerms } from './study.ts';
 
 export const disclosureKinds = [
   'row-count',
@@ -189,7 +189,7 @@ const table: Readonly<Record<DisclosureKind, (study: Study) => Entry | false>> =
 
   'head-gradient': (study) => {
     const { head, linear } = study.terms.steps ?? {};
-    const content = sentence('disclosures.headGradient', { steps: head?.steps, rows: mostHeadRows });
+    const content = sentence('disclosures.headGradient', { steps: head?.steps, rows: maxHeadRows });
     return (
       study.mode === 'steps' &&
       !study.hasNoise &&
@@ -248,7 +248,7 @@ const table: Readonly<Record<DisclosureKind, (study: Study) => Entry | false>> =
     terms.counts?.feasibility === true && {
       ...summed(minContributors(terms, 'feasibility')),
       content: sentence('disclosures.feasibility'),
-      reveals: sentence('disclosures.feasibilityReveals', { smallest: smallestCount }),
+      reveals: sentence('disclosures.feasibilityReveals', { smallest: minShownCount }),
     },
 
   'test-counts': (study) => {

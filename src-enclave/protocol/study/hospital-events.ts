@@ -5,7 +5,7 @@ import { z } from 'zod';
 import { loggedDisclosureSchema } from './disclosures.ts';
 import { officeNewsSchema, officeOrderSchema } from './office.ts';
 import { metricsSchema, metricsWithConfusion, statesSchema, stepNumbers } from '../results/run-events.ts';
-import { learningSchema, wantedPrivacySchema } from '../dp/dp-plan.ts';
+import { privacySpendSchema, wantedPrivacySchema } from '../dp/dp-plan.ts';
 import { waitNoteSchema } from './study.ts';
 import { countTopics } from './count-terms.ts';
 import { countViewSchema } from './counts.ts';
@@ -196,7 +196,7 @@ export const fromEnclaveSchema = z.discriminatedUnion('kind', [
    */
   z.object({ kind: z.literal('data-wanted'), publicKey: z.string() }),
   /** Asks for permission to train a round. `learning` is what the round charges to the privacy budget, or null without DP-SGD. */
-  z.object({ kind: z.literal('round-wanted'), learning: learningSchema.nullable() }),
+  z.object({ kind: z.literal('round-wanted'), learning: privacySpendSchema.nullable() }),
   /** A request to an engine that the parent process runs. `src-enclave/engine/remote/messages.ts` defines the requests and replies. */
   z.object({ kind: z.literal('engine-asked'), call: z.int(), request: z.unknown() }),
   z.object({ kind: z.literal('event'), event: hospitalEventSchema, atMs: z.number() }),

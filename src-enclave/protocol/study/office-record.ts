@@ -29,10 +29,10 @@ export const officeRecordSchema = z.object({
 export type OfficeRecord = z.infer<typeof officeRecordSchema>;
 
 /** The orders that can be given from the study's page. A newer attestation policy is supplied as a file instead. */
-export const officeWishSchema = z.discriminatedUnion('kind', [
+export const officeActionSchema = z.discriminatedUnion('kind', [
   z.strictObject({ kind: z.enum(['pause', 'resume', 'end']) }),
   z.strictObject({ kind: z.enum(['without', 'free']), hospital: z.string().max(128) }),
   /** Sets the deadline to this many minutes from now. */
   z.strictObject({ kind: z.literal('wait'), minutes: z.number().min(0).max(525_600) }),
 ]);
-export type OfficeWish = z.infer<typeof officeWishSchema>;
+export type OfficeAction = z.infer<typeof officeActionSchema>;

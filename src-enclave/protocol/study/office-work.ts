@@ -19,12 +19,12 @@ export const officeWorkSchema = z.discriminatedUnion('kind', [
 ]);
 export type OfficeWork = z.infer<typeof officeWorkSchema>;
 
-export const officeDoneSchema = z.discriminatedUnion('kind', [
+export const officeReplySchema = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('made'), draft: studyDraftSchema }),
   z.object({ kind: z.literal('listening') }),
   z.object({ kind: z.literal('failed'), failure: failureSchema }),
 ]);
-export type OfficeDone = z.infer<typeof officeDoneSchema>;
+export type OfficeReply = z.infer<typeof officeReplySchema>;
 
 /** The names of the subfolders in a study's folder. */
 export const officeFolders = { send: 'send', results: 'results', server: 'server' } as const;

@@ -3,10 +3,10 @@
 import { z } from 'zod';
 import { LabelSpelling } from '../datasets/label-spelling.ts';
 import { slugOf } from '../datasets/record-ids.ts';
-import { hidingEpsilonSchema } from '../dp/dp-plan.ts';
+import { epsilonSchema } from '../dp/dp-plan.ts';
 import { adapterKindSchema, taskSchema } from '../results/run-events.ts';
 import { specOf, writes } from '../tasks/index.ts';
-import { fewestInSum } from '../wire/aggregation-rule.ts';
+import { minHospitalsInSum } from '../wire/aggregation-rule.ts';
 import { isServerAddress, termsSchema } from './study.ts';
 import { runIdSchema } from '../results/run-record.ts';
 import { likeTopicSchema } from './like-topics.ts';
@@ -38,7 +38,7 @@ export const studyFormSchema = z.strictObject({
   compareAlone: z.boolean(),
   together: z.enum(['steps', 'rounds']),
   hasMasks: z.boolean(),
-  epsilon: hidingEpsilonSchema.nullable(),
+  epsilon: epsilonSchema.nullable(),
   /** Where the server runs: on this computer, elsewhere without attestation (`simulated`), or elsewhere with attestation. */
   serving: z.enum(['here', 'simulated', 'attested']),
   server: z.string().max(300),
@@ -122,7 +122,7 @@ export function problemsOfForm(form: StudyForm): readonly FormProblem[] {
     ['hospitals', 'badName', typedNames(form.hospitals)[hospitals.indexOf('')]],
     ['hospitals', 'nameTwice', hospitals.find((name, at) => hospitals.indexOf(name) < at)],
     ['hospitals', 'fewHospitals', hospitals.length < 2],
-    ['hospitals', 'fewForMasks', hasMasks && hospitals.length < fewestInSum],
+    ['hospitals', 'fewForMasks', hasMasks && hospitals.length < minHospitalsInSum],
     ['validators', 'badName', typedNames(form.validators)[validators.indexOf('')]],
     [
       'validators',

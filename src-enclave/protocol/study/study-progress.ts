@@ -6,7 +6,7 @@ import { withConfusion } from '../results/case-figures.ts';
 import type { TimedEvent } from './hospital-events.ts';
 import type { StudyProgress, StudyRound } from './study-record.ts';
 
-const mostWarnings = 20;
+const maxWarnings = 20;
 
 export function noProgress(nowMs: number): StudyProgress {
   return {
@@ -54,7 +54,7 @@ export function unlinked(progress: StudyProgress, nowMs: number, phase: 'idle' |
 
 export function withEvent(progress: StudyProgress, timed: TimedEvent, isLive: boolean): StudyProgress {
   const told = withHistory(progress, timed);
-  return isLive ? withPresent({ ...told, lastReportMs: timed.atMs }, timed) : told;
+  return isLive ? withLiveState({ ...told, lastReportMs: timed.atMs }, timed) : told;
 }
 
 function withRound(progress: StudyProgress, round: number, change: Partial<StudyRound>): StudyProgress {
@@ -115,7 +115,7 @@ function withHistory(progress: StudyProgress, { event, atMs }: TimedEvent): Stud
       return { ...progress, compared: { ...compared, together }, aloneStep: null };
     }
     case 'warning':
-      return { ...progress, warnings: [...progress.warnings, { code: event.code, atMs }].slice(-mostWarnings) };
+      return { ...progress, warnings: [...progress.warnings, { code: event.code, atMs }].slice(-maxWarnings) };
     case 'connecting':
     case 'verified':
     case 'refused':
@@ -132,7 +132,7 @@ function withHistory(progress: StudyProgress, { event, atMs }: TimedEvent): Stud
 }
 
 /** Applies a live event to the current state, such as the connection and the phase. */
-function withPresent(progress: StudyProgress, { event, atMs }: TimedEvent): StudyProgress {
+function withLiveState(progress: StudyProgress, { event, atMs }: TimedEvent): StudyProgress {
   const enter = (phase: StudyProgress['phase']): StudyProgress =>
     progress.phase === phase ? progress : { ...progress, phase, phaseSinceMs: atMs };
   const link = (

@@ -67,14 +67,14 @@ const recipeSchema = z.strictObject({
 export type StudyRecipe = z.infer<typeof recipeSchema>;
 
 /** True if the recipe trains the token embeddings. Only tokens that occur in the texts change, so the adapter reveals which ones do. */
-export const trainsWords = ({ adapter, targets }: Pick<StudyRecipe, 'adapter' | 'targets'>): boolean =>
+export const trainsEmbeddings = ({ adapter, targets }: Pick<StudyRecipe, 'adapter' | 'targets'>): boolean =>
   adapter === 'lora' && targets !== 'all' && targets.includes('embeddings');
 
 /**
  * The maximum number of a hospital's rows in one head-only step. A hospital with more rows cycles through them, which limits how much it
  * must read before it replies.
  */
-export const mostHeadRows = 256;
+export const maxHeadRows = 256;
 
 const stepsSchema = z.strictObject({
   /** The minimum number of rows in a gradient that leaves a hospital, provided that the hospital has that many. */

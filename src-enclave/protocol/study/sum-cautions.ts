@@ -4,10 +4,10 @@
 import type { WantedPrivacy } from '../dp/dp-plan.ts';
 import { specOf } from '../tasks/index.ts';
 import { isSecure } from '../wire/aggregation-rule.ts';
-import { fewestRowsInSum } from '../wire/masked-steps.ts';
+import { minRowsInSum } from '../wire/masked-steps.ts';
 import { sentence, type Sentence } from '../words/sentence.ts';
 import { minContributors } from './contributors.ts';
-import { countsAlone, minTestRows, smallestCount as smallest } from './count-terms.ts';
+import { countsAlone, minTestRows, minShownCount as smallest } from './count-terms.ts';
 import type { StudyTerms } from './study.ts';
 
 type Reader = { readonly hospital?: string | undefined; readonly validates?: true | undefined };
@@ -72,10 +72,10 @@ export function hospitalWarnings(terms: StudyTerms, place: Place): HospitalWarni
   const small = given([
     trains &&
       hasTrainingSums(terms) &&
-      trainRows < fewestRowsInSum &&
+      trainRows < minRowsInSum &&
       sentence('contributors.fewTrainingRows', {
         rows: trainRows,
-        needed: fewestRowsInSum,
+        needed: minRowsInSum,
         fewest: minContributors(terms, 'training'),
       }),
     terms.counts?.results !== undefined &&

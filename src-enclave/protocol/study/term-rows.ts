@@ -1,8 +1,8 @@
 // Turns a study's terms into the list of rows that a user reads before approving them. The terminal and the app display the same list.
 
 import { minTermPeople, type LinearTerms } from '../wire/linear-sums.ts';
-import { rightOfHundred, type WantedPrivacy } from '../dp/dp-plan.ts';
-import { epsilonInTwo, usualGuesses } from '../dp/gaussian-noise.ts';
+import { attackAccuracyPercent, type WantedPrivacy } from '../dp/dp-plan.ts';
+import { epsilonInTwoHospitals, gaussianAttackAccuracy } from '../dp/gaussian-noise.ts';
 import { acceptsDescriptions, costSentence, sizeSentence, type NoisyRun } from '../dp/noise-costs.ts';
 import { isReadWhole } from '../options/reading.ts';
 import { adapterSentence, optionClauses } from '../options/recorded.ts';
@@ -12,7 +12,7 @@ import { isSecure } from '../wire/aggregation-rule.ts';
 import type { Catalogue } from '../words/en/index.ts';
 import { clauses, sentence, sentences, type Argument, type Sentence } from '../words/sentence.ts';
 import { describeDisclosures } from './disclosures.ts';
-import { mostHeadRows, trainsWords, type InvitationBody, type StudyRecipe, type StudyTerms } from './study.ts';
+import { maxHeadRows, trainsEmbeddings, type InvitationBody, type StudyRecipe, type StudyTerms } from './study.ts';
 import { minContributors } from './contributors.ts';
 import { countsAlone, countTopics, namedFor } from './count-terms.ts';
 import { sumCautions } from './sum-cautions.ts';
@@ -26,7 +26,7 @@ type Rows = readonly (readonly [TermRow['topic'], Argument])[];
 type Reader = Partial<Pick<InvitationBody, 'hospital' | 'validates'>>;
 
 /** The topics that also apply to a hospital that only validates. */
-const ofValidators: ReadonlySet<TermRow['topic']> = new Set([
+const validatorTopics: ReadonlySet<TermRow['topic']> = new Set([
   'purpose',
   'hospitals',
   'model',
@@ -66,10 +66,10 @@ export function termRows(terms: StudyTerms, privacy = terms.recipe.privacy, read
     ...training(terms),
     ...disclosed,
     ...linearCautions(terms),
-    ...ofCounts(terms, reader),
+    ...countRows(terms, reader),
     ['stays', sentence(split ? 'terms.staysSplit' : 'terms.stays')],
     ['channel', sentence(`terms.channels.${flower ? 'flower' : terms.channel}`)],
-    ...(split ? ofSplit(terms, split) : ofAggregation(terms)),
+    ...(split ? splitRows(terms, split) : aggregationRows(terms)),
     [
       'office',
       !flower &&
@@ -78,8 +78,8 @@ export function termRows(terms: StudyTerms, privacy = terms.recipe.privacy, read
         }),
     ],
     ['caution', terms.minimumHospitals === 1 && hospitals.length > 1 && sentence('terms.alone')],
-    ['caution', trainsWords(recipe) && sentence('terms.wordTable')],
-    ...(privacy ? ofNoise(terms, privacy) : ([['people', sentence('terms.noNoise')]] as const)),
+    ['caution', trainsEmbeddings(recipe) && sentence('terms.wordTable')],
+    ...(privacy ? privacyRows(terms, privacy) : ([['people', sentence('terms.noNoise')]] as const)),
     ...cautions,
     [
       'privacy',
@@ -97,16 +97,16 @@ export function termRows(terms: StudyTerms, privacy = terms.recipe.privacy, read
   const given = terms.counts?.given;
   const tested: Rows = [
     ['office', terms.office],
-    ...rows.filter(([topic]) => ofValidators.has(topic)),
+    ...rows.filter(([topic]) => validatorTopics.has(topic)),
     ['trains', given ? sentence('counts.terms.given', { name: given.name }) : sentence('counts.terms.youValidate')],
     ...disclosed,
-    ...ofCounts(terms, reader),
+    ...countRows(terms, reader),
     ...cautions,
   ];
   return (reader.validates || given ? tested : rows).flatMap(([topic, says]) => (says ? [{ topic, says }] : []));
 }
 
-function ofCounts(terms: StudyTerms, { hospital, validates }: Reader): Rows {
+function countRows(terms: StudyTerms, { hospital, validates }: Reader): Rows {
   const { counts, recipe, mayAddHospitals } = terms;
   if (counts === undefined) return [];
   const { results, validators, given } = counts;
@@ -158,7 +158,7 @@ function training({ recipe, rounds, steps }: StudyTerms): Rows {
         : steps?.head &&
           sentence(steps.head.isUnweighed ? 'terms.headStepsUnweighed' : 'terms.headSteps', {
             steps: steps.head.steps,
-            rows: mostHeadRows,
+            rows: maxHeadRows,
           }),
     ],
     ['adapter', optionClauses('adapter', recipe)],
@@ -199,7 +199,7 @@ function morePasses(
   return sentences(most > passes && sentence('terms.mostPasses', { most }), sentence('terms.ownPasses'));
 }
 
-function ofAggregation({
+function aggregationRows({
   steps,
   flower,
   aggregation,
@@ -222,7 +222,7 @@ function ofAggregation({
   ];
 }
 
-function ofSplit(terms: StudyTerms, split: NonNullable<StudyTerms['recipe']['split']>): Rows {
+function splitRows(terms: StudyTerms, split: NonNullable<StudyTerms['recipe']['split']>): Rows {
   const { deadlineSeconds: time, minimumHospitals: minimum, recipe } = terms;
   const { cut: layer, format, noise } = split;
   return [
@@ -250,10 +250,10 @@ export function noisyStudy({ steps, recipe, hospitals }: StudyTerms): Omit<Noisy
   return { task, labels: labels.length, adapter, noise, hospitals: hospitals.length };
 }
 
-function ofNoise(terms: StudyTerms, { epsilon, delta }: WantedPrivacy): Rows {
+function privacyRows(terms: StudyTerms, { epsilon, delta }: WantedPrivacy): Rows {
   const { steps, recipe } = terms;
   const run = { ...noisyStudy(terms), epsilon };
-  const right = rightOfHundred({ rightGuesses: usualGuesses(epsilon, delta) });
+  const right = attackAccuracyPercent({ rightGuesses: gaussianAttackAccuracy(epsilon, delta) });
   const isOneSum = steps !== undefined || recipe.split !== undefined;
   return [
     [
@@ -264,7 +264,10 @@ function ofNoise(terms: StudyTerms, { epsilon, delta }: WantedPrivacy): Rows {
         delta,
       }),
     ],
-    ['caution', sentence('terms.unit', { epsilon: Math.ceil(10 * epsilonInTwo(epsilon, delta, isOneSum)) / 10 })],
+    [
+      'caution',
+      sentence('terms.unit', { epsilon: Math.ceil(10 * epsilonInTwoHospitals(epsilon, delta, isOneSum)) / 10 }),
+    ],
     ['caution', recipe.from !== undefined && sentence('terms.parentOutsideEpsilon', { from: recipe.from })],
     ['cost', costSentence(run, null)],
     ['caution', sizeSentence(run, null)],

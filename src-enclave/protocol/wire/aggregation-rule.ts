@@ -43,11 +43,11 @@ export const isSecure = (aggregation: Aggregation): aggregation is AggregationRu
 const defaultClip = 2;
 
 /** An update that exceeds the clipping bound by more than this factor cannot come from honest training, and is discarded. */
-export const hopeless = 2.5;
+export const discardFactor = 2.5;
 
 export const defaultAggregation: AggregationRule = { rule: 'mean', clip: defaultClip };
 
-function fewestContributions({ rule, hostile = 1 }: Pick<AggregationRule, 'rule' | 'hostile'>): number {
+function minContributions({ rule, hostile = 1 }: Pick<AggregationRule, 'rule' | 'hostile'>): number {
   switch (rule) {
     case 'mean':
     case 'lora-product':
@@ -65,7 +65,7 @@ function fewestContributions({ rule, hostile = 1 }: Pick<AggregationRule, 'rule'
 }
 
 /** The minimum number of hospitals for secure aggregation. With two, each could subtract its own part from the sum. */
-export const fewestInSum = 3;
+export const minHospitalsInSum = 3;
 
 type AggregationSetting = {
   readonly contributions: number;
@@ -92,10 +92,10 @@ export function aggregationProblem(aggregation: Aggregation, setting: Aggregatio
   if (secure === true) {
     if (rule !== 'mean' || adjustsLosses === true)
       return `cannot be secure with ${rule === 'mean' ? 'adjusted' : rule}: it compares what single hospitals send, and the server sees the sum alone`;
-    if (setting.contributions < fewestInSum)
-      return `needs at least ${fewestInSum} hospitals in every ${setting.isInSteps ? 'step' : 'round'} to be secure: of two, each can take its own part off the sum`;
+    if (setting.contributions < minHospitalsInSum)
+      return `needs at least ${minHospitalsInSum} hospitals in every ${setting.isInSteps ? 'step' : 'round'} to be secure: of two, each can take its own part off the sum`;
   }
-  const fewest = fewestContributions(aggregation);
+  const fewest = minContributions(aggregation);
   return setting.contributions < fewest
     ? `needs at least ${fewest} hospitals in every round for ${rule}, to tolerate ${aggregation.hostile ?? 1} that may be hostile`
     : null;

@@ -252,14 +252,14 @@ const tensorRule: Record<FederationMessage['kind'], 'required' | 'optional' | 'n
  * The messages whose tensors are sent as float16. As in mixed-precision training, the optimiser accumulates in full precision, while a
  * single step needs only 11 significant bits.
  */
-const travelsInHalves: ReadonlySet<FederationMessage['kind']> = new Set(['step', 'gradient']);
+const float16Messages: ReadonlySet<FederationMessage['kind']> = new Set(['step', 'gradient']);
 
 /**
  * Encodes a message as the exact bytes that are sent.
  * @throws FrameError if the message or its tensors violate the protocol, which is a bug in the caller that is caught before sending.
  */
 export function encodeFrame(message: FederationMessage, tensors: NamedTensors | null): Uint8Array {
-  return encodeTensorFrame(...checked(message, tensors), travelsInHalves.has(message.kind));
+  return encodeTensorFrame(...checked(message, tensors), float16Messages.has(message.kind));
 }
 
 /** Decodes a frame, whose values may be non-finite. Throws only FrameError, if the bytes are not a valid message of this protocol. */

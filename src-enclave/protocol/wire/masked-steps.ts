@@ -5,7 +5,7 @@ import { z } from 'zod';
 import { base64Of } from './secure-sum.ts';
 
 /** The minimum average number of rows, over all hospitals, in one sum. */
-export const fewestRowsInSum = 16;
+export const minRowsInSum = 16;
 
 /** A hospital's credentials from its invitation, none of which the server has (see channel/membership.ts). */
 export const membershipSchema = z.strictObject({

@@ -34,7 +34,7 @@ export const cutTextSchema = z
   .refine(({ tokens, answer }) => answer.length <= tokens);
 export type CutText = z.infer<typeof cutTextSchema>;
 
-const most = 64;
+const maxBatchSize = 64;
 
 /** An all-zero key that decrypts nothing. An offer with this key makes the server delete the hospital's hidden states. */
 export const noStatesKey = `${'A'.repeat(43)}=`;
@@ -83,7 +83,7 @@ export const splitMessageSchema = z.discriminatedUnion('kind', [
     evaluation: z.strictObject(metricsWithConfusion).nullable(),
   }),
   /** Hospital → server, if it keeps the model: requests predictions for whole texts. The tensor `hidden` [tokens, width] is attached. */
-  z.strictObject({ kind: z.literal('predict'), texts: z.array(cutTextSchema).min(1).max(most) }),
+  z.strictObject({ kind: z.literal('predict'), texts: z.array(cutTextSchema).min(1).max(maxBatchSize) }),
   /** Server → hospital, after a query: the number of other hospitals whose queries are being answered in turn with this one. */
   z.strictObject({ kind: z.literal('busy'), others: z.int().positive() }),
   /** Server → hospital: the reply to `predict`, with the tensors `logits` and `rowLosses` attached. */
@@ -91,18 +91,21 @@ export const splitMessageSchema = z.discriminatedUnion('kind', [
   /** Hospital → server, if it keeps the model: starts generation. The tensor `hidden` of the padded prompts is attached. */
   z.strictObject({
     kind: z.literal('write'),
-    prompts: z.array(z.int().positive().max(8192)).min(1).max(most),
+    prompts: z.array(z.int().positive().max(8192)).min(1).max(maxBatchSize),
     maxNewTokens: z.int().positive().max(8192),
-    batch: z.int().positive().max(most),
+    batch: z.int().positive().max(maxBatchSize),
     promptTokens: z.int().positive().max(8192),
-    stopIds: z.array(z.int().nonnegative()).max(most),
+    stopIds: z.array(z.int().nonnegative()).max(maxBatchSize),
     sampling: z.strictObject({ temperature: z.number().min(0), topP: z.number().positive().max(1) }),
     seed: z.int().nonnegative(),
   }),
   /** Hospital → server: continues generation, with the tensor `hidden` of the latest generated tokens attached. */
   z.strictObject({ kind: z.literal('go-on') }),
   /** Server → hospital: the next token of each sequence, or null for one that has ended. `tokens` is null once all have ended. */
-  z.strictObject({ kind: z.literal('next'), tokens: z.array(z.int().nonnegative().nullable()).max(most).nullable() }),
+  z.strictObject({
+    kind: z.literal('next'),
+    tokens: z.array(z.int().nonnegative().nullable()).max(maxBatchSize).nullable(),
+  }),
 ]);
 export type SplitMessage = z.infer<typeof splitMessageSchema>;
 export type SplitQuestion = Extract<SplitMessage, { kind: 'predict' | 'write' | 'go-on' }>;

@@ -54,7 +54,7 @@ const halfBytes = 2;
 const largestHalfExponent = 15;
 
 /** Returns an upper bound on the length of a frame with these tensors, whatever its message. */
-export function mostFrameBytes(tensors: NamedTensors): number {
+export function frameBytesUpperBound(tensors: NamedTensors): number {
   return [...tensors.values()].reduce((sum, { values }) => sum + values.byteLength, lengthBytes + largestHeaderBytes);
 }
 

@@ -2,7 +2,7 @@
 // app.
 
 import { measureOf, rareFinding } from '../results/case-figures.ts';
-import { areTooFewToTell, intervalOf } from '../results/certainty.ts';
+import { areTooFewForVerdict, intervalOf } from '../results/certainty.ts';
 import type { CaseFigures, Measure, Metrics } from '../results/metrics.ts';
 import { formatIn } from './number-format.ts';
 import { resultNumbers, shareWithRows, type ResultLanguage } from './result-numbers.ts';
@@ -70,7 +70,7 @@ export function largeFigures(metrics: Metrics | null, language: ResultLanguage):
   const finding = rareFinding(metrics);
   if (finding === null) {
     const { accuracy, macroF1, commonest = 0, examples } = metrics;
-    const least = areTooFewToTell(examples) ? accuracy : intervalOf({ share: accuracy, examples }).low;
+    const least = areTooFewForVerdict(examples) ? accuracy : intervalOf({ share: accuracy, examples }).low;
     if (macroF1 === undefined || (measureOf(metrics) === 'accuracy' && least > commonest)) return null;
     const detail = `${words.macroNote} · ${testRows(examples)}`;
     return [{ id: 'macroF1', label: words.measures.macroF1, figure: percent(macroF1), detail }];

@@ -1,9 +1,9 @@
 // Describes the hospitals' summed counts in sentences and tables, for the terminal, the app and the report.
 
 import { costSentence, rareLabelNote, sizeSentence } from '../dp/noise-costs.ts';
-import { fewCases, measureOf, rareFinding } from '../results/case-figures.ts';
-import { areTooFewToTell, fewTestRows, intervalOf, type Interval } from '../results/certainty.ts';
-import { smallestCount } from '../study/count-terms.ts';
+import { minCasesForVerdict, measureOf, rareFinding } from '../results/case-figures.ts';
+import { areTooFewForVerdict, minTestRowsForVerdict, intervalOf, type Interval } from '../results/certainty.ts';
+import { minShownCount } from '../study/count-terms.ts';
 import { contenders, type CountView, type Feasibility, type Figures } from '../study/counts.ts';
 import type { StudyTerms } from '../study/study.ts';
 import { noisyStudy } from '../study/term-rows.ts';
@@ -14,7 +14,7 @@ import { resultNumbers, type ResultLanguage } from './result-numbers.ts';
 import { inWords, wordsOf } from './sentence.ts';
 
 const words = wordsOf('counts');
-const mostNamed = 5;
+const maxNamed = 5;
 
 /** A table of formatted text. The first cell of each row is its heading. */
 export type WordedTable = { readonly head: readonly string[]; readonly rows: readonly (readonly string[])[] };
@@ -27,7 +27,7 @@ export type WordedCount = {
 };
 
 /** Returns a sentence on the status of a count, without any figures. */
-export function sayStanding({ topic, state, awaited, training }: CountView, language: ResultLanguage): string {
+export function sayCountStatus({ topic, state, awaited, training }: CountView, language: ResultLanguage): string {
   const say = words[language];
   if (training === 'called-off') return say.calledOff;
   if (state === 'open') return awaited.length === 0 ? say.adding : say.waits[topic]({ names: awaited });
@@ -38,7 +38,7 @@ type Described = Omit<WordedCount, 'title'>;
 const given = (notes: readonly (string | false | null | undefined)[]): string[] =>
   notes.filter((note) => typeof note === 'string');
 
-function ofFeasibility(
+function describeFeasibility(
   { training, test, people, isRounded }: Feasibility,
   hospitals: readonly string[],
   terms: StudyTerms,
@@ -47,13 +47,13 @@ function ofFeasibility(
   const say = words[language];
   const { count, interval } = resultNumbers(language);
   const { labels, privacy } = terms.recipe;
-  const shown = (value: number | null = null): string => (value === null ? `< ${smallestCount}` : count(value));
+  const shown = (value: number | null = null): string => (value === null ? `< ${minShownCount}` : count(value));
   const scarce = ({ byLabel }: Feasibility['test']): string[] => {
-    const all = labels.filter((_, at) => (byLabel[at] ?? 0) < fewCases);
-    return all.length > mostNamed ? [...all.slice(0, mostNamed), say.more({ count: all.length - mostNamed })] : all;
+    const all = labels.filter((_, at) => (byLabel[at] ?? 0) < minCasesForVerdict);
+    return all.length > maxNamed ? [...all.slice(0, maxNamed), say.more({ count: all.length - maxNamed })] : all;
   };
   const sizes = { test: shown(test.rows), hospitals: hospitals.length };
-  const [fewRows, fewOf] = [areTooFewToTell(test.rows ?? 0), scarce(test)];
+  const [fewRows, fewOf] = [areTooFewForVerdict(test.rows ?? 0), scarce(test)];
   const rarest = Math.min(...test.byLabel.map((cases) => cases ?? 0));
   const label = labels[test.byLabel.indexOf(rarest)];
   const run = privacy && { ...noisyStudy(terms), epsilon: privacy.epsilon };
@@ -73,14 +73,16 @@ function ofFeasibility(
       ],
     },
     notes: given([
-      (fewRows || fewOf.length > 0) && labels.length > 0 && say.needed({ cases: fewCases, rows: fewTestRows }),
+      (fewRows || fewOf.length > 0) &&
+        labels.length > 0 &&
+        say.needed({ cases: minCasesForVerdict, rows: minTestRowsForVerdict }),
       label !== undefined &&
         rarest > 0 &&
         say.margin({ label, interval: interval(intervalOf({ share: 0.8, examples: rarest })) }),
-      scarce(training).length > 0 && say.fewToLearn({ cases: fewCases, labels: scarce(training) }),
+      scarce(training).length > 0 && say.fewToLearn({ cases: minCasesForVerdict, labels: scarce(training) }),
       run && inWords(sizeSentence(run, people ?? 0) ?? costSentence(run, people ?? 0), language),
       rare && noteInWords(rare, language),
-      isRounded && say[terms.counts?.hidesSmallCounts ? 'approximate' : 'rounded']({ smallest: smallestCount }),
+      isRounded && say[terms.counts?.hidesSmallCounts ? 'approximate' : 'rounded']({ smallest: minShownCount }),
       say.inSum({ names: hospitals }),
     ]),
   };
@@ -140,7 +142,7 @@ function leadOf(figures: Figures, language: ResultLanguage): string {
   return `${say.columns[column]} ${cells[column] ?? resultNumbers(language).percent(figures.macroF1 ?? 0)}`;
 }
 
-function ofFigures(
+function describeFigures(
   { pooled, byHospital, hospitals }: CountView,
   terms: StudyTerms,
   language: ResultLanguage,
@@ -167,7 +169,7 @@ function ofFigures(
     );
   const columns = figureColumns.filter((column) => rows.some(({ cells }) => cells[column] !== null));
   const names = pooled === undefined ? (first?.hospital ?? '') : say.hospitals({ count: hospitals.length });
-  const cases = rareFinding(lead)?.cases ?? fewCases;
+  const cases = rareFinding(lead)?.cases ?? minCasesForVerdict;
   return {
     headline: say.on({ figure: leadOf(lead, language), rows: say.rows({ count: lead.examples }), names }),
     table: {
@@ -179,13 +181,13 @@ function ofFigures(
       ]),
     },
     notes: given([
-      (areTooFewToTell(lead.examples) || cases < fewCases) && say.fewToTell,
+      (areTooFewForVerdict(lead.examples) || cases < minCasesForVerdict) && say.fewToTell,
       terms.recipe.privacy && say.exact,
       !writes(terms.recipe.task) && say.intervals,
       terms.counts?.hidesSmallCounts &&
         terms.recipe.labels.length > 0 &&
         byHospital.some(({ hospital }) => !hospitals.includes(hospital)) &&
-        say.rareLabels({ smallest: smallestCount }),
+        say.rareLabels({ smallest: minShownCount }),
       pooled && say.inSum({ names: hospitals }),
     ]),
   };
@@ -196,11 +198,11 @@ export function describeCount(count: CountView, terms: StudyTerms, language: Res
   const { topic, feasibility, hospitals, deadline, state } = count;
   const title = say.titles[topic];
   const described = feasibility
-    ? ofFeasibility(feasibility, hospitals, terms, language)
-    : ofFigures(count, terms, language);
+    ? describeFeasibility(feasibility, hospitals, terms, language)
+    : describeFigures(count, terms, language);
   if (described !== null) return { title, ...described };
   const until = deadline !== null && say.until({ time: formatIn(language).dateTime(Date.parse(deadline)) });
-  const headline = state === 'too-few' ? say.tooFew : sayStanding(count, language);
+  const headline = state === 'too-few' ? say.tooFew : sayCountStatus(count, language);
   return { title, headline, table: null, notes: given([until]) };
 }
 

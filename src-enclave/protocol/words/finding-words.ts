@@ -2,7 +2,7 @@
 // do. The wording never claims more than the numbers show, and claims nothing about patients or care.
 
 import { sayScore } from './case-words.ts';
-import { areTooFewToTell, intervalOf } from '../results/certainty.ts';
+import { areTooFewForVerdict, intervalOf } from '../results/certainty.ts';
 import { resultNumbers, type ResultLanguage } from './result-numbers.ts';
 import { hasLearnedNothing, isNoSuccess, type Comparison, type Finding } from '../results/run-finding.ts';
 import { sayBaseline, sayExpected, sayFound, verdictOnBaseline, verdictWords } from './verdict-words.ts';
@@ -12,10 +12,10 @@ import { wordsOf, inWords, sentence as sentenceOf } from './sentence.ts';
 
 export { resultLanguages, resultNumbers, shareWithRows, type ResultLanguage } from './result-numbers.ts';
 
-type Said = { readonly sentence: string; readonly detail: string };
+type VerdictText = { readonly sentence: string; readonly detail: string };
 type Values = Readonly<Record<string, string>>;
 /** The local-only result that the federated model is compared with: the mean over a simulation's hospitals, or this hospital's own. */
-type Whose = 'each' | 'own';
+type LocalOnlyScope = 'each' | 'own';
 /** The rows that were evaluated: held out by the run, or chosen by the user, in which case the model may have been trained on them. */
 type Rows = 'heldOut' | 'chosen';
 type Words = typeof texts.en;
@@ -24,9 +24,9 @@ const texts = wordsOf('finding');
 
 type Verdict = Exclude<Finding['kind'], 'none'> | 'ranked' | 'unclear' | 'perplexityTogether';
 
-function saidAs(verdict: Verdict, values: Values, language: ResultLanguage): Said {
+function verdictText(verdict: Verdict, values: Values, language: ResultLanguage): VerdictText {
   const args = { advice: texts[language].advice, ...values };
-  const say = (part: keyof Said): string => inWords(sentenceOf(`finding.${verdict}.${part}`, args), language);
+  const say = (part: keyof VerdictText): string => inWords(sentenceOf(`finding.${verdict}.${part}`, args), language);
   return { sentence: say('sentence'), detail: say('detail') };
 }
 
@@ -42,10 +42,10 @@ function comparisonValues({ measure, together, alone, difference }: Comparison, 
 }
 
 /** If at least this fraction of the text was truncated, truncation is a likely cause of a poor result. */
-const muchUnread = 0.05;
+const truncationWarningShare = 0.05;
 
 /** Returns the verdict as a headline and a detail, or null if there is no result yet. It takes the same arguments as `findingLines`. */
-export function sayFinding(...given: Parameters<typeof findingLines>): Said | null {
+export function sayFinding(...given: Parameters<typeof findingLines>): VerdictText | null {
   const [sentence, ...rest] = findingLines(...given);
   return sentence === undefined ? null : { sentence, detail: rest.join(' ') };
 }
@@ -54,7 +54,7 @@ export function sayFinding(...given: Parameters<typeof findingLines>): Said | nu
 export function findingLines(
   finding: Finding,
   language: ResultLanguage,
-  whose: Whose = 'each',
+  whose: LocalOnlyScope = 'each',
   rows: Rows = 'heldOut',
 ): readonly string[] {
   const said = sayWithoutReason(finding, language, whose, rows);
@@ -65,7 +65,7 @@ export function findingLines(
   const isVain = finding.kind === 'guessing' || finding.kind === 'unlearned';
   const isBeaten = baseline !== undefined && verdictOnBaseline(baseline.paired, baseline.examples) === 'worse';
   const missesMost = finding.cases !== undefined && 2 * finding.cases.found < finding.cases.cases;
-  const isSuspect = unread !== undefined && unread >= muchUnread && (isVain || isBeaten || missesMost);
+  const isSuspect = unread !== undefined && unread >= truncationWarningShare && (isVain || isBeaten || missesMost);
   // Show at least 0.1%, because a smaller fraction would be displayed as zero.
   const share = percent(Math.max(0.001, unread ?? 0));
   const [sentence = '', ...details] = sayAnswers(finding, said, language, rows);
@@ -89,7 +89,7 @@ export function findingLines(
  * Chooses the headline and details. True and false positives, multi-label scores or a constant prediction replace accuracy, and the scores
  * of generated text replace perplexity.
  */
-function sayAnswers(finding: Finding, said: Said, language: ResultLanguage, rows: Rows): readonly string[] {
+function sayAnswers(finding: Finding, said: VerdictText, language: ResultLanguage, rows: Rows): readonly string[] {
   const words = verdictWords[language];
   const { kind, cases, written, labelled } = finding;
   if (labelled !== undefined) {
@@ -125,7 +125,12 @@ function sayAnswers(finding: Finding, said: Said, language: ResultLanguage, rows
   return [found, sure, ...('difference' in finding ? [`${said.sentence} ${said.detail}`] : [])];
 }
 
-function sayWithoutReason(finding: Finding, language: ResultLanguage, whose: Whose, rows: Rows): Said | null {
+function sayWithoutReason(
+  finding: Finding,
+  language: ResultLanguage,
+  whose: LocalOnlyScope,
+  rows: Rows,
+): VerdictText | null {
   const { percent, interval, rightOf } = resultNumbers(language);
   const words = texts[language];
   switch (finding.kind) {
@@ -140,18 +145,18 @@ function sayWithoutReason(finding: Finding, language: ResultLanguage, whose: Who
         share: percent(measured.share),
         interval: interval(intervalOf(measured)),
       };
-      if (finding.kind === 'few') return saidAs('few', values, language);
+      if (finding.kind === 'few') return verdictText('few', values, language);
       if (finding.kind === 'measured')
-        return onRows(rows, words, (heldOut) => saidAs('measured', { ...values, heldOut }, language));
+        return onRows(rows, words, (heldOut) => verdictText('measured', { ...values, heldOut }, language));
       const commonest = percent(finding.commonest);
       if (finding.ranked !== null)
-        return saidAs('ranked', { ...values, commonest, ranked: percent(finding.ranked) }, language);
-      return saidAs(hasLearnedNothing(finding) ? 'guessing' : 'unclear', { ...values, commonest }, language);
+        return verdictText('ranked', { ...values, commonest, ranked: percent(finding.ranked) }, language);
+      return verdictText(hasLearnedNothing(finding) ? 'guessing' : 'unclear', { ...values, commonest }, language);
     }
     case 'gain':
     case 'noGain':
     case 'worse':
-      return saidAs(
+      return verdictText(
         finding.kind,
         { ...aloneWords(finding, words, whose), ...comparisonValues(finding, language) },
         language,
@@ -159,36 +164,36 @@ function sayWithoutReason(finding: Finding, language: ResultLanguage, whose: Who
     case 'perplexity':
     case 'worsePerplexity':
     case 'unlearned':
-      return sayWritten(finding, language, aloneWords(finding, words, whose), rows);
+      return sayPerplexity(finding, language, aloneWords(finding, words, whose), rows);
   }
 }
 
-function aloneWords(finding: Finding, { alone, besideNoise }: Words, whose: Whose): Values {
+function aloneWords(finding: Finding, { alone, besideNoise }: Words, whose: LocalOnlyScope): Values {
   const { who, advice } = alone[whose];
   if (!('isNoisy' in finding)) return { who, advice };
   return { who: `${who}${besideNoise.who}`, advice: besideNoise.advice };
 }
 
-function onRows(rows: Rows, words: Words, say: (heldOut: string) => Said): Said {
+function onRows(rows: Rows, words: Words, say: (heldOut: string) => VerdictText): VerdictText {
   if (rows === 'heldOut') return say(words.heldOut);
   const said = say('');
   return { ...said, detail: `${said.detail}${words.chosen}` };
 }
 
 /** Words the perplexity verdict of a generative model. */
-function sayWritten(
+function sayPerplexity(
   finding: Extract<Finding, { readonly perplexity: number }>,
   language: ResultLanguage,
   beside: Values,
   rows: Rows,
-): Said {
+): VerdictText {
   const { perplexity, testRows } = resultNumbers(language);
   const words = texts[language];
   const { examples } = finding;
-  const few = areTooFewToTell(examples) ? words.fewWritten({ rows: testRows(examples) }) : '';
+  const few = areTooFewForVerdict(examples) ? words.fewWritten({ rows: testRows(examples) }) : '';
   const reached = perplexity(finding.perplexity);
   if (finding.kind === 'unlearned') {
-    const said = saidAs('unlearned', { perplexity: reached, untrained: perplexity(finding.untrained) }, language);
+    const said = verdictText('unlearned', { perplexity: reached, untrained: perplexity(finding.untrained) }, language);
     return { ...said, detail: `${few}${said.detail}` };
   }
   const { kind, alone, before } = finding;
@@ -198,7 +203,7 @@ function sayWritten(
     ...(alone === null ? {} : { alone: perplexity(alone) }),
   };
   const verdict = kind === 'perplexity' && alone !== null ? 'perplexityTogether' : kind;
-  const said = onRows(rows, words, (heldOut) => saidAs(verdict, { ...values, heldOut }, language));
+  const said = onRows(rows, words, (heldOut) => verdictText(verdict, { ...values, heldOut }, language));
   if (before === null) return { ...said, detail: `${few}${said.detail}` };
   // With many rows, the untrained model is evaluated on only a subset of them.
   const untrained = perplexity(before.untrained);
@@ -211,6 +216,6 @@ function sayWritten(
 
 /** Returns advice on what to change when a model has learned nothing. */
 export function learningAdvice(language: ResultLanguage, { unread = 0 }: Pick<Finding, 'unread'> = {}): string {
-  if (unread < muchUnread) return texts[language].advice;
+  if (unread < truncationWarningShare) return texts[language].advice;
   return verdictWords[language].suspect({ share: resultNumbers(language).percent(unread) });
 }

@@ -7,8 +7,8 @@ import { resultNumbers, type ResultLanguage } from './result-numbers.ts';
 import { wordsOf } from './sentence.ts';
 
 /** With fewer positives than this, a label's F1 score is mostly chance. */
-const fewestCases = 10;
-const mostNamed = 8;
+const minCases = 10;
+const maxNamed = 8;
 
 export const labelWords = wordsOf('labels');
 
@@ -16,7 +16,7 @@ const commonestFirst = ({ byLabel = [] }: Metrics): readonly LabelFigures[] =>
   byLabel.toSorted((a, b) => b.cases - a.cases);
 
 const named = (labels: readonly LabelFigures[]): string =>
-  [...labels.slice(0, mostNamed).map(({ label }) => label), ...(labels.length > mostNamed ? ['…'] : [])].join(', ');
+  [...labels.slice(0, maxNamed).map(({ label }) => label), ...(labels.length > maxNamed ? ['…'] : [])].join(', ');
 
 /**
  * Returns the headline and a detail on its uncertainty.
@@ -44,13 +44,13 @@ export function sayWeakLabels(metrics: Metrics, language: ResultLanguage): reado
   const { count, percent } = resultNumbers(language);
   const words = labelWords[language];
   const all = commonestFirst(metrics);
-  const rare = all.filter(({ cases }) => cases < fewestCases);
+  const rare = all.filter(({ cases }) => cases < minCases);
   const missed = all.filter(({ cases, found }) => cases > 0 && found === 0);
   const said = [
     ...(metrics.overlapF1 === undefined ? [] : [words.overlap({ f1: percent(metrics.overlapF1) })]),
     ...(rare.length === 0
       ? []
-      : [words.rare({ fewestCases, some: count(rare.length), all: count(all.length), names: named(rare) })]),
+      : [words.rare({ fewestCases: minCases, some: count(rare.length), all: count(all.length), names: named(rare) })]),
     ...(missed.length === 0 ? [] : [words.missed({ names: named(missed) })]),
   ];
   return said.length === 0 ? [] : [said.join(' ')];
@@ -70,15 +70,15 @@ export function labelTable(metrics: Metrics | null, language: ResultLanguage): L
   const { count, percent, number } = formatIn(language);
   const { title, help, heads } = labelWords[language];
   const rows = commonestFirst(metrics).map(({ label, cases, found, falseAlarms, f1, threshold }) => [
-    cases < fewestCases ? `${label} *` : label,
+    cases < minCases ? `${label} *` : label,
     ...[cases, found, falseAlarms].map((value) => count(value)),
     cases + falseAlarms === 0 ? '–' : percent(f1),
     ...(threshold === undefined ? [] : [number(threshold, 2)]),
   ]);
-  const isMarked = metrics.byLabel.some(({ cases }) => cases < fewestCases);
+  const isMarked = metrics.byLabel.some(({ cases }) => cases < minCases);
   return {
     title,
-    help: isMarked ? help({ fewestCases }) : null,
+    help: isMarked ? help({ fewestCases: minCases }) : null,
     heads: Object.values(heads).slice(0, rows[0]?.length),
     rows,
   };

@@ -1,12 +1,12 @@
 // Describes which labels a model confuses and how well its confident predictions are calibrated, for the app, the report and the page for
 // colleagues. It uses only counts of test rows.
 
-import { areTooFewToTell, intervalOf, sureFrom } from '../results/certainty.ts';
+import { areTooFewForVerdict, intervalOf, confidentThreshold } from '../results/certainty.ts';
 import { resultNumbers, type ResultLanguage } from './result-numbers.ts';
 import type { Confusion, Metrics } from '../results/run-events.ts';
 import { wordsOf, inWords, sentence } from './sentence.ts';
 
-type Mix = {
+type LabelConfusion = {
   readonly truth: string;
   readonly said: string;
   readonly rows: number;
@@ -14,7 +14,7 @@ type Mix = {
 };
 
 /** Returns the off-diagonal entries of a confusion matrix, most frequent first. */
-export function mixesOf({ labels, counts }: Confusion): readonly Mix[] {
+export function labelConfusionsOf({ labels, counts }: Confusion): readonly LabelConfusion[] {
   return counts
     .flatMap((row, truth) => {
       const of = row.reduce((sum, count) => sum + count, 0);
@@ -25,7 +25,7 @@ export function mixesOf({ labels, counts }: Confusion): readonly Mix[] {
     .toSorted((a, b) => b.rows - a.rows);
 }
 
-export function sayMix({ truth, said, rows, of }: Mix, language: ResultLanguage): string {
+export function sayLabelConfusion({ truth, said, rows, of }: LabelConfusion, language: ResultLanguage): string {
   return inWords(
     sentence('numbers.mix', { count: rows, of: sentence('numbers.rows', { count: of }), truth, said }),
     language,
@@ -37,7 +37,7 @@ type Calibration = 'few' | 'honest' | 'too-sure' | 'too-shy';
 /** Judges whether the confident predictions are as accurate as their confidence. Null for older runs and for generative models. */
 function calibrationOf({ sure }: Pick<Metrics, 'sure'>): Calibration | null {
   if (sure === undefined) return null;
-  if (areTooFewToTell(sure.examples)) return 'few';
+  if (areTooFewForVerdict(sure.examples)) return 'few';
   const { low, high } = intervalOf({ share: sure.right / sure.examples, examples: sure.examples });
   return sure.mean > high ? 'too-sure' : sure.mean < low ? 'too-shy' : 'honest';
 }
@@ -54,6 +54,6 @@ export function sayCalibration(metrics: Pick<Metrics, 'sure'>, language: ResultL
     right: rightOf(measured),
     share: percent(measured.share),
     mean: percent(sure.mean),
-    from: wholePercent(sureFrom),
+    from: wholePercent(confidentThreshold),
   });
 }

@@ -5,18 +5,18 @@ import { formatIn } from './number-format.ts';
 import type { ResultLanguage } from './result-numbers.ts';
 import { wordsFor } from './sentence.ts';
 
-export const toldNoteSchema = z.object({
+export const codedNoteSchema = z.object({
   code: z.string(),
   /** The arguments are counts and the names of files, columns and labels, never record text. */
   args: z.record(z.string(), z.union([z.string(), z.number()])).default({}),
 });
-export type ToldNote = Readonly<z.infer<typeof toldNoteSchema>>;
+export type CodedNote = Readonly<z.infer<typeof codedNoteSchema>>;
 /** A note with a preformatted English `message` for the terminal. */
-export const dataNoteSchema = toldNoteSchema.extend({ message: z.string() });
+export const dataNoteSchema = codedNoteSchema.extend({ message: z.string() });
 export type DataNote = Readonly<z.infer<typeof dataNoteSchema>>;
 
 /** Returns a note's text, or null for an unknown code from a newer version of Cloister. */
-export function noteInWords({ code, args }: ToldNote, language: ResultLanguage): string | null {
+export function noteInWords({ code, args }: CodedNote, language: ResultLanguage): string | null {
   const named = (ids: string | number = ''): string =>
     formatIn(language).list(
       String(ids)
@@ -28,6 +28,6 @@ export function noteInWords({ code, args }: ToldNote, language: ResultLanguage):
 }
 
 /** Creates a note. @param more Extra text for the terminal only, such as a position in the file or a flag. */
-export function noteOf<const Code extends string>(code: Code, args: ToldNote['args'] = {}, more = '') {
+export function noteOf<const Code extends string>(code: Code, args: CodedNote['args'] = {}, more = '') {
   return { code, message: `${noteInWords({ code, args }, 'en') ?? code} ${more}`.trim(), args };
 }

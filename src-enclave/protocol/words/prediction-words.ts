@@ -7,14 +7,14 @@ import type { ResultLanguage } from './result-numbers.ts';
 import { inWords, sentence } from './sentence.ts';
 
 type Name = keyof Catalogue['predicted'];
-type Said = {
+type PredictionText = {
   readonly done: string;
   /** The reasons why predictions are missing or unreliable. */
   readonly cautions: readonly string[];
   readonly remarks: readonly string[];
 };
 
-export function sayPredicted(summary: PredictionSummary, language: ResultLanguage): Said {
+export function sayPredicted(summary: PredictionSummary, language: ResultLanguage): PredictionText {
   const { labels, shift, isMasked, notes: _, ...counts } = summary;
   const { rows, withoutText, tooLong, truncated, unsure, unknownLabels } = counts;
   const { number, percent } = formatIn(language);

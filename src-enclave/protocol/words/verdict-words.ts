@@ -2,7 +2,7 @@
 // every row, the baseline, cross-validation, a moved threshold and truncated text.
 
 import { sayScore } from './case-words.ts';
-import { areTooFewToTell, isClear } from '../results/certainty.ts';
+import { areTooFewForVerdict, isSignificant } from '../results/certainty.ts';
 import type { CaseFigures, Paired } from '../results/metrics.ts';
 import { resultNumbers, type ResultLanguage } from './result-numbers.ts';
 import { wordsOf } from './sentence.ts';
@@ -33,8 +33,8 @@ export function sayExpected({ sensitivity, ppv }: CaseFigures, language: ResultL
 }
 
 export function verdictOnBaseline(paired: Paired, examples: number): keyof typeof verdictWords.en.baseline {
-  if (isClear(paired)) return paired.difference > 0 ? 'better' : 'worse';
-  if (areTooFewToTell(examples)) return 'few';
+  if (isSignificant(paired)) return paired.difference > 0 ? 'better' : 'worse';
+  if (areTooFewForVerdict(examples)) return 'few';
   return paired.difference > 0 ? 'ahead' : 'level';
 }
 

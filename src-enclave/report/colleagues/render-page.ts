@@ -5,7 +5,7 @@ import { accuracyOf, findingOf } from '../../protocol/results/run-finding.ts';
 import { rareFinding } from '../../protocol/results/case-figures.ts';
 import { intervalOf } from '../../protocol/results/certainty.ts';
 import { findingLines } from '../../protocol/words/finding-words.ts';
-import { mixesOf, sayCalibration, sayMix } from '../../protocol/words/mistake-words.ts';
+import { labelConfusionsOf, sayCalibration, sayLabelConfusion } from '../../protocol/words/mistake-words.ts';
 import { resultNumbers } from '../../protocol/words/result-numbers.ts';
 import { inWords } from '../../protocol/words/sentence.ts';
 import { html, type Html } from '../html-escape.ts';
@@ -19,7 +19,7 @@ import { en } from '../words/page-en.ts';
 import type { PageWords } from './page-words.ts';
 
 /** The maximum number of kinds of misclassification to list. */
-const mostMixes = 3;
+const maxConfusions = 3;
 
 /** Compact styles, so that the page fits on one A4 sheet. */
 const pageCss = `
@@ -52,7 +52,7 @@ function section(heading: string, content: Html): Html {
   </section>`;
 }
 
-function goodness(facts: PageFacts, words: PageWords): Html {
+function performanceSection(facts: PageFacts, words: PageWords): Html {
   const { language, metrics, localOnly, worseOff, hiding } = facts;
   const isStudy = facts.kind === 'study';
   const finding = findingOf({ [isStudy ? 'test' : 'federated']: metrics, localOnly, hiding });
@@ -81,12 +81,14 @@ function goodness(facts: PageFacts, words: PageWords): Html {
 
 function mistakes({ language, confusion, metrics }: PageFacts, words: PageWords): Html | null {
   if (confusion === null || accuracyOf(metrics) === null) return null;
-  const mixes = mixesOf(confusion).slice(0, mostMixes);
+  const mixes = labelConfusionsOf(confusion).slice(0, maxConfusions);
   const calibration = metrics === null ? null : sayCalibration(metrics, language);
   return section(
     words.heads.wrong,
     html`${
-      mixes.length === 0 ? html`<p>${words.noMistakes}</p>` : points(mixes.map((mix) => sayMix(mix, language)))
+      mixes.length === 0
+        ? html`<p>${words.noMistakes}</p>`
+        : points(mixes.map((mix) => sayLabelConfusion(mix, language)))
     }${calibration === null ? null : html`<p>${calibration}</p>`}`,
   );
 }
@@ -137,7 +139,7 @@ export function renderColleaguesPage(gathered: PageFacts): string {
           </div>`
         : null
     }
-    ${goodness(facts, words)}
+    ${performanceSection(facts, words)}
     <div class="pair">
       ${section(heads.learned, paragraphs(words.learned(facts)))} ${section(heads.data, paragraphs(words.data(facts)))}
     </div>

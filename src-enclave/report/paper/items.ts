@@ -13,5 +13,5 @@ export type Section = keyof typeof sections;
 export type Item = (typeof sections)[Section][number];
 
 /** The items that apply only to model development, and those that apply only to model evaluation. */
-export const ofDevelopment: readonly Item[] = ['9a', '12a', '12b', '12c', '15', '22', '27a', '27b'];
-export const ofEvaluation: readonly Item[] = ['12f', '12g', '20c', '24'];
+export const developmentItems: readonly Item[] = ['9a', '12a', '12b', '12c', '15', '22', '27a', '27b'];
+export const evaluationItems: readonly Item[] = ['12f', '12g', '20c', '24'];

@@ -15,7 +15,7 @@ import { renderPage } from '../page.ts';
 import { dataTable, numberColumn, textColumn } from '../tables.ts';
 import { de } from '../words/paper-de.ts';
 import { en, type PaperWords } from '../words/paper-en.ts';
-import { ofDevelopment, ofEvaluation, sections, type Item, type Section } from './items.ts';
+import { developmentItems, evaluationItems, sections, type Item, type Section } from './items.ts';
 
 export type PaperFacts = {
   readonly terms: StudyTerms;
@@ -113,7 +113,10 @@ function knownOf(
 function checklist(facts: PaperFacts, say: PaperWords): Html {
   const known = knownOf(facts, say);
   const isEvaluated = facts.view.hospitals.some(({ validates, state }) => validates && state !== 'invited');
-  const leftOut = new Set([...(facts.terms.counts?.given ? ofDevelopment : []), ...(isEvaluated ? [] : ofEvaluation)]);
+  const leftOut = new Set([
+    ...(facts.terms.counts?.given ? developmentItems : []),
+    ...(isEvaluated ? [] : evaluationItems),
+  ]);
   const itemOf = (item: Item): Html => {
     const { says = [], isWhole = false } = known[item] ?? {};
     const field = html`<div

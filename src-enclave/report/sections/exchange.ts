@@ -3,7 +3,7 @@
 
 import { stackedBars, type StackedRow } from '../charts/bars.ts';
 import { areaSwatch, seriesStyle, restStyle } from '../charts/series-style.ts';
-import { toldLoss } from '../../protocol/dp/dp-plan.ts';
+import { reportedLoss } from '../../protocol/dp/dp-plan.ts';
 import { html, type Html } from '../html-escape.ts';
 import { bytesOf, sentIn, type RunView } from '../run-view.ts';
 import { card, dataTable, legend, numberColumn, tableUnder, textColumn } from '../tables.ts';
@@ -130,7 +130,7 @@ export function timelineCard(view: RunView): Html | null {
     view.rounds.map((round) => [
       numbers.count(round.round),
       numbers.count(round.hospitals),
-      numbers.number(toldLoss(round.loss) ?? Number.NaN, 3),
+      numbers.number(reportedLoss(round.loss) ?? Number.NaN, 3),
       written(round.seconds),
     ]),
   );

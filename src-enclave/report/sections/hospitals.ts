@@ -7,10 +7,10 @@ import { bytesOf, mainTest, measureIn, scoreOf, type RunView } from '../run-view
 import { card, dataTable, legend, numberColumn, tableUnder, textColumn, type Cell } from '../tables.ts';
 import { caseWords } from '../../protocol/words/case-words.ts';
 import type { Measure } from '../../protocol/results/metrics.ts';
-import { compareWithAlone, type Comparison } from '../../protocol/results/run-finding.ts';
+import { compareWithLocalOnly, type Comparison } from '../../protocol/results/run-finding.ts';
 import { resultNumbers } from '../../protocol/words/finding-words.ts';
 import { writes } from '../../protocol/tasks/index.ts';
-import { aloneMetrics } from './learning.ts';
+import { localOnlyMetrics } from './learning.ts';
 
 type Score = { readonly alone: number | null; readonly together: number | null; readonly pooled: number | null };
 
@@ -18,9 +18,9 @@ type Compared = { readonly alone: number | null; readonly together: number | nul
 
 /** Compares the federated and local-only models on the same test set, for one hospital or, if `hospital` is null, for their mean. */
 function compared(view: RunView, hospital: string | null): Compared {
-  const alone = hospital === null ? (view.result?.localOnly ?? null) : aloneMetrics(view, hospital);
+  const alone = hospital === null ? (view.result?.localOnly ?? null) : localOnlyMetrics(view, hospital);
   const together = mainTest(view)?.metrics ?? null;
-  const comparison = compareWithAlone(together, alone);
+  const comparison = compareWithLocalOnly(together, alone);
   if (comparison !== null)
     return {
       alone: comparison.alone.share,
@@ -50,7 +50,7 @@ function differenceWords({ difference }: Comparison, { language }: RunView): str
 
 /** Returns the metric of the comparison. Runs of older versions always compared by accuracy, whatever their labels. */
 function comparedBy(view: RunView): Measure {
-  const comparison = compareWithAlone(mainTest(view)?.metrics, view.result?.localOnly);
+  const comparison = compareWithLocalOnly(mainTest(view)?.metrics, view.result?.localOnly);
   return comparison === null ? measureIn(view) : (comparison.measure ?? 'accuracy');
 }
 
@@ -69,7 +69,7 @@ function meanScores(view: RunView): Score {
   };
 }
 
-const barLooks = [
+const barStyles = [
   ['alone', 'bar-alone'],
   ['together', 'bar-together'],
   ['pooled', 'bar-pooled'],
@@ -80,7 +80,7 @@ function scoreFormat({ plan, numbers }: RunView): (value: number) => string {
 }
 
 function barsOf(score: Score, format: (value: number) => string): readonly Bar[] {
-  return barLooks.flatMap(([key, className]) => {
+  return barStyles.flatMap(([key, className]) => {
     const value = score[key];
     return value === null ? [] : [{ className, value, label: format(value) }];
   });
@@ -103,7 +103,7 @@ export function comparisonCard(view: RunView): Html | null {
   const groups: BarGroup[] = all.map((score) => ({ name: score.name, bars: barsOf(score, format) }));
   const values = groups.flatMap((group) => group.bars.map((bar) => bar.value));
   const name = isGeneration ? say.perplexity : measureName(view);
-  const barNames = barLooks.map(([key, className]) => [key, className, say.bars[key]] as const);
+  const barNames = barStyles.map(([key, className]) => [key, className, say.bars[key]] as const);
   const chart = groupedBars({
     id: 'comparison-chart',
     title: `${say.comparison}, ${name}`,

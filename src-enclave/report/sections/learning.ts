@@ -5,7 +5,7 @@ import { groupBy } from '../../base/group-by.ts';
 import { scoreBy } from '../../protocol/results/case-figures.ts';
 import { caseWords } from '../../protocol/words/case-words.ts';
 import type { Metrics } from '../../protocol/results/run-events.ts';
-import { toldLoss } from '../../protocol/dp/dp-plan.ts';
+import { reportedLoss } from '../../protocol/dp/dp-plan.ts';
 import { lineChart, type LineSeries, type Point, type ReferenceLine } from '../charts/line.ts';
 import { lineSwatch, seriesStyle, sharedStyle } from '../charts/series-style.ts';
 import { html, nothing, type Html } from '../html-escape.ts';
@@ -217,7 +217,7 @@ function lossTable(view: RunView, heldOut: readonly Point[]): Html {
 }
 
 function meanLosses({ rounds }: RunView): readonly Point[] {
-  return rounds.flatMap(({ round, loss }) => (toldLoss(loss) === null ? [] : [{ x: round, y: loss }]));
+  return rounds.flatMap(({ round, loss }) => (reportedLoss(loss) === null ? [] : [{ x: round, y: loss }]));
 }
 
 /**
@@ -226,7 +226,7 @@ function meanLosses({ rounds }: RunView): readonly Point[] {
 export function lossCard(view: RunView): Html | null {
   const { numbers } = view;
   const { learning: say } = view.say;
-  const steps = view.steps.filter((step) => step.setting === mainSetting(view) && toldLoss(step.loss) !== null);
+  const steps = view.steps.filter((step) => step.setting === mainSetting(view) && reportedLoss(step.loss) !== null);
   const byHospital = groupBy(steps, (step) => step.hospital);
   const longest = Math.max(0, ...[...byHospital.values()].map((group) => group.length));
   const window = smoothingWindow(longest);
@@ -272,7 +272,7 @@ export function lossCard(view: RunView): Html | null {
   });
 }
 
-export function aloneMetrics(view: RunView, hospital: string): Metrics | null {
+export function localOnlyMetrics(view: RunView, hospital: string): Metrics | null {
   const evaluation = view.evaluations.find((one) => one.setting === 'localOnly' && one.hospital === hospital);
   return evaluation?.metrics ?? null;
 }

@@ -7,7 +7,7 @@ import type { Html } from '../html-escape.ts';
 import { mainTest, type RunView } from '../run-view.ts';
 import { card, dataTable, numberColumn, textColumn } from '../tables.ts';
 
-export function writtenCard(view: RunView): Html | null {
+export function generatedTextCard(view: RunView): Html | null {
   const metrics = mainTest(view)?.metrics;
   if (metrics?.answers === undefined) return null;
   const { title, help, columns } = writtenWords[view.language];

@@ -2,7 +2,7 @@
 
 import { formatIn } from '../../protocol/words/number-format.ts';
 import { wordsFor } from '../../protocol/words/sentence.ts';
-import { rightOfHundred } from '../../protocol/dp/dp-plan.ts';
+import { attackAccuracyPercent } from '../../protocol/dp/dp-plan.ts';
 import type { RunPlan } from '../../protocol/results/run-events.ts';
 import type { ReportWords } from './en.ts';
 
@@ -219,7 +219,7 @@ export const de: ReportWords = {
     title: 'Schutz der Patienten',
     help: 'Differential Privacy fügt beim Training Rauschen hinzu und begrenzt so, was das Modell über eine Person verrät. Sie gilt für das Modell, aber nicht für die Zahlen dieses Berichts.',
     says: (privacy) =>
-      `Differential Privacy: Wer das fertige Modell sieht, kann selbst bei Kenntnis aller übrigen Einträge höchstens in ${count(rightOfHundred(privacy))} von 100 Fällen richtig raten, ob ${privacy.isByPerson ? 'eine bestimmte Person' : 'eine bestimmte Zeile'} in den Daten war; ein Münzwurf trifft in 50 (ε ${epsilon(privacy.epsilon)}, δ ${epsilon(privacy.delta)}).${privacy.isByPerson ? '' : ` ${onlyRows}`}`,
+      `Differential Privacy: Wer das fertige Modell sieht, kann selbst bei Kenntnis aller übrigen Einträge höchstens in ${count(attackAccuracyPercent(privacy))} von 100 Fällen richtig raten, ob ${privacy.isByPerson ? 'eine bestimmte Person' : 'eine bestimmte Zeile'} in den Daten war; ein Münzwurf trifft in 50 (ε ${epsilon(privacy.epsilon)}, δ ${epsilon(privacy.delta)}).${privacy.isByPerson ? '' : ` ${onlyRows}`}`,
     continues: (privacy, parent) =>
       `Dieses Training verwendet Differential Privacy (ε ${epsilon(privacy.epsilon)}, δ ${epsilon(privacy.delta)}). Das gilt nicht für das, was der frühere Adapter ${parent} gelernt hat. Die Modellkarte eines Exports gibt an, ob eine Garantie für das ganze Modell besteht.`,
     onlyRows,

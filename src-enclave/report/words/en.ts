@@ -2,7 +2,7 @@
 
 import { formatIn } from '../../protocol/words/number-format.ts';
 import { wordsFor } from '../../protocol/words/sentence.ts';
-import { rightOfHundred, type PlannedPrivacy } from '../../protocol/dp/dp-plan.ts';
+import { attackAccuracyPercent, type PlannedPrivacy } from '../../protocol/dp/dp-plan.ts';
 import type { MaskMode, RunPlan, Split } from '../../protocol/results/run-events.ts';
 
 const onlyRows = 'The data has no person key, so a person with several rows is less protected.';
@@ -31,7 +31,7 @@ const masks: Readonly<Record<MaskMode, string>> = {
 };
 
 /** The codes of warnings that described an intermediate state while the run was in progress. */
-const earlier = new Set(['learns-nothing-yet', 'worse-than-alone-yet']);
+const interimWarningCodes = new Set(['learns-nothing-yet', 'worse-than-alone-yet']);
 
 export const en = {
   page: {
@@ -54,7 +54,7 @@ export const en = {
     note: 'Note.',
     /** Returns the text for a warning code, or null to use the English message that the run stored. */
     warned: (code: string, _data: RunPlan['data']): string | null =>
-      earlier.has(code) ? wordsFor(`remarks.${code}`) : null,
+      interimWarningCodes.has(code) ? wordsFor(`remarks.${code}`) : null,
   },
   title: {
     simulatedMark: 'SIMULATED',
@@ -221,7 +221,7 @@ export const en = {
     title: 'Patient privacy',
     help: 'Differential privacy adds random noise during training to limit what the model reveals about any one person. It covers the model, but not the numbers in this report.',
     says: (privacy: PlannedPrivacy) =>
-      `With differential privacy, an attacker who has the finished model and all other records and guesses whether ${privacy.isByPerson ? 'a given person' : 'a given row'} was in the data is right at most ${count(rightOfHundred(privacy))} times in 100; a coin is right 50 times (ε ${epsilon(privacy.epsilon)}, δ ${epsilon(privacy.delta)}).${privacy.isByPerson ? '' : ` ${onlyRows}`}`,
+      `With differential privacy, an attacker who has the finished model and all other records and guesses whether ${privacy.isByPerson ? 'a given person' : 'a given row'} was in the data is right at most ${count(attackAccuracyPercent(privacy))} times in 100; a coin is right 50 times (ε ${epsilon(privacy.epsilon)}, δ ${epsilon(privacy.delta)}).${privacy.isByPerson ? '' : ` ${onlyRows}`}`,
     continues: (privacy: PlannedPrivacy, parent: string) =>
       `This training uses differential privacy (ε ${epsilon(privacy.epsilon)}, δ ${epsilon(privacy.delta)}). That does not cover what the earlier adapter ${parent} has learned. The card of an export says whether a guarantee holds for the whole model.`,
     onlyRows,

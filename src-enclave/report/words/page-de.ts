@@ -1,6 +1,6 @@
 // The German text of the page for colleagues.
 
-import { rightOfHundred } from '../../protocol/dp/dp-plan.ts';
+import { attackAccuracyPercent } from '../../protocol/dp/dp-plan.ts';
 import { hasPair, specOf } from '../../protocol/tasks/index.ts';
 import { adapterName } from '../adapter-name.ts';
 import type { PageFacts, TakenOut } from '../colleagues/page-facts.ts';
@@ -86,7 +86,7 @@ export const de: PageWords = {
     'Dass es für Patienten anderer Orte oder Zeiten stimmt: Es wurde mit Zeilen getestet, die denen ähneln, aus denen es gelernt hat.',
     hiding === null
       ? 'Dass sich daraus nichts über eine Person erraten lässt. Es wurde ohne Differential Privacy trainiert, und Verschlüsselung schützt nur die Übertragung.'
-      : `Dass sich daraus nichts über eine Person erraten lässt. Differential Privacy (Rauschen beim Training) begrenzt das: Wer das Modell hat, kann höchstens in etwa ${count(rightOfHundred(hiding))} von 100 Fällen richtig raten, ob ${hiding.isByPerson === false ? 'eine bestimmte Zeile' : 'eine bestimmte Person'} in den Daten war; ein Münzwurf trifft in 50 (ε ${epsilon(hiding.epsilon)}).${hiding.isByPerson === undefined ? ' Ohne Personenschlüssel gilt das je Zeile.' : hiding.isByPerson ? '' : ' Wer mehrere Zeilen hat, ist schwächer geschützt.'}`,
+      : `Dass sich daraus nichts über eine Person erraten lässt. Differential Privacy (Rauschen beim Training) begrenzt das: Wer das Modell hat, kann höchstens in etwa ${count(attackAccuracyPercent(hiding))} von 100 Fällen richtig raten, ob ${hiding.isByPerson === false ? 'eine bestimmte Zeile' : 'eine bestimmte Person'} in den Daten war; ein Münzwurf trifft in 50 (ε ${epsilon(hiding.epsilon)}).${hiding.isByPerson === undefined ? ' Ohne Personenschlüssel gilt das je Zeile.' : hiding.isByPerson ? '' : ' Wer mehrere Zeilen hat, ist schwächer geschützt.'}`,
     ...(isSimulated
       ? [
           kind === 'study'

@@ -1,6 +1,6 @@
 // The English text of the page for colleagues.
 
-import { rightOfHundred } from '../../protocol/dp/dp-plan.ts';
+import { attackAccuracyPercent } from '../../protocol/dp/dp-plan.ts';
 import { hasPair, specOf } from '../../protocol/tasks/index.ts';
 import { adapterName } from '../adapter-name.ts';
 import type { PageFacts, TakenOut } from '../colleagues/page-facts.ts';
@@ -85,7 +85,7 @@ export const en: PageWords = {
     'That it is right for patients of other places or times: it was tested on rows like those it learned from.',
     hiding === null
       ? 'That nothing about a person can be guessed from it. It was trained without differential privacy, and encryption protects only what is sent.'
-      : `That nothing about a person can be guessed from it. Differential privacy (random noise added during training) limits this: an attacker who has the model and guesses whether a given ${hiding.isByPerson === false ? 'row' : 'person'} was in the data is right at most about ${count(rightOfHundred(hiding))} times in 100; a coin is right 50 times (ε ${epsilon(hiding.epsilon)}).${hiding.isByPerson === undefined ? ' If the data has no person key, this applies to each row rather than each person.' : hiding.isByPerson ? '' : ' A person with several rows is less protected.'}`,
+      : `That nothing about a person can be guessed from it. Differential privacy (random noise added during training) limits this: an attacker who has the model and guesses whether a given ${hiding.isByPerson === false ? 'row' : 'person'} was in the data is right at most about ${count(attackAccuracyPercent(hiding))} times in 100; a coin is right 50 times (ε ${epsilon(hiding.epsilon)}).${hiding.isByPerson === undefined ? ' If the data has no person key, this applies to each row rather than each person.' : hiding.isByPerson ? '' : ' A person with several rows is less protected.'}`,
     ...(isSimulated
       ? [
           kind === 'study'

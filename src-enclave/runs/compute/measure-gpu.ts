@@ -6,7 +6,7 @@ import { chooseGpu } from '../../engine/choose-engine.ts';
 import type { Executor, WeightSource } from '../../engine/executor.ts';
 import type { GpuProvider } from '../../engine/gpu-probe-result.ts';
 import { OnnxExecutor } from '../../engine/onnx/onnx-executor.ts';
-import { processorExecutor } from '../../engine/processor-executor.ts';
+import { cpuExecutor } from '../../engine/processor-executor.ts';
 import { relativeDistance } from '../../engine/relative-distance.ts';
 import { openCheckpoint } from '../../model/checkpoint.ts';
 import { weightSource } from '../../model/weights/weight-source.ts';
@@ -17,7 +17,7 @@ import { classTarget } from '../../model/objectives/objective.ts';
 import { timeStep } from '../../local/time-step.ts';
 
 /** The maximum ratio of GPU time to CPU time. Other work on the CPU disturbs the measurement, so a small gain does not count. */
-const largestShare = 0.7;
+const maxTimeRatio = 0.7;
 /** The maximum distance between the GPU's and the CPU's float32 gradients, relative to their norm. */
 const tolerance = 0.01;
 const [rows, tokens] = [16, 64];
@@ -58,10 +58,10 @@ export async function fasterGpu(storeRoot: string, threads: number): Promise<Gpu
   );
   if (found === null) return null;
   const plain = await timedStep((weights) => new OnnxExecutor(weights, { threads }));
-  if (!(relativeDistance(found.gradients, plain.gradients) < tolerance) || found.seconds > largestShare * plain.seconds)
+  if (!(relativeDistance(found.gradients, plain.gradients) < tolerance) || found.seconds > maxTimeRatio * plain.seconds)
     return null;
   const [best] = await fasterIntegers(storeRoot);
   if (best === undefined) return graphics;
-  const integers = await timedStep((weights) => processorExecutor(best, weights, { threads }));
-  return found.seconds > largestShare * integers.seconds ? null : graphics;
+  const integers = await timedStep((weights) => cpuExecutor(best, weights, { threads }));
+  return found.seconds > maxTimeRatio * integers.seconds ? null : graphics;
 }

@@ -17,12 +17,12 @@ function proportionalBytesOf(pid: number): number | null {
 }
 
 /** Returns the ids of all descendants of a process, or an empty list if the system does not report them. */
-function startedBy(pid: number): readonly number[] {
+function descendantsOf(pid: number): readonly number[] {
   try {
     const children = readdirSync(`/proc/${pid}/task`).flatMap((thread) =>
       readFileSync(`/proc/${pid}/task/${thread}/children`, 'utf8').trim().split(' '),
     );
-    return children.flatMap((child) => (child === '' ? [] : [Number(child), ...startedBy(Number(child))]));
+    return children.flatMap((child) => (child === '' ? [] : [Number(child), ...descendantsOf(Number(child))]));
   } catch {
     return [];
   }
@@ -31,7 +31,7 @@ function startedBy(pid: number): readonly number[] {
 function proportionalBytes(): number | null {
   const own = process.platform === 'linux' ? proportionalBytesOf(process.pid) : null;
   if (own === null) return null;
-  return startedBy(process.pid).reduce((sum, pid) => sum + (proportionalBytesOf(pid) ?? 0), own);
+  return descendantsOf(process.pid).reduce((sum, pid) => sum + (proportionalBytesOf(pid) ?? 0), own);
 }
 
 export class MemoryWatch {
@@ -43,10 +43,10 @@ export class MemoryWatch {
   constructor(beforeBytes = 0) {
     this.#beforeBytes = beforeBytes;
     // The timer must not keep the process alive after the run has ended.
-    this.#timer = this.#largest === null ? null : setInterval(() => this.#look(), everyMs).unref();
+    this.#timer = this.#largest === null ? null : setInterval(() => this.#sample(), everyMs).unref();
   }
 
-  #look(): void {
+  #sample(): void {
     this.#largest = Math.max(this.#largest ?? 0, proportionalBytes() ?? 0);
   }
 
@@ -55,7 +55,7 @@ export class MemoryWatch {
    * maximum resident set size since it started.
    */
   peakBytes(): number {
-    if (this.#largest !== null) this.#look();
+    if (this.#largest !== null) this.#sample();
     return this.seenBytes;
   }
 

@@ -3,7 +3,7 @@
 // chosen, by running sample texts in both float32 and int8.
 
 import { memoryBytes } from '../../base/memory.ts';
-import { bearsInt8, fasterIntegers } from '../../engine/choose-arithmetic.ts';
+import { toleratesInt8, fasterIntegers } from '../../engine/choose-arithmetic.ts';
 import { resolveComputing, type Computing, type ComputingChoice } from '../../engine/choose-engine.ts';
 import { OnnxExecutor } from '../../engine/onnx/onnx-executor.ts';
 import type { Checkpoint } from '../../model/checkpoint.ts';
@@ -30,7 +30,7 @@ const texts = [
 const directions = 64;
 
 /** Returns the int8 quantisation error of the model's outputs, relative to their spread across texts (see docs/engines.md for examples). */
-export async function movedByRounding(checkpoint: Checkpoint, threads: number): Promise<number> {
+export async function quantisationError(checkpoint: Checkpoint, threads: number): Promise<number> {
   const { config, weights } = checkpoint;
   const pooling = isEncoder(config) ? 'mean' : 'last';
   const head = { kind: 'classification', pooling, classes: directions, module: 'classifier', dropout: 0 } as const;
@@ -66,7 +66,7 @@ export async function movedByRounding(checkpoint: Checkpoint, threads: number): 
  * Chooses the CPU arithmetic: the best integer arithmetic on this computer that suits the model, or else float32.
  * @throws Failure engine-failed.
  */
-export async function suitingArithmetic(
+export async function chooseArithmetic(
   checkpoint: Checkpoint,
   { storeRoot, threads }: { readonly storeRoot: string; readonly threads: number },
   among: readonly Integers[] = integersSchema.options,
@@ -76,7 +76,11 @@ export async function suitingArithmetic(
     if (Object.values(embeddedModels()).includes(checkpoint.path)) return true;
     // The int8 check needs the model to fit into memory in float32.
     if (weightBytes(checkpoint.weights, 'float32') > memoryBytes()) return false;
-    return await bearsInt8(storeRoot, checkpoint.sha256(), async () => await movedByRounding(checkpoint, threads));
+    return await toleratesInt8(
+      storeRoot,
+      checkpoint.sha256(),
+      async () => await quantisationError(checkpoint, threads),
+    );
   };
   const faster = among.length === 0 ? [] : (await fasterIntegers(storeRoot)).filter((one) => among.includes(one));
   // Only int16 generates text fast, and multiplies group-quantised weights without converting them to float32 or quantising them again.
@@ -96,5 +100,5 @@ export async function computingFor(
 ): Promise<Computing> {
   // If the user asks for ONNX Runtime, int16 is excluded because it would run on a different executor.
   const among = choice.engine === 'onnx' ? (['int8'] as const) : integersSchema.options;
-  return await resolveComputing(choice, async () => await suitingArithmetic(checkpoint, choice, among));
+  return await resolveComputing(choice, async () => await chooseArithmetic(checkpoint, choice, among));
 }

@@ -36,7 +36,9 @@ export function trainingProbe({
       datasetTask: task,
     });
     const { adapter, batch } = options;
-    const checkpoint = writes(task) ? await smallestWriter(storeRoot) : await openNamedModel(storeRoot, options.model);
+    const checkpoint = writes(task)
+      ? await smallestGenerativeModel(storeRoot)
+      : await openNamedModel(storeRoot, options.model);
     try {
       const { config, name } = checkpoint;
       const definition = defineModel(checkpoint, options, { task, classes: labels.length });
@@ -65,7 +67,7 @@ export function trainingProbe({
 }
 
 /** Opens the smallest generative model in the store. None ships with Cloister. @throws Failure model-missing. */
-async function smallestWriter(storeRoot: string): Promise<Checkpoint> {
+async function smallestGenerativeModel(storeRoot: string): Promise<Checkpoint> {
   const store = createModelStore(storeRoot, { embedded: embeddedModels() });
   const known = (await store.list()).toSorted((a, b) => a.parameters - b.parameters);
   for (const { name } of known) {

@@ -9,7 +9,7 @@ import { noCosts, type ShieldingCosts } from '../../engine/shielded/exchanger.ts
 import type { Multiplier } from '../../engine/shielded/multiplier.ts';
 import { RingThread } from '../../engine/shielded/ring-thread.ts';
 import { ShieldedExecutor } from '../../engine/shielded/shielded-executor.ts';
-import { processorExecutor } from '../../engine/processor-executor.ts';
+import { cpuExecutor } from '../../engine/processor-executor.ts';
 import type { Accelerators } from '../../host/accelerator-host.ts';
 import { weightSource } from '../../model/weights/weight-source.ts';
 import { plainReading } from '../../protocol/options/reading.ts';
@@ -18,7 +18,7 @@ import type { TrainOptions } from '../../protocol/options/run-options.ts';
 import { batchInputs } from '../../training/batching/collate.ts';
 import { ModelSession } from '../../training/model-session.ts';
 import { expectRoom } from '../plan/choose-reading.ts';
-import { suitingArithmetic } from './model-computing.ts';
+import { chooseArithmetic } from './model-computing.ts';
 import { innerExecutor } from './shielded-engine.ts';
 import { defineModel, initialParameters, openNamedModel } from '../run-model.ts';
 import { kindOf } from '../../tasks/index.ts';
@@ -73,11 +73,11 @@ export async function measureShieldedCosts(
   const definition = defineModel(checkpoint, options, { task, classes: 2 });
   expectRoom(definition, { maxTokens: tokens });
   const weights = weightSource(checkpoint.weights);
-  const arithmetic = options.arithmetic === 'auto' ? await suitingArithmetic(checkpoint, options) : options.arithmetic;
+  const arithmetic = options.arithmetic === 'auto' ? await chooseArithmetic(checkpoint, options) : options.arithmetic;
   const host = await start(kinds.includes('two-accelerators') ? 2 : 1, threads);
   const [first = '', second] = host.addresses;
   // The other variants take their turns between this executor's steps, so idle sessions must be kept for longer than usual.
-  const plain = processorExecutor(arithmetic, weights, { threads, restsAfterMs: 60_000 });
+  const plain = cpuExecutor(arithmetic, weights, { threads, restsAfterMs: 60_000 });
   const accelerator = new Accelerator(first);
   const shielded = (at: Accelerator, masks: Multiplier): ShieldedExecutor =>
     new ShieldedExecutor({

@@ -54,7 +54,7 @@ export async function logUsed(
     role: 'researcher',
     outcome: 'done',
     ...of,
-    ids: namedFrom('address', addresses.map(auditName)),
+    ids: numberedKeys('address', addresses.map(auditName)),
   });
 }
 
@@ -69,7 +69,7 @@ export async function logRefused(
     role: 'system',
     outcome: 'refused',
     ...of,
-    ids: namedFrom('layer', layers),
+    ids: numberedKeys('layer', layers),
   });
 }
 
@@ -122,6 +122,6 @@ export function anyEngine(parts: ShieldingParts): OpenEngine {
 }
 
 /** Returns the values under numbered keys, such as `layer1` and `layer2`. */
-function namedFrom(name: string, values: readonly string[]): Record<string, string> {
+function numberedKeys(name: string, values: readonly string[]): Record<string, string> {
   return Object.fromEntries(values.map((value, index) => [`${name}${index + 1}`, value]));
 }

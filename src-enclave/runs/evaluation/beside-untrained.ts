@@ -2,7 +2,7 @@
 // whether the model has learned.
 
 import type { Metrics } from '../../protocol/results/run-events.ts';
-import { glanceRows } from './evaluated-rows.ts';
+import { quickCheckRows } from './evaluated-rows.ts';
 
 type Trained = {
   readonly parameters: Float32Array;
@@ -12,11 +12,14 @@ type Trained = {
 };
 
 /** Adds the trained and untrained perplexity, measured on the same subset of rows. A classifier's metrics are returned unchanged. */
-export async function besideUntrained(metrics: Metrics, { parameters, initial, evaluate }: Trained): Promise<Metrics> {
+export async function withUntrainedPerplexity(
+  metrics: Metrics,
+  { parameters, initial, evaluate }: Trained,
+): Promise<Metrics> {
   if (metrics.perplexity === undefined) return metrics;
   const perplexityOf = async (values: Float32Array): Promise<number> =>
-    (await evaluate(values, glanceRows)).metrics.perplexity ?? Number.NaN;
-  const trained = metrics.examples <= glanceRows ? metrics.perplexity : await perplexityOf(parameters);
+    (await evaluate(values, quickCheckRows)).metrics.perplexity ?? Number.NaN;
+  const trained = metrics.examples <= quickCheckRows ? metrics.perplexity : await perplexityOf(parameters);
   const untrained = await perplexityOf(typeof initial === 'function' ? await initial() : initial);
   return { ...metrics, besideUntrained: { trained, untrained } };
 }

@@ -4,13 +4,13 @@
 import { expectDefined } from '../../base/expect.ts';
 import type { RunEvent } from '../../protocol/results/run-events.ts';
 import type { TrainOptions } from '../../protocol/options/run-options.ts';
-import { isSelected } from '../../protocol/datasets/dataset.ts';
+import { isActivelySampled } from '../../protocol/datasets/dataset.ts';
 import { baselineLogits, besideWords, fitOwnBaseline } from '../../training/evaluation/baseline.ts';
 import type { EncodedText } from '../../training/batching/encode.ts';
 import type { Evaluation } from '../../training/evaluation/evaluation.ts';
 import { foldsOf } from '../../training/evaluation/folds.ts';
 import { rowsIn } from '../../training/batching/window-steps.ts';
-import { learnInOnePlace, plainTuning } from '../centralised.ts';
+import { trainCentralised, plainTuning } from '../centralised.ts';
 import type { PreparedRun } from '../prepare-run.ts';
 import type { RunContext } from '../run-context.ts';
 import { fewCasesWarnings } from '../plan/run-warnings.ts';
@@ -20,7 +20,7 @@ import { hasLabelSets } from '../../protocol/tasks/index.ts';
 const logOdds = (share: number): number => Math.log(Math.max(share, 1e-12) / Math.max(1 - share, 1e-12));
 
 /** Returns a label's threshold as log-odds: the margin that its calibrated logit needs over the others, or over 0 in a multi-label task. */
-function hurdleOf(decision: Decision | null, label: number): number {
+function thresholdLogOdds(decision: Decision | null, label: number): number {
   const { finding = null, labels } = decision ?? {};
   return logOdds(labels?.[label]?.threshold ?? (label === finding?.label ? finding.threshold : 0.5));
 }
@@ -38,11 +38,13 @@ function comparable(
   const logitOf = hasLabelSets(plan.data.task) ? logOdds : (share: number) => Math.log(Math.max(share, 1e-300));
   const { probabilities } = evaluator.judge(logits, texts, decision);
   return Float32Array.from(
-    probabilities.flatMap((row) => Array.from(row, (share, label) => logitOf(share) - hurdleOf(decision, label))),
+    probabilities.flatMap((row) =>
+      Array.from(row, (share, label) => logitOf(share) - thresholdLogOdds(decision, label)),
+    ),
   );
 }
 
-function dealt({ texts, plan }: PreparedRun) {
+function splitIntoFolds({ texts, plan }: PreparedRun) {
   const all = [...texts.train, ...texts.validation, ...texts.test];
   const folds = foldsOf(all, expectDefined(plan.training.folds, 'folds'), plan.seed);
   return [...new Set(folds)]
@@ -59,7 +61,7 @@ export type FoldedOptions = TrainOptions & { readonly foldsIfFew?: number };
 /** Switches cross-validation on if `foldsIfFew` is set, the run has a linear stage, and the test set has too few positives. */
 export function withFoldsIfFew(prepared: PreparedRun, { foldsIfFew: folds }: FoldedOptions): PreparedRun {
   const { plan, registered } = prepared;
-  if (registered !== null && isSelected(registered.card)) return prepared;
+  if (registered !== null && isActivelySampled(registered.card)) return prepared;
   if (folds === undefined || plan.training.headFirst === undefined || fewCasesWarnings(prepared).length === 0)
     return prepared;
   return { ...prepared, plan: { ...plan, training: { ...plan.training, folds } } };
@@ -73,7 +75,7 @@ export async function* crossValidate(
 ): AsyncGenerator<RunEvent, void, void> {
   const { prepared, state, signal, onSign } = context;
   const { evaluator } = prepared;
-  const folds = dealt(prepared);
+  const folds = splitIntoFolds(prepared);
   for (const [fold, { train, test }] of folds.entries()) {
     if (fold < state.folds.length) continue;
     yield {
@@ -83,7 +85,7 @@ export async function* crossValidate(
     };
     const toEvent = (): null => (onSign?.(), null);
     const tune = plainTuning(context, { name: `fold ${fold}`, stream: 0, numbers: () => options, toEvent });
-    const learned = yield* learnInOnePlace(context, { train, validation: [], tune, isTuningAsked });
+    const learned = yield* trainCentralised(context, { train, validation: [], tune, isTuningAsked });
     const baseline = learned.baseline ?? (await fitOwnBaseline({ train, evaluator }, { signal, onSign }));
     state.folds.push({
       model: comparable(prepared, await learned.logits(test), test, learned.decision),
@@ -98,12 +100,12 @@ export async function* crossValidate(
 /** Returns the metrics of all folds pooled, at the threshold of the run's main model, so that they change when that threshold is moved. */
 export function crossValidated({ prepared, state }: RunContext): Evaluation {
   const [{ labels, evaluator }, { decision }] = [prepared, state];
-  const folds = dealt(prepared);
+  const folds = splitIntoFolds(prepared);
   const test: readonly EncodedText[] = folds.flatMap((fold) => fold.test);
   const { finding = null } = decision ?? {};
   const rowsOf = (whose: 'model' | 'words'): readonly Float32Array[] =>
     state.folds.flatMap((fold) => rowsIn(fold[whose], labels.length));
-  const logits = rowsOf('model').map((row) => row.map((logit, label) => logit + hurdleOf(decision, label)));
+  const logits = rowsOf('model').map((row) => row.map((logit, label) => logit + thresholdLogOdds(decision, label)));
   const each = decision?.labels?.map(({ threshold }) => ({ scale: 1, shift: 0, threshold }));
   const asPooled = decision && { ...decision, labels: each, scale: 1, finding: finding && { ...finding, shift: 0 } };
   const judgement = evaluator.judge(logits, test, asPooled);

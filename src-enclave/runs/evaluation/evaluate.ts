@@ -13,15 +13,15 @@ import { judgeModel } from '../../training/evaluation/evaluation.ts';
 import { ModelSession } from '../../training/model-session.ts';
 import { environment } from '../folder/environment.ts';
 import type { OpenDatasets } from '../../registry/dataset-access.ts';
-import { chooseReading, readingToAsk, withSystem } from '../plan/choose-reading.ts';
+import { chooseReading, readingForInference, withSystem } from '../plan/choose-reading.ts';
 import { assumedOrder, expectLikeliestOrder, inPublishedOrder } from './label-order.ts';
 import { MemoryWatch } from '../compute/memory-watch.ts';
 import { computingFor } from '../compute/model-computing.ts';
-import { openAnswerer } from '../open-adapter.ts';
+import { openInferenceModel } from '../open-adapter.ts';
 import { encodeRows } from '../encode-rows.ts';
 import { openChosenData, type DataControls } from '../run-data.ts';
-import { scoreWriting, textsToAnswer } from './written-answers.ts';
-import { cutTexts } from '../plan/run-warnings.ts';
+import { scoreGeneration, textsToAnswer } from './written-answers.ts';
+import { truncatedTextsMessage } from '../plan/run-warnings.ts';
 import { writes } from '../../protocol/tasks/index.ts';
 import { isTokenHead, classesOf } from '../../model/model-definition.ts';
 import { evaluatorOf } from '../../tasks/index.ts';
@@ -47,7 +47,7 @@ export async function* evaluate(
   onReading?: DataControls['onReading'],
 ): AsyncGenerator<RunEvent, void, void> {
   const startedMs = performance.now();
-  const { checkpoint, definition, parameters, sidecar, decision, published } = await openAnswerer(named);
+  const { checkpoint, definition, parameters, sidecar, decision, published } = await openInferenceModel(named);
   const options = { ...named, task: taskOf(named, sidecar) };
   if (sidecar && sidecar.task !== options.task) {
     throw new Failure(
@@ -82,7 +82,7 @@ export async function* evaluate(
   const reading = withSystem(
     isOpen
       ? chooseReading({ ...options, readsWhole: true }, definition)
-      : readingToAsk({ sidecar, published, definition }, options.maxTokens),
+      : readingForInference({ sidecar, published, definition }, options.maxTokens),
     dataset.task,
     options.system ?? sidecar?.system,
   );
@@ -99,7 +99,11 @@ export async function* evaluate(
   const encoded = await encodeRows(wanted, checkpoint.tokenizer(), checkpoint.config, reading, controls);
   const { texts, truncated } = encoded.test;
   if (truncated > 0) {
-    yield { kind: 'warning', code: 'text-truncated', message: cutTexts(truncated, texts.length, maxTokens) };
+    yield {
+      kind: 'warning',
+      code: 'text-truncated',
+      message: truncatedTextsMessage(truncated, texts.length, maxTokens),
+    };
   }
   const executor = createExecutor(
     await computingFor(checkpoint, options),
@@ -132,7 +136,7 @@ export async function* evaluate(
     const { confusion } = evaluation;
     const toAnswer = (count: number) => textsToAnswer(dataset, examples, { checkpoint, definition }, reading, count);
     const writer = { session, tokenizer: checkpoint.tokenizer(), parameters: flat };
-    const written = await scoreWriting(writer, await toAnswer(options.answers), null, { signal });
+    const written = await scoreGeneration(writer, await toAnswer(options.answers), null, { signal });
     const isPublic = options.data === null && registered === null;
     const shown =
       options.show === null

@@ -2,8 +2,8 @@
 
 export const evaluationBatch = 16;
 /** The number of validation rows for quick checks, such as of a hospital's local model in every round. It is enough to follow progress. */
-export const glanceRows = 64;
+export const quickCheckRows = 64;
 /**
  * The number of test rows for each local-only model. Only the mean over all hospitals is reported, and this many make it precise enough.
  */
-export const aloneRows = 300;
+export const localOnlyTestRows = 300;

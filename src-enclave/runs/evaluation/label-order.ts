@@ -9,7 +9,7 @@ import { formatPercent } from '../../report/format.ts';
 import { withLabels } from '../run-data.ts';
 
 /** The maximum number of labels for which all permutations are compared. */
-const mostCompared = 7;
+const maxPermutedLabels = 7;
 
 /**
  * Returns the dataset with its labels in the order of a published classifier.
@@ -38,14 +38,14 @@ export function assumedOrder({ labels, examples }: TaskDataset): string {
 
 /** @throws Failure label-unknown if another label order would make more of the predictions correct. */
 export function expectLikeliestOrder({ labels, counts }: Confusion): void {
-  if (labels.length > mostCompared) return;
+  if (labels.length > maxPermutedLabels) return;
   const rows = counts.flat().reduce((sum, count) => sum + count, 0);
   // order[answer] is the label that the output with index `answer` is taken to mean.
   const agreeing = (order: readonly number[]): number =>
     order.reduce((sum, label, answer) => sum + (counts[label]?.[answer] ?? 0), 0);
   const assumed = labels.map((_, label) => label);
   let best: readonly number[] = assumed;
-  for (const order of ordersOf(assumed)) if (agreeing(order) > agreeing(best)) best = order;
+  for (const order of permutationsOf(assumed)) if (agreeing(order) > agreeing(best)) best = order;
   if (best === assumed) return;
   const named = best.map((label) => labels[label] ?? '');
   const share = (order: readonly number[]): string => formatPercent(agreeing(order) / rows);
@@ -55,8 +55,8 @@ export function expectLikeliestOrder({ labels, counts }: Confusion): void {
   );
 }
 
-function* ordersOf(values: readonly number[]): Generator<readonly number[]> {
+function* permutationsOf(values: readonly number[]): Generator<readonly number[]> {
   if (values.length <= 1) yield values;
   for (const [index, first] of values.entries())
-    if (values.length > 1) for (const rest of ordersOf(values.toSpliced(index, 1))) yield [first, ...rest];
+    if (values.length > 1) for (const rest of permutationsOf(values.toSpliced(index, 1))) yield [first, ...rest];
 }

@@ -44,10 +44,10 @@ async function allowedGuesses(folder: string): Promise<number | null> {
 }
 
 /** The maximum number of training texts, and of held-out texts, to attack. More would add little precision. */
-const mostTexts = 400;
-const fewestTexts = 20;
+const maxTexts = 400;
+const minTexts = 20;
 /** The step budget for training the reference model, which always gets at least one epoch. */
-const mostSteps = 60;
+const maxReferenceSteps = 60;
 
 async function lossesOf(
   { session, definition }: PreparedRun,
@@ -77,7 +77,7 @@ async function reference(
 ): Promise<Float32Array> {
   if (writes(plan.data.task)) return initial;
   const perPass = Trainer.stepsPerEpoch(texts.length, 16);
-  const epochs = Math.max(1, Math.min(3, Math.floor(mostSteps / perPass)));
+  const epochs = Math.max(1, Math.min(3, Math.floor(maxReferenceSteps / perPass)));
   const options = trainerOptions({ ...recipe, epochs, batch: 16, warmup: 0.06 }, epochs * perPass);
   const trainer = new Trainer(session, texts, options, { initial });
   for await (const _ of trainer.run(signal));
@@ -105,13 +105,13 @@ export async function testMembership(
     const parameters = flatParameters(definition.layout, named);
     // Shuffle first, because the rows may follow an alternating pattern that would bias the split into even and odd below.
     const { shuffle } = createRandom(1, 'membership');
-    const learned = shuffle([...texts.train]).slice(0, mostTexts);
-    const held = shuffle([...texts.validation, ...texts.test]).slice(0, 2 * mostTexts);
+    const learned = shuffle([...texts.train]).slice(0, maxTexts);
+    const held = shuffle([...texts.validation, ...texts.test]).slice(0, 2 * maxTexts);
     const others = held.filter((_, index) => index % 2 === 0);
-    if (learned.length < fewestTexts || others.length < fewestTexts)
+    if (learned.length < minTexts || others.length < minTexts)
       throw new Failure(
         'data-empty',
-        `This needs at least ${fewestTexts} rows that were learned and ${2 * fewestTexts} that were held out. Give a run with a larger split.`,
+        `This needs at least ${minTexts} rows that were learned and ${2 * minTexts} that were held out. Give a run with a larger split.`,
       );
     const unseen = held.filter((_, index) => index % 2 === 1);
     const comparison = await reference(prepared, unseen, signal);

@@ -9,7 +9,7 @@ import { Failure, whileDoing } from '../../base/failure.ts';
 import { takeFolder } from '../../base/folder-lock.ts';
 import { readDecision, writeDecision } from '../../model/adapters/decision-file.ts';
 import { casesIn, withConfusion } from '../../protocol/results/case-figures.ts';
-import { pointToFind, type Decision } from '../../protocol/results/decision.ts';
+import { pointAtSensitivity, type Decision } from '../../protocol/results/decision.ts';
 import type { Confusion, Metrics, RunEvent } from '../../protocol/results/run-events.ts';
 import { accuracy, macroF1OfOccurring, matthewsCorrelation } from '../../training/evaluation/confusion.ts';
 import { eventsOfFolder, studyEventsFile } from '../../storage/study-events.ts';
@@ -40,7 +40,7 @@ export function thresholdOf(adapter: string): Fitted {
 function movedTo(decision: Fitted, find: number | null): Fitted {
   const { movedToFind: _before, ...finding } = decision.finding;
   if (find === null) return { ...decision, finding: { ...finding, threshold: finding.fitted } };
-  const threshold = pointToFind(finding.points, finding.cases, find)?.threshold ?? 0;
+  const threshold = pointAtSensitivity(finding.points, finding.cases, find)?.threshold ?? 0;
   return { ...decision, finding: { ...finding, threshold, movedToFind: find } };
 }
 

@@ -4,7 +4,7 @@ import { defaultMasked } from '../../data/identifiers/default-masked.ts';
 import type { ShownAnswer } from '../../protocol/results/written.ts';
 import type { EncodedText } from '../../training/batching/encode.ts';
 import { unsupportedIn } from '../../training/evaluation/unsupported.ts';
-import { answerAnew, type Writer } from '../../training/generation/answers.ts';
+import { regenerateResponses, type Writer } from '../../training/generation/answers.ts';
 
 /** Removes the special tokens that a chat template puts around turns, such as <|im_start|>, <start_of_turn> and [INST]. */
 function withoutSpecial(input: string, { tokenizer }: Writer): string {
@@ -23,7 +23,7 @@ export async function shownAnswers(
   signal: AbortSignal,
 ): Promise<readonly ShownAnswer[]> {
   const shown = isPublic ? (text: string) => text : defaultMasked;
-  return (await answerAnew(writer, texts, { signal })).map((row) => {
+  return (await regenerateResponses(writer, texts, { signal })).map((row) => {
     const [input, written] = [shown(withoutSpecial(row.input, writer)), shown(row.written)];
     return { input, wanted: shown(row.wanted), written, unsupported: unsupportedIn(written, input) };
   });

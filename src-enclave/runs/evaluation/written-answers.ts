@@ -8,7 +8,7 @@ import { readingOf, type Reading } from '../../protocol/options/reading.ts';
 import type { Metrics } from '../../protocol/results/metrics.ts';
 import type { EncodedText } from '../../training/batching/encode.ts';
 import { evenlySpread } from '../../training/evaluation/evaluation.ts';
-import { answerAnew, mostAskedTokens, type Writer } from '../../training/generation/answers.ts';
+import { regenerateResponses, maxPromptTokens, type Writer } from '../../training/generation/answers.ts';
 import { encodeRows } from '../encode-rows.ts';
 
 type Model = { readonly checkpoint: Checkpoint; readonly definition: ModelDefinition };
@@ -24,7 +24,7 @@ export async function textsToAnswer(
   if (definition.head.kind !== 'languageModel' || count === 0) return [];
   const chosen = { ...dataset, examples: { train: [], validation: [], test: evenlySpread(examples, count) } };
   // Adapters from earlier releases, which halved every row, are prompted with the length limit that they were trained with.
-  const maxTokens = Math.max(reading.maxTokens, reading.whole ? mostAskedTokens(definition) : 0);
+  const maxTokens = Math.max(reading.maxTokens, reading.whole ? maxPromptTokens(definition) : 0);
   const whole = { ...readingOf(reading), maxTokens };
   return (await encodeRows(chosen, checkpoint.tokenizer(), checkpoint.config, whole)).test.texts;
 }
@@ -33,14 +33,14 @@ export async function textsToAnswer(
  * Returns the metrics of the generated responses, or an empty object if there are no texts.
  * @param initial The parameters before training, to compare with. Null skips the comparison.
  */
-export async function scoreWriting(
+export async function scoreGeneration(
   writer: Writer,
   texts: readonly EncodedText[],
   initial: Float32Array | null,
-  patience: Parameters<typeof answerAnew>[2],
+  patience: Parameters<typeof regenerateResponses>[2],
 ): Promise<Partial<Metrics>> {
   if (texts.length === 0) return {};
-  const answers = await answerAnew(writer, texts, patience);
-  const before = initial && (await answerAnew({ ...writer, parameters: initial }, texts, patience));
+  const answers = await regenerateResponses(writer, texts, patience);
+  const before = initial && (await regenerateResponses({ ...writer, parameters: initial }, texts, patience));
   return (await import('../../training/evaluation/written-metrics.ts')).writtenMetrics(answers, before);
 }

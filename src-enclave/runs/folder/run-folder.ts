@@ -106,7 +106,7 @@ export class RunFolder {
     const entry = await (await openJournal(path, 'state')).read();
     const state = entry ? decodeRunState(entry.bytes) : initialRunState(inputsSha256);
     const isRemasked = state.inputsSha256 !== inputsSha256;
-    if (isRemasked && !hasOtherCheck(saved, plan)) throw changed(path, 'the split or the tokenizer');
+    if (isRemasked && !hasOtherRedactionVersion(saved, plan)) throw changed(path, 'the split or the tokenizer');
     const file = join(path, 'metrics.jsonl');
     const size = existsSync(file) ? (await stat(file)).size : 0;
     if (size < state.eventsBytes)
@@ -184,7 +184,7 @@ function changed(path: string, what: string): Failure {
 }
 
 /** Returns true if the version of the identifier check has changed. A file is redacted again at every start, by the current version. */
-const hasOtherCheck = (saved: RunPlan, { data }: RunPlan): boolean =>
+const hasOtherRedactionVersion = (saved: RunPlan, { data }: RunPlan): boolean =>
   data.masking !== undefined && !('dataset' in data.fields) && data.masking.version !== saved.data.masking?.version;
 
 /** Returns a canonical form of a plan for comparison. A plan that does not record its starting classifier had a new one. */
@@ -215,7 +215,7 @@ async function expectSamePlan(path: string, plan: RunPlan): Promise<RunPlan> {
   if (saved.model.sha256 !== plan.model.sha256) throw changed(path, 'the model');
   if (saved.data.sha256 !== plan.data.sha256 || saved.data.name !== plan.data.name)
     throw changed(path, `the data file ${saved.data.name}`);
-  const { truncated } = (hasOtherCheck(saved, plan) ? saved : plan).data;
+  const { truncated } = (hasOtherRedactionVersion(saved, plan) ? saved : plan).data;
   if (comparable(saved) !== comparable({ ...plan, data: { ...plan.data, truncated } }))
     throw changed(path, 'the split, the tokenizer or the program');
   return saved;
@@ -268,11 +268,11 @@ export async function readRunOptions(
     arithmetic: 'float32',
     ...(made === 'simulate' ? { together: 'rounds', aggregate: 'fedavg' } : { newHead: true }),
   };
-  return { ...unsaid, ...options, ...ofFormerSample(options) };
+  return { ...unsaid, ...options, ...formerSampleOptions(options) };
 }
 
 /** An old run that names no data at all used the former sample. Returns the options that resume it as a run on that sample's file. */
-function ofFormerSample(options: Readonly<Record<string, unknown>>): Readonly<Record<string, unknown>> {
+function formerSampleOptions(options: Readonly<Record<string, unknown>>): Readonly<Record<string, unknown>> {
   if ('sample' in options || (options['data'] ?? options['dataset'] ?? null) !== null) return {};
   // Simulations on that sample never had their epochs extended, so the number of epochs stays fixed.
   const numbers = options['open'];

@@ -48,7 +48,7 @@ async function readPlan(folder: string): Promise<RunPlan> {
   }
 }
 
-function nothing(given: SimulateOptions | TrainOptions): Failure {
+function nothingToExport(given: SimulateOptions | TrainOptions): Failure {
   return new Failure(
     'run-nothing-to-export',
     'hospitals' in given
@@ -62,11 +62,11 @@ function nothing(given: SimulateOptions | TrainOptions): Failure {
  * @throws Failure run-nothing-to-export if the run has no adapter yet; run-invalid, model-missing, adapter-mismatch.
  */
 export async function openStoredRun(folder: string, given: SimulateOptions | TrainOptions): Promise<StoredRun> {
-  if (given.resume.kind !== 'folder') throw nothing(given);
+  if (given.resume.kind !== 'folder') throw nothingToExport(given);
   const entry = await (await openJournal(folder, 'state')).read();
   const state = entry === null ? null : decodeRunState(entry.bytes);
   const round = state?.shared?.round ?? 0;
-  if (state === null || (round === 0 && !state.isFinished)) throw nothing(given);
+  if (state === null || (round === 0 && !state.isFinished)) throw nothingToExport(given);
   const saved = await readPlan(folder);
   const { options } = await chosenOptions(given);
   const masking = saved.data.masking ?? maskingOfEarlierRun(options);

@@ -5,12 +5,12 @@
 import { isAbort } from '../../base/failure.ts';
 import type { DatasetRow } from '../../protocol/datasets/dataset.ts';
 import type { LabelGain } from '../../protocol/datasets/labelling.ts';
-import { doubtOf, fitLabelModel, gainOf, type LabelModel, type LabelShape } from './label-model.ts';
+import { uncertaintyOf, fitLabelModel, gainOf, type LabelModel, type LabelShape } from './label-model.ts';
 import type { ReadText, TextReader } from './text-reader.ts';
 
 type Row = Pick<DatasetRow, 'part' | 'first' | 'second'> & { readonly row: number };
 
-type FollowerOptions = Omit<LabelShape, 'width'> & {
+type ActiveLearnerOptions = Omit<LabelShape, 'width'> & {
   /** All rows that can be labelled, in random order. */
   readonly pool: readonly Row[];
   /** If false, the follower only measures progress and proposes no rows. */
@@ -20,16 +20,16 @@ type FollowerOptions = Omit<LabelShape, 'width'> & {
 };
 
 /** The maximum number of unlabelled training rows to choose proposals from. More would take longer to encode. */
-const mostCandidates = 600;
+const maxCandidates = 600;
 const textsAtOnce = 8;
 /** The number of labels between two measurements of the gain. A verdict that changed with every label would be useless as advice. */
 const measuredEvery = 10;
 
-export class Follower {
+export class ActiveLearner {
   doubts = new Map<number, number>();
   gain: LabelGain | null = null;
   hasFailed = false;
-  readonly #options: FollowerOptions;
+  readonly #options: ActiveLearnerOptions;
   readonly #abort = new AbortController();
   readonly #read = new Map<number, ReadText>();
   #reader: TextReader | null = null;
@@ -39,7 +39,7 @@ export class Follower {
   #measuredAt = 0;
   #work: Promise<void> | null = null;
 
-  constructor(options: FollowerOptions) {
+  constructor(options: ActiveLearnerOptions) {
     this.#options = options;
   }
 
@@ -71,7 +71,7 @@ export class Follower {
         const isUnread = ({ row }: Row): boolean => !this.#read.has(row);
         const labelled = pool.filter((one) => this.#given.has(one.row) && isUnread(one));
         const open = pool.filter(({ row, part }) => part === 'train' && !this.#given.has(row));
-        const candidates = open.slice(0, proposes ? mostCandidates : 0).filter(isUnread);
+        const candidates = open.slice(0, proposes ? maxCandidates : 0).filter(isUnread);
         // Every pass also encodes some candidates, so that they still get encoded when the user labels quickly.
         const some = [...labelled.slice(0, textsAtOnce), ...candidates.slice(0, textsAtOnce)];
         if (some.length === 0 && !this.#isStale) break;
@@ -91,7 +91,7 @@ export class Follower {
 
   #take(row: number, text: ReadText): void {
     this.#read.set(row, text);
-    if (this.#model !== null) this.doubts.set(row, doubtOf(this.#model(text)));
+    if (this.#model !== null) this.doubts.set(row, uncertaintyOf(this.#model(text)));
   }
 
   async #fit(width: number): Promise<void> {

@@ -22,7 +22,7 @@ export type LabelledText = ReadText & { readonly labels: readonly number[] };
 export type LabelModel = (text: ReadText) => readonly number[];
 
 /** The minimum number of labels for fitting a model. Until then, texts are offered at random. */
-const fewestToFit = 10;
+const minLabelsToFit = 10;
 
 /** Fits the model. Returns null if there are too few labelled texts, or if they all have the same labels. @throws Failure cancelled. */
 export async function fitLabelModel(
@@ -30,7 +30,7 @@ export async function fitLabelModel(
   { width, classes, isMultiLabel }: LabelShape,
   progress: ProgressOptions = {},
 ): Promise<LabelModel | null> {
-  if (labelled.length < fewestToFit || new Set(labelled.map(({ labels }) => labels.join())).size < 2) return null;
+  if (labelled.length < minLabelsToFit || new Set(labelled.map(({ labels }) => labels.join())).size < 2) return null;
   const train = labelled.map(({ labels, source }): EncodedText => {
     const target = isMultiLabel ? { kind: 'labels' as const, labels } : classTarget(labels[0] ?? 0);
     return { ids: [], typeIds: [], target, source };
@@ -54,7 +54,7 @@ export async function fitLabelModel(
 }
 
 /** Returns the model's uncertainty about a text: the sum over the labels of the Bernoulli variance p(1 − p). */
-export function doubtOf(odds: readonly number[]): number {
+export function uncertaintyOf(odds: readonly number[]): number {
   return odds.reduce((sum, one) => sum + 1 / (2 + 2 * Math.cosh(one)), 0);
 }
 
@@ -72,9 +72,9 @@ export function meanAuroc(model: LabelModel, texts: readonly LabelledText[], few
 }
 
 /** The minimum numbers of held-out texts, and of positives and negatives among them. With fewer, an AUROC is mostly chance. */
-const [fewestAside, fewestCases] = [25, 5];
+const [minHeldOut, fewestCases] = [25, 5];
 /** The AUROC gain that doubling the labels must bring to count as helping, and the AUROC below which the model counts as not learning. */
-const [leastGain, leastAuroc] = [0.01, 0.7];
+const [minGain, minAuroc] = [0.01, 0.7];
 
 /**
  * Measures on the held-out texts how much the later half of the labels has improved the model. Returns null if there are too few held-out
@@ -88,9 +88,9 @@ export async function gainOf(
   progress: ProgressOptions = {},
 ): Promise<LabelGain | null> {
   const auroc = meanAuroc(model, aside, fewestCases);
-  if (auroc === null || aside.length < fewestAside) return null;
+  if (auroc === null || aside.length < minHeldOut) return null;
   const earlier = await fitLabelModel(labelled.slice(0, labelled.length >> 1), shape, progress);
   const before = (earlier && meanAuroc(earlier, aside, fewestCases)) ?? 0.5;
-  const verdict = auroc - before >= leastGain ? 'helping' : auroc < leastAuroc ? 'not-learning' : 'level';
+  const verdict = auroc - before >= minGain ? 'helping' : auroc < minAuroc ? 'not-learning' : 'level';
   return { verdict, auroc, before, aside: aside.length };
 }

@@ -2,9 +2,9 @@
 
 import { Failure } from '../../base/failure.ts';
 import type { ModelDefinition } from '../../model/model-definition.ts';
-import { mostTextTokens, plainReading, readingOf, type Reading } from '../../protocol/options/reading.ts';
+import { maxTextTokens, plainReading, readingOf, type Reading } from '../../protocol/options/reading.ts';
 import type { Task } from '../../protocol/results/run-events.ts';
-import { stepRoom, tokensWithin } from '../../training/batching/step-memory.ts';
+import { stepMemoryBudget, tokensWithin } from '../../training/batching/step-memory.ts';
 import { expectSupport, specOf, writes } from '../../protocol/tasks/index.ts';
 
 type Model = Pick<ModelDefinition, 'config' | 'virtualTokens'>;
@@ -24,7 +24,11 @@ type Chosen = {
  * Returns the maximum tokens of a prompt with its response that the model's positions and the memory allow. This is only a limit, since
  * each batch is as long as its rows need. It reveals nothing about any text, so a study's terms can fix it in advance.
  */
-function longestWritten({ config, virtualTokens }: Model, window: number | null, stepBytes = stepRoom(config)): number {
+function maxGenerativeTokens(
+  { config, virtualTokens }: Model,
+  window: number | null,
+  stepBytes = stepMemoryBudget(config),
+): number {
   return Math.min(
     config.maxPositions - virtualTokens,
     tokensWithin(config, stepBytes, window !== null),
@@ -36,7 +40,12 @@ function longestWritten({ config, virtualTokens }: Model, window: number | null,
  * @throws Failure data-invalid if the default limit would truncate most rows of a generative task, which teaches the model to invent
  * responses.
  */
-export function expectMostlyRead({ task, maxTokens }: Chosen, reading: Reading, cut: number, rows: number): void {
+export function expectMostlyUntruncated(
+  { task, maxTokens }: Chosen,
+  reading: Reading,
+  cut: number,
+  rows: number,
+): void {
   if (!writes(task) || maxTokens !== null || 2 * cut <= rows) return;
   throw new Failure(
     'data-invalid',
@@ -50,7 +59,7 @@ export function chooseReading({ task, maxTokens, readsWhole, stepBytes, system }
   const reading: Reading = !readsWhole
     ? { maxTokens: maxTokens ?? plainReading.maxTokens }
     : window === null || writes(task)
-      ? { maxTokens: maxTokens ?? longestWritten(model, window, stepBytes), whole: true }
+      ? { maxTokens: maxTokens ?? maxGenerativeTokens(model, window, stepBytes), whole: true }
       : forLabels(window, maxTokens, model);
   expectRoom(model, reading);
   return withSystem(reading, task, system);
@@ -69,7 +78,7 @@ export function withSystem(reading: Reading, task: Task, system: string | null |
  */
 function forLabels(window: number, maxTokens: number | null, { config, virtualTokens }: Model): Reading {
   const room = config.maxPositions - virtualTokens;
-  if (maxTokens === null) return { maxTokens: mostTextTokens, whole: true, window: Math.min(window, room) };
+  if (maxTokens === null) return { maxTokens: maxTextTokens, whole: true, window: Math.min(window, room) };
   return maxTokens <= room ? { maxTokens } : { maxTokens, window: Math.min(window, room) };
 }
 
@@ -77,7 +86,7 @@ function forLabels(window: number, maxTokens: number | null, { config, virtualTo
  * Returns the reading for inference with a saved model, which is the one that it was trained with. A published classifier reads whole
  * texts, in windows of up to 512 tokens.
  */
-export function readingToAsk(
+export function readingForInference(
   {
     sidecar,
     published,

@@ -8,7 +8,7 @@ import type { TrainOptions } from '../../protocol/options/run-options.ts';
 import { noteOf, type DataNote } from '../../protocol/words/note-words.ts';
 
 /** The minimum number of people per label. A rarer label could identify them. */
-const fewestPeople = 5;
+const minPeople = 5;
 
 type Chosen = Pick<TrainOptions, 'splitsByHash' | 'labels' | 'split' | 'data' | 'dataset'>;
 
@@ -23,16 +23,19 @@ async function areNamed({ labels, split, data, dataset }: Chosen): Promise<boole
  * Returns a note if a DP-SGD run derives its labels from the rows, and null otherwise.
  * @throws Failure option-invalid if too few people have one of those labels.
  */
-export async function labelsOutsideNoise(options: Chosen, { labels, examples }: TaskDataset): Promise<DataNote | null> {
+export async function unprotectedLabelsNote(
+  options: Chosen,
+  { labels, examples }: TaskDataset,
+): Promise<DataNote | null> {
   if (!options.splitsByHash || labels.length === 0 || (await areNamed(options))) return null;
   const people = labels.map(() => new Set<string | number>());
   for (const { label, annotations, person, row } of Object.values(examples).flat())
     for (const own of annotations ?? [{ label }]) people[own.label ?? -1]?.add(person ?? row);
-  const rare = people.filter(({ size }) => size < fewestPeople).length;
+  const rare = people.filter(({ size }) => size < minPeople).length;
   if (rare > 0)
     throw new Failure(
       'option-invalid',
-      `Fewer than ${fewestPeople} people have ${rare === 1 ? 'one' : rare} of the labels, and the model would give that away: its list of labels has no noise. Name all labels that could occur with --labels, or leave those rows out.`,
+      `Fewer than ${minPeople} people have ${rare === 1 ? 'one' : rare} of the labels, and the model would give that away: its list of labels has no noise. Name all labels that could occur with --labels, or leave those rows out.`,
     );
   return noteOf('labels-outside-noise', {}, 'Name the labels that could occur with --labels.');
 }

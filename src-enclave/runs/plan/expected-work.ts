@@ -1,7 +1,7 @@
 // Estimates the work of each stage of a run, in forward passes of one row through the whole model. Combined with this computer's speed it
 // predicts the duration before a run starts, and with the run's own speed it predicts the remaining time.
 
-import { usualBatch } from '../../protocol/options/usual-numbers.ts';
+import { defaultBatchSize } from '../../protocol/options/usual-numbers.ts';
 import type { RunPlan, Task } from '../../protocol/results/run-events.ts';
 import { trainingRecipe } from '../../training/recipe.ts';
 
@@ -30,17 +30,17 @@ export type RunShape = {
 };
 
 /** The number of folds that the app uses for cross-validation. */
-export const usualFolds = 5;
+export const defaultFolds = 5;
 
 /** The cost of a forward and backward pass through layers with frozen base weights, in forward passes. */
 export const stepCost = 2.5;
 /** The cost per row of the linear stage, once the rows have gone through the frozen model. */
 const fitCost = 0.3;
 
-const surely = (rows: number): Work[Stage] => ({ least: rows, most: rows });
+const exactWork = (rows: number): Work[Stage] => ({ least: rows, most: rows });
 
 function recipePasses({ task, isLong, isHeadFirst }: RunShape, rows: number): number {
-  const given = { batch: usualBatch(task), epochs: 3, learningRate: 1, headLearningRate: 1 };
+  const given = { batch: defaultBatchSize(task), epochs: 3, learningRate: 1, headLearningRate: 1 };
   return trainingRecipe(given, { rows, task, open: ['batch', 'epochs'], isLong: isLong && isHeadFirst }).epochs;
 }
 
@@ -55,14 +55,14 @@ export function expectedWork(shape: RunShape): Work {
     training(rows, isHeadFirst ? recipePasses(shape, Math.ceil(rows)) : passes);
   const { hospitals = 1, local = false, compare = false } = federation ?? {};
   const inOnePlace = (rows: number, tuning: number): Work[Stage] =>
-    isHeadFirst ? { least: fitCost * rows, most: fitCost * rows + tuning } : surely(tuning);
+    isHeadFirst ? { least: fitCost * rows, most: fitCost * rows + tuning } : exactWork(tuning);
   const inFolds = Math.max(0, folds - 1) * all;
   return {
-    reading: surely((isHeadFirst ? 1 : 1 - trainedShare) * all),
+    reading: exactWork((isHeadFirst ? 1 : 1 - trainedShare) * all),
     folds: inOnePlace(inFolds, cost * inFolds * passes),
-    training: federation === null ? inOnePlace(train, training(train, passes)) : surely(training(train, passes)),
-    localOnly: local ? inOnePlace(train, hospitals * byItself(train / hospitals)) : surely(0),
-    centralised: compare ? inOnePlace(train, byItself(train)) : surely(0),
+    training: federation === null ? inOnePlace(train, training(train, passes)) : exactWork(training(train, passes)),
+    localOnly: local ? inOnePlace(train, hospitals * byItself(train / hospitals)) : exactWork(0),
+    centralised: compare ? inOnePlace(train, byItself(train)) : exactWork(0),
   };
 }
 

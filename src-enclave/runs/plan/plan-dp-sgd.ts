@@ -5,8 +5,14 @@ import { Failure } from '../../base/failure.ts';
 import type { ModelDefinition } from '../../model/model-definition.ts';
 import { noiseKeyIn } from '../../privacy/noise-key.ts';
 import { planNoise } from '../../privacy/plan-noise.ts';
-import { rightGuesses } from '../../privacy/privacy-loss.ts';
-import type { DpSchedule, Learning, NoisyTraining, PlannedPrivacy, WantedPrivacy } from '../../protocol/dp/dp-plan.ts';
+import { bestAttackAccuracy } from '../../privacy/privacy-loss.ts';
+import type {
+  DpSchedule,
+  PrivacySpend,
+  NoisyTraining,
+  PlannedPrivacy,
+  WantedPrivacy,
+} from '../../protocol/dp/dp-plan.ts';
 import type { RunPlan } from '../../protocol/results/run-events.ts';
 import type { EncodedText } from '../../training/batching/encode.ts';
 import { textsByPerson } from '../../training/dp/dp-sgd.ts';
@@ -64,7 +70,7 @@ export function planPrivacy(
 ): PlannedPrivacy | null {
   const { privacy: wanted, federation, split } = recipe;
   if (wanted === undefined) return null;
-  if (splitsByHash) expectEachInOne([...(hospitals?.values() ?? [])]);
+  if (splitsByHash) expectOneHospitalPerPerson([...(hospitals?.values() ?? [])]);
   const parties = split ? new Map([[serverParty, train]]) : (hospitals ?? new Map([['train', train]]));
   const rounds = federation?.rounds ?? 1;
   const people = [...parties].map(([id, texts]) => [id, textsByPerson(texts).length] as const);
@@ -81,7 +87,7 @@ export function planPrivacy(
     ...wanted,
     isByPerson: [...parties.values()].some(isByPerson),
     mostLength: scheduleOf(recipe, most, rounds).clipNorm,
-    rightGuesses: Math.max(...[...known.values()].map((noise) => rightGuesses([noise]))),
+    rightGuesses: Math.max(...[...known.values()].map((noise) => bestAttackAccuracy([noise]))),
     parties: Object.fromEntries(ofEach),
   };
 }
@@ -90,7 +96,7 @@ export function planPrivacy(
  * Checks that no person has rows at several hospitals. Each hospital would spend the full budget on that person, so the run's ε would not
  * hold for them. @throws Failure option-invalid.
  */
-function expectEachInOne(hospitals: readonly (readonly EncodedText[])[]): void {
+function expectOneHospitalPerPerson(hospitals: readonly (readonly EncodedText[])[]): void {
   const people = hospitals.flatMap((texts) => [...new Set(texts.flatMap(({ person }) => person ?? []))]);
   if (new Set(people).size === people.length) return;
   throw new Failure(
@@ -100,7 +106,10 @@ function expectEachInOne(hospitals: readonly (readonly EncodedText[])[]): void {
 }
 
 /** Identifies the training party for the dataset's privacy accountant, and says whether its people may also occur at other parties. */
-export function whose({ privacy, data }: RunPlan, name: string): Pick<Learning, 'party' | 'sharesPeople'> {
+export function accountingParty(
+  { privacy, data }: RunPlan,
+  name: string,
+): Pick<PrivacySpend, 'party' | 'sharesPeople'> {
   // Earlier releases assigned rows, not people, to virtual hospitals.
   return { party: name, sharesPeople: privacy?.isByPerson === true && data.splitsByHash === undefined };
 }
@@ -110,5 +119,5 @@ export function plannedNoise(plan: RunPlan, party: string, folder: string): Site
   const { privacy } = plan;
   const noise = privacy?.parties[party];
   if (privacy === undefined || noise === undefined) return null;
-  return { ...noise, ...whose(plan, party), clipNorm: privacy.mostLength, key: () => noiseKeyIn(folder) };
+  return { ...noise, ...accountingParty(plan, party), clipNorm: privacy.mostLength, key: () => noiseKeyIn(folder) };
 }

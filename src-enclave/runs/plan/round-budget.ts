@@ -14,7 +14,7 @@ import { timeStep } from '../../local/time-step.ts';
 import { sumOf } from '../../base/sums.ts';
 
 /** The minimum number of rounds. Fewer would not give a learning curve. */
-const fewestRounds = 2;
+const minRounds = 2;
 /** The number of training batches, and of evaluation batches, to time. They range from short texts to long ones. */
 const samples = 3;
 /** A safety factor for what is not timed: compiling programs for new lengths, the journal and the report. */
@@ -47,7 +47,7 @@ export function estimateSeconds(work: RunWork, cost: RunCost, rounds: number): n
 /** Returns the largest number of rounds, up to `asked`, that fits the budget. It never reduces the number below two. */
 export function fittingRounds(work: RunWork, cost: RunCost, asked: number, budgetSeconds: number): number {
   let rounds = asked;
-  while (rounds > fewestRounds && estimateSeconds(work, cost, rounds) > budgetSeconds) rounds--;
+  while (rounds > minRounds && estimateSeconds(work, cost, rounds) > budgetSeconds) rounds--;
   return rounds;
 }
 

@@ -4,8 +4,8 @@ import type { Metrics, RunPlan } from '../../protocol/results/run-events.ts';
 import { plannedNoise, sizeSentence } from '../../protocol/dp/noise-costs.ts';
 import { inWords } from '../../protocol/words/sentence.ts';
 import { findingOf, type Finding } from '../../protocol/results/run-finding.ts';
-import { type ToldNote, noteOf } from '../../protocol/words/note-words.ts';
-import { fewCases } from '../../protocol/results/case-figures.ts';
+import { type CodedNote, noteOf } from '../../protocol/words/note-words.ts';
+import { minCasesForVerdict } from '../../protocol/results/case-figures.ts';
 import { sayCases } from '../../protocol/words/case-words.ts';
 import { findingLabel, rareBelow } from '../../protocol/results/decision.ts';
 import { learningAdvice } from '../../protocol/words/finding-words.ts';
@@ -14,27 +14,27 @@ import { Trainer } from '../../training/trainer.ts';
 import { countLabels } from '../../training/collapse-detection.ts';
 import { stepsOf, trainingHospitals } from './planned-steps.ts';
 import { expectedWork, shapeOfPlan } from './expected-work.ts';
-import { sayHours } from './what-fits.ts';
+import { longRunMessage } from './what-fits.ts';
 import type { Computer } from '../compute/measure-pace.ts';
-import { isSelected } from '../../protocol/datasets/dataset.ts';
+import { isActivelySampled } from '../../protocol/datasets/dataset.ts';
 import type { PreparedRun } from '../prepare-run.ts';
 
-export type RunWarning = { readonly code: string; readonly message: string; readonly note?: ToldNote };
+export type RunWarning = { readonly code: string; readonly message: string; readonly note?: CodedNote };
 
 /** With fewer steps, a hospital's adapter has barely moved from its initial values (measured in docs/accuracy.md). */
 const fewSteps = 30;
 
-export const earlierUnderNoise =
+export const earlierAdapterPrivacyWarning =
   'Epsilon covers this training only. What the earlier adapter learned of anybody, the new one may tell too.';
 
 /** Returns the warning that some texts were truncated. @param all The total number of texts. */
-export function cutTexts(truncated: number, all: number, maxTokens: number): string {
+export function truncatedTextsMessage(truncated: number, all: number, maxTokens: number): string {
   const [are, were] = truncated === 1 ? ['is', 'was'] : ['are', 'were'];
   return `${formatCount(truncated)} of ${formatCount(all)} texts ${are} longer than ${formatCount(maxTokens)} tokens and ${were} cut.`;
 }
 
 /** Returns the warning that a single input text was truncated at inference. */
-export function cutQuestion(maxTokens: number): string {
+export function truncatedQuestionMessage(maxTokens: number): string {
   return `Only the first ${formatCount(maxTokens)} tokens of the text were read, as in this model's training. The answer knows nothing of the rest.`;
 }
 
@@ -62,7 +62,7 @@ export function fewCasesIn(
   const counts = countLabels(rows, 2);
   const place = findingLabel(labels, counts);
   const [all = 0, count = 0, label = ''] = [counts[place], countLabels(test, 2)[place], labels[place]];
-  return count >= fewCases || all >= rareBelow * rows.length ? null : { count, all, label };
+  return count >= minCasesForVerdict || all >= rareBelow * rows.length ? null : { count, all, label };
 }
 
 export function fewCasesWarnings({
@@ -74,7 +74,7 @@ export function fewCasesWarnings({
   const args = plan.training.folds === undefined ? fewCasesIn(texts, labels) : null;
   if (args === null) return [];
   // Cross-validation is not suggested if active learning chose the training rows, because they are not a random sample.
-  const hasFolds = registered === null || !isSelected(registered.card);
+  const hasFolds = registered === null || !isActivelySampled(registered.card);
   const note = { code: hasFolds ? 'cases-few' : 'cases-few-labelled', args };
   const how = `Use cloister train --folds 5${plan.privacy === undefined ? '' : ', without --epsilon'}.`;
   return [{ code: 'cases-few', message: noteOf(note.code, args, hasFolds ? how : '').message, note }];
@@ -86,7 +86,7 @@ export async function longRunWarnings(
 ): Promise<readonly RunWarning[]> {
   const work = Object.values(expectedWork(shapeOfPlan(plan, options.local ?? false)));
   const passes = work.reduce((sum, { most }) => sum + most, 0) / plan.data.train;
-  const message = await sayHours(definition, texts.train, passes, { ...options, ...computing });
+  const message = await longRunMessage(definition, texts.train, passes, { ...options, ...computing });
   return message === null ? [] : [{ code: 'long-run', message }];
 }
 
@@ -102,11 +102,11 @@ export function warningsOf({
     note: { code, args },
   }));
   if (plan.adapter.from !== undefined && plan.privacy !== undefined)
-    warnings.push({ code: 'earlier-adapter', message: earlierUnderNoise });
+    warnings.push({ code: 'earlier-adapter', message: earlierAdapterPrivacyWarning });
   if (truncated > 0)
     warnings.push({
       code: 'text-truncated',
-      message: `${cutTexts(truncated, train + validation + test, maxTokens)} Raise --max-tokens to keep more of their words.`,
+      message: `${truncatedTextsMessage(truncated, train + validation + test, maxTokens)} Raise --max-tokens to keep more of their words.`,
     });
   // This advice is omitted under differential privacy, where more or smaller steps cost privacy.
   if (plan.privacy === undefined && trainingHospitals(plan) !== null && Math.round(stepsOf(plan)) < fewSteps)

@@ -11,25 +11,25 @@ type Texts = { readonly train: readonly EncodedText[]; readonly test: readonly E
 const noticedShare = 0.02;
 
 /** Returns a 32-bit hash of a text's tokens. Collisions are rare but possible. */
-function mixOf({ ids }: EncodedText): number {
+function tokenHash({ ids }: EncodedText): number {
   let mix = ids.length;
   for (const id of ids) mix = (Math.imul(mix, 31) + id) | 0;
   return mix;
 }
 
-function saysTheSame({ ids: one }: EncodedText, { ids: other }: EncodedText): boolean {
+function hasSameTokens({ ids: one }: EncodedText, { ids: other }: EncodedText): boolean {
   return one.length === other.length && Array.from(one).every((id, place) => id === other[place]);
 }
 
 /** Counts the test rows whose tokens are identical to those of a training row. */
 export function countRepeated({ train, test }: Texts): number {
-  const waiting = new Map(groupBy(test, mixOf));
+  const waiting = new Map(groupBy(test, tokenHash));
   let repeated = 0;
   for (const text of train) {
-    const mix = mixOf(text);
+    const mix = tokenHash(text);
     const alike = waiting.get(mix);
     if (alike === undefined) continue;
-    const others = alike.filter((one) => !saysTheSame(one, text));
+    const others = alike.filter((one) => !hasSameTokens(one, text));
     repeated += alike.length - others.length;
     waiting.set(mix, others);
   }
@@ -42,7 +42,7 @@ export function countOfKnownPeople({ train, test }: Texts): number {
   return test.filter(({ person }) => person !== undefined && people.has(person)).length;
 }
 
-export function seenWarnings(texts: Texts): readonly RunWarning[] {
+export function leakageWarnings(texts: Texts): readonly RunWarning[] {
   const all = texts.test.length;
   const [repeated, known] = [countRepeated(texts), countOfKnownPeople(texts)];
   const isNoticed = (rows: number): boolean => rows > noticedShare * all;

@@ -9,7 +9,7 @@ import { openNamedModel } from '../run-model.ts';
 import { supports, hasLabelSets } from '../../protocol/tasks/index.ts';
 
 /** Only this many characters of a text are tokenised and the rest is extrapolated, because the user is waiting for the result. */
-const mostCharacters = 10_000;
+const maxCharacters = 10_000;
 
 export type MeasureLengths = (
   texts: { readonly task: Task; readonly examples: readonly Example[] },
@@ -18,8 +18,8 @@ export type MeasureLengths = (
 
 function tokensOf({ first, second, answer }: Example, tokenizer: TextTokenizer): number {
   const text = [first, second, answer].filter((part) => part !== null).join('\n');
-  const { ids } = tokenizer.encode(text.slice(0, mostCharacters), { addSpecialTokens: true });
-  return Math.round(ids.length * Math.max(1, text.length / mostCharacters));
+  const { ids } = tokenizer.encode(text.slice(0, maxCharacters), { addSpecialTokens: true });
+  return Math.round(ids.length * Math.max(1, text.length / maxCharacters));
 }
 
 function rarerShareOf(examples: readonly Example[]): number | null {

@@ -14,7 +14,7 @@ import { largestBytes, programBytes, stepBytes, tokensWithin } from '../../train
 import { measurePace, tokenProducts, type Computer } from '../compute/measure-pace.ts';
 
 /** The memory limit for one step in int16. A step that needs more falls back to float32. */
-const mostInt16StepBytes = 2 ** 32;
+const maxInt16StepBytes = 2 ** 32;
 /** Each trained parameter needs five floats: its value, its gradient, the accumulated gradient and AdamW's two moments. */
 const bytesPerTrained = 5 * Float32Array.BYTES_PER_ELEMENT;
 
@@ -27,13 +27,13 @@ export function expectMemory(
   memory = memoryBytes(),
 ): void {
   const step = largestBytes(definition, texts);
-  const heldIn = (way: Arithmetic): number => weightBytes(weights, step < mostInt16StepBytes ? way : 'float32');
+  const heldIn = (way: Arithmetic): number => weightBytes(weights, step < maxInt16StepBytes ? way : 'float32');
   const held = heldIn(arithmetic);
   const room = memory - programBytes - bytesPerTrained * definition.layout.length;
   if (held + step <= room) return;
   const [form] = bytesPerParameter.find(([, bytes]) => parameters * bytes + step <= room) ?? [];
   const ofShort = weightBytes(weights, arithmetic);
-  const left = ofShort < held ? Math.min(room - ofShort, mostInt16StepBytes - 1) : room - held;
+  const left = ofShort < held ? Math.min(room - ofShort, maxInt16StepBytes - 1) : room - held;
   const tokens = tokensWithin(definition.config, left, true);
   const ways = [
     ...(heldIn('int16') + step <= room ? ['--arithmetic int16'] : []),
@@ -56,7 +56,7 @@ const fewProducts = 5e9 * longSeconds;
  * Returns a message with the estimated duration if training takes half an hour or more, and null otherwise.
  * @param passes The number of forward passes over these texts, with backward passes counted by their relative cost.
  */
-export async function sayHours(
+export async function longRunMessage(
   { config, head }: Pick<ModelDefinition, 'config' | 'head'>,
   texts: readonly EncodedText[],
   passes: number,

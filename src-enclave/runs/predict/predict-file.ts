@@ -7,7 +7,7 @@ import { productVersion } from '../../base/assets.ts';
 import { sha256Hex, sha256OfJson } from '../../base/digest.ts';
 import { expectDefined } from '../../base/expect.ts';
 import { asFailure, Failure, throwIfCancelled } from '../../base/failure.ts';
-import { oneAhead } from '../../base/one-ahead.ts';
+import { prefetchOne } from '../../base/one-ahead.ts';
 import type { ReadControls } from '../../data/readers/source-types.ts';
 import {
   unsureBelow,
@@ -17,7 +17,7 @@ import {
 } from '../../protocol/results/predictions.ts';
 import { wordTensors } from '../../model/adapters/word-file.ts';
 import { readingOf } from '../../protocol/options/reading.ts';
-import { usualBatch } from '../../protocol/options/usual-numbers.ts';
+import { defaultBatchSize } from '../../protocol/options/usual-numbers.ts';
 import { formatCount } from '../../report/format.ts';
 import { hasOffsets, writes } from '../../protocol/tasks/index.ts';
 import { charactersOf, labelIn, newRows, surveyRows, type NewRow, type NewSource, type Survey } from './new-rows.ts';
@@ -31,8 +31,8 @@ import { openTable, type Counted, type TablePlace } from './unfinished-table.ts'
 import { countLabels } from './label-lines.ts';
 
 /** The size limits of a chunk, which bound the work lost in an interruption: a few seconds with the built-in model. */
-const mostRows = 128;
-const mostCharacters = 64_000;
+const maxChunkRows = 128;
+const maxChunkCharacters = 64_000;
 
 type PredictionJob = PredictionRequest & NewSource & { readonly model: Predictor; readonly survey: Survey };
 
@@ -72,7 +72,7 @@ async function* piecesOf(rows: AsyncIterable<NewRow>, most: number): AsyncGenera
   let [piece, characters]: [NewRow[], number] = [[], 0];
   for await (const row of rows) {
     characters += charactersOf(row);
-    if (piece.push(row) < most && characters < mostCharacters) continue;
+    if (piece.push(row) < most && characters < maxChunkCharacters) continue;
     yield piece;
     [piece, characters] = [[], 0];
   }
@@ -82,7 +82,7 @@ async function* piecesOf(rows: AsyncIterable<NewRow>, most: number): AsyncGenera
 /** Yields each chunk with its encoded texts. `read` is null for chunks within the first `done` rows, which were predicted earlier. */
 async function* readPieces(job: PredictionJob, done: number, signal: AbortSignal) {
   const { model } = job;
-  const most = writes(model.task) ? usualBatch(model.task) : mostRows;
+  const most = writes(model.task) ? defaultBatchSize(model.task) : maxChunkRows;
   let rows = 0;
   for await (const piece of piecesOf(newRows(job, model.task, { signal }), most)) {
     rows += piece.length;
@@ -146,7 +146,7 @@ async function writeTable(job: PredictionJob, place: TablePlace, { signal, onPro
     const secondsLeft = createPace(survey);
     let [rows, characters] = [0, 0];
     onProgress({ done: counted.tally.rows, of: survey.rows, secondsLeft: null });
-    for await (const { piece, read } of oneAhead(readPieces(job, counted.tally.rows, signal))) {
+    for await (const { piece, read } of prefetchOne(readPieces(job, counted.tally.rows, signal))) {
       rows += piece.length;
       for (const row of piece) characters += charactersOf(row);
       if (read === null) continue;

@@ -5,10 +5,10 @@ import { setImmediate as turn } from 'node:timers/promises';
 import { expectDefined } from '../../base/expect.ts';
 import { Failure, throwIfCancelled } from '../../base/failure.ts';
 import type { Masked } from '../../data/identifiers/mask-text.ts';
-import { usualBatch } from '../../protocol/options/usual-numbers.ts';
+import { defaultBatchSize } from '../../protocol/options/usual-numbers.ts';
 import { writes } from '../../protocol/tasks/index.ts';
 import { planEvaluation } from '../../training/batching/batches.ts';
-import { answersTogether } from '../../training/generation/answers.ts';
+import { generationBatchSize } from '../../training/generation/answers.ts';
 import { encodeExamples, kindOf } from '../../tasks/index.ts';
 import type { Answer, Case, ReadCase } from '../../tasks/task-kind.ts';
 import type { Predictor } from './predictor.ts';
@@ -55,7 +55,7 @@ export async function readCases(model: Predictor, cases: readonly Case[]): Promi
 /**
  * The number of long texts that are predicted together. Their windows are batched separately, so only the last few batches are not full.
  */
-const longTogether = 128;
+const longTextsPerBatch = 128;
 
 function batchesOf(read: readonly Read[], size: number): readonly (readonly Read[])[] {
   const lengths = read.map(({ encoded }) => encoded.ids.length);
@@ -72,8 +72,8 @@ export async function answerCases(
   const short = read.filter(({ encoded }) => encoded.windows === undefined);
   const long = read.filter(({ encoded }) => encoded.windows !== undefined);
   const answers = new Map<ReadCase, Answer | undefined>();
-  const together = writes(model.task) ? answersTogether : usualBatch(model.task);
-  for (const batch of [...batchesOf(short, together), ...batchesOf(long, longTogether)]) {
+  const together = writes(model.task) ? generationBatchSize : defaultBatchSize(model.task);
+  for (const batch of [...batchesOf(short, together), ...batchesOf(long, longTextsPerBatch)]) {
     throwIfCancelled(signal);
     const answered = await kindOf(model.task).predict(model, batch, signal);
     for (const [row, one] of batch.entries()) answers.set(one, answered[row]);

@@ -11,10 +11,10 @@ import type { Task } from '../../protocol/results/run-events.ts';
 import type { EvaluateOptions } from '../../protocol/options/run-options.ts';
 import type { ModelFacts } from '../../protocol/results/tried-models.ts';
 import { ModelSession } from '../../training/model-session.ts';
-import { chooseReading, readingToAsk, withSystem } from '../plan/choose-reading.ts';
+import { chooseReading, readingForInference, withSystem } from '../plan/choose-reading.ts';
 import { computingFor } from '../compute/model-computing.ts';
 import { adapterFolder } from '../../model/adapters/adapter-folder.ts';
-import { openAnswerer } from '../open-adapter.ts';
+import { openInferenceModel } from '../open-adapter.ts';
 import { hasPair, writes } from '../../protocol/tasks/index.ts';
 import { classesOf } from '../../model/model-definition.ts';
 import type { TrainedModel } from '../../tasks/task-kind.ts';
@@ -40,16 +40,16 @@ type PredictorChoice = Pick<
 };
 
 /** Returns the reading used in training, except that a generative model accepts prompts as long as it can hold, as with `generate`. */
-export function askedReading(task: Task, model: Parameters<typeof readingToAsk>[0]): Reading {
+export function askedReading(task: Task, model: Parameters<typeof readingForInference>[0]): Reading {
   const { sidecar: trained, definition } = model;
-  if (!writes(task) || (trained !== null && trained.whole !== true)) return readingToAsk(model);
+  if (!writes(task) || (trained !== null && trained.whole !== true)) return readingForInference(model);
   const { maxTokens } = chooseReading({ task, maxTokens: null, readsWhole: true }, definition);
   return readingOf({ ...trained, maxTokens: Math.max(maxTokens, trained?.maxTokens ?? 0), whole: true });
 }
 
-/** @throws Failure as `openAnswerer`, and engine-failed. */
+/** @throws Failure as `openInferenceModel`, and engine-failed. */
 export async function openPredictor(choice: PredictorChoice): Promise<Predictor> {
-  const { checkpoint, definition, parameters, sidecar, decision, published } = await openAnswerer(choice);
+  const { checkpoint, definition, parameters, sidecar, decision, published } = await openInferenceModel(choice);
   try {
     const { head, layout } = definition;
     const classes = classesOf(head);

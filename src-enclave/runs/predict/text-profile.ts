@@ -19,14 +19,14 @@ import { evenlySpread } from '../../training/evaluation/evaluation.ts';
 import { completionStart } from '../../model/objectives/next-token.ts';
 
 /** The minimum number of texts for a profile. The mean of fewer would reveal too much about each text. */
-const leastProfiled = 50;
-const mostProfiled = 2000;
+const minProfiled = 50;
+const maxProfiled = 2000;
 /** The minimum number of new texts for a comparison. The mean of fewer is too uncertain to base a warning on. */
-const leastCompared = 20;
+const minCompared = 20;
 /** The cosine similarity of the two means below which the wording counts as different. docs/predict.md lists typical values. */
-const leastSimilarity = 0.9;
+const minSimilarity = 0.9;
 /** The lengths count as different if the typical new text is longer or shorter by more than this factor. */
-const mostLengthRatio = 2;
+const maxLengthRatio = 2;
 
 /** Running sums over texts. They are plain data so that they can be journalled. */
 type TextSums = { texts: number; logTokens: number; readonly words: number[] };
@@ -59,16 +59,16 @@ export function addText(sums: TextSums, text: EncodedText): void {
   sums.logTokens += Math.log(Math.max(1, read.length));
 }
 
-const usualTokens = ({ texts, logTokens }: TextSums): number => Math.round(Math.exp(logTokens / texts));
+const typicalTokens = ({ texts, logTokens }: TextSums): number => Math.round(Math.exp(logTokens / texts));
 
 /** Returns the profile of the training texts. Returns null if there are too few texts or if training used DP-SGD. */
 export function profileOf(texts: readonly EncodedText[], isPrivate: boolean): TextProfile | null {
-  if (isPrivate || texts.length < leastProfiled) return null;
+  if (isPrivate || texts.length < minProfiled) return null;
   const sums = noTexts();
-  for (const text of evenlySpread(texts, mostProfiled)) addText(sums, text);
+  for (const text of evenlySpread(texts, maxProfiled)) addText(sums, text);
   return {
     texts: sums.texts,
-    tokens: usualTokens(sums),
+    tokens: typicalTokens(sums),
     words: sums.words.map((sum) => Math.round((1000 * sum) / sums.texts)),
   };
 }
@@ -79,19 +79,19 @@ const squaredLength = (mean: readonly number[], count: number): number =>
 
 /** Compares new texts with the profile. Returns null if there is no profile or there are too few new texts. */
 export function shiftFrom(profile: TextProfile | null, sums: TextSums): Shift | null {
-  if (profile === null || sums.texts < leastCompared) return null;
+  if (profile === null || sums.texts < minCompared) return null;
   const trained = profile.words.map((thousandths) => thousandths / 1000);
   const fresh = sums.words.map((sum) => sum / sums.texts);
   const cosine =
     dot(trained, fresh) / Math.sqrt(squaredLength(trained, profile.texts) * squaredLength(fresh, sums.texts));
   const similarity = Math.round(100 * Math.min(1, Math.max(0, cosine))) / 100;
-  const tokens = usualTokens(sums);
+  const tokens = typicalTokens(sums);
   return {
     similarity,
     tokens,
     trainedTokens: profile.tokens,
-    hasOtherWords: similarity < leastSimilarity,
-    hasOtherLength: Math.max(tokens / profile.tokens, profile.tokens / tokens) > mostLengthRatio,
+    hasOtherWords: similarity < minSimilarity,
+    hasOtherLength: Math.max(tokens / profile.tokens, profile.tokens / tokens) > maxLengthRatio,
   };
 }
 

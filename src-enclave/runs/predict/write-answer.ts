@@ -10,12 +10,12 @@ import type { GenerateOptions } from '../../protocol/options/run-options.ts';
 import { streamAnswer } from '../../training/generation/answers.ts';
 import { decide } from '../../tasks/single-label/decision.ts';
 import { ModelSession } from '../../training/model-session.ts';
-import { suitingArithmetic } from '../compute/model-computing.ts';
-import { readingToAsk, withSystem } from '../plan/choose-reading.ts';
-import { openAnswerer, type Answerer } from '../open-adapter.ts';
+import { chooseArithmetic } from '../compute/model-computing.ts';
+import { readingForInference, withSystem } from '../plan/choose-reading.ts';
+import { openInferenceModel, type InferenceModel } from '../open-adapter.ts';
 import { plainReading } from '../../protocol/options/reading.ts';
 import { askedText } from './asked-text.ts';
-import { cutQuestion } from '../plan/run-warnings.ts';
+import { truncatedQuestionMessage } from '../plan/run-warnings.ts';
 import { markedUp } from '../../protocol/tasks/spans/offsets.ts';
 import { foundSpans } from '../../tasks/spans/index.ts';
 import { hasOffsets, hasPair, hasLabelSets } from '../../protocol/tasks/index.ts';
@@ -33,7 +33,7 @@ export async function* writeAnswer(
   signal: AbortSignal,
   warn: (message: string) => void,
 ): AsyncGenerator<string, void, void> {
-  const answerer = await openAnswerer(options);
+  const answerer = await openInferenceModel(options);
   const { checkpoint, definition, parameters } = answerer;
   try {
     // A model that has learned from redacted texts gets its question redacted too, as in `predict`.
@@ -42,7 +42,7 @@ export async function* writeAnswer(
       ? (await import('../../data/identifiers/default-masked.ts')).editedAs(masking, typed).text
       : typed;
     // A classifier uses float32, because classifying one text takes less time than quantising the weights would.
-    const arithmetic = await suitingArithmetic(
+    const arithmetic = await chooseArithmetic(
       checkpoint,
       options,
       definition.head.kind === 'languageModel' ? ['int16'] : [],
@@ -78,7 +78,7 @@ type Classifying = {
 
 async function* classesOf(
   text: string,
-  { checkpoint, sidecar, decision, published }: Answerer,
+  { checkpoint, sidecar, decision, published }: InferenceModel,
   { session, parameters, warn }: Classifying,
   signal: AbortSignal,
 ): AsyncGenerator<string, void, void> {
@@ -89,12 +89,12 @@ async function* classesOf(
       'This adapter compares two texts. Try it on rows of a file: cloister evaluate.',
     );
   const example = { row: 0, first: text, second: null, label: 0, answer: null };
-  const reading = readingToAsk({ sidecar, published, definition: session.definition });
+  const reading = readingForInference({ sidecar, published, definition: session.definition });
   const { texts, truncated } = encodeExamples([example], checkpoint.tokenizer(), checkpoint.config, {
     ...reading,
     task,
   });
-  if (truncated > 0) warn(cutQuestion(reading.maxTokens));
+  if (truncated > 0) warn(truncatedQuestionMessage(reading.maxTokens));
   const { logits } = await session.predict(texts, 1, parameters, signal);
   const labels = sidecar?.labels ?? published?.labels;
   if (hasOffsets(task)) {

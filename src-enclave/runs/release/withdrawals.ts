@@ -74,7 +74,7 @@ export async function withdrawalsOf(adapter: string, lineage: Lineage, records: 
 type Descendant = { readonly kind: 'run' | 'study'; readonly id: string; readonly rounds: number };
 
 /** Writes one entry for each ancestor that learned from a registered dataset. registry/descendants.ts reads them. */
-export async function logDescent(log: AuditLog, { kind, id, rounds }: Descendant, parents: Lineage): Promise<void> {
+export async function logAncestors(log: AuditLog, { kind, id, rounds }: Descendant, parents: Lineage): Promise<void> {
   for (const ancestor of parents.flatMap(({ run }) => auditName(run ?? '') || []))
     await log.append({
       action: 'adapter.continued',

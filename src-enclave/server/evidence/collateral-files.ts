@@ -4,9 +4,9 @@
 import { readFile, stat } from 'node:fs/promises';
 import { Failure } from '../../base/failure.ts';
 
-const largestFileBytes = 150_000;
+const maxFileBytes = 150_000;
 /** An evidence message holds at most sixteen items of collateral, and a host's certificate table supplies up to five of them. */
-const mostFiles = 11;
+const maxFiles = 11;
 
 async function readOne(file: string): Promise<Uint8Array> {
   const refused = (why: string, options?: ErrorOptions): Failure =>
@@ -16,8 +16,8 @@ async function readOne(file: string): Promise<Uint8Array> {
     // Only regular files are read, because a pipe could block for ever and a device might never end.
     const found = await stat(file);
     if (!found.isFile()) throw new TypeError('not a file');
-    if (found.size > largestFileBytes)
-      throw refused(`is larger than ${largestFileBytes} bytes: no file of a maker is so large`);
+    if (found.size > maxFileBytes)
+      throw refused(`is larger than ${maxFileBytes} bytes: no file of a maker is so large`);
     bytes = new Uint8Array(await readFile(file));
   } catch (error) {
     if (error instanceof Failure) throw error;
@@ -29,7 +29,7 @@ async function readOne(file: string): Promise<Uint8Array> {
 
 /** @throws Failure option-invalid if a file is missing, empty or too large, or if there are too many files. */
 export async function readCollateral(files: readonly string[]): Promise<readonly Uint8Array[]> {
-  if (files.length > mostFiles)
-    throw new Failure('option-invalid', `--collateral takes at most ${mostFiles} files. Put certificates into one.`);
+  if (files.length > maxFiles)
+    throw new Failure('option-invalid', `--collateral takes at most ${maxFiles} files. Put certificates into one.`);
   return await Promise.all(files.map(readOne));
 }

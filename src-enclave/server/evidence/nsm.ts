@@ -11,11 +11,11 @@ import { Failure } from '../../base/failure.ts';
 import type { EvidenceProvider, ProviderOptions } from './provider.ts';
 
 const defaultHelperMs = 10_000;
-const largestDocumentBytes = 1 << 16;
+const maxDocumentBytes = 1 << 16;
 
 async function run(helper: string, args: readonly string[], timeoutMs: number): Promise<Uint8Array> {
   return await new Promise((resolve, reject) => {
-    const limits = { timeout: timeoutMs, maxBuffer: largestDocumentBytes, killSignal: 'SIGKILL' } as const;
+    const limits = { timeout: timeoutMs, maxBuffer: maxDocumentBytes, killSignal: 'SIGKILL' } as const;
     execFile(helper, [...args], { ...limits, encoding: 'buffer', env: {}, shell: false }, (error, output) => {
       if (error === null && output.length > 0) return resolve(new Uint8Array(output));
       reject(

@@ -12,14 +12,14 @@ import { defaultTpm, providerNames, type EvidenceProvider, type ProviderOptions 
  * The maximum number of pending requests for evidence. Any peer triggers one before it is authenticated, so without a limit a stranger who
  * connects and leaves could block the hospitals indefinitely. Further peers are told to retry, which hospitals do.
  */
-const mostWaiting = 64;
+const maxPending = 64;
 
 export function bounded({ name, make }: EvidenceProvider): EvidenceProvider {
   let waiting = 0;
   return {
     name,
     make: async (reportData, peerNonce) => {
-      if (waiting >= mostWaiting)
+      if (waiting >= maxPending)
         throw new Failure('server-failed', 'Too many ask the server to prove itself at once. Try again in a moment.');
       waiting++;
       try {

@@ -24,9 +24,9 @@ const codes = {
 const busy = new Set([0x908, 0x90a, 0x922]);
 const attempts = 50;
 const headerBytes = 10;
-const largestAnswerBytes = 4096;
+const maxResponseBytes = 4096;
 /** The response timeout. A TPM can take up to a minute to generate an RSA key. */
-const longestAnswerMs = 120_000;
+const responseTimeoutMs = 120_000;
 
 export const u16 = (value: number): Buffer => Buffer.of(value >> 8, value);
 export const u32 = (value: number): Buffer => Buffer.of(value >>> 24, value >> 16, value >> 8, value);
@@ -54,7 +54,7 @@ async function deviceLine(path: string): Promise<Line> {
   return {
     exchange: async (bytes) => {
       await device.write(bytes);
-      const { buffer, bytesRead } = await device.read(Buffer.alloc(largestAnswerBytes));
+      const { buffer, bytesRead } = await device.read(Buffer.alloc(maxResponseBytes));
       return buffer.subarray(0, bytesRead);
     },
     close: async () => await device.close(),
@@ -65,13 +65,12 @@ async function deviceLine(path: string): Promise<Line> {
 function socketLine(path: string): Line {
   return {
     exchange: async (bytes) => {
-      const socket = createConnection({ path, signal: AbortSignal.timeout(longestAnswerMs) });
+      const socket = createConnection({ path, signal: AbortSignal.timeout(responseTimeoutMs) });
       socket.write(bytes);
       let answer = Buffer.alloc(0);
       for await (const chunk of socket) {
         answer = Buffer.concat([answer, chunk]);
-        if (answer.length >= headerBytes && answer.length >= Math.min(answer.readUInt32BE(2), largestAnswerBytes))
-          break;
+        if (answer.length >= headerBytes && answer.length >= Math.min(answer.readUInt32BE(2), maxResponseBytes)) break;
       }
       return answer;
     },

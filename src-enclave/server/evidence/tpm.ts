@@ -6,7 +6,7 @@ import { type Bytes, toHex } from '../../attestation/bytes.ts';
 import { shortReportData } from '../../attestation/connection-binding.ts';
 import { sha256Hex } from '../../base/digest.ts';
 import { Failure } from '../../base/failure.ts';
-import { createInTurn } from '../../base/in-turn.ts';
+import { createSerialQueue } from '../../base/in-turn.ts';
 import type { EvidenceProvider } from './provider.ts';
 import { sized, u16, u32, withTpm, type Tpm } from './tpm-commands.ts';
 
@@ -116,7 +116,7 @@ export async function tpmProvider(path: string): Promise<EvidenceProvider> {
     await readPcrs(tpm);
     return await attestationKey(tpm);
   });
-  const inTurn = createInTurn();
+  const inTurn = createSerialQueue();
   return {
     name: 'tpm',
     make: async (reportData) => {

@@ -6,14 +6,14 @@ import { randomBytes } from 'node:crypto';
 import { access, mkdir, open, readFile, rmdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { Failure, hasCode } from '../../base/failure.ts';
-import { createInTurn } from '../../base/in-turn.ts';
+import { createSerialQueue } from '../../base/in-turn.ts';
 import type { EvidenceMessage } from '../../channel/evidence-message.ts';
 import { readCertificateTable } from './certificate-table.ts';
 import { readCollateral } from './collateral-files.ts';
 import type { EvidenceProvider, ProviderOptions } from './provider.ts';
 
 const attempts = 5;
-const largestBlobBytes = 1 << 17;
+const maxBlobBytes = 1 << 17;
 
 /** Creates and removes report entries. Tests replace the kernel's behaviour with an ordinary folder. */
 export type ReportEntries = {
@@ -47,7 +47,7 @@ async function withEntry<T>(folder: string, entries: ReportEntries, work: (entry
 
 async function bounded(path: string): Promise<Uint8Array> {
   const bytes = await readFile(path);
-  if (bytes.length > largestBlobBytes) throw new RangeError('a report is far smaller');
+  if (bytes.length > maxBlobBytes) throw new RangeError('a report is far smaller');
   return new Uint8Array(bytes);
 }
 
@@ -143,7 +143,7 @@ export async function tsmProvider(
   await readCollateral(collateralFiles);
   // Requests are serialised. The chip produces one report at a time and each read blocks a thread in Node's pool, so many at once would
   // stall all file access.
-  const inTurn = createInTurn();
+  const inTurn = createSerialQueue();
   const ask = async (reportData: Uint8Array): Promise<EvidenceMessage> => {
     try {
       const blobs = await withEntry(tsmFolder, entries, async (entry) => await readBlobs(entry, reportData));

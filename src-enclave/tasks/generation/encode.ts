@@ -7,13 +7,13 @@ import type { Example } from '../../data/task-data.ts';
 import type { ModelConfig } from '../../model/config.ts';
 import { completionStart } from '../../model/objectives/next-token.ts';
 import type { Completion } from '../../model/objectives/objective.ts';
-import { sharedStart } from '../../model/tokenizer/chat-conversation.ts';
+import { commonPrefixLength } from '../../model/tokenizer/chat-conversation.ts';
 import type { TextTokenizer } from '../../model/tokenizer/text-tokenizer.ts';
 import type { Reading } from '../../protocol/options/reading.ts';
 import type { FreshText } from '../../training/batching/encode.ts';
 
 /** The default token budget of a response whose length is neither known nor set by the user. */
-export const usualAnswerTokens = 256;
+export const defaultResponseTokens = 256;
 
 /** `answer` is null if the response is still to be generated. */
 type Written = Pick<Example, 'first' | 'answer'> & Partial<Pick<Example, 'row'>>;
@@ -41,7 +41,7 @@ function cutQuestion(ids: readonly number[], tokenizer: TextTokenizer, room: num
  * other does not need. A response that is still to be generated (null) then takes none of the budget, but some of the model's positions are
  * reserved for it.
  */
-function roomsOf(
+function tokenBudgets(
   { maxTokens, whole }: Reading,
   { maxPositions }: Model,
   needed: { readonly question: number; readonly answer: number | null },
@@ -49,7 +49,7 @@ function roomsOf(
   const half = Math.floor(maxTokens / 2);
   if (whole !== true) return { question: maxTokens - half, answer: half };
   if (needed.answer === null) {
-    const toWrite = Math.min(usualAnswerTokens, Math.floor(maxPositions / 4));
+    const toWrite = Math.min(defaultResponseTokens, Math.floor(maxPositions / 4));
     return { question: Math.min(maxTokens, maxPositions - toWrite), answer: 1 };
   }
   const answer = Math.min(needed.answer, Math.max(half, maxTokens - needed.question));
@@ -64,7 +64,7 @@ function exchange(
 ): FreshText {
   const end = tokenizer.chat().endId ?? config.eosTokenIds[0];
   const ended = [...(said ?? []), ...(end === undefined ? [] : [end])];
-  const room = roomsOf(reading, config, { question: asked.length, answer: said === null ? null : ended.length });
+  const room = tokenBudgets(reading, config, { question: asked.length, answer: said === null ? null : ended.length });
   const question = cutQuestion(asked, tokenizer, room.question);
   const unread = asked.length - question.length + Math.max(0, (said?.length ?? 0) - room.answer);
   return encoded([...question, ...ended.slice(0, room.answer)], { start: question.length }, unread);
@@ -78,7 +78,7 @@ function throughTemplate(messages: readonly Message[], tokenizer: TextTokenizer,
   const { text, answers } = tokenizer.conversation(messages);
   const ids = plainIds(text, tokenizer);
   // A token that spans the character position belongs to the text after it.
-  const tokenAt = (place: number): number => sharedStart(plainIds(text.slice(0, place), tokenizer), ids);
+  const tokenAt = (place: number): number => commonPrefixLength(plainIds(text.slice(0, place), tokenizer), ids);
   const turns: { readonly start: number; readonly said: number; readonly end: number }[] = [];
   for (const [from, to] of answers) {
     const [start, said] = [tokenAt(from), tokenAt(to)];

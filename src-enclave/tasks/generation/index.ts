@@ -6,7 +6,7 @@ import { isEncoder } from '../../model/config.ts';
 import { unreadOf } from '../../training/evaluation/evaluation.ts';
 import { writeAnswers } from '../../training/generation/answers.ts';
 import type { TaskKind } from '../task-kind.ts';
-import { encodeAnswer, encodeConversation, encodePlainText, usualAnswerTokens } from './encode.ts';
+import { encodeAnswer, encodeConversation, encodePlainText, defaultResponseTokens } from './encode.ts';
 
 const writing = (encode: TaskKind['encode']): TaskKind => ({
   encode: (example, tokenizer, config, options) => {
@@ -28,7 +28,7 @@ const writing = (encode: TaskKind['encode']): TaskKind => ({
   }),
   predict: async (model, batch, signal) => {
     const writer = { ...model, tokenizer: model.checkpoint.tokenizer() };
-    const room = model.whole ? usualAnswerTokens : Math.floor(model.maxTokens / 2);
+    const room = model.whole ? defaultResponseTokens : Math.floor(model.maxTokens / 2);
     const written = await writeAnswers(
       writer,
       batch.map(({ encoded }) => encoded),

@@ -11,7 +11,7 @@ import { mixOf } from '../../training/linear/label-prior.ts';
 type Two = readonly [number, number];
 type Point = { readonly x: Two; readonly isCase: boolean };
 
-const fewestRows = 10;
+const minRows = 10;
 /** The precisions of the Gaussian priors. A label with few positives stays close to the calibration of all labels. */
 const precisions = { ofAll: [0.5, 0.5], ofOne: [10, 4] } as const;
 /** The weight of macro-F1 relative to micro-F1. It lowers the thresholds of rare labels at almost no cost to the common ones. */
@@ -84,7 +84,7 @@ function thresholdsOf(probabilities: readonly (readonly number[])[]): readonly n
 
 /** Fits the calibration and the thresholds. Returns null if there are too few rows or a logit is not finite. */
 export function fitDecision(logits: readonly ArrayLike<number>[], texts: readonly Targeted[]): Decision | null {
-  if (texts.length < fewestRows || logits.some((row) => !Array.from(row).every(Number.isFinite))) return null;
+  if (texts.length < minRows || logits.some((row) => !Array.from(row).every(Number.isFinite))) return null;
   const truth = texts.map((text) => new Set(labelsOf(text)));
   const points = Array.from(mixOf(texts, logits[0]?.length ?? 0).prior, (prior, label) =>
     logits.map((row, at): Point => ({ x: [row[label] ?? 0, prior], isCase: truth[at]?.has(label) === true })),

@@ -2,7 +2,7 @@
 // label.
 
 import { newClassifier } from '../../model/heads/published-classifier.ts';
-import { usualBatch } from '../../protocol/options/usual-numbers.ts';
+import { defaultBatchSize } from '../../protocol/options/usual-numbers.ts';
 import { encodeLabelled } from '../../training/batching/encode.ts';
 import type { TaskKind } from '../task-kind.ts';
 import { decide } from './decision.ts';
@@ -18,7 +18,7 @@ export const multiLabel: TaskKind = {
   evaluator: multiLabelEvaluator,
   predict: async ({ session, parameters, task, labels: { length }, decision }, batch, signal) => {
     const texts = batch.map(({ encoded }) => encoded);
-    const { logits } = await session.predict(texts, usualBatch(task), parameters, signal);
+    const { logits } = await session.predict(texts, defaultBatchSize(task), parameters, signal);
     return batch.map((_, row) => {
       const { labels, probabilities } = decide(logits.subarray(row * length, (row + 1) * length), decision);
       return { kind: 'labels', labels, probabilities: [...probabilities] };

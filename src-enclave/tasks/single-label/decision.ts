@@ -6,7 +6,7 @@ import { sigmoid } from '../../model/objectives/label-set.ts';
 import { sumBy } from '../../base/sums.ts';
 import { expectDefined } from '../../base/expect.ts';
 import {
-  fewestToFind,
+  minTargetSensitivity,
   findingLabel,
   rareBelow,
   type Decision,
@@ -20,9 +20,9 @@ export type Decided = { readonly probabilities: Float64Array; readonly label: nu
 type Scored = { readonly score: number; readonly isCase: boolean };
 
 /** The minimum numbers of rows, and of rows in each of two classes, that are needed to calibrate the probabilities. */
-const fewestRows = 10;
-const fewestCases = 2;
-const largestScale = 100;
+const minRows = 10;
+const minCases = 2;
+const maxScale = 100;
 /** The precision of a Gaussian prior on the logarithm of the scale. It keeps the scale near 1 if there are few rows. */
 const priorPrecision = 0.5;
 const thresholdsTried = 400;
@@ -64,7 +64,7 @@ function rootOf(rising: (x: number) => number, from: number, to: number): number
  * scale.
  */
 function bestScale(slope: (scale: number) => number): number {
-  const bound = Math.log(largestScale);
+  const bound = Math.log(maxScale);
   return Math.exp(rootOf((log) => Math.exp(log) * slope(Math.exp(log)) + priorPrecision * log, -bound, bound));
 }
 
@@ -130,7 +130,7 @@ function operatingPoints(rows: readonly Scored[], cases: number, fitted: number)
     if (isCase) found++;
     const next = sorted[index + 1]?.score ?? score - 1;
     const hundredths = Math.floor((100 * found) / cases);
-    if (next === score || hundredths === reached || hundredths < fewestToFind) continue;
+    if (next === score || hundredths === reached || hundredths < minTargetSensitivity) continue;
     reached = hundredths;
     const halfway = sigmoid((score + next) / 2);
     points.push({
@@ -153,14 +153,14 @@ export function fitDecision(
   labels: readonly string[],
 ): Decision | null {
   if (logits.length !== truth.length) throw new RangeError('there must be logits for each row');
-  if (labels.length < 2 || truth.length < fewestRows) return null;
+  if (labels.length < 2 || truth.length < minRows) return null;
   if (logits.some((row) => !Array.from(row).every(Number.isFinite))) return null;
   const common = { schema: 1, rows: truth.length } as const;
   if (labels.length > 2) return { ...common, scale: temperatureScale(logits, truth), finding: null };
   const counts = labels.map((_, label) => truth.filter((own) => own === label).length);
   const label = findingLabel(labels, counts);
   const cases = at(counts, label);
-  if (Math.min(...counts) < fewestCases) return null;
+  if (Math.min(...counts) < minCases) return null;
   const rows = logits.map((row, index): Scored => ({
     score: at(row, label) - at(row, 1 - label),
     isCase: truth[index] === label,

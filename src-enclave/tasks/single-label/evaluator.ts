@@ -8,7 +8,7 @@ import { decide, softmax, fitDecision } from './decision.ts';
 import type { EncodedText } from '../../training/batching/encode.ts';
 import { findingCurves } from './finding-curves.ts';
 import { classificationMetrics } from '../../training/evaluation/metrics.ts';
-import { byGroup, sureAnswers, type Answered } from './slice-metrics.ts';
+import { byGroup, confidentPredictions, type ScoredPrediction } from './slice-metrics.ts';
 import type { Decision } from '../../protocol/results/decision.ts';
 import { unreadOf, type Evaluator, type Judgement } from '../../training/evaluation/evaluation.ts';
 import { classOf } from '../../model/objectives/objective.ts';
@@ -48,7 +48,7 @@ export function judgeLogits(
     labels.length,
     said,
   );
-  const answered = decided.map(({ label, probabilities: ofText }, index): Answered => ({
+  const answered = decided.map(({ label, probabilities: ofText }, index): ScoredPrediction => ({
     isRight: label === truth[index],
     sure: ofText[label] ?? 0,
     group: texts[index]?.group,
@@ -63,7 +63,7 @@ export function judgeLogits(
     auroc,
     expectedCalibrationError,
     brier,
-    ...sureAnswers(answered),
+    ...confidentPredictions(answered),
     ...byGroup(answered),
     ...(labels.length === 2 ? { finding: findingIn(matrix, probabilities, truth, decision) } : {}),
     ...unreadOf(texts),

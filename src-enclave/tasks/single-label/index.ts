@@ -3,7 +3,7 @@
 import { expectDefined } from '../../base/expect.ts';
 import { newClassifier } from '../../model/heads/published-classifier.ts';
 import { classTarget } from '../../model/objectives/objective.ts';
-import { usualBatch } from '../../protocol/options/usual-numbers.ts';
+import { defaultBatchSize } from '../../protocol/options/usual-numbers.ts';
 import { decidingPassage, type DecidingPassage } from '../../training/attribution/passage.ts';
 import { encodeLabelled } from '../../training/batching/encode.ts';
 import type { ReadCase, TaskKind, TrainedModel } from '../task-kind.ts';
@@ -26,7 +26,7 @@ export const singleLabel: TaskKind = {
   predict: async (model, batch, signal) => {
     const { session, parameters, task, labels, decision } = model;
     const texts = batch.map(({ encoded }) => encoded);
-    const { logits, windowLogits } = await session.predict(texts, usualBatch(task), parameters, signal);
+    const { logits, windowLogits } = await session.predict(texts, defaultBatchSize(task), parameters, signal);
     return batch.map((read, row) => {
       const { label, probabilities } = decide(
         logits.subarray(row * labels.length, (row + 1) * labels.length),

@@ -5,7 +5,7 @@ import type { Example } from '../../data/task-data.ts';
 import { noTag } from '../../model/objectives/token-tags.ts';
 import type { TextTokenizer } from '../../model/tokenizer/text-tokenizer.ts';
 import type { Reading } from '../../protocol/options/reading.ts';
-import { wordsIn, type Stretch } from '../../protocol/tasks/spans/words.ts';
+import { wordsIn, type TextRange } from '../../protocol/tasks/spans/words.ts';
 import { TextTooLong, type FreshText } from '../../training/batching/encode.ts';
 import { passagesOf } from '../../training/batching/passages.ts';
 import { tagsOf } from './tags.ts';
@@ -26,7 +26,7 @@ export function piecesBy(tokenizer: TextTokenizer): Pieces {
 }
 
 /** Returns the words that have at least one token, which are the words that get a tag. */
-export const taggedWords = (text: string, pieces: Pieces): readonly Stretch[] =>
+export const taggedWords = (text: string, pieces: Pieces): readonly TextRange[] =>
   wordsIn(text).filter(({ start, end }) => pieces(text.slice(start, end)).length > 0);
 
 /** @throws Failure data-invalid. */

@@ -2,16 +2,16 @@
 // for the first word of a span (B), and 2n + 2 for its other words (I).
 
 import { softmax } from '../single-label/decision.ts';
-import type { Stretch } from '../../protocol/tasks/spans/words.ts';
+import type { TextRange } from '../../protocol/tasks/spans/words.ts';
 
 /** A span whose `label` is an index into the labels. `start` and `end` are offsets in characters or in words, depending on the caller. */
-export type NumberedSpan = Stretch & { readonly label: number };
+export type NumberedSpan = TextRange & { readonly label: number };
 
 const isInside = (tag: number): boolean => tag > 0 && tag % 2 === 0;
 const labelOf = (tag: number): number => (tag - 1) >> 1;
 
 /** Returns each word's tag. A word belongs to the first span that overlaps it. @param spans They must be sorted and must not overlap. */
-export function tagsOf(words: readonly Stretch[], spans: readonly NumberedSpan[]): readonly number[] {
+export function tagsOf(words: readonly TextRange[], spans: readonly NumberedSpan[]): readonly number[] {
   let [next, begun] = [0, -1];
   return words.map(({ start, end }) => {
     while ((spans[next]?.end ?? Infinity) <= start) next++;

@@ -14,8 +14,8 @@ import { bytesPerToken, decodeStates, encodeStates, type StateFormat } from './s
 import { windowsOf } from '../batching/windows.ts';
 
 /** The cache's size limit. If the states would need more, nothing is cached and all layers are computed every time. */
-const mostBytes = 5e8;
-const together = 16;
+const maxCacheBytes = 5e8;
+const textsPerBatch = 16;
 
 /** The states of long texts are stored in float16, which halves their memory. */
 const formatOf = ({ within, windows }: EncodedText): StateFormat => ((within ?? windows) ? 'fp16' : 'fp32');
@@ -25,7 +25,7 @@ const formatOf = ({ within, windows }: EncodedText): StateFormat => ((within ?? 
  * resumed run is bit-identical. Only texts of the same padded length are therefore batched together, since their rows do not affect each
  * other.
  */
-class KeptStates implements CutStates {
+class CachedStates implements CutStates {
   readonly cut: number;
   readonly #front: ModelSession;
   /** Maps each text that is not cached yet to the others of the same part and padded length, which will be needed soon after it. */
@@ -51,9 +51,9 @@ class KeptStates implements CutStates {
   async #compute(text: EncodedText): Promise<void> {
     const alike = this.#missing.get(text) ?? new Set();
     alike.delete(text);
-    const texts = [text, ...[...alike].slice(0, together - 1)];
+    const texts = [text, ...[...alike].slice(0, textsPerBatch - 1)];
     const { layout, config } = this.#front.definition;
-    const states = await this.#front.hiddenStates(texts, together, this.cut, new Float32Array(layout.length));
+    const states = await this.#front.hiddenStates(texts, textsPerBatch, this.cut, new Float32Array(layout.length));
     for (const [index, one] of texts.entries()) {
       alike.delete(one);
       this.#known.set(one, encodeStates(expectDefined(states[index], 'states'), config.hiddenSize, formatOf(one)));
@@ -82,9 +82,9 @@ export function openSession(
   const bytes = parts
     .flat()
     .reduce((sum, text) => sum + text.ids.length * bytesPerToken(formatOf(text), hiddenSize), 0);
-  if (kept === 0 || bytes > mostBytes) return new ModelSession(definition, executor);
+  if (kept === 0 || bytes > maxCacheBytes) return new ModelSession(definition, executor);
   if (executor instanceof RemoteExecutor) return new ModelSession(definition, executor, { cut: kept, read: null });
-  return new ModelSession(definition, executor, new KeptStates(new ModelSession(definition, executor), kept, parts));
+  return new ModelSession(definition, executor, new CachedStates(new ModelSession(definition, executor), kept, parts));
 }
 
 /** Wraps a session's executor for other sessions to borrow. They must use the same `kept` layers and a subset of the same `parts`. */
@@ -96,6 +96,6 @@ export function executorToLend(
 ): Executor {
   if (kept === 0) return executor;
   // The lender may have too many texts to cache although a borrower does not. In that case, only the requested texts are cached.
-  const lent = states?.read ? states : new KeptStates(new ModelSession(definition, executor), kept, []);
+  const lent = states?.read ? states : new CachedStates(new ModelSession(definition, executor), kept, []);
   return withStates(executor, lent, parts.flat().flatMap(windowsOf), definition.config.hiddenSize);
 }

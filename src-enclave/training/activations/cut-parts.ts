@@ -49,7 +49,7 @@ export function cutLimits(
 }
 
 /** Returns an upper bound on the size of a part, and of any other message from a hospital in a split study. */
-export function mostPartBytes({ width, maxTokens }: CutLimits): number {
+export function maxPartBytes({ width, maxTokens }: CutLimits): number {
   // Each value takes at least one byte, and a text's metadata takes fewer than 128 bytes per token.
   const tokens = Math.ceil(partBytes / width) + maxTokens;
   return partBytes + maxTokens * bytesPerToken('fp32', width) + 128 * tokens;

@@ -2,7 +2,7 @@
 // and returns the prediction. The caller provides the transport.
 
 import { expectDefined } from '../../base/expect.ts';
-import { createInTurn } from '../../base/in-turn.ts';
+import { createSerialQueue } from '../../base/in-turn.ts';
 import type { NamedTensors } from '../../base/named-tensors.ts';
 import { expectPeer } from '../../channel/errors.ts';
 import type { Executor } from '../../engine/executor.ts';
@@ -87,7 +87,7 @@ export class BackModel {
   readonly #generator: TextGenerator;
   readonly #hidden = new WeakMap<EncodedText, Float32Array>();
   readonly #writings = new Map<string, Writing>();
-  readonly #inTurn = createInTurn();
+  readonly #inTurn = createSerialQueue();
 
   constructor(
     definition: ModelDefinition,

@@ -27,7 +27,7 @@ export function contrastOf(logits: Float32Array): Float32Array {
  * Returns each token's contribution to the logit margin that `contrast` defines. Positive values support the prediction, and negative ones
  * oppose it. Returns null for a prompt-tuning adapter, which sits between the tokens and the model.
  */
-export async function tokenShares(
+export async function tokenAttributions(
   session: ModelSession,
   tokenizer: TextTokenizer,
   text: EncodedText,

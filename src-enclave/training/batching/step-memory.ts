@@ -11,7 +11,7 @@ import type { EncodedText } from './encode.ts';
 import { addScaled } from './window-steps.ts';
 
 /** The memory limit of a step: what remains of WebAssembly's 4 GB after the int16 weights of the largest model that it can load. */
-export const mostStepBytes = 2.4e9;
+export const maxStepBytes = 2.4e9;
 /** The memory taken by Node, the engine and the tokenizer. */
 export const programBytes = 0.4e9;
 
@@ -37,13 +37,13 @@ export function stepBytes(config: ModelConfig, tokens: number, learned = Math.mi
 }
 
 /**
- * Returns the memory budget of a step: at most `mostStepBytes`, a quarter of the computer's memory, and what the weights leave free in the
+ * Returns the memory budget of a step: at most `maxStepBytes`, a quarter of the computer's memory, and what the weights leave free in the
  * highest precision that fits.
  */
-export function stepRoom(config: ModelConfig, memory = memoryBytes()): number {
+export function stepMemoryBudget(config: ModelConfig, memory = memoryBytes()): number {
   const weights = layerWeights(config) + config.vocabSize * config.hiddenSize;
   const left = bytesPerParameter.map(([, bytes]) => memory - programBytes - bytes * weights);
-  return Math.min(mostStepBytes, memory / 4, left.find((bytes) => bytes > 0) ?? 0);
+  return Math.min(maxStepBytes, memory / 4, left.find((bytes) => bytes > 0) ?? 0);
 }
 
 /**
@@ -73,7 +73,11 @@ export function largestBytes({ config, head }: Model, texts: readonly EncodedTex
 }
 
 /** Returns how many texts like the largest of these fit into one micro-batch. The result is at least 1. */
-export function fittingTexts(model: Model, texts: readonly EncodedText[], room = stepRoom(model.config)): number {
+export function fittingTexts(
+  model: Model,
+  texts: readonly EncodedText[],
+  room = stepMemoryBudget(model.config),
+): number {
   return Math.max(1, Math.floor(room / largestBytes(model, texts)));
 }
 

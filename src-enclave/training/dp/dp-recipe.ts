@@ -9,7 +9,7 @@ import type { DpSchedule } from '../../protocol/dp/dp-plan.ts';
  */
 export const dpPasses = (isHeadOnly: boolean): number => (isHeadOnly ? 30 : 16);
 const enoughSteps = 120;
-const [leastRate, mostRate] = [1 / 16, 1 / 4];
+const [minSampleRate, maxSampleRate] = [1 / 16, 1 / 4];
 /**
  * An adapter's clipping norm is below nearly all gradient norms, since Adam is insensitive to scale. A head's is higher, so that correctly
  * classified rows keep their small gradients. Otherwise the most common label would always outweigh the others.
@@ -27,7 +27,7 @@ type ToTrain = {
 };
 
 export function dpRecipe({ isHeadOnly, passes, rounds }: ToTrain): DpSchedule {
-  const sampleRate = Math.min(mostRate, Math.max(leastRate, passes / enoughSteps));
+  const sampleRate = Math.min(maxSampleRate, Math.max(minSampleRate, passes / enoughSteps));
   const clipNorm = isHeadOnly ? clipNorms.head : clipNorms.adapter;
   return { sampleRate, steps: stepsFor(passes, sampleRate, rounds), clipNorm };
 }

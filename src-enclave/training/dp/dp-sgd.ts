@@ -42,7 +42,7 @@ type People = readonly (readonly EncodedText[])[];
 const textsAtOnce = 16;
 
 /** The maximum number of texts per person in one step. More would slow the step down and change little. */
-const mostTexts = 4;
+const maxTextsPerPerson = 4;
 
 /** Groups the indices of the texts by person. A text without a person counts as a person of its own. */
 export function textsByPerson(texts: readonly Pick<EncodedText, 'person'>[]): readonly (readonly number[])[] {
@@ -139,7 +139,7 @@ export class ClippedSums {
       if (uniform() >= this.#sampling.sampleRate) continue;
       const left = [...places];
       const own: EncodedText[] = [];
-      while (own.length < mostTexts && left.length > 0) {
+      while (own.length < maxTextsPerPerson && left.length > 0) {
         const [place] = left.splice(Math.floor(uniform() * left.length), 1);
         own.push(expectDefined(this.#texts[expectDefined(place, 'place')], 'text'));
       }

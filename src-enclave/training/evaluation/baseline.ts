@@ -1,7 +1,7 @@
 // The word-count baseline that a result is compared with: TF-IDF and logistic regression with its own threshold, evaluated on the model's
 // test set.
 
-import { briefly, casesIn } from '../../protocol/results/case-figures.ts';
+import { withoutDetails, casesIn } from '../../protocol/results/case-figures.ts';
 import type { Metrics } from '../../protocol/results/metrics.ts';
 import type { EncodedText } from '../batching/encode.ts';
 import type { Judgement, Evaluator } from './evaluation.ts';
@@ -27,7 +27,7 @@ export function besideWords(
   words: Judgement,
   { test, evaluator: { labels } }: Omit<Rows, 'train'>,
 ): Metrics {
-  const { accuracy = 0, microF1, macroF1 = 0, auroc = null, finding: own } = briefly(words.metrics);
+  const { accuracy = 0, microF1, macroF1 = 0, auroc = null, finding: own } = withoutDetails(words.metrics);
   const sought = metrics.finding?.label;
   const isSame = sought === undefined || sought === own?.label || words.confusion === null;
   const finding = isSame ? own : casesIn(words.confusion, labels.indexOf(sought));

@@ -2,7 +2,7 @@
 
 import { expectDefined } from '../../base/expect.ts';
 import { Failure } from '../../base/failure.ts';
-import { briefly } from '../../protocol/results/case-figures.ts';
+import { withoutDetails } from '../../protocol/results/case-figures.ts';
 import type { Confusion, Metrics } from '../../protocol/results/metrics.ts';
 import { fittingTexts, planByMemory } from '../batching/step-memory.ts';
 import type { EncodedText } from '../batching/encode.ts';
@@ -16,13 +16,13 @@ import { classesOf, type HeadConfig } from '../../model/model-definition.ts';
 export type Evaluation = { readonly metrics: Metrics; readonly confusion: Confusion | null };
 
 /** The prediction for one text: the predicted class or, if a text can have several labels or spans, the counts of matches. */
-export type Said = number | Matches;
+export type Prediction = number | Matches;
 
 /** An evaluation with the logits, probabilities and prediction of each text, in order. These lists are empty for generative tasks. */
 export type Judgement = Evaluation & {
   readonly logits: readonly ArrayLike<number>[];
   readonly probabilities: readonly Float64Array[];
-  readonly said: readonly Said[];
+  readonly said: readonly Prediction[];
 };
 
 type Logits = readonly ArrayLike<number>[];
@@ -75,7 +75,7 @@ export function unreadOf(texts: readonly EncodedText[]): Pick<Metrics, 'unread'>
  */
 export async function evaluateModel(...given: Parameters<typeof judgeModel>): Promise<Evaluation> {
   const { metrics, confusion } = await judgeModel(...given);
-  return { metrics: briefly(metrics), confusion };
+  return { metrics: withoutDetails(metrics), confusion };
 }
 
 /**

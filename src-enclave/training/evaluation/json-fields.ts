@@ -10,9 +10,9 @@ import { overlap } from './text-metrics.ts';
 type Value = { readonly field: string; readonly value: string };
 type Pair = { readonly written: string; readonly wanted: string };
 
-const mostFields = 30;
+const maxFields = 30;
 /** A field is reported only if at least this many references have it, because a rarer key may be specific to one person. */
-const fewestAnswers = 3;
+const minReferences = 3;
 
 function valuesOf(value: unknown, field: string): readonly Value[] {
   if (Array.isArray(value)) return listOf(value).flatMap((entry) => valuesOf(entry, field));
@@ -51,8 +51,8 @@ export function jsonScores(pairs: readonly Pair[]): JsonScores | null {
     (field) => field,
   );
   const fields = [...answersByField]
-    .filter(([field, { length }]) => field !== '' && length >= fewestAnswers && isTellable(field))
-    .slice(0, mostFields)
+    .filter(([field, { length }]) => field !== '' && length >= minReferences && isTellable(field))
+    .slice(0, maxFields)
     .map(([field, { length }]) => ({ field, answers: length, f1: f1Of(field) }));
   return { valid: rows.filter(({ written }) => written !== null).length / rows.length, f1: f1Of(null), fields };
 }

@@ -7,14 +7,14 @@ import { createRandom } from '../../base/random.ts';
 import { measureOf } from '../../protocol/results/case-figures.ts';
 import { pairedDifference } from '../../protocol/results/certainty.ts';
 import type { Metrics, Paired } from '../../protocol/results/metrics.ts';
-import type { Said } from './evaluation.ts';
+import type { Prediction } from './evaluation.ts';
 import { microF1, type Matches } from './label-metrics.ts';
 
 /** The predictions of the main model on a set of rows, with the true labels. */
 export type Answers = {
   readonly labels: readonly string[];
   readonly truth: readonly number[];
-  readonly said: readonly Said[];
+  readonly said: readonly Prediction[];
   /** The main model's metrics, which determine the metric to compare by. */
   readonly metrics: Metrics;
 };
@@ -23,10 +23,10 @@ const resamples = 1000;
 /**
  * If the models differ on fewer rows than this, no sign test can reach p < 0.05, so the interval includes 0 whatever the bootstrap finds.
  */
-const fewestDiffering = 6;
+const minDifferingRows = 6;
 
-const classesIn = (said: readonly Said[]): readonly number[] => said.filter((one) => typeof one === 'number');
-const matchesIn = (said: readonly Said[]): readonly Matches[] => said.filter((one) => typeof one !== 'number');
+const classesIn = (said: readonly Prediction[]): readonly number[] => said.filter((one) => typeof one === 'number');
+const matchesIn = (said: readonly Prediction[]): readonly Matches[] => said.filter((one) => typeof one !== 'number');
 
 /**
  * Returns the F1 of the label `only` or, if that is null, the mean F1 of the labels that occur. `weights` says how many times each row
@@ -47,16 +47,16 @@ function f1Of({ labels, truth }: Answers, said: readonly number[], only: number 
 }
 
 /** Counts the rows on which only the first model, or only the second, was right. */
-function onlyOne({ truth, said }: Answers, other: readonly Said[]): { onlyFirst: number; onlySecond: number } {
-  const isRight = (one: Said | undefined, label: number): boolean =>
+function onlyOne({ truth, said }: Answers, other: readonly Prediction[]): { onlyFirst: number; onlySecond: number } {
+  const isRight = (one: Prediction | undefined, label: number): boolean =>
     typeof one === 'object' ? 2 * one.right === one.given + one.wanted : one === label;
-  const where = (right: readonly Said[], wrong: readonly Said[]): number =>
+  const where = (right: readonly Prediction[], wrong: readonly Prediction[]): number =>
     truth.filter((label, row) => isRight(right[row], label) && !isRight(wrong[row], label)).length;
   return { onlyFirst: where(said, other), onlySecond: where(other, said) };
 }
 
 /** @param other The other model's predictions on the same rows. */
-export function pairedWith(first: Answers, other: readonly Said[]): Paired {
+export function pairedWith(first: Answers, other: readonly Prediction[]): Paired {
   const { labels, truth, said, metrics } = first;
   const examples = truth.length;
   const measure = measureOf(metrics);
@@ -66,7 +66,7 @@ export function pairedWith(first: Answers, other: readonly Said[]): Paired {
   }
   const only = measure === 'f1' ? labels.indexOf(metrics.finding?.label ?? '') : null;
   const weights = new Int32Array(examples).fill(1);
-  const scorer = (given: readonly Said[]): (() => number) => {
+  const scorer = (given: readonly Prediction[]): (() => number) => {
     const [classes, matches] = [classesIn(given), matchesIn(given)];
     return () => (measure === 'microF1' ? microF1(matches, weights) : f1Of(first, classes, only, weights));
   };
@@ -84,14 +84,14 @@ export function pairedWith(first: Answers, other: readonly Said[]): Paired {
     return differenceNow();
   }).toSorted();
   const tail = Math.floor(0.025 * resamples);
-  const isFew = said.filter((one, row) => !isDeepStrictEqual(one, other[row])).length < fewestDiffering;
+  const isFew = said.filter((one, row) => !isDeepStrictEqual(one, other[row])).length < minDifferingRows;
   const inside = isFew ? [difference, 0] : [difference];
   const [low, high] = [Math.min(drawn[tail] ?? -1, ...inside), Math.max(drawn.at(-1 - tail) ?? 1, ...inside)];
   return { measure, score, difference, low, high };
 }
 
 /** Compares a local-only model with the federated one on the same rows. Returns an empty object for generative tasks. */
-export function besideShared(own: readonly Said[], shared: Answers): Pick<Metrics, 'besideShared'> {
+export function besideShared(own: readonly Prediction[], shared: Answers): Pick<Metrics, 'besideShared'> {
   if (own.length === 0 || own.length !== shared.said.length) return {};
   const { onlyFirst, onlySecond } = onlyOne(shared, own);
   const paired = measureOf(shared.metrics) === 'accuracy' ? {} : { paired: pairedWith(shared, own) };

@@ -31,9 +31,9 @@ const roundTripSeconds = 0.1;
  * The longest acceptable network time for synchronous training. It is shorter if the label distributions are similar, because FedAvg is
  * then nearly as accurate.
  */
-const patienceSeconds = { alike: 3600, differing: 86_400 } as const;
+const maxNetworkSeconds = { alike: 3600, differing: 86_400 } as const;
 /** Label distributions count as similar if `labelSkew` is below this value. */
-const alikeBelow = 0.1;
+const maxSimilarSkew = 0.1;
 
 /**
  * Returns the share of rows that would have to move for all hospitals to have the same label distribution. It ranges from 0 to nearly 1,
@@ -55,8 +55,8 @@ export function proposeTogether(prospect: Prospect): Proposal {
   // Weights and gradients are sent in half precision.
   const bytesEachWay = (steps * adapterBytes) / 2;
   const lineSeconds = (2 * bytesEachWay * 8) / (megabitsPerSecond * 1e6) + steps * roundTripSeconds;
-  const isAlike = labelCounts !== null && labelSkew(labelCounts) < alikeBelow;
-  const isSlow = lineSeconds > (isAlike ? patienceSeconds.alike : patienceSeconds.differing);
+  const isAlike = labelCounts !== null && labelSkew(labelCounts) < maxSimilarSkew;
+  const isSlow = lineSeconds > (isAlike ? maxNetworkSeconds.alike : maxNetworkSeconds.differing);
   return {
     together: isSlow ? 'rounds' : 'steps',
     reason: isSlow ? 'slow-line' : labelCounts === null ? 'unknown' : isAlike ? 'alike' : 'differ',

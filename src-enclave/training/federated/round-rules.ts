@@ -1,7 +1,7 @@
 // Derives what the aggregation rule changes in a hospital's local training: the FedProx term, frozen LoRA factors and logit offsets.
 
 import { labelOffsets } from '../../aggregation/label-mix.ts';
-import { isHeldBack } from '../../aggregation/lora-factors.ts';
+import { isFrozenInRound } from '../../aggregation/lora-factors.ts';
 import type { Aggregation } from '../../protocol/wire/aggregation-rule.ts';
 import type { EncodedText } from '../batching/encode.ts';
 import type { RoundRules, TrainerOptions } from '../trainer.ts';
@@ -18,7 +18,7 @@ type Round = {
 };
 
 /** Returns the label counts to send with a contribution, or an empty object if the terms do not use logit-adjusted losses. */
-export function toldLabels(
+export function reportedLabelCounts(
   aggregation: Aggregation,
   texts: readonly EncodedText[],
   classes: number,
@@ -35,10 +35,10 @@ export function roundRules(
 ): Pick<TrainerOptions, 'roundRules'> {
   if (aggregation === 'fedavg' || !hasRoundRules(aggregation)) return {};
   const { proximal, factors } = aggregation;
-  const { labels } = toldLabels(aggregation, texts, classes);
+  const { labels } = reportedLabelCounts(aggregation, texts, classes);
   const rules: RoundRules = {
     ...(proximal === undefined ? {} : { proximal: { start, strength: proximal } }),
-    ...(factors === undefined ? {} : { isHeld: (name) => isHeldBack(name, factors, round) }),
+    ...(factors === undefined ? {} : { isHeld: (name) => isFrozenInRound(name, factors, round) }),
     ...(labels === undefined ? {} : { labelOffsets: labelOffsets(labels, allLabels) }),
   };
   return { roundRules: rules };

@@ -2,13 +2,13 @@
 // hospitals.
 
 import type { Task, TrainingNumber } from '../../protocol/results/run-events.ts';
-import { fewestRowsInSum } from '../../protocol/wire/masked-steps.ts';
+import { minRowsInSum } from '../../protocol/wire/masked-steps.ts';
 import { trainingRecipe, warmupFraction, withPasses } from '../recipe.ts';
 
 /** The minimum batch of one hospital. A gradient of one or two rows would reveal them (docs/security.md). */
-export const leastRows = 4;
+export const minRowsPerHospital = 4;
 /** At least two hospitals take part in each step. */
-const smallestBatch = 2 * leastRows;
+const minBatch = 2 * minRowsPerHospital;
 
 type ToTrain = {
   readonly task: Task;
@@ -51,9 +51,9 @@ export function steppingPlan({
   noisySteps,
   warmup = warmupFraction,
 }: ToTrain) {
-  const leastBatch = isMasked ? fewestRowsInSum : smallestBatch;
+  const leastBatch = isMasked ? minRowsInSum : minBatch;
   return {
-    leastRows,
+    leastRows: minRowsPerHospital,
     warmupFraction: warmup,
     hasNoise: noisySteps !== undefined,
     lengthFor: (rows: number, known: AfterLinearStage = { rounds, isLong }): StepLength => {

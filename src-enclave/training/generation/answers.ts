@@ -8,7 +8,7 @@ import { completionStart } from '../../model/objectives/next-token.ts';
 import type { TextTokenizer } from '../../model/tokenizer/text-tokenizer.ts';
 import type { EncodedText } from '../batching/encode.ts';
 import { planEvaluation } from '../batching/batches.ts';
-import { longestOf, mostStepBytes, planByMemory, stepRoom, tokensWithin } from '../batching/step-memory.ts';
+import { longestOf, maxStepBytes, planByMemory, stepMemoryBudget, tokensWithin } from '../batching/step-memory.ts';
 import type { Answered } from '../evaluation/written-metrics.ts';
 import type { AnsweringModel } from '../model-session.ts';
 import { greedy, type Sampling } from './sampling.ts';
@@ -19,20 +19,20 @@ export type Writer = {
   readonly parameters: Float32Array;
 };
 
-type Patience = { readonly signal?: AbortSignal | undefined; readonly onSign?: (() => void) | undefined };
+type ProgressOptions = { readonly signal?: AbortSignal | undefined; readonly onSign?: (() => void) | undefined };
 
 /** The longest prompt that the messages of a split study can carry. */
-const mostQuestionTokens = 8192;
+const maxSplitPromptTokens = 8192;
 /** The number of responses that are generated in one batch, sharing each pass over the weights. */
-export const answersTogether = 16;
+export const generationBatchSize = 16;
 /**
  * Plain text has no reference response. The prompt is its first half, up to `after` tokens, and the model continues it for `tokens` tokens.
  */
 const continuing = { after: 512, tokens: 64 };
 
 /** Returns the maximum prompt length in tokens. Without gradients, a text needs about a quarter of the memory. */
-export function mostAskedTokens({ config, virtualTokens }: Pick<ModelDefinition, 'config' | 'virtualTokens'>): number {
-  return Math.min(config.maxPositions - virtualTokens, tokensWithin(config, 4 * mostStepBytes), mostQuestionTokens);
+export function maxPromptTokens({ config, virtualTokens }: Pick<ModelDefinition, 'config' | 'virtualTokens'>): number {
+  return Math.min(config.maxPositions - virtualTokens, tokensWithin(config, 4 * maxStepBytes), maxSplitPromptTokens);
 }
 
 function stopIdsOf({ session, tokenizer }: Writer): ReadonlySet<number> {
@@ -60,7 +60,7 @@ export async function* streamAnswer(
 ): AsyncGenerator<string, void, void> {
   const { definition } = writer.session;
   const positions = definition.config.maxPositions - definition.virtualTokens;
-  const room = Math.min(positions - Math.min(how.maxNewTokens, Math.floor(positions / 4)), mostAskedTokens(definition));
+  const room = Math.min(positions - Math.min(how.maxNewTokens, Math.floor(positions / 4)), maxPromptTokens(definition));
   const prompt = promptOf(writer, asked);
   if (prompt.length > room)
     throw new Failure(
@@ -86,14 +86,14 @@ export async function* streamAnswer(
  * holds a second copy.
  */
 function batchesOf({ definition, isCut }: AnsweringModel, texts: readonly EncodedText[], mostTokens: number) {
-  if (isCut) return planByMemory(definition, texts, answersTogether);
+  if (isCut) return planByMemory(definition, texts, generationBatchSize);
   const { config, virtualTokens } = definition;
   const bytesPerToken = 2 * 2 * Float32Array.BYTES_PER_ELEMENT * config.layers * config.keyValueHeads * config.headDim;
   const lengths = texts.map(({ ids }) => ids.length);
-  return planEvaluation(lengths, answersTogether).flatMap((places) => {
+  return planEvaluation(lengths, generationBatchSize).flatMap((places) => {
     const longest = longestOf(places.flatMap((place) => texts[place] ?? []));
     const tokens = Math.min(config.maxPositions, virtualTokens + longest + mostTokens);
-    const atOnce = Math.max(1, Math.floor(stepRoom(config) / (tokens * bytesPerToken)));
+    const atOnce = Math.max(1, Math.floor(stepMemoryBudget(config) / (tokens * bytesPerToken)));
     return Array.from({ length: Math.ceil(places.length / atOnce) }, (_, part) =>
       places.slice(part * atOnce, (part + 1) * atOnce),
     );
@@ -105,7 +105,7 @@ async function answersTo(
   writer: Writer,
   prompts: readonly (readonly number[])[],
   mostTokens: number,
-  { signal, onSign }: Patience,
+  { signal, onSign }: ProgressOptions,
 ): Promise<readonly { readonly ids: readonly number[]; readonly hasEnded: boolean }[]> {
   const { session, parameters } = writer;
   const { config, virtualTokens } = session.definition;
@@ -144,15 +144,15 @@ export async function writeAnswers(
 }
 
 /** Regenerates the last response of each text, and returns it with its prompt and reference. @throws Failure cancelled. */
-export async function answerAnew(
+export async function regenerateResponses(
   writer: Writer,
   texts: readonly EncodedText[],
-  patience: Patience = {},
+  patience: ProgressOptions = {},
 ): Promise<readonly Answered[]> {
   const { tokenizer, session } = writer;
   const rows = texts.map((text) => {
     const [{ ids }, answerStart] = [text, completionStart(text)];
-    const half = Math.min(Math.ceil(ids.length / 2), continuing.after, mostAskedTokens(session.definition) >> 1);
+    const half = Math.min(Math.ceil(ids.length / 2), continuing.after, maxPromptTokens(session.definition) >> 1);
     const [start, end] = answerStart > 0 ? [answerStart, ids.length] : [half, half + continuing.tokens];
     return { prompt: Array.from(ids).slice(0, start), wanted: Array.from(ids).slice(start, end) };
   });

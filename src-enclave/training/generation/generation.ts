@@ -5,7 +5,7 @@ import { createRandom } from '../../base/random.ts';
 import type { Executor, Program } from '../../engine/executor.ts';
 import type { LayerRange } from '../../model/generation-programs.ts';
 import type { ModelDefinition } from '../../model/model-definition.ts';
-import { KeptPrograms } from '../kept-programs.ts';
+import { ProgramCache } from '../kept-programs.ts';
 import { chooseToken, type Sampling } from './sampling.ts';
 import { TextBatch, type TextSizes } from './text-batch.ts';
 
@@ -45,7 +45,7 @@ export function chooseFromLogits(
 export class TextGenerator {
   readonly #definition: ModelDefinition;
   readonly #layers: LayerRange;
-  readonly #programs: KeptPrograms;
+  readonly #programs: ProgramCache;
 
   /** @param layers The layers on one side of a cut. The default is all layers. */
   constructor(
@@ -54,7 +54,7 @@ export class TextGenerator {
     layers: LayerRange = { from: 0, to: definition.config.layers },
   ) {
     this.#definition = definition;
-    this.#programs = new KeptPrograms(executor, keptPrograms);
+    this.#programs = new ProgramCache(executor, keptPrograms);
     this.#layers = layers;
   }
 

@@ -3,7 +3,7 @@
 
 import { randomUUID } from 'node:crypto';
 import { expectDefined } from '../../base/expect.ts';
-import type { Filling } from '../../engine/executor.ts';
+import type { IncrementalInputs } from '../../engine/executor.ts';
 import { sharedFloats } from '../../engine/parameter-layout.ts';
 import type { KeyValueShape } from '../../model/adapters/prefix.ts';
 import type { LayerRange } from '../../model/generation-programs.ts';
@@ -15,7 +15,7 @@ export class KeyValueCache {
   readonly #shape: KeyValueShape;
   readonly #batch: number;
   readonly #layers: readonly number[];
-  #filling: Filling;
+  #filling: IncrementalInputs;
 
   constructor(shape: KeyValueShape, { from, to }: LayerRange, batch: number, capacity: number) {
     this.capacity = capacity;
@@ -28,7 +28,7 @@ export class KeyValueCache {
     this.#filling = { id: randomUUID(), names, changes: 0, starts: new Int32Array(), length: 0 };
   }
 
-  get filling(): Filling {
+  get filling(): IncrementalInputs {
     return this.#filling;
   }
 

@@ -4,7 +4,7 @@
 
 import { expectDefined } from '../../base/expect.ts';
 import { roundUp } from '../../base/round-up.ts';
-import type { CompiledProgram, Filling, Program, RunOutputs } from '../../engine/executor.ts';
+import type { CompiledProgram, IncrementalInputs, Program, RunOutputs } from '../../engine/executor.ts';
 import { promptProgram, stepProgram, type LayerRange } from '../../model/generation-programs.ts';
 import type { ModelDefinition } from '../../model/model-definition.ts';
 import { KeyValueCache } from './key-value-cache.ts';
@@ -28,7 +28,7 @@ type ReadingModel = {
 const promptStep = 16;
 const cacheStep = 64;
 /** The number of prompt tokens that are processed at once. Larger matrix products are no faster. */
-const tokensTogether = 1024;
+const promptTokensPerPass = 1024;
 
 export class TextBatch {
   /** The maximum number of tokens that can be generated for each text. */
@@ -69,7 +69,7 @@ export class TextBatch {
     const [batch, tokens] = this.shape;
     // In a split model, all prompts cross the cut in one message.
     const isCut = layers.to - layers.from < definition.config.layers;
-    const together = Math.ceil(batch / Math.ceil(batch / Math.max(1, Math.floor(tokensTogether / tokens))));
+    const together = Math.ceil(batch / Math.ceil(batch / Math.max(1, Math.floor(promptTokensPerPass / tokens))));
     if (isCut || together === batch) return await this.#readSome(0, batch, hidden, signal);
     const { vocabSize } = definition.config;
     const logits = new Float32Array(roundUp(batch, together) * vocabSize);
@@ -146,7 +146,7 @@ export class TextBatch {
     inputs: Map<string, Float32Array | Int32Array>,
     hidden: Float32Array | null,
     signal: AbortSignal | undefined,
-    filling?: Filling,
+    filling?: IncrementalInputs,
   ): Promise<RunOutputs['outputs']> {
     if (hidden !== null) inputs.set('hidden', hidden);
     const { parameters } = this.#model;

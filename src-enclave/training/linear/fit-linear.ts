@@ -48,7 +48,7 @@ export type LinearTask = Pick<Evaluator, 'labels' | 'fitDecision'> & {
 };
 
 /** A model has learned nothing that generalises if its held-out loss is at least this fraction of the label prior's. */
-const worthless = 0.95;
+const maxLossShare = 0.95;
 /** The word models must lower the held-out loss by one nat for each of their two weights in the blend (Akaike's criterion). */
 const costOfWords = 2;
 /** A task is unsolved if the linear model's loss exceeds this fraction of the label prior's, and there are at least `minRows` rows. */
@@ -199,7 +199,7 @@ export function* fitLinearStage(task: LinearTask, initial: NamedTensors, countsW
   const restOfShift = together.shift.map((shift, label) => shift - (alone.shift[label] ?? 0));
   const { positive } = outputs;
   const isUnsolved = best.loss > unsolved.lossShare * priorLoss && counts.rows >= unsolved.minRows;
-  const hasLearned = best.loss < worthless * priorLoss;
+  const hasLearned = best.loss < maxLossShare * priorLoss;
   return {
     model: {
       adapter,
@@ -218,6 +218,6 @@ export function* fitLinearStage(task: LinearTask, initial: NamedTensors, countsW
     baseline: countsWords
       ? { words: asWordHead(outputs, fitted.parts.slice(3)), decision: isSoftmax(outputs) ? null : ofBaseline }
       : null,
-    start: headOnly.loss < worthless * priorLoss ? adapter : initial,
+    start: headOnly.loss < maxLossShare * priorLoss ? adapter : initial,
   };
 }

@@ -51,7 +51,7 @@ type TermSearch = {
 };
 
 /** Raises the minimum count until at most `max` terms remain, so that ties are never broken by a term's permuted id. */
-function keepCommonest(search: TermSearch): void {
+function keepMostCommon(search: TermSearch): void {
   const firstLeftOut = search.terms.toSorted((a, b) => b.people - a.people)[search.max];
   if (firstLeftOut) search.min = firstLeftOut.people + 1;
   search.terms = search.terms.filter(({ people }) => people >= search.min);
@@ -92,7 +92,7 @@ function* findTerms(kinds: TermKind[], { minPeople, outputs }: VocabularyOptions
         nextBucket(termsInBucket).forEach((people, at) => {
           if (people >= search.min) search.terms.push({ disguised: bucket + at * bucketCount, people });
         });
-      keepCommonest(search);
+      keepMostCommon(search);
     }
   }
   return searches;

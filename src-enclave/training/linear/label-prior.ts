@@ -1,7 +1,7 @@
 // The label prior: the frequency of each label, expressed as the logits of a model that knows nothing else.
 
 import type { Targeted } from '../../model/objectives/objective.ts';
-import { countLabels, lossOfMix } from '../collapse-detection.ts';
+import { countLabels, labelEntropy } from '../collapse-detection.ts';
 
 /** Returns the logarithm of each label's share, with half a row added to each count. */
 export function logPrior(counts: readonly number[]): Float64Array {
@@ -13,10 +13,10 @@ export function logPrior(counts: readonly number[]): Float64Array {
 export type LabelMix = { readonly prior: Float64Array; readonly loss: number };
 
 export function mixOfCounts(counts: readonly number[], rows: number, isMultiLabel: boolean): LabelMix {
-  if (!isMultiLabel) return { prior: logPrior(counts), loss: lossOfMix(counts) ?? 0 };
+  if (!isMultiLabel) return { prior: logPrior(counts), loss: labelEntropy(counts) ?? 0 };
   return {
     prior: Float64Array.from(counts, (count) => Math.log((count + 0.5) / (rows - count + 0.5))),
-    loss: counts.reduce((sum, count) => sum + (lossOfMix([count, rows - count]) ?? 0), 0),
+    loss: counts.reduce((sum, count) => sum + (labelEntropy([count, rows - count]) ?? 0), 0),
   };
 }
 

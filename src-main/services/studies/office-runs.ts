@@ -14,7 +14,7 @@ import {
   type OfficeOrder,
   type OfficeTask,
 } from '../../../src-enclave/protocol/study/office.ts';
-import type { OfficeRecord, OfficeWish } from '../../../src-enclave/protocol/study/office-record.ts';
+import type { OfficeRecord, OfficeAction } from '../../../src-enclave/protocol/study/office-record.ts';
 import type { FailureRecord } from '../../../src-enclave/protocol/results/run-record.ts';
 import { forgetOffice, knownOffices, rememberOffice, watchOffices } from '../../../src-enclave/host/known-offices.ts';
 import { startOfficeWork } from '../../../src-enclave/host/office-host.ts';
@@ -37,17 +37,17 @@ type OfficeRunsOptions = {
   readonly describe: (error: unknown) => FailureRecord;
 };
 
-type Answer = { readonly resolve: () => void; readonly reject: (error: Failure) => void };
+type PendingOrder = { readonly resolve: () => void; readonly reject: (error: Failure) => void };
 type Office = {
   readonly folder: string;
   readonly server: OfficeServer;
   record: OfficeRecord;
   process: HospitalProcess | null;
   /** The pending promises of commands that the server has not answered yet, oldest first. */
-  asked: Answer[];
+  asked: PendingOrder[];
 };
 
-const largestPolicyBytes = 1_000_000;
+const maxPolicyBytes = 1_000_000;
 const invitedDays = 14;
 
 export class OfficeRuns {
@@ -162,7 +162,7 @@ export class OfficeRuns {
     await this.#loaded;
     const office = this.#add(resolve(path));
     await this.#begin(office);
-    await this.#hasBegun(office);
+    await this.#waitUntilLoaded(office);
     const { record } = office;
     if (record.study === null) {
       this.#offices.delete(record.id);
@@ -191,7 +191,7 @@ export class OfficeRuns {
    * Sends a command to the server, and resolves when the server has carried it out.
    * @throws Failure server-unreachable, or the server's reason for refusing the command.
    */
-  async order(id: string, wish: OfficeWish): Promise<void> {
+  async order(id: string, wish: OfficeAction): Promise<void> {
     await this.#order(
       await this.#find(id),
       wish.kind === 'wait' ? { kind: 'wait', until: new Date(Date.now() + wish.minutes * 60_000).toISOString() } : wish,
@@ -200,7 +200,7 @@ export class OfficeRuns {
 
   async renewPolicy(id: string, path: string): Promise<void> {
     const { size } = await stat(path);
-    if (size > largestPolicyBytes) throw new Failure('option-invalid', 'This file is too large for a policy.');
+    if (size > maxPolicyBytes) throw new Failure('option-invalid', 'This file is too large for a policy.');
     await this.#order(await this.#find(id), { kind: 'policy', renewal: await readFile(path, 'utf8') });
   }
 
@@ -285,7 +285,7 @@ export class OfficeRuns {
 
   #start(office: Office): void {
     this.#change(office, { state: 'connecting', failure: null });
-    const running = this.#run(office.folder, null, (news) => this.#take(office, news));
+    const running = this.#run(office.folder, null, (news) => this.#handleEvent(office, news));
     office.process = running;
     running.ended
       .then(
@@ -329,7 +329,7 @@ export class OfficeRuns {
     });
   }
 
-  #take(office: Office, news: OfficeNews): void {
+  #handleEvent(office: Office, news: OfficeNews): void {
     switch (news.kind) {
       case 'study':
         return this.#change(office, { study: news.study });
@@ -368,7 +368,7 @@ export class OfficeRuns {
   }
 
   /** Waits until the office process has read the study's folder or has exited. */
-  async #hasBegun(office: Office): Promise<void> {
+  async #waitUntilLoaded(office: Office): Promise<void> {
     while (office.record.study === null && office.process !== null)
       await new Promise((resolve_) => setTimeout(resolve_, 50));
   }

@@ -5,14 +5,14 @@ import { Failure } from '../../../src-enclave/base/failure.ts';
 import type { HospitalProcess } from '../../../src-enclave/host/hospital-host.ts';
 import type { ServerAnswer } from '../../../src-enclave/protocol/study/hospital-events.ts';
 import type { StudyAnswer } from '../../../src-enclave/protocol/study/study-record.ts';
-import { stateOf, withAnswer, type Errand, type Study } from './study-state.ts';
+import { stateOf, withAnswer, type FollowUpTask, type Study } from './study-state.ts';
 
 /** A question for the model that a study's server hosts. */
-export type Question = NonNullable<Errand['asks']>;
+export type Question = NonNullable<FollowUpTask['asks']>;
 type Start = (onAnswer?: (answer: ServerAnswer) => void) => HospitalProcess;
 
 /** @throws Failure run-busy, cancelled, or the failure that the process reports. */
-async function runErrand(study: Study, errand: Errand, start: () => HospitalProcess): Promise<void> {
+async function runFollowUpTask(study: Study, errand: FollowUpTask, start: () => HospitalProcess): Promise<void> {
   if (study.errand !== null)
     throw new Failure(
       'run-busy',
@@ -35,7 +35,7 @@ async function runErrand(study: Study, errand: Errand, start: () => HospitalProc
 
 /**
  * Queries the model on the server. The response goes only to the caller.
- * @throws Failure option-invalid, or as for `runErrand`.
+ * @throws Failure option-invalid, or as for `runFollowUpTask`.
  */
 export async function askModel(
   study: Study,
@@ -46,7 +46,7 @@ export async function askModel(
   if (study.record.terms.recipe.split?.keepsModel !== true || stateOf(study) !== 'finished')
     throw new Failure('option-invalid', 'This study has no model on its server that can be asked now.');
   let answer: StudyAnswer = { text: '', classes: null, others: 0 };
-  await runErrand(study, { asks }, () =>
+  await runFollowUpTask(study, { asks }, () =>
     start((told) => {
       answer = withAnswer(answer, told);
       onAnswer(answer);
@@ -55,9 +55,9 @@ export async function askModel(
   return answer;
 }
 
-/** @throws Failure option-invalid, or as for `runErrand`. */
-export async function compareWithAlone(study: Study, start: Start): Promise<void> {
+/** @throws Failure option-invalid, or as for `runFollowUpTask`. */
+export async function compareWithLocalOnly(study: Study, start: Start): Promise<void> {
   if (study.record.terms.recipe.split?.keepsModel === true || stateOf(study) !== 'finished')
     throw new Failure('option-invalid', 'Only a study that is over, and whose model hospitals have, can be compared.');
-  await runErrand(study, { compares: true }, start);
+  await runFollowUpTask(study, { compares: true }, start);
 }

@@ -19,13 +19,13 @@ import type { ActivityEntry } from '../../contract/app-contract.ts';
 import type { Shell } from '../shell.ts';
 import { acceleratorOf } from './study-accelerator.ts';
 import { unlinked, withEvent } from '../../../src-enclave/protocol/study/study-progress.ts';
-import { askModel, compareWithAlone, type Question } from './study-errands.ts';
+import { askModel, compareWithLocalOnly, type Question } from './study-errands.ts';
 import { permitOf } from './study-permit.ts';
 import { hasWork, newStudy, stateOf, viewOf, type Study } from './study-state.ts';
 
 const noticeMs = 150;
-const mostDeaths = 3;
-const deathWindowMs = 300_000;
+const maxCrashes = 3;
+const crashWindowMs = 300_000;
 const firstRestartMs = 1000;
 
 type StudyRunsOptions = {
@@ -190,11 +190,11 @@ export class StudyRuns {
     return await askModel(study, asks, (onTold) => this.#start(study, onTold), onAnswer);
   }
 
-  /** Compares a finished study with local-only training. @throws Failure as for `compareWithAlone`. */
+  /** Compares a finished study with local-only training. @throws Failure as for `compareWithLocalOnly`. */
   async compare(id: string): Promise<void> {
     const study = this.#find(id);
     try {
-      await compareWithAlone(study, () => this.#start(study));
+      await compareWithLocalOnly(study, () => this.#start(study));
     } finally {
       this.#changed(study);
     }
@@ -222,7 +222,8 @@ export class StudyRuns {
   async rereadResult(id: string): Promise<void> {
     const last = (await this.#options.enclave.events({ id })).at(-1);
     const study = this.#studies.get(id);
-    if (study !== undefined && last?.event.kind === 'evaluation') this.#heard(study, last.event, last.atMs, false);
+    if (study !== undefined && last?.event.kind === 'evaluation')
+      this.#handleEvent(study, last.event, last.atMs, false);
   }
 
   /** Loads the studies once. If loading fails, the next call retries. */
@@ -297,7 +298,7 @@ export class StudyRuns {
         onTraffic(host, use, up, down);
         this.#changedSoon(study);
       },
-      onEvent: (event, atMs) => this.#heard(study, event, atMs, atMs >= startedAtMs),
+      onEvent: (event, atMs) => this.#handleEvent(study, event, atMs, atMs >= startedAtMs),
     });
     const permit = permitOf(study, enclave);
     const running = permit === null ? startHospital(optionsFor(false)) : new PermittedHospital({ permit, optionsFor });
@@ -321,7 +322,7 @@ export class StudyRuns {
     await study.over;
   }
 
-  #heard(study: Study, event: HospitalEvent, atMs: number, isLive: boolean): void {
+  #handleEvent(study: Study, event: HospitalEvent, atMs: number, isLive: boolean): void {
     study.progress = withEvent(study.progress, { event, atMs }, isLive);
     if (isLive) {
       const { title } = study.record.terms;
@@ -352,8 +353,8 @@ export class StudyRuns {
 
   #failed(study: Study, error: unknown, nowMs: number): void {
     const isDeath = error instanceof HospitalKilled;
-    study.deathsMs = [...study.deathsMs.filter((atMs) => nowMs - atMs < deathWindowMs), ...(isDeath ? [nowMs] : [])];
-    if (isDeath && study.deathsMs.length <= mostDeaths) {
+    study.deathsMs = [...study.deathsMs.filter((atMs) => nowMs - atMs < crashWindowMs), ...(isDeath ? [nowMs] : [])];
+    if (isDeath && study.deathsMs.length <= maxCrashes) {
       this.#options.onActivity('study-interrupted', study.record.terms.title, 'failed', error.code);
       const delayMs = firstRestartMs * 2 ** (study.deathsMs.length - 1);
       study.restart = setTimeout(() => {

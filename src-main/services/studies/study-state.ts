@@ -15,7 +15,7 @@ import type {
 import { noProgress } from '../../../src-enclave/protocol/study/study-progress.ts';
 
 /** A follow-up task of a finished study: a question for the model that the server hosts, or a comparison with local-only training. */
-export type Errand = Pick<StudyStart, 'asks' | 'compares'>;
+export type FollowUpTask = Pick<StudyStart, 'asks' | 'compares'>;
 
 export type Study = {
   record: StudyRecord;
@@ -23,7 +23,7 @@ export type Study = {
   failure: FailureRecord | null;
   process: HospitalProcess | null;
   /** The follow-up task that `process` is running, or null if it is taking part in training. */
-  errand: Errand | null;
+  errand: FollowUpTask | null;
   /** Resolves when the process has exited and its resources are closed. */
   over: Promise<void>;
   /** True if the process must restart once it has stopped, because its accelerator was changed. */

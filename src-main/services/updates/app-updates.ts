@@ -27,15 +27,15 @@ export class AppUpdates {
   readonly #options: AppUpdatesOptions;
   #updates: Omit<Updates, 'obstacle'>;
   /** The current update source. A result that arrives for a different source is discarded. */
-  #place: string;
+  #source: string;
   #download: AbortController | null = null;
   readonly #timer: NodeJS.Timeout;
 
   constructor(options: AppUpdatesOptions) {
     this.#options = options;
-    this.#place = options.place();
-    this.#updates = { ...unknown, state: this.#place === '' ? 'off' : 'idle' };
-    this.#timer = setInterval(() => void this.#lookByItself(), minuteMs).unref();
+    this.#source = options.place();
+    this.#updates = { ...unknown, state: this.#source === '' ? 'off' : 'idle' };
+    this.#timer = setInterval(() => void this.#checkIfDue(), minuteMs).unref();
   }
 
   get updates(): Updates {
@@ -45,8 +45,8 @@ export class AppUpdates {
   /** Call this when the settings change. If the update source is different, results from the old source are discarded. */
   placeChanged(): void {
     const place = this.#options.place();
-    if (place === this.#place) return;
-    this.#place = place;
+    if (place === this.#source) return;
+    this.#source = place;
     this.#download?.abort(new UpdateFailure('unreachable'));
     this.#set({ ...unknown, state: place === '' ? 'off' : 'idle' });
   }
@@ -57,10 +57,10 @@ export class AppUpdates {
    */
   async check(): Promise<void> {
     const { updater, fetch: fetchFile, now } = this.#options;
-    const place = this.#place;
+    const place = this.#source;
     if (place === '' || updater.obstacle() !== null || ['checking', 'downloading'].includes(this.#updates.state))
       return;
-    this.#expectRest();
+    this.#assertNoActiveRun();
     this.#set({ ...unknown, state: 'checking' });
     let found: Partial<Updates>;
     try {
@@ -69,7 +69,7 @@ export class AppUpdates {
     } catch (error) {
       found = { state: 'idle', problem: this.#problemOf(error, place) };
     }
-    if (place === this.#place) this.#set({ ...unknown, state: 'idle', ...found, checkedAtMs: now() });
+    if (place === this.#source) this.#set({ ...unknown, state: 'idle', ...found, checkedAtMs: now() });
   }
 
   /** @throws Failure run-busy. */
@@ -77,7 +77,7 @@ export class AppUpdates {
     const { updater, hasRunUnderWay, onActivity } = this.#options;
     const { state, version } = this.#updates;
     if (state !== 'available' || version === null) return;
-    this.#expectRest();
+    this.#assertNoActiveRun();
     const download = new AbortController();
     this.#download = download;
     this.#set({ state: 'downloading', problem: null, fraction: 0 });
@@ -108,7 +108,7 @@ export class AppUpdates {
   install(): void {
     const { state, version } = this.#updates;
     if (state !== 'ready' || version === null) return;
-    this.#expectRest();
+    this.#assertNoActiveRun();
     this.#options.onActivity('update-installed', version, 'done');
     this.#options.updater.install();
   }
@@ -118,13 +118,13 @@ export class AppUpdates {
     this.#download?.abort(new UpdateFailure('unreachable'));
   }
 
-  async #lookByItself(): Promise<void> {
+  async #checkIfDue(): Promise<void> {
     const { checkedAtMs, state } = this.#updates;
     const isDue = checkedAtMs === null || this.#options.now() - checkedAtMs >= dayMs;
     if (isDue && state !== 'ready' && !this.#options.hasRunUnderWay()) await this.check();
   }
 
-  #expectRest(): void {
+  #assertNoActiveRun(): void {
     if (this.#options.hasRunUnderWay()) throw busy();
   }
 

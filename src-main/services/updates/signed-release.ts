@@ -12,17 +12,17 @@ import { UpdateFailure } from './release-source.ts';
 const signatureEnding = '.sig';
 
 /** The size limit for a manifest or signature. A real manifest has a few hundred bytes. */
-const largestBytes = 100_000;
-const answerMs = 30_000;
+const maxManifestBytes = 100_000;
+const responseTimeoutMs = 30_000;
 /** A download that receives no data for this long is aborted. */
 const silenceMs = 60_000;
 
 async function readSmall(source: ReleaseSource, name: string): Promise<Buffer> {
   const chunks: Uint8Array[] = [];
   let size = 0;
-  for await (const chunk of source.read(name, AbortSignal.timeout(answerMs))) {
+  for await (const chunk of source.read(name, AbortSignal.timeout(responseTimeoutMs))) {
     size += chunk.length;
-    if (size > largestBytes) throw new UpdateFailure('damaged');
+    if (size > maxManifestBytes) throw new UpdateFailure('damaged');
     chunks.push(chunk);
   }
   return Buffer.concat(chunks);

@@ -23,7 +23,7 @@ export function plotColumns(
 }
 
 /** The minimum y range, as a fraction of the bounds. A narrower range would exaggerate small differences. */
-const leastShare = 0.1;
+const minRangeFraction = 0.1;
 
 /** Returns `given` if it is set. Otherwise returns a rounded range that covers all values and reference lines, clamped to `bounds`. */
 export function yRangeOf(
@@ -44,7 +44,7 @@ export function yRangeOf(
   for (const { value } of references) take(value);
   if (min > max) return [0, 1];
   const span = bounds[1] - bounds[0];
-  const room = Number.isFinite(span) ? Math.max(0, span * leastShare - (max - min)) / 2 : 0;
+  const room = Number.isFinite(span) ? Math.max(0, span * minRangeFraction - (max - min)) / 2 : 0;
   const [low, high] = niceRange(min - room, max + room, mostTicks);
   return [Math.max(low, bounds[0]), Math.min(high, bounds[1])];
 }

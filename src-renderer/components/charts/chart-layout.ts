@@ -48,7 +48,7 @@ export function layoutChart(model: ChartModel, width: number, measure: MeasureTe
   const yTicks = niceTicks(yMin, yMax, Math.max(2, Math.floor(plotHeight / (line * 2.6))));
   const left = Math.ceil(Math.max(...yTicks.map((tick) => measure(model.yTickFormat(tick), false)), line)) + 10;
 
-  const ends = endWishes(model);
+  const ends = endLabelRequests(model);
   const labelWidth = Math.max(0, ...ends.map(({ text, isBold }) => measure(text, isBold)));
   const [xMin, xMax] = model.xRange;
   const endX = model.x.at(-1) ?? xMin;
@@ -108,14 +108,14 @@ export function layoutChart(model: ChartModel, width: number, measure: MeasureTe
   };
 }
 
-type EndWish = {
+type EndLabelRequest = {
   readonly seriesIndex: number;
   readonly text: string;
   readonly isBold: boolean;
   readonly value: number;
 };
 
-function endWishes(model: ChartModel): readonly EndWish[] {
+function endLabelRequests(model: ChartModel): readonly EndLabelRequest[] {
   if (!model.hasEndLabels) return [];
   return model.series.flatMap(({ label, values }, seriesIndex) => {
     const style = model.styles[seriesIndex];

@@ -32,7 +32,7 @@ function font({ theme }: ChartModel, weight: number): string {
 }
 
 /** Draws what lies beneath the data: the current round's band, the x axis and the reference lines. */
-export function paintGround(plot: uPlot, { model, layout }: ChartScene): void {
+export function paintBackground(plot: uPlot, { model, layout }: ChartScene): void {
   withPixels(plot, (context, ratio) => {
     const { theme, band, references } = model;
     const top = layout.top;

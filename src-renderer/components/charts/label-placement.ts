@@ -1,7 +1,7 @@
 // Positions end-of-line labels so that they do not overlap, keep their order, stay inside the plot and lie as close to their lines as
 // possible. It uses the pool adjacent violators algorithm, which gives the least-squares solution in one pass.
 
-type LabelWish = {
+type LabelRequest = {
   readonly id: string;
   /** The y position of the line's end, in pixels from the top. */
   readonly y: number;
@@ -9,11 +9,11 @@ type LabelWish = {
 
 type PlacedLabel = { readonly id: string; readonly y: number };
 
-type Block = { readonly members: readonly LabelWish[]; readonly offsetSum: number };
+type Block = { readonly members: readonly LabelRequest[]; readonly offsetSum: number };
 
 /** @param gap The minimum distance between the centres of adjacent labels. */
 export function placeLabels(
-  wishes: readonly LabelWish[],
+  wishes: readonly LabelRequest[],
   top: number,
   bottom: number,
   gap: number,

@@ -9,7 +9,7 @@ import { chartModel, defaultChartHeight, type ChartModel, type LineChartData } f
 import { ChartReadout, readoutRows } from './chart-readout.tsx';
 import { readChartTheme, watchTheme } from './chart-theme.ts';
 import { createPlot, type Plot } from './plot.ts';
-import { chooseStyles, mostStyledSeries } from './series-style.ts';
+import { chooseStyles, maxStyledSeries } from './series-style.ts';
 import '../../styles/chart.css';
 
 export type { LineChartData } from './chart-model.ts';
@@ -139,7 +139,7 @@ function useSummary({ series, yFormat }: LineChartData): string {
   const { t } = useTexts();
   return useMemo(() => {
     const ordered = [...series].sort((left, right) => Number(right.isGlobal ?? false) - Number(left.isGlobal ?? false));
-    const told = ordered.slice(0, mostStyledSeries + 1);
+    const told = ordered.slice(0, maxStyledSeries + 1);
     const sentences: string[] = told.flatMap(({ label, values }): readonly string[] => {
       const facts = seriesFacts(values);
       if (facts === null) return [];

@@ -26,13 +26,13 @@ type NumberTableProps = {
   readonly noValue: string;
 };
 
-const mostCellsOnPage = 900;
+const maxCellsPerPage = 900;
 
 /** Clicking a column header sorts by it, and clicking again reverses the order. */
 export function NumberTable({ label, xLabel, x, columns, yFormat, noValue }: NumberTableProps): ReactElement {
   const [order, setOrder] = useState<SortOrder>({ column: 'x', direction: 'ascending' });
   const [pageNumber, setPageNumber] = useState(0);
-  const pageSize = Math.min(50, Math.max(12, Math.floor(mostCellsOnPage / (columns.length + 1))));
+  const pageSize = Math.min(50, Math.max(12, Math.floor(maxCellsPerPage / (columns.length + 1))));
   const indices = useMemo(() => sortedIndices(x, columns, order), [x, columns, order]);
   const { rows, page, pageCount } = pageOf(indices, pageNumber, pageSize);
   const sortOn = (column: string): void => {

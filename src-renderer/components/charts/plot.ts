@@ -4,7 +4,7 @@
 import uPlot from 'uplot';
 import { layoutChart, type ChartLayout, type MeasureText } from './chart-layout.ts';
 import type { ChartModel } from './chart-model.ts';
-import { paintGround, paintLabels, paintMarkers } from './chart-paint.ts';
+import { paintBackground, paintLabels, paintMarkers } from './chart-paint.ts';
 import { plotColumns } from './chart-data.ts';
 import { hueColour } from './chart-theme.ts';
 import { drawingOrder } from './series-style.ts';
@@ -81,7 +81,7 @@ export function createPlot(
       ],
       hooks: {
         drawClear: [(self) => self.ctx.canvas.setAttribute('aria-hidden', 'true'), setDashes],
-        drawAxes: [(self) => paintGround(self, { model, layout })],
+        drawAxes: [(self) => paintBackground(self, { model, layout })],
         drawSeries: [
           (self, index) => {
             const seriesIndex = order[index - 1];

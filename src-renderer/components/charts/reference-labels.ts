@@ -5,11 +5,11 @@ type Box = { readonly left: number; readonly right: number; readonly top: number
 /** The points of one data line, from left to right. */
 type Trace = readonly { readonly x: number; readonly y: number }[];
 
-type ReferenceWish = { readonly text: string; readonly width: number; /** The line's position. */ readonly y: number };
+type ReferenceInput = { readonly text: string; readonly width: number; /** The line's position. */ readonly y: number };
 
 export type ReferenceLabel = { readonly text: string; readonly x: number; readonly baseline: number };
 
-type Ground = {
+type PlotContext = {
   readonly plot: Box;
   readonly fontSize: number;
   readonly traces: readonly Trace[];
@@ -20,7 +20,7 @@ type Ground = {
 const places = [1, 0, 0.5, 0.25, 0.75] as const;
 
 /** Returns one positioned label per reference line, in the input order. */
-export function placeReferences(wishes: readonly ReferenceWish[], ground: Ground): readonly ReferenceLabel[] {
+export function placeReferences(wishes: readonly ReferenceInput[], ground: PlotContext): readonly ReferenceLabel[] {
   const { plot, fontSize } = ground;
   const taken = [...ground.taken];
   return wishes.map(({ text, width, y }) => {

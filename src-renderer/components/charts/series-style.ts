@@ -26,7 +26,7 @@ export type SeriesStyle = {
   readonly hasLabel: boolean;
 };
 
-export const mostStyledSeries = 6;
+export const maxStyledSeries = 6;
 
 type Look = { readonly hue: 0 | 1 | 2 | 3 | 4 | 5; readonly dash: readonly number[]; readonly marker: Marker };
 
@@ -50,7 +50,7 @@ export function seriesLook(styleIndex: number): SeriesStyle {
 
 export function chooseStyles(series: readonly ChartSeries[]): readonly SeriesStyle[] {
   const hospitalCount = series.filter(({ isGlobal }) => isGlobal !== true).length;
-  const isCrowded = hospitalCount > mostStyledSeries;
+  const isCrowded = hospitalCount > maxStyledSeries;
   let place = -1;
   return series.map(({ isGlobal, styleIndex }) => {
     if (isGlobal === true) return globalStyle;

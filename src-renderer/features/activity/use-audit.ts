@@ -15,15 +15,15 @@ type AuditView = {
   readonly readOlder: () => void;
 };
 
-const atOnce = 200;
-const everyMs = 4000;
+const pageSize = 200;
+const pollIntervalMs = 4000;
 
 export function useAudit(): AuditView {
   const [entries, setEntries] = useState<readonly AuditLine[] | null>(null);
   const [failure, setFailure] = useState<FailureRecord | null>(null);
   const add = useCallback(async (before: number | null): Promise<void> => {
     try {
-      const found = await api.audit.entries({ before, most: atOnce });
+      const found = await api.audit.entries({ before, most: pageSize });
       setFailure(null);
       setEntries((known) => merged(known ?? [], found));
     } catch (error) {
@@ -32,7 +32,7 @@ export function useAudit(): AuditView {
   }, []);
   useEffect(() => {
     void add(null);
-    const timer = window.setInterval(() => void add(null), everyMs);
+    const timer = window.setInterval(() => void add(null), pollIntervalMs);
     return () => window.clearInterval(timer);
   }, [add]);
   const first = entries?.[0]?.index ?? 1;

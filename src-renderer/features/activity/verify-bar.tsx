@@ -8,7 +8,7 @@ import { MenuButton } from '../../components/menu-button.tsx';
 import { Note } from '../../components/note.tsx';
 import { api } from '../../app/api.ts';
 import { attempt } from '../../app/attempt.ts';
-import { tellSaved } from '../../app/tell-saved.ts';
+import { showSavedToast } from '../../app/tell-saved.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 
 export function VerifyBar({ newest }: { readonly newest: number }): ReactElement {
@@ -19,7 +19,7 @@ export function VerifyBar({ newest }: { readonly newest: number }): ReactElement
   }, []);
   useEffect(() => void verify(), [verify, newest]);
   const save = async (isFhir: boolean): Promise<void> =>
-    tellSaved(await attempt(api.audit.export({ isFhir })), 'common.savedTo');
+    showSavedToast(await attempt(api.audit.export({ isFhir })), 'common.savedTo');
   if (verdict === 'checking') return <Note>{t('activity.audit.verifying')}</Note>;
   if (verdict === 'unknown')
     return (

@@ -6,7 +6,7 @@ import {
   isCalledOff,
   namesInStudy,
   pendingCount,
-  sayStanding,
+  sayCountStatus,
   type CountView,
   type OfficeRecord,
 } from '../../../src-main/contract/index.ts';
@@ -50,7 +50,7 @@ export function CountStatus({ id, count }: { readonly id: string; readonly count
     <>
       <StatusLine
         tone={state === 'open' ? 'onTime' : training === undefined ? 'finished' : 'idle'}
-        firstLine={isYours ? t('counts.yours') : sayStanding(count, language)}
+        firstLine={isYours ? t('counts.yours') : sayCountStatus(count, language)}
         action={actions}
       />
       {isAsking ? (

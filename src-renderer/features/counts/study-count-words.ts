@@ -4,7 +4,7 @@ import {
   countAwaited,
   countsAlone,
   inWords,
-  sayStanding,
+  sayCountStatus,
   termRows,
   type StudyView,
 } from '../../../src-main/contract/index.ts';
@@ -44,6 +44,6 @@ export function useCountStatus(study: StudyView): string | null {
   if (state === 'finished') return validates ? t('counts.validated') : null;
   if (state !== 'running' || !isRunning || progress.link.state !== 'open') return null;
   const count = countAwaited(progress.counts);
-  if (count !== undefined) return sayStanding(count, language);
+  if (count !== undefined) return sayCountStatus(count, language);
   return terms.counts?.results !== undefined && roundsDone(study) >= terms.rounds ? t('counts.testing') : null;
 }

@@ -6,18 +6,18 @@ import type { DataColumn } from '../../components/table-rows.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 
 /** A label and its row count. `rows` is null if the count is suppressed for being too small. */
-type Answer = { readonly label: string; readonly rows: number | null };
+type LabelCount = { readonly label: string; readonly rows: number | null };
 
-type AnswersTableProps = {
+type LabelCountsTableProps = {
   readonly label: string;
-  readonly answers: readonly Answer[];
+  readonly answers: readonly LabelCount[];
   /** The total number of rows. If it is given, each label's share is shown too. */
   readonly total?: number;
 };
 
-export function AnswersTable({ label: name, answers, total }: AnswersTableProps): ReactElement {
+export function LabelCountsTable({ label: name, answers, total }: LabelCountsTableProps): ReactElement {
   const { t, format } = useTexts();
-  const columns: readonly DataColumn<Answer>[] = [
+  const columns: readonly DataColumn<LabelCount>[] = [
     {
       id: 'answer',
       header: t('importing.split.answer'),
@@ -32,7 +32,7 @@ export function AnswersTable({ label: name, answers, total }: AnswersTableProps)
       cell: ({ rows }) => <span className="num">{rows === null ? t('importing.split.few') : format.count(rows)}</span>,
     },
   ];
-  const share = (all: number): DataColumn<Answer> => ({
+  const share = (all: number): DataColumn<LabelCount> => ({
     id: 'share',
     header: t('importing.split.share'),
     align: 'end',

@@ -14,7 +14,7 @@ import { Loading } from '../frame/loading.tsx';
 import { Unread } from '../frame/unread.tsx';
 import { RegisteredTable } from './registered-table.tsx';
 import { SampleData } from './sample-card.tsx';
-import { VaultDoor } from './vault-door.tsx';
+import { VaultUnlock } from './vault-door.tsx';
 
 const toImport = (): void => go({ kind: 'import', id: null, page: null });
 
@@ -55,8 +55,8 @@ function Registered(): ReactElement | null {
   const vault = useApp((state) => state.vault);
   const failure = useApp((state) => state.vaultFailure);
   const registered = useApp((state) => state.registered);
-  if (vault === null) return failure === null ? null : <VaultDoor />;
-  if (vault.state === 'locked') return <VaultDoor />;
+  if (vault === null) return failure === null ? null : <VaultUnlock />;
+  if (vault.state === 'locked') return <VaultUnlock />;
   if (registered === null) return <Loading shapes={['table']} />;
   if (registered.length === 0)
     return (

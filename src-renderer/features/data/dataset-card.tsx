@@ -7,7 +7,7 @@ import { KeyValues } from '../../components/key-values.tsx';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { termKey } from '../governance/record-facts.ts';
 import { HashValue } from '../models/hash-value.tsx';
-import { AnswersTable } from './answers-table.tsx';
+import { LabelCountsTable } from './answers-table.tsx';
 import { usedColumnsOf } from './dataset-facts.ts';
 
 type FactsProps = { readonly card: DatasetCard; readonly withdrawn: number };
@@ -92,13 +92,13 @@ export function FactsCard({ card, withdrawn }: FactsProps): ReactElement {
   );
 }
 
-export function AnswersCard({ card }: { readonly card: DatasetCard }): ReactElement | null {
+export function LabelCountsCard({ card }: { readonly card: DatasetCard }): ReactElement | null {
   const { t } = useTexts();
   const { labels } = card.statistics;
   if (labels.length === 0) return null;
   return (
     <Card title={t('data.detail.labels')} padding="none">
-      <AnswersTable label={t('data.detail.labels')} answers={labels.slice(0, 20)} />
+      <LabelCountsTable label={t('data.detail.labels')} answers={labels.slice(0, 20)} />
     </Card>
   );
 }

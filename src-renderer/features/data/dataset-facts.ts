@@ -11,10 +11,10 @@ export function rowsLeftOut({ rows, train, validation, test }: Dataset): number 
   return Math.max(0, rows - train - validation - test);
 }
 
-type SampleAnswer = 'no' | 'yes';
+type SampleLabel = 'no' | 'yes';
 
 /** Maps a sample dataset's label to yes or no. Returns null for any other label, which is shown as it appears in the file. */
-export function sampleAnswerOf(label: string): SampleAnswer | null {
+export function sampleLabelOf(label: string): SampleLabel | null {
   if (label === 'false' || label === 'no') return 'no';
   return label === 'true' || label === 'yes' ? 'yes' : null;
 }

@@ -18,13 +18,13 @@ import { useApp } from '../../app/use-app.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { Loading } from '../frame/loading.tsx';
 import { LabelsCard } from './labels-card.tsx';
-import { AnswersCard, FactsCard } from './dataset-card.tsx';
+import { LabelCountsCard, FactsCard } from './dataset-card.tsx';
 import { GivePermission } from './give-permission.tsx';
 import { LineageCard, VersionsCard } from './lineage-card.tsx';
 import { MisreadNote } from './misread-note.tsx';
 import { PermissionLine, usePermissionWords } from './permission-verdict.tsx';
 import { PrivacyCard } from './privacy-card.tsx';
-import { VaultDoor } from './vault-door.tsx';
+import { VaultUnlock } from './vault-door.tsx';
 import './data.css';
 
 export function DatasetScreen({ name }: { readonly name: string }): ReactElement {
@@ -38,7 +38,7 @@ export function DatasetScreen({ name }: { readonly name: string }): ReactElement
     <div className="page">
       <PageHeader title={t('app.places.dataset')} breadcrumb={breadcrumb} />
       {vault?.state === 'locked' ? (
-        <VaultDoor />
+        <VaultUnlock />
       ) : registered === null ? (
         <Loading shapes={['lines']} />
       ) : (
@@ -111,7 +111,7 @@ function Entry({ entry }: { readonly entry: DatasetEntry }): ReactElement {
       <PermissionsCard entry={entry} />
       <div className="split">
         <FactsCard card={card} withdrawn={withdrawn} />
-        <AnswersCard card={card} />
+        <LabelCountsCard card={card} />
       </div>
       {state === 'removed' ? null : <PrivacyCard dataset={card.dataset} runs={entry.uses.length} />}
       <LineageCard uses={entry.uses} />

@@ -3,7 +3,7 @@
 import type { ReactElement } from 'react';
 import { TextField, type TextFieldProps } from '../../components/text-field.tsx';
 
-export const shortestPassphrase = 12;
+export const minPassphraseLength = 12;
 
 export function PassphraseField(props: Omit<TextFieldProps, 'type' | 'maxLength'>): ReactElement {
   return <TextField {...props} type="password" maxLength={1024} />;

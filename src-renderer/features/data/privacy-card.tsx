@@ -2,7 +2,7 @@
 // budget.
 
 import { useState, type ReactElement } from 'react';
-import { rightOfHundred } from '../../../src-main/contract/index.ts';
+import { attackAccuracyPercent } from '../../../src-main/contract/index.ts';
 import { Button } from '../../components/button.tsx';
 import { Card } from '../../components/card.tsx';
 import { Meter } from '../../components/meter.tsx';
@@ -31,7 +31,7 @@ export function PrivacyCard({
     if (changed !== undefined) setAccount(changed);
   };
   const { epsilon, budget: most, withoutNoise, sharedWith } = account;
-  const right = format.count(rightOfHundred(account));
+  const right = format.count(attackAccuracyPercent(account));
   return (
     <Card title={t('data.privacy.title')} help={t('data.privacy.help')}>
       <div className="stack loose">

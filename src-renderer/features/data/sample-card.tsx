@@ -11,7 +11,7 @@ import { useRunWords } from '../../app/run-words.ts';
 import { useApp } from '../../app/use-app.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { HashValue } from '../models/hash-value.tsx';
-import { rowsLeftOut, runsOn, sampleAnswerOf } from './dataset-facts.ts';
+import { rowsLeftOut, runsOn, sampleLabelOf } from './dataset-facts.ts';
 
 export function SampleData({ datasets }: { readonly datasets: readonly Dataset[] }): ReactElement {
   const { t } = useTexts();
@@ -100,7 +100,7 @@ function DatasetCard({ dataset }: { readonly dataset: Dataset }): ReactElement {
   const { columns, columnsUsed, labels } = dataset;
   const columnsLeftOut = columns.filter((column) => !columnsUsed.includes(column));
   const answers = labels.map((label) => {
-    const answer = dataset.isSample ? sampleAnswerOf(label) : null;
+    const answer = dataset.isSample ? sampleLabelOf(label) : null;
     return answer === null || t(`data.answers.${answer}`) === label
       ? label
       : t('data.detail.answerValue', { answer: t(`data.answers.${answer}`), label });

@@ -11,10 +11,10 @@ import { describeFailure, failureOf } from '../../app/failures.ts';
 import { useApp } from '../../app/use-app.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { Unread } from '../frame/unread.tsx';
-import { PassphraseField, shortestPassphrase } from './passphrase-field.tsx';
+import { PassphraseField, minPassphraseLength } from './passphrase-field.tsx';
 import './data.css';
 
-export function VaultDoor(): ReactElement {
+export function VaultUnlock(): ReactElement {
   const vault = useApp((state) => state.vault);
   const failure = useApp((state) => state.vaultFailure);
   if (vault === null) return <Unread failure={failure} shapes={['lines']} />;
@@ -79,7 +79,7 @@ function NewPassphrase(): ReactElement {
   const [first, setFirst] = useState('');
   const [second, setSecond] = useState('');
   const [isAsked, setAsked] = useState(false);
-  const isShort = first.length < shortestPassphrase;
+  const isShort = first.length < minPassphraseLength;
   const isDifferent = first !== second;
   return (
     <Card title={t('governance.vault.newTitle')}>

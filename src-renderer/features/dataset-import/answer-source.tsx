@@ -10,7 +10,7 @@ import { useTexts } from '../../i18n/use-texts.ts';
 import { withLabelling } from './import-forms.ts';
 import type { PageProps } from './page-props.ts';
 
-export function AnswerSource({ forms, change }: Pick<PageProps, 'forms' | 'change'>): ReactElement | null {
+export function LabelSource({ forms, change }: Pick<PageProps, 'forms' | 'change'>): ReactElement | null {
   const { t } = useTexts();
   const { fields, typed } = forms;
   const { toLabel } = fields;

@@ -12,7 +12,7 @@ import { SimpleTable } from '../../components/simple-table.tsx';
 import { Tag } from '../../components/tag.tsx';
 import { VerdictShape } from '../../components/verdict-shape.tsx';
 import { useTexts } from '../../i18n/use-texts.ts';
-import { AnswerSource } from './answer-source.tsx';
+import { LabelSource } from './answer-source.tsx';
 import { columnCounts, problemsOf, usesFor, withUse } from './import-forms.ts';
 import { ImportFrame } from './import-frame.tsx';
 import { PreviewDialog } from './preview-dialog.tsx';
@@ -96,7 +96,7 @@ export function FieldsPage({ view, forms, change, next, isSaving, frame }: PageP
           {t('importing.fields.noPerson')}
         </Note>
       )}
-      <AnswerSource forms={forms} change={change} />
+      <LabelSource forms={forms} change={change} />
       <Card label={t('importing.fields.table')} padding="none">
         <ColumnsTable
           columns={all}

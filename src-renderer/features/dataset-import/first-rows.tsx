@@ -8,11 +8,11 @@ import { KeyValues } from '../../components/key-values.tsx';
 import { Note } from '../../components/note.tsx';
 import { Skeleton } from '../../components/skeleton.tsx';
 import { api } from '../../app/api.ts';
-import { useAnswer } from '../../app/use-answer.ts';
+import { useCallResult } from '../../app/use-answer.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 
 /** The maximum number of columns shown. More would only clutter the preview. */
-const mostColumns = 12;
+const maxColumns = 12;
 
 export function FirstRowsCard({
   id,
@@ -23,7 +23,7 @@ export function FirstRowsCard({
 }): ReactElement | null {
   const { t, format } = useTexts();
   // The previous rows stay on screen until the new ones have loaded.
-  const { answer: found, failure } = useAnswer(
+  const { answer: found, failure } = useCallResult(
     async () => await api.imports.firstRows({ id }),
     `${id} ${JSON.stringify(source)}`,
     true,
@@ -39,7 +39,7 @@ export function FirstRowsCard({
             <h3>{t('importing.preview.row', { number: format.count(index + 1) })}</h3>
             <KeyValues
               items={(found?.columns ?? [])
-                .slice(0, mostColumns)
+                .slice(0, maxColumns)
                 .map((term, column) => ({ term, value: cells[column] ?? '' }))}
             />
           </section>

@@ -15,7 +15,7 @@ import { Note } from '../../components/note.tsx';
 import { TextField } from '../../components/text-field.tsx';
 import { api } from '../../app/api.ts';
 import { go } from '../../app/places.ts';
-import { useAnswer } from '../../app/use-answer.ts';
+import { useCallResult } from '../../app/use-answer.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { useDecisionChoices } from './decision-choices.ts';
 import { IdentifiersTable } from './identifiers-table.tsx';
@@ -231,7 +231,7 @@ function OverrideCard({ identifiers, onChange }: OverrideProps): ReactElement {
 /** Shows the identifier detector's recall, measured on public datasets, using texts that it was not tuned on. */
 function RecallCard(): ReactElement | null {
   const { t, format } = useTexts();
-  const { answer: recall } = useAnswer(api.imports.recall);
+  const { answer: recall } = useCallResult(api.imports.recall);
   if (recall === null) return null;
   return (
     <Card title={t('importing.identifiers.recallTitle')}>

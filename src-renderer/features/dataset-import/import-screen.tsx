@@ -13,7 +13,7 @@ import { formatPlace, go } from '../../app/places.ts';
 import { TypedTextContext } from '../../app/typed-text.ts';
 import { keepImport, useApp } from '../../app/use-app.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
-import { VaultDoor } from '../data/vault-door.tsx';
+import { VaultUnlock } from '../data/vault-door.tsx';
 import { Loading } from '../frame/loading.tsx';
 import { ChoosePage } from './choose-page.tsx';
 import { FieldsPage } from './fields-page.tsx';
@@ -41,7 +41,7 @@ export function ImportScreen({ id, page }: ImportScreenProps): ReactElement {
           help={t('importing.source.help')}
           breadcrumb={[{ label: t('common.data'), href: formatPlace({ kind: 'data' }) }]}
         />
-        <VaultDoor />
+        <VaultUnlock />
       </div>
     );
   if (id === null) return <ChoosePage />;

@@ -3,7 +3,7 @@
 
 import type { ReactElement } from 'react';
 import { api } from '../../app/api.ts';
-import { useAnswer } from '../../app/use-answer.ts';
+import { useCallResult } from '../../app/use-answer.ts';
 import { Card } from '../../components/card.tsx';
 import { Select } from '../../components/select.tsx';
 import { useTexts } from '../../i18n/use-texts.ts';
@@ -17,7 +17,7 @@ const none = '';
 
 export function ModelCard({ model, onChange }: ModelCardProps): ReactElement | null {
   const { t } = useTexts();
-  const models = useAnswer(api.imports.detectors).answer ?? [];
+  const models = useCallResult(api.imports.detectors).answer ?? [];
   if (models.length === 0) return null;
   return (
     <Card title={t('importing.model.title')} help={t('importing.model.help')}>

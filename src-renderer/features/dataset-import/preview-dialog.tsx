@@ -8,7 +8,7 @@ import { KeyValues } from '../../components/key-values.tsx';
 import { Note } from '../../components/note.tsx';
 import { Skeleton } from '../../components/skeleton.tsx';
 import { api } from '../../app/api.ts';
-import { useAnswer } from '../../app/use-answer.ts';
+import { useCallResult } from '../../app/use-answer.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 
 type PreviewDialogProps = {
@@ -22,7 +22,7 @@ const openMs = 120_000;
 
 export function PreviewDialog({ id, columns, onClose }: PreviewDialogProps): ReactElement {
   const { t, format } = useTexts();
-  const { answer, failure } = useAnswer(async () => await api.imports.preview({ id, columns }));
+  const { answer, failure } = useCallResult(async () => await api.imports.preview({ id, columns }));
   useEffect(() => {
     const timer = window.setTimeout(onClose, openMs);
     return () => window.clearTimeout(timer);

@@ -29,7 +29,7 @@ type ReviewDialogProps = {
 };
 
 const openMs = 120_000;
-const atOnce = 50;
+const pageSize = 50;
 const keys: Readonly<Record<string, Decision>> = { m: 'mask', d: 'drop', k: 'keep' };
 
 export function ReviewDialog(props: ReviewDialogProps): ReactElement {
@@ -128,7 +128,7 @@ function useFindings({ id, kind }: ReviewDialogProps) {
   useEffect(() => {
     if (!isWanted) return undefined;
     let isShown = true;
-    api.imports.findings({ id, class: kind, after: last, most: atOnce }).then(
+    api.imports.findings({ id, class: kind, after: last, most: pageSize }).then(
       (page) => {
         if (!isShown) return;
         setFindings((known) => [...known, ...page.findings]);

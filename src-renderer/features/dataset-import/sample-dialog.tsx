@@ -2,9 +2,9 @@
 // redacted wherever they occur. Only the number of texts read and the marked positions are kept, not the texts.
 
 import { useState, type ReactElement } from 'react';
-import { leftIdOf, sampleSize, type ReadSample } from '../../../src-main/contract/index.ts';
+import { missedIdentifierId, sampleSize, type ReadSample } from '../../../src-main/contract/index.ts';
 import { api } from '../../app/api.ts';
-import { useAnswer } from '../../app/use-answer.ts';
+import { useCallResult } from '../../app/use-answer.ts';
 import { Button } from '../../components/button.tsx';
 import { Dialog } from '../../components/dialog.tsx';
 import { Form } from '../../components/form.tsx';
@@ -27,12 +27,12 @@ export function SampleDialog({ id, known, onClose }: SampleDialogProps): ReactEl
   const begun = known.read;
   const [place, setPlace] = useState(0);
   const [words, setWords] = useState('');
-  const { answer: page, failure } = useAnswer(
+  const { answer: page, failure } = useCallResult(
     async () => await api.imports.sample({ id, after: begun, most: sampleSize }),
     `${id} ${begun}`,
   );
   const text = page?.texts[place];
-  const found = text === undefined ? null : leftIdOf(text, words.trim());
+  const found = text === undefined ? null : missedIdentifierId(text, words.trim());
   const mark = (): void => {
     if (found === null) return;
     setSample({ ...sample, left: [...sample.left.filter((before) => before !== found), found] });

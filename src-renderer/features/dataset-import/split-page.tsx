@@ -3,7 +3,7 @@
 
 import { useEffect, type ReactElement } from 'react';
 import {
-  smallestCell,
+  minCellSize,
   trainingCostOf,
   type ImportAnswer,
   type ImportView,
@@ -18,7 +18,7 @@ import { ProgressLine } from '../../components/progress-line.tsx';
 import { Select } from '../../components/select.tsx';
 import { api } from '../../app/api.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
-import { AnswersTable } from '../data/answers-table.tsx';
+import { LabelCountsTable } from '../data/answers-table.tsx';
 import { problemsOf } from './import-forms.ts';
 import { ImportFrame } from './import-frame.tsx';
 import { useProblemWords, useRowErrorWords } from './problem-words.ts';
@@ -27,7 +27,7 @@ import type { PageProps } from './page-props.ts';
 
 const shares = ['80/10/10', '70/15/15', '60/20/20', '90/5/5', '75/0/25'] as const;
 type Share = (typeof shares)[number];
-const mostAnswers = 12;
+const maxLabelsShown = 12;
 
 function shareOf({ split }: ImportAnswer<'split'>): Share | null {
   if (split.kind !== 'ratio') return null;
@@ -123,7 +123,7 @@ export function SplitPage({ view, forms, change, next, save, isSaving, frame }: 
           {forms.fields.toLabel === undefined ? <CostCard view={view} /> : null}
           <ReadCard view={view} />
         </div>
-        <AnswersCard view={view} />
+        <LabelCountsCard view={view} />
       </div>
     </ImportFrame>
   );
@@ -250,23 +250,23 @@ function ReadCard({ view }: { readonly view: ImportView }): ReactElement | null 
   );
 }
 
-function AnswersCard({ view }: { readonly view: ImportView }): ReactElement | null {
+function LabelCountsCard({ view }: { readonly view: ImportView }): ReactElement | null {
   const { t } = useTexts();
   const { reading } = view.facts;
   const labels = reading?.labels ?? [];
   if (reading === null || labels.length === 0) return null;
-  const more = labels.length - mostAnswers;
+  const more = labels.length - maxLabelsShown;
   return (
     <Card
       title={t('importing.split.answers')}
       padding="none"
       foot={more > 0 ? t('importing.split.more', { count: more }) : undefined}
     >
-      <AnswersTable
+      <LabelCountsTable
         label={t('importing.split.answers')}
         answers={labels
-          .slice(0, mostAnswers)
-          .map(({ label, rows }) => ({ label, rows: rows < smallestCell ? null : rows }))}
+          .slice(0, maxLabelsShown)
+          .map(({ label, rows }) => ({ label, rows: rows < minCellSize ? null : rows }))}
         total={reading.rows}
       />
     </Card>

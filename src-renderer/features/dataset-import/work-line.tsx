@@ -19,7 +19,7 @@ type WorkLineProps = {
 };
 
 /** The minimum progress before the time left is shown. Earlier estimates would be unreliable. */
-const leastShare = 0.03;
+const minProgressForEstimate = 0.03;
 
 export function WorkLine({ view, label }: WorkLineProps): ReactElement {
   const { t, format } = useTexts();
@@ -63,7 +63,7 @@ export function WorkLine({ view, label }: WorkLineProps): ReactElement {
         value={share}
         count={progress === null ? undefined : t('importing.working.rows', { rows: format.count(progress.rows) })}
         timeLeft={
-          share === undefined || share < leastShare || share >= 1
+          share === undefined || share < minProgressForEstimate || share >= 1
             ? undefined
             : t('importing.working.left', { time: format.duration((elapsedMs * (1 - share)) / share) })
         }

@@ -11,7 +11,7 @@ import { api } from '../../app/api.ts';
 import { attempt } from '../../app/attempt.ts';
 import { formatPlace, go, usePlace, type Place } from '../../app/places.ts';
 import { homeRun, liveRun } from '../../app/run-facts.ts';
-import { gateOf, homeStudy } from '../../app/study-facts.ts';
+import { connectionSummaryOf, homeStudy } from '../../app/study-facts.ts';
 import { useRunWords } from '../../app/run-words.ts';
 import { useApp } from '../../app/use-app.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
@@ -170,7 +170,7 @@ function Places({ isRail }: { readonly isRail: boolean }): ReactElement {
   const process = useApp(({ enclave, runs, link, studies }) =>
     processState(enclave, runs, link.isConnected, studies ?? []),
   );
-  const isRefused = useApp(({ studies }) => gateOf(studies ?? []).state === 'failed');
+  const isRefused = useApp(({ studies }) => connectionSummaryOf(studies ?? []).state === 'failed');
   const current = itemOf(place);
   return (
     <Sidebar
@@ -215,7 +215,7 @@ function Boundary(): ReactElement {
   const isConnected = useApp(({ link }) => link.isConnected);
   const studies = useApp((state) => state.studies);
   const offices = useApp((state) => state.offices);
-  const gate = gateOf(studies ?? [], offices ?? []);
+  const gate = connectionSummaryOf(studies ?? [], offices ?? []);
   const gateLabel = ((): string => {
     switch (gate.state) {
       case 'closed':

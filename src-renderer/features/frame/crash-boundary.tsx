@@ -7,7 +7,7 @@ import { publicCode } from '../../../src-main/contract/index.ts';
 import { go } from '../../app/places.ts';
 import { useApp } from '../../app/use-app.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
-import { useLeftFact } from './left-fact.ts';
+import { useEgressFact } from './left-fact.ts';
 
 type Props = { readonly children: ReactNode };
 type State = { readonly isBroken: boolean };
@@ -28,7 +28,7 @@ export class CrashBoundary extends Component<Props, State> {
 
 function CrashPage({ onAgain }: { readonly onAgain: () => void }): ReactElement {
   const { t } = useTexts();
-  const left = useLeftFact();
+  const left = useEgressFact();
   // A browser caches a failed script load and retries only after a page reload.
   const isBrowser = useApp(({ info }) => info?.shell !== 'electron');
   const again = isBrowser ? () => window.location.reload() : onAgain;

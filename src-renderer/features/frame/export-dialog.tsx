@@ -9,7 +9,7 @@ import { RadioGroup } from '../../components/radio-group.tsx';
 import { toasts } from '../../components/toast.tsx';
 import { api } from '../../app/api.ts';
 import { attempt } from '../../app/attempt.ts';
-import { tellSaved } from '../../app/tell-saved.ts';
+import { showSavedToast } from '../../app/tell-saved.ts';
 import { useApp } from '../../app/use-app.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 
@@ -42,7 +42,7 @@ export function ExportFormatDialog({ from, id, onClose }: Exportable & { readonl
     setPending(true);
     const saved = await attempt(api[from].exportAdapter({ id, ...choices[choice] }));
     onClose();
-    if (!saved || from === 'studies' || choice !== 'adapter') return tellSaved(saved, 'common.savedTo');
+    if (!saved || from === 'studies' || choice !== 'adapter') return showSavedToast(saved, 'common.savedTo');
     const { folderName: folder, checkedAccuracy } = saved;
     toasts.show({
       message:

@@ -15,7 +15,7 @@ import { describeFailure, knownCode } from '../../app/failures.ts';
 import { go } from '../../app/places.ts';
 import { useApp } from '../../app/use-app.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
-import { useLeftFact } from './left-fact.ts';
+import { useEgressFact } from './left-fact.ts';
 
 type FailurePanelProps = {
   readonly failure: FailureRecord;
@@ -35,7 +35,7 @@ export function FailurePanel(props: FailurePanelProps): ReactElement {
   const { failure, atMs, actions = [], facts, onRetry, explanation, steps } = props;
   const { t, format } = useTexts();
   const version = useApp(({ info }) => info?.version ?? null);
-  const left = useLeftFact();
+  const left = useEgressFact();
   const [shownAtMs] = useState(() => Date.now());
   const { title, todo, code, detail } = describeFailure(t, failure);
   const whenMs = atMs ?? shownAtMs;

@@ -5,7 +5,7 @@ import { useApp } from '../../app/use-app.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { sealedOf } from './boundary.ts';
 
-export function useLeftFact(): Fact {
+export function useEgressFact(): Fact {
   const { t, format } = useTexts();
   const sealed = useApp(({ egress, link }) => (link.isConnected ? egress : null));
   const title = t('app.failure.left.title');

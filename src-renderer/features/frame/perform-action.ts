@@ -9,7 +9,7 @@ import { chosenStudy } from '../../app/study-facts.ts';
 import { appStore } from '../../app/use-app.ts';
 import { exportReport, pauseRun, resumeRun, startSample } from './run-commands.ts';
 import { openSearch } from './search-dialog.tsx';
-import { checkServer, chooseInvitation, closeGate, saveEvidence } from '../studies/study-commands.ts';
+import { checkServer, chooseInvitation, closeAllConnections, saveEvidence } from '../studies/study-commands.ts';
 import { askHowToExport, askToStop, askWhichToExport } from './run-dialogs.tsx';
 
 /** Returns the run that menu actions apply to: the one on screen, or else the active one, or else the newest. */
@@ -89,7 +89,7 @@ async function exportFrom(
 }
 
 /** The actions that only navigate, with their destinations. */
-const ways = {
+const navigationTargets = {
   'new-simulation': { kind: 'new-simulation' },
   'open-settings': { kind: 'settings' },
   'go-home': { kind: 'home' },
@@ -108,7 +108,8 @@ const ways = {
   'known-limits': { kind: 'help', topic: 'limits', code: null },
   about: { kind: 'help', topic: 'about', code: null },
 } as const satisfies Partial<Record<MenuAction, Place>>;
-const isWay = (action: MenuAction): action is keyof typeof ways => Object.hasOwn(ways, action);
+const isNavigation = (action: MenuAction): action is keyof typeof navigationTargets =>
+  Object.hasOwn(navigationTargets, action);
 
 /** Carries out a menu action if it is available. `focusNextRegion` implements the `next-region` action. */
 export async function performAction(action: MenuAction, focusNextRegion: () => void): Promise<void> {
@@ -116,7 +117,7 @@ export async function performAction(action: MenuAction, focusNextRegion: () => v
   const runs = appStore.getState().runs ?? [];
   const studies = appStore.getState().studies ?? [];
   if (!isAvailable(action, place, runs, studies)) return;
-  if (isWay(action)) return go(ways[action]);
+  if (isNavigation(action)) return go(navigationTargets[action]);
   const study = studyOf(place, studies);
   const id = chosenRun(place, runs)?.id;
   switch (action) {
@@ -163,6 +164,6 @@ export async function performAction(action: MenuAction, focusNextRegion: () => v
     case 'save-evidence':
       return study === null ? undefined : await saveEvidence(study.id);
     case 'close-gate':
-      return await closeGate();
+      return await closeAllConnections();
   }
 }

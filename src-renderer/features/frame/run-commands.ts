@@ -4,7 +4,7 @@ import i18next from 'i18next';
 import { api } from '../../app/api.ts';
 import { attempt } from '../../app/attempt.ts';
 import { go } from '../../app/places.ts';
-import { tellSaved } from '../../app/tell-saved.ts';
+import { showSavedToast } from '../../app/tell-saved.ts';
 import { languageOf } from '../../i18n/locale.ts';
 
 /** Starts the sample simulation and navigates to the home page to watch it. Returns false if it could not be started. */
@@ -26,10 +26,10 @@ export async function resumeRun(id: string): Promise<void> {
 /** Exports the summary page for colleagues and the ethics board, in the app's language. */
 export async function exportPage(id: string, title: string, format: 'html' | 'pdf'): Promise<void> {
   const language = languageOf(i18next.language);
-  tellSaved(await attempt(api.runs.exportPage({ id, title, language, format })), 'runs.exported.report');
+  showSavedToast(await attempt(api.runs.exportPage({ id, title, language, format })), 'runs.exported.report');
 }
 
 export async function exportReport(id: string, format: 'html' | 'pdf'): Promise<void> {
   const language = languageOf(i18next.language);
-  tellSaved(await attempt(api.runs.exportReport({ id, format, language })), 'runs.exported.report');
+  showSavedToast(await attempt(api.runs.exportReport({ id, format, language })), 'runs.exported.report');
 }

@@ -6,7 +6,7 @@ import { toasts } from '../../components/toast.tsx';
 import { succeeds } from '../../app/attempt.ts';
 import { readAll } from '../../app/use-app.ts';
 
-const patienceMs = 8000;
+const undoDelayMs = 8000;
 
 type Undoable = {
   readonly message: string;
@@ -21,10 +21,10 @@ export function undoable({ message, act }: Undoable): void {
   const timer = window.setTimeout(() => {
     toasts.dismiss(toast);
     void succeeds(act()).then((isDone) => (isDone ? undefined : void readAll()));
-  }, patienceMs);
+  }, undoDelayMs);
   const toast = toasts.show({
     message,
-    timeoutMs: patienceMs,
+    timeoutMs: undoDelayMs,
     action: {
       label: i18next.t('common.undo'),
       onPress: () => {

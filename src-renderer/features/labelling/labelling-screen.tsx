@@ -33,10 +33,10 @@ export function LabellingScreen({ dataset }: { readonly dataset: string }): Reac
   const toLabel = entry?.state === 'ready' ? (entry.card.toLabel ?? entry.card.labelled) : undefined;
   // The dataset's page offers to unlock the vault, or explains what is missing.
   if (entry === undefined || toLabel === undefined) return <DatasetScreen name={dataset} />;
-  return <Sitting card={entry.card} />;
+  return <LabellingSession card={entry.card} />;
 }
 
-function Sitting({ card }: { readonly card: DatasetCard }): ReactElement {
+function LabellingSession({ card }: { readonly card: DatasetCard }): ReactElement {
   const { t } = useTexts();
   const { dataset } = card;
   const { view, failure, retry, settled, ...keys } = useLabelling(dataset);

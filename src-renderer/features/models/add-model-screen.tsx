@@ -19,7 +19,7 @@ import { ChooseFiles, nameOfChosen, type Chosen } from './choose-files.tsx';
 import { HubFactsCard, HubFields, type HubChoice } from './hub-fields.tsx';
 import { FailureText } from './failure-text.tsx';
 import { hubRequests } from './hub-requests.ts';
-import { isWhole, orNull, problemsOf, type ModelWay } from './model-form.ts';
+import { isWhole, orNull, problemsOf, type ModelSource } from './model-form.ts';
 import { useAdding, type UploadUnderWay } from './use-adding.ts';
 import '../new-simulation/new-simulation.css';
 import './models.css';
@@ -47,7 +47,7 @@ function AddModelForm({ hasDialog }: { readonly hasDialog: boolean }): ReactElem
   const { t } = useTexts();
   const crumb = useModelsCrumb();
   const [draft] = useState(() => hubRequests.store.getState().draft);
-  const [way, setWay] = useState<ModelWay>(draft === null ? 'folder' : 'hub');
+  const [way, setWay] = useState<ModelSource>(draft === null ? 'folder' : 'hub');
   const [chosen, setChosen] = useState<Readonly<Record<'folder' | 'gguf', Chosen | null>>>({
     folder: null,
     gguf: null,

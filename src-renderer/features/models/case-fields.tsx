@@ -1,7 +1,7 @@
 // The input fields for querying a model: one text, or two if the task takes a pair.
 
 import type { ReactElement } from 'react';
-import { mostTyped } from '../../../src-main/contract/index.ts';
+import { maxTypedCharacters } from '../../../src-main/contract/index.ts';
 import { TextArea } from '../../components/text-area.tsx';
 import { useTexts } from '../../i18n/use-texts.ts';
 import type { useTryFields } from './try-fields.ts';
@@ -22,8 +22,8 @@ export function useCaseProblem({ second }: CaseFieldsProps['fields'], { text, pa
   const { t, format } = useTexts();
   const texts = second === null ? [text] : [text, pair];
   if (texts.some((one) => one.trim() === '')) return t('models.trying.empty');
-  if (texts.every(({ length }) => length <= mostTyped)) return undefined;
-  return t('models.trying.tooLong', { most: format.count(mostTyped) });
+  if (texts.every(({ length }) => length <= maxTypedCharacters)) return undefined;
+  return t('models.trying.tooLong', { most: format.count(maxTypedCharacters) });
 }
 
 export function CaseFields({ fields, value, onChange }: CaseFieldsProps): ReactElement {

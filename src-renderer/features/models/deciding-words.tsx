@@ -5,15 +5,15 @@ import type { DecidingWords as Words, TriedModel } from '../../../src-main/contr
 import { Delayed } from '../../components/delayed.tsx';
 import { ProgressLine } from '../../components/progress-line.tsx';
 import { api } from '../../app/api.ts';
-import { useAnswer } from '../../app/use-answer.ts';
+import { useCallResult } from '../../app/use-answer.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import type { TypedCase } from './case-fields.tsx';
 
 /** The minimum attribution for a word to be listed in the sentence. Weaker words are only highlighted. */
-const leastNamed = 0.25;
-const mostNamed = 5;
+const minListedAttribution = 0.25;
+const maxListedWords = 5;
 
-type DecidingWordsProps = {
+type WordAttributionsProps = {
   readonly tried: TriedModel;
   readonly typed: TypedCase;
   readonly hasPair: boolean;
@@ -21,12 +21,12 @@ type DecidingWordsProps = {
   readonly wordOf: (label: string) => string;
 };
 
-export function DecidingWords({ tried, typed, hasPair, wordOf }: DecidingWordsProps): ReactElement | null {
+export function WordAttributions({ tried, typed, hasPair, wordOf }: WordAttributionsProps): ReactElement | null {
   const { t } = useTexts();
   const { text, pair } = typed;
   const { id, from } = tried;
   const asked = { id, from, text, pair: hasPair ? pair : null };
-  const { answer, failure } = useAnswer(
+  const { answer, failure } = useCallResult(
     async () => ({ words: await api.models.decidingWords(asked) }),
     JSON.stringify(asked),
   );
@@ -41,18 +41,18 @@ export function DecidingWords({ tried, typed, hasPair, wordOf }: DecidingWordsPr
   return <Marked words={answer.words} wordOf={wordOf} />;
 }
 
-function Marked({ words, wordOf }: Pick<DecidingWordsProps, 'wordOf'> & { readonly words: Words }): ReactElement {
+function Marked({ words, wordOf }: Pick<WordAttributionsProps, 'wordOf'> & { readonly words: Words }): ReactElement {
   const { t, format } = useTexts();
   const { answer, against, texts } = words;
   const named = (sign: 1 | -1): string => {
     const strong = texts
       .flat()
-      .filter(({ share }) => share * sign >= leastNamed)
+      .filter(({ share }) => share * sign >= minListedAttribution)
       .toSorted((a, b) => (b.share - a.share) * sign);
     const known = new Set(
       strong.map(({ text }) => text.replaceAll(/^\p{P}+|\p{P}+$/gu, '')).filter((text) => text !== ''),
     );
-    return format.list([...known].slice(0, mostNamed).map((word) => t('results.words.quoted', { word })));
+    return format.list([...known].slice(0, maxListedWords).map((word) => t('results.words.quoted', { word })));
   };
   const [pro, contra] = [named(1), named(-1)];
   return (

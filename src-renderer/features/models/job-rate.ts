@@ -7,7 +7,7 @@ export type RateSample = { readonly atMs: number; readonly bytes: number };
 /** Samples older than this are dropped, because they do not reflect the current rate. */
 export const rateWindowMs = 10_000;
 /** The minimum time that the samples must span before a rate is reported. */
-const leastSpanMs = 1000;
+const minSpanMs = 1000;
 
 /**
  * Appends a sample and drops old ones. The list starts again if the byte count decreased, which means a new piece of work, or if the clock
@@ -23,7 +23,7 @@ export function addSample(samples: readonly RateSample[], sample: RateSample): r
 export function rateOf(samples: readonly RateSample[]): number | null {
   const first = samples[0];
   const last = samples.at(-1);
-  if (first === undefined || last === undefined || last.atMs - first.atMs < leastSpanMs) return null;
+  if (first === undefined || last === undefined || last.atMs - first.atMs < minSpanMs) return null;
   return ((last.bytes - first.bytes) / (last.atMs - first.atMs)) * 1000;
 }
 

@@ -3,10 +3,10 @@
 import { modelNameSchema } from '../../../src-main/contract/index.ts';
 import { looksLikeHubId } from './model-facts.ts';
 
-export type ModelWay = 'folder' | 'gguf' | 'hub';
+export type ModelSource = 'folder' | 'gguf' | 'hub';
 
 export type ModelFields = {
-  readonly way: ModelWay;
+  readonly way: ModelSource;
   /** The name of the chosen file or folder, or null if none has been chosen. */
   readonly chosenName: string | null;
   readonly name: string;

@@ -22,11 +22,11 @@ export type TriedChoice = Pick<RunSummary, 'task' | 'dataset'> & {
 };
 
 /** Returns true if the study's model stays on its server and must be queried there. */
-export const isKept = ({ terms }: StudyView): boolean => terms.recipe.split?.keepsModel === true;
+export const isHostedOnServer = ({ terms }: StudyView): boolean => terms.recipe.split?.keepsModel === true;
 
 /** Returns true if the study's adapter is on this computer. */
 export function hasOwnAdapter(study: StudyView): boolean {
-  return roundsDone(study) > 0 && !isKept(study);
+  return roundsDone(study) > 0 && !isHostedOnServer(study);
 }
 
 /** Returns the models that can be tried. Studies come before runs, because they are the results that users wait for. */

@@ -9,11 +9,11 @@ import { SimpleTable } from '../../components/simple-table.tsx';
 import { useAnnounce } from '../../components/use-announce.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import type { TypedCase } from './case-fields.tsx';
-import { DecidingWords } from './deciding-words.tsx';
+import { WordAttributions } from './deciding-words.tsx';
 import { SpansInText } from './spans-in-text.tsx';
 import type { TriedChoice } from './tried-choice.ts';
-import { answerRows, type AnswerRow } from './try-rows.ts';
-import { useAnswerWords } from './use-answer-words.ts';
+import { predictionRows, type PredictionRow } from './try-rows.ts';
+import { useLabelNames } from './use-answer-words.ts';
 
 type TryResultProps = {
   readonly choice: TriedChoice;
@@ -25,15 +25,15 @@ type TryResultProps = {
 
 export function TryResult(props: TryResultProps): ReactElement {
   const { answers, spans, thresholds } = props.answer;
-  if (thresholds !== undefined) return <GivenLabels {...props} thresholds={thresholds} />;
+  if (thresholds !== undefined) return <PredictedLabels {...props} thresholds={thresholds} />;
   if (spans !== undefined) return <FoundSpans {...props} spans={spans} />;
-  return answers === null ? <Probabilities {...props} /> : <WrittenAnswers {...props} answers={answers} />;
+  return answers === null ? <Probabilities {...props} /> : <GeneratedTexts {...props} answers={answers} />;
 }
 
 /** In a multi-label result, the maximum number of labels below their threshold to list after the predicted ones, likeliest first. */
-const mostNotGiven = 10;
+const maxUnpredictedLabels = 10;
 
-function GivenLabels({
+function PredictedLabels({
   answer,
   thresholds,
   isOutdated,
@@ -55,7 +55,7 @@ function GivenLabels({
         <p className="med">{said}</p>
         <SimpleTable
           label={t('models.trying.result')}
-          rows={[...given, ...all.filter((row) => !given.includes(row)).slice(0, mostNotGiven)]}
+          rows={[...given, ...all.filter((row) => !given.includes(row)).slice(0, maxUnpredictedLabels)]}
           rowKey={({ label }) => label}
           columns={[
             {
@@ -122,7 +122,7 @@ function FoundSpans({
   );
 }
 
-function WrittenAnswers({
+function GeneratedTexts({
   answer,
   answers,
   isOutdated,
@@ -166,8 +166,8 @@ function Probabilities({ choice, typed, answer, isOutdated }: TryResultProps): R
   const { t, format, language } = useTexts();
   const believed = choice.test && sayCalibration(choice.test, language);
   const sample = sampleOfFile(choice.dataset);
-  const rows = answerRows(answer);
-  const wordOf = useAnswerWords(choice);
+  const rows = predictionRows(answer);
+  const wordOf = useLabelNames(choice);
   const tokens = format.count(answer.tokens);
   useAnnounce(rows.map(({ label, adapter }) => `${wordOf(label)} ${format.percent(adapter)}`).join(', '), {
     topic: 'try it',
@@ -188,7 +188,7 @@ function Probabilities({ choice, typed, answer, isOutdated }: TryResultProps): R
         <SimpleTable
           label={t('models.trying.result')}
           rows={rows}
-          rowKey={({ label }: AnswerRow) => label}
+          rowKey={({ label }: PredictionRow) => label}
           columns={[
             {
               id: 'label',
@@ -222,7 +222,7 @@ function Probabilities({ choice, typed, answer, isOutdated }: TryResultProps): R
             <p className="written-answer">{answer.passage}</p>
           </section>
         )}
-        <DecidingWords
+        <WordAttributions
           tried={choice.tried}
           typed={typed}
           hasPair={choice.task !== null && hasPair(choice.task)}

@@ -2,9 +2,9 @@
 
 import type { TryItResult } from '../../../src-main/contract/index.ts';
 
-export type AnswerRow = { readonly label: string; readonly base: number; readonly adapter: number };
+export type PredictionRow = { readonly label: string; readonly base: number; readonly adapter: number };
 
-export function answerRows({ labels, base, adapter }: TryItResult): readonly AnswerRow[] {
+export function predictionRows({ labels, base, adapter }: TryItResult): readonly PredictionRow[] {
   return labels
     .map((label, index) => ({ label, base: base[index] ?? 0, adapter: adapter[index] ?? 0 }))
     .toSorted((a, b) => b.adapter - a.adapter);

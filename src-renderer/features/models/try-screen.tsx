@@ -22,7 +22,7 @@ import { Unread } from '../frame/unread.tsx';
 import { CaseFields, useCaseProblem, type TypedCase } from './case-fields.tsx';
 import { FailureNote } from './failure-text.tsx';
 import { isTraining } from './model-facts.ts';
-import { isKept, useTriedChoices, type TriedChoice } from './tried-choice.ts';
+import { isHostedOnServer, useTriedChoices, type TriedChoice } from './tried-choice.ts';
 import { PredictFile } from './predict-file.tsx';
 import { TryResult } from './try-result.tsx';
 import { useTryFields } from './try-fields.ts';
@@ -63,7 +63,7 @@ function TryBody({ runs, id, isStudy }: TryScreenProps & { readonly runs: readon
   const isBusy = isTraining(runs);
   const prediction = usePrediction();
   const isAtServer = useApp(
-    ({ studies }) => isStudy && (studies ?? []).some((study) => study.id === id && isKept(study)),
+    ({ studies }) => isStudy && (studies ?? []).some((study) => study.id === id && isHostedOnServer(study)),
   );
   const from = isStudy ? 'study' : 'run';
   const choice =

@@ -2,13 +2,13 @@
 
 import { sampleOfFile, type RunSummary } from '../../../src-main/contract/index.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
-import { sampleAnswerOf } from '../data/dataset-facts.ts';
+import { sampleLabelOf } from '../data/dataset-facts.ts';
 
-export function useAnswerWords(run: Pick<RunSummary, 'dataset'>): (label: string) => string {
+export function useLabelNames(run: Pick<RunSummary, 'dataset'>): (label: string) => string {
   const { t } = useTexts();
   const isSample = sampleOfFile(run.dataset) !== null;
   return (label) => {
-    const known = isSample ? sampleAnswerOf(label) : null;
+    const known = isSample ? sampleLabelOf(label) : null;
     return known === null ? label : t(`data.answers.${known}`);
   };
 }

@@ -3,11 +3,11 @@
 import { useEffect, useState } from 'react';
 import type { PredictionState } from '../../../src-main/contract/index.ts';
 import { api, listen } from '../../app/api.ts';
-import { useAnswer } from '../../app/use-answer.ts';
+import { useCallResult } from '../../app/use-answer.ts';
 
 export function usePrediction(): PredictionState | null {
   const [told, setTold] = useState<PredictionState | null>(null);
   useEffect(() => listen('models.predictionChanged', setTold), []);
-  const { answer } = useAnswer(async () => await api.models.prediction());
+  const { answer } = useCallResult(async () => await api.models.prediction());
   return told ?? answer;
 }

@@ -2,7 +2,12 @@
 // permitted, the reason is shown before the run starts.
 
 import type { ReactElement } from 'react';
-import type { DatasetEntry, Permission, RunAhead, SimulationChoice } from '../../../src-main/contract/index.ts';
+import type {
+  DatasetEntry,
+  Permission,
+  RunEstimateRequest,
+  SimulationChoice,
+} from '../../../src-main/contract/index.ts';
 import { Card } from '../../components/card.tsx';
 import { Link } from '../../components/link.tsx';
 import { Select } from '../../components/select.tsx';
@@ -49,7 +54,7 @@ function choiceOf({ card, permissions }: DatasetEntry): DataChoice {
  * Returns the task and the numbers of training and held-out rows, or null until they are known.
  * @param dataset Null means the sample.
  */
-export function useRows(dataset: string | null): Pick<RunAhead, 'task' | 'train' | 'heldOut'> | null {
+export function useRows(dataset: string | null): Pick<RunEstimateRequest, 'task' | 'train' | 'heldOut'> | null {
   const card = useApp(({ registered }) => registered?.find((one) => one.card.dataset === dataset)?.card);
   const ofSample = useApp(({ datasets }) => datasets?.find(({ isSample }) => isSample));
   if (card !== undefined)

@@ -2,7 +2,7 @@
 // rare label.
 
 import { useState, type ReactElement } from 'react';
-import { fewCasesAmong, type TextLengths } from '../../../src-main/contract/index.ts';
+import { expectedPositivesIfTooFew, type TextLengths } from '../../../src-main/contract/index.ts';
 import { Checkbox } from '../../components/checkbox.tsx';
 import { useTexts } from '../../i18n/use-texts.ts';
 
@@ -22,7 +22,7 @@ type Folds = {
 export function useFolds(isPlain: boolean, lengths: TextLengths | null, testRows: number): Folds {
   const [isWanted, onChange] = useState(false);
   const isOffered = isPlain && lengths?.canFitHead === true;
-  const fewCases = isOffered ? fewCasesAmong(lengths, testRows) : null;
+  const fewCases = isOffered ? expectedPositivesIfTooFew(lengths, testRows) : null;
   return { isOffered, crossValidates: isOffered && (isWanted || fewCases !== null), fewCases, onChange };
 }
 

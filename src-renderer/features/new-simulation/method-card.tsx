@@ -1,7 +1,7 @@
 // Lets the user choose the training method of a simulation (federated, split or shielded) and that method's options.
 
 import type { ReactElement } from 'react';
-import { fewestInSum, type ModelRecord, type SimulationChoice } from '../../../src-main/contract/index.ts';
+import { minHospitalsInSum, type ModelRecord, type SimulationChoice } from '../../../src-main/contract/index.ts';
 import { Card } from '../../components/card.tsx';
 import { Checkbox } from '../../components/checkbox.tsx';
 import { Note } from '../../components/note.tsx';
@@ -66,8 +66,8 @@ export function MethodCard({ value, onChange, model, hospitals }: MethodCardProp
         />
         {value.kind === 'federated' ? (
           <Checkbox
-            isSelected={value.isMasked === true && hospitals >= fewestInSum}
-            isDisabled={hospitals < fewestInSum}
+            isSelected={value.isMasked === true && hospitals >= minHospitalsInSum}
+            isDisabled={hospitals < minHospitalsInSum}
             onChange={(isMasked) => onChange({ ...value, isMasked })}
             help={t('method.masksHelp')}
           >

@@ -5,7 +5,7 @@ import { useEffect, useState, type ReactElement } from 'react';
 import { zodResolver } from '@hookform/resolvers/zod';
 import { Controller, useForm } from 'react-hook-form';
 import {
-  isSelected,
+  isActivelySampled,
   simulationChoiceSchema,
   trainingChoiceSchema,
   type ChosenRun,
@@ -35,7 +35,7 @@ import { FoldsChoice, useFolds } from './folds-choice.tsx';
 import { KindChoice, type RunKind } from './kind-choice.tsx';
 import { LengthField } from './length-field.tsx';
 import { MethodCard, useCutProblem } from './method-card.tsx';
-import { PeopleCard } from './people-card.tsx';
+import { DifferentialPrivacyCard } from './people-card.tsx';
 import { TimeAhead } from './time-ahead.tsx';
 import { useTextLengths } from './use-text-lengths.ts';
 import './new-simulation.css';
@@ -79,7 +79,7 @@ export function NewSimulationScreen({ chosen }: { readonly chosen: string | null
   const lengths = useTextLengths(data.dataset, fields.model ?? initial.model);
   const own = useApp(({ registered }) => registered?.find(({ card }) => card.dataset === data.dataset)?.card);
   const testRows = own?.rows.test ?? 0;
-  const isPlain = !isSimulation && (fields.epsilon ?? null) === null && !(own && isSelected(own));
+  const isPlain = !isSimulation && (fields.epsilon ?? null) === null && !(own && isActivelySampled(own));
   const folds = useFolds(isPlain, lengths, testRows);
   const models = useApp((state) => state.models);
   const model = models?.find(({ name }) => name === (fields.model ?? initial.model)) ?? null;
@@ -97,7 +97,7 @@ export function NewSimulationScreen({ chosen }: { readonly chosen: string | null
   const { hospitals = initial.hospitals, adapter = initial.adapter } = fields;
   // For the hospital's own data, the differential privacy choice is shown prominently rather than under "More choices".
   const people = (
-    <PeopleCard
+    <DifferentialPrivacyCard
       dataset={data.dataset}
       hospitals={isSimulation ? hospitals : 1}
       adapter={adapter}

@@ -1,15 +1,15 @@
 // Lets the user choose whether a run uses differential privacy, and shows the dataset's privacy budget if it has one.
 
 import type { ReactElement } from 'react';
-import { fewestInSum } from '../../../src-main/contract/index.ts';
+import { minHospitalsInSum } from '../../../src-main/contract/index.ts';
 import { Card } from '../../components/card.tsx';
 import { Note } from '../../components/note.tsx';
 import { useApp } from '../../app/use-app.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
-import { HidingChoice } from '../privacy/hiding-choice.tsx';
+import { EpsilonChoice } from '../privacy/hiding-choice.tsx';
 import { usePrivacyAccount } from '../privacy/use-account.ts';
 
-type PeopleCardProps = {
+type DifferentialPrivacyCardProps = {
   /** The dataset's name, or null for the sample. */
   readonly dataset: string | null;
   readonly hospitals: number;
@@ -21,7 +21,14 @@ type PeopleCardProps = {
   readonly onChange: (epsilon: number | null) => void;
 };
 
-export function PeopleCard({ dataset, hospitals, adapter, method, value, onChange }: PeopleCardProps): ReactElement {
+export function DifferentialPrivacyCard({
+  dataset,
+  hospitals,
+  adapter,
+  method,
+  value,
+  onChange,
+}: DifferentialPrivacyCardProps): ReactElement {
   const { t, format } = useTexts();
   const registered = useApp(({ registered: all }) => all?.find(({ card }) => card.dataset === dataset)?.card ?? null);
   const sample = useApp(({ datasets }) => datasets?.find(({ isSample }) => isSample) ?? null);
@@ -29,12 +36,12 @@ export function PeopleCard({ dataset, hospitals, adapter, method, value, onChang
   const { task, labels } = registered ?? sample ?? { task: 'classification', labels: [] };
   const rows = registered === null ? sample?.train : registered.rows.train;
   const people = rows === undefined ? null : Math.min(rows, registered?.statistics.people || rows);
-  const isShared = method?.isMasked === true && hospitals >= fewestInSum;
+  const isShared = method?.isMasked === true && hospitals >= minHospitalsInSum;
   const noise = method === null || method.kind === 'split' ? 'once' : isShared ? 'shares' : 'each';
   return (
     <Card title={t('privacy.choice.title')}>
       <div className="stack">
-        <HidingChoice
+        <EpsilonChoice
           value={value}
           onChange={onChange}
           people={people}

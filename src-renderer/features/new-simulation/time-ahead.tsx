@@ -1,17 +1,17 @@
 // Shows an estimate of how long a run will take on this computer, before it starts.
 
 import type { ReactElement } from 'react';
-import { tokensRead, type RunAhead, type TextLengths } from '../../../src-main/contract/index.ts';
+import { tokensRead, type RunEstimateRequest, type TextLengths } from '../../../src-main/contract/index.ts';
 import { api } from '../../app/api.ts';
 import { liveRun } from '../../app/run-facts.ts';
 import { roughRange } from '../../app/rough-time.ts';
-import { useAnswer } from '../../app/use-answer.ts';
+import { useCallResult } from '../../app/use-answer.ts';
 import { useApp } from '../../app/use-app.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 
 type TimeAheadProps = {
   /** The run to estimate, or null if the form is not valid yet. */
-  readonly run: Omit<RunAhead, 'tokens'> | null;
+  readonly run: Omit<RunEstimateRequest, 'tokens'> | null;
   /** The lengths of the dataset's texts, or null if they are not known yet. */
   readonly lengths: TextLengths | null;
 };
@@ -22,7 +22,7 @@ export function TimeAhead({ run, lengths }: TimeAheadProps): ReactElement {
   const isBusy = useApp(({ runs }) => (liveRun(runs ?? [])?.state ?? 'paused') !== 'paused');
   const asked =
     run === null || lengths === null || isBusy ? null : { ...run, tokens: tokensRead(lengths, run.choice.maxTokens) };
-  const { answer } = useAnswer(async () => asked && (await api.runs.estimate(asked)), JSON.stringify(asked));
+  const { answer } = useCallResult(async () => asked && (await api.runs.estimate(asked)), JSON.stringify(asked));
   const time = answer && roughRange(answer.leastSeconds, answer.mostSeconds);
   const write = (seconds: number): string => format.duration(1000 * seconds);
   return (

@@ -2,12 +2,13 @@
 
 import type { TextLengths } from '../../../src-main/contract/index.ts';
 import { api } from '../../app/api.ts';
-import { useAnswer } from '../../app/use-answer.ts';
+import { useCallResult } from '../../app/use-answer.ts';
 
 /**
  * Returns the lengths, or null until they are measured or if measuring fails.
  * @param dataset Null means the sample.
  */
 export function useTextLengths(dataset: string | null, model: string): TextLengths | null {
-  return useAnswer(async () => await api.datasets.lengths({ dataset, model }), JSON.stringify([dataset, model])).answer;
+  return useCallResult(async () => await api.datasets.lengths({ dataset, model }), JSON.stringify([dataset, model]))
+    .answer;
 }

@@ -24,7 +24,7 @@ import { TextField, type TextFieldProps } from '../../components/text-field.tsx'
 import { Verdict } from '../../components/verdict.tsx';
 import { useApp } from '../../app/use-app.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
-import { HidingChoice } from '../privacy/hiding-choice.tsx';
+import { EpsilonChoice } from '../privacy/hiding-choice.tsx';
 import { addressHere, licenceOf } from './first-form.ts';
 
 type FieldsProps = {
@@ -226,7 +226,7 @@ export function ProtectionCard({ form, onChange, errorOf }: FieldsProps): ReactE
             help: t(`newStudy.${id}Help`),
           }))}
         />
-        <HidingChoice
+        <EpsilonChoice
           value={form.epsilon}
           onChange={(epsilon) => onChange({ epsilon })}
           people={null}
@@ -244,7 +244,7 @@ export function ProtectionCard({ form, onChange, errorOf }: FieldsProps): ReactE
   );
 }
 
-const largestPolicyBytes = 1_000_000;
+const maxPolicyBytes = 1_000_000;
 
 export function ServerCard(props: FieldsProps): ReactElement {
   const { form, onChange, errorOf } = props;
@@ -254,7 +254,7 @@ export function ServerCard(props: FieldsProps): ReactElement {
   const [policyName, setPolicyName] = useState<string>();
   const takePolicy = async (file: File): Promise<void> => {
     setPolicyName(file.name);
-    onChange({ policy: await file.slice(0, largestPolicyBytes).text() });
+    onChange({ policy: await file.slice(0, maxPolicyBytes).text() });
   };
   const choose = (serving: StudyForm['serving']): void => {
     const isTyped = form.server !== usual && form.server !== '';

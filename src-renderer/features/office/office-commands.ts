@@ -1,14 +1,14 @@
 // The study office's commands on a study, shared by all controls that trigger them. Outcomes and failures are reported in toasts.
 
 import i18next from 'i18next';
-import type { OfficeRecord, OfficeWish } from '../../../src-main/contract/index.ts';
+import type { OfficeRecord, OfficeAction } from '../../../src-main/contract/index.ts';
 import { toasts } from '../../components/toast.tsx';
 import { api } from '../../app/api.ts';
 import { withoutEntry } from '../../app/app-state.ts';
 import { attempt, succeeds } from '../../app/attempt.ts';
 import { go } from '../../app/places.ts';
 import { takeFile } from '../../app/take-file.ts';
-import { tellSaved } from '../../app/tell-saved.ts';
+import { showSavedToast } from '../../app/tell-saved.ts';
 import { appStore } from '../../app/use-app.ts';
 import { undoable } from '../frame/undoable.ts';
 import { showOpened } from '../studies/study-commands.ts';
@@ -23,7 +23,7 @@ export async function openOffice(): Promise<void> {
   go({ kind: 'office', id: record.id });
 }
 
-export async function give(id: string, wish: OfficeWish): Promise<void> {
+export async function give(id: string, wish: OfficeAction): Promise<void> {
   if (!(await succeeds(api.office.order({ id, wish })))) return;
   const hospital = 'hospital' in wish ? wish.hospital : '';
   toasts.show({ message: i18next.t(`office.done.${wish.kind}`, { hospital }) });
@@ -36,7 +36,7 @@ export async function invite(id: string, hospital: string, validates = false): P
 }
 
 export async function save(id: string, what: Parameters<typeof api.office.save>[0]['what']): Promise<void> {
-  tellSaved(await attempt(api.office.save({ id, what })), 'common.savedTo', 10_000);
+  showSavedToast(await attempt(api.office.save({ id, what })), 'common.savedTo', 10_000);
 }
 
 export async function serve(id: string, isOn: boolean): Promise<void> {

@@ -1,7 +1,7 @@
 // The study office's tables of completed rounds, with the number of examples contributed, and of what the server refused and why.
 
 import type { ReactElement } from 'react';
-import { sayRefusal, toldLoss, type OfficeRefusal, type OfficeRound } from '../../../src-main/contract/index.ts';
+import { sayRefusal, reportedLoss, type OfficeRefusal, type OfficeRound } from '../../../src-main/contract/index.ts';
 import { Card } from '../../components/card.tsx';
 import { SimpleTable } from '../../components/simple-table.tsx';
 import { useTexts } from '../../i18n/use-texts.ts';
@@ -45,7 +45,7 @@ export function OfficeRounds({ rounds }: { readonly rounds: readonly OfficeRound
               header: t('office.rounds.loss'),
               align: 'end',
               priority: 3,
-              cell: ({ loss }) => (toldLoss(loss) === null ? '' : format.number(loss, 3)),
+              cell: ({ loss }) => (reportedLoss(loss) === null ? '' : format.number(loss, 3)),
             },
             {
               id: 'completed',

@@ -5,10 +5,10 @@ import type { ReactElement } from 'react';
 import {
   costSentence,
   inWords,
-  rightOfHundred,
+  attackAccuracyPercent,
   sizeSentence,
-  usualDelta,
-  usualGuesses,
+  fallbackDelta,
+  gaussianAttackAccuracy,
   type NoisyRun,
 } from '../../../src-main/contract/index.ts';
 import { Note } from '../../components/note.tsx';
@@ -19,10 +19,10 @@ import { useTexts } from '../../i18n/use-texts.ts';
 const levels = [8, 3, 1] as const;
 
 /** Returns about how many of 100 membership inference guesses (whether a person was in the data) the best attacker gets right at this ε. */
-export const guessedOf = (epsilon: number): number =>
-  rightOfHundred({ rightGuesses: usualGuesses(epsilon, usualDelta) });
+export const correctGuessesPerHundred = (epsilon: number): number =>
+  attackAccuracyPercent({ rightGuesses: gaussianAttackAccuracy(epsilon, fallbackDelta) });
 
-type HidingChoiceProps = {
+type EpsilonChoiceProps = {
   /** The chosen ε. Null means the study's own ε if it has one, and otherwise no differential privacy. */
   readonly value: number | null;
   readonly onChange: (epsilon: number | null) => void;
@@ -33,7 +33,7 @@ type HidingChoiceProps = {
   readonly trained: Omit<NoisyRun, 'epsilon'>;
 };
 
-export function HidingChoice({ value, onChange, asked = null, people, trained }: HidingChoiceProps): ReactElement {
+export function EpsilonChoice({ value, onChange, asked = null, people, trained }: EpsilonChoiceProps): ReactElement {
   const { t, format } = useTexts();
   const first =
     asked === null ? t('privacy.choice.none') : t('privacy.choice.asAsked', { epsilon: format.epsilon(asked) });
@@ -57,7 +57,7 @@ export function HidingChoice({ value, onChange, asked = null, people, trained }:
         <p className="t2 sm">{t('privacy.choice.noneHelp')}</p>
       ) : (
         <>
-          <p>{t('privacy.choice.guesses', { right: format.count(guessedOf(epsilon)) })}</p>
+          <p>{t('privacy.choice.guesses', { right: format.count(correctGuessesPerHundred(epsilon)) })}</p>
           <Cost run={{ ...trained, epsilon }} people={people} />
         </>
       )}

@@ -6,13 +6,13 @@ import type { PrivacyAccount } from '../../../src-main/contract/index.ts';
 import { api } from '../../app/api.ts';
 import { attempt } from '../../app/attempt.ts';
 
-type Kept = { readonly account: PrivacyAccount | null; readonly setAccount: (account: PrivacyAccount) => void };
+type AccountState = { readonly account: PrivacyAccount | null; readonly setAccount: (account: PrivacyAccount) => void };
 
 /**
  * @param dataset The dataset's name, or null to load nothing.
  * @param runs The number of runs that have used the dataset. A change triggers a reload.
  */
-export function usePrivacyAccount(dataset: string | null, runs: number): Kept {
+export function usePrivacyAccount(dataset: string | null, runs: number): AccountState {
   const [account, setAccount] = useState<PrivacyAccount | null>(null);
   useEffect(() => {
     let isShown = true;

@@ -6,7 +6,7 @@ import { describeServerView, inWords, isSecure, type StudyView } from '../../../
 import { Card } from '../../components/card.tsx';
 import { KeyValues, type KeyValue } from '../../components/key-values.tsx';
 import { useTexts } from '../../i18n/use-texts.ts';
-import { guessedOf } from './hiding-choice.tsx';
+import { correctGuessesPerHundred } from './hiding-choice.tsx';
 
 type Terms = StudyView['terms'];
 
@@ -71,7 +71,7 @@ export function WhoSees({ study }: { readonly study: Pick<StudyView, 'terms' | '
             epsilon === null
               ? t('privacy.sees.unbounded')
               : t('privacy.sees.bounded', {
-                  right: format.count(guessedOf(epsilon)),
+                  right: format.count(correctGuessesPerHundred(epsilon)),
                   epsilon: format.epsilon(epsilon),
                 }),
           ),

@@ -20,7 +20,7 @@ type AccuracyCardProps = {
 };
 
 /** With more hospitals than this, there are not enough line styles, so their lines are grey and unlabelled. */
-const mostNamed = 6;
+const maxLabelledHospitals = 6;
 
 export const AccuracyCard = memo(function AccuracyCard({ record, roundNow }: AccuracyCardProps): ReactElement {
   const { t, format, language } = useTexts();
@@ -114,7 +114,7 @@ export const AccuracyCard = memo(function AccuracyCard({ record, roundNow }: Acc
           ? undefined
           : { from: roundNow - 1, to: roundNow, label: t('home.accuracy.band', { round: format.count(roundNow) }) }
       }
-      hasEndLabels={summary.hospitals <= mostNamed}
+      hasEndLabels={summary.hospitals <= maxLabelledHospitals}
       hasEndValues={result === null}
       yBounds={isGeneration ? undefined : [0, 1]}
       {...(measure === 'f1' && { yRange: [0, 1] as const })}

@@ -18,11 +18,11 @@ import { CompareChart } from './compare-chart.tsx';
 import { FiguresCompared, SettingsCompared } from './compare-tables.tsx';
 import { testRowsOf } from './comparison.ts';
 import { pairFinding, pairsOf } from './findings.ts';
-import { mostCompared } from './runs-table.tsx';
+import { maxComparedRuns } from './runs-table.tsx';
 
 export function CompareScreen({ ids: asked }: { readonly ids: readonly string[] }): ReactElement {
   const { t } = useTexts();
-  const ids = [...new Set(asked)].slice(0, mostCompared);
+  const ids = [...new Set(asked)].slice(0, maxComparedRuns);
   const key = ids.join(' ');
   useEffect(() => {
     const releases = key === '' ? [] : key.split(' ').map(keepRecord);

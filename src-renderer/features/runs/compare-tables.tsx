@@ -11,7 +11,7 @@ import { useResultWords } from '../../app/result-words.ts';
 import { useRunWords } from '../../app/run-words.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { differingSettings } from './comparison.ts';
-import { GainOverAlone } from './gain-over-alone.tsx';
+import { GainOverLocalOnly } from './gain-over-alone.tsx';
 
 type Row = { readonly id: string; readonly name: string; readonly values: readonly ReactNode[] };
 
@@ -49,7 +49,7 @@ export function FiguresCompared({ records }: ComparedProps): ReactElement {
     row('accuracy', t('runs.comparison.accuracy'), (run) => share(mainMetrics(run))),
     row('alone', t('runs.comparison.alone'), ({ localOnly }) => share(localOnly)),
     row('central', t('runs.comparison.central'), ({ centralised }) => share(centralised)),
-    row('gain', t('runs.comparison.gain'), (run) => <GainOverAlone run={run} />),
+    row('gain', t('runs.comparison.gain'), (run) => <GainOverLocalOnly run={run} />),
     row('state', t('common.state'), ({ state }) => words.state(state)),
     row('rounds', t('runs.comparison.rounds'), ({ roundsDone, rounds }) =>
       t('runs.roundsOf', { done: format.count(roundsDone), rounds: format.count(rounds) }),

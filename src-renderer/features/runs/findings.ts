@@ -3,7 +3,7 @@
 
 import {
   differenceOf,
-  isClear,
+  isSignificant,
   mainMetrics,
   rareFinding,
   shareOf,
@@ -47,7 +47,7 @@ export function pairFinding(a: RunSummary, b: RunSummary, testedOn: (run: RunSum
   const isFirst = first.share >= second.share;
   const difference = isFirst ? differenceOf(first, second) : differenceOf(second, first);
   const [better, other] = isFirst ? [a, b] : [b, a];
-  return { kind: isClear(difference) ? 'better' : 'within', better, other, difference };
+  return { kind: isSignificant(difference) ? 'better' : 'within', better, other, difference };
 }
 
 /** Returns all pairs of the items, in order. */

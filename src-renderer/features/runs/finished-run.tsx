@@ -19,7 +19,7 @@ import { useResultWords } from '../../app/result-words.ts';
 import { useRunWords } from '../../app/run-words.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { SimulationBanner } from '../home/simulation-banner.tsx';
-import { useAnswerWords } from '../models/use-answer-words.ts';
+import { useLabelNames } from '../models/use-answer-words.ts';
 import { TrialNote } from '../trial/trial-note.tsx';
 import { findingTones, finishedLook } from './finished-look.ts';
 import { hospitalRows, worseOff } from './hospital-rows.ts';
@@ -43,7 +43,7 @@ export function FinishedRun({ record, plan, breadcrumb }: FinishedRunProps): Rea
   const words = useRunWords();
   const results = useResultWords();
   const { summary } = record;
-  const metrics = withLabelWords(mainMetrics(summary), useAnswerWords(summary));
+  const metrics = withLabelWords(mainMetrics(summary), useLabelNames(summary));
   const finding = findingOf({ ...summary, federated: metrics });
   const [sentence, ...details] = findingLines(finding, language);
   const worse = worseOff(hospitalRows(record));

@@ -1,14 +1,14 @@
 // A table cell with a run's gain from federated over local-only training. It shows a number only if the difference is significant.
 
 import type { ReactElement } from 'react';
-import { compareWithAlone, mainMetrics, verdictOn, type RunSummary } from '../../../src-main/contract/index.ts';
+import { compareWithLocalOnly, mainMetrics, verdictOn, type RunSummary } from '../../../src-main/contract/index.ts';
 import { useResultWords } from '../../app/result-words.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 
-export function GainOverAlone({ run }: { readonly run: RunSummary }): ReactElement {
+export function GainOverLocalOnly({ run }: { readonly run: RunSummary }): ReactElement {
   const { t } = useTexts();
   const results = useResultWords();
-  const comparison = compareWithAlone(mainMetrics(run), run.localOnly);
+  const comparison = compareWithLocalOnly(mainMetrics(run), run.localOnly);
   if (run.kind === 'train') return <span className="t3">–</span>;
   if (comparison === null) return <span className="t3">{t('runs.notMeasured')}</span>;
   const verdict = verdictOn(comparison);

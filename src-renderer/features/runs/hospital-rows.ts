@@ -2,7 +2,7 @@
 // test set.
 
 import {
-  compareWithAlone,
+  compareWithLocalOnly,
   mainMetrics,
   verdictOn,
   type Comparison,
@@ -27,7 +27,7 @@ function shareOf(labelCounts: readonly number[], all: number): number | null {
 }
 
 /** Returns each hospital's local-only metrics on the test set. */
-function aloneMetrics({ points }: Pick<RunRecord, 'points'>): ReadonlyMap<string, Metrics> {
+function localOnlyMetrics({ points }: Pick<RunRecord, 'points'>): ReadonlyMap<string, Metrics> {
   return new Map(
     points.flatMap(({ setting, hospital, split, metrics }) =>
       setting === 'localOnly' && hospital !== null && split === 'test' ? [[hospital, metrics]] : [],
@@ -38,7 +38,7 @@ function aloneMetrics({ points }: Pick<RunRecord, 'points'>): ReadonlyMap<string
 /** Returns one row per hospital, followed by a row for all hospitals together. */
 export function hospitalRows({ plan, points, summary }: RunRecord): readonly HospitalRow[] {
   const hospitals = plan?.federation?.hospitals ?? [];
-  const alone = aloneMetrics({ points });
+  const alone = localOnlyMetrics({ points });
   const together = mainMetrics(summary);
   const labels = hospitals[0]?.labelCounts.length ?? 0;
   return [
@@ -46,7 +46,7 @@ export function hospitalRows({ plan, points, summary }: RunRecord): readonly Hos
       id,
       examples,
       share: shareOf(labelCounts, examples),
-      comparison: compareWithAlone(together, alone.get(id)),
+      comparison: compareWithLocalOnly(together, alone.get(id)),
     })),
     {
       id: null,
@@ -55,7 +55,7 @@ export function hospitalRows({ plan, points, summary }: RunRecord): readonly Hos
         Array.from({ length: labels }, (_, label) => sum(hospitals.map((one) => one.labelCounts[label] ?? 0))),
         sum(hospitals.map(({ examples }) => examples)),
       ),
-      comparison: compareWithAlone(together, summary.localOnly),
+      comparison: compareWithLocalOnly(together, summary.localOnly),
     },
   ];
 }

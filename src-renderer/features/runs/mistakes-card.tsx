@@ -5,9 +5,9 @@ import { useState, type ReactElement, type ReactNode } from 'react';
 import {
   intervalOf,
   mainMetrics,
-  mixesOf,
+  labelConfusionsOf,
   sayCalibration,
-  sayMix,
+  sayLabelConfusion,
   type Confusion,
   type FailureRecord,
   type Metrics,
@@ -22,21 +22,21 @@ import { api } from '../../app/api.ts';
 import { failureOf } from '../../app/failures.ts';
 import { useResultWords } from '../../app/result-words.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
-import { VaultDoor } from '../data/vault-door.tsx';
+import { VaultUnlock } from '../data/vault-door.tsx';
 import { FailureNote } from '../models/failure-text.tsx';
-import { useAnswerWords } from '../models/use-answer-words.ts';
+import { useLabelNames } from '../models/use-answer-words.ts';
 
-const mostMixes = 4;
+const maxConfusionsShown = 4;
 
 export function MistakesCard({ record }: { readonly record: RunRecord }): ReactElement | null {
-  const wordOf = useAnswerWords(record.summary);
+  const wordOf = useLabelNames(record.summary);
   const { confusion, summary } = record;
   const metrics = mainMetrics(summary);
   if (confusion === null || metrics === null) return null;
   const named = { ...confusion, labels: confusion.labels.map(wordOf) };
   return (
     <WrongCard confusion={named} metrics={metrics}>
-      <SurestMistakes tried={{ id: summary.id, from: 'run' }} wordOf={wordOf} />
+      <MostConfidentMistakes tried={{ id: summary.id, from: 'run' }} wordOf={wordOf} />
     </WrongCard>
   );
 }
@@ -50,8 +50,8 @@ type WrongCardProps = {
 
 export function WrongCard({ confusion, metrics, children }: WrongCardProps): ReactElement {
   const { t, language } = useTexts();
-  const mixes = mixesOf(confusion);
-  const more = mixes.length - mostMixes;
+  const mixes = labelConfusionsOf(confusion);
+  const more = mixes.length - maxConfusionsShown;
   const calibration = sayCalibration(metrics, language);
   return (
     <Card title={t('results.wrong.title')} help={t('results.wrong.help')}>
@@ -60,8 +60,8 @@ export function WrongCard({ confusion, metrics, children }: WrongCardProps): Rea
           <p>{t('results.wrong.none')}</p>
         ) : (
           <ul className="sentences">
-            {mixes.slice(0, mostMixes).map((mix) => (
-              <li key={`${mix.truth} ${mix.said}`}>{sayMix(mix, language)}</li>
+            {mixes.slice(0, maxConfusionsShown).map((mix) => (
+              <li key={`${mix.truth} ${mix.said}`}>{sayLabelConfusion(mix, language)}</li>
             ))}
             {more > 0 ? <li className="t2">{t('results.wrong.more', { count: more })}</li> : null}
           </ul>
@@ -102,7 +102,7 @@ function Groups({ groups }: { readonly groups: NonNullable<Metrics['groups']> })
   );
 }
 
-export function SurestMistakes({
+export function MostConfidentMistakes({
   tried,
   wordOf = (label) => label,
 }: {
@@ -161,7 +161,11 @@ export function TextsOnRequest({ tried, read: button, label, children }: TextsOn
             {button}
           </Button>
         </div>
-        {failure === null ? null : failure.code === 'vault-locked' ? <VaultDoor /> : <FailureNote failure={failure} />}
+        {failure === null ? null : failure.code === 'vault-locked' ? (
+          <VaultUnlock />
+        ) : (
+          <FailureNote failure={failure} />
+        )}
       </>
     );
   return (

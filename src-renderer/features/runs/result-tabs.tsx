@@ -11,7 +11,7 @@ import { MistakesCard } from './mistakes-card.tsx';
 import { BytesCard, LossCard } from './run-charts.tsx';
 import { RunHospitalsCard } from './run-hospitals-card.tsx';
 import { RunRecordCard, useRemarks } from './run-record-card.tsx';
-import { WrittenCard } from './written-card.tsx';
+import { GenerationCard } from './written-card.tsx';
 
 const subjects = ['hospitals', 'mistakes', 'figures', 'training', 'record'] as const;
 type Subject = (typeof subjects)[number];
@@ -30,7 +30,7 @@ export function ResultTabs({ record, plan, metrics }: ResultTabsProps): ReactEle
     figures: (metrics?.finding ?? metrics?.byLabel ?? metrics?.answers) !== undefined && (
       <>
         <CasesCards metrics={metrics} tried={tried} isSimulated={kind === 'simulate'} />
-        <WrittenCard metrics={metrics} tried={tried} />
+        <GenerationCard metrics={metrics} tried={tried} />
       </>
     ),
     training: isFederated && (

@@ -13,7 +13,7 @@ import { useRunWords } from '../../app/run-words.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { hospitalRows, type HospitalRow } from './hospital-rows.ts';
 import { styleOf } from './run-chart-data.ts';
-import { useAnswerWords } from '../models/use-answer-words.ts';
+import { useLabelNames } from '../models/use-answer-words.ts';
 
 const shapes: Readonly<Record<ReturnType<typeof verdictOn>, VerdictKind>> = {
   few: 'notChecked',
@@ -27,7 +27,7 @@ export function RunHospitalsCard({ record }: { readonly record: RunRecord }): Re
   const words = useRunWords();
   const results = useResultWords();
   const { summary, plan } = record;
-  const wordOf = useAnswerWords(summary);
+  const wordOf = useLabelNames(summary);
   const rows = hospitalRows(record);
   const all = rows.at(-1);
   const percent = (share: number | null): string => (share === null ? t('runs.notMeasured') : format.percent(share));

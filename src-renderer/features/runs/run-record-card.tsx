@@ -3,7 +3,7 @@
 import type { ReactElement } from 'react';
 import {
   noteInWords,
-  rightOfHundred,
+  attackAccuracyPercent,
   type RunPlan,
   type RunRecord,
   aggregationClauses,
@@ -52,7 +52,7 @@ export function RunRecordCard({ record, plan }: { readonly record: RunRecord; re
         summary.hiding === null
           ? t('runs.record.privacyValue')
           : t(`privacy.run.${summary.hiding.isByPerson ? 'person' : 'row'}`, {
-              right: format.count(rightOfHundred(summary.hiding)),
+              right: format.count(attackAccuracyPercent(summary.hiding)),
               epsilon: format.epsilon(summary.hiding.epsilon),
             }),
     },
@@ -85,7 +85,7 @@ export function RunRecordCard({ record, plan }: { readonly record: RunRecord; re
 }
 
 /** The warning codes left out of the remarks, because truncation and duration are shown elsewhere. */
-const toldElsewhere = new Set(['text-truncated', 'data-truncated', 'long-run']);
+const shownElsewhere = new Set(['text-truncated', 'data-truncated', 'long-run']);
 const remarkCodes = [
   'steps-few',
   'rounds-shortened',
@@ -105,7 +105,7 @@ export function useRemarks(
 ): readonly { readonly text: string; readonly isEnglish: boolean }[] {
   const { t, language } = useTexts();
   return warnings
-    .filter(({ code }) => !toldElsewhere.has(code))
+    .filter(({ code }) => !shownElsewhere.has(code))
     .map(({ code, message, note }) => {
       const known = remarkCodes.find((one) => one === code);
       const text = known === undefined ? note && noteInWords(note, language) : t(`runs.remarks.${known}`);

@@ -2,7 +2,7 @@
 
 import type { ReactElement, ReactNode } from 'react';
 import {
-  compareWithAlone,
+  compareWithLocalOnly,
   findingOf,
   hasLearnedNothing,
   mainMetrics,
@@ -19,9 +19,9 @@ import { useResultWords } from '../../app/result-words.ts';
 import { useRunWords } from '../../app/run-words.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { finishedLook } from './finished-look.ts';
-import { GainOverAlone } from './gain-over-alone.tsx';
+import { GainOverLocalOnly } from './gain-over-alone.tsx';
 
-export const mostCompared = 4;
+export const maxComparedRuns = 4;
 
 const tones: Readonly<Record<Exclude<RunState, 'finished'>, TagTone>> = {
   preparing: 'accent',
@@ -61,7 +61,7 @@ const runKey = ({ id }: RunSummary): string => id;
 const accuracy = (run: RunSummary): number | null => mainScore(mainMetrics(run));
 
 const gain = (run: RunSummary): number | null =>
-  compareWithAlone(mainMetrics(run), run.localOnly)?.difference.difference ?? null;
+  compareWithLocalOnly(mainMetrics(run), run.localOnly)?.difference.difference ?? null;
 
 export function RunsTable({ runs, chosen, onChoose }: RunsTableProps): ReactElement {
   const { t, format } = useTexts();
@@ -69,7 +69,7 @@ export function RunsTable({ runs, chosen, onChoose }: RunsTableProps): ReactElem
   const results = useResultWords();
   const notMeasured = <span className="t3">{t('runs.notMeasured')}</span>;
   const accuracyCell = (run: RunSummary): ReactNode => results.brief(mainMetrics(run)) ?? notMeasured;
-  const canCompare = chosen.size >= 2 && chosen.size <= mostCompared;
+  const canCompare = chosen.size >= 2 && chosen.size <= maxComparedRuns;
   return (
     <DataTable
       label={t('runs.title')}
@@ -139,7 +139,7 @@ export function RunsTable({ runs, chosen, onChoose }: RunsTableProps): ReactElem
           align: 'end',
           priority: 2,
           sortBy: gain,
-          cell: (run) => <GainOverAlone run={run} />,
+          cell: (run) => <GainOverLocalOnly run={run} />,
         },
         {
           id: 'rounds',

@@ -3,10 +3,10 @@
 import type { TFunction } from 'i18next';
 import {
   accuracyOf,
-  compareWithAlone,
+  compareWithLocalOnly,
   intervalOf,
   mainMetrics,
-  rightOfHundred,
+  attackAccuracyPercent,
   verdictOn,
   writes,
   type RunRecord,
@@ -49,7 +49,7 @@ function privacyFigure({ hiding }: RunSummary, t: TFunction, format: Format): Ke
   return {
     ...label,
     figure: t('privacy.run.figure', { epsilon: format.epsilon(hiding.epsilon) }),
-    detail: t('privacy.run.detail', { right: format.count(rightOfHundred(hiding)) }),
+    detail: t('privacy.run.detail', { right: format.count(attackAccuracyPercent(hiding)) }),
   };
 }
 
@@ -96,7 +96,7 @@ function qualityFigure(
 }
 
 function gainFigure(run: RunSummary, t: TFunction, results: ResultWords): KeyFigure {
-  const comparison = compareWithAlone(mainMetrics(run), run.localOnly);
+  const comparison = compareWithLocalOnly(mainMetrics(run), run.localOnly);
   const label = t('runs.figures.gain');
   const [shared, own] = [mainMetrics(run)?.rouge1, run.localOnly?.rouge1];
   if (shared !== undefined && own !== undefined) {

@@ -3,9 +3,9 @@
 
 import { useState, type ReactElement } from 'react';
 import {
-  pointToFind,
+  pointAtSensitivity,
   sayCases,
-  usualToFind,
+  targetSensitivities,
   type CaseFigures,
   type TriedModel,
 } from '../../../src-main/contract/index.ts';
@@ -29,10 +29,10 @@ export function ThresholdCard({ finding, tried }: ThresholdCardProps): ReactElem
   const [isSaving, setSaving] = useState(false);
   if (choices === undefined) return null;
   const heldOut = choices.points.map((point) => point.heldOut);
-  const options = [...new Set([...usualToFind, movedToFind ?? 100])]
+  const options = [...new Set([...targetSensitivities, movedToFind ?? 100])]
     .toSorted((a, b) => a - b)
     .flatMap((find) => {
-      const point = pointToFind(heldOut, choices.cases, find);
+      const point = pointAtSensitivity(heldOut, choices.cases, find);
       if (point === undefined) return [];
       const help = t('results.threshold.heldOut', { cases: sayCases({ ...point, cases: choices.cases }, language) });
       return [{ id: String(find), label: t('results.threshold.find', { find: format.count(find) }), help }];

@@ -15,13 +15,13 @@ import { SimpleTable } from '../../components/simple-table.tsx';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { TextsOnRequest } from './mistakes-card.tsx';
 
-type WrittenCardProps = {
+type GenerationCardProps = {
   readonly metrics: Metrics | null;
   /** The model whose texts can be shown, or null if it is not on this computer. */
   readonly tried: TriedModel | null;
 };
 
-export function WrittenCard({ metrics, tried }: WrittenCardProps): ReactElement | null {
+export function GenerationCard({ metrics, tried }: GenerationCardProps): ReactElement | null {
   const { t, language } = useTexts();
   if (metrics?.answers === undefined) return null;
   const { title, help, columns } = writtenWords[language];
@@ -46,7 +46,7 @@ export function WrittenCard({ metrics, tried }: WrittenCardProps): ReactElement 
         />
         {tried === null ? null : (
           <TextsOnRequest tried={tried} read={t('results.written.read')} label={t('results.written.list')}>
-            {({ written = [] }) => written.map((answer, index) => <Answer key={index} answer={answer} />)}
+            {({ written = [] }) => written.map((answer, index) => <GeneratedExample key={index} answer={answer} />)}
           </TextsOnRequest>
         )}
       </div>
@@ -54,7 +54,7 @@ export function WrittenCard({ metrics, tried }: WrittenCardProps): ReactElement 
   );
 }
 
-function Answer({ answer }: { readonly answer: ShownAnswer }): ReactElement {
+function GeneratedExample({ answer }: { readonly answer: ShownAnswer }): ReactElement {
   const { t } = useTexts();
   return (
     <li className="written">

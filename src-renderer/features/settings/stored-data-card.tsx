@@ -11,10 +11,10 @@ import { api } from '../../app/api.ts';
 import { attempt } from '../../app/attempt.ts';
 import { describeFailure, failureOf } from '../../app/failures.ts';
 import { go } from '../../app/places.ts';
-import { tellSaved } from '../../app/tell-saved.ts';
+import { showSavedToast } from '../../app/tell-saved.ts';
 import { useApp } from '../../app/use-app.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
-import { PassphraseField, shortestPassphrase } from '../data/passphrase-field.tsx';
+import { PassphraseField, minPassphraseLength } from '../data/passphrase-field.tsx';
 
 export function StoredDataCard(): ReactElement | null {
   const { t } = useTexts();
@@ -43,7 +43,7 @@ export function StoredDataCard(): ReactElement | null {
 function RecoverySheet(): ReactElement {
   const { t, language } = useTexts();
   const save = async (): Promise<void> =>
-    tellSaved(await attempt(api.vault.saveRecoverySheet({ language })), 'settings.stored.sheetSaved', 20_000);
+    showSavedToast(await attempt(api.vault.saveRecoverySheet({ language })), 'settings.stored.sheetSaved', 20_000);
   return (
     <div className="stack">
       <p>{t('settings.stored.sheetText')}</p>
@@ -64,7 +64,7 @@ function NewPassphrase({ hasOld }: { readonly hasOld: boolean }): ReactElement {
   const [isPending, setPending] = useState(false);
   const [failure, setFailure] = useState<FailureRecord | null>(null);
   const { current, next, again } = typed;
-  const isShort = next.length < shortestPassphrase;
+  const isShort = next.length < minPassphraseLength;
   const change = async (): Promise<void> => {
     setPending(true);
     setFailure(null);

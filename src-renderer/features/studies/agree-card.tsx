@@ -14,7 +14,7 @@ import { attempt } from '../../app/attempt.ts';
 import { go } from '../../app/places.ts';
 import { useApp } from '../../app/use-app.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
-import { HidingChoice } from '../privacy/hiding-choice.tsx';
+import { EpsilonChoice } from '../privacy/hiding-choice.tsx';
 import { pads, usePads } from '../trust/use-pads.ts';
 import { OwnEpsilonNote } from './contributor-notes.tsx';
 import { RowsFields, useRows } from './rows-fields.tsx';
@@ -81,7 +81,7 @@ export function AgreeCard({ study }: { readonly study: StudyView }): ReactElemen
         {terms.channel === 'pad' ? <PadPick value={padBook} onChange={setPadBook} /> : null}
         {terms.steps === undefined && terms.recipe.split === undefined && !study.validates ? (
           <Disclosure title={t('studies.agree.moreNoise')}>
-            <HidingChoice
+            <EpsilonChoice
               value={epsilon}
               onChange={setEpsilon}
               asked={terms.recipe.privacy?.epsilon ?? null}

@@ -5,7 +5,7 @@ import {
   inWords,
   sentence,
   termRows,
-  usualDelta,
+  fallbackDelta,
   type StudyView,
   type TermRow,
 } from '../../../src-main/contract/index.ts';
@@ -21,7 +21,7 @@ type AllTermsProps = { readonly study: Pick<StudyView, 'hidingEpsilon'> & TermsR
 export function AllTerms({ study, more = [] }: AllTermsProps): ReactElement {
   const { t, language } = useTexts();
   const { terms, hidingEpsilon: epsilon } = study;
-  const privacy = epsilon === null ? undefined : { epsilon, delta: terms.recipe.privacy?.delta ?? usualDelta };
+  const privacy = epsilon === null ? undefined : { epsilon, delta: terms.recipe.privacy?.delta ?? fallbackDelta };
   const meanings: Partial<Record<TermRow['topic'], string>> = {
     trains: t('runs.meaning.adapter'),
     people: t('runs.meaning.epsilon'),

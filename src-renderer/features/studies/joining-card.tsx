@@ -3,8 +3,8 @@
 
 import type { ReactElement } from 'react';
 import {
-  areTooFewToTell,
-  compareWithAlone,
+  areTooFewForVerdict,
+  compareWithLocalOnly,
   findingOf,
   intervalOf,
   type MeasuredShare,
@@ -63,7 +63,7 @@ function Offer({ study: { agreement } }: { readonly study: StudyView }): ReactEl
     <>
       <p>{t('joining.what', rows)}</p>
       <p className="t2">
-        {t('joining.stays')} {areTooFewToTell(testRows) ? t('joining.few', { test: rows.test }) : null}
+        {t('joining.stays')} {areTooFewForVerdict(testRows) ? t('joining.few', { test: rows.test }) : null}
       </p>
     </>
   );
@@ -93,7 +93,7 @@ function Compared({ together, alone, hiding }: NonNullable<StudyView['progress']
   const results = useResultWords();
   const finding = findingOf({ test: together, localOnly: alone, hiding });
   const said = results.finding(finding, 'own');
-  const comparison = compareWithAlone(together, alone);
+  const comparison = compareWithLocalOnly(together, alone);
   const share = (id: 'alone' | 'together', measured: MeasuredShare): KeyValue => ({
     term: t(`joining.${id}`),
     value:

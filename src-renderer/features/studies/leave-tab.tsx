@@ -24,7 +24,7 @@ export function LeaveTab({ study }: { readonly study: StudyView }): ReactElement
     <div className="page">
       {leftAtMs === null ? null : (
         <Note tone="info">
-          {t('studies.leave.already', { time: format.dateTime(leftAtMs) })} <Told study={study} />
+          {t('studies.leave.already', { time: format.dateTime(leftAtMs) })} <ServerNotified study={study} />
         </Note>
       )}
       <Card title={t('studies.leave.title')}>
@@ -67,7 +67,7 @@ export function LeaveTab({ study }: { readonly study: StudyView }): ReactElement
 }
 
 /** Says whether the server has been told that this hospital left. */
-function Told({ study }: { readonly study: StudyView }): string {
+function ServerNotified({ study }: { readonly study: StudyView }): string {
   const { t, format } = useTexts();
   const { leftToldAtMs } = study.progress;
   if (leftToldAtMs !== null) return t('studies.leave.told', { time: format.dateTime(leftToldAtMs) });

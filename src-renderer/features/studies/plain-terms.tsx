@@ -7,13 +7,13 @@ import {
   labelMeanings,
   minTermPeople,
   saySoftware,
-  trainsWords,
+  trainsEmbeddings,
   type StudyView,
 } from '../../../src-main/contract/index.ts';
 import { Card } from '../../components/card.tsx';
 import { KeyValues } from '../../components/key-values.tsx';
 import { useTexts } from '../../i18n/use-texts.ts';
-import { guessedOf } from '../privacy/hiding-choice.tsx';
+import { correctGuessesPerHundred } from '../privacy/hiding-choice.tsx';
 import { canWorkOutOthers } from '../privacy/who-sees.tsx';
 import { useCountSentences, type TermsReader } from '../counts/study-count-words.ts';
 
@@ -44,9 +44,11 @@ export function PlainTerms({
     ...(steps?.linear?.words ? [t('studies.plain.wordCounts', { people: format.count(minTermPeople) })] : []),
     epsilon === null
       ? t('studies.plain.noNoise')
-      : t(recipe.split ? 'privacy.plainSplit' : 'privacy.plain', { right: format.count(guessedOf(epsilon)) }),
+      : t(recipe.split ? 'privacy.plainSplit' : 'privacy.plain', {
+          right: format.count(correctGuessesPerHundred(epsilon)),
+        }),
     ...(epsilon !== null && steps ? [t('privacy.plainOffice')] : []),
-    ...(trainsWords(recipe) ? [t('studies.plain.words')] : []),
+    ...(trainsEmbeddings(recipe) ? [t('studies.plain.words')] : []),
     ...(canWorkOutOthers(terms) ? [t('studies.plain.twoHospitals')] : []),
   ];
   const sentences = [

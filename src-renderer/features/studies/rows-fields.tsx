@@ -17,7 +17,7 @@ import { formatPlace } from '../../app/places.ts';
 import { useApp } from '../../app/use-app.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { usePermissionWords } from '../data/permission-verdict.tsx';
-import { VaultDoor } from '../data/vault-door.tsx';
+import { VaultUnlock } from '../data/vault-door.tsx';
 import { termKey } from '../governance/record-facts.ts';
 import { isComplete, suggestColumns } from './columns.ts';
 import { fitOf, type DatasetFit } from './dataset-fit.ts';
@@ -48,7 +48,7 @@ export type Rows = {
   readonly signing: SigningProps | null;
 };
 
-type Answer = { readonly data: Agreed['data']; readonly records?: readonly GovernanceRecord[] } | string;
+type RowsSelection = { readonly data: Agreed['data']; readonly records?: readonly GovernanceRecord[] } | string;
 
 const noColumns: ColumnChoice = { text: null, pair: null, label: null, answer: null };
 
@@ -89,7 +89,7 @@ export function useRows(study: StudyView): Rows {
     study,
     isTableReady ? { ticket: table.file.ticket, columns } : (chosen?.card.labels ?? null),
   );
-  const answer = ((): Answer => {
+  const answer = ((): RowsSelection => {
     if (source === 'sample') return { data: null };
     if (source === 'file')
       return isTableReady ? { data: { ticket: table.file.ticket, columns } } : t('studies.agree.blockedData');
@@ -196,7 +196,7 @@ function useDatasetOptions(offered: readonly Offered[]): readonly RadioOption<st
 function NoDatasets(props: { readonly isSimulated: boolean; readonly hasSome: boolean }): ReactElement | null {
   const { t } = useTexts();
   const isLocked = useApp(({ vault }) => vault?.state === 'locked');
-  if (isLocked) return <VaultDoor />;
+  if (isLocked) return <VaultUnlock />;
   if (props.hasSome || props.isSimulated) return null;
   return (
     <p>

@@ -2,7 +2,13 @@
 // summarised in one line instead of being asked for.
 
 import { useState, type ReactElement } from 'react';
-import { lawfulBases, needsTwo, researchKinds, studyOfTerms, type Joining } from '../../../src-main/contract/index.ts';
+import {
+  lawfulBases,
+  needsTwoSignatures,
+  researchKinds,
+  studyOfTerms,
+  type Joining,
+} from '../../../src-main/contract/index.ts';
 import { Button } from '../../components/button.tsx';
 import { Checkbox } from '../../components/checkbox.tsx';
 import { RadioGroup } from '../../components/radio-group.tsx';
@@ -64,7 +70,7 @@ export function SigningFields(props: SigningProps): ReactElement {
       )}
       <div className="column-choices">
         {text('name', t('common.yourNameToSign'))}
-        {needsTwo(joining, study) ? text('secondName', t('common.secondStewardToSign')) : null}
+        {needsTwoSignatures(joining, study) ? text('secondName', t('common.secondStewardToSign')) : null}
       </div>
     </>
   );

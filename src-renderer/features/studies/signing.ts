@@ -6,7 +6,7 @@ import {
   earlierConsent,
   isSamePerson,
   matchUse,
-  needsTwo,
+  needsTwoSignatures,
   recordsToJoin,
   studyOfTerms,
   type Approval,
@@ -78,7 +78,7 @@ export function signed(joining: Joining, form: Signing): readonly GovernanceReco
   const typed = { number: form.number.trim(), committee: form.committee.trim(), validUntil };
   const approval = form.approval === 'new' ? typed : approvalsToChoose(joining).find(({ id }) => id === form.approval);
   const disease = research === 'disease' ? form.disease.trim() : null;
-  const hasTwo = needsTwo(joining, study);
+  const hasTwo = needsTwoSignatures(joining, study);
   if (approval === undefined) return 'approval';
   if (Object.values(approval).includes('')) return 'newApproval';
   if (approval.validUntil < today) return 'ended';

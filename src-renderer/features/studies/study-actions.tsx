@@ -13,7 +13,7 @@ import { roundsDone } from './study-numbers.ts';
 import { askHowToExport } from '../frame/run-dialogs.tsx';
 
 /** The failure codes that get no "Try again" button, because the page offers its own remedy for them. */
-const hasOwnDoor: ReadonlySet<string> = new Set(['vault-locked', 'people-withdrawn']);
+const codesWithOwnRemedy: ReadonlySet<string> = new Set(['vault-locked', 'people-withdrawn']);
 
 export function StudyActions({ study }: { readonly study: StudyView }): ReactElement {
   const { t } = useTexts();
@@ -49,7 +49,7 @@ export function StudyActions({ study }: { readonly study: StudyView }): ReactEle
           </Button>
         </>
       ) : null}
-      {state === 'paused' || (state === 'failed' && !hasOwnDoor.has(failure?.code ?? '')) ? (
+      {state === 'paused' || (state === 'failed' && !codesWithOwnRemedy.has(failure?.code ?? '')) ? (
         <Button variant="primary" icon={state === 'paused' ? 'play' : 'redo'} onPress={() => void resumeStudy(id)}>
           {t(state === 'paused' ? 'studies.actions.resume' : 'common.tryAgain')}
         </Button>

@@ -9,7 +9,7 @@ import { withoutEntry } from '../../app/app-state.ts';
 import { attempt, succeeds } from '../../app/attempt.ts';
 import { failureOf } from '../../app/failures.ts';
 import { go } from '../../app/places.ts';
-import { tellSaved } from '../../app/tell-saved.ts';
+import { showSavedToast } from '../../app/tell-saved.ts';
 import { appStore } from '../../app/use-app.ts';
 import { languageOf } from '../../i18n/locale.ts';
 import { undoable } from '../frame/undoable.ts';
@@ -53,7 +53,7 @@ export async function approveSoftware(id: string, digest: string): Promise<void>
   await attempt(api.studies.approveSoftware({ id, digest }));
 }
 
-export async function goOnWithout(id: string): Promise<void> {
+export async function resumeWithoutWithdrawn(id: string): Promise<void> {
   await attempt(api.studies.goOnWithout({ id }));
 }
 
@@ -83,13 +83,13 @@ export async function checkServer({ id, terms }: StudyView): Promise<void> {
 /** Exports the summary page for colleagues and the ethics board, in the app's language. */
 export async function exportStudyPage({ id, terms }: StudyView, format: 'html' | 'pdf'): Promise<void> {
   const asked = { id, title: terms.title, language: languageOf(i18next.language), format };
-  tellSaved(await attempt(api.studies.exportPage(asked)), 'runs.exported.report');
+  showSavedToast(await attempt(api.studies.exportPage(asked)), 'runs.exported.report');
 }
 
 export async function saveEvidence(id: string): Promise<void> {
-  tellSaved(await attempt(api.studies.saveEvidence({ id })), 'trust.server.saved');
+  showSavedToast(await attempt(api.studies.saveEvidence({ id })), 'trust.server.saved');
 }
 
-export async function closeGate(): Promise<void> {
+export async function closeAllConnections(): Promise<void> {
   await attempt(api.studies.closeGate());
 }

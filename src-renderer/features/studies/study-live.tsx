@@ -7,7 +7,7 @@ import {
   intervalOf,
   type StudyRound,
   type StudyView,
-  toldLoss,
+  reportedLoss,
 } from '../../../src-main/contract/index.ts';
 import { Button } from '../../components/button.tsx';
 import { Card } from '../../components/card.tsx';
@@ -21,12 +21,12 @@ import { useResultWords } from '../../app/result-words.ts';
 import { useApp } from '../../app/use-app.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { usePermissionWords } from '../data/permission-verdict.tsx';
-import { VaultDoor } from '../data/vault-door.tsx';
+import { VaultUnlock } from '../data/vault-door.tsx';
 import { FailurePanel } from '../frame/failure-panel.tsx';
 import { hasOwnAdapter } from '../models/tried-choice.ts';
 import { CasesCards } from '../runs/cases-card.tsx';
-import { SurestMistakes, WrongCard } from '../runs/mistakes-card.tsx';
-import { WrittenCard } from '../runs/written-card.tsx';
+import { MostConfidentMistakes, WrongCard } from '../runs/mistakes-card.tsx';
+import { GenerationCard } from '../runs/written-card.tsx';
 import { useChartView } from '../runs/use-chart-view.ts';
 import { ServerRefused } from '../trust/server-refused.tsx';
 import { HospitalWarnings } from './contributor-notes.tsx';
@@ -34,7 +34,7 @@ import { JoiningCard } from './joining-card.tsx';
 import { OtherSoftware } from './other-software.tsx';
 import { StatesLine } from './states-line.tsx';
 import { StudyStatusLine } from './study-status-line.tsx';
-import { goOnWithout, resumeStudy } from './study-commands.ts';
+import { resumeWithoutWithdrawn, resumeStudy } from './study-commands.ts';
 import { heldOutRows, measureOfStudy, roundsDone, studyLines, valueBy } from './study-numbers.ts';
 import { CountCards } from '../counts/count-cards.tsx';
 
@@ -63,7 +63,7 @@ export function StudyLive({ study }: { readonly study: StudyView }): ReactElemen
               who: t('studies.notPermitted.who'),
               title: t('studies.withdrawn.title'),
               text: t('studies.withdrawn.text'),
-              button: { label: t('studies.withdrawn.button'), onPress: () => void goOnWithout(id) },
+              button: { label: t('studies.withdrawn.button'), onPress: () => void resumeWithoutWithdrawn(id) },
             },
             {
               id: 'leave',
@@ -87,7 +87,7 @@ export function StudyLive({ study }: { readonly study: StudyView }): ReactElemen
       ) : (
         <StudyStatusLine study={study} action={<NextStep study={study} />} />
       )}
-      {isLocked ? <VaultDoor /> : null}
+      {isLocked ? <VaultUnlock /> : null}
       <HospitalWarnings study={study} />
       {state !== 'running' || progress.states === null ? null : (
         <StatesLine doing={progress.phase === 'sending-states' ? 'send' : 'compute'} states={progress.states} />
@@ -96,13 +96,13 @@ export function StudyLive({ study }: { readonly study: StudyView }): ReactElemen
         <>
           <Figures study={study} />
           <CasesCards metrics={progress.test} tried={{ id, from: 'study' }} isSimulated={study.terms.isSimulated} />
-          <WrittenCard metrics={progress.test} tried={hasOwnAdapter(study) ? { id, from: 'study' } : null} />
+          <GenerationCard metrics={progress.test} tried={hasOwnAdapter(study) ? { id, from: 'study' } : null} />
           <CountCards counts={progress.counts} terms={study.terms} />
           {study.validates ? null : <JoiningCard study={study} />}
           <RoundsChart study={study} />
           {progress.test === null || progress.confusion === null ? null : (
             <WrongCard confusion={progress.confusion} metrics={progress.test}>
-              {hasOwnAdapter(study) ? <SurestMistakes tried={{ id, from: 'study' }} /> : null}
+              {hasOwnAdapter(study) ? <MostConfidentMistakes tried={{ id, from: 'study' }} /> : null}
             </WrongCard>
           )}
           {study.validates ? null : <RoundsCard study={study} />}
@@ -345,7 +345,7 @@ function RoundsCard({ study }: { readonly study: StudyView }): ReactElement {
               header: t('common.loss'),
               align: 'end',
               priority: 3,
-              cell: ({ loss }) => (loss === null || toldLoss(loss) === null ? '' : format.number(loss, 3)),
+              cell: ({ loss }) => (loss === null || reportedLoss(loss) === null ? '' : format.number(loss, 3)),
             },
             {
               id: 'own',

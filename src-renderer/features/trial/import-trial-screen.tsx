@@ -9,7 +9,7 @@ import { failureOf } from '../../app/failures.ts';
 import { formatPlace } from '../../app/places.ts';
 import { keepImport, useApp } from '../../app/use-app.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
-import { VaultDoor } from '../data/vault-door.tsx';
+import { VaultUnlock } from '../data/vault-door.tsx';
 import { SourceRefused } from '../dataset-import/source-choosing.tsx';
 import { Loading } from '../frame/loading.tsx';
 
@@ -35,7 +35,15 @@ export function ImportTrialScreen({ run }: { readonly run: string }): ReactEleme
         help={t('trial.import.help')}
         breadcrumb={[{ label: t('common.data'), href: formatPlace({ kind: 'data' }) }]}
       />
-      {isOpen ? failure === null ? <Loading shapes={['lines']} /> : <SourceRefused failure={failure} /> : <VaultDoor />}
+      {isOpen ? (
+        failure === null ? (
+          <Loading shapes={['lines']} />
+        ) : (
+          <SourceRefused failure={failure} />
+        )
+      ) : (
+        <VaultUnlock />
+      )}
     </div>
   );
 }

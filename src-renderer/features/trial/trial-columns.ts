@@ -43,9 +43,9 @@ export function withFittingTask({ source }: TrialView, columns: TrialColumns): T
 }
 
 /** A column with more distinct values than this in the sampled rows is not treated as class labels. */
-const mostAnswers = 100;
+const maxDistinctLabels = 100;
 
-export function answerProblem(
+export function labelColumnProblem(
   { source, task }: TrialView,
   { text, pair, answer }: TrialColumns,
 ): 'no-text' | 'no-answer' | 'words' | 'same-column' | 'one-answer' | 'too-many' | null {
@@ -55,6 +55,6 @@ export function answerProblem(
   const column = source.columns.find(({ name }) => name === answer);
   if (column === undefined || column.listed !== undefined || column.hasSpans) return null;
   if (column.distinct < 2) return 'one-answer';
-  if (column.distinct > Math.min(mostAnswers, column.filled / 2)) return 'too-many';
+  if (column.distinct > Math.min(maxDistinctLabels, column.filled / 2)) return 'too-many';
   return null;
 }

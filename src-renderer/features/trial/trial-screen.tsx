@@ -23,7 +23,7 @@ import { api } from '../../app/api.ts';
 import { attempt } from '../../app/attempt.ts';
 import { go } from '../../app/places.ts';
 import { liveRun } from '../../app/run-facts.ts';
-import { useAnswer } from '../../app/use-answer.ts';
+import { useCallResult } from '../../app/use-answer.ts';
 import { useApp } from '../../app/use-app.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { SheetSelect } from '../dataset-import/sheet-select.tsx';
@@ -33,10 +33,10 @@ import { FoldsChoice, useFolds } from '../new-simulation/folds-choice.tsx';
 import { KindChoice, type RunKind } from '../new-simulation/kind-choice.tsx';
 import { LengthField } from '../new-simulation/length-field.tsx';
 import { TimeAhead } from '../new-simulation/time-ahead.tsx';
-import { HidingChoice } from '../privacy/hiding-choice.tsx';
+import { EpsilonChoice } from '../privacy/hiding-choice.tsx';
 import { LabelOffer } from './label-offer.tsx';
 import { OwnFileCard } from './own-file-card.tsx';
-import { answerProblem, columnsOf, withFittingTask, type TrialColumns } from './trial-columns.ts';
+import { labelColumnProblem, columnsOf, withFittingTask, type TrialColumns } from './trial-columns.ts';
 import { TrialKept } from './trial-kept.tsx';
 import { chooseForTrial, useTrial } from './trial-store.ts';
 import './trial.css';
@@ -59,7 +59,7 @@ function ChosenTrial({ file }: { readonly file: ChosenFile }): ReactElement {
   const { t } = useTexts();
   const [reading, setReading] = useState(asFound);
   const { ticket, fileName } = file;
-  const { answer: view, failure } = useAnswer(
+  const { answer: view, failure } = useCallResult(
     async () => await api.trials.look({ ticket, reading }),
     JSON.stringify({ ticket, reading }),
     true,
@@ -104,7 +104,7 @@ function TrialForm({ view, ticket, reading, onReading }: TrialFormProps): ReactE
   const lengths = useLengths(ticket, reading, columns);
   const [isStarting, setStarting] = useState(false);
   const live = useApp((state) => liveRun(state.runs ?? []));
-  const problem = answerProblem(view, columns);
+  const problem = labelColumnProblem(view, columns);
   const { source } = view;
   const { rows, testShare } = trialRows(source.rowsEstimate);
   const heldOut = Math.floor(testShare * rows);
@@ -175,7 +175,7 @@ function TrialForm({ view, ticket, reading, onReading }: TrialFormProps): ReactE
           <FoldsChoice {...folds} />
           <div className="split even">
             <div className="stack">
-              <HidingChoice value={epsilon} onChange={setEpsilon} people={rows - heldOut} trained={trained} />
+              <EpsilonChoice value={epsilon} onChange={setEpsilon} people={rows - heldOut} trained={trained} />
               {epsilon === null ? null : <p className="t2 sm">{t('trial.rowsHidden')}</p>}
             </div>
             <LengthField value={maxTokens} onChange={setMaxTokens} lengths={lengths} />
@@ -252,7 +252,7 @@ function useLengths(
   reading: TrialReading,
   { task, text, pair, answer }: TrialColumns,
 ): TextLengths | null {
-  return useAnswer(
+  return useCallResult(
     async () =>
       text === null || answer === null ? null : await api.trials.lengths({ ticket, reading, task, text, pair, answer }),
     JSON.stringify({ ticket, reading, task, text, pair, answer }),

@@ -15,7 +15,7 @@ import { StudyEgressCard } from './study-egress-card.tsx';
 import { sumOf, trafficCsv, trafficRows, type TrafficRow } from './traffic.ts';
 import { TrustHead } from './trust-head.tsx';
 
-export function LeftTab(): ReactElement {
+export function EgressTab(): ReactElement {
   const { t } = useTexts();
   const egress = useApp((state) => state.egress);
   const hasStates = (sealedOf(egress)?.states ?? 0) > 0;

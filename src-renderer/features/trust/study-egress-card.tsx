@@ -10,7 +10,7 @@ import { failureOf } from '../../app/failures.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { FailurePanel } from '../frame/failure-panel.tsx';
 
-const everyMs = 4000;
+const pollIntervalMs = 4000;
 
 export function StudyEgressCard(): ReactElement | null {
   const { t, format } = useTexts();
@@ -27,7 +27,7 @@ export function StudyEgressCard(): ReactElement | null {
       );
     };
     read();
-    const timer = window.setInterval(read, everyMs);
+    const timer = window.setInterval(read, pollIntervalMs);
     return () => window.clearInterval(timer);
   }, []);
   if (failure !== null) return <FailurePanel failure={failure} />;

@@ -10,7 +10,7 @@ import { go, trustTabs, type TrustTab } from '../../app/places.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { CheckupTab } from './checkup-tab.tsx';
 import { ComputerTab } from './computer-tab.tsx';
-import { LeftTab } from './left-tab.tsx';
+import { EgressTab } from './left-tab.tsx';
 import { PadTab } from './pad-tab.tsx';
 import { ServerTab } from './server-tab.tsx';
 import './trust.css';
@@ -48,7 +48,7 @@ function TabBody({ tab }: { readonly tab: TrustTab }): ReactElement {
     case 'computer':
       return <ComputerTab />;
     case 'left':
-      return <LeftTab />;
+      return <EgressTab />;
     case 'pad':
       return <PadTab padUse={padUse} />;
     case 'checkup':

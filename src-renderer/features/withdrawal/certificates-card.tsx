@@ -8,15 +8,15 @@ import { Note } from '../../components/note.tsx';
 import { SimpleTable } from '../../components/simple-table.tsx';
 import { api, listen } from '../../app/api.ts';
 import { attempt } from '../../app/attempt.ts';
-import { tellSaved } from '../../app/tell-saved.ts';
+import { showSavedToast } from '../../app/tell-saved.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 
 export async function saveCertificate(id: string): Promise<void> {
-  tellSaved(await attempt(api.withdrawals.save({ id })), 'common.savedTo');
+  showSavedToast(await attempt(api.withdrawals.save({ id })), 'common.savedTo');
 }
 
 /** The polling interval while a certificate is unconfirmed, because a server's confirmation triggers no notification. */
-const lookAgainMs = 3000;
+const pollIntervalMs = 3000;
 
 export function CertificatesCard(): ReactElement | null {
   const { t, format } = useTexts();
@@ -35,7 +35,7 @@ export function CertificatesCard(): ReactElement | null {
         () => undefined,
       );
     read();
-    const timer = isWaiting ? setInterval(read, lookAgainMs) : undefined;
+    const timer = isWaiting ? setInterval(read, pollIntervalMs) : undefined;
     const stop = listen('datasets.changed', read);
     return () => {
       clearInterval(timer);

@@ -8,7 +8,7 @@ import { Note } from '../../components/note.tsx';
 import { useApp } from '../../app/use-app.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 
-const mostListed = 20;
+const maxListed = 20;
 
 type KeysNotesProps = {
   readonly found: KeysFound;
@@ -21,11 +21,11 @@ export function KeysNotes({ found, onReplaceKey }: KeysNotesProps): ReactElement
   const registered = useApp((state) => state.registered) ?? [];
   const { unmatched, foundAs, withoutKeys } = found;
   const some = (words: readonly string[]): string => {
-    const more = words.length - mostListed;
+    const more = words.length - maxListed;
     const rest = more > 0 ? [t('withdrawal.more', { keys: format.count(more) })] : [];
-    return format.list([...words.slice(0, mostListed), ...rest]);
+    return format.list([...words.slice(0, maxListed), ...rest]);
   };
-  const slips = unmatched.filter(({ near }) => near.length > 0).slice(0, mostListed);
+  const slips = unmatched.filter(({ near }) => near.length > 0).slice(0, maxListed);
   const titleOf = (name: string): string => registered.find(({ card }) => card.dataset === name)?.card.title ?? name;
   return (
     <>

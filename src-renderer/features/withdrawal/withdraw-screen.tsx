@@ -17,7 +17,7 @@ import { attempt } from '../../app/attempt.ts';
 import { formatPlace } from '../../app/places.ts';
 import { useApp } from '../../app/use-app.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
-import { VaultDoor } from '../data/vault-door.tsx';
+import { VaultUnlock } from '../data/vault-door.tsx';
 import { CertificatesCard, saveCertificate } from './certificates-card.tsx';
 import { EffectCard } from './effect-card.tsx';
 import { KeysNotes } from './keys-notes.tsx';
@@ -48,7 +48,7 @@ export function WithdrawScreen({ dataset: chosen }: { readonly dataset: string |
   return (
     <div className="page">
       <PageHeader title={t('withdrawal.title')} help={t('withdrawal.help')} breadcrumb={breadcrumb} />
-      {vault?.state === 'open' ? <WithdrawForm chosen={chosen} /> : <VaultDoor />}
+      {vault?.state === 'open' ? <WithdrawForm chosen={chosen} /> : <VaultUnlock />}
     </div>
   );
 }

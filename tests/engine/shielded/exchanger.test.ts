@@ -4,7 +4,7 @@ import { Failure } from '../../../src-enclave/base/failure.ts';
 import { createRandom } from '../../../src-enclave/base/random.ts';
 import { Exchanger } from '../../../src-enclave/engine/shielded/exchanger.ts';
 import { Kernels } from '../../../src-enclave/engine/shielded/kernels.ts';
-import { MaskBook } from '../../../src-enclave/engine/shielded/mask-book.ts';
+import { PadQueue } from '../../../src-enclave/engine/shielded/mask-book.ts';
 import type { Multiplier } from '../../../src-enclave/engine/shielded/multiplier.ts';
 import { RingThread } from '../../../src-enclave/engine/shielded/ring-thread.ts';
 import { prepareMatrix, type ShieldedMatrix } from '../../../src-enclave/engine/shielded/shielded-matrix.ts';
@@ -127,7 +127,7 @@ describe('a book of masks', () => {
     };
     const { matrix, ring } = prepareMatrix(kernels, source, 0, ['layer.weight'], false);
     await masks.load(0, ring);
-    const book = new MaskBook(
+    const book = new PadQueue(
       exchanger,
       [1, 2, 3, 4].map((count) => ({ matrix, rows: count })),
     );

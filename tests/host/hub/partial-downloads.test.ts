@@ -1,7 +1,11 @@
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { discardUseless, partialDownloads, removePartial } from '../../../src-enclave/host/hub/partial-downloads.ts';
+import {
+  discardIfUnrecoverable,
+  partialDownloads,
+  removePartial,
+} from '../../../src-enclave/host/hub/partial-downloads.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
 const commit = 'a'.repeat(40);
@@ -31,8 +35,8 @@ it('partial downloads are told with what they take, and can be removed by the na
 
 it('what can be gone on with is kept after a failure, and what can never be used is not', async () => {
   const folder = makePart(temporaryFolder(), 'org/name');
-  await discardUseless(folder, 'hub-offline');
+  await discardIfUnrecoverable(folder, 'hub-offline');
   expect(existsSync(folder)).toBe(true);
-  await discardUseless(folder, 'model-unsupported');
+  await discardIfUnrecoverable(folder, 'model-unsupported');
   expect(existsSync(folder)).toBe(false);
 });

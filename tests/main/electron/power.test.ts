@@ -1,6 +1,6 @@
 import { EventEmitter } from 'node:events';
 import { expect, it, vi } from 'vitest';
-import { awakeWhile, leaveWithSession } from '../../../src-main/electron/power.ts';
+import { awakeWhile, quitOnSessionEnd } from '../../../src-main/electron/power.ts';
 
 it.each([
   ['monitor', 'shutdown', false, { delays: 1, leaves: 1 }],
@@ -10,7 +10,7 @@ it.each([
 ] as const)('the %s tells of %s, with a run under way: %s', (source, name, hasRun, wanted) => {
   const sources = { monitor: new EventEmitter(), window: new EventEmitter() };
   const seen = { delays: 0, leaves: 0 };
-  leaveWithSession({ ...sources, hasRunUnderWay: () => hasRun, leave: () => void seen.leaves++ });
+  quitOnSessionEnd({ ...sources, hasRunUnderWay: () => hasRun, leave: () => void seen.leaves++ });
   sources[source].emit(name, { preventDefault: () => seen.delays++ });
   expect(seen).toEqual(wanted);
 });

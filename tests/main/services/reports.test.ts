@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { Failure } from '../../../src-enclave/base/failure.ts';
 import { RemoteFailure } from '../../../src-enclave/protocol/contracts/contract.ts';
-import { boundReports } from '../../../src-main/services/bounded-reports.ts';
+import { rateLimitReports } from '../../../src-main/services/bounded-reports.ts';
 import { describeFailure } from '../../../src-main/services/described-failures.ts';
 
 describe('what is said of an error', () => {
@@ -34,7 +34,7 @@ describe('what is said of an error', () => {
 it('reports that come again and again are bounded, and what was left out is counted', () => {
   let nowMs = 0;
   const reported: string[] = [];
-  const report = boundReports((value: string) => reported.push(value), {
+  const report = rateLimitReports((value: string) => reported.push(value), {
     clock: { now: () => nowMs, elapsed: () => nowMs },
     windowMs: 1000,
     mostInWindow: 2,

@@ -1,10 +1,10 @@
 // The rows of a tried case.
 
 import { expect, it } from 'vitest';
-import { answerRows } from '../../../src-renderer/features/models/try-rows.ts';
+import { predictionRows } from '../../../src-renderer/features/models/try-rows.ts';
 
 it('puts the likeliest label of the adapter first, with what the base says beside it', () => {
-  const rows = answerRows({
+  const rows = predictionRows({
     labels: ['no', 'yes'],
     base: [0.52, 0.48],
     adapter: [0.03, 0.97],

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { describeServerView, inWords } from '../../../src-main/contract/index.ts';
-import { guessedOf } from '../../../src-renderer/features/privacy/hiding-choice.tsx';
+import { correctGuessesPerHundred } from '../../../src-renderer/features/privacy/hiding-choice.tsx';
 import { seenBy } from '../../../src-renderer/features/privacy/who-sees.tsx';
 import { hardwareStudy, invitedStudy, keptStudy, noisyStudy, sendingStudy } from '../../support/study-views.ts';
 
@@ -29,7 +29,7 @@ it('takes what the server reads from the table of disclosures', () => {
 });
 
 it('leaves less to guess with more noise', () => {
-  const [loose = 0, strict = 0] = [8, 1].map(guessedOf);
+  const [loose = 0, strict = 0] = [8, 1].map(correctGuessesPerHundred);
   expect(strict).toBeGreaterThan(50);
   expect(loose).toBeGreaterThan(strict);
 });

@@ -3,7 +3,13 @@
 
 import { describe, expect, it } from 'vitest';
 import type { StudyView } from '../../../src-main/contract/index.ts';
-import { chosenStudy, gateOf, homeStudy, isBeforeRun, refusalCode } from '../../../src-renderer/app/study-facts.ts';
+import {
+  chosenStudy,
+  connectionSummaryOf,
+  homeStudy,
+  isBeforeRun,
+  refusalCode,
+} from '../../../src-renderer/app/study-facts.ts';
 import { publicCodes } from '../../../src-main/contract/index.ts';
 import { columnsOfTask, isComplete, suggestColumns } from '../../../src-renderer/features/studies/columns.ts';
 import { studyStatus } from '../../../src-renderer/features/studies/study-status.ts';
@@ -106,17 +112,17 @@ describe('the status of a study', () => {
 
 describe('the gate', () => {
   it('is open only to a server whose evidence was accepted, and says when that proves nothing', () => {
-    expect(gateOf([])).toEqual({ state: 'closed' });
-    expect(gateOf([invitedStudy()])).toEqual({ state: 'closed' });
-    expect(gateOf([hardwareStudy()])).toEqual({ state: 'open', servers: 1 });
-    expect(gateOf([studyView()])).toEqual({ state: 'openSimulated', servers: 1 });
-    expect(gateOf([hardwareStudy(), studyView({ server: 'wss://other:1' })])).toEqual({
+    expect(connectionSummaryOf([])).toEqual({ state: 'closed' });
+    expect(connectionSummaryOf([invitedStudy()])).toEqual({ state: 'closed' });
+    expect(connectionSummaryOf([hardwareStudy()])).toEqual({ state: 'open', servers: 1 });
+    expect(connectionSummaryOf([studyView()])).toEqual({ state: 'openSimulated', servers: 1 });
+    expect(connectionSummaryOf([hardwareStudy(), studyView({ server: 'wss://other:1' })])).toEqual({
       state: 'openSimulated',
       servers: 2,
     });
-    expect(gateOf([offlineStudy()])).toEqual({ state: 'closed' });
-    expect(gateOf([hardwareStudy(), refusedStudy()])).toMatchObject({ state: 'failed' });
-    expect(gateOf([{ ...studyView(), state: 'left' }])).toEqual({ state: 'closed' });
+    expect(connectionSummaryOf([offlineStudy()])).toEqual({ state: 'closed' });
+    expect(connectionSummaryOf([hardwareStudy(), refusedStudy()])).toMatchObject({ state: 'failed' });
+    expect(connectionSummaryOf([{ ...studyView(), state: 'left' }])).toEqual({ state: 'closed' });
   });
 
   it('and Home show the study that goes on, before one that has ended', () => {

@@ -18,7 +18,7 @@ import { runHospital } from '../../../src-enclave/client/hospital/hospital-encla
 import { runOffice } from '../../../src-enclave/client/office/office-run.ts';
 import { arraysOf, framesOf } from '../../../src-enclave/flower/carried-frames.ts';
 import { FlowerNode } from '../../../src-enclave/flower/flower-node.ts';
-import { readAsked } from '../../../src-enclave/flower/records.ts';
+import { readRequestContent } from '../../../src-enclave/flower/records.ts';
 import { openTunnel } from '../../../src-enclave/host/tunnel.ts';
 import type { LoggedDisclosure } from '../../../src-enclave/protocol/study/disclosures.ts';
 import { everyoneIn } from '../../../src-enclave/protocol/study/count-terms.ts';
@@ -143,7 +143,7 @@ async function openFlower(folder: string, { terms, initialAdapter }: StudyFiles)
       const answers = [...asked].flatMap(([node, id]) => {
         const answer = nodeOf(node).link.answerTo(id);
         return answer && asked.delete(node)
-          ? [{ node, frames: framesOf(readAsked(answer.contents, answer.id).arrays) ?? [] }]
+          ? [{ node, frames: framesOf(readRequestContent(answer.contents, answer.id).arrays) ?? [] }]
           : [];
       });
       const online = terms.hospitals.filter((node) => nodeOf(node).link.nodeId !== '');

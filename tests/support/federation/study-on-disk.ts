@@ -12,7 +12,7 @@ import { createStudy, type StudyChoices } from '../../../src-enclave/studies/cre
 import { writeSmallData } from '../cli-data.ts';
 import { writeTinyModel } from '../tiny-model.ts';
 import { recipeOfTerms } from '../../../src-enclave/recipe/stored.ts';
-import { leastRows } from '../../../src-enclave/training/federated/stepping-plan.ts';
+import { minRowsPerHospital } from '../../../src-enclave/training/federated/stepping-plan.ts';
 
 export const simulatedPolicy = JSON.stringify({
   schema: 1,
@@ -89,7 +89,7 @@ export async function makeStudyOnDisk(folder: string, changes: StudyChanges = {}
       rounds,
       // The server trains where a study is split.
       aggregation: aggregation ?? (recipe.split === undefined ? defaultAggregation : 'fedavg'),
-      ...(steps && { steps: { leastRows, passes: rounds * recipe.epochs, rates: {}, ...steps } }),
+      ...(steps && { steps: { leastRows: minRowsPerHospital, passes: rounds * recipe.epochs, rates: {}, ...steps } }),
     }),
     ...choices,
   });

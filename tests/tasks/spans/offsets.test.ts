@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { createRandom } from '../../../src-enclave/base/random.ts';
 import { loadDataset, type DatasetOptions } from '../../../src-enclave/data/task-data.ts';
-import { markedUp, moved, movedSpans, undone } from '../../../src-enclave/protocol/tasks/spans/offsets.ts';
+import { markedUp, moved, movedSpans, invertEdits } from '../../../src-enclave/protocol/tasks/spans/offsets.ts';
 import { checkedSpans } from '../../../src-enclave/protocol/tasks/spans/span-cell.ts';
 import { lines } from '../../data/readers/reading.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
@@ -77,7 +77,7 @@ describe('edits', () => {
       for (const at of kept) {
         const now = moved(at, edits);
         expect(after.slice(now.start, now.end)).toBe(before.slice(at.start, at.end));
-        expect(moved(now, undone(edits))).toEqual(at);
+        expect(moved(now, invertEdits(edits))).toEqual(at);
       }
     }
   });

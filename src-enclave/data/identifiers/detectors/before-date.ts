@@ -17,15 +17,15 @@ const beginning =
  * Returns the start of a date range at the end of `before`, or an empty string if there is none. In "75 et 3/4", for example, 75 is not a
  * day.
  */
-export function stayBefore(before: string): string {
+export function rangeStartBefore(before: string): string {
   const [begun = '', first, , second] = beginning.exec(before) ?? [];
   return isDay(Number(first)) && (second === undefined || isDay(Number(second))) ? begun : '';
 }
 
 /** Returns the start of a date, extended back over the start of its range and its weekday. Null if the date is part of a code. */
-export function reachBack(text: string, start: number): number | null {
+export function extendedDateStart(text: string, start: number): number | null {
   const before = text.slice(Math.max(0, start - 24), start);
-  const begun = stayBefore(before);
+  const begun = rangeStartBefore(before);
   if (begun === '' && /[\p{L}\d]-$/u.test(before)) return null;
   const from = start - begun.length;
   const weekday = weekdayBefore.exec(text.slice(Math.max(0, from - 16), from));

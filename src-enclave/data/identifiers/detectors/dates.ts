@@ -6,7 +6,7 @@
 
 import { matchAtNumbers, matchesOf, withNumbers, type Detector, type NumberStart, type Subject } from '../subject.ts';
 import type { Finding } from '../identifier-class.ts';
-import { open, reachBack } from './before-date.ts';
+import { open, extendedDateStart } from './before-date.ts';
 import { isBirth, isOldAge } from './births.ts';
 import { findDaysAndMonths, isMonthOfHistory } from './day-and-month.ts';
 import { findFeastDays } from './feast-days.ts';
@@ -56,7 +56,7 @@ const canBeDate = ({ run, next }: NumberStart): boolean => run > 0 && run < 5 &&
 const addNumeric = (subject: Subject, year: number, add: Parameters<Detector>[1]): void => {
   const { text } = subject;
   const put = (start: number, end: number, confidence: number, detector: string): void => {
-    const from = reachBack(text, start);
+    const from = extendedDateStart(text, start);
     if (from === null) return;
     const isOld = isBirth(text, from) && isOldAge(text.slice(from, end), year);
     if (isOld) add({ class: 'age', start: from, end, confidence: 0.98, detector: 'born 90 years ago or earlier' });

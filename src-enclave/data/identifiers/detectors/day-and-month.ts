@@ -3,7 +3,7 @@
 
 import { matchAtNumbers, withNumbers, type NumberStart, type Subject } from '../subject.ts';
 import { inList } from '../tagger/lexicon.ts';
-import { open, stayBefore } from './before-date.ts';
+import { open, rangeStartBefore } from './before-date.ts';
 import { isDayAndMonth, weekdayBefore } from './months.ts';
 import { listsOf } from './tagged.ts';
 
@@ -62,7 +62,7 @@ const done = new RegExp(
   'iu',
 );
 /** True for a common fraction, as in "Given 1/2". */
-const isPart = (first: number, second: number): boolean => first < second && second < 5;
+const isCommonFraction = (first: number, second: number): boolean => first < second && second < 5;
 
 /**
  * Matches words that introduce a duration in clinical shorthand: "Review in 2/12" means in two months. Likewise, 2/52 is two weeks and 5/7
@@ -77,7 +77,7 @@ const germanDay = /(?<!\p{L})(?:[Aa]m|[Vv]om|v\.|[Zz]um|[Aa]b|[Bb]is|[Ss]eit)\s$
  * Matches what typically follows a date: punctuation, a preposition, a conjunction or a capitalised word. A fraction is instead followed by
  * the thing that it counts.
  */
-const goesOn =
+const followsDate =
   /^(?:$|[.,;:)|\n]|\s(?:[(@]|w\/|with|at|by|for|and|to|thru|through|until|if|mit|bei|um|und|avec|à|chez|et|con|a las|y|por|para|\p{Lu}))/u;
 
 /**
@@ -101,14 +101,14 @@ function isMeasured({ first, second, before, sentence }: Pair): boolean {
  * True if the numbers suggest a date rather than a fraction. Either only one of them can be the month ("Home 3/14", "wound check 24/1", "C2
  * 20/1"), or the first is larger than the second ("Cut up 12/8"). The second rule skips a leading 6, since 6/5 is a visual acuity.
  */
-function isDayAndNoPart(first: number, second: number, pair: Pair): boolean {
+function isDateNotFraction(first: number, second: number, pair: Pair): boolean {
   const { before, behind } = pair;
   const isMore = first > second && first !== 6;
   return (
     !isMeasured(pair) &&
     (first > 12 !== second > 12 || isMore) &&
     /(?:\p{Ll}{2,}|(?<!\p{L})(?:li|re|bds)\.|[,;|(%]|\d[.,]\d+|(?<!\p{L})(?:\p{Lu}\d+){1,2})\s?$/u.test(before) &&
-    goesOn.test(behind)
+    followsDate.test(behind)
   );
 }
 
@@ -183,12 +183,12 @@ function isSlashedDay(pair: Pair, isVisit: boolean): boolean {
     // Counts have no leading zero, so "Lap chole 7/09" is a date.
     first.startsWith('0') ||
     second.startsWith('0') ||
-    (event.test(before) && (goesOn.test(behind) || !(isPart(left, right) || partOf.test(behind)))) ||
-    (done.test(before) && goesOn.test(behind) && !isPart(left, right)) ||
+    (event.test(before) && (followsDate.test(behind) || !(isCommonFraction(left, right) || partOf.test(behind)))) ||
+    (done.test(before) && followsDate.test(behind) && !isCommonFraction(left, right)) ||
     /^\s?:/u.test(behind) ||
     // A fraction's numerator does not exceed its denominator.
     (left > 12 && right <= 12 && !isMeasured(pair)) ||
-    isDayAndNoPart(left, right, pair) ||
+    isDateNotFraction(left, right, pair) ||
     isVisit ||
     (/(?:^|\n)\s*$/u.test(before) && /^\s(?:\p{Lu}|\d)|^[:,]/u.test(behind)) ||
     dateWord.test(before)
@@ -225,7 +225,10 @@ const isUnclosedDay = ({ first, second, before, behind }: Pair, text: string): b
       germanDay.test(before) ||
       (first.length === 2 &&
         (event.test(before) ||
-          (goesOn.test(behind) && /\p{Ll}{2,}\s$/u.test(before) && !value.test(before) && commaValue.test(text))))));
+          (followsDate.test(behind) &&
+            /\p{Ll}{2,}\s$/u.test(before) &&
+            !value.test(before) &&
+            commaValue.test(text))))));
 const dottedDay = /(?<![\d.])\d{1,2}\.\d{1,2}\.(?!\d)/u;
 const pointedValue = /(?<![\d.])(?:\d\.\d+|\d{1,3}\.(?!0[1-9]|1[0-2])\d+)(?![\d.])/u;
 const romanceDay = /(?<!\p{L})(?:[Ll]e|[Dd]u|[Ee]l|del)\s$/u;
@@ -274,7 +277,7 @@ export function findDaysAndMonths(whole: Subject, put: (start: number, end: numb
     if (written.startsWith('24/7') || (isSlashed && /^\s(?:pain|schmerz|douleur|dolor|LK\b|Lymphkn)/iu.test(behind)))
       return;
     if (isSlashed && ['7', '12', '52'].includes(second) && span.test(before)) return;
-    const isJoined = (isSlashed || pair.hasDot) && (weekdayBefore.test(before) || stayBefore(before) !== '');
+    const isJoined = (isSlashed || pair.hasDot) && (weekdayBefore.test(before) || rangeStartBefore(before) !== '');
     const isDate =
       isJoined ||
       clockBehind.test(behind.slice(dot.length)) ||
@@ -293,7 +296,7 @@ export function findDaysAndMonths(whole: Subject, put: (start: number, end: numb
     const before = text.slice(Math.max(0, start - 16), start);
     // A hyphen usually marks a range, so the pair is a date only with a clear cue: "el 3-12", "Mo 11-08".
     const isDate =
-      (dashedBefore.test(before) && goesOn.test(text.slice(start + found.length, start + found.length + 14))) ||
+      (dashedBefore.test(before) && followsDate.test(text.slice(start + found.length, start + found.length + 14))) ||
       (second?.length === 2 &&
         ((first?.startsWith('0') === true && Number(second) > 12) || weekdayBefore.test(before)));
     if (isDate && isDayAndMonth(Number(first), Number(second))) put(start, start + found.length);

@@ -150,7 +150,7 @@ the a an this that our your their his her in at on upon during after to from of 
 acute psychiatric rehabilitation private public academic major district community setting previous prior past recent current
 `);
 const englishJoint = /^(?:['’]s)?(?: | (?:&|and|of) )$/u;
-const goesOn = (text: string, word: Word, next: Word): boolean =>
+const continuesName = (text: string, word: Word, next: Word): boolean =>
   englishJoint.test(text.slice(word.end, next.start)) ||
   (text.slice(word.end, next.start) === '. ' && /^(?:st|mt|med|gen|univ)$/u.test(word.key));
 const townBehind = new RegExp(String.raw`(?: (?:of|in|at))? (${nameWord}(?: ${nameWord})?)`, 'uy');
@@ -168,7 +168,7 @@ function english({ text, words }: Subject, last: number, [kindStart, kindEnd]: S
       word === undefined ||
       titles.has(word.key) ||
       titles.has(word.before) ||
-      !goesOn(text, word, { ...word, start })
+      !continuesName(text, word, { ...word, start })
     )
       break;
   }
@@ -200,7 +200,7 @@ function placeOfCare({ text, words }: Subject, first: number, word: Word): Span 
   let last = word;
   const names = [word.text];
   for (const next of words.slice(first + 1, first + 5)) {
-    if (!goesOn(text, last, next) || monthNames.has(next.key) || titles.has(next.key)) break;
+    if (!continuesName(text, last, next) || monthNames.has(next.key) || titles.has(next.key)) break;
     names.push((last = next).text);
   }
   const end = last.start + last.text.length;

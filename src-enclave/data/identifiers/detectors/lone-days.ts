@@ -61,9 +61,9 @@ const isDottedDay = (found: string, before: string, behind: string): boolean =>
   (romance.test(before) && /^(?:\s|$)/u.test(behind));
 
 /** Matches a range of days: "du 28 au 29", "vom 5. bis 19. verreist". */
-const stay =
+const dayRange =
   /\d{1,2}\.? (?:au|al|auf den|bis(?: zum)?) \d{1,2}\.?(?!\d|[.,:/]\d|\s?(?:%|m[gl]|cm|kg|h|Uhr|ans|años|jours|días|Tage|comp|cp|sem|Woche|°)|\s\p{L}*(?:tage?s?|woche|ssw)(?!\p{L}))/iuy;
-const stayWord = /(?<!\p{L})(?:du|del|vom)\s$/iu;
+const dayRangeWord = /(?<!\p{L})(?:du|del|vom)\s$/iu;
 
 /** Matches a calendar week: "in der KW 32", "12. KW", "2019-W03". */
 const week = /(?:19|20)\d{2}-?W\d{2}(?!\d)|\d{1,2}\. ?KW(?!\p{L})|(?<=KW ?)\d{1,2}(?:\/(?:20)?\d{2})?(?!\d)/uy;
@@ -105,9 +105,9 @@ export const findLoneDays: Detector = (whole, add) => {
         detector: 'day of a month',
       });
   }
-  matchAtNumbers(subject, 1, stay, ({ 0: found }, start) => {
+  matchAtNumbers(subject, 1, dayRange, ({ 0: found }, start) => {
     const isStay = [...found.matchAll(/\d+/gu)].every(([figures]) => isDay(Number(figures)));
-    if (isStay && stayWord.test(text.slice(Math.max(0, start - 5), start)))
+    if (isStay && dayRangeWord.test(text.slice(Math.max(0, start - 5), start)))
       add({ class: 'date', start, end: start + found.length, confidence: 0.55, detector: 'day of a month' });
   });
   matchAtNumbers(whole, 1, week, ({ 0: found }, start) =>

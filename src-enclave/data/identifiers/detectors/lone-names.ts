@@ -20,7 +20,7 @@ const ageBehind =
 const birthBehind = /^[,;]?\s{0,6}[(*]?\d{1,4}[./-]\d{1,2}[./-]\d{2,4}(?!\d)/u;
 /** Matches the rest of the text after a signature, which may include the signer's role: "Bérengère", "Rodrigue Valcourt, psychologue". */
 const signed = /^(?:, ?[\p{L}. -]{2,30})?\.?\s*$/u;
-const mostWords = 4;
+const maxNameWords = 4;
 
 const people = inList.given | inList.family;
 const things = inList.ordinary | inList.noun | inList.drug | isTermBit;
@@ -41,7 +41,7 @@ export const findNamesBeforeBirth: Detector = ({ text, words, language }, add) =
       one !== undefined && !titles.has(one.key) && !roles.test(one.key) && !isTermNoun(one.key);
     if (!isPart(word)) continue;
     const name = [word];
-    for (let first = last - 1; name.length < mostWords; first--) {
+    for (let first = last - 1; name.length < maxNameWords; first--) {
       const [one, next] = [words[first], name[0]];
       if (!isPart(one) || !/^(?:,|\.)? $/u.test(text.slice(one.end, next?.start))) break;
       if (text[one.end] === '.' && (!one.isInitial || (one.key === 'm' && language === 3))) break;
@@ -83,7 +83,7 @@ export const findLoneNames: Detector = ({ text, words, language }, add) => {
    */
   const endOfEntry = (first: number): number => {
     let last = first;
-    while (last - first < mostWords && /^,? $/u.test(text.slice(words[last]?.end, words[last + 1]?.start))) last++;
+    while (last - first < maxNameWords && /^,? $/u.test(text.slice(words[last]?.end, words[last + 1]?.start))) last++;
     const entry = words.slice(first, last + 1);
     const isEntry =
       entry.some((one) => (listed(one) & inList.given) !== 0 && canBeName(one)) &&
@@ -101,7 +101,7 @@ export const findLoneNames: Detector = ({ text, words, language }, add) => {
     )
       continue;
     let last = first;
-    while (last - first < mostWords - 1 && words[last + 1]?.start === (words[last]?.end ?? 0) + 1) last++;
+    while (last - first < maxNameWords - 1 && words[last + 1]?.start === (words[last]?.end ?? 0) + 1) last++;
     const end = words[last]?.end ?? word.end;
     const behind = text.slice(end, end + 34);
     const listedLast = endOfEntry(first);

@@ -19,7 +19,7 @@ december dec decr decbre decembre décembre déc dezember dez diciembre dic dicb
 `);
 
 /** Month names with one letter omitted or two letters swapped: "Febuary", "Spetember", "juilet". */
-const misspelt: ReadonlySet<string> = new Set(
+const misspeltMonths: ReadonlySet<string> = new Set(
   spelt
     .filter((name) => name.length > 5)
     .flatMap((name) =>
@@ -34,7 +34,7 @@ const misspelt: ReadonlySet<string> = new Set(
 /** All month names in lower case, including abbreviations and misspellings. */
 export const monthNames: ReadonlySet<string> = new Set([
   ...spelt,
-  ...misspelt,
+  ...misspeltMonths,
   // German compounds, as in "die letzte Märzwoche".
   ...spelt.flatMap((name) => ['woche', 'hälfte'].map((part) => name + part)),
 ]);
@@ -64,7 +64,7 @@ export const feastWords: ReadonlySet<string> = new Set(
 const alsoWords = new Set('may march mars mai mayo mar dec sept jan oct sep august jun nov ago ene abr dic'.split(' '));
 
 export const isAlsoWord = (word: string): boolean =>
-  alsoWords.has(word.toLowerCase()) || misspelt.has(word.toLowerCase());
+  alsoWords.has(word.toLowerCase()) || misspeltMonths.has(word.toLowerCase());
 
 export const isDay = (value: number): boolean => value >= 1 && value <= 31;
 const isMonth = (value: number): boolean => value >= 1 && value <= 12;

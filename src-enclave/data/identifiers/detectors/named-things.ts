@@ -2,7 +2,7 @@
 // "3 Tesla", "Solaraze Gel", "Exzision nach Friedrich". If the thing could belong to a patient ("Jones drain out"), the word is still
 // treated as a name.
 
-import { isCalledLikeOne, isInTermPhrase, isNameOfTerms } from '../gazetteer/named-terms.ts';
+import { isAmbiguousEponym, isInTermPhrase, isEponymName } from '../gazetteer/named-terms.ts';
 import { inList } from '../tagger/lexicon.ts';
 
 const article = /(?<!\p{L})(?:an?|the|positive|negative|modified|standard) $/iu;
@@ -91,14 +91,14 @@ export const isDosageForm = (key: string): boolean => dosageFormAlone.test(key);
 /** Strips a trailing list of eponyms: "Behandlung nach Bobath, Vojta und " becomes "Behandlung nach ". */
 function withoutNamed(before: string): string {
   const named = namedBefore.exec(before);
-  if (named === null || !isNameOfTerms((named[1] ?? '').toLowerCase())) return before;
+  if (named === null || !isEponymName((named[1] ?? '').toLowerCase())) return before;
   return withoutNamed(before.slice(0, named.index));
 }
 
 /** True if the surrounding words show that the name is used as part of a medical term. */
 function isOfTerm(name: string, textBefore: string, behind: string, listed: number): boolean {
   if (compound.test(name)) return true;
-  if (!isNameOfTerms(name.toLowerCase()) || bedBefore.test(textBefore) || journeyBehind.test(behind)) return false;
+  if (!isEponymName(name.toLowerCase()) || bedBefore.test(textBefore) || journeyBehind.test(behind)) return false;
   const before = withoutNamed(textBefore);
   if (termBehind.test(behind) || kindBehind.test(behind)) return true;
   if (deviceBefore.test(before) && deviceBehind.test(behind)) return true;
@@ -123,7 +123,7 @@ export function isNamedThing(text: string, start: number, end: number, listed: n
   const behind = text.slice(end, end + 18);
   // The tagger may have tagged only the first word of "Marcus Gunn".
   const next = /^ \p{Lu}\p{L}+/u.exec(behind)?.[0];
-  if (next !== undefined && isCalledLikeOne(text.slice(start, end) + next))
+  if (next !== undefined && isAmbiguousEponym(text.slice(start, end) + next))
     return isNamedThing(text, start, end + next.length, listed);
   const withBefore = text.slice(Math.max(0, start - 4), end);
   const name = text.slice(start, end);

@@ -24,7 +24,7 @@ const marriedName = /\p{Lu}[\p{L}'’-]+,? (?:ép\.|vve\.|\p{L}{3,}) $/u;
  * The maximum number of words in a chain. It bounds how much is re-read for each word, so that a text of only capitalised words does not
  * take quadratic time.
  */
-const longestChain = 16;
+const maxChainWords = 16;
 
 /**
  * Groups capitalised words into chains. Neighbours in a chain are separated by a space, a particle, or the dot of an initial or a title.
@@ -34,7 +34,7 @@ function chainsOf({ text, words }: Subject): Word[][] {
   let chain: Word[] = [];
   for (const word of words) {
     const previous = chain.at(-1);
-    if (previous !== undefined && (chain.length >= longestChain || !joins(text, previous, word))) {
+    if (previous !== undefined && (chain.length >= maxChainWords || !joins(text, previous, word))) {
       chains.push(chain);
       chain = [];
     }
@@ -95,11 +95,11 @@ function readChain(subject: Subject, chain: readonly Word[], add: Parameters<Det
       if (last >= 0) put(0, last, 0.92, 'name by label');
       // The index must never move backwards, or the loop would not end.
       index = Math.max(index, last);
-    } else if (index === 0 && isLabelled(text, word) && turned(text, word.start) > 0) {
+    } else if (index === 0 && isLabelled(text, word) && invertedNameLength(text, word.start) > 0) {
       add({
         class: 'name',
         start: word.start,
-        end: word.start + turned(text, word.start),
+        end: word.start + invertedNameLength(text, word.start),
         confidence: 0.92,
         detector: 'name by label',
       });
@@ -127,7 +127,7 @@ function readChain(subject: Subject, chain: readonly Word[], add: Parameters<Det
  * Returns the length of a name in the form "surname, given name", or 0 if there is none. The surname can consist of any capitalised words:
  * "CABALLO BLANCO, Delbert".
  */
-function turned(text: string, start: number): number {
+function invertedNameLength(text: string, start: number): number {
   const [found = '', given = ''] =
     /^(?:\p{Lu}[\p{L}'’-]* ){0,2}\p{Lu}[\p{L}'’-]*, (\p{Lu}[\p{L}-]+)/u.exec(text.slice(start, start + 80)) ?? [];
   return (listsOf({ key: given.toLowerCase() }) & inList.given) === 0 ? 0 : found.length;
@@ -159,7 +159,7 @@ function isInitialled({ text, language }: Subject, word: Word, next: Word | unde
   return text.slice(word.end, next.start) === '. ' && (signs || (listed & ~inList.family) === 0);
 }
 
-const surely = /^ (?:van (?:der?|den)|von der|vom|ten|ter|de la|de las|de los) $/iu;
+const strongParticle = /^ (?:van (?:der?|den)|von der|vom|ten|ter|de la|de las|de los) $/iu;
 
 /**
  * True for a given name followed by a surname or an unlisted word: "Curtis Boateng", "Annemieke de Groot". False for eponyms such as the
@@ -179,7 +179,7 @@ function isFullName({ text, language }: Subject, word: Word, next: Word | undefi
   // After a particle, even a German compound is a surname: "Adelheid von Hodenberg".
   const isUnlisted = second === 0 || (hasParticle && second === isCompoundBit);
   // These particles are a strong sign of a personal name: "Aurora van der Meer".
-  if (hasParticle && first !== 0 && surely.test(text.slice(word.end, next.start))) return !isTerm(next);
+  if (hasParticle && first !== 0 && strongParticle.test(text.slice(word.end, next.start))) return !isTerm(next);
   // Two unlisted words before a comma are taken as a name followed by a description: "Ptolémée Hargous, facteur d'orgues".
   if (language !== 2 && (first | second) === 0 && word.key.length > 3 && next.key.length > 3 && text[next.end] === ',')
     return true;

@@ -113,7 +113,7 @@ const where = new Set('in at from near to aus nach bei à de vers en a desde'.sp
 /** Matches phrases that strongly suggest that a town follows: "transfert vers Lyon", "viene de Tolosa", "Jugendamt Pirna". */
 const toTown =
   /(?<!\p{L})(?:from|near|nach|aus|[Uu]mzug von|vers|desde|hacia|(?:vient|venue?|originaire|arrive|habite) (?:de|à|aux?)|(?:viene|venid[oa]|natural|vecin[oa]|llega|procedente|originari[oa]) de|(?:[Vv]ive|[Rr]eside(?:nte)?|[Nn]acid[oa]) en|(?:[Ll]iv|[Rr]esid)(?:es|ing) in|[Rr]esident of|(?:[Ll]ebt|[Ww]ohn(?:haf)?t) in|born in|[Jj]ugendamt|[Gg]esundheitsamt|\p{L}*[Gg]ericht|[Pp]olizei|[Rr]athaus|[Gg]emeinde|[Mm]airie de|[Aa]yuntamiento de|[Jj]uzgados? de|[Tt]ribunal de|[Ww]erk|[Uu]sine de|[Pp]lanta de|[Cc]ouncil of|(?:[Cc]linic|[Ss]ervice|[Tt]eam|[Uu]nit|[Hh]ospital|[Cc]ent(?:re|er)|[Ss]urgery|[Pp]ractice|[Ll]ab(?:oratory)?) in|(?:[Kk]linik|[Pp]raxis|[Zz]entrum|[Aa]mbulanz|[Hh]eim|[Ll]abor) in|(?:[Cc]abinet|[Cc]linique|[Ss]ervice|[Cc]entre|[Hh]ôpital|[Mm]aternité|[Ll]aboratoire) à|(?:[Cc]onsulta|[Cc]línica|[Hh]ospital|[Cc]entro|[Ss]ervicio|[Rr]esidencia|[Ll]aboratorio) en)\s$/u;
-const [longestPhrase, longestJoint] = [4, 10];
+const [maxPhraseWords, maxJointLength] = [4, 10];
 const isShort = ({ key, isUpper }: Word): boolean => isUpper || (key.length < 3 && !/^(?:el|la|le)$/.test(key));
 
 /**
@@ -132,10 +132,10 @@ function findTownPhrases({ text, words }: Subject, add: Parameters<Detector>[1])
   for (let first = 0; first < words.length; first++) {
     const start = words[first]?.start ?? 0;
     let found = 0;
-    for (let last = first + 1; last < first + longestPhrase; last++) {
+    for (let last = first + 1; last < first + maxPhraseWords; last++) {
       const [before, word] = [words[last - 1], words[last]];
       if (before === undefined || word === undefined || isShort(before) || isShort(word)) break;
-      if (word.start - before.end > longestJoint || !joining.test(text.slice(before.end, word.start))) break;
+      if (word.start - before.end > maxJointLength || !joining.test(text.slice(before.end, word.start))) break;
       const key = text.slice(start, word.end).toLowerCase();
       if (isTown(key, where.has(words[first]?.before ?? ''))) found = last;
     }

@@ -5,7 +5,7 @@ import { matchAtNumbers, withNumbers, type Detector } from '../subject.ts';
 import { isDayAndMonth, monthNames } from './months.ts';
 
 const figure = String.raw`[\dlIOo]`;
-const spoiltDate = new RegExp(
+const garbledDate = new RegExp(
   String.raw`(${figure} ?${figure}?) ?([./-]) ?(${figure} ?${figure}?) ?\2 ?(${figure} ?${figure} ?${figure} ?${figure})(?![\p{L}\d])`,
   'uy',
 );
@@ -19,19 +19,19 @@ const joinedDate =
 const joinedMonth =
   /(?:\p{L}*\p{Ll}(?=\d))?((\d{0,2})\.?(\p{L}{3,10})\.?((?:19|20)\d{2}|(?<=\d\.?\p{L}+\.?)\d{2})?)(?![\p{L}\d])/uy;
 /** Matches a month name in which a letter was misread as 1 or 0, with an optional day and year. */
-const spoiltMonth = /(?:\d{1,2}(?:st|nd|rd|th|\.)?)?(\p{L}*[01]\p{L}+|\p{L}+1)(?:,? ?(?:19|20)\d{2})?(?![\p{L}\d])/uy;
+const garbledMonth = /(?:\d{1,2}(?:st|nd|rd|th|\.)?)?(\p{L}*[01]\p{L}+|\p{L}+1)(?:,? ?(?:19|20)\d{2})?(?![\p{L}\d])/uy;
 
-const toFigures = (text: string): number =>
+const toNumber = (text: string): number =>
   Number(text.replaceAll(' ', '').replaceAll(/[lI]/gu, '1').replaceAll(/[Oo]/gu, '0'));
 
 export const findScannedDates: Detector = (subject, add) => {
   const put = (start: number, end: number, detector: string): void =>
     add({ class: 'date', start, end, confidence: 0.65, detector });
   const shortNumbers = withNumbers(subject, ({ run }) => run < 3);
-  matchAtNumbers(shortNumbers, 4, spoiltDate, (match, start) => {
+  matchAtNumbers(shortNumbers, 4, garbledDate, (match, start) => {
     const [, day = '', , month = '', year = ''] = match;
-    const isYear = toFigures(year) >= 1800 && toFigures(year) < 2200;
-    if (isYear && isDayAndMonth(toFigures(day), toFigures(month))) put(start, start + match[0].length, 'scanned date');
+    const isYear = toNumber(year) >= 1800 && toNumber(year) < 2200;
+    if (isYear && isDayAndMonth(toNumber(day), toNumber(month))) put(start, start + match[0].length, 'scanned date');
   });
   const words = withNumbers(subject, ({ run }) => run === 0);
   matchAtNumbers(words, 2, joinedDate, ({ 0: found, 1: date = '', 2: first, 4: second }, start) => {
@@ -49,7 +49,7 @@ export const findScannedDates: Detector = (subject, add) => {
       if (isDated && monthNames.has(word.toLowerCase())) put(end - date.length, end, 'joined date');
     },
   );
-  matchAtNumbers(shortNumbers, 1, spoiltMonth, ({ 0: found, 1: word = '' }, start) => {
+  matchAtNumbers(shortNumbers, 1, garbledMonth, ({ 0: found, 1: word = '' }, start) => {
     const read = word.toLowerCase();
     const isMonth = [read.replaceAll('1', 'l'), read.replaceAll('1', 'i')].some((text) =>
       monthNames.has(text.replaceAll('0', 'o')),

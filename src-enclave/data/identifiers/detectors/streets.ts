@@ -1,6 +1,6 @@
 // Detects street addresses by their format: "12 Sycamore Close", "Lindenstr. 14a", "27 bis, rue des Lilas", "C/ San Juan 15, 3º B".
 
-import { isNameOfTerms } from '../gazetteer/named-terms.ts';
+import { isEponymName } from '../gazetteer/named-terms.ts';
 import { inList, isTermBit } from '../tagger/lexicon.ts';
 import { withNumbers, matchAtNumbers, matchesOf, streetWords, type Detector, type Subject } from '../subject.ts';
 import { monthNames } from './months.ts';
@@ -122,13 +122,13 @@ const unnumbered = new RegExp(
 const addressWords = new Set('address adresse anschrift domicilio dirección'.split(' '));
 const labelledAddress =
   /^(?:\s?:\s{0,3}|\s(?=\d))(?=[^\n]{0,60}\d)[\p{Lu}\d][^\n;|]{4,100}?(?=\s\s|\n|[;|]|(?<!(?<!\p{L})(?:St[aeo]?|Av(?:da)?|Ctra|Dra?|Gral|Col|bât|esc|No|Nr|[Ss]tr|\p{Lu}))\.\s|\.?$|[,.]?\s(?:[Tt][eé]l|[Pp]hone|[Tt]fno|[Mm]obile|[Ff]ax|[Ee]-?[Mm]ail|DOB|[Gg]eb|NHS))/u;
-const longestAddress = 110;
+const maxAddressLength = 110;
 
 export const findStreets: Detector = (subject, add) => {
   const { text } = subject;
   for (const { key, end } of subject.words) {
     if (!addressWords.has(key)) continue;
-    const found = labelledAddress.exec(text.slice(end, end + longestAddress))?.[0];
+    const found = labelledAddress.exec(text.slice(end, end + maxAddressLength))?.[0];
     if (found === undefined) continue;
     const start = end + found.search(/[\p{L}\d]/u);
     add({ class: 'place', start, end: end + found.length, confidence: 0.6, detector: 'address by label' });
@@ -212,7 +212,7 @@ const gradeAtEnd = / [IVX]+[a-c]?$/u;
  */
 function isStreetName(name: string, hasPostcode: boolean): boolean {
   const key = name.toLowerCase();
-  if (numberedThing.test(key) || (!hasPostcode && isNameOfTerms(key))) return false;
+  if (numberedThing.test(key) || (!hasPostcode && isEponymName(key))) return false;
   return (
     hasPostcode ||
     key.includes(' ') ||

@@ -21,11 +21,11 @@ export const listsOf = (word: Pick<Word, 'key'>): number => tagger().listsOf(wor
 export const isTown = (name: string, isSmall: boolean): boolean => tagger().isTown(name, isSmall);
 
 /**
- * Logit thresholds. A tag is confident from `sure` upwards, and `enoughAgain` suffices for a word that has a confident tag elsewhere in the
+ * Logit thresholds. A tag is confident from `sure` upwards, and `minRepeatLogit` suffices for a word that has a confident tag elsewhere in the
  * text.
  */
-const [sure, enoughAgain] = [1.5, -2.5];
-const sureAtBeginning = 2;
+const [confidentLogit, minRepeatLogit] = [1.5, -2.5];
+const minSentenceStartLogit = 2;
 
 export const findTagged: Detector = (subject, add) => {
   if (subject.words.length === 0) return;
@@ -63,7 +63,7 @@ export const findTagged: Detector = (subject, add) => {
     if (
       tag === nameTag &&
       last === index &&
-      best < sureAtBeginning &&
+      best < minSentenceStartLogit &&
       !people.has(first.key) &&
       isCapitalOnly(subject, first)
     )
@@ -152,7 +152,7 @@ function taggedAgain(subject: Subject, scored: readonly Scored[]): Tag[] {
   const known = new Map<string, Tag>();
   for (const [index, word] of words.entries()) {
     const { tag, name, place } = scored[index] ?? { tag: noTag, name: 0, place: 0 };
-    if (tag !== noTag && !word.isInitial && word.key.length > 2 && Math.max(name, place) >= sure)
+    if (tag !== noTag && !word.isInitial && word.key.length > 2 && Math.max(name, place) >= confidentLogit)
       known.set(word.key, known.get(word.key) === nameTag ? nameTag : tag);
   }
   const isTerm = (index: number, word: Word): boolean => {
@@ -180,7 +180,7 @@ function taggedAgain(subject: Subject, scored: readonly Scored[]): Tag[] {
     if (tag === noTag && before === undefined) return noTag;
     if (never.test(word.text) || isDosageForm(word.key) || isNoName(word.key) || isTerm(index, word)) return noTag;
     if (tag !== noTag || before === undefined) return tag;
-    return (before === nameTag ? name : place) >= enoughAgain ? before : noTag;
+    return (before === nameTag ? name : place) >= minRepeatLogit ? before : noTag;
   });
   return tags.map((tag, index) => {
     if (tag === noTag && tags[index + 1] !== nameTag && (index === 0 || tags[index - 1] !== nameTag)) return tag;
@@ -192,7 +192,7 @@ function taggedAgain(subject: Subject, scored: readonly Scored[]): Tag[] {
     if (small.has(word.key)) {
       const isWithin = isBeforeName && (tag === nameTag || tags[index - 1] === nameTag);
       // A capitalised particle after a name may itself be the last name: "Baptiste Nguyen Van".
-      const isLast = !word.isInitial && tags[index - 1] === nameTag && (scored[index]?.name ?? 0) >= sure;
+      const isLast = !word.isInitial && tags[index - 1] === nameTag && (scored[index]?.name ?? 0) >= confidentLogit;
       return isWithin || isLast ? nameTag : noTag;
     }
     return tag === noTag && isBeforeName && isSurnameBefore(word, next) && !never.test(word.text) ? nameTag : tag;
@@ -203,7 +203,7 @@ function taggedAgain(subject: Subject, scored: readonly Scored[]): Tag[] {
  * The logit thresholds for a word next to a name. In order, they apply to a given name before it, a last word after it, a word after it
  * that is followed by one more, and a word after it that has no other meaning.
  */
-const [enoughBefore, enoughLast, enoughWithin, enoughForSurname] = [-2, -0.5, -1.5, -3];
+const [minLogitBefore, minLogitLast, minLogitWithin, minLogitSurname] = [-2, -0.5, -1.5, -3];
 
 const [german, spanish] = [2, 4];
 /** Matches the end of a name, optionally after one more capitalised word: "Samuel David Hincapié Londoño." */
@@ -227,13 +227,13 @@ function completeNames({ text, words, language }: Subject, scored: readonly Scor
     const behind = endsName.exec(text.slice(word.end, word.end + 40));
     if (isWhole || behind === null) continue;
     const isOtherWord = (listsOf(word) & (inList.noun | isTermBit | inList.drug | isSpelledBit)) !== 0;
-    const enoughBehind = behind[1] === undefined ? enoughLast : enoughWithin;
-    if ((scored[index]?.name ?? 0) >= (isOtherWord ? enoughBehind : enoughForSurname)) tags[index] = nameTag;
+    const enoughBehind = behind[1] === undefined ? minLogitLast : minLogitWithin;
+    if ((scored[index]?.name ?? 0) >= (isOtherWord ? enoughBehind : minLogitSurname)) tags[index] = nameTag;
   }
   for (let index = words.length - 2; index >= 0; index--) {
     const word = words[index];
     if (word === undefined || !isBeside(index, index + 1) || (listsOf(word) & inList.given) === 0) continue;
-    if ((scored[index]?.name ?? 0) >= enoughBefore) tags[index] = nameTag;
+    if ((scored[index]?.name ?? 0) >= minLogitBefore) tags[index] = nameTag;
   }
 }
 

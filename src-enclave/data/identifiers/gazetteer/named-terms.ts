@@ -59,12 +59,12 @@ for (const phrase of phrases)
   for (const word of phrase.split(' ')) phrasesByWord.set(word, [...(phrasesByWord.get(word) ?? []), phrase]);
 
 /** True for an eponym that reads like a person's full name or a multi-word town: "Marcus Gunn". */
-export const isCalledLikeOne = (name: string): boolean =>
+export const isAmbiguousEponym = (name: string): boolean =>
   likePeopleAndTowns.has(name.toLowerCase().replaceAll('-', ' '));
 
 /** True if the name is used in medical terms: "Blumgart", "Salter-Harris", "Charles Bonnet". It must be passed in lower case. */
-export const isNameOfTerms = (name: string): boolean =>
-  isCalledLikeOne(name) || name.split(/[ -]/u).every((word) => isEponym(word) || names.has(word));
+export const isEponymName = (name: string): boolean =>
+  isAmbiguousEponym(name) || name.split(/[ -]/u).every((word) => isEponym(word) || names.has(word));
 
 export const isNoName = (word: string): boolean => noNames.has(word);
 

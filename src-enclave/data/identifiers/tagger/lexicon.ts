@@ -37,7 +37,7 @@ const german = 2;
  * The maximum length of a word that is tested as a compound. Every split is tried, so a text without spaces would otherwise take quadratic
  * time.
  */
-const longestCompound = 60;
+const maxCompoundLength = 60;
 
 const probes = 10;
 const bitsPerWord = 15;
@@ -127,7 +127,7 @@ export class Lexicon {
   }
 
   #isCompound(word: string): boolean {
-    if (word.length > longestCompound) return false;
+    if (word.length > maxCompoundLength) return false;
     const isPart = (part: string): boolean => this.#has(part, nounList) || this.#has(part, ordinaryList);
     for (let cut = 4; cut <= word.length - 4; cut++)
       if (this.#has(word.slice(cut), nounList) && (isPart(word.slice(0, cut)) || isPart(word.slice(0, cut - 1))))

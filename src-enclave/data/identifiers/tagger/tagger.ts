@@ -65,7 +65,7 @@ export class Tagger {
         name += weights[feature] ?? 0;
         place += weights[feature + tableSize] ?? 0;
       }
-      const limit = leastOf(known.listed);
+      const limit = thresholdOf(known.listed);
       const tag: Tag = name <= limit && place <= limit ? noTag : name >= place ? nameTag : placeTag;
       scored.push({ tag, name: name * weightStep, place: place * weightStep });
       previous = { listed: known.listed, shape: known.shape, tag };
@@ -81,7 +81,7 @@ export class Tagger {
   listsOf(key: string): number {
     const before = this.#listed.get(key);
     if (before !== undefined) return before;
-    if (this.#listed.size >= mostKnown) this.#listed.clear();
+    if (this.#listed.size >= maxCachedWords) this.#listed.clear();
     const listed = this.#lexicon.listsOf(key.replaceAll('’', "'"));
     this.#listed.set(key, listed);
     return listed;
@@ -99,7 +99,7 @@ export class Tagger {
       place += this.#weights[feature + tableSize] ?? 0;
     }
     const known: Known = { listed, shape: shapeOf(word), name, place };
-    if (words.size >= mostKnown) words.clear();
+    if (words.size >= maxCachedWords) words.clear();
     words.set(word.text, known);
     return known;
   }
@@ -109,21 +109,21 @@ export class Tagger {
  * The maximum size of each cache. The cached words come from patient records, so they should neither fill the memory nor stay in it for
  * long.
  */
-const mostKnown = 20_000;
+const maxCachedWords = 20_000;
 
 /**
  * The logit thresholds above which a word is tagged as a name or a place, depending on the lists that contain it. They were chosen on
  * letters outside the training data, where hardly any name scored lower and few other words scored higher.
  */
-const leastForTowns = -3.2 / weightStep;
-const leastForNames = -1 / weightStep;
-const leastForUnknown = -0.5 / weightStep;
-const least = 0.5 / weightStep;
+const townThreshold = -3.2 / weightStep;
+const nameThreshold = -1 / weightStep;
+const unknownWordThreshold = -0.5 / weightStep;
+const defaultThreshold = 0.5 / weightStep;
 const towns = inList.town | inList.village;
 const namesAndTowns = inList.given | inList.family | towns;
 
-function leastOf(listed: number): number {
-  if (listed === 0) return leastForUnknown;
-  if ((listed & ~towns) === 0) return leastForTowns;
-  return (listed & ~namesAndTowns) === 0 ? leastForNames : least;
+function thresholdOf(listed: number): number {
+  if (listed === 0) return unknownWordThreshold;
+  if ((listed & ~towns) === 0) return townThreshold;
+  return (listed & ~namesAndTowns) === 0 ? nameThreshold : defaultThreshold;
 }

@@ -29,7 +29,7 @@ for (const { 0: character, index } of allUnits.matchAll(/\p{Changes_When_Lowerca
   if (lower.length === 1) lowerUnits[index] = lower.charCodeAt(0);
 }
 
-const farthest = 4;
+const maxGap = 4;
 
 /** How strongly each ASCII character separates words, from a space (the weakest) to a line break (the strongest). */
 const strengths = new Uint8Array(128);
@@ -62,7 +62,7 @@ export function before(text: string, offset: number): Neighbour {
   let [index, sign] = [offset - 1, 0];
   while (index >= 0 && unitKinds[text.charCodeAt(index)] === 0) {
     sign = Math.max(sign, strengthOf(text.charCodeAt(index)));
-    if (offset - index > farthest) return { ...nothing, sign };
+    if (offset - index > maxGap) return { ...nothing, sign };
     index--;
   }
   if (index < 0) return { ...nothing, sign: 30 };
@@ -76,7 +76,7 @@ export function after(text: string, offset: number): Neighbour {
   let [index, sign] = [offset, 0];
   while (index < text.length && unitKinds[text.charCodeAt(index)] === 0) {
     sign = Math.max(sign, strengthOf(text.charCodeAt(index)));
-    if (index - offset >= farthest) return { ...nothing, sign };
+    if (index - offset >= maxGap) return { ...nothing, sign };
     index++;
   }
   if (index >= text.length) return { ...nothing, sign: 30 };

@@ -8,7 +8,7 @@ import { decodeXML } from 'entities/decode';
 import { maximumLineBytes } from '../limits.ts';
 import { textOfHtml } from './html-text.ts';
 import { tagReader } from './html-tags.ts';
-import type { Remark, Shown } from './page.ts';
+import type { Remark, ExtractedText } from './page.ts';
 import { isRtf, textOfRtf } from './rtf-text.ts';
 
 export const isCda = (xml: string): boolean => /<(?:[\w-]+:)?ClinicalDocument[\s>]/.test(xml.slice(0, 20_000));
@@ -16,7 +16,7 @@ export const isCda = (xml: string): boolean => /<(?:[\w-]+:)?ClinicalDocument[\s
 /** The file embedded in an unstructured document. `bytes` is null if the file is stored elsewhere or cannot be decompressed. */
 type Embedded = { readonly type: string; readonly bytes: Buffer | null };
 
-export function textOfCda(xml: string): Shown | Embedded {
+export function textOfCda(xml: string): ExtractedText | Embedded {
   const texts: string[] = [];
   const remarks = new Set<Remark>();
   const part = /<!--|<((?:[\w-]+:)?(title|text|entry|section|structuredBody|nonXMLBody))(?=[\s>])[^<>]*>/g;
@@ -60,7 +60,7 @@ const textIn = (content: string): string =>
     .map((piece, index) => (index % 2 === 1 ? piece : decodeXML(piece.replaceAll(/<[^<>]*>/g, ''))))
     .join('');
 
-function narrativeOf(tag: string, content: string): Shown {
+function narrativeOf(tag: string, content: string): ExtractedText {
   // Base64 or RTF in a narrative violates the standard, but systems that store their letters that way also export them that way.
   const plain = /["']B64["']/.test(tag)
     ? Buffer.from(content, 'base64')

@@ -1,7 +1,7 @@
 // Assembles the text of a workbook cell from individually formatted runs (ECMA-376 part 1, 18.4.4; spans in OpenDocument).
 
-import { plainLook } from './page.ts';
-import type { Look } from './page.ts';
+import { plainFormat } from './page.ts';
+import type { TextFormat } from './page.ts';
 import { raisedText } from './raised-text.ts';
 import { inFont, symbolFontOf } from './symbol-fonts.ts';
 import type { Attributes } from './xml-parts.ts';
@@ -9,12 +9,12 @@ import type { Attributes } from './xml-parts.ts';
 const escaped = (text: string): string => text.replaceAll('&', '&amp;').replaceAll('<', '&lt;');
 
 export class CellRuns {
-  look = plainLook;
-  #runs: { text: string; readonly look: Look }[] = [];
+  look = plainFormat;
+  #runs: { text: string; readonly look: TextFormat }[] = [];
 
   /** Handles an opening element within Excel rich text. */
   open(name: string, attributes: Attributes): void {
-    if (name === 'r') this.look = plainLook;
+    if (name === 'r') this.look = plainFormat;
     if (name !== 'rFont' && name !== 'vertAlign' && name !== 'strike') return;
     const { val: value = '' } = attributes();
     if (name === 'rFont') this.look = { ...this.look, font: symbolFontOf(value) };
@@ -34,7 +34,7 @@ export class CellRuns {
    */
   take(): string {
     const runs = this.#runs;
-    [this.#runs, this.look] = [[], plainLook];
+    [this.#runs, this.look] = [[], plainFormat];
     const isHtml = runs.some(({ look }) => look.isHidden);
     let [whole, before] = ['', ''];
     for (const { text, look } of runs) {

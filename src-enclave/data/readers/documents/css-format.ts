@@ -80,7 +80,7 @@ export type Names = readonly string[];
 type Rule = { readonly path: readonly Names[]; readonly format: CssFormat; readonly weight: number };
 
 /** The maximum number of comparisons between selectors and elements. Without a limit, a crafted file could take arbitrarily long. */
-const mostSteps = 20_000_000;
+const maxSteps = 20_000_000;
 
 export class StyleSheet {
   readonly #rules = new Map<string, Rule[]>();
@@ -119,7 +119,7 @@ export class StyleSheet {
    * @param outer The element's ancestors, outermost first.
    */
   formatOf(names: Names, outer: readonly { readonly names: Names }[], remarks: Set<Remark>): CssFormat {
-    if (this.#steps > mostSteps) {
+    if (this.#steps > maxSteps) {
       remarks.add('parts-left-out');
       return {};
     }

@@ -14,7 +14,7 @@ import type { Encoding, RowErrorKind } from '../source-types.ts';
 import { isCda, textOfCda } from './cda-text.ts';
 import { textOfHtml } from './html-text.ts';
 import { shownOfMarkup } from './marked-up-text.ts';
-import type { Shown } from './page.ts';
+import type { ExtractedText } from './page.ts';
 
 type Document = {
   /** The name to use in messages. */
@@ -32,12 +32,16 @@ type Unread = { readonly kind: RowErrorKind; readonly wrong: string };
 /** Extracts the text of a Word, OpenDocument, RTF or PDF document. */
 type Open = (request: DocumentRequest) => Promise<DocumentAnswer>;
 
-const notRead = (type: string): Shown => ({
+const notRead = (type: string): ExtractedText => ({
   text: '',
   remarks: new Set([type.startsWith('image/') ? 'pictures' : 'parts-left-out']),
 });
 
-export async function textOfDocument(document: Document, open: Open, isWithinCda = false): Promise<Shown | Unread> {
+export async function textOfDocument(
+  document: Document,
+  open: Open,
+  isWithinCda = false,
+): Promise<ExtractedText | Unread> {
   const { name, bytes, type } = document;
   const kind = documentKind(bytes);
   if (kind !== null) {

@@ -31,7 +31,7 @@ export type Tag = {
 };
 
 const none: ReadonlyMap<string, string> = new Map();
-const mostAttributes = 64;
+const maxAttributes = 64;
 
 /** Returns a function that parses the tag at a "<" in `markup`. That function returns null if the "<" is a less-than sign. */
 export function tagReader(markup: string): (at: number) => Tag | null {
@@ -50,7 +50,7 @@ export function tagReader(markup: string): (at: number) => Tag | null {
     if (markup[start.lastIndex] === '>' && isHtmlTag(name))
       return { name, attributes: none, kind: begun[1] === '/' ? 'close' : 'open', end: start.lastIndex + 1 };
     next.lastIndex = start.lastIndex;
-    for (let count = 0; count <= mostAttributes; count++) {
+    for (let count = 0; count <= maxAttributes; count++) {
       const found = next.exec(markup);
       if (found === null) return null;
       if (found[1] !== undefined) {

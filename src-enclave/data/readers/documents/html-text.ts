@@ -9,8 +9,8 @@ import { blockTags, isHtmlTag, tagReader, voidTags } from './html-tags.ts';
 import type { Tag } from './html-tags.ts';
 import { all } from './name-entries.ts';
 import { numberAs } from './list-labels.ts';
-import { Page, checkBox, plainLook } from './page.ts';
-import type { Look, Shown } from './page.ts';
+import { Page, checkBox, plainFormat } from './page.ts';
+import type { TextFormat, ExtractedText } from './page.ts';
 import { symbolFontOf } from './symbol-fonts.ts';
 
 /** `xml` stands for XML of an unknown kind, in which each element is put on its own line. */
@@ -23,7 +23,7 @@ type Element = {
   readonly namesake: number;
   readonly attributes: Tag['attributes'];
   readonly format: CssFormat;
-  readonly look: Look;
+  readonly look: TextFormat;
   page: Page;
   /** For a list, the number of its latest item. For a MathML element, the number of its children so far. */
   count: number;
@@ -61,7 +61,7 @@ export const decodeEntities = (text: string): string =>
     ? decodeHTML(text.replaceAll(/&(?=(?:para|not|sect|reg|cent|macr|eth)[a-z]+\b(?!;))/g, '&amp;'))
     : text;
 
-export function textOfHtml(markup: string, dialect: Dialect = 'html'): Shown {
+export function textOfHtml(markup: string, dialect: Dialect = 'html'): ExtractedText {
   return new HtmlReader(dialect).read(markup);
 }
 
@@ -82,7 +82,7 @@ class HtmlReader {
       namesake: -1,
       attributes: new Map(),
       format,
-      look: plainLook,
+      look: plainFormat,
       page: new Page(),
       count: 0,
       end: null,
@@ -93,7 +93,7 @@ class HtmlReader {
     return this.#open.at(-1) ?? this.#root;
   }
 
-  read(markup: string): Shown {
+  read(markup: string): ExtractedText {
     const { page } = this.#root;
     const tagAt = tagReader(markup);
     const declaration = /<(?:!\[?[a-z]|\?[a-z])[^<>]*>/iy;

@@ -32,7 +32,7 @@ function roman(number: number): string {
 /**
  * Returns the label, or an empty string for a plain bullet. The letter "o" counts as one, because Word uses it as its second-level bullet.
  */
-export function tellingLabel(label: string): string {
+export function meaningfulLabel(label: string): string {
   const text = label.trim();
   return text !== 'o' && /[\p{L}\p{N}☐☑☒✓✔✗✘+↑↓]/u.test(text) ? text : '';
 }

@@ -3,7 +3,7 @@
 import { decodeHTMLStrict } from 'entities/decode';
 
 import { textOfHtml } from './html-text.ts';
-import type { Shown } from './page.ts';
+import type { ExtractedText } from './page.ts';
 import { isRtf, textOfRtf } from './rtf-text.ts';
 
 /** Matches tags that are unlikely to occur in plain text by chance. */
@@ -12,12 +12,12 @@ const tags =
 const entity = /&(?:#\d{1,7}|#x[\da-f]{1,6}|[a-z][a-z\d]{1,31});/i;
 
 /** Converts RTF or HTML to plain text. Null if the text is neither. */
-export function shownOfMarkup(text: string): Shown | null {
+export function shownOfMarkup(text: string): ExtractedText | null {
   const shown = readMarkup(text);
   return shown === null ? null : { text: shown.text, remarks: new Set(['marked-up', ...shown.remarks]) };
 }
 
-function readMarkup(text: string): Shown | null {
+function readMarkup(text: string): ExtractedText | null {
   if (isRtf(text)) return textOfRtf(text);
   if (text.includes('<') && tags.test(text)) return textOfHtml(text);
   if (!text.includes('&') || !entity.test(text)) return null;

@@ -1,8 +1,8 @@
 // Reads the styles of an OpenDocument text that affect its content (ISO/IEC 26300, OpenDocument 1.3 part 3, 16 and 20). Named styles are in
 // styles.xml; direct formatting is stored as automatic styles at the start of content.xml.
 
-import { numberAs, tellingLabel } from './list-labels.ts';
-import type { Look } from './page.ts';
+import { numberAs, meaningfulLabel } from './list-labels.ts';
+import type { TextFormat } from './page.ts';
 import type { Shift } from './raised-text.ts';
 import { inFont, symbolFontOf } from './symbol-fonts.ts';
 import type { SymbolFont } from './symbol-fonts.ts';
@@ -20,13 +20,13 @@ export type Format = {
 type Level = Format &
   Readonly<Record<'bullet' | 'format' | 'prefix' | 'suffix', string> & Record<'start' | 'shown', number>>;
 
-export const lookOf = ({ font = null, shift = null, isUnseen = false, isStruck = false }: Format): Look => ({
+export const lookOf = ({ font = null, shift = null, isUnseen = false, isStruck = false }: Format): TextFormat => ({
   font,
   shift,
   isHidden: isUnseen || isStruck,
 });
 
-const deepestStyle = 20;
+const maxStyleDepth = 20;
 
 export class OdtStyles {
   /** True if a header or footer contains text. */
@@ -68,7 +68,7 @@ export class OdtStyles {
 
   /** Returns `outer` overlaid with the named style and its ancestors. */
   over(outer: Format, name: string | undefined, depth = 0): Format {
-    if (name === undefined || depth > deepestStyle) return outer;
+    if (name === undefined || depth > maxStyleDepth) return outer;
     if (!this.#formats.has(name)) {
       this.#formats.set(name, {});
       this.#read(this.#named.style(name));
@@ -86,7 +86,7 @@ export class OdtStyles {
     const level = levels[counts.length - 1];
     if (level === undefined) return '';
     const { bullet, font = null, prefix, suffix, shown } = level;
-    if (level.format === '') return tellingLabel(font === null ? bullet : inFont(bullet, font));
+    if (level.format === '') return meaningfulLabel(font === null ? bullet : inFont(bullet, font));
     const numbers = counts.map((count, depth) => numberAs(levels[depth]?.format ?? '1', count));
     return prefix + numbers.slice(-shown).join('.') + suffix;
   }

@@ -6,7 +6,7 @@ import { lookOf } from './odt-styles.ts';
 import type { Format, OdtStyles } from './odt-styles.ts';
 import { all } from './name-entries.ts';
 import { Page, checkBox } from './page.ts';
-import type { Look, Remark } from './page.ts';
+import type { TextFormat, Remark } from './page.ts';
 import { endField, newField } from './word-fields.ts';
 import type { Field } from './word-fields.ts';
 import { attribute } from './xml-parts.ts';
@@ -75,7 +75,7 @@ export class OdtText implements XmlHandler {
     if (this.#scopes.inner.holds === 'words') this.#scopes.inner.page.flow(text, this.#look());
   };
 
-  #look(): Look {
+  #look(): TextFormat {
     const { format, isHidden } = this.#scopes.inner;
     return isHidden ? { ...lookOf(format), isHidden } : lookOf(format);
   }

@@ -8,14 +8,14 @@ import { ZipPackage } from '../zip-package.ts';
 import { OdtStyles } from './odt-styles.ts';
 import { OdtText } from './odt-text.ts';
 import { Page } from './page.ts';
-import type { Shown } from './page.ts';
+import type { ExtractedText } from './page.ts';
 import { WordStyles } from './word-styles.ts';
 import { WordText } from './word-text.ts';
 import { XmlParts, attribute } from './xml-parts.ts';
 import type { Allowance } from './xml-parts.ts';
 
 /** Reads an embedded document, given its part name and bytes. Returns null if it cannot be read. */
-type ReadInserted = (part: string, bytes: Buffer) => Promise<Shown | null>;
+type ReadInserted = (part: string, bytes: Buffer) => Promise<ExtractedText | null>;
 
 /**
  * Extracts the text from the bytes of a .docx or .odt file.
@@ -26,7 +26,7 @@ export async function textOfOffice(
   bytes: Buffer,
   allowance: Allowance,
   readInserted: ReadInserted,
-): Promise<Shown> {
+): Promise<ExtractedText> {
   const file = await ZipPackage.open(name, bytes);
   try {
     const parts = new XmlParts(file, allowance);
@@ -53,7 +53,7 @@ async function readWord(
 ): Promise<void> {
   const xmlOf = (part: string): string => parts.bytes(part).toString();
   const styles = new WordStyles(name, xmlOf('word/styles.xml'), xmlOf('word/numbering.xml'));
-  const others = new Map<string, Shown>();
+  const others = new Map<string, ExtractedText>();
   for (const notes of ['word/footnotes.xml', 'word/endnotes.xml'])
     await parts.read(notes, new WordText(new Page(), styles, others));
   for (const [id, part] of await insertedParts(body, parts)) {

@@ -12,11 +12,11 @@ import type { SymbolFont } from './symbol-fonts.ts';
  */
 export type Remark =
   'hidden-text' | 'unknown-signs' | 'parts-left-out' | 'pictures' | 'page-heads' | 'text-cut' | 'marked-up';
-export type Shown = { readonly text: string; readonly remarks: ReadonlySet<Remark> };
+export type ExtractedText = { readonly text: string; readonly remarks: ReadonlySet<Remark> };
 
 /** The formatting that changes a text's meaning. `isHidden` also covers deleted and struck-out text. */
-export type Look = { readonly font: SymbolFont | null; readonly shift: Shift | null; readonly isHidden: boolean };
-export const plainLook: Look = { font: null, shift: null, isHidden: false };
+export type TextFormat = { readonly font: SymbolFont | null; readonly shift: Shift | null; readonly isHidden: boolean };
+export const plainFormat: TextFormat = { font: null, shift: null, isHidden: false };
 
 export const checkBox = (isChecked: boolean): string => (isChecked ? '☒' : '☐');
 
@@ -25,7 +25,7 @@ export const checkBox = (isChecked: boolean): string => (isChecked ? '☒' : '�
 const unknownSigns = /[\0-\x08\x0E-\x1F\x7F-\x9F\uE000-\uF8FF\uFFFD]/g;
 
 /** The maximum nesting depth of parts. It is limited because a part's text is processed again for each enclosing part. */
-const deepestPart = 8;
+const maxPartDepth = 8;
 
 export class Page {
   remarks = new Set<Remark>();
@@ -55,7 +55,7 @@ export class Page {
     return this.#pieces.length + this.#asides.length + this.#shifted.length;
   }
 
-  write(text: string, { font, shift, isHidden }: Look = plainLook): void {
+  write(text: string, { font, shift, isHidden }: TextFormat = plainFormat): void {
     if (text === '') return;
     if (isHidden) {
       if (text.trim() !== '') this.remarks.add('hidden-text');
@@ -76,7 +76,7 @@ export class Page {
    * Writes text with the white space rules of HTML and OpenDocument: each run of it becomes one space, and is dropped at the start of a
    * line.
    */
-  flow(text: string, look: Look = plainLook): void {
+  flow(text: string, look: TextFormat = plainFormat): void {
     const spaced = text.replaceAll(/[ \t\r\n\f]{2,}|[\t\r\n\f]/g, ' ');
     this.write(this.#isAfterSpace && spaced.startsWith(' ') ? spaced.slice(1) : spaced, look);
   }
@@ -132,7 +132,7 @@ export class Page {
 
   text(): string {
     this.#settle();
-    if (this.#depth > deepestPart) {
+    if (this.#depth > maxPartDepth) {
       this.remarks.add('parts-left-out');
       return '';
     }
@@ -147,7 +147,7 @@ export class Page {
       .trim();
   }
 
-  shown(): Shown {
+  shown(): ExtractedText {
     return { text: this.text(), remarks: this.remarks };
   }
 

@@ -58,9 +58,9 @@ type Surroundings = {
 const identity: Matrix = [1, 0, 0, 1, 0, 0];
 const everywhere: Box = { left: -Infinity, bottom: -Infinity, right: Infinity, top: Infinity };
 /** The maximum length of a rectangle in the path array of PDF.js: a move, up to four lines and a close. */
-const longestRectangle = 16;
+const maxRectanglePathLength = 16;
 /** A longer path array counts as round. A circle or a box with rounded corners needs four curves. */
-const shortestRing = 30;
+const roundPathLength = 30;
 
 const times = ([a, b, c, d, e, f]: Matrix, [g, h, i, j, k, l]: Matrix): Matrix => [
   a * g + c * h,
@@ -92,7 +92,7 @@ const within = (one: Box, other: Box): Box => ({
 
 /** True if the path follows exactly the four sides of its bounding box. */
 function isRectangle(path: ArrayLike<number> | null | undefined, box: ArrayLike<number>): boolean {
-  if (path === null || path === undefined || path.length < 12 || path.length > longestRectangle) return false;
+  if (path === null || path === undefined || path.length < 12 || path.length > maxRectanglePathLength) return false;
   const corners = new Set<number>();
   for (let at = 0; at + 2 < path.length; at += 3) {
     const [x, y] = [path[at + 1], path[at + 2]];
@@ -217,7 +217,7 @@ export class Drawing {
       this.shapes.push({
         ...box,
         isStroked: /stroke/i.test(paint),
-        outline: isUpright ? 'rectangle' : (path?.length ?? 0) > shortestRing ? 'round' : 'other',
+        outline: isUpright ? 'rectangle' : (path?.length ?? 0) > roundPathLength ? 'round' : 'other',
         colour: isFilled ? (state.colour ?? 'pattern') : null,
         isOpaque: isFilled && isUpright && state.colour !== null && state.alpha === 1 && !state.isSeenThrough,
       });

@@ -2,7 +2,7 @@
 // are inferred from positions.
 
 import type { Letter } from './pdf-drawing.ts';
-import type { Answer } from './pdf-visible.ts';
+import type { FormValue } from './pdf-visible.ts';
 import { raisedText } from './raised-text.ts';
 import type { Shift } from './raised-text.ts';
 
@@ -22,12 +22,12 @@ type Line = { readonly runs: Run[]; readonly angle: number; y: number; size: num
  * The minimum gap that counts as a space, in ems. Kerning and tracking stay below it, and the narrowest spaces of justified text are above
  * it.
  */
-const leastSpace = 0.13;
+const minSpaceWidth = 0.13;
 /** The maximum number of earlier lines that a line is compared with. */
-const mostLines = 500;
+const maxComparedLines = 500;
 const rightToLeft = /[\u0590-\u06FF\u0750-\u077F\uFB1D-\uFDFF\uFE70-\uFEFC]/;
 
-export function linesOf(letters: readonly Letter[], answers: readonly Answer[]): readonly string[] {
+export function linesOf(letters: readonly Letter[], answers: readonly FormValue[]): readonly string[] {
   const lines: Line[] = [];
   let drawn: Letter[] = [];
   let hasSpace = false;
@@ -50,7 +50,7 @@ export function linesOf(letters: readonly Letter[], answers: readonly Answer[]):
     } else if (gap < 0 && isDrawnAgain(letter, drawn)) continue;
     if (size > line.size) Object.assign(line, { y, size });
     drawn.push(letter);
-    const isApart = gap > (hasSpace ? 0.03 : leastSpace) || gap < -1;
+    const isApart = gap > (hasSpace ? 0.03 : minSpaceWidth) || gap < -1;
     hasSpace = false;
     if (run === undefined || Math.abs(run.y - y) > size * 0.04 || Math.abs(run.size - size) > size * 0.04 || isApart)
       line.runs.push({ text, left: x, right: x + width, y, size, isApart });
@@ -59,7 +59,9 @@ export function linesOf(letters: readonly Letter[], answers: readonly Answer[]):
       run.right = Math.max(run.right, x + width);
     }
   }
-  const whole = lines.filter((line, index) => !fillsBlank(line, lines.slice(Math.max(0, index - mostLines), index)));
+  const whole = lines.filter(
+    (line, index) => !fillsBlank(line, lines.slice(Math.max(0, index - maxComparedLines), index)),
+  );
   for (const answer of answers) place(answer, whole);
   return whole.map(({ runs }) =>
     runs.some(({ text }) => rightToLeft.test(text)) ? inReadingOrder(runs) : textOf(runs),
@@ -85,9 +87,9 @@ function fillsBlank(line: Line, earlier: readonly Line[]): boolean {
         : after.left < last.right - slack
     )
       continue;
-    if (after !== undefined) runs[at] = { ...after, isApart: after.left - last.right > size * leastSpace };
+    if (after !== undefined) runs[at] = { ...after, isApart: after.left - last.right > size * minSpaceWidth };
     const [, ...others] = line.runs.splice(0);
-    runs.splice(at, 0, { ...first, isApart: first.left - before.right > size * leastSpace }, ...others);
+    runs.splice(at, 0, { ...first, isApart: first.left - before.right > size * minSpaceWidth }, ...others);
     return true;
   }
   return false;
@@ -128,7 +130,7 @@ function shiftBeside(run: Run, base: Run | undefined): Shift | null {
 }
 
 /** Inserts a form value into the nearest line at the same height, or else as a new line below the nearest line above it. */
-function place({ text, left, right, top, bottom }: Answer, lines: Line[]): void {
+function place({ text, left, right, top, bottom }: FormValue, lines: Line[]): void {
   const upright = lines.filter(({ angle }) => angle === 0);
   const distance = ({ runs, y }: Line): number =>
     Math.max(0, (runs[0]?.left ?? 0) - right, left - (runs.at(-1)?.right ?? 0)) + (top - y);
@@ -170,7 +172,7 @@ function inReadingOrder(runs: readonly Run[]): string {
   const sorted = runs.toSorted((one, other) => one.left - other.left);
   const seen = sorted
     .map(({ text, left, size }, index) =>
-      left - (sorted[index - 1]?.right ?? left) > size * leastSpace ? ` ${text}` : text,
+      left - (sorted[index - 1]?.right ?? left) > size * minSpaceWidth ? ` ${text}` : text,
     )
     .join('');
   const own = '\\p{sc=Hebrew}\\p{sc=Arabic}';

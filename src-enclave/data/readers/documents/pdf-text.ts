@@ -8,18 +8,18 @@ import { assetPath } from '../../../base/assets.ts';
 import { invalid } from '../source-failure.ts';
 import { damagedDocument } from '../xml.ts';
 import { Page, checkBox } from './page.ts';
-import type { Remark, Shown } from './page.ts';
+import type { Remark, ExtractedText } from './page.ts';
 import { Drawing } from './pdf-drawing.ts';
 import type { Box, Font } from './pdf-drawing.ts';
 import { fontOf, numbersSchema } from './pdf-fonts.ts';
 import { linesOf } from './pdf-lines.ts';
 import { covers, drawnBoxes, visibleLetters } from './pdf-visible.ts';
-import type { Answer } from './pdf-visible.ts';
+import type { FormValue } from './pdf-visible.ts';
 
 type Pdf = Awaited<ReturnType<typeof getDocumentProxy>>;
 
 /** @throws Failure data-invalid. */
-export async function textOfPdf(name: string, bytes: Buffer): Promise<Shown> {
+export async function textOfPdf(name: string, bytes: Buffer): Promise<ExtractedText> {
   const page = new Page();
   // A stream's dictionary is never compressed (7.5.7), so these keys can be found in the raw file.
   const file = bytes.toString('latin1');
@@ -118,8 +118,8 @@ const annotationSchema = z.object({
 const unseenFlags = 0b10_0010;
 
 /** Reads form fields (12.7.4), and the annotations that add text to the page or strike text out (12.5.6). */
-function readAnnotations(all: readonly unknown[], remarks: Set<Remark>): { answers: Answer[]; struck: Box[] } {
-  const answers: Answer[] = [];
+function readAnnotations(all: readonly unknown[], remarks: Set<Remark>): { answers: FormValue[]; struck: Box[] } {
+  const answers: FormValue[] = [];
   const struck: Box[] = [];
   for (const one of all) {
     const annotation = annotationSchema.safeParse(one).data;

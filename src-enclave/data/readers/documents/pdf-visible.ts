@@ -5,7 +5,7 @@ import { checkBox } from './page.ts';
 import type { Box, Letter, Shape } from './pdf-drawing.ts';
 
 /** Text that does not come from the page's drawn characters: a form value or a check box. */
-export type Answer = Box & { readonly text: string };
+export type FormValue = Box & { readonly text: string };
 
 const paper = '#ffffff';
 const holds = (box: Box, x: number, y: number): boolean =>
@@ -81,8 +81,8 @@ function struckLetters(letters: readonly Letter[], shapes: readonly Shape[]): Re
 /**
  * Finds small squares and circles on a line of text, which is how Word and browsers print check boxes. One with a mark inside is checked.
  */
-export function drawnBoxes(letters: readonly Letter[], shapes: readonly Shape[]): readonly Answer[] {
-  const boxes: Answer[] = [];
+export function drawnBoxes(letters: readonly Letter[], shapes: readonly Shape[]): readonly FormValue[] {
+  const boxes: FormValue[] = [];
   const widthOf = ({ left, right }: Box): number => right - left;
   const small = shapes.filter((shape) => widthOf(shape) < 16 && shape.top - shape.bottom < 16);
   // More than 2,000 small shapes are a drawing rather than a form.

@@ -10,7 +10,7 @@ const shiftedFigures: Readonly<Record<Shift, string>> = { up: '⁰¹²³⁴⁵�
 /** Matches English and French ordinal suffixes, which are raised only for appearance. */
 const ordinal = /^(?:st|nd|rd|th|e|er|re|ère|ème|eme|nde)s?$/i;
 /** The maximum length of a superscript or subscript. Longer text is just small print. */
-const longestIndex = 16;
+const maxShiftedLength = 16;
 
 /**
  * Renders raised or lowered text. Letters are left as they are (Tmax, 2nd), unless they would be misread as a unit after a number (10^m).
@@ -26,7 +26,7 @@ export function raisedText(text: string, shift: Shift, before: string): string {
 
 function written(index: string, shift: Shift, isAfterFigure: boolean): string {
   const sign = shift === 'up' ? '^' : '_';
-  if (index.length > longestIndex) return isAfterFigure ? ` ${index}` : index;
+  if (index.length > maxShiftedLength) return isAfterFigure ? ` ${index}` : index;
   // Unicode has no superscript comma, point or slash.
   if (/\d[.,/]\s?\d/.test(index)) return `${sign}(${index})`;
   if (isAfterFigure && /^\p{L}/u.test(index) && !ordinal.test(index))

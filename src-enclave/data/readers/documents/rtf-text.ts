@@ -2,9 +2,9 @@
 // and reported as remarks.
 
 import { all } from './name-entries.ts';
-import { tellingLabel } from './list-labels.ts';
+import { meaningfulLabel } from './list-labels.ts';
 import { Page } from './page.ts';
-import type { Look, Remark, Shown } from './page.ts';
+import type { TextFormat, Remark, ExtractedText } from './page.ts';
 import { shiftBy } from './raised-text.ts';
 import type { Shift } from './raised-text.ts';
 import { RtfFonts } from './rtf-fonts.ts';
@@ -79,7 +79,7 @@ export const isRtf = (text: string): boolean => /^\s{0,20}\{\\rtf/.test(text);
  * Extracts the text, with the remark `text-cut` if the document is truncated.
  * @param source The bytes of a file, or a string whose non-ASCII characters were already decoded along with the table that contains it.
  */
-export function textOfRtf(source: Buffer | string): Shown {
+export function textOfRtf(source: Buffer | string): ExtractedText {
   return new RtfReader(typeof source === 'string').read(
     typeof source === 'string' ? source : source.toString('latin1'),
   );
@@ -116,7 +116,7 @@ class RtfReader {
     this.#isDecoded = isDecoded;
   }
 
-  read(source: string): Shown {
+  read(source: string): ExtractedText {
     const tokens = /\\([a-z]{1,32})(-?\d{1,10})? ?|\\'([0-9a-f]{2})|\\([^a-z'])|([{}])|([^\\{}\r\n]+)/gi;
     for (let token = tokens.exec(source); token !== null; token = tokens.exec(source)) {
       const [, word, digits, hex, sign, brace, text] = token;
@@ -134,7 +134,7 @@ class RtfReader {
         else this.#takeWord(word ?? sign ?? '', digits === undefined ? null : Number(digits));
         if (this.#group.destination === 'nothing') tokens.lastIndex = endOfGroup(source, tokens.lastIndex);
         if (brace !== undefined) this.#toSkip = 0;
-        if (brace === '}' && this.#groups.length === 0 && !this.#goesOn(source, tokens)) break;
+        if (brace === '}' && this.#groups.length === 0 && !this.#continuesWithNextDocument(source, tokens)) break;
       }
     }
     this.#flush();
@@ -144,7 +144,7 @@ class RtfReader {
   }
 
   /** True if another RTF document follows the end of this one, which is how databases append an addendum. Reading then continues there. */
-  #goesOn(source: string, tokens: RegExp): boolean {
+  #continuesWithNextDocument(source: string, tokens: RegExp): boolean {
     const next = /\{\\rtf|[\p{L}\p{N}]/gu;
     next.lastIndex = tokens.lastIndex;
     const found = next.exec(source);
@@ -183,7 +183,7 @@ class RtfReader {
     this.#bytes = '';
   }
 
-  #look(): Look {
+  #look(): TextFormat {
     const { font, shift, v, deleted, strike } = this.#group;
     return { font: this.#fonts.symbolsOf(font), shift, isHidden: v || deleted || strike };
   }
@@ -223,7 +223,7 @@ class RtfReader {
       this.#divert((text) => (isHidden ? page.remarks.add('hidden-text') : page.aside(text)));
     } else if (word === 'listtext' || word === 'pntext')
       // A separate page keeps an unknown bullet from causing a remark, since nothing is lost with it.
-      this.#divert((text) => page.label(tellingLabel(text)), new Page());
+      this.#divert((text) => page.label(meaningfulLabel(text)), new Page());
   }
 
   /** Redirects the rest of the group to a separate page, and passes its text to `end`. */

@@ -2,7 +2,7 @@
 // those whose text must be derived from their instruction or form data.
 
 import { checkBox } from './page.ts';
-import type { Look, Page } from './page.ts';
+import type { TextFormat, Page } from './page.ts';
 import { symbolFontOf } from './symbol-fonts.ts';
 
 export type Field = {
@@ -26,7 +26,7 @@ export const newField = (page: Page): Field => ({
 });
 
 /** Writes the text that the field shows, unless the field has already produced some. */
-export function endField(field: Field, page: Page, look: Look): void {
+export function endField(field: Field, page: Page, look: TextFormat): void {
   if (page.size !== field.begun) return;
   const plain = { ...look, font: null };
   const chosen = field.chosen ?? field.preset;

@@ -1,7 +1,7 @@
 // Reads the styles and numbering of a Word document (ECMA-376 part 1, 17.7 and 17.9). They affect the text because a style alone can hide
 // it, raise it or set it in Symbol, and list numbers are not stored in the paragraphs.
 
-import { numberAs, tellingLabel } from './list-labels.ts';
+import { numberAs, meaningfulLabel } from './list-labels.ts';
 import { shiftBy } from './raised-text.ts';
 import type { Shift } from './raised-text.ts';
 import { inFont, symbolFontOf } from './symbol-fonts.ts';
@@ -66,7 +66,7 @@ const numberFormats: Readonly<Record<string, string>> = {
   lowerRoman: 'i',
   upperRoman: 'I',
 };
-const deepestStyle = 20;
+const maxStyleDepth = 20;
 
 export class WordStyles {
   readonly #file: string;
@@ -88,7 +88,7 @@ export class WordStyles {
   /** Returns `own` merged over its style and the styles that this style is based on. */
   resolved(own: Format, depth = 0): Format {
     const { style } = own;
-    if (style === undefined || depth > deepestStyle) return own;
+    if (style === undefined || depth > maxStyleDepth) return own;
     let format = this.#formats.get(style);
     if (format === undefined) {
       const said: Format = {};
@@ -114,7 +114,7 @@ export class WordStyles {
     counts.length = depth + 1;
     restarts.delete(depth);
     const font = level.ascii ?? level.hAnsi ?? null;
-    if (level.numFmt === 'bullet') return tellingLabel(font === null ? level.lvlText : inFont(level.lvlText, font));
+    if (level.numFmt === 'bullet') return meaningfulLabel(font === null ? level.lvlText : inFont(level.lvlText, font));
     return level.lvlText.replaceAll(/%([1-9])/g, (_, place: string) => {
       const { numFmt = 'none', start = 1 } = levels[Number(place) - 1] ?? {};
       return numFmt === 'none' ? '' : numberAs(numberFormats[numFmt] ?? '1', counts[Number(place) - 1] ?? start);

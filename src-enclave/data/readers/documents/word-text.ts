@@ -3,7 +3,7 @@
 import type { XmlHandler } from '../xml.ts';
 import { all } from './name-entries.ts';
 import { Page } from './page.ts';
-import type { Look, Remark, Shown } from './page.ts';
+import type { TextFormat, Remark, ExtractedText } from './page.ts';
 import type { Shift } from './raised-text.ts';
 import { symbolFontOf } from './symbol-fonts.ts';
 import { endField, formulaPart, newField } from './word-fields.ts';
@@ -42,13 +42,13 @@ const remarks: ReadonlyMap<string, Remark> = new Map([
 export class WordText implements XmlHandler {
   readonly #styles: WordStyles;
   /** Footnotes, endnotes and embedded parts, by element name and ID. Each is written only once. */
-  readonly #parts: Map<string, Shown>;
+  readonly #parts: Map<string, ExtractedText>;
   readonly #fields: (Field & { isShowing: boolean })[] = [];
   readonly #scopes: XmlScopes<Scope>;
   /** The value of `page.size` at the start of the latest `AlternateContent` element. */
   #choiceBegun = 0;
 
-  constructor(page: Page, styles: WordStyles, parts: Map<string, Shown>) {
+  constructor(page: Page, styles: WordStyles, parts: Map<string, ExtractedText>) {
     this.#styles = styles;
     this.#parts = parts;
     const paragraph = { format: {}, isJoined: false };
@@ -85,7 +85,7 @@ export class WordText implements XmlHandler {
         page.write(piece, { ...look, font: index % 2 === 0 ? ascii : (hAnsi ?? (piece >= '\uF000' ? ascii : null)) });
   };
 
-  #look(): Look {
+  #look(): TextFormat {
     const { run, isDeleted, shift } = this.#scopes.inner;
     return {
       font: run.ascii ?? null,

@@ -18,7 +18,7 @@ export type CompileKernel = (design: KernelDesign) => WebAssembly.Module;
  * (src/compiler/turboshaft/wasm-revec-reducer.cc). It doubles the speed and leaves results bit-identical. The flag has one name in V8 13.6
  * and 14.6 and another in 15.6. Versions in between get both, since V8 only prints a line to standard error for an unknown flag.
  */
-function widenVectors(): void {
+function enableRevectorisation(): void {
   if (process.arch !== 'x64') return;
   const version = Number.parseFloat(process.versions.v8);
   if (version >= 13.6 && version < 15.6) setFlagsFromString('--experimental-wasm-revectorize');
@@ -38,7 +38,7 @@ const features = { threads: true, relaxed_simd: true, multi_memory: true };
 
 export async function openCompiler(): Promise<CompileKernel> {
   const assembler = await wabt();
-  widenVectors();
+  enableRevectorisation();
   return (design) => {
     const parsed = assembler.parseWat(design.kind, textOf(design), features);
     try {

@@ -66,7 +66,7 @@ function sumGroups(writer: KernelWriter, { rows, depth }: DirectProduct, groupLe
 }
 
 /** Emits a store that never runs (there is always a panel), because V8 finds vector halves to merge from stores to the first memory. */
-function haveJoined(writer: KernelWriter, vector: Vector): void {
+function hintRevectorisation(writer: KernelWriter, vector: Vector): void {
   const stores = vector.map((half, place) => `(v128.store $bank offset=${16 * place} ${get('matrix')} ${half})`);
   writer.when(`(i32.eqz ${get('panels')})`, () => writer.line(stores.join(' ')));
 }
@@ -138,7 +138,7 @@ function strip(
       for (const vector of vectors) {
         const [sum, offset] = [sumAt(sums, row, vector), vector * vectorBytes];
         const steps = packing.groupLength === null ? writer.apply('f32x4.convert_i32x4_s', sum) : sum;
-        haveJoined(writer, steps);
+        hintRevectorisation(writer, steps);
         const scaled = writer.apply('f32x4.mul', steps, writer.load(get('scales'), offset));
         const step = writer.loadWord(block, bias + row * strides.left + 2 * blocks.terms);
         const value = multiplyAdd(writer, scaled, step, writer.load(from, offset));

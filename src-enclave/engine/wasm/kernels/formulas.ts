@@ -23,13 +23,13 @@ export function polynomial(writer: KernelWriter, x: Vector, factors: readonly nu
 }
 
 /** Clamps x. NaN is preserved, because pmin and pmax propagate a NaN in their first operand. */
-function between(writer: KernelWriter, x: Vector, least: number, most: number): Vector {
+function clamp(writer: KernelWriter, x: Vector, least: number, most: number): Vector {
   return writer.apply('f32x4.pmin', writer.apply('f32x4.pmax', x, writer.number(least)), writer.number(most));
 }
 
 /** Computes exp(x) as 2ⁿ · exp(x − n·ln 2). At the clamping bounds, the bit pattern of 2ⁿ is that of 0 or of infinity. */
 function exp(writer: KernelWriter, given: Vector): Vector {
-  const x = between(writer, given, -88, 89);
+  const x = clamp(writer, given, -88, 89);
   const shift = writer.number(roundingShift + 127);
   const exponent = multiplyAdd(writer, x, writer.number(Math.LOG2E), shift);
   const n = writer.apply('f32x4.sub', exponent, shift);
@@ -47,7 +47,7 @@ function sigmoid(writer: KernelWriter, x: Vector): Vector {
 
 /** A rational approximation with an error below 2 · 10⁻⁸ up to 3.9, beyond which erf rounds to 1 in float32. */
 function erf(writer: KernelWriter, given: Vector): Vector {
-  const x = between(writer, given, -3.9, 3.9);
+  const x = clamp(writer, given, -3.9, 3.9);
   const square = writer.apply('f32x4.mul', x, x);
   const above = [2.05035449e-6, 2.87457885e-4, 3.83695767e-3, 0.0529671612, 0.191943065, 1.12837903];
   const below = [3.82304382e-5, 1.18175209e-3, 0.0151093668, 0.114759025, 0.50343689, 1];

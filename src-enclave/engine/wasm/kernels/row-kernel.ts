@@ -3,7 +3,7 @@
 
 import { expectDefined } from '../../../base/expect.ts';
 import { roundUp } from '../../../base/round-up.ts';
-import { activationLength, blocksOf, elementBytes, lanes, vectorBytes } from '../sizes.ts';
+import { activationNorm, blocksOf, elementBytes, lanes, vectorBytes } from '../sizes.ts';
 import { applyFormula, multiplyAdd, roundingShift } from './formulas.ts';
 import { scratchOf, type Narrowing, type RowFormula, type Term } from './row-formula.ts';
 import { int, KernelWriter, plus, times, upTo, type Vector } from './writer.ts';
@@ -17,7 +17,7 @@ const reductions = {
   max: { instruction: 'f32x4.pmax', start: -Infinity },
 } as const;
 /** A floor for the sum of squares. It avoids division by zero for a block of zeros, and outweighs squares that underflow in float32. */
-const leastSquares = 1e-33;
+const minSumOfSquares = 1e-33;
 
 class RowKernel {
   readonly #writer = new KernelWriter();
@@ -79,7 +79,7 @@ class RowKernel {
   }
 
   /** Broadcasts the first lane to all lanes. */
-  #spread(half: string): Vector {
+  #broadcast(half: string): Vector {
     return this.#writer.twice(`(f32x4.splat (f32x4.extract_lane 0 ${half}))`);
   }
 
@@ -89,10 +89,10 @@ class RowKernel {
       case 'number':
         return writer.bits(term.bits);
       case 'read':
-        return this.#spread(writer.load(expectDefined(this.#rows.get(place), 'row'), 0, term.element)[0]);
+        return this.#broadcast(writer.load(expectDefined(this.#rows.get(place), 'row'), 0, term.element)[0]);
       case 'map': {
         const [x, y] = term.inputs.map((input) => this.#number(input));
-        return this.#spread(applyFormula(writer, term.formula, expectDefined(x, 'operand'), y)[0]);
+        return this.#broadcast(applyFormula(writer, term.formula, expectDefined(x, 'operand'), y)[0]);
       }
       case 'sum':
       case 'max': {
@@ -101,7 +101,7 @@ class RowKernel {
         this.#pass(expectDefined(term.inputs[0], 'row'), term.width, (value, _, count) =>
           writer.assign(all, writer.apply(instruction, all, writer.first(count, value, writer.number(start)))),
         );
-        return this.#spread(this.#acrossLanes(instruction, all));
+        return this.#broadcast(this.#acrossLanes(instruction, all));
       }
     }
   }
@@ -191,7 +191,7 @@ class RowKernel {
     if (narrowing === 'lower halves') return (words) => upper(writer.apply('i32x4.shl', words, int(16)));
     // Add 2¹⁵ to compensate for the lower half being signed.
     if (narrowing === 'upper halves') return (words) => upper(writer.apply('i32x4.add', words, writer.bits(2 ** 15)));
-    const step = writer.local('f32', `(f32.div ${this.#length(from, terms)} (f32.const ${activationLength}))`);
+    const step = writer.local('f32', `(f32.div ${this.#norm(from, terms)} (f32.const ${activationNorm}))`);
     writer.line(`(f32.store offset=${2 * terms} ${to} ${step})`);
     const scale = writer.twice(`(f32x4.splat (f32.div (f32.const 1) ${step}))`);
     const shift = writer.number(roundingShift);
@@ -199,10 +199,10 @@ class RowKernel {
   }
 
   /** Computes a block's Euclidean norm. Two accumulators are used, so that an addition need not wait for the previous one. */
-  #length(block: string, terms: number): string {
+  #norm(block: string, terms: number): string {
     const writer = this.#writer;
     const at = writer.local('i32', block);
-    const sums = upTo(2).map(() => writer.variable(writer.number(leastSquares)));
+    const sums = upTo(2).map(() => writer.variable(writer.number(minSumOfSquares)));
     writer.repeat(int(terms / lanes / sums.length), () => {
       for (const [index, sum] of sums.entries()) {
         const value = writer.load(at, index * vectorBytes);

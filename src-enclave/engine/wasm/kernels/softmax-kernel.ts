@@ -12,7 +12,7 @@ export type TileSoftmax = { readonly kind: 'softmax'; readonly pass: 'forward' |
 export const tileRowBytes = 4 * tileQueries + lineBytes;
 
 /** The byte offsets of the per-query statistics. Each is a row with one value per query. */
-export const queryNumbers = {
+export const queryStatistics = {
   /** Forward pass: the largest score so far, and Σ exp(score − largest). */
   largest: 0,
   sum: tileRowBytes,
@@ -28,7 +28,7 @@ export const queryNumbers = {
 /** Polynomial coefficients for 2ʳ with r from −½ to ½, accurate to 2 · 10⁻⁷. */
 const powersOfTwo = [1.32647272e-3, 9.67151264e-3, 0.0555073374, 0.240222421, 0.693146978, 1];
 /** Weights below e⁻⁴⁰ are set to 0. They affect no sum, and would lead to subnormal numbers, which are slow on some CPUs. */
-const leastExponent = -40;
+const minExponent = -40;
 
 /** Computes exp(score − top). The result must be at most about 1. */
 function weightOf(writer: KernelWriter, score: Vector, top: Vector): Vector {
@@ -41,7 +41,7 @@ function weightOf(writer: KernelWriter, score: Vector, top: Vector): Vector {
     polynomial(writer, rest, powersOfTwo),
     writer.apply('i32x4.shl', exponent, int(23)),
   );
-  return writer.apply('v128.andnot', power, writer.apply('f32x4.lt', x, writer.number(leastExponent)));
+  return writer.apply('v128.andnot', power, writer.apply('f32x4.lt', x, writer.number(minExponent)));
 }
 
 function overKeys(writer: KernelWriter, body: (row: string) => void): void {
@@ -59,15 +59,15 @@ const offsets = upTo(lineBytes / vectorBytes).map((vector) => vector * vectorByt
  */
 function forward(writer: KernelWriter): void {
   const numbers = get('numbers');
-  const parts = offsets.map((at) => ({ at, top: writer.load(numbers, queryNumbers.largest + at) }));
+  const parts = offsets.map((at) => ({ at, top: writer.load(numbers, queryStatistics.largest + at) }));
   overKeys(writer, (row) => {
     for (const { at, top } of parts) writer.assign(top, writer.apply('f32x4.pmax', top, writer.load(row, at)));
   });
   const sums = parts.map(({ at, top }) => {
-    const fading = weightOf(writer, writer.load(numbers, queryNumbers.largest + at), top);
-    writer.store(numbers, queryNumbers.fading + at, fading);
-    writer.store(numbers, queryNumbers.largest + at, top);
-    return { at, top, sum: writer.apply('f32x4.mul', fading, writer.load(numbers, queryNumbers.sum + at)) };
+    const fading = weightOf(writer, writer.load(numbers, queryStatistics.largest + at), top);
+    writer.store(numbers, queryStatistics.fading + at, fading);
+    writer.store(numbers, queryStatistics.largest + at, top);
+    return { at, top, sum: writer.apply('f32x4.mul', fading, writer.load(numbers, queryStatistics.sum + at)) };
   });
   overKeys(writer, (row) => {
     for (const { at, top, sum } of sums) {
@@ -77,8 +77,8 @@ function forward(writer: KernelWriter): void {
     }
   });
   for (const { at, sum } of sums) {
-    writer.store(numbers, queryNumbers.sum + at, sum);
-    writer.store(numbers, queryNumbers.inverse + at, writer.apply('f32x4.div', writer.number(1), sum));
+    writer.store(numbers, queryStatistics.sum + at, sum);
+    writer.store(numbers, queryStatistics.inverse + at, writer.apply('f32x4.div', writer.number(1), sum));
   }
 }
 
@@ -88,8 +88,12 @@ function backward(writer: KernelWriter): void {
   overKeys(writer, (row) => {
     const slopes = writer.local('i32', `(i32.add ${row} ${get('slopes')})`);
     for (const at of offsets) {
-      const probability = weightOf(writer, writer.load(row, at), writer.load(numbers, queryNumbers.logSum + at));
-      const slope = writer.apply('f32x4.sub', writer.load(slopes, at), writer.load(numbers, queryNumbers.delta + at));
+      const probability = weightOf(writer, writer.load(row, at), writer.load(numbers, queryStatistics.logSum + at));
+      const slope = writer.apply(
+        'f32x4.sub',
+        writer.load(slopes, at),
+        writer.load(numbers, queryStatistics.delta + at),
+      );
       writer.store(row, at, probability);
       writer.store(slopes, at, writer.apply('f32x4.mul', probability, slope));
     }

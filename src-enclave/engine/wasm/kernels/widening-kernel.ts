@@ -67,7 +67,7 @@ const shuffled = (a: string, b: string, places: readonly number[], bytes: number
   `(i8x16.shuffle ${places.flatMap((place) => upTo(bytes).map((byte) => place * bytes + byte)).join(' ')} ${a} ${b})`;
 
 /** Transposes four rows of two column pairs each into four columns of two row pairs each. */
-function turned(writer: KernelWriter, first: string, second: string): readonly string[] {
+function transposePairs(writer: KernelWriter, first: string, second: string): readonly string[] {
   const [a = '', b = ''] = [first, second].map((half) =>
     writer.local('v128', shuffled(half, half, [0, 2, 1, 3, 4, 6, 5, 7], 2)),
   );
@@ -84,7 +84,7 @@ function backward(writer: KernelWriter, packing: Packing): void {
         widen(writer, packing, from, vector, (integers, pair) => {
           if (pair % 2 === 1)
             for (const half of [0, 1] as const)
-              for (const [word, columns] of turned(writer, before[half], integers[half]).entries()) {
+              for (const [word, columns] of transposePairs(writer, before[half], integers[half]).entries()) {
                 const offset = (4 * vector + 2 * half + word) * lineBytes + 8 * ((pair - 1) % lanes);
                 writer.line(`(v128.store offset=${offset} ${pair < lanes ? to : next} ${columns})`);
               }

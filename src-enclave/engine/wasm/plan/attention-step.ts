@@ -4,18 +4,18 @@
 import { expectDefined } from '../../../base/expect.ts';
 import { elementCount } from '../../../base/named-tensors.ts';
 import { roundUp } from '../../../base/round-up.ts';
-import type { Attending } from '../../../tensor/operation.ts';
+import type { AttentionOptions } from '../../../tensor/operation.ts';
 import { rowsBeyond } from '../kernels/panel-kernel.ts';
 import type { Sums } from '../kernels/product-kernel.ts';
 import type { Term } from '../kernels/row-formula.ts';
-import { queryNumbers, tileRowBytes } from '../kernels/softmax-kernel.ts';
+import { queryStatistics, tileRowBytes } from '../kernels/softmax-kernel.ts';
 import { blocksOf, lineBytes, panelColumns, tileKeys, tileQueries } from '../sizes.ts';
 import {
-  mostTasks,
+  maxTasks,
   type AttentionStep,
-  type Comparison,
+  type ScoreProduct,
   type Heads,
-  type Multiplier,
+  type ProductKernels,
   type Planning,
   type Step,
 } from './steps.ts';
@@ -25,11 +25,11 @@ import { denseStrides, inputOf, widthOf, windowOf, type Value, type ValueOf, typ
  * The minimum number of tasks in a backward pass, given enough query blocks. It affects rounding, so it must not depend on the thread
  * count.
  */
-const leastTasks = 8;
+const minTasks = 8;
 /**
  * With at least this many keys, quantising a head's rows to int16 saves more time in the products over the head dimension than it costs.
  */
-const leastRoundedKeys = 256;
+const minKeysForInt16 = 256;
 
 function sizesOf([q, k]: readonly Value[]): AttentionStep['sizes'] {
   const [batch = 0, heads = 0, queries = 0, width = 0] = q?.shape ?? [];
@@ -40,7 +40,7 @@ function sizesOf([q, k]: readonly Value[]): AttentionStep['sizes'] {
 /** Returns the positions of a pass's outputs in its buffer, in elements. */
 function layoutOf({ batch, heads, groups, queries, keys, width }: AttentionStep['sizes'], isBackward: boolean) {
   const blocks = (heads / groups) * Math.ceil(queries / tileQueries);
-  const parts = Math.min(blocks, 2 ** Math.max(0, Math.ceil(Math.log2(leastTasks / (batch * groups)))));
+  const parts = Math.min(blocks, 2 ** Math.max(0, Math.ceil(Math.log2(minTasks / (batch * groups)))));
   let length = 0;
   const next = (shape: readonly number[], strides = denseStrides(shape)) => {
     const offset = length;
@@ -58,7 +58,7 @@ function layoutOf({ batch, heads, groups, queries, keys, width }: AttentionStep[
 /** Builds the outputs of `attention` or `attentionGradient` from its inputs. @param wanted Whether each output is needed. */
 export function attentionValues(
   values: Values,
-  { scale, band }: Attending,
+  { scale, band }: AttentionOptions,
   given: readonly Value[],
   wanted: readonly boolean[],
 ): readonly Value[] {
@@ -66,7 +66,7 @@ export function attentionValues(
   const rows = (value: Value): Value => (windowOf(value).strides.at(-1) === 1 ? value : values.dense(value));
   const isBackward = given.length > 4;
   const sizes = sizesOf(given);
-  const isRounded = sizes.keys >= leastRoundedKeys && blocksOf(sizes.width).count === 1;
+  const isRounded = sizes.keys >= minKeysForInt16 && blocksOf(sizes.width).count === 1;
   const compared = (value: Value): Value => (isRounded ? values.narrowed(value, 'rounded') : value);
   const [q, k, v] = [rows(input(0)), rows(input(1)), rows(input(2))];
   const inputs = [compared(q), compared(k), v, values.dense(input(3))];
@@ -117,7 +117,7 @@ export function attentionStep(planning: Planning, value: ValueOf<'attention'>): 
 
   const isRounded = inputOf(value, 0).kind === 'narrowed';
   const [words, stepOffset] = isRounded ? [Math.ceil(width / 2), 2 * blocksOf(width).terms] : [width, null];
-  const comparison = (ofQueries: Heads, ofKeys: Heads): Comparison => {
+  const comparison = (ofQueries: Heads, ofKeys: Heads): ScoreProduct => {
     const sums: Sums = stepOffset === null ? { of: 'float32' } : { of: 'int16', stepOffset, hasScales: true };
     const strides = { rowStride: ofKeys.strides[2] ?? 0, wordStride: 4, wordsAtOnce: words % 4 === 0 ? 4 : 1 };
     const kernel = planning.kernel({ kind: 'product', sums, columns: panelColumns, ...strides });
@@ -125,7 +125,7 @@ export function attentionStep(planning: Planning, value: ValueOf<'attention'>): 
   };
   const product = (columns: number, rowStride: number, wordStride: number, wordsAtOnce: number): number =>
     planning.kernel({ kind: 'product', sums: { of: 'float32' }, columns, rowStride, wordStride, wordsAtOnce });
-  const ofTile = (rowStride: number, wordStride: number): Multiplier => [
+  const ofTile = (rowStride: number, wordStride: number): ProductKernels => [
     product(Math.min(width, panelColumns), rowStride, wordStride, multiple),
     product(width % panelColumns || panelColumns, rowStride, wordStride, multiple),
   ];
@@ -139,13 +139,13 @@ export function attentionStep(planning: Planning, value: ValueOf<'attention'>): 
     .filter((one) => widthOf(one) === width)
     .map((one) => planning.locate(one).strides[2] ?? 0);
   planning.needScratch(
-    Math.max(queryNumbers.bytes + 2 * tileBytes + 5 * panelsBytes, rowsBeyond * Math.max(...strides) + lineBytes),
+    Math.max(queryStatistics.bytes + 2 * tileBytes + 5 * panelsBytes, rowsBeyond * Math.max(...strides) + lineBytes),
   );
   const blocks = batch * heads * Math.ceil(queries / tileQueries);
   return {
     kind: 'attention',
     // Use extra tasks, because query blocks differ in their amount of work.
-    tasks: isBackward ? batch * groups * parts : Math.min(blocks, 4 * mostTasks(planning)),
+    tasks: isBackward ? batch * groups * parts : Math.min(blocks, 4 * maxTasks(planning)),
     scale,
     band,
     sizes,

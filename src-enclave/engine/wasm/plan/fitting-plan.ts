@@ -8,7 +8,7 @@ import type { Plan } from './steps.ts';
 import { translate, type Translated } from './translate.ts';
 
 /** The arena's memory budget. It is based on total memory rather than free memory, so that a resumed run gets the same plan. */
-export const arenaRoom = (): number => Math.min(2e9, memoryBytes() / 8);
+export const arenaBudget = (): number => Math.min(2e9, memoryBytes() / 8);
 
 /**
  * Returns a plan that keeps as many of the last checkpointed blocks as fit in `room`, instead of recomputing them.
@@ -18,7 +18,7 @@ export function fittingPlan(
   program: Program,
   lean: Plan,
   planOf: (translated: Translated) => Plan,
-  room = arenaRoom(),
+  room = arenaBudget(),
 ): Plan {
   const repeats = program.graph.nodes.filter(({ operation }) => operation.kind === 'after');
   if (repeats.length === 0 || lean.arenaBytes >= room) return lean;

@@ -4,7 +4,7 @@ import { expectDefined } from '../../../base/expect.ts';
 import { elementCount } from '../../../base/named-tensors.ts';
 import { roundUp } from '../../../base/round-up.ts';
 import type { KernelDesign } from '../kernels/compile.ts';
-import type { HeldMatrix } from '../packed-matrix.ts';
+import type { BankedMatrix } from '../packed-matrix.ts';
 import { drawsTogether, elementBytes, lineBytes } from '../sizes.ts';
 import { layOutArena, rowBytesOf } from './arena.ts';
 import { directStep, unpackStep } from './matrix-steps.ts';
@@ -64,7 +64,7 @@ export function makePlan(
   values: Values,
   results: readonly Value[],
   threads: number,
-  matrices: ReadonlyMap<string, HeldMatrix> = new Map(),
+  matrices: ReadonlyMap<string, BankedMatrix> = new Map(),
 ): Plan {
   const stored = storedValues(values.all, results);
   const buffers = new Map(stored.map((value, buffer) => [value, buffer]));

@@ -5,11 +5,11 @@ import { elementCount } from '../../../base/named-tensors.ts';
 import { stridesOf } from '../kernels/direct-kernel.ts';
 import { matrixBytesOf, panelBytesOf } from '../packed-matrix.ts';
 import { panelColumns } from '../sizes.ts';
-import { mostTasks, type PlannedStep, type Planning, type Rows, type Step } from './steps.ts';
+import { maxTasks, type PlannedStep, type Planning, type Rows, type Step } from './steps.ts';
 import { inputOf, widthOf, type Value, type ValueOf } from './values.ts';
 
 /** With more rows than this, it is faster to expand the matrix to int16 first. */
-const mostDirectRows = 16;
+const maxDirectRows = 16;
 /** The minimum work per task, in matrix bytes times rows. Less work would finish before another thread could start on it. */
 const taskBytes = 32_768;
 const taskValues = 16_384;
@@ -18,7 +18,7 @@ const taskValues = 16_384;
 export function directStep(planning: Planning, value: ValueOf<'product'>): PlannedStep | null {
   const { shape, inputs } = value;
   const [held, rows, columns] = [planning.held(inputOf(value, 1)), shape[0] ?? 0, widthOf(value)];
-  if (!held || !value.hasScales || shape.length !== 2 || rows > mostDirectRows) return null;
+  if (!held || !value.hasScales || shape.length !== 2 || rows > maxDirectRows) return null;
   const design = { kind: 'direct', packing: held.packing, bank: held.bank, rows, depth: held.columns } as const;
   planning.needScratch(rows * stridesOf(design).sums);
   const rowsOf = (of: Value): Rows => {
@@ -54,7 +54,7 @@ export function unpackStep(planning: Planning, value: Value): Step {
   const count = elementCount(ids.shape);
   return {
     kind: 'unpack',
-    tasks: Math.min(count, Math.ceil(elementCount(value.shape) / taskValues), mostTasks(planning)),
+    tasks: Math.min(count, Math.ceil(elementCount(value.shape) / taskValues), maxTasks(planning)),
     matrix: { ...planning.locate(matrix), ...expectDefined(planning.held(matrix), 'frozen matrix') },
     ids: { ...planning.locate(ids), count },
     result: planning.locate(value),

@@ -5,27 +5,27 @@ import { elementCount } from '../../../base/named-tensors.ts';
 import { roundUp } from '../../../base/round-up.ts';
 import { rowsBeyond } from '../kernels/panel-kernel.ts';
 import type { Sums } from '../kernels/product-kernel.ts';
-import { panelBytesOf, stretchBytesOf, type HeldMatrix } from '../packed-matrix.ts';
+import { panelBytesOf, stretchBytesOf, type BankedMatrix } from '../packed-matrix.ts';
 import { blocksOf, elementBytes, lineBytes, panelColumns, stretchColumns } from '../sizes.ts';
-import { mostTasks, piecesOf, type Cut, type PlannedStep, type Planning, type Rows } from './steps.ts';
+import { maxTasks, piecesOf, type Cut, type PlannedStep, type Planning, type Rows } from './steps.ts';
 import { elementOf, inputOf, widthOf, windowOf, type Value, type ValueOf } from './values.ts';
 
-const mostPanelBytes = 112 * 1024;
-const mostFloatWords = 256;
+const maxPanelBytes = 112 * 1024;
+const maxFloatWords = 256;
 /** The target number of rows per tile. At this size, copying the panels takes a few per cent of a tile's time. */
 const usualRows = 512;
 /** The number of multiplications below which a tile is not worth handing to another thread. */
-const leastWork = 2 ** 18;
+const minTileWork = 2 ** 18;
 
 const cutInto = (size: number, pieces: number, step: number): Cut => ({ size, piece: roundUp(size / pieces, step) });
 
 /** Chooses tile sizes so that the threads can share the work evenly. */
 function tiles(threads: number, matrices: number, rows: number, columns: number, words: Cut, step: number) {
-  const widest = Math.max(1, Math.floor(mostPanelBytes / (4 * words.piece * step))) * step;
+  const widest = Math.max(1, Math.floor(maxPanelBytes / (4 * words.piece * step))) * step;
   let [down, across] = [Math.max(1, Math.round(rows / usualRows)), Math.ceil(columns / widest)];
   const isEven = (count: number): boolean =>
     threads === 1 || count >= 8 * threads || (count % threads === 0 && count >= 2 * threads);
-  while (!isEven(matrices * down * across) && rows * columns * words.size > leastWork * down * across)
+  while (!isEven(matrices * down * across) && rows * columns * words.size > minTileWork * down * across)
     if (rows / down > (8 * columns) / across || columns / across < 2 * panelColumns) down++;
     else across++;
   return { rows: cutInto(rows, down, 8), columns: cutInto(columns, across, step) };
@@ -34,7 +34,7 @@ function tiles(threads: number, matrices: number, rows: number, columns: number,
 /**
  * Returns the strides of a frozen matrix. Its rows are the product's columns in the forward pass, and are summed over in the backward pass.
  */
-function heldStrides(matrix: HeldMatrix, isForward: boolean, terms: number) {
+function heldStrides(matrix: BankedMatrix, isForward: boolean, terms: number) {
   const stride = panelBytesOf(matrix);
   const [ofRow, ofColumn] = [stride / panelColumns, stretchBytesOf(matrix.packing) / stretchColumns];
   return { stride, columnStride: isForward ? ofRow : ofColumn, pieceStride: terms * (isForward ? ofColumn : ofRow) };
@@ -60,7 +60,7 @@ export function productStep(planning: Planning, value: ValueOf<'product'>): Plan
   const element = elementOf(windowOf(right).whole);
   const words = blocks
     ? { size: Math.ceil(depth / 2), piece: blocks.terms / 2 }
-    : cutInto(depth, Math.ceil(depth / mostFloatWords), 4);
+    : cutInto(depth, Math.ceil(depth / maxFloatWords), 4);
   const termsInWord = blocks ? 2 : 1;
   const isByColumns = b.columnStride !== elementBytes[element];
   const stride = isByColumns ? b.columnStride : b.stride;
@@ -93,7 +93,7 @@ export function productStep(planning: Planning, value: ValueOf<'product'>): Plan
     others: addend && !isAligned ? [...others, addend] : others,
     step: {
       kind: 'product',
-      tasks: Math.min(allTiles, mostTasks(planning)),
+      tasks: Math.min(allTiles, maxTasks(planning)),
       tiles: allTiles,
       kernels: [
         planning.kernel(

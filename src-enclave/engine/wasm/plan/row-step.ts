@@ -3,7 +3,7 @@
 import { elementCount } from '../../../base/named-tensors.ts';
 import { scratchOf, type RowFormula, type Term } from '../kernels/row-formula.ts';
 import { bitsOf } from '../kernels/writer.ts';
-import { mostTasks, type Place, type PlannedStep, type Planning } from './steps.ts';
+import { maxTasks, type Place, type PlannedStep, type Planning } from './steps.ts';
 import { elementOf, inputOf, widthOf, windowOf, type Value } from './values.ts';
 
 /** The minimum number of elements per task. Fewer would finish before another thread could start on them. */
@@ -70,7 +70,7 @@ export function rowStep(planning: Planning, made: Value, value: Value, target: T
     others,
     step: {
       kind: 'rows',
-      tasks: Math.min(allRows, Math.ceil((allRows * widest) / taskElements), mostTasks(planning)),
+      tasks: Math.min(allRows, Math.ceil((allRows * widest) / taskElements), maxTasks(planning)),
       kernel: planning.kernel(formula),
       outer: outer.map(({ size }) => size),
       rows: inner?.size ?? 1,

@@ -1,9 +1,9 @@
 // Describes the work of the threads as plain data. Steps run in sequence; the tasks of one step write disjoint bytes, so any thread can
 // take any of them. Kernels and buffers are identified by their indices in the plan, and offsets and strides are in bytes.
 
-import type { Attending } from '../../../tensor/operation.ts';
+import type { AttentionOptions } from '../../../tensor/operation.ts';
 import type { KernelDesign } from '../kernels/compile.ts';
-import type { HeldMatrix } from '../packed-matrix.ts';
+import type { BankedMatrix } from '../packed-matrix.ts';
 import type { Source, Value } from './values.ts';
 
 export type Place = { readonly buffer: number; readonly offset: number };
@@ -60,7 +60,7 @@ export type DirectStep = {
 
 export type UnpackStep = {
   readonly kind: 'unpack';
-  readonly matrix: Place & HeldMatrix;
+  readonly matrix: Place & BankedMatrix;
   readonly ids: Place & { readonly count: number };
   readonly result: Place;
 };
@@ -83,10 +83,10 @@ export type DrawStep = {
 /** The location and strides of a tensor [batch, heads, rows, width]. */
 export type Heads = Place & { readonly strides: readonly number[] };
 /** The kernels of a product: one for full panels and one for the remaining columns. */
-export type Multiplier = readonly [whole: number, rest: number];
+export type ProductKernels = readonly [whole: number, rest: number];
 
 /** The dot products of key rows with query rows. `stepOffset` is the position of the scale in an int16 row, or null for float32 rows. */
-export type Comparison = {
+export type ScoreProduct = {
   readonly kernel: number;
   readonly ofQueries: Heads;
   readonly ofKeys: Heads;
@@ -94,18 +94,18 @@ export type Comparison = {
   readonly stepOffset: number | null;
 };
 
-export type AttentionStep = Attending & {
+export type AttentionStep = AttentionOptions & {
   readonly kind: 'attention';
   readonly sizes: Readonly<Record<'batch' | 'heads' | 'groups' | 'queries' | 'keys' | 'width', number>>;
   /** The numbers of queries and keys in a tile are multiples of this. */
   readonly multiple: number;
   readonly kernels: Readonly<Record<'turn' | 'copy' | 'softmax' | 'scale' | 'clear' | 'logSum', number>>;
   /** The kernels that multiply a tile by one row per key, summing over the keys. */
-  readonly overKeys: Multiplier;
+  readonly overKeys: ProductKernels;
   /** The size of a tile, and the size of its query or key rows when copied into panels. */
   readonly tileBytes: number;
   readonly panelsBytes: number;
-  readonly scores: Comparison;
+  readonly scores: ScoreProduct;
   /** The rows of which the result is a weighted sum: the values in the forward pass, and the keys in the backward pass. */
   readonly mixed: Heads;
   readonly bias: Heads;
@@ -118,9 +118,9 @@ export type AttentionStep = Attending & {
     readonly dy: Heads;
     readonly delta: Heads;
     /** The dot products of the values with dy, which are the gradients of the probabilities. */
-    readonly slopes: Comparison;
+    readonly slopes: ScoreProduct;
     /** The kernels that multiply a tile by one row per query, summing over the queries. */
-    readonly overQueries: Multiplier;
+    readonly overQueries: ProductKernels;
     /** A group's queries are split into this many parts, each with its own sums for dk and dv: [parts · batch, groups, keys, width]. */
     readonly parts: number;
     readonly dk: Heads | null;
@@ -150,13 +150,13 @@ export type Planning = {
   /** Returns the location of a stored value or a view, broadcast to `shape`. */
   readonly locate: (value: Value, shape?: readonly number[]) => Place & { readonly strides: readonly number[] };
   /** Returns the packed layout if the value is a frozen matrix's integers or a view of them, otherwise null. */
-  readonly held: (value: Value) => HeldMatrix | null;
+  readonly held: (value: Value) => BankedMatrix | null;
   readonly kernel: (design: KernelDesign) => number;
   readonly needScratch: (bytes: number) => void;
 };
 
 /** The maximum number of tasks per step. It is enough for threads to finish together; each task costs an access to a shared counter. */
-export const mostTasks = ({ threads }: Planning): number => 16 * threads;
+export const maxTasks = ({ threads }: Planning): number => 16 * threads;
 
 /** A step and the values that it reads. The result may overwrite an `aligned` value, as each element is read just before it is written. */
 export type PlannedStep = {

@@ -13,7 +13,7 @@ import { attentionValues } from './attention-step.ts';
 import { denseStrides, inputOf, isDense, Values, widthOf, windowOf, type Value } from './values.ts';
 
 /** A matrix with at least this many values is stored as integers, however it is used. */
-const smallestHeldMatrix = 750_000;
+const minQuantisedValues = 750_000;
 
 class Translation {
   readonly values = new Values();
@@ -60,7 +60,7 @@ class Translation {
       return values.map('mul', isKept, values.number(dropoutScale(threshold)));
     }
     if (operation.kind !== 'weight') return pick(this.of(tensor));
-    if (shape.length !== 2 || elementCount(shape) < smallestHeldMatrix)
+    if (shape.length !== 2 || elementCount(shape) < minQuantisedValues)
       return pick(values.given({ kind: 'weight', name: operation.name, part: 'floats' }, shape));
     const { integers, scales } = this.#matrix(operation);
     const all = (): Int32Array => Int32Array.from({ length: shape[0] ?? 0 }, (_, row) => row);

@@ -4,7 +4,7 @@
 import { expectDefined } from '../../../base/expect.ts';
 import { elementCount } from '../../../base/named-tensors.ts';
 import type { TableValues } from '../../../tensor/graph.ts';
-import type { Attending, Shape } from '../../../tensor/operation.ts';
+import type { AttentionOptions, Shape } from '../../../tensor/operation.ts';
 import { broadcastShapes } from '../../../tensor/shapes.ts';
 import type { Formula } from '../kernels/formulas.ts';
 import type { Narrowing } from '../kernels/row-formula.ts';
@@ -40,7 +40,11 @@ export type Value = { readonly shape: Shape; readonly inputs: readonly Value[] }
   /** Rows converted to int16, as the left operand of an integer product. */
   | { readonly kind: 'narrowed'; readonly narrowing: Narrowing }
   /** All outputs of one attention pass, concatenated (attention-step.ts). */
-  | ({ readonly kind: 'attention'; readonly isBackward: boolean; readonly wanted: readonly boolean[] } & Attending)
+  | ({
+      readonly kind: 'attention';
+      readonly isBackward: boolean;
+      readonly wanted: readonly boolean[];
+    } & AttentionOptions)
   /** A matrix product. Inputs: left, right, optionally the column scales, optionally an addend. */
   | { readonly kind: 'product'; readonly factor: number; readonly hasScales: boolean }
 );

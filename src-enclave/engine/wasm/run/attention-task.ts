@@ -4,13 +4,13 @@
 
 import { expectDefined } from '../../../base/expect.ts';
 import { roundUp } from '../../../base/round-up.ts';
-import { queryNumbers, tileRowBytes } from '../kernels/softmax-kernel.ts';
-import type { AttentionStep, Comparison, Heads, Multiplier } from '../plan/steps.ts';
+import { queryStatistics, tileRowBytes } from '../kernels/softmax-kernel.ts';
+import type { AttentionStep, ScoreProduct, Heads, ProductKernels } from '../plan/steps.ts';
 import { lineBytes, panelColumns, tileKeys, tileQueries, zerosAddress } from '../sizes.ts';
-import { addressOf, startOf, type Kernel, type Workplace } from './workplace.ts';
+import { addressOf, startOf, type Kernel, type RunContext } from './workplace.ts';
 
 /** The score of a masked key. It is finite, so that a query that has not yet met a visible key does not produce NaN. */
-const hidden = -1e30;
+const maskedScore = -1e30;
 
 type Rows = { readonly address: number; readonly stride: number };
 /** A range of queries or keys. */
@@ -19,7 +19,7 @@ type Backward = NonNullable<AttentionStep['backward']>;
 
 /** Computes the attention for one text of the batch. */
 class TextAttention {
-  readonly #at: Workplace;
+  readonly #at: RunContext;
   readonly #step: AttentionStep;
   readonly text: number;
   readonly #floats: Float32Array;
@@ -30,7 +30,7 @@ class TextAttention {
   readonly #prefix: number;
   readonly #tile: number;
 
-  constructor(at: Workplace, step: AttentionStep, text: number) {
+  constructor(at: RunContext, step: AttentionStep, text: number) {
     const { keys, queries } = step.sizes;
     this.#at = at;
     this.#step = step;
@@ -42,7 +42,7 @@ class TextAttention {
     while (key < this.#seenKeys && this.#bias[key] === 0) key++;
     this.#hasGaps = key < this.#seenKeys;
     this.#prefix = keys - queries;
-    this.#tile = at.scratch + queryNumbers.bytes;
+    this.#tile = at.scratch + queryStatistics.bytes;
   }
 
   #rows(tensor: Heads, head: number, first: number, text = this.text): Rows {
@@ -80,7 +80,7 @@ class TextAttention {
    * Returns a function that fills a tile with `factor` times the dot products of the given keys and these queries.
    * @param place Which scratch area and which tile to use, 0 or 1.
    */
-  #comparing(place: number, comparison: Comparison, head: number, { first, count }: Span, factor: number) {
+  #prepareScores(place: number, comparison: ScoreProduct, head: number, { first, count }: Span, factor: number) {
     const { ofQueries, ofKeys, words, stepOffset } = comparison;
     const { address, stride } = this.#rows(ofQueries, head, first);
     const { address: turned, stride: panelBytes } = this.#panelsAt(place, words);
@@ -103,7 +103,7 @@ class TextAttention {
 
   /** Adds the product of a tile and panels to `rows` rows of the result, or overwrites them if `isFirst`. */
   #add(
-    kernels: Multiplier,
+    kernels: ProductKernels,
     result: Rows,
     rows: number,
     tile: number,
@@ -185,7 +185,7 @@ class TextAttention {
   }
 
   /** Masks the scores in the tile that the queries may not attend to. */
-  #hide(keys: Span, queries: Span): void {
+  #maskScores(keys: Span, queries: Span): void {
     const { band } = this.#step;
     const isOpen = band.isPrefixSeen && keys.first < this.#prefix;
     const [before, after] = isOpen ? [Infinity, Infinity] : [band.before ?? Infinity, band.after ?? Infinity];
@@ -197,9 +197,9 @@ class TextAttention {
     for (let key = 0; key < keys.count; key++) {
       const row = (this.#tile + key * tileRowBytes) / 4;
       const seenFrom = this.#bias[keys.first + key] === 0 ? Math.min(queries.count, own + key - after) : queries.count;
-      for (let query = 0; query < seenFrom; query++) floats[row + query] = hidden;
+      for (let query = 0; query < seenFrom; query++) floats[row + query] = maskedScore;
       for (let query = Math.max(0, own + key + before + 1); query < queries.count; query++)
-        floats[row + query] = hidden;
+        floats[row + query] = maskedScore;
     }
   }
 
@@ -209,20 +209,20 @@ class TextAttention {
     const queries = this.#block(head, block);
     const { first, count } = queries;
     if (count === 0) return;
-    const [score, output] = [this.#comparing(0, scores, head, queries, scale), this.#rows(result, head, first)];
-    const [largest, sum] = [(scratch + queryNumbers.largest) / 4, (scratch + queryNumbers.sum) / 4];
-    floats.fill(hidden, largest, largest + tileQueries).fill(0, sum, sum + tileQueries);
+    const [score, output] = [this.#prepareScores(0, scores, head, queries, scale), this.#rows(result, head, first)];
+    const [largest, sum] = [(scratch + queryStatistics.largest) / 4, (scratch + queryStatistics.sum) / 4];
+    floats.fill(maskedScore, largest, largest + tileQueries).fill(0, sum, sum + tileQueries);
     let isFirst = true;
     for (const keys of this.#tilesOf(queries)) {
       score(keys);
-      this.#hide(keys, queries);
+      this.#maskScores(keys, queries);
       this.#kernel(kernels.softmax)(keys.count, Math.ceil(count / panelColumns), this.#tile, scratch, 0);
-      if (!isFirst) this.#scale(output, count, queryNumbers.fading);
+      if (!isFirst) this.#scale(output, count, queryStatistics.fading);
       const values = this.#copy(1, this.#rows(mixed, this.#groupOf(head), keys.first), keys.count);
       this.#add(overKeys, output, count, this.#tile, values, keys.count, 1, isFirst);
       isFirst = false;
     }
-    this.#scale(output, count, queryNumbers.inverse);
+    this.#scale(output, count, queryStatistics.inverse);
     if (logSums === null) return;
     this.#kernel(kernels.logSum)(1, 0, 4 * sum, 0, 0, 4 * largest, 0, 0, 4 * sum, 0, 0);
     this.#gather(this.#rows(logSums, head, first).address, { address: 4 * sum, stride: 4 }, count);
@@ -237,24 +237,29 @@ class TextAttention {
     for (let next = part; next < together * Math.ceil(queries / tileQueries); next += backward.parts) {
       const head = group * together + (next % together);
       const block = this.#block(head, Math.floor(next / together));
-      if (block.count > 0) this.#goBack(backward, head, block, sums);
+      if (block.count > 0) this.#backwardBlock(backward, head, block, sums);
     }
   }
 
-  #goBack({ q, dy, delta, slopes, overQueries, dk, dv }: Backward, head: number, queries: Span, sums: number): void {
+  #backwardBlock(
+    { q, dy, delta, slopes, overQueries, dk, dv }: Backward,
+    head: number,
+    queries: Span,
+    sums: number,
+  ): void {
     const { kernels, overKeys, scores, mixed, result, logSums, scale, tileBytes } = this.#step;
     const [{ first, count }, { scratch }, group] = [queries, this.#at, this.#groupOf(head)];
     const own = (tensor: Heads): Rows => this.#rows(tensor, head, first);
-    const score = this.#comparing(0, scores, head, queries, scale);
-    const slope = this.#comparing(1, slopes, head, queries, 1);
+    const score = this.#prepareScores(0, scores, head, queries, scale);
+    const slope = this.#prepareScores(1, slopes, head, queries, 1);
     const [copied, copiedDy] = [this.#copy(2, own(q), count), this.#copy(3, own(dy), count)];
-    this.#gather(scratch + queryNumbers.logSum, own(expectDefined(logSums ?? undefined, 'sums')), count);
-    this.#gather(scratch + queryNumbers.delta, own(delta), count);
+    this.#gather(scratch + queryStatistics.logSum, own(expectDefined(logSums ?? undefined, 'sums')), count);
+    this.#gather(scratch + queryStatistics.delta, own(delta), count);
     const [probabilities, dScores, dq] = [this.#tile, this.#tile + tileBytes, own(result)];
     let isFirst = true;
     for (const keys of this.#tilesOf(queries)) {
       score(keys);
-      this.#hide(keys, queries);
+      this.#maskScores(keys, queries);
       slope(keys);
       this.#kernel(kernels.softmax)(keys.count, Math.ceil(count / panelColumns), probabilities, scratch, tileBytes);
       if (dv)
@@ -268,7 +273,7 @@ class TextAttention {
   }
 }
 
-export function attend(at: Workplace, step: AttentionStep & { readonly tasks: number }, task: number): void {
+export function attend(at: RunContext, step: AttentionStep & { readonly tasks: number }, task: number): void {
   const { sizes, backward, tasks } = step;
   const { batch, heads, groups } = sizes;
   if (backward) {

@@ -1,9 +1,9 @@
 // The entry point of a machine's helper thread (machine.ts).
 
 import { parentPort, workerData } from 'node:worker_threads';
-import { Runner, type Order } from './runner.ts';
+import { Runner, type Command } from './runner.ts';
 
 const { memory, thread }: { readonly memory: WebAssembly.Memory; readonly thread: number } = workerData;
 const runner = new Runner(memory, thread);
-parentPort?.on('message', (order: Order) => runner.obey(order));
+parentPort?.on('message', (order: Command) => runner.obey(order));
 parentPort?.postMessage('ready');

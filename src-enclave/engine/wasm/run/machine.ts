@@ -7,23 +7,23 @@ import { Worker } from 'node:worker_threads';
 import { expectDefined } from '../../../base/expect.ts';
 import { ownModule, sourceOptions } from '../../../base/source-program.ts';
 import { roundUp } from '../../../base/round-up.ts';
-import type { Filling, RunInputs } from '../../executor.ts';
+import type { IncrementalInputs, RunInputs } from '../../executor.ts';
 import { openCompiler, type CompileKernel, type KernelDesign } from '../kernels/compile.ts';
 import type { Plan } from '../plan/steps.ts';
 import { lineBytes, zerosAddress } from '../sizes.ts';
-import { hasFailed, Runner, startProgress, type Order } from './runner.ts';
+import { hasFailed, Runner, startProgress, type Command } from './runner.ts';
 
 const pageBytes = 65_536;
 /** One page less than the maximum, so that no address reaches 2³². */
-const mostPages = 65_535;
+const maxPages = 65_535;
 const helperFile = ownModule(import.meta.url, './helper.ts', 'wasm-helper');
 
-const newMemory = (): WebAssembly.Memory => new WebAssembly.Memory({ initial: 1, maximum: mostPages, shared: true });
+const newMemory = (): WebAssembly.Memory => new WebAssembly.Memory({ initial: 1, maximum: maxPages, shared: true });
 
 /** Grows the memory to at least `end` bytes. @throws RangeError if that is more than WebAssembly can address. */
-function reach(memory: WebAssembly.Memory, end: number): ArrayBufferLike {
+function growTo(memory: WebAssembly.Memory, end: number): ArrayBufferLike {
   const pages = Math.ceil(end / pageBytes);
-  if (pages > mostPages) throw new RangeError('a step needs more than the 4 GB that int16 has for it');
+  if (pages > maxPages) throw new RangeError('a step needs more than the 4 GB that int16 has for it');
   const missing = pages - memory.buffer.byteLength / pageBytes;
   if (missing > 0) memory.grow(missing);
   return memory.buffer;
@@ -51,7 +51,8 @@ export class Machine {
   readonly #plans = new Map<number, Omit<Plan, 'kernels' | 'steps'>>();
   readonly #banks: { readonly memory: WebAssembly.Memory; end: number }[] = [];
   /** The previous run, whose inputs are still in the arena. */
-  #last: { readonly plan: number; readonly arena: number; readonly filling: Filling | undefined } | null = null;
+  #last: { readonly plan: number; readonly arena: number; readonly filling: IncrementalInputs | undefined } | null =
+    null;
   #arena = zerosAddress + lineBytes;
 
   private constructor(memory: WebAssembly.Memory, helpers: readonly Worker[], compile: CompileKernel) {
@@ -68,7 +69,7 @@ export class Machine {
     return new Machine(memory, helpers, compile);
   }
 
-  #order(order: Order): void {
+  #order(order: Command): void {
     for (const helper of this.#helpers) helper.postMessage(order);
     this.#runner.obey(order);
   }
@@ -76,7 +77,7 @@ export class Machine {
   /** Allocates space for a float32 weight, which the caller fills. */
   keepFloats(name: string, part: 'floats' | 'scales', length: number): Float32Array {
     const address = this.#arena;
-    const memory = reach(this.#memory, address + 4 * length);
+    const memory = growTo(this.#memory, address + 4 * length);
     this.#weights.set(`${part} ${name}`, address);
     this.#arena += roundUp(4 * length, lineBytes);
     return new Float32Array(memory, address, length);
@@ -86,14 +87,14 @@ export class Machine {
    * Allocates zeroed space for a packed matrix, which the caller fills.
    * @param bankBytes The size limit of a bank. A larger matrix gets a bank of its own.
    */
-  keepMatrix(name: string, bytes: number, bankBytes = mostPages * pageBytes) {
+  keepMatrix(name: string, bytes: number, bankBytes = maxPages * pageBytes) {
     let last = this.#banks.at(-1);
     if (last === undefined || last.end + bytes > bankBytes) {
       last = { memory: newMemory(), end: 0 };
       this.#banks.push(last);
       this.#order({ kind: 'bank', memory: last.memory });
     }
-    const words = new Int32Array(reach(last.memory, last.end + bytes), last.end, bytes / 4);
+    const words = new Int32Array(growTo(last.memory, last.end + bytes), last.end, bytes / 4);
     this.#weights.set(`integers ${name}`, last.end);
     last.end += bytes;
     return { bank: this.#banks.length - 1, words };
@@ -124,7 +125,7 @@ export class Machine {
     const { buffers, results, arenaBytes, scratchBytes } = expectDefined(this.#plans.get(id), 'plan');
     const scratchOf = (thread: number): number => this.#arena + arenaBytes + thread * scratchBytes;
     const scratches = Array.from({ length: this.#helpers.length + 1 }, (_, thread) => scratchOf(thread));
-    const memory = reach(this.#memory, scratchOf(scratches.length));
+    const memory = growTo(this.#memory, scratchOf(scratches.length));
     const addresses = Uint32Array.from(buffers, ({ offset, source }) =>
       source?.kind === 'weight'
         ? expectDefined(this.#weights.get(`${source.part} ${source.name}`), source.name)

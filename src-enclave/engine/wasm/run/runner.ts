@@ -4,10 +4,10 @@
 import { expectDefined } from '../../../base/expect.ts';
 import type { Step } from '../plan/steps.ts';
 import { doTask } from './tasks.ts';
-import { startOf, type Kernel, type Workplace } from './workplace.ts';
+import { startOf, type Kernel, type RunContext } from './workplace.ts';
 
 /** A command that is sent to every thread. Kernels and banks are numbered in order of arrival. */
-export type Order =
+export type Command =
   | { readonly kind: 'kernel'; readonly module: WebAssembly.Module; readonly bank: number }
   | { readonly kind: 'bank'; readonly memory: WebAssembly.Memory }
   | {
@@ -23,13 +23,13 @@ export type Order =
       readonly progress: Int32Array;
       /** The address of each thread's scratch memory. */
       readonly scratches: readonly number[];
-    } & Pick<Workplace, 'addresses' | 'dropout'>);
+    } & Pick<RunContext, 'addresses' | 'dropout'>);
 
 /** The indices of the task counters, each in its own cache lines: finished tasks, failed tasks, and the next task of each share. */
 const [done, failed] = [0, 32];
 const nextOf = (share: number): number => 32 * (2 + share);
 /** How often a thread polls the counter before sleeping. This takes 0.1 to 0.2 ms, about as long as waking the thread would. */
-const looks = 20_000;
+const spinCount = 20_000;
 
 export const startProgress = (threads: number): Int32Array =>
   new Int32Array(new SharedArrayBuffer(4 * nextOf(threads)));
@@ -37,7 +37,7 @@ export const hasFailed = (progress: Int32Array): boolean => Atomics.load(progres
 
 function waitUntilDone(progress: Int32Array, tasks: number): void {
   for (let look = 0, seen = 0; (seen = Atomics.load(progress, done)) < tasks; look++)
-    if (look > looks) Atomics.wait(progress, done, seen);
+    if (look > spinCount) Atomics.wait(progress, done, seen);
 }
 
 /** Claims the next free task from `start` to `end`, with tasks numbered across all steps. Returns null if none is left. */
@@ -51,7 +51,7 @@ function claim(progress: Int32Array, share: number, start: number, end: number):
 }
 
 /** Works on the steps' tasks and returns once all of them have been finished by some thread. */
-function takePart(at: Workplace, steps: readonly Step[], progress: Int32Array, thread: number, threads: number): void {
+function takePart(at: RunContext, steps: readonly Step[], progress: Int32Array, thread: number, threads: number): void {
   let first = 0;
   for (const step of steps) {
     const all = first + step.tasks;
@@ -89,7 +89,7 @@ export class Runner {
     this.#thread = thread;
   }
 
-  obey(order: Order): void {
+  obey(order: Command): void {
     switch (order.kind) {
       case 'bank':
         this.#banks.push(order.memory);

@@ -17,10 +17,10 @@ import {
 } from '../plan/steps.ts';
 import { drawsTogether, lineBytes, panelColumns, zerosAddress } from '../sizes.ts';
 import { attend } from './attention-task.ts';
-import { addressOf, startOf, type Kernel, type Workplace } from './workplace.ts';
+import { addressOf, startOf, type Kernel, type RunContext } from './workplace.ts';
 
 /** @param place The flat index over the axes in `sizes`. */
-function rowAddress(at: Workplace, rows: Rows, sizes: readonly number[], place: number, row: number): number {
+function rowAddress(at: RunContext, rows: Rows, sizes: readonly number[], place: number, row: number): number {
   let address = addressOf(at, rows) + row * rows.stride;
   for (let [axis, rest] = [sizes.length - 1, place]; axis >= 0; axis--) {
     const size = sizes[axis] ?? 1;
@@ -30,7 +30,7 @@ function rowAddress(at: Workplace, rows: Rows, sizes: readonly number[], place: 
   return address;
 }
 
-function computeRows(at: Workplace, { kernel, outer, rows, operands }: RowStep, task: number, tasks: number): void {
+function computeRows(at: RunContext, { kernel, outer, rows, operands }: RowStep, task: number, tasks: number): void {
   const run = expectDefined(at.kernels[kernel], 'kernel');
   const all = outer.reduce((product, size) => product * size, rows);
   const end = startOf(task + 1, tasks, all);
@@ -47,7 +47,7 @@ function computeRows(at: Workplace, { kernel, outer, rows, operands }: RowStep, 
   }
 }
 
-function multiplyTile(at: Workplace, step: ProductStep, tile: number): void {
+function multiplyTile(at: RunContext, step: ProductStep, tile: number): void {
   const { outer, rows, columns, words, left, right, result, panelBytes } = step;
   const [across, down] = [piecesOf(columns), piecesOf(rows)];
   const place = Math.floor(tile / (across * down));
@@ -83,7 +83,7 @@ function multiplyTile(at: Workplace, step: ProductStep, tile: number): void {
   }
 }
 
-function multiplyDirectly(at: Workplace, step: DirectStep, task: number, tasks: number): void {
+function multiplyDirectly(at: RunContext, step: DirectStep, task: number, tasks: number): void {
   const { columns, matrix, result, addend } = step;
   const all = Math.ceil(columns / panelColumns);
   const [start, end] = [startOf(task, tasks, all), startOf(task + 1, tasks, all)];
@@ -105,7 +105,7 @@ function multiplyDirectly(at: Workplace, step: DirectStep, task: number, tasks: 
   if (end > whole) multiply(step.kernels[1], whole, 1);
 }
 
-function unpack(at: Workplace, { matrix, ids, result }: UnpackStep, task: number, tasks: number): void {
+function unpack(at: RunContext, { matrix, ids, result }: UnpackStep, task: number, tasks: number): void {
   const words = new Int32Array(expectDefined(at.banks[matrix.bank], 'bank'), addressOf(at, matrix));
   const rows = new Float32Array(at.memory, addressOf(at, ids), ids.count);
   const target = new Float32Array(at.memory, addressOf(at, result), ids.count * matrix.columns);
@@ -113,7 +113,7 @@ function unpack(at: Workplace, { matrix, ids, result }: UnpackStep, task: number
     unpackRow(matrix, words, rows[place] ?? -1, target, place * matrix.columns);
 }
 
-function scatter(at: Workplace, { result, ids, added, width }: ScatterStep): void {
+function scatter(at: RunContext, { result, ids, added, width }: ScatterStep): void {
   const floats = (place: Place, length: number): Float32Array =>
     new Float32Array(at.memory, addressOf(at, place), length);
   const [sums, terms] = [floats(result, result.rows * width).fill(0), floats(added, added.rows * width)];
@@ -124,14 +124,14 @@ function scatter(at: Workplace, { result, ids, added, width }: ScatterStep): voi
   }
 }
 
-function draw(at: Workplace, { result, site, count }: DrawStep, task: number): void {
+function draw(at: RunContext, { result, site, count }: DrawStep, task: number): void {
   const from = task * drawsTogether;
   const draws = dropoutDraws(Math.min(drawsTogether, count - from), at.dropout, site, from);
   new Uint8Array(at.memory, addressOf(at, result) + from, draws.length).set(draws);
 }
 
 /** Executes one task. Throws if an ID refers to a row that does not exist. */
-export function doTask(at: Workplace, step: Step, task: number): void {
+export function doTask(at: RunContext, step: Step, task: number): void {
   switch (step.kind) {
     case 'rows':
       return computeRows(at, step, task, step.tasks);

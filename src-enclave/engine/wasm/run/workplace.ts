@@ -5,7 +5,7 @@ import type { Place } from '../plan/steps.ts';
 
 export type Kernel = (...values: readonly number[]) => void;
 
-export type Workplace = {
+export type RunContext = {
   readonly memory: ArrayBufferLike;
   /** The memories that hold the frozen matrices. */
   readonly banks: readonly ArrayBufferLike[];
@@ -16,7 +16,7 @@ export type Workplace = {
   readonly dropout: RunInputs['dropout'];
 };
 
-export const addressOf = ({ addresses }: Workplace, { buffer, offset }: Place): number =>
+export const addressOf = ({ addresses }: RunContext, { buffer, offset }: Place): number =>
   (addresses[buffer] ?? 0) + offset;
 
 /** Returns the start of a part when `all` items are split into `parts` nearly equal parts. */

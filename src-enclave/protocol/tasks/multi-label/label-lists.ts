@@ -46,7 +46,7 @@ export function labelsInCell(written: string, partsAtCommas: boolean): readonly 
 }
 
 /** True if commas separate the labels in these cells, which is assumed if the cells contain commas but no other separator. */
-export function partAtCommas(cells: readonly string[]): boolean {
+export function areCommaSeparated(cells: readonly string[]): boolean {
   const plain = cells.map((cell) => cell.trim()).filter((cell) => bracketedList(cell) === null);
   return plain.some((cell) => commas.test(cell)) && !plain.some((cell) => separators.test(cell));
 }
@@ -60,7 +60,7 @@ const longestLabel = 80;
  */
 export function areLists(cells: readonly string[]): boolean {
   if (cells.every((cell) => /^-?\d+(?:[.,]\d+)?$/.test(cell.trim()))) return false;
-  const hasCommas = partAtCommas(cells);
+  const hasCommas = areCommaSeparated(cells);
   const lists = cells.map((cell) => labelsInCell(cell, hasCommas));
   const later = lists.flatMap((list) => list.slice(1));
   if (later.length === 0 || lists.flat().some(({ length }) => length > longestLabel)) return false;

@@ -1,16 +1,16 @@
 // Maps text offsets through edits. Offsets here are in UTF-16 code units, like JavaScript strings, whereas files and other programs count
 // code points, like Python.
 
-import type { Stretch } from './words.ts';
+import type { TextRange } from './words.ts';
 
-export type Span = Stretch & { readonly label: string };
+export type Span = TextRange & { readonly label: string };
 export type FoundSpan = Span & { readonly probability: number };
 
 /** A range of a text that was replaced by `length` code units. Edits in a list are in order and do not overlap. */
-export type Edit = Stretch & { readonly length: number };
+export type Edit = TextRange & { readonly length: number };
 
 /** Returns the position of a range after the edits. A range that starts or ends inside an edit grows to cover the whole replacement. */
-export function moved({ start, end }: Stretch, edits: readonly Edit[]): Stretch {
+export function moved({ start, end }: TextRange, edits: readonly Edit[]): TextRange {
   let [from, to, shift] = [start, end, 0];
   for (const edit of edits) {
     if (edit.start >= end) break;
@@ -23,7 +23,7 @@ export function moved({ start, end }: Stretch, edits: readonly Edit[]): Stretch 
 }
 
 /** Applies `moved` to ordered spans. If two spans would share a replacement, the first one gets it. */
-export function movedSpans<Some extends Stretch>(spans: readonly Some[], edits: readonly Edit[]): readonly Some[] {
+export function movedSpans<Some extends TextRange>(spans: readonly Some[], edits: readonly Edit[]): readonly Some[] {
   let taken = 0;
   return spans.flatMap((span) => {
     const { start, end } = moved(span, edits);
@@ -34,7 +34,7 @@ export function movedSpans<Some extends Stretch>(spans: readonly Some[], edits: 
 }
 
 /** Returns the inverse edits, which map offsets back to the original text. */
-export function undone(edits: readonly Edit[]): readonly Edit[] {
+export function invertEdits(edits: readonly Edit[]): readonly Edit[] {
   let shift = 0;
   return edits.map(({ start, end, length }) => {
     const now = start + shift;
@@ -51,7 +51,7 @@ export const countedAsOne = (text: string, pattern: RegExp): readonly Edit[] =>
 export const toCodePoints = (text: string): readonly Edit[] => countedAsOne(text, /[\u{10000}-\u{10FFFF}]/gu);
 
 /** Splits a text into the ordered spans and the text between them. */
-export function spanParts<Some extends Stretch>(
+export function spanParts<Some extends TextRange>(
   text: string,
   spans: readonly Some[],
 ): readonly { readonly text: string; readonly span: Some | null }[] {

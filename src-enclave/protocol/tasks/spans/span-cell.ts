@@ -6,8 +6,8 @@
 // all spans fit is used.
 
 import { labelOf } from '../../datasets/label-spelling.ts';
-import { countedAsOne, moved, toCodePoints, undone, type Edit, type Span } from './offsets.ts';
-import { wordsIn, type Stretch } from './words.ts';
+import { countedAsOne, moved, toCodePoints, invertEdits, type Edit, type Span } from './offsets.ts';
+import { wordsIn, type TextRange } from './words.ts';
 
 type Written = Span & { readonly text: unknown };
 
@@ -46,10 +46,10 @@ type Checked = { readonly spans: readonly Span[]; readonly remarks: readonly Rem
 const bare = (words: string): string => words.replaceAll(/\\n|\s/g, '').normalize('NFC');
 
 const countings = (text: string): readonly (readonly Edit[])[] => [
-  undone(toCodePoints(text)),
+  invertEdits(toCodePoints(text)),
   [],
-  undone(countedAsOne(text, /\r\n|[\u{10000}-\u{10FFFF}]/gu)),
-  undone(countedAsOne(text, /\r\n/g)),
+  invertEdits(countedAsOne(text, /\r\n|[\u{10000}-\u{10FFFF}]/gu)),
+  invertEdits(countedAsOne(text, /\r\n/g)),
 ];
 
 /** Validates a cell's spans and returns them in order, in UTF-16 units, widened to whole words and without overlaps. */
@@ -100,4 +100,4 @@ export function checkedSpans(cell: string, text: string): Checked {
   return { spans: kept.toSorted((a, b) => a.start - b.start), remarks: [...remarks] };
 }
 
-export const overlap = (one: Stretch, other: Stretch): boolean => one.start < other.end && other.start < one.end;
+export const overlap = (one: TextRange, other: TextRange): boolean => one.start < other.end && other.start < one.end;

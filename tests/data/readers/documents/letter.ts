@@ -2,11 +2,11 @@
 
 import { DocumentReader } from '../../../../src-enclave/data/readers/document-reader.ts';
 import { textOfDocument } from '../../../../src-enclave/data/readers/documents/document-text.ts';
-import type { Shown } from '../../../../src-enclave/data/readers/documents/page.ts';
+import type { ExtractedText } from '../../../../src-enclave/data/readers/documents/page.ts';
 import { afterAll } from 'vitest';
 
 /** The text, then what is remarked. */
-export const told = ({ text, remarks }: Shown): readonly string[] => [text, ...[...remarks].sort()];
+export const told = ({ text, remarks }: ExtractedText): readonly string[] => [text, ...[...remarks].sort()];
 
 export function letterReader(): (content: Buffer | string, type?: string) => Promise<readonly string[]> {
   const reader = new DocumentReader();
