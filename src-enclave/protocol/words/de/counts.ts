@@ -21,7 +21,7 @@ export const counts = {
       'Kennzahlen mit Namen werden nur gesendet, wenn alle Krankenhäuser der Summe es erlauben oder mindestens {{fewest}} ungenannt bleiben. Ein Krankenhaus bleibt ungenannt, wenn ein Label in seinen Testzeilen vorkommt, aber seltener als {{smallest}}-mal',
     rareLabels: 'Labels mit weniger als {{smallest}} Testfällen in Ihrem Krankenhaus fehlen in Ihren Kennzahlen',
     noNoise:
-      'diese Zahlen sind exakt, Differential Privacy (ε) gilt für sie nicht. Ohne sie trainierte Modelle werden nicht getestet, und ein Datensatz mit Datenschutzbudget trägt keine Zahlen bei',
+      'Differential Privacy (ε) gilt nicht für diese Zahlen. Ohne sie trainierte Modelle werden nicht getestet, und ein Datensatz mit Datenschutzbudget trägt keine Zahlen bei',
   },
   titles: { feasibility: 'Ist die Studie machbar?', results: 'Wie gut ist das Modell?', validation: 'Validierung' },
   waits: {

@@ -22,7 +22,7 @@ export const counts = {
       'no figures are sent by name unless all hospitals in the sum allow it, or at least {{fewest}} stay unnamed. A hospital stays unnamed if a label occurs in its test rows, but fewer than {{smallest}} times',
     rareLabels: 'labels with fewer than {{smallest}} test cases at your hospital are left out of your figures',
     noNoise:
-      'these counts are exact, so differential privacy (ε) does not cover them. Models trained without it are not tested, and a dataset with a privacy budget contributes no counts',
+      'differential privacy (ε) does not cover these counts. Models trained without it are not tested, and a dataset with a privacy budget contributes no counts',
   },
   titles: { feasibility: 'Is it feasible?', results: 'How good is it?', validation: 'Validation' },
   waits: {
