@@ -1,4 +1,4 @@
-// docs/tutorial.md, command by command.
+// Runs the commands of docs/tutorial.md on small made-up files.
 
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -23,5 +23,5 @@ it('leads from a file to predictions and a simulation', async () => {
     { kind: 'result', rows: 2, withoutText: 0, labels: [{ label: 'no' }, { label: 'yes' }] },
     { kind: 'result', federated: { accuracy: 1 } },
   ]);
-  expect(['mine/report.html', 'answers.xlsx'].filter((name) => !existsSync(join(folder, name)))).toEqual([]);
+  expect(['mine/report.html', 'predictions.csv'].filter((name) => !existsSync(join(folder, name)))).toEqual([]);
 }, 600_000);
