@@ -23,6 +23,9 @@ export type CommandText = {
   readonly commands?: readonly CommandText[];
 };
 
+export const descriptionOf = ({ summary, description }: CommandText): string =>
+  description ?? `${summary[0]?.toUpperCase()}${summary.slice(1)}.`;
+
 type Action<Name extends string> = readonly [
   name: Name,
   summary: string,
@@ -53,7 +56,7 @@ export function addCommands(
   for (const text of texts) {
     const { name, summary, flags = [], examples, run, commands } = text;
     const command = parent.command(name).summary(summary);
-    command.description(text.description ?? `${summary[0]?.toUpperCase()}${summary.slice(1)}.`);
+    command.description(descriptionOf(text));
     for (const [argument, description] of Object.entries(text.arguments ?? {})) command.argument(argument, description);
     for (const [heading, ...group] of flags) {
       command.optionsGroup(heading);

@@ -191,7 +191,8 @@ const auditCommands: readonly CommandText[] = [
   ),
 ];
 
-const commands: readonly CommandText[] = [
+/** All commands, in the order of the help. docs/cli.md is generated from them. */
+export const commands: readonly CommandText[] = [
   {
     name: 'simulate',
     summary: 'train across virtual hospitals on this machine',
