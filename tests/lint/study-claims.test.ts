@@ -36,39 +36,39 @@ it('the tables are those of the results', () => {
   expect(readFileSync(join(docs, 'study/table.html'), 'utf8')).toBe(studyPage(rows, facts));
 });
 
-it('docs/accuracy.md says what hospitals lose that train step by step', () => {
+it('docs/accuracy.md says how much synchronous training loses', () => {
   const mostOf = (method: StudyRow['method']): string =>
     lost('whole', 'steps', chosen(method, ['rqe', 'qtype', 'ade', 'symptoms', 'abstracts']))[1].toFixed(1);
   expect(textOf('accuracy.md')).toContain(
-    `lose at most ${mostOf('lora')} points beside one place, with P-tuning v2 at most ${mostOf('prefix')}`,
+    `loses at most ${mostOf('lora')} points against centralised training, and with P-tuning v2 at most ${mostOf('prefix')}`,
   );
 });
 
 describe('docs/split.md says of the results', () => {
   const page = textOf('split.md');
 
-  it('what split and federated training lose beside one place', () => {
+  it('what split and federated training lose against centralised training', () => {
     const [least, most] = lost('centralised', 'split', chosen('lora'));
     expect(page).toContain(`${Math.max(-least, most).toFixed(1)} points apart at most`);
     expect(page).toContain(`up to ${lost('centralised', 'split', chosen('prefix'))[1].toFixed(1)} lower`);
     const [few, many] = lost('centralised', 'rounds', chosen('lora'));
     const [prefixFew, prefixMany] = lost('centralised', 'rounds', chosen('prefix'));
     expect(page).toContain(
-      `In rounds, LoRA loses ${few.toFixed(0)} to ${many.toFixed(0)} points there and P-tuning v2 ${prefixFew.toFixed(0)} to ${prefixMany.toFixed(0)}`,
+      `In rounds, LoRA loses ${few.toFixed(0)} to ${many.toFixed(0)} points on those tasks, and P-tuning v2 ${prefixFew.toFixed(0)} to ${prefixMany.toFixed(0)}`,
     );
   });
 
-  it('what rounds lose where each hospital saw other answers', () => {
+  it('what rounds lose if the label distributions differ', () => {
     const skewed = chosen('lora', ['ade', 'symptoms']).filter(({ partition }) => partition !== 'iid');
     const [least, most] = lost('whole', 'rounds', skewed);
-    expect(page).toContain(`it loses ${least.toFixed(0)} to ${most.toFixed(0)}.`);
+    expect(page).toContain(`LoRA loses ${least.toFixed(0)} to ${most.toFixed(0)}.`);
   });
 
-  it('how answers are written, and that PubMedQA was not learned', () => {
+  it('the perplexity of generated text, and that PubMedQA was not learned', () => {
     const [answers] = chosen('lora', ['answers']);
     const score = (cell: StudyCell): string => (answers ? meanScore(answers.cells[cell]).toFixed(1) : '');
     expect(page).toContain(
-      `LoRA ${score('centralised')} in one place, ${score('split')} split, ${score('rounds')} in rounds`,
+      `${score('centralised')} (centralised), ${score('split')} (split) and ${score('rounds')} (in rounds) with LoRA`,
     );
     const [pubmedqa] = chosen('lora', ['pubmedqa']);
     expect(page).toContain(
