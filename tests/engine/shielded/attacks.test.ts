@@ -29,8 +29,8 @@ class FewMasks {
 async function viewOf(rows: readonly Float32Array[], isBroken: boolean): Promise<readonly Int32Array[]> {
   vi.resetModules();
   const few = new FewMasks();
-  const drawMasks = (target: Uint8Array): void => few.fill(target);
-  if (isBroken) vi.doMock('../../../src-enclave/engine/shielded/mask-stream.ts', () => ({ drawMasks }));
+  const drawPads = (target: Uint8Array): void => few.fill(target);
+  if (isBroken) vi.doMock('../../../src-enclave/engine/shielded/mask-stream.ts', () => ({ drawPads }));
   const { Exchanger } = await import('../../../src-enclave/engine/shielded/exchanger.ts');
   const { prepareMatrix } = await import('../../../src-enclave/engine/shielded/shielded-matrix.ts');
   const kernels = new Kernels();
