@@ -28,8 +28,7 @@ const priorLossRatio = 0.98;
 const divergenceMargins = { times: 1.15, more: 0.1 };
 /**
  * The threshold for collapse, relative to the initial gradient norm. A collapsed model predicts the same for every input, and its gradients
- * fall below half of the initial norm. A model that is only slow to start, as on text pairs, keeps the initial norm for up to 150 steps
- * (docs/accuracy.md).
+ * fall below half of the initial norm. A model that is only slow to start, as on text pairs, keeps the initial norm for up to 150 steps.
  */
 const collapsedNormRatio = 0.6;
 /** The factor by which the learning rates are multiplied at each restart. */

@@ -54,7 +54,7 @@ export function timeAhead(run: RunEstimateRequest, config: ModelConfig, pace: nu
   return { leastSeconds: secondsOf('least'), mostSeconds: secondsOf('most') };
 }
 
-/** @throws Failure model-missing, model-invalid, engine-failed. */
+/** @throws Failure model-missing, engine-failed. */
 export function timeEstimator(surroundings: ChoiceSurroundings): (run: RunEstimateRequest) => Promise<TimeEstimate> {
   const measured = new Map<string, { readonly pace: Promise<number>; readonly atMs: number }>();
   const computer = { storeRoot: surroundings.modelsFolder, threads: usualThreads(surroundings.cores) };

@@ -189,7 +189,7 @@ export const federationOptions = {
   aggregate: parsed(
     '<list>',
     'aggregate',
-    'how adapters become one: mean, lora-product, or the Byzantine-robust median, trimmed-mean, krum, multi-krum or bulyan; with fedavgm, fedadam, fedyogi, fedadagrad, fedprox, ffa-lora, rolora, adjusted, most-rows, secure (docs/federation.md)',
+    'how adapters become one: mean, lora-product, or the Byzantine-robust median, trimmed-mean, krum, multi-krum or bulyan; with fedavgm, fedadam, fedyogi, fedadagrad, fedprox, ffa-lora, rolora, adjusted, most-rows, secure (docs/federated-training.md)',
     { otherwise: 'mean, with outliers clipped' },
   ),
   line: real(0.01, 1e6, "the slowest hospital's line, for the choice of steps or rounds", {

@@ -21,7 +21,7 @@ import type { PreparedRun } from '../prepare-run.ts';
 
 export type RunWarning = { readonly code: string; readonly message: string; readonly note?: CodedNote };
 
-/** With fewer steps, a hospital's adapter has barely moved from its initial values (measured in docs/accuracy.md). */
+/** With fewer steps, a hospital's adapter has barely moved from its initial values. */
 const fewSteps = 30;
 
 export const earlierAdapterPrivacyWarning =

@@ -42,7 +42,7 @@ test('no text is empty or holds two spaces', () => {
   expect([...english, ...german].filter(([, text]) => text === '' || text.includes('  '))).toEqual([]);
 });
 
-// ux.md §1: words that promise what nobody can keep.
+// These words make promises that nobody can keep.
 test('no text uses a word we never use', () => {
   const never =
     /HIPAA compliant|GDPR compliant|\banonymous\b|unbreakable|\btrusted\b|one-time pad(?! \(pre-shared\))|Something went wrong|Oops/i;
