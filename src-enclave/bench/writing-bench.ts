@@ -37,7 +37,7 @@ export type GenerationBenchReport = {
   readonly peerSeconds: number | null;
   /** The median ratio of our time to llama.cpp's, run by run. Null if llama.cpp was not measured. */
   readonly ratio: number | null;
-  /** The time per token when `answers` responses are generated in one batch, measured in a single run. */
+  /** The time to generate `answers` responses in one batch, divided by the number of tokens in all of them. It is measured once. */
   readonly together: { readonly answers: number; readonly seconds: number };
 };
 

@@ -38,7 +38,7 @@ export const minShownCount = 5;
 /** The minimum number of rows behind results that are reported under one hospital's name. */
 export const minOwnRows = 10;
 export const isSmallCount = (count: number): boolean => count > 0 && count < minShownCount;
-/** How long the server waits for the other hospitals after the first one has finished testing. */
+/** How long the server waits for the other hospitals after the first one has finished testing, if the study has a deadline. */
 export const resultsWaitSeconds = 86_400;
 
 type Terms = { readonly hospitals: readonly string[]; readonly counts?: CountTerms | undefined };

@@ -74,7 +74,8 @@ export class RunEvaluator {
   }
 
   /**
-   * Adds the metrics of the text that a generative model produces for test rows. If `isOwn`, they are compared with the untrained model's.
+   * Adds the metrics of the text that a generative model produces for test rows. `isOwn` is true for the run's main model, which is
+   * also compared with the untrained model.
    */
   async withAnswers(
     { evaluation, said }: EvaluatedRows,
