@@ -35,10 +35,11 @@ export const disclosures = {
   linearSumsReveal:
     'A server that departs from the protocol could use these sums to learn about single rows, but not which hospital has them',
   scoreHistograms: 'histograms of held-out scores by label',
-  scoreHistogramsReveal: 'A row that is alone in its bin shows its score and label, but not its text or its hospital',
+  scoreHistogramsReveal:
+    'A row that is alone in a bin of a histogram shows its score and label, but not its text or its hospital',
   wordSums: 'how many people have each word and character n-gram outside the identifiers that were found',
   wordSumsReveal:
-    'The server sees these terms disguised by a key that only hospitals and the office have. It learns which terms {{people}} or more people have, and how many rows have each of those with each label',
+    'The server sees the words and n-grams disguised by a key that only hospitals and the office have. It learns which of them {{people}} or more people have, and how many rows have each of those with each label',
   feasibility: 'before training: how many rows and people you have, and how many rows have each label',
   feasibilityReveals:
     'Counts below {{smallest}} are not shown to the office or the hospitals. Training waits for the office',
