@@ -82,7 +82,7 @@ it('gives the office the figures of all test rows in one place', async () => {
     /on 42 rows of 3 hospitals[^]*on 30 rows of dahlia[^]*TRIPOD/,
   );
   const log = JSON.stringify(await here('audit show --limit 1000'));
-  expect(log.match(/(?<="topic":"\w+",)"sent":"[\w-]+"/g)?.toSorted()).toEqual([
+  expect(log.match(/"sent":"[\w-]+"(?=,"topic")/g)?.toSorted()).toEqual([
     '"sent":"by-name"',
     ...from(0, 6).map(() => '"sent":"masked"'),
   ]);
