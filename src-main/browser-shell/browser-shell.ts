@@ -90,7 +90,7 @@ const fileSecrets: Shell['secrets'] = {
     if (bytes[0] !== plainMark)
       throw new Failure(
         'option-invalid',
-        'The access token of the hub was saved by the desktop app, which alone can read it. Enter it again in Settings.',
+        'The model hub’s access token was saved by the desktop app and cannot be read in a browser. Enter the token again in Settings.',
       );
     return Buffer.from(bytes.subarray(1)).toString('utf8');
   },

@@ -34,9 +34,9 @@ export function refusalOf({ method, url, headers, rawHeaders }: RequestHead, por
   const { host, origin } = headers;
   const isOurHost = host === `127.0.0.1:${port}` || host === `localhost:${port}`;
   if (!isOurHost || countOf(rawHeaders, 'host') !== 1)
-    return { status: 421, sentence: 'Cloister answers only under the address that it printed in the terminal.' };
-  if (!methods.has(method)) return { status: 405, sentence: 'Cloister does not answer this kind of request.' };
-  if (!url.startsWith('/')) return { status: 400, sentence: 'This address could not be read.' };
+    return { status: 421, sentence: 'Cloister is available only at the address that it printed in the terminal.' };
+  if (!methods.has(method)) return { status: 405, sentence: 'Cloister does not support this HTTP method.' };
+  if (!url.startsWith('/')) return { status: 400, sentence: 'The requested address is invalid.' };
   const site = headers['sec-fetch-site'];
   if (site !== undefined && !(typeof site === 'string' && allowedSites.has(site)))
     return {
@@ -46,6 +46,6 @@ export function refusalOf({ method, url, headers, rawHeaders }: RequestHead, por
   // Browsers omit the Origin header only on reads, so it is required for writes, and for `/events` unless the fetch is marked same-origin.
   const needsOrigin = (method !== 'GET' && method !== 'HEAD') || (pathOf(url) === '/events' && site !== 'same-origin');
   if (origin === undefined ? needsOrigin : origin !== `http://${host}`)
-    return { status: 403, sentence: 'Cloister answers only its own page.' };
+    return { status: 403, sentence: 'Cloister accepts requests only from its own page.' };
   return null;
 }

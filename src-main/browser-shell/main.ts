@@ -25,9 +25,9 @@ function sentenceOf(error: unknown, port: number): string {
   if (error instanceof Failure) return error.message;
   const code = error instanceof Error && 'code' in error ? error.code : null;
   if (code === 'EADDRINUSE')
-    return `Another program listens on port ${port}. Leave --port out to get a free one, or name another.`;
-  if (code === 'EACCES') return `This computer does not allow port ${port}. Name another one with --port.`;
-  return 'Cloister could not start: a part of the installation is missing or broken. CL-APP-001';
+    return `Port ${port} is in use by another program. Choose another port, or omit --port to use any free port.`;
+  if (code === 'EACCES') return `Cloister has no permission to listen on port ${port}. Choose another port with --port.`;
+  return 'Cloister could not start because part of the installation is missing or damaged. CL-APP-001';
 }
 
 /** Reports in the terminal if the data folder cannot be used. Otherwise, deletes uploads left over from an earlier launch. */
@@ -37,7 +37,7 @@ async function checkDataFolder(services: AppServices, server: BrowserServer): Pr
   if (reply.ok) await server.removeLeftovers().catch(() => {});
   else if (reply.code === 'data-folder-in-use')
     complain(
-      'The data folder is already in use by another Cloister. Use that one; or end it and start this again; or name another folder in CLOISTER_HOME.',
+      'The data folder is in use by another instance of Cloister. Use that instance, quit it and try again, or set CLOISTER_HOME to another folder.',
     );
   else complain(reply.detail);
 }
@@ -55,7 +55,7 @@ function endOnSignals(services: AppServices, server: BrowserServer): void {
     const nowMs = performance.now();
     if (firstAtMs === null) {
       firstAtMs = nowMs;
-      say('Ending. What runs is kept and can be continued. Press Ctrl-C again to end at once.');
+      say('Shutting down. Running work is saved and can be resumed. Press Ctrl-C again to quit immediately.');
       end().catch(() => process.exit(1));
     } else if (nowMs - firstAtMs > samePressMs) process.exit(1);
   };
@@ -66,7 +66,7 @@ function endOnSignals(services: AppServices, server: BrowserServer): void {
 function printLinks(server: BrowserServer): string {
   const link = server.newLink();
   say(`Cloister: ${link}`);
-  say('Open this address in a browser on this computer. It works once; Enter prints a new one, Ctrl-C ends Cloister.');
+  say('Open this address in a browser on this computer. It works once. Press Enter for a new address, or Ctrl-C to quit.');
   const lines = createInterface({ input: process.stdin });
   lines.on('line', () => say(`Cloister: ${server.newLink()}`));
   process.stdin.on('error', () => lines.close());
@@ -90,7 +90,7 @@ async function start({ port, isOpening }: ShellOptions): Promise<void> {
   endOnSignals(services, server);
   const link = printLinks(server);
   if (isOpening && !(await openAddress(link, process.platform)))
-    complain('No program was found that opens addresses. Open the one above yourself.');
+    complain('Could not open a browser. Open the address above manually.');
   await checkDataFolder(services, server);
 }
 

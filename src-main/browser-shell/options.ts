@@ -36,14 +36,14 @@ export function parseShellOptions(args: readonly string[]): ParsedOptions {
     if (values.help) return { kind: 'help' };
     if (!ownHosts.has(values.host))
       return refused(
-        'Cloister answers this computer only and listens on 127.0.0.1. To use it from another one, forward the port by SSH (--help shows how).',
+        'Cloister listens only on 127.0.0.1. To use it from another computer, forward the port over SSH (see --help).',
       );
     const port = Number(values.port);
     if (!/^\d+$/.test(values.port) || (port !== 0 && (port < 1024 || port > 65_535)))
-      return refused('The port must be a number from 1024 to 65535, or 0 for any free one.');
+      return refused('The port must be a number from 1024 to 65535, or 0 for any free port.');
     return { kind: 'start', options: { port, isOpening: values.open } };
   } catch {
-    return refused('There is no such option. --help shows the options.');
+    return refused('Invalid option. Run with --help to list the options.');
   }
 }
 

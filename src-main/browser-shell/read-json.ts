@@ -34,7 +34,7 @@ export async function readJson(request: IncomingMessage, mostBytes: number = max
     });
     request.on('end', resolve);
     request.on('error', reject);
-    request.on('close', () => reject(new Error('the connection broke')));
+    request.on('close', () => reject(new Error('the connection closed before the request body was complete')));
   });
   if (isTooLarge) return { ok: false, status: 413 };
   try {

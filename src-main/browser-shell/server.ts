@@ -40,24 +40,24 @@ export type BrowserServer = {
 
 const idleMs = 120_000;
 const callFailures = {
-  400: { code: 'call-invalid', detail: 'The input of the call could not be read.' },
-  413: { code: 'call-too-large', detail: 'The input of the call is too large.' },
-  415: { code: 'call-invalid', detail: 'A call is sent as JSON.' },
+  400: { code: 'call-invalid', detail: 'The request body could not be read as JSON.' },
+  413: { code: 'call-too-large', detail: 'The request body is too large.' },
+  415: { code: 'call-invalid', detail: 'The request body must be sent as JSON.' },
 } as const;
 
 const spentPage: PlainPage = {
-  title: 'This address has been used, or a newer one took its place',
+  title: 'This sign-in address has already been used or has been replaced',
   sentences: [
-    'Each address that Cloister prints opens it once.',
-    'Press Enter in the terminal in which Cloister runs: it prints a new one.',
-    'If it was not you who opened this address, somebody else on this computer did. The new address ends their session.',
+    'Each address that Cloister prints works only once.',
+    'To get a new address, press Enter in the terminal where Cloister is running.',
+    'If you did not use this address, someone else on this computer may have. Opening a new address ends their session.',
   ],
 };
 const outsidePage: PlainPage = {
   title: 'This browser is not signed in to Cloister',
   sentences: [
-    'Press Enter in the terminal in which Cloister runs, and open the address that it prints. It works once.',
-    'If Cloister was open here before, it was started again, or opened in another browser.',
+    'Press Enter in the terminal where Cloister is running, and open the address that it prints. The address works once.',
+    'If you were signed in before, Cloister has since been restarted or opened in another browser.',
   ],
 };
 
@@ -95,7 +95,7 @@ class BrowserRequests {
     const { method = '', url = '', headers, rawHeaders } = request;
     const refusal = refusalOf({ method, url, headers, rawHeaders }, this.#port);
     if (refusal !== null) {
-      sendPage(response, refusal.status, { title: 'Cloister did not answer this', sentences: [refusal.sentence] });
+      sendPage(response, refusal.status, { title: 'Request refused', sentences: [refusal.sentence] });
       return;
     }
     const path = pathOf(url);
@@ -134,7 +134,7 @@ class BrowserRequests {
         answer(response, file.status, file.headers, file.body);
       }
     } else if (method === 'POST' && path.startsWith('/call/'))
-      sendJson(response, 404, { ok: false, code: 'call-unknown', detail: 'There is no such call.' });
+      sendJson(response, 404, { ok: false, code: 'call-unknown', detail: 'This API call does not exist.' });
     else answer(response, 405, {});
   }
 
@@ -175,7 +175,7 @@ function refuseOutsider(response: ServerResponse, method: string, path: string):
     sendJson(response, 401, {
       ok: false,
       code: 'not-allowed',
-      detail: 'This page is no longer signed in. Press Enter in the terminal of Cloister and open the new address.',
+      detail: 'This page is no longer signed in. Press Enter in the terminal where Cloister is running, and open the new address.',
     });
   else sendPage(response, 401, outsidePage);
 }
@@ -207,7 +207,7 @@ export async function startBrowserServer(options: BrowserServerOptions): Promise
   const requests = new BrowserRequests(options, port);
   server.on('request', (request, response) => {
     requests.handle(request, response).catch(() => {
-      sendJson(response, 500, { ok: false, code: 'internal', detail: 'The program behind this page failed.' });
+      sendJson(response, 500, { ok: false, code: 'internal', detail: 'Cloister ran into an unexpected error while handling this request.' });
     });
   });
   server.on('clientError', (error, socket) => {

@@ -25,7 +25,7 @@ export function createUploadDispatch(uploads: Uploads, services: Pick<AppService
     (error) =>
       error instanceof Failure
         ? { code: error.code, detail: error.message }
-        : { code: 'internal', detail: 'The upload could not be received. Choose the model again.' },
+        : { code: 'internal', detail: 'The upload failed. Choose the file or folder again.' },
     maxCallBytes,
   );
 }

@@ -30,14 +30,14 @@ export function uploadSegments({ kind, files }: UploadBegin): readonly (readonly
   if (!all.every((segments) => segments.length <= maxDepth && segments.every(isPlainName)))
     throw new Failure(
       'option-invalid',
-      'A file has a name that cannot be used. Rename it with letters, digits, dots and hyphens, and choose it again.',
+      'A file name is not allowed. Rename the file using only letters, digits, dots and hyphens, and choose it again.',
     );
   const [root] = all[0] ?? [];
   const isWellFormed =
     kind !== 'folder'
       ? all.length === 1 && all[0]?.length === 1
       : all.every((segments) => segments.length > 1 && segments[0] === root);
-  if (!isWellFormed) throw new Failure('option-invalid', 'Choose one file, or one folder with the files of a model.');
+  if (!isWellFormed) throw new Failure('option-invalid', 'Choose a single file, or a single folder that contains a model’s files.');
   expectDistinct(all);
   return all;
 }
@@ -56,5 +56,5 @@ function expectDistinct(all: readonly (readonly string[])[]): void {
     ),
   );
   if (new Set(names).size < names.length || names.some((name) => folders.has(name)))
-    throw new Failure('option-invalid', 'Two files in the folder have the same name. Rename one and choose it again.');
+    throw new Failure('option-invalid', 'Two files in the folder have the same name. Rename one of them and choose the folder again.');
 }

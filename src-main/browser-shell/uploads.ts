@@ -32,7 +32,7 @@ type Upload = {
   idle: NodeJS.Timeout | null;
 };
 
-const tryAgain = 'choose the model again';
+const tryAgain = 'choose the file or folder again';
 
 export class Uploads {
   readonly #folder: string;
@@ -54,7 +54,7 @@ export class Uploads {
   async begin(wanted: UploadBegin): Promise<string> {
     const names = uploadSegments(wanted);
     if (this.#uploads.size >= this.#maxConcurrent)
-      throw new Failure('option-invalid', 'Other models are being uploaded. Wait until they are done and try again.');
+      throw new Failure('option-invalid', 'Too many uploads are in progress. Wait for them to finish and try again.');
     const id = randomBytes(16).toString('hex');
     const folder = join(this.#folder, id);
     const parts = names.map((segments, index): Part => ({
@@ -73,12 +73,12 @@ export class Uploads {
     };
     this.#uploads.set(id, upload);
     try {
-      await expectRoom(this.#folder, this.#pendingBytes(), 'The model', this.#freeBytes);
+      await expectRoom(this.#folder, this.#pendingBytes(), 'The upload', this.#freeBytes);
       for (const path of new Set([folder, ...parts.map((part) => dirname(part.path))]))
         await mkdir(path, { recursive: true, mode: 0o700 });
     } catch (error) {
       await this.#discard(upload);
-      throw asFailure(error, 'receiving the model', tryAgain);
+      throw asFailure(error, 'receiving the upload', tryAgain);
     }
     this.#resetIdleTimer(upload);
     return id;
@@ -93,7 +93,7 @@ export class Uploads {
     const upload = this.#find(id);
     const part = upload.parts[index];
     if (part === undefined || part.state !== 'waiting' || upload.failure !== null)
-      throw new Failure('message-invalid', 'This file is not awaited.');
+      throw new Failure('message-invalid', 'The upload does not expect this file.');
     part.state = 'arriving';
     if (upload.idle !== null) clearTimeout(upload.idle);
     try {
@@ -103,11 +103,11 @@ export class Uploads {
       });
       part.state = 'done';
     } catch (error) {
-      const failure = asFailure(error, 'receiving the model', tryAgain);
+      const failure = asFailure(error, 'receiving the upload', tryAgain);
       upload.failure =
         failure instanceof Failure
           ? failure
-          : new Failure('cancelled', 'The upload was cut off. Choose the model again.');
+          : new Failure('cancelled', 'The upload was interrupted. Choose the file or folder again.');
       await rm(upload.folder, { recursive: true, force: true });
       throw upload.failure;
     } finally {
@@ -125,7 +125,7 @@ export class Uploads {
       upload.failure ??
       (upload.parts.every(({ state }) => state === 'done')
         ? null
-        : new Failure('cancelled', 'The upload is not whole. Choose the model again.'));
+        : new Failure('cancelled', 'The upload is incomplete. Choose the file or folder again.'));
     if (failure !== null) {
       await this.#discard(upload);
       throw failure;
@@ -162,7 +162,7 @@ export class Uploads {
   #find(id: string): Upload {
     const upload = this.#uploads.get(id);
     if (upload === undefined)
-      throw new Failure('cancelled', 'The upload was stopped, or left alone too long. Choose the model again.');
+      throw new Failure('cancelled', 'The upload was cancelled or timed out. Choose the file or folder again.');
     return upload;
   }
 
@@ -192,7 +192,7 @@ export class Uploads {
 }
 
 function changedSize(): Failure {
-  return new Failure('data-invalid', 'The file changed while it was uploaded. Choose the model again.');
+  return new Failure('data-invalid', 'A file changed during the upload. Choose the file or folder again.');
 }
 
 function exactly(sizeBytes: number): Transform {

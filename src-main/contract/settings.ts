@@ -14,7 +14,7 @@ function isPlainAddress(text: string): boolean {
 export const mirrorSchema = z
   .url()
   .max(500)
-  .refine(isPlainAddress, 'must be an https address without name, password or query');
+  .refine(isPlainAddress, 'must be an https address without a user name, password or query');
 
 export const defaultMirror = 'https://huggingface.co';
 
@@ -26,7 +26,7 @@ export const updateSourceSchema = z
   .string()
   .trim()
   .max(500)
-  .refine((text) => text === '' || isFolder(text) || isPlainAddress(text), 'must be an https address or a whole path');
+  .refine((text) => text === '' || isFolder(text) || isPlainAddress(text), 'must be an https address or an absolute path');
 
 /** The credentials for the hospital's proxy. They are sent only to this proxy, even if another network advertises a different one. */
 export const proxyLoginSchema = z.strictObject({

@@ -62,7 +62,7 @@ export function appUpdater({ updater, key, obstacle, leave, comeBack }: AppUpdat
     }
 
     override async getLatestVersion(): Promise<UpdateInfo> {
-      if (source === null || key === null) throw new TypeError('nothing to ask');
+      if (source === null || key === null) throw new TypeError('the update source or the release key is not set');
       const name = `${this.getDefaultChannelName()}.yml`;
       const text = await readSigned(source, name, key);
       const description = parseUpdateInfo(text, name, new URL(`release://files/${name}`));
@@ -81,7 +81,7 @@ export function appUpdater({ updater, key, obstacle, leave, comeBack }: AppUpdat
   Reflect.set(updater, 'httpExecutor', {
     download: async (address: URL, destination: string) => {
       const file = files.find((each) => addressOf(each).href === address.href);
-      if (source === null || file === undefined || download === null) throw new TypeError('nothing to download');
+      if (source === null || file === undefined || download === null) throw new TypeError('no download has been prepared for this address');
       const wanted = { name: nameAt(address), sha512: file.sha512, sizeBytes: file.size };
       await saveRelease(source, wanted, destination, download);
     },

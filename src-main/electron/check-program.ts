@@ -95,7 +95,7 @@ export async function runCheck(args: readonly string[], root: string): Promise<v
     await write(process.stdout, JSON.stringify(report));
     app.exit(report.passed ? exitCodes.passed : exitCodes.failed);
   } catch (error) {
-    const sentence = error instanceof Failure ? error.message : 'The installation could not be looked at.';
+    const sentence = error instanceof Failure ? error.message : 'The installation could not be checked.';
     await write(process.stderr, `error: ${sentence}`);
     app.exit(exitCodes.broken);
   }

@@ -7,9 +7,9 @@ import type { AppServices } from '../services/app-services.ts';
 import { callChannel, dropChannel, notifyChannel } from './channels.ts';
 import { isTrustedSender } from './security.ts';
 
-const refusal: Reply = { ok: false, code: 'not-allowed', detail: 'Only the window of Cloister may ask this.' };
+const refusal: Reply = { ok: false, code: 'not-allowed', detail: 'Only Cloister’s own window may make this request.' };
 
-const noFile: Reply = { ok: false, code: 'ticket-unknown', detail: 'The dropped file is not there any more.' };
+const noFile: Reply = { ok: false, code: 'ticket-unknown', detail: 'The dropped file no longer exists.' };
 
 function isFrom(window: BrowserWindow | null, { sender, senderFrame }: IpcMainInvokeEvent): boolean {
   return isTrustedSender({

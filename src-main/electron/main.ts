@@ -27,7 +27,7 @@ app.setAppUserModelId(appId);
 /** Shows a startup error in a system dialog, since there is no window yet, and exits. */
 function giveUp(error: unknown): void {
   const sentence =
-    error instanceof Failure ? error.message : 'A part of the installation is missing or broken. CL-APP-001';
+    error instanceof Failure ? error.message : 'Part of the installation is missing or damaged. CL-APP-001';
   dialog.showErrorBox(wordsFor('system', app.getLocale()).cannotStart, sentence);
   app.exit(1);
 }

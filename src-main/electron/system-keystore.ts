@@ -44,7 +44,7 @@ export function systemSecrets(storage: SafeStorage, platform: string): Shell['se
       const rest = Buffer.from(bytes.subarray(1));
       if (bytes[0] !== encryptedMark) return rest.toString('utf8');
       const text = (await storage.decryptStringAsync?.(rest))?.result ?? storage.decryptString?.(rest);
-      if (text === undefined) throw new TypeError('this Electron has no keystore');
+      if (text === undefined) throw new TypeError('this version of Electron has no keystore API');
       return text;
     },
   };

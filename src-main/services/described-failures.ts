@@ -10,9 +10,9 @@ const commandLine = /(^|[\s`])--[a-z]/;
 
 const sentences: Readonly<Record<string, string>> = {
   'disk-full': 'The disk is full. Free some space and try again.',
-  'no-permission': 'Cloister may not write there. Check the rights of the folder, or choose another, and try again.',
+  'no-permission': 'Cloister has no permission to write to this folder. Change its permissions or choose another folder, and try again.',
 };
-const otherSentence = 'It could not be done. Try again.';
+const otherSentence = 'The action failed. Try again.';
 
 /** @param folders Absolute paths that are also searched for literally, because the pattern can miss paths that contain spaces. */
 export function describeFailure(error: unknown, folders: readonly string[]): ReturnType<DescribeError> {

@@ -89,7 +89,7 @@ export function createHandlers(parts: Parts): Handlers<AppContract> {
   ): Promise<Saved | null> => {
     const { printToPdf } = shell;
     if (format === 'pdf' && printToPdf === null)
-      throw new Failure('option-invalid', 'This shell cannot print. Export it as HTML and print it from the browser.');
+      throw new Failure('option-invalid', 'PDF export needs the desktop app. Export the page as HTML and print it from the browser.');
     const { html } = await page();
     return await inSaveFolder(async (folder) => {
       const fileName = freeName(folder, name, `.${format}`);
@@ -335,7 +335,7 @@ export function createHandlers(parts: Parts): Handlers<AppContract> {
 /** Deletes an uploaded study folder and throws. An upload is a copy, and the study office's key must exist in only one place. */
 async function refuseStudyCopy(path: string): Promise<never> {
   await rm(path, { recursive: true, force: true });
-  throw new Failure('study-invalid', 'The folder of a study cannot be uploaded: it holds the key of its office.');
+  throw new Failure('study-invalid', 'A study’s folder cannot be uploaded, because it contains the study office’s key, which must not be copied.');
 }
 
 /** Deletes an uploaded pad book and throws. An upload is a copy, and a copy of a pad book must never be used. */
@@ -343,7 +343,7 @@ async function refuseCopy(path: string): Promise<never> {
   await rm(path, { recursive: true, force: true });
   throw new Failure(
     'pad-unusable',
-    'A pad book cannot be uploaded. Put its folder into the pads folder of the data folder.',
+    'A pad book cannot be uploaded, because it must not be copied. Move it into the “pads” folder in Cloister’s data folder.',
   );
 }
 

@@ -44,13 +44,13 @@ type InstallationReport = {
 const responseTimeoutMs = 10_000;
 const updatesTexts = {
   id: 'updates',
-  title: 'New versions',
-  why: 'Newer versions fix faults. What the makers have not signed is never installed.',
+  title: 'Updates',
+  why: 'Updates fix defects. Cloister installs only updates that are signed with its release key.',
 } as const;
 const simulationTexts = {
   id: 'simulation',
-  title: 'First simulation',
-  why: 'It needs every part that training needs: model, sample, engine, disk.',
+  title: 'Test simulation',
+  why: 'A short simulation tests everything that training needs: the model, the sample data, the engine and the disk.',
 } as const;
 
 const shortSimulation = simulationChoiceSchema.parse({ hospitals: 2, rounds: 1, local: false, maxTokens: 16 });
@@ -108,37 +108,37 @@ export async function reportOnInstallation(options: ReportOptions): Promise<Inst
 
 async function lineOf(id: CheckLine['id'], lines: Promise<readonly CheckLine[]>): Promise<CheckLine> {
   const line = (await lines).find((each) => each.id === id);
-  if (line === undefined) throw new TypeError(`the enclave says nothing of ${id}`);
+  if (line === undefined) throw new TypeError(`the enclave returned no result for the check ${id}`);
   return line;
 }
 
 async function provedLineOf(id: CheckLine['id'], lines: Promise<readonly CheckLine[]>): Promise<CheckLine> {
   const line = await lineOf(id, lines);
-  if (line.verdict !== 'proved') throw new RangeError(`${id} is not proved`);
+  if (line.verdict !== 'proved') throw new RangeError(`the check ${id} did not pass`);
   return line;
 }
 
 const problemWords: Readonly<Record<UpdateFailure['problem'], string>> = {
-  unreachable: 'The place cannot be reached.',
-  'nothing-there': 'There is no release for this system at that place.',
-  'not-signed': 'What is there is not signed by the release key of this installation, and would be refused.',
-  damaged: 'What is there is damaged, and would be refused.',
+  unreachable: 'The update source cannot be reached.',
+  'nothing-there': 'The update source has no release for this system.',
+  'not-signed': 'The release at the update source is not signed with this installation’s release key, and would be refused.',
+  damaged: 'The release at the update source is damaged, and would be refused.',
 };
 
 async function lookForUpdates(updater: Updater, source: ReleaseSource) {
   const obstacle = updater.obstacle();
-  if (obstacle !== null) return notChecked(`This installation does not replace itself (${obstacle}).`);
+  if (obstacle !== null) return notChecked(`This installation does not update itself (${obstacle}).`);
   try {
     const version = await updater.check(source);
-    return fine(version === null ? 'There is none.' : `Version ${version} is there, signed as it must be.`);
+    return fine(version === null ? 'No update is available.' : `Version ${version} is available and its signature is valid.`);
   } catch (error) {
-    const fix = 'Please compare the place with docs/deploying.md, and copy the files of the release there again.';
+    const fix = 'Check the update source against docs/deploying.md, and copy the release files to it again.';
     return failed(error instanceof UpdateFailure ? problemWords[error.problem] : codeOf(error), fix);
   }
 }
 
 async function simulate(enclave: EnclaveHost) {
-  const fix = 'Please send this report to whoever supports Cloister at your hospital.';
+  const fix = 'Send this report to the team that supports Cloister at your hospital.';
   const ended = new Promise<RunSummary>((resolve, reject) => {
     createListen(enclaveContract, enclave.bridge, () => {})('runs.changed', (summary) => {
       if (summary.state === 'finished' || summary.state === 'failed') resolve(summary);
@@ -150,12 +150,12 @@ async function simulate(enclave: EnclaveHost) {
   try {
     await enclave.client.runs.start(shortSimulation);
     const { state, hospitals, roundsDone, seconds, federated, failure } = await ended;
-    if (state === 'failed' || federated === null) return failed(`It failed (${failure?.code ?? 'unknown'}).`, fix);
+    if (state === 'failed' || federated === null) return failed(`The simulation failed (${failure?.code ?? 'unknown'}).`, fix);
     // No accuracy is reported, because on texts truncated this much it would be alarmingly low.
     return fine(
-      `${hospitals} virtual hospitals trained for ${roundsDone} round in ${Math.round(seconds ?? 0)} s; their adapter answered ${federated.examples} rows that none of them had.`,
+      `${hospitals} virtual hospitals trained for ${roundsDone} round in ${Math.round(seconds ?? 0)} s, and the adapter was evaluated on ${federated.examples} test rows.`,
     );
   } catch (error) {
-    return failed(`It could not be finished (${codeOf(error)}).`, fix);
+    return failed(`The simulation could not be completed (${codeOf(error)}).`, fix);
   }
 }

@@ -17,7 +17,7 @@ export class Tickets {
   /** @throws RemoteFailure ticket-unknown if the path does not exist. */
   async issue(path: string, isOwned: boolean): Promise<ChosenFile> {
     const found = await stat(path).catch(() => null);
-    if (found === null) throw new RemoteFailure('ticket-unknown', 'The chosen file is not there any more.');
+    if (found === null) throw new RemoteFailure('ticket-unknown', 'The selected file no longer exists.');
     const ticket = randomBytes(24).toString('base64url');
     const fileName = basename(path);
     this.#paths.set(ticket, { path, isOwned, fileName });
@@ -37,7 +37,7 @@ export class Tickets {
    */
   peek(ticket: string): TicketedPath {
     const found = this.#paths.get(ticket);
-    if (found === undefined) throw new RemoteFailure('ticket-unknown', 'Choose the file again.');
+    if (found === undefined) throw new RemoteFailure('ticket-unknown', 'The file selection is no longer valid. Choose the file again.');
     return found;
   }
 

@@ -83,7 +83,7 @@ export class OfficeRuns {
     const work = { kind: 'make', form, folder, storeRoot, runsRoot } as const;
     const making = startOfficeWork(work, shell.fork, onOutput);
     const done = await making.done.finally(() => void making.stop());
-    if (done.kind !== 'made') throw new TypeError('the office process made nothing');
+    if (done.kind !== 'made') throw new TypeError('the office process returned no study draft');
     return done.draft;
   }
 
@@ -95,7 +95,7 @@ export class OfficeRuns {
     if ('problem' in made)
       throw new Failure(
         'option-invalid',
-        `The form has a problem (${made.problem.code}). Go back to it, and show the terms again.`,
+        `The study form is invalid (${made.problem.code}). Correct the form and review the terms again.`,
       );
     if (form.serving === 'here') await this.#add(folder).server.setWanted(true);
     return await this.open(folder);
@@ -104,7 +104,7 @@ export class OfficeRuns {
   async serve(id: string, isOn: boolean): Promise<void> {
     const office = await this.#find(id);
     if (isOn && office.record.study?.canServe !== true)
-      throw new Failure('option-invalid', 'This study needs a server that an operator runs: cloister serve.');
+      throw new Failure('option-invalid', 'An operator must run this study’s server with cloister serve.');
     await office.server.setWanted(isOn);
     if (!isOn || office.record.state === 'over') return;
     // The office process is restarted so that it connects now rather than at its next retry.
@@ -119,7 +119,7 @@ export class OfficeRuns {
   async fileToSend(id: string, file: string): Promise<string> {
     const { folder } = await this.#find(id);
     if ((await filesIn(folder)).includes(file)) return join(folder, officeFolders.send, file);
-    throw new Failure('option-invalid', `There is no ${file} in the folder of the study. Make a new invitation.`);
+    throw new Failure('option-invalid', `The study’s folder does not contain ${file}. Create a new invitation.`);
   }
 
   /** Copies the requested file or folder into `target`, under a name that is not yet taken. */
@@ -167,7 +167,7 @@ export class OfficeRuns {
     if (record.study === null) {
       this.#offices.delete(record.id);
       this.#options.onRemoved(record.id);
-      const { detail = 'There is no study in this folder.' } = record.failure ?? {};
+      const { detail = 'This folder does not contain a study.' } = record.failure ?? {};
       throw new Failure('study-invalid', detail);
     }
     await rememberOffice(this.#options.dataRoot, office.folder);
@@ -200,7 +200,7 @@ export class OfficeRuns {
 
   async renewPolicy(id: string, path: string): Promise<void> {
     const { size } = await stat(path);
-    if (size > maxPolicyBytes) throw new Failure('option-invalid', 'This file is too large for a policy.');
+    if (size > maxPolicyBytes) throw new Failure('option-invalid', 'This file is too large to be an attestation policy.');
     await this.#order(await this.#find(id), { kind: 'policy', renewal: await readFile(path, 'utf8') });
   }
 
@@ -217,7 +217,7 @@ export class OfficeRuns {
       },
     ).ended;
     const made = file as string | null;
-    if (made === null) throw new TypeError('the office process made no invitation');
+    if (made === null) throw new TypeError('the office process returned no invitation');
     this.#change(office, { files: await filesIn(folder) });
     // A study that had ended now waits for the invited hospital, so the office follows it again.
     if (office.record.state === 'over' && office.process === null) this.#start(office);
@@ -280,7 +280,7 @@ export class OfficeRuns {
     await this.#loaded;
     const office = this.#offices.get(id);
     if (office !== undefined) return office;
-    throw new Failure('study-invalid', 'This study is not on the list any more. Open its folder again.');
+    throw new Failure('study-invalid', 'This study is no longer in the list. Open its folder again.');
   }
 
   #start(office: Office): void {
@@ -387,4 +387,4 @@ async function filesIn(folder: string): Promise<string[]> {
 }
 
 const unreachable = (): Failure =>
-  new Failure('server-unreachable', 'The server of this study does not answer now. Try again when it is there.');
+  new Failure('server-unreachable', 'The study’s server is not responding. Try again later.');

@@ -52,7 +52,7 @@ export class OfficeServer {
       return await running.stop();
     }
     if (this.#process === running) onChanged({ state: 'listening', failure: null });
-    void running.ended.then(() => fail(new Failure('engine-failed', 'The server ended by itself. Nothing is lost.')));
+    void running.ended.then(() => fail(new Failure('engine-failed', 'The study’s server stopped unexpectedly. Its saved state is intact.')));
   }
 
   /** Stops the server until `resume` is called or the app is restarted. */

@@ -17,8 +17,8 @@ async function runFollowUpTask(study: Study, errand: FollowUpTask, start: () => 
     throw new Failure(
       'run-busy',
       study.errand.asks === undefined
-        ? 'This study is being compared already. Wait for it, or stop it.'
-        : 'The model is answering another question of this hospital. Wait for it, or stop it.',
+        ? 'A comparison is already running for this study. Wait for it to finish, or stop it.'
+        : 'The model is still responding to another query from this hospital. Wait for it to finish, or stop it.',
     );
   study.errand = errand;
   try {
@@ -44,7 +44,7 @@ export async function askModel(
   onAnswer: (answer: StudyAnswer) => void,
 ): Promise<StudyAnswer> {
   if (study.record.terms.recipe.split?.keepsModel !== true || stateOf(study) !== 'finished')
-    throw new Failure('option-invalid', 'This study has no model on its server that can be asked now.');
+    throw new Failure('option-invalid', 'You can query a study’s model only if the study has finished and its server hosts the model.');
   let answer: StudyAnswer = { text: '', classes: null, others: 0 };
   await runFollowUpTask(study, { asks }, () =>
     start((told) => {
@@ -58,6 +58,6 @@ export async function askModel(
 /** @throws Failure option-invalid, or as for `runFollowUpTask`. */
 export async function compareWithLocalOnly(study: Study, start: Start): Promise<void> {
   if (study.record.terms.recipe.split?.keepsModel === true || stateOf(study) !== 'finished')
-    throw new Failure('option-invalid', 'Only a study that is over, and whose model hospitals have, can be compared.');
+    throw new Failure('option-invalid', 'A comparison is possible only if the study has finished and the hospitals have received its model.');
   await runFollowUpTask(study, { compares: true }, start);
 }

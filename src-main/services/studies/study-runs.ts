@@ -256,7 +256,7 @@ export class StudyRuns {
   #find(id: string): Study {
     const study = this.#studies.get(id);
     if (study !== undefined) return study;
-    throw new Failure('study-invalid', 'This study is not on this computer any more. Open its invitation again.');
+    throw new Failure('study-invalid', 'This study is no longer on this computer. Open its invitation again.');
   }
 
   #start(study: Study, onAnswer: (answer: ServerAnswer) => void = () => {}): HospitalProcess {

@@ -141,4 +141,4 @@ export class AppUpdates {
   }
 }
 
-const busy = (): Failure => new Failure('run-busy', 'A run is under way. New versions wait until it has ended.');
+const busy = (): Failure => new Failure('run-busy', 'Cloister cannot update during a run. Try again when the run has ended.');
