@@ -26,7 +26,8 @@ function sentenceOf(error: unknown, port: number): string {
   const code = error instanceof Error && 'code' in error ? error.code : null;
   if (code === 'EADDRINUSE')
     return `Port ${port} is in use by another program. Choose another port, or omit --port to use any free port.`;
-  if (code === 'EACCES') return `Cloister has no permission to listen on port ${port}. Choose another port with --port.`;
+  if (code === 'EACCES')
+    return `Cloister has no permission to listen on port ${port}. Choose another port with --port.`;
   return 'Cloister could not start because part of the installation is missing or damaged. CL-APP-001';
 }
 
@@ -66,7 +67,9 @@ function endOnSignals(services: AppServices, server: BrowserServer): void {
 function printLinks(server: BrowserServer): string {
   const link = server.newLink();
   say(`Cloister: ${link}`);
-  say('Open this address in a browser on this computer. It works once. Press Enter for a new address, or Ctrl-C to quit.');
+  say(
+    'Open this address in a browser on this computer. It works once. Press Enter for a new address, or Ctrl-C to quit.',
+  );
   const lines = createInterface({ input: process.stdin });
   lines.on('line', () => say(`Cloister: ${server.newLink()}`));
   process.stdin.on('error', () => lines.close());

@@ -175,7 +175,8 @@ function refuseOutsider(response: ServerResponse, method: string, path: string):
     sendJson(response, 401, {
       ok: false,
       code: 'not-allowed',
-      detail: 'This page is no longer signed in. Press Enter in the terminal where Cloister is running, and open the new address.',
+      detail:
+        'This page is no longer signed in. Press Enter in the terminal where Cloister is running, and open the new address.',
     });
   else sendPage(response, 401, outsidePage);
 }
@@ -207,7 +208,11 @@ export async function startBrowserServer(options: BrowserServerOptions): Promise
   const requests = new BrowserRequests(options, port);
   server.on('request', (request, response) => {
     requests.handle(request, response).catch(() => {
-      sendJson(response, 500, { ok: false, code: 'internal', detail: 'Cloister ran into an unexpected error while handling this request.' });
+      sendJson(response, 500, {
+        ok: false,
+        code: 'internal',
+        detail: 'Cloister ran into an unexpected error while handling this request.',
+      });
     });
   });
   server.on('clientError', (error, socket) => {

@@ -37,7 +37,8 @@ export function uploadSegments({ kind, files }: UploadBegin): readonly (readonly
     kind !== 'folder'
       ? all.length === 1 && all[0]?.length === 1
       : all.every((segments) => segments.length > 1 && segments[0] === root);
-  if (!isWellFormed) throw new Failure('option-invalid', 'Choose a single file, or a single folder that contains a model’s files.');
+  if (!isWellFormed)
+    throw new Failure('option-invalid', 'Choose a single file, or a single folder that contains a model’s files.');
   expectDistinct(all);
   return all;
 }
@@ -56,5 +57,8 @@ function expectDistinct(all: readonly (readonly string[])[]): void {
     ),
   );
   if (new Set(names).size < names.length || names.some((name) => folders.has(name)))
-    throw new Failure('option-invalid', 'Two files in the folder have the same name. Rename one of them and choose the folder again.');
+    throw new Failure(
+      'option-invalid',
+      'Two files in the folder have the same name. Rename one of them and choose the folder again.',
+    );
 }

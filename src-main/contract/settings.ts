@@ -26,7 +26,10 @@ export const updateSourceSchema = z
   .string()
   .trim()
   .max(500)
-  .refine((text) => text === '' || isFolder(text) || isPlainAddress(text), 'must be an https address or an absolute path');
+  .refine(
+    (text) => text === '' || isFolder(text) || isPlainAddress(text),
+    'must be an https address or an absolute path',
+  );
 
 /** The credentials for the hospital's proxy. They are sent only to this proxy, even if another network advertises a different one. */
 export const proxyLoginSchema = z.strictObject({

@@ -81,7 +81,8 @@ export function appUpdater({ updater, key, obstacle, leave, comeBack }: AppUpdat
   Reflect.set(updater, 'httpExecutor', {
     download: async (address: URL, destination: string) => {
       const file = files.find((each) => addressOf(each).href === address.href);
-      if (source === null || file === undefined || download === null) throw new TypeError('no download has been prepared for this address');
+      if (source === null || file === undefined || download === null)
+        throw new TypeError('no download has been prepared for this address');
       const wanted = { name: nameAt(address), sha512: file.sha512, sizeBytes: file.size };
       await saveRelease(source, wanted, destination, download);
     },

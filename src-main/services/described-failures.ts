@@ -10,7 +10,8 @@ const commandLine = /(^|[\s`])--[a-z]/;
 
 const sentences: Readonly<Record<string, string>> = {
   'disk-full': 'The disk is full. Free some space and try again.',
-  'no-permission': 'Cloister has no permission to write to this folder. Change its permissions or choose another folder, and try again.',
+  'no-permission':
+    'Cloister has no permission to write to this folder. Change its permissions or choose another folder, and try again.',
 };
 const otherSentence = 'The action failed. Try again.';
 

@@ -41,7 +41,10 @@ type SupervisorOptions = {
 type Waiting = { readonly go: () => void; readonly refuse: (reason: RemoteFailure) => void };
 
 const crashing = (): RemoteFailure =>
-  new RemoteFailure('enclave-crashing', 'The isolated process crashed repeatedly and is no longer restarted automatically.');
+  new RemoteFailure(
+    'enclave-crashing',
+    'The isolated process crashed repeatedly and is no longer restarted automatically.',
+  );
 
 export class EnclaveSupervisor {
   /** The client for the enclave's API. Calls wait while the enclave starts, and reject with the reason if it cannot start. */

@@ -89,7 +89,10 @@ export function createHandlers(parts: Parts): Handlers<AppContract> {
   ): Promise<Saved | null> => {
     const { printToPdf } = shell;
     if (format === 'pdf' && printToPdf === null)
-      throw new Failure('option-invalid', 'PDF export needs the desktop app. Export the page as HTML and print it from the browser.');
+      throw new Failure(
+        'option-invalid',
+        'PDF export needs the desktop app. Export the page as HTML and print it from the browser.',
+      );
     const { html } = await page();
     return await inSaveFolder(async (folder) => {
       const fileName = freeName(folder, name, `.${format}`);
@@ -335,7 +338,10 @@ export function createHandlers(parts: Parts): Handlers<AppContract> {
 /** Deletes an uploaded study folder and throws. An upload is a copy, and the study office's key must exist in only one place. */
 async function refuseStudyCopy(path: string): Promise<never> {
   await rm(path, { recursive: true, force: true });
-  throw new Failure('study-invalid', 'A study’s folder cannot be uploaded, because it contains the study office’s key, which must not be copied.');
+  throw new Failure(
+    'study-invalid',
+    'A study’s folder cannot be uploaded, because it contains the study office’s key, which must not be copied.',
+  );
 }
 
 /** Deletes an uploaded pad book and throws. An upload is a copy, and a copy of a pad book must never be used. */

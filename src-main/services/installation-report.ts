@@ -121,7 +121,8 @@ async function provedLineOf(id: CheckLine['id'], lines: Promise<readonly CheckLi
 const problemWords: Readonly<Record<UpdateFailure['problem'], string>> = {
   unreachable: 'The update source cannot be reached.',
   'nothing-there': 'The update source has no release for this system.',
-  'not-signed': 'The release at the update source is not signed with this installation’s release key, and would be refused.',
+  'not-signed':
+    'The release at the update source is not signed with this installation’s release key, and would be refused.',
   damaged: 'The release at the update source is damaged, and would be refused.',
 };
 
@@ -130,7 +131,9 @@ async function lookForUpdates(updater: Updater, source: ReleaseSource) {
   if (obstacle !== null) return notChecked(`This installation does not update itself (${obstacle}).`);
   try {
     const version = await updater.check(source);
-    return fine(version === null ? 'No update is available.' : `Version ${version} is available and its signature is valid.`);
+    return fine(
+      version === null ? 'No update is available.' : `Version ${version} is available and its signature is valid.`,
+    );
   } catch (error) {
     const fix = 'Check the update source against docs/deploying.md, and copy the release files to it again.';
     return failed(error instanceof UpdateFailure ? problemWords[error.problem] : codeOf(error), fix);
@@ -150,7 +153,8 @@ async function simulate(enclave: EnclaveHost) {
   try {
     await enclave.client.runs.start(shortSimulation);
     const { state, hospitals, roundsDone, seconds, federated, failure } = await ended;
-    if (state === 'failed' || federated === null) return failed(`The simulation failed (${failure?.code ?? 'unknown'}).`, fix);
+    if (state === 'failed' || federated === null)
+      return failed(`The simulation failed (${failure?.code ?? 'unknown'}).`, fix);
     // No accuracy is reported, because on texts truncated this much it would be alarmingly low.
     return fine(
       `${hospitals} virtual hospitals trained for ${roundsDone} round in ${Math.round(seconds ?? 0)} s, and the adapter was evaluated on ${federated.examples} test rows.`,

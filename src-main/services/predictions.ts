@@ -37,7 +37,10 @@ export class Predictions {
   /** @throws Failure run-busy; RemoteFailure ticket-unknown. */
   start(order: Order): void {
     if (this.#state?.state === 'working')
-      throw new Failure('run-busy', 'Predictions are already running for another file. Wait for them to finish, or stop them.');
+      throw new Failure(
+        'run-busy',
+        'Predictions are already running for another file. Wait for them to finish, or stop them.',
+      );
     const { id, from, ticket } = order;
     const { fileName } = this.#options.tickets.peek(ticket);
     const progress = order === this.#order ? (this.#state?.progress ?? null) : null;

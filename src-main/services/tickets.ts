@@ -37,7 +37,8 @@ export class Tickets {
    */
   peek(ticket: string): TicketedPath {
     const found = this.#paths.get(ticket);
-    if (found === undefined) throw new RemoteFailure('ticket-unknown', 'The file selection is no longer valid. Choose the file again.');
+    if (found === undefined)
+      throw new RemoteFailure('ticket-unknown', 'The file selection is no longer valid. Choose the file again.');
     return found;
   }
 

@@ -200,7 +200,8 @@ export class OfficeRuns {
 
   async renewPolicy(id: string, path: string): Promise<void> {
     const { size } = await stat(path);
-    if (size > maxPolicyBytes) throw new Failure('option-invalid', 'This file is too large to be an attestation policy.');
+    if (size > maxPolicyBytes)
+      throw new Failure('option-invalid', 'This file is too large to be an attestation policy.');
     await this.#order(await this.#find(id), { kind: 'policy', renewal: await readFile(path, 'utf8') });
   }
 

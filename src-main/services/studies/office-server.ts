@@ -52,7 +52,9 @@ export class OfficeServer {
       return await running.stop();
     }
     if (this.#process === running) onChanged({ state: 'listening', failure: null });
-    void running.ended.then(() => fail(new Failure('engine-failed', 'The study’s server stopped unexpectedly. Its saved state is intact.')));
+    void running.ended.then(() =>
+      fail(new Failure('engine-failed', 'The study’s server stopped unexpectedly. Its saved state is intact.')),
+    );
   }
 
   /** Stops the server until `resume` is called or the app is restarted. */

@@ -44,7 +44,10 @@ export async function askModel(
   onAnswer: (answer: StudyAnswer) => void,
 ): Promise<StudyAnswer> {
   if (study.record.terms.recipe.split?.keepsModel !== true || stateOf(study) !== 'finished')
-    throw new Failure('option-invalid', 'You can query a study’s model only if the study has finished and its server hosts the model.');
+    throw new Failure(
+      'option-invalid',
+      'You can query a study’s model only if the study has finished and its server hosts the model.',
+    );
   let answer: StudyAnswer = { text: '', classes: null, others: 0 };
   await runFollowUpTask(study, { asks }, () =>
     start((told) => {
@@ -58,6 +61,9 @@ export async function askModel(
 /** @throws Failure option-invalid, or as for `runFollowUpTask`. */
 export async function compareWithLocalOnly(study: Study, start: Start): Promise<void> {
   if (study.record.terms.recipe.split?.keepsModel === true || stateOf(study) !== 'finished')
-    throw new Failure('option-invalid', 'A comparison is possible only if the study has finished and the hospitals have received its model.');
+    throw new Failure(
+      'option-invalid',
+      'A comparison is possible only if the study has finished and the hospitals have received its model.',
+    );
   await runFollowUpTask(study, { compares: true }, start);
 }

@@ -141,4 +141,5 @@ export class AppUpdates {
   }
 }
 
-const busy = (): Failure => new Failure('run-busy', 'Cloister cannot update during a run. Try again when the run has ended.');
+const busy = (): Failure =>
+  new Failure('run-busy', 'Cloister cannot update during a run. Try again when the run has ended.');

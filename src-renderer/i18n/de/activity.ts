@@ -101,6 +101,7 @@ export const activity: Texts<typeof english> = {
       heartbeats: 'Bytes für Heartbeats',
       enclaveTotal: 'Bytes gesamt (isolierter Prozess)',
       relayTotal: 'Bytes gesamt (Relay)',
+      received: 'Bytes empfangen',
     },
     roles: {
       steward: 'Datenverantwortliche',
@@ -112,7 +113,8 @@ export const activity: Texts<typeof english> = {
       system: 'Cloister',
     },
     outcomes: { done: 'erledigt', refused: 'abgelehnt', failed: 'fehlgeschlagen', cancelled: 'abgebrochen' },
-    unverified: 'Die Hash-Kette konnte nicht geprüft werden. Ob das Audit-Protokoll unversehrt ist, ist daher unbekannt.',
+    unverified:
+      'Die Hash-Kette konnte nicht geprüft werden. Ob das Audit-Protokoll unversehrt ist, ist daher unbekannt.',
     verifying: 'Die Hash-Kette wird geprüft.',
     verify: 'Prüfen',
     intact_one: '{{entries}} Eintrag. Die Hash-Kette ist intakt.',

@@ -118,7 +118,8 @@ export const app: Texts<typeof english> = {
     restart: 'Läufe behalten ihren gespeicherten Stand.',
     restartButton: 'Neu starten',
     checkTitle: 'Diesen Computer prüfen',
-    check: 'Prüft Datenträger, Arbeitsspeicher, Isolation und Trainings-Engine und schlägt Lösungen vor. Die Prüfung ändert nichts.',
+    check:
+      'Prüft Datenträger, Arbeitsspeicher, Isolation und Trainings-Engine und schlägt Lösungen vor. Die Prüfung ändert nichts.',
     checkButton: 'Prüfen',
     codeTerm: 'Code',
     left: {

@@ -15,7 +15,7 @@ export const components: Texts<typeof english> = {
   },
   simulatedMark: 'SIMULIERT',
   button: { pending: 'Läuft …' },
-  field: { required: 'erforderlich', decrease: 'Verringern' },
+  field: { required: 'erforderlich', decrease: 'Weniger' },
   select: { placeholder: 'Auswählen' },
   breadcrumb: 'Navigationspfad',
   file: {

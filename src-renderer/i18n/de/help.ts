@@ -5,7 +5,7 @@ import type { Texts } from '../texts.ts';
 
 export const help: Texts<typeof english> = {
   title: 'Hilfe',
-  help: 'Alles davon ist auf diesem Computer; nichts wird anderswo nachgeschlagen.',
+  help: 'Diese Hilfe ist auf diesem Computer gespeichert und funktioniert offline.',
   topics: {
     guide: 'Anleitung',
     errors: 'Fehlercodes',
@@ -17,111 +17,113 @@ export const help: Texts<typeof english> = {
     what: {
       title: 'Was Cloister tut',
       together:
-        'Krankenhäuser trainieren gemeinsam ein medizinisches Sprachmodell. Jedes errechnet aus eigenem Text, wie sich ein kleiner Adapter ändern soll; nur diese Änderung wird übertragen, und alle setzen mit dem gemeinsamen Stand fort.',
+        'Krankenhäuser trainieren gemeinsam ein medizinisches Sprachmodell, ohne Akten auszutauschen (föderiertes Lernen). Jedes Krankenhaus berechnet aus seinen eigenen Texten Updates für einen Adapter, einen kleinen Satz trainierbarer Gewichte. Ein Server führt die Updates zu einem gemeinsamen Adapter zusammen.',
       today:
-        'Sie können es zuerst auf diesem Computer ausprobieren, als Simulation mit mehreren virtuellen Krankenhäusern. Dasselbe Programm nimmt dann an Studien zwischen echten Krankenhäusern teil: über ein Netz, versiegelt, mit einem Server, der beweisen muss, was auf ihm läuft.',
+        'Sie können Cloister zuerst auf diesem Computer ausprobieren, in einer Simulation mit virtuellen Krankenhäusern. In einer echten Studie verbinden sich die Krankenhäuser verschlüsselt mit einem Server.',
       research:
-        'Cloister ist für die Forschung. Ein damit trainiertes Modell ist kein Medizinprodukt und darf nicht über Behandlungen entscheiden.',
+        'Cloister ist nur für die Forschung bestimmt. Ein damit trainiertes Modell ist kein Medizinprodukt und darf nicht für Behandlungsentscheidungen verwendet werden.',
     },
     first: {
-      title: 'Der erste Lauf',
+      title: 'Ihr erster Lauf',
       start:
-        'Drücken Sie „Simulation starten“, auf der Startseite oder im Menü „Lauf“. Vier virtuelle Krankenhäuser trainieren mit erfundenen Entlassbriefen, etwa anderthalb Minuten lang.',
+        'Wählen Sie „Simulation starten“ auf der Startseite oder im Menü „Lauf“. Vier virtuelle Krankenhäuser trainieren etwa anderthalb Minuten lang mit synthetischen Entlassbriefen.',
       watch:
-        'Die Startseite sagt in einem Satz, wie weit der Lauf ist und ob er im Zeitplan liegt. Sie können inzwischen die anderen Bereiche benutzen oder das Fenster schließen.',
-      result: 'Wenn er fertig ist, drücken Sie „Ergebnis ansehen“.',
-      vary: '„Neue Simulation …“ im Menü „Lauf“ lässt Sie Krankenhäuser, die Verschiedenheit ihrer Daten, Runden, Basismodell und Adapter wählen. Mit einem eigenen Datensatz wird hier trainiert, ohne virtuelle Krankenhäuser, wenn Sie sie nicht wählen.',
+        'Die Startseite zeigt den Fortschritt des Laufs und ob er im Zeitplan liegt. Sie können inzwischen andere Seiten verwenden oder das Fenster schließen.',
+      result: 'Wenn der Lauf abgeschlossen ist, wählen Sie „Ergebnis ansehen“.',
+      vary: 'Mit „Neue Simulation …“ im Menü „Lauf“ wählen Sie die Zahl der Krankenhäuser, die Unterschiede ihrer Daten, die Runden, das Basismodell und den Adapter. Eigene Datensätze werden ohne virtuelle Krankenhäuser trainiert, sofern Sie keine hinzufügen.',
     },
     result: {
-      title: 'Ein Ergebnis lesen',
+      title: 'Ergebnisse lesen',
       accuracy:
-        'Die Genauigkeit ist an Zeilen gemessen, aus denen kein Krankenhaus gelernt hat, und wird immer mit der Fallzahl angegeben. Das 95-%-Konfidenzintervall (KI) sagt, was auf anderen Zeilen dieser Art zu erwarten ist.',
+        'Die Genauigkeit wird am Testdatensatz gemessen, also an Zeilen, mit denen kein Krankenhaus trainiert hat. Sie wird immer mit der Zahl der Testzeilen angegeben. Das 95-%-Konfidenzintervall (KI) zeigt, welche Genauigkeit bei ähnlichen Daten zu erwarten ist.',
       beside:
-        'Die Tabelle der Krankenhäuser sagt für jedes, ob die Teilnahme sein Ergebnis verbessert, verschlechtert oder nicht eindeutig verändert hat. Mit weniger als 50 Testzeilen wird nichts behauptet.',
+        'Die Tabelle der Krankenhäuser zeigt, ob das gemeinsame Training das Ergebnis jedes Krankenhauses verbessert, verschlechtert oder nicht eindeutig verändert hat. Aus weniger als 50 Testzeilen zieht Cloister keine Schlüsse.',
       compare:
-        'Kreuzen Sie unter Läufe zwei bis vier Läufe an und drücken Sie „Vergleichen“. Aufgezählt werden nur Einstellungen, die sich unterscheiden. Läufe mit verschiedenen Daten werden nicht verglichen.',
+        'Markieren Sie unter „Läufe“ zwei bis vier Läufe und wählen Sie „Vergleichen“. Der Vergleich nennt nur Einstellungen, die sich unterscheiden. Läufe mit verschiedenen Daten lassen sich nicht vergleichen.',
     },
     stop: {
       title: 'Anhalten, beenden, fortsetzen',
       pause:
-        '„Nach dieser Runde anhalten“ wartet, bis die Runde beendet ist, und behält alles. „Fortsetzen“ macht dort weiter.',
-      stop: '„Beenden …“ hört beim nächsten Schritt auf. Der Adapter der letzten ganzen Runde kann exportiert werden, und „Fortsetzen“ führt den Lauf immer noch weiter.',
+        '„Nach dieser Runde anhalten“ schließt die laufende Runde ab und speichert den Stand. „Fortsetzen“ führt den Lauf weiter.',
+      stop: '„Beenden …“ stoppt den Lauf beim nächsten Schritt. Sie können den Adapter der letzten abgeschlossenen Runde exportieren oder den Lauf mit „Fortsetzen“ weiterführen.',
       crash:
-        'Wenn das Programm, der isolierte Prozess oder der Computer endet, geht der Lauf vom letzten gespeicherten Schritt weiter, sobald Sie ihn fortsetzen. Nichts geht zweimal in das Ergebnis ein.',
-      one: 'Es läuft immer nur ein Lauf. Ein anderer kann starten, wenn der erste fertig, angehalten oder beendet ist.',
+        'Wird Cloister, der isolierte Prozess oder der Computer beendet, wird der Lauf ab dem letzten gespeicherten Schritt fortgesetzt, meist automatisch. Kein Trainingsschritt wird doppelt angewendet.',
+      one: 'Es kann immer nur ein Lauf trainieren. Einen weiteren können Sie starten, wenn der aktuelle abgeschlossen, angehalten oder beendet ist.',
     },
     exports: {
       title: 'Exporte',
       adapter:
-        '„Adapter exportieren …“ schreibt einen Ordner in der Form von PEFT: adapter_model.safetensors, adapter_config.json und eine Modellkarte. Das Geschriebene wird zurückgelesen, bevor Cloister sagt, dass es gespeichert ist. Es kann auch das ganze Modell für Ollama, llama.cpp, transformers oder ONNX Runtime schreiben.',
+        '„Adapter exportieren …“ speichert einen Ordner im PEFT-Format: adapter_model.safetensors, adapter_config.json und eine Modellkarte. Cloister prüft die Dateien nach dem Schreiben. Sie können auch das ganze Modell für Ollama, llama.cpp, transformers oder ONNX Runtime exportieren.',
       report:
-        '„Für Kollegen …“ schreibt eine Seite für Kolleginnen und Kollegen und die Ethikkommission: was gelernt wurde, mit wessen Daten, wie gut es ist, was hinausging, wer herausgenommen wurde und was nicht nachgewiesen ist. Eine andere Seite hat alle Zahlen, auf Englisch. Die Desktop-App kann beide auch als PDF schreiben; im Browser öffnen und drucken Sie die Seite.',
+        '„Bericht für Kollegen …“ erstellt eine einseitige Zusammenfassung für das Kollegium und die Ethikkommission. Sie nennt Aufgabe, Daten, Ergebnisse, gesendete Daten, Widerrufe und was nicht nachgewiesen ist. Ein eigener Bericht enthält alle Zahlen, auf Englisch. Die Desktop-App kann beide als PDF speichern. Im Browser öffnen und drucken Sie den Bericht.',
       where:
-        'Die Desktop-App fragt, wohin. In einem Browser geht beides in den Exportordner im Datenordner von Cloister.',
+        'Die Desktop-App fragt nach dem Speicherort. Im Browser werden Exporte im Ordner „exports“ im Datenordner von Cloister gespeichert.',
       simulated:
-        'Namen von Dateien aus Simulationen beginnen mit SIMULATED, und die Dateien sagen es auch innen. Behandeln Sie einen Adapter wie die Daten, aus denen er gelernt hat: Er kann Spuren des Textes tragen.',
+        'Dateien aus Simulationen sind im Namen und im Inhalt mit SIMULATED gekennzeichnet. Schützen Sie einen Adapter wie seine Trainingsdaten, denn er kann Informationen aus den Texten preisgeben.',
     },
     models: {
       title: 'Modelle',
       builtIn:
-        'Ein kleines Modell wird mitgeliefert. Unter Modelle können Sie eigene aus einem Ordner, einer GGUF-Datei oder von einem Modell-Hub hinzufügen.',
-      hub: 'Das Laden von einem Hub benutzt das Netz. Vertrauen › Ausgehende Daten zählt es. Der Spiegelserver und das Token dafür stehen in den Einstellungen.',
-      try: '„Ausprobieren“ zeigt, was ein Modell zu einem erfundenen Fall sagt, mit und ohne Adapter. Was Sie eingeben, wird nirgends aufbewahrt.',
+        'Cloister enthält ein kleines Modell. Unter „Modelle“ können Sie weitere aus einem Ordner, einer GGUF-Datei oder einem Modell-Hub hinzufügen.',
+      hub: 'Downloads von einem Hub verwenden das Netzwerk und werden unter Vertrauen › Ausgehende Daten gezählt. Adresse und Zugangstoken des Hubs legen Sie in den Einstellungen fest.',
+      try: '„Ausprobieren“ zeigt die Ausgabe eines Modells für einen erfundenen Text, mit und ohne Adapter. Ihre Eingabe wird nicht gespeichert.',
     },
     charts: {
       title: 'Diagramme und Tabellen',
       table:
-        'Jedes Diagramm ist auch eine Tabelle: Drücken Sie T oder den Schalter am Diagramm. Die Einstellungen bestimmen, was zuerst kommt.',
-      read: 'Steht der Fokus auf einem Diagramm, gehen die Pfeiltasten durch die Runden und lesen alle Werte.',
-      copy: 'Das Menü eines Diagramms kopiert oder exportiert seine Zahlen als CSV und sein Bild als PNG.',
+        'Sie können jedes Diagramm als Tabelle anzeigen: Drücken Sie T oder verwenden Sie den Schalter am Diagramm. Die Standardansicht wählen Sie in den Einstellungen.',
+      read: 'Hat ein Diagramm den Fokus, gehen Sie mit den Pfeiltasten durch die Runden und lesen die Werte.',
+      copy: 'Über das Menü eines Diagramms kopieren oder exportieren Sie seine Daten als CSV oder exportieren das Bild als PNG.',
     },
     data: {
       title: 'Ihre eigenen Daten',
       import:
-        '„Datensatz importieren …“ unter Daten liest einen Export dieses Krankenhauses, sucht darin nach Namen und Nummern, die auf eine Person hinweisen, und bewahrt den Rest verschlüsselt auf diesem Computer auf.',
+        '„Datensatz importieren …“ unter „Daten“ liest eine aus Ihren Krankenhaussystemen exportierte Datei, prüft sie auf Identifikatoren wie Namen und Kennnummern und speichert den Datensatz verschlüsselt auf diesem Computer.',
       permission:
-        'Bevor etwas aus einem Datensatz lernt, sagt eine Datenverantwortliche, unter welchem Votum, für welche Studie und bis wann. Das Training endet an diesem Tag.',
-      where: 'Keine Zeile verlässt diesen Computer: nicht in einer Simulation und nicht in einer Studie mit Adaptern.',
+        'Bevor eine Studie mit einem Datensatz trainieren darf, trägt eine datenverantwortliche Person das Votum, die Studie und ein Enddatum ein. Läuft diese Freigabe ab, endet das Training. Labelvergabe und Testläufe auf diesem Computer brauchen kein Votum.',
+      where:
+        'Cloister sendet Ihre Zeilen nie von diesem Computer. Eine Studie sendet Modell-Updates und Statistiken. Eine Studie mit Split Learning sendet verschlüsselte Hidden States. Wer diese entschlüsseln kann, kann den Text rekonstruieren.',
     },
     studies: {
       title: 'Studien zwischen Krankenhäusern',
-      join: 'Öffnen Sie unter Studien die Einladung, die die Studienleitung gesendet hat. Dabei wird nichts gesendet. „Bedingungen“ sagt, was trainiert wird, was hinausgeht und mit wem.',
+      join: 'Öffnen Sie unter „Studien“ die Einladung der Studienleitung. Dabei wird nichts gesendet. Der Reiter „Bedingungen“ zeigt, was trainiert wird, was gesendet wird und wer teilnimmt.',
       agree:
-        'Sie wählen die Zeilen und stimmen zu. Der Server muss dann beweisen, welches Programm auf ihm läuft, bevor etwas gesendet wird und immer wieder, solange es dauert.',
-      left: 'Ausgehende Daten, wird zweimal gezählt und steht im Prüfprotokoll: für jede Studie und insgesamt, über jeden Neustart hinweg.',
-      gate: '„Tor schließen“ im Menü „Vertrauen“ beendet alle Verbindungen sofort.',
+        'Wählen Sie Ihre Daten und stimmen Sie den Bedingungen zu. Bevor Daten gesendet werden und danach regelmäßig muss der Server die Attestierung bestehen: eine Prüfung signierter Nachweise über seine Hardware und Software. Simulierte Server und Flower-Server sind nicht attestiert.',
+      left: 'Der isolierte Prozess und das Netzwerk-Relay zählen die gesendeten Bytes unabhängig voneinander. Das Audit-Protokoll enthält beide Zählungen für jede Studie, und die Summen bleiben über Neustarts erhalten.',
+      gate: '„Trennen“ im Menü „Vertrauen“ schließt sofort alle Verbindungen von Studien.',
     },
     withdraw: {
-      title: 'Personen wieder herausnehmen',
-      how: '„Personen oder Daten herausnehmen …“ nimmt eine Person, eine Liste, einen Datensatz oder das ganze Krankenhaus heraus. Sie sehen vorher, was es bewirkt.',
-      when: 'Ihre Zeilen werden von da an nicht mehr geladen. Eine Simulation auf diesem Computer endet vor ihrer nächsten Runde; eine Studie macht ab der nächsten Runde ohne sie weiter oder endet, wie ihre Bedingungen sagen.',
+      title: 'Personen oder Daten zurückziehen',
+      how: 'Mit „Personen oder Daten herausnehmen …“ ziehen Sie eine Person, eine Liste von Personen, einen Datensatz oder das ganze Krankenhaus zurück. Vor dem Bestätigen sehen Sie die Auswirkungen.',
+      when: 'Zurückgezogene Zeilen werden nie wieder verwendet. Eine Simulation auf diesem Computer stoppt vor ihrer nächsten Runde. Eine Studie stoppt je nach ihren Bedingungen oder läuft ab der nächsten Runde ohne diese Zeilen weiter.',
       certificate:
-        'Eine unterschriebene Bescheinigung nennt die Runden, in denen die Zeilen steckten. Was ein Modell dabei gelernt hat, bleibt gelernt.',
+        'Eine signierte Bescheinigung nennt die Runden, in denen die Zeilen verwendet wurden. Ein Widerruf entfernt nicht, was ein Modell bereits gelernt hat.',
     },
   },
   keyboard: {
-    title: 'Tasten',
-    help: 'Dieselben wie in den Menüs',
-    key: 'Taste',
-    does: 'Was sie tut',
+    title: 'Tastenkürzel',
+    help: 'Die Menüs zeigen dieselben Kürzel',
+    key: 'Kürzel',
+    does: 'Aktion',
     menu: 'Menü',
-    tab: 'Tab geht von einem Bedienelement zum nächsten, F6 von einem Bereich des Fensters zum nächsten. Eingabe und Leertaste drücken, Escape schließt. Pfeiltasten bewegen sich in Reitern, Listen, Tabellen und Menüs.',
-    browser: 'Schließen, Beenden und die Größe der Seite sind die eigenen Tasten des Browsers.',
+    tab: 'Tab wechselt zum nächsten Bedienelement, F6 zum nächsten Bereich des Fensters. Eingabe- und Leertaste lösen ein Element aus, Escape schließt Dialoge und Menüs. Mit den Pfeiltasten bewegen Sie sich in Reitern, Listen, Tabellen und Menüs.',
+    browser: 'Verwenden Sie zum Schließen, Beenden und Zoomen die Tastenkürzel des Browsers.',
   },
   errors: {
     intro:
-      'Jeder Fehler hat einen Code, der sich nie ändert. Diese Seite sagt, was jeder bedeutet und was zu tun ist; der Satz, den Cloister gezeigt hat, kann mehr gesagt haben.',
+      'Jeder Fehler hat einen festen Code. Diese Seite erklärt, was jeder Code bedeutet und was zu tun ist. Die ursprüngliche Fehlermeldung kann weitere Details enthalten.',
     filter: 'Codes filtern',
     code: 'Code',
     title: 'Was geschehen ist',
     todo: 'Was zu tun ist',
-    noMatch: 'Kein Code und kein Satz enthält „{{text}}“.',
-    unknownTitle: 'Diese Version hat keinen Code {{code}}.',
-    unknown: 'Er gehört vielleicht zu einer anderen Version von Cloister. Alle Codes dieser Version stehen unten.',
+    noMatch: 'Kein Fehler passt zu „{{text}}“.',
+    unknownTitle: 'Diese Version hat keinen Fehlercode {{code}}.',
+    unknown:
+      'Der Code stammt möglicherweise aus einer anderen Version von Cloister. Alle Codes dieser Version stehen unten.',
     found_one: '{{shown}} Code',
     found_other: '{{shown}} Codes',
     areas: {
-      APP: 'Fenster und Programm',
+      APP: 'Anwendung',
       ENC: 'Isolierter Prozess',
       SYS: 'Dieser Computer',
       RUN: 'Läufe',
@@ -130,160 +132,161 @@ export const help: Texts<typeof english> = {
       DAT: 'Daten',
       REC: 'Genehmigungen und Nachweise',
       STU: 'Studien',
-      ATT: 'Nachweis des Servers',
+      ATT: 'Attestierung des Servers',
       NET: 'Verbindung',
     },
   },
   threats: {
-    intro: 'Beide Seiten, denn wovor ein Programm nicht schützt, ist so wichtig wie das, wovor es schützt.',
-    holds: 'Was gilt',
+    intro: 'Diese Seite zeigt, wovor Cloister schützt und wovor nicht.',
+    holds: 'Schutzmaßnahmen',
     holdsHelp: 'in dieser Version',
-    not: 'Was nicht gilt',
-    notHelp: 'und was man tun kann',
+    not: 'Grenzen des Schutzes',
+    notHelp: 'und was Sie tun können',
   },
   holds: {
     connection: {
-      title: 'Training baut keine Verbindung auf.',
-      text: 'Der Prozess mit Daten und Adaptern lädt kein Netzwerkmodul, außer zum Beschleuniger eines abgeschirmten Laufs; ein Test geht alles durch, was er lädt.',
+      title: 'Der Trainingsprozess öffnet keine Netzwerkverbindungen.',
+      text: 'Der Prozess, der Daten und Adapter hält, lädt kein Netzwerkmodul, außer für die Verbindung zum Beschleuniger beim abgeschirmten Training. Ein automatischer Test prüft jedes Modul, das er lädt.',
     },
     leaves: {
-      title: 'Nichts geht von selbst hinaus.',
-      text: 'Verbindungen macht eine Studie, der Sie zugestimmt haben, das Laden eines Modells, um das Sie bitten, und die Suche nach neuen Versionen, wo ein Ort dafür eingestellt ist. Alles wird unter Vertrauen › Ausgehende Daten gezählt.',
+      title: 'Cloister verbindet sich nur für Zwecke, die Sie wählen.',
+      text: 'Cloister nutzt das Netzwerk für Studien, an denen Sie teilnehmen oder die Sie leiten, für angeforderte Modell-Downloads und für die Update-Suche, falls eine Update-Quelle eingestellt ist. Dieser Datenverkehr wird unter Vertrauen › Ausgehende Daten gezählt.',
     },
     token: {
-      title: 'Ein Hub-Token geht nur an den Hub.',
-      text: 'Es wird an die Adresse in den Einstellungen gesendet, folgt keiner Umleitung und kommt nie in dieses Fenster zurück.',
+      title: 'Ihr Hub-Token wird nur an den Hub gesendet.',
+      text: 'Das Token wird nur an die Adresse in den Einstellungen gesendet und bei Umleitungen nicht weitergegeben. Nach dem Speichern gelangt es nie in dieses Fenster zurück.',
     },
     downloads: {
       title: 'Downloads werden geprüft.',
-      text: 'Jede Datei gegen die Prüfsumme der Liste des Hubs. Was nicht passt, wird gelöscht.',
+      text: 'Jede heruntergeladene Datei wird mit der Prüfsumme des Hubs verglichen und bei einer Abweichung gelöscht.',
     },
     window: {
-      title: 'Dieses Fenster hat keinen Zugriff nach außen.',
-      text: 'Es darf keine eigene Verbindung aufbauen, keinen fremden Code ausführen und kein Gerät benutzen, und es kennt keinen Pfad einer Datei.',
+      title: 'Dieses Fenster läuft in einer Sandbox.',
+      text: 'Das Fenster kann keine eigenen Netzwerkverbindungen öffnen, keinen fremden Code ausführen, keine Geräte verwenden und keine Dateipfade sehen.',
     },
     process: {
-      title: 'Daten sind in einem eigenen Prozess.',
-      text: 'Ein Fehler des Fensters erreicht den Speicher des Trainings nicht. Der Prozess bekommt kein Token und keinen Proxy.',
+      title: 'Daten werden in einem isolierten Prozess verarbeitet.',
+      text: 'Ein Fehler im Fenster kann den Speicher des Trainingsprozesses nicht erreichen. Dieser Prozess erhält weder das Hub-Token noch die Proxy-Anmeldung.',
     },
     calls: {
-      title: 'Jede Nachricht zwischen den Teilen wird geprüft.',
-      text: 'Name, Größe und Form, bevor etwas geschieht. In einem Browser gilt die Adresse einmal, und andere Seiten werden abgewiesen.',
+      title: 'Nachrichten zwischen den Prozessen von Cloister werden geprüft.',
+      text: 'Name, Größe und Aufbau jeder Nachricht werden vor der Verwendung geprüft. Im Browser gilt die Anmeldeadresse nur einmal, und Anfragen anderer Websites werden abgewiesen.',
     },
     files: {
-      title: 'Fremde Dateien werden mit Vorsicht gelesen.',
+      title: 'Fremde Dateien gelten als nicht vertrauenswürdig.',
       text: 'Größen und Anzahlen werden geprüft, bevor Speicher belegt wird. Code in den Dateien eines Modells wird nie ausgeführt.',
     },
     logs: {
-      title: 'Protokolle enthalten keine Inhalte.',
-      text: 'Ereignisnamen, Anzahlen und Codes. Mitteilungen sind einer von zwei festen Sätzen. Was Sie unter „Ausprobieren“ eingeben, wird nirgends aufbewahrt.',
+      title: 'Protokolle enthalten keinen Text aus Akten.',
+      text: 'Protokolle enthalten Ereignisnamen, Anzahlen und Codes. Mitteilungen bestehen aus einem von zwei festen Sätzen. Was Sie unter „Ausprobieren“ eingeben, wird nicht gespeichert.',
     },
     report: {
-      title: 'Der Bericht führt keinen Code aus.',
-      text: 'Eine HTML-Datei ohne Skripte, die nichts von anderswo lädt.',
+      title: 'Berichte führen keinen Code aus.',
+      text: 'Ein Bericht ist eine einzelne HTML-Datei ohne Skripte, die nichts aus dem Netzwerk lädt.',
     },
     server: {
-      title: 'Der Server einer Studie wird nur mit Nachweis akzeptiert.',
-      text: 'Er muss die Software der Richtlinie ausführen, auf Hardware, die das selbst sagt, nachgewiesen für diese Verbindung und immer wieder. Simulierte Studien beweisen nichts und sagen das überall.',
+      title: 'Der Server einer Studie muss die Attestierung bestehen.',
+      text: 'Die Hardware des Servers muss signiert nachweisen, dass die in der Richtlinie genannte Software läuft. Cloister prüft das bei jeder Verbindung und in regelmäßigen Abständen. Simulierte Server und Flower-Server sind nicht attestiert; die Studienbedingungen weisen darauf hin.',
     },
   },
   notHolds: {
     wall: {
-      title: 'Eine Prozessgrenze ist keine Hardware-Enklave.',
-      text: 'Ein anderes Programm desselben Benutzers, oder wer diesen Computer verwaltet, kann den Speicher des isolierten Prozesses lesen. Halten Sie solche Programme von dem Computer mit den Daten fern.',
+      title: 'Der isolierte Prozess ist keine Hardware-Enklave.',
+      text: 'Administratoren dieses Computers und andere Programme desselben Benutzers können den Speicher des isolierten Prozesses lesen. Führen Sie auf dem Computer mit den Daten nur vertrauenswürdige Programme aus.',
     },
     simulation: {
-      title: 'Eine Simulation schützt nichts.',
-      text: 'Ihre Krankenhäuser teilen sich einen Prozess, und ihre Attestierung beweist nichts über Hardware.',
+      title: 'Eine Simulation bietet keinen Schutz zwischen Krankenhäusern.',
+      text: 'Die virtuellen Krankenhäuser teilen sich einen Prozess, und die simulierte Attestierung prüft keine Hardware.',
     },
     privacy: {
-      title: 'Ein Modell kann Spuren einzelner Personen tragen.',
-      text: 'Es sei denn, Rauschen hat sie beim Training verborgen: Die Bedingungen einer Studie sagen das, und wie gut. Behandeln Sie andere Laufordner und exportierte Adapter wie die Daten selbst.',
+      title: 'Ein Modell kann Informationen über einzelne Personen preisgeben.',
+      text: 'Differential Privacy begrenzt dieses Risiko durch Rauschen beim Training. Die Studienbedingungen nennen, ob und wie stark sie eingesetzt wird. Schützen Sie ohne Differential Privacy Laufordner und exportierte Adapter wie die Daten selbst.',
     },
     identifiers: {
-      title: 'Der Prüfung auf Identifikatoren entgehen einige.',
-      text: 'Datensätze werden beim Import nach Namen und Nummern durchsucht; der Import sagt, wie viele der Suche entgehen. Eine Datei, die eine Studie direkt liest, wird nicht durchsucht. Namen von Spalten und Antworten erscheinen in Berichten: Schreiben Sie nichts über eine Person hinein.',
+      title: 'Die Identifikatorenprüfung übersieht manche Identifikatoren.',
+      text: 'Datensätze werden beim Import auf Namen und Kennnummern geprüft; die Importseite zeigt, wie oft die Prüfung diese übersieht. Eine Datei, die eine Studie direkt liest, wird nicht geprüft. Spaltennamen und Labels erscheinen in Berichten und dürfen daher keine personenbezogenen Angaben enthalten.',
     },
     activity: {
-      title: 'Nicht alles steht im Prüfprotokoll.',
-      text: 'Es enthält, was mit Ihren Datensätzen, ihren Unterlagen und Läufen damit geschieht. Die Liste „Diese App“ ist weder unterschrieben noch verkettet: Wer den Datenordner beschreiben kann, kann sie ändern.',
+      title: 'Das Audit-Protokoll erfasst nicht alles.',
+      text: 'Das Audit-Protokoll erfasst Aktionen mit Ihren Datensätzen, deren Genehmigungen und den Läufen, die sie verwenden. Die Liste „App-Aktivität“ ist weder signiert noch durch eine Hash-Kette gesichert. Jede Person mit Schreibzugriff auf den Datenordner kann sie ändern.',
     },
     browser: {
-      title: 'In einem Browser ist Cloister so vertraulich wie der Browser.',
-      text: 'Seine Erweiterungen können die Seite lesen. Andere Programme auf diesem Computer, die Seiten auf 127.0.0.1 anbieten, bekommen das Cookie der Seite, wenn dieser Browser sie besucht. Nehmen Sie ein Browserprofil ohne Erweiterungen.',
+      title: 'Im Browser ist Cloister nur so vertraulich wie der Browser.',
+      text: 'Browser-Erweiterungen können die Seite lesen. Andere Programme, die Seiten auf 127.0.0.1 anbieten, erhalten das Sitzungscookie von Cloister, wenn Sie diese Seiten im selben Browser besuchen. Verwenden Sie ein Browserprofil ohne Erweiterungen.',
     },
     keystore: {
-      title: 'Ohne Schlüsselspeicher des Systems liegt ein Token offen.',
-      text: 'Dann, und in einem Browser immer, schützen es nur Dateirechte. Die Einstellungen sagen, was zutrifft.',
+      title: 'Ohne Schlüsselspeicher des Systems ist das Hub-Token nicht verschlüsselt.',
+      text: 'In diesem Fall, und im Browser immer, schützen nur Dateirechte das Token. Die Einstellungen zeigen, ob das Token verschlüsselt ist.',
     },
     hub: {
-      title: 'Der Hub sieht, wer fragt.',
-      text: 'Ein Download zeigt dem Hub oder dem Spiegelserver die Adresse dieses Computers und den Namen des Modells.',
+      title: 'Der Modell-Hub sieht, wer ein Modell herunterlädt.',
+      text: 'Der Hub oder Spiegelserver erfährt die Netzwerkadresse dieses Computers und den Namen des Modells.',
     },
     aggregation: {
-      title: 'Die Enklave des Servers sieht jeden Adapter.',
-      text: 'Adapter werden verschlüsselt übertragen, und nur die Enklave kann sie öffnen. Sie sieht den jedes Krankenhauses, außer wenn die Bedingungen sichere Aggregation verlangen: dann sieht sie nur die Summe. Mit zwei Krankenhäusern kann jedes den Teil des anderen errechnen.',
+      title: 'Ohne sichere Aggregation sieht der Server die Modell-Updates jedes Krankenhauses.',
+      text: 'Updates werden verschlüsselt übertragen und auf dem Server entschlüsselt, bei einem attestierten Server in dessen Enklave. Verlangen die Bedingungen sichere Aggregation, sieht der Server nur die Summe der Updates. In einer Studie mit zwei Krankenhäusern kann jedes das Update des anderen errechnen.',
     },
   },
   limits: {
     simulation: {
       title: 'Simulationen',
-      only: 'Die Simulation der App trainiert ihre Krankenhäuser in einem Prozess. Auf der Kommandozeile sind sie eigene Prozesse, über denselben Kanal wie eine echte Studie.',
-      data: 'Eine Datei, die eine Studie direkt liest, wird nicht auf Identifikatoren geprüft; ein importierter Datensatz schon.',
-      turns: 'Virtuelle Krankenhäuser trainieren nacheinander. Die Dauer eines Laufs sagt wenig über die eines echten.',
-      same: 'Gleiche Wahl ergibt auf demselben Computer gleiche Zahlen, mit gleich vielen Threads und derselben Version. Auf einem anderen Computer sind kleine Unterschiede möglich.',
+      only: 'In der App trainieren alle virtuellen Krankenhäuser in einem Prozess. Auf der Kommandozeile hat jedes einen eigenen Prozess und nutzt denselben verschlüsselten Kanal wie in einer echten Studie.',
+      data: 'Importierte Datensätze werden auf Identifikatoren geprüft. Eine Datei, die eine Studie direkt liest, wird nicht geprüft.',
+      turns:
+        'Virtuelle Krankenhäuser teilen sich einen Computer. Die Dauer einer Simulation sagt daher wenig über die einer echten Studie.',
+      same: 'Gleiche Einstellungen ergeben auf demselben Computer identische Ergebnisse, wenn Thread-Zahl und Version von Cloister gleich sind. Auf einem anderen Computer sind kleine Abweichungen möglich.',
     },
     numbers: {
-      title: 'Zahlen lesen',
+      title: 'Ergebnisse interpretieren',
       interval:
-        'Das 95-%-KI einer Genauigkeit ergibt sich aus der Zahl der Testzeilen. Es umfasst nicht, was ein anderer Startwert oder eine andere Aufteilung ergäbe. Machen Sie mehrere Läufe, bevor Sie auf einen kleinen Unterschied bauen.',
+        'Das 95-%-KI einer Genauigkeit berücksichtigt nur die Größe des Testdatensatzes, nicht die Streuung zwischen Startwerten (Seeds) oder Datenaufteilungen. Wiederholen Sie einen Lauf mit mehreren Startwerten, bevor Sie sich auf einen kleinen Unterschied verlassen.',
       difference:
-        'Das KI eines Unterschieds wird für verbundene Stichproben berechnet; bei Läufen älterer Versionen ist es breiter.',
+        'Das KI eines Unterschieds wird für verbundene Stichproben berechnet, wenn der Lauf die Ergebnisse beider Modelle je Zeile gespeichert hat. Vergleiche zwischen Läufen und Läufe älterer Versionen verwenden ein KI für unverbundene Stichproben, das meist breiter ist.',
       perplexity: 'Für die Perplexität gibt es kein Konfidenzintervall.',
       names:
-        'Lange Namen werden in Diagrammen gekürzt; die Tabellen haben sie ganz. Ab etwa 37 Krankenhäusern können zwei Linien gleich aussehen.',
+        'Diagramme kürzen lange Namen, Tabellen zeigen sie vollständig. Ab etwa 37 Krankenhäusern können zwei Linien gleich aussehen.',
     },
     models: {
       title: 'Modelle und Adapter',
       kinds:
-        'Trainiert werden BERT und seine Verwandten (RoBERTa, DistilBERT, MPNet, ModernBERT, DeBERTa), Llama, Mistral, Qwen, GLM und GPT-2; andere werden mit Namen abgelehnt.',
-      gguf: 'GGUF mit F32, F16, BF16, Q4_0 bis Q8_0 und K-Quants wie Q4_K_M. Modelle in mehreren Teilen werden abgelehnt.',
+        'Cloister trainiert BERT und seine Verwandten (RoBERTa, DistilBERT, MPNet, ModernBERT, DeBERTa), Llama, Mistral, Qwen, Gemma 3, Phi-3, Phi-4, GLM und GPT-2. Andere Architekturen werden abgelehnt.',
+      gguf: 'GGUF-Dateien können F32, F16, BF16, Q4_0 bis Q8_0 und K-Quants wie Q4_K_M verwenden. Mehrteilige GGUF-Dateien werden abgelehnt.',
       adapters:
-        'LoRA, P-Tuning v2 und Klassifikationsköpfe. Die Befehlszeile trainiert auch Prompts, DoRA und LoRA auf Einbettungen.',
-      dropout: 'Dropout wirkt auf verborgene Zustände und Adaptereingaben, nicht auf die Attention-Gewichte.',
-      text: 'Geschriebene Antworten werden am Ende mit den gewünschten verglichen; Runden berichten Verlust und Perplexität. Zusätze zur Eingabe findet ein Vergleich der Wörter: eine falsche Aussage ohne Zahl oder Namen nicht.',
+        'Die App trainiert LoRA, P-Tuning v2 und Klassifikationsköpfe. Die Kommandozeile unterstützt auch Prompt-Tuning, DoRA und LoRA auf Embeddings.',
+      dropout: 'Dropout wirkt auf Hidden States und Adaptereingaben, nicht auf die Attention-Gewichte.',
+      text: 'Generierter Text wird erst am Ende eines Laufs mit dem Referenztext verglichen. Runden melden Verlust und Perplexität. Inhalte, die das Modell seiner Eingabe hinzufügt, werden per Wortvergleich erkannt. Eine falsche Aussage ohne Zahl oder Namen bleibt daher unentdeckt.',
     },
     hub: {
       title: 'Modell-Hubs',
       tested:
-        'Downloads wurden gegen eine Nachbildung des öffentlichen Hubs auf einem Computer getestet, nicht gegen huggingface.co selbst.',
-      names: 'Alte Modelle ohne Organisation brauchen ihren heutigen Namen: openai-community/gpt2 statt gpt2.',
-      one: 'Ein Modell kann nicht zweimal gleichzeitig geladen werden. Zwei Programme, die dasselbe laden, stören einander; die Prüfung der Prüfsummen weist die Datei dann ab.',
+        'Downloads wurden mit einer lokalen Nachbildung des öffentlichen Hubs getestet, nicht mit huggingface.co selbst.',
+      names: 'Geben Sie den vollständigen Namen eines Modells mit Organisation an: openai-community/gpt2 statt gpt2.',
+      one: 'Laden zwei Programme gleichzeitig dasselbe Modell herunter, kann die Datei an der Prüfsumme scheitern. Laden Sie ein Modell immer nur in einem Programm herunter.',
     },
     folder: {
       title: 'Der Datenordner',
-      lock: 'Es benutzt ihn immer nur ein Programm, soweit ein Computer das sehen kann. Teilen Sie ihn nicht zwischen Computern oder Containern.',
+      lock: 'Nur eine Instanz von Cloister kann einen Datenordner gleichzeitig verwenden. Die Sperre wirkt aber nur innerhalb eines Computers. Teilen Sie den Ordner nicht zwischen Computern oder Containern.',
       killed:
-        'Auf macOS und Windows kann nach einem gewaltsam beendeten Programm ein anderes dafür gehalten werden, bis jenes endet. Den Computer neu zu starten hilft.',
+        'Unter macOS und Windows kann der Ordner nach einem erzwungenen Beenden von Cloister gesperrt bleiben, wenn ein anderes Programm dieselbe Prozess-ID erhält. Ein Neustart des Computers hebt die Sperre auf.',
     },
   },
   about: {
-    title: 'Dieses Programm',
+    title: 'Version und System',
     version: 'Cloister',
     shell: 'Läuft als',
-    shells: { electron: 'Desktop-App', browser: 'Seite in einem Browser' },
+    shells: { electron: 'Desktop-App', browser: 'Webseite im Browser' },
     platform: 'System',
     computer: 'Computer',
     computerValue_one: '{{cores}} Kern, {{memory}} Arbeitsspeicher',
     computerValue_other: '{{cores}} Kerne, {{memory}} Arbeitsspeicher',
     copy: 'Kopieren',
-    copied: 'Versionen kopiert.',
+    copied: 'Versionsangaben kopiert.',
     licences: 'Lizenzen',
     own: 'Cloister steht unter der Apache-Lizenz 2.0.',
     others:
-      'Die Software anderer, mit der es gemacht ist, und ihre Lizenzen stehen in der Datei THIRD-PARTY-LICENCES.txt, die mit installiert wird.',
-    sample: 'Das Modell und die Schrift, die mitkommen, und wer sie gemacht hat, nennt die Datei NOTICE.',
-    use: 'Verwendung',
-    research: 'Für die Forschung. Nicht für Behandlungsentscheidungen.',
+      'Software von Drittanbietern und ihre Lizenzen stehen in der Datei THIRD-PARTY-LICENCES.txt, die mit Cloister installiert wird.',
+    sample: 'Die Datei NOTICE nennt das mitgelieferte Modell, die Schrift und deren Urheber.',
+    use: 'Zweckbestimmung',
+    research: 'Nur für die Forschung. Nicht für Behandlungsentscheidungen.',
   },
 };

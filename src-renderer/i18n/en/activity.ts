@@ -99,6 +99,7 @@ export const activity = defineTexts({
       heartbeats: 'heartbeat bytes',
       enclaveTotal: 'total bytes (isolated process)',
       relayTotal: 'total bytes (relay)',
+      received: 'bytes received',
     },
     roles: {
       steward: 'Data steward',
@@ -118,10 +119,8 @@ export const activity = defineTexts({
     signed: 'Last signed {{time}}.',
     unsigned: 'Not signed yet.',
     broken: 'Entry {{index}} was changed or removed.',
-    brokenText_one:
-      '{{entries}} earlier entry is intact. Contact IT before you train on this hospital’s data.',
-    brokenText_other:
-      '{{entries}} earlier entries are intact. Contact IT before you train on this hospital’s data.',
+    brokenText_one: '{{entries}} earlier entry is intact. Contact IT before you train on this hospital’s data.',
+    brokenText_other: '{{entries}} earlier entries are intact. Contact IT before you train on this hospital’s data.',
     export: 'Export…',
     exportOwn: 'As JSON Lines',
     exportFhir: 'As FHIR R5 AuditEvent',
@@ -145,8 +144,8 @@ export const activity = defineTexts({
       'study-recorded': 'Study recorded',
       'approval-recorded': 'Approval recorded',
       'agreement-recorded': 'Agreement recorded',
-      'consent-recorded': 'Consent recorded',
-      'consent-withdrawn': 'Consent withdrawn',
+      'consent-recorded': 'Permission to use a dataset recorded',
+      'consent-withdrawn': 'Permission to use a dataset withdrawn',
       'records-withdrawn': 'Patients or data withdrawn',
       'certificate-issued': 'Certificate issued',
       'study-joined': 'Study joined',

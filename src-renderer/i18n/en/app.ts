@@ -87,7 +87,8 @@ export const app = defineTexts({
     startingTitle: 'The isolated process is starting.',
     starting: 'Data, models and runs will be available in a moment.',
     restartingTitle: 'The isolated process stopped and is restarting.',
-    restarting: 'Any interrupted run resumes from its last saved step. The interruption sent no data from this computer.',
+    restarting:
+      'Any interrupted run resumes from its last saved step. The interruption sent no data from this computer.',
     failedTitle: 'The isolated process cannot run.',
     failed:
       'The process stopped {{times}} times, most recently at {{since}}, and is no longer restarted automatically. Saved work is intact.',

@@ -15,7 +15,7 @@ export const components = defineTexts({
   },
   simulatedMark: 'SIMULATED',
   button: { pending: 'Working…' },
-  field: { required: 'required', decrease: 'Decrease' },
+  field: { required: 'required', decrease: 'Less' },
   select: { placeholder: 'Select' },
   breadcrumb: 'Breadcrumb',
   file: {

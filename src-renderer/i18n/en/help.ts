@@ -5,7 +5,7 @@ import { defineTexts } from '../texts.ts';
 
 export const help = defineTexts({
   title: 'Help',
-  help: 'All of it is on this computer; nothing is looked up elsewhere.',
+  help: 'This help is stored on this computer and works offline.',
   topics: {
     guide: 'Guide',
     errors: 'Error codes',
@@ -17,109 +17,111 @@ export const help = defineTexts({
     what: {
       title: 'What Cloister does',
       together:
-        'Hospitals fine-tune a medical language model together. Each computes on its own text how a small adapter should change; only that travels, and all go on from what they learned together.',
+        'Hospitals fine-tune a medical language model together without sharing records (federated learning). Each hospital uses its own texts to compute updates to an adapter, a small set of trainable weights. A server combines the updates into a shared adapter.',
       today:
-        'You can try it on this computer first, as a simulation with several virtual hospitals. The same program then takes part in studies between real hospitals: over a network, sealed, with a server that has to prove what runs on it.',
+        'You can try Cloister on this computer first, in a simulation with virtual hospitals. In a real study, hospitals connect to a server over an encrypted connection.',
       research:
-        'Cloister is for research. A model trained with it is not a medical device and must not decide about care.',
+        'Cloister is for research only. A model trained with it is not a medical device and must not be used for care decisions.',
     },
     first: {
-      title: 'The first run',
+      title: 'Your first run',
       start:
-        'Press “Start simulation”, on Home or in the Run menu. Four virtual hospitals train on made-up discharge letters, for about a minute and a half.',
+        'Press “Start simulation” on Home or in the Run menu. Four virtual hospitals train on synthetic discharge letters for about a minute and a half.',
       watch:
-        'Home says in one sentence how it goes, and whether it is on time. You can use the other places meanwhile, or close the window.',
-      result: 'When it has finished, press “See result”.',
-      vary: '“New simulation…” in the Run menu lets you choose hospitals, how different their data are, rounds, base model and adapter. With a dataset of your own it trains here, without virtual hospitals, unless you choose them.',
+        'Home shows the run’s progress and whether it is on schedule. Meanwhile, you can use other pages or close the window.',
+      result: 'When the run has finished, press “View result”.',
+      vary: 'Use “New simulation…” in the Run menu to choose the number of hospitals, how much their data differs, the rounds, the base model and the adapter. Your own datasets are trained without virtual hospitals unless you add some.',
     },
     result: {
-      title: 'Reading a result',
+      title: 'Reading results',
       accuracy:
-        'Accuracy is measured on rows that no hospital learned from, and is always shown with their number. The 95% interval says what to expect on other rows like them.',
+        'Accuracy is measured on the test set: rows that no hospital trained on. It is always shown with the number of test rows. The 95% confidence interval shows the range of accuracy to expect on similar data.',
       beside:
-        'The hospitals table says for each whether joining made it better, worse, or no clear difference. With fewer than 50 test rows nothing is claimed.',
+        'The table of hospitals shows whether training together gave each hospital a better result, a worse result or no clear difference. Cloister draws no conclusion from fewer than 50 test rows.',
       compare:
-        'Under Runs, tick two to four runs and press “Compare”. Only settings that differ are listed. Runs on different data are not compared.',
+        'Under Runs, select two to four runs and press “Compare”. The comparison lists only the settings that differ. Runs on different data cannot be compared.',
     },
     stop: {
       title: 'Pause, stop, resume',
-      pause:
-        '“Pause after this round” waits until the round has ended and keeps everything. “Resume” goes on from there.',
-      stop: '“Stop…” ends at the next step. The adapter of the last whole round can be exported, and “Resume” still goes on with the run.',
+      pause: '“Pause after this round” finishes the current round and saves all progress. “Resume” continues the run.',
+      stop: '“Stop…” stops the run at the next step. You can export the adapter of the last completed round, or continue with “Resume”.',
       crash:
-        'When the program, the isolated process or the computer ends, the run goes on from its last saved step when you resume it. Nothing is trained twice into the result.',
-      one: 'One run at a time. Another can be started when the first has ended, is paused or was stopped.',
+        'If Cloister, the isolated process or the computer shuts down, the run resumes from its last saved step, usually automatically. No training step is applied twice.',
+      one: 'Only one run can train at a time. You can start another when the current run has finished or is paused or stopped.',
     },
     exports: {
       title: 'Exports',
       adapter:
-        '“Export adapter…” writes a folder in PEFT’s layout: adapter_model.safetensors, adapter_config.json and a model card. What was written is read back before Cloister says that it was saved. It can also write the whole model for Ollama, llama.cpp, transformers or ONNX Runtime.',
+        '“Export adapter…” saves a folder in PEFT format: adapter_model.safetensors, adapter_config.json and a model card. Cloister verifies the files after writing them. You can also export the whole model for Ollama, llama.cpp, transformers or ONNX Runtime.',
       report:
-        '“For colleagues…” writes one page for colleagues and the ethics board: what was learned, on whose data, how good it is, what left, who was withdrawn and what is not proved. Another page has all numbers. The desktop app can write both as PDF; in a browser, open the page and print it.',
-      where: 'The desktop app asks where to. In a browser both go to the exports folder in Cloister’s data folder.',
+        '“Report for colleagues…” creates a one-page summary for colleagues and the ethics board. It covers the task, the data, the results, what was sent, withdrawals and what has not been verified. A separate report contains all the figures. The desktop app can save both as PDF. In a browser, open the report and print it.',
+      where:
+        'The desktop app asks where to save an export. In a browser, exports are saved in the “exports” folder in Cloister’s data folder.',
       simulated:
-        'Names of files from simulations begin with SIMULATED, and the files say so inside. Treat an adapter like the data that it learned from: it can carry traces of the text.',
+        'Files from simulations are marked SIMULATED in their names and contents. Protect an adapter as you protect its training data, because it may reveal information from the texts.',
     },
     models: {
       title: 'Models',
       builtIn:
-        'A small model comes with Cloister. Under Models you can add your own from a folder, a GGUF file or a model hub.',
-      hub: 'A download from a hub uses the network. Trust › What left counts it. The mirror and the token for it are in Settings.',
-      try: '“Try it” shows what a model says about a case that you make up, with and without the adapter. What you type is kept nowhere.',
+        'Cloister includes a small model. Under Models, you can add others from a folder, a GGUF file or a model hub.',
+      hub: 'Downloads from a hub use the network and are counted under Trust › Data sent. You can set the hub’s address and access token in Settings.',
+      try: '“Try it” shows a model’s output for a text that you make up, with and without the adapter. What you type is not stored.',
     },
     charts: {
       title: 'Charts and tables',
-      table: 'Every chart is a table as well: press T, or the switch on the chart. Settings decides which comes first.',
-      read: 'With the focus on a chart, the arrow keys go through the rounds and read all values.',
-      copy: 'The menu of a chart copies or exports its numbers as CSV and its picture as PNG.',
+      table:
+        'You can view every chart as a table: press T or use the switch on the chart. Choose the default view in Settings.',
+      read: 'When a chart has the focus, the arrow keys move through the rounds and read out the values.',
+      copy: 'Use a chart’s menu to copy or export its data as CSV, or to export its image as PNG.',
     },
     data: {
       title: 'Your own data',
       import:
-        '“Import dataset…” under Data reads an export of this hospital, searches it for names and numbers that point to a person, and keeps what is left encrypted on this computer.',
+        '“Import dataset…” under Data reads a file exported from your hospital’s systems, checks it for identifiers such as names and ID numbers, and stores the dataset encrypted on this computer.',
       permission:
-        'Before anything learns from a dataset, a data steward says under which approval, for which study and until when. Training stops on the day that ends.',
-      where: 'No row leaves this computer: not in a simulation, and not in a study of adapters.',
+        'Before a study can train on a dataset, a data steward must record the approval, the study and an end date. Training stops when that permission expires. Labelling and test runs on this computer need no approval.',
+      where:
+        'Cloister never sends your rows from this computer. A study sends model updates and statistics. A split study sends encrypted hidden states, from which anyone who can decrypt them can recover the text.',
     },
     studies: {
       title: 'Studies between hospitals',
-      join: 'Open the invitation that the study’s office sent, under Studies. Opening sends nothing. “Terms” says what will be trained, what leaves, and with whom.',
+      join: 'Under Studies, open the invitation from the study office. Opening it sends nothing. The “Terms” tab shows what will be trained, what will be sent and who takes part.',
       agree:
-        'You choose the rows and agree. The server must then prove which program runs on it, before anything is sent and again while it goes on.',
-      left: 'What left is counted twice and written into the audit log: for each study, and in all, over every restart.',
-      gate: '“Close the gate” in the Trust menu ends all connections at once.',
+        'Choose your data and accept the terms. Before any data is sent, and regularly afterwards, the server must pass attestation: a check of signed evidence of its hardware and software. Simulated servers and Flower servers are not attested.',
+      left: 'The isolated process and the network relay each count the bytes sent. The audit log records both counts for each study, and the totals are kept across restarts.',
+      gate: '“Disconnect” in the Trust menu closes all study connections immediately.',
     },
     withdraw: {
-      title: 'Taking people out again',
-      how: '“Withdraw people or data…” takes out one person, a list, a dataset or the whole hospital. You see what it does before it is done.',
-      when: 'Their rows are never read again. A simulation on this computer stops before its next round; a study goes on without them from its next round, or stops, as its terms say.',
+      title: 'Withdrawing patients or data',
+      how: '“Withdraw people or data…” withdraws one patient, a list of patients, a dataset or the whole hospital. You can review the effect before you confirm.',
+      when: 'Withdrawn rows are never used again. A simulation on this computer stops before its next round. Depending on its terms, a study either stops or continues without those rows from the next round.',
       certificate:
-        'A signed certificate names the rounds that had used the rows. What a model learned in them stays learned.',
+        'A signed certificate lists the rounds that used the rows. A withdrawal does not remove what a model has already learned.',
     },
   },
   keyboard: {
-    title: 'Keys',
-    help: 'The same as in the menus',
-    key: 'Key',
-    does: 'What it does',
+    title: 'Keyboard shortcuts',
+    help: 'The menus show the same shortcuts',
+    key: 'Shortcut',
+    does: 'Action',
     menu: 'Menu',
-    tab: 'Tab goes from one control to the next, F6 from one region of the window to the next. Enter and Space press, Escape closes. Arrow keys move within tabs, lists, tables and menus.',
-    browser: 'Closing, quitting and the size of the page are the browser’s own keys.',
+    tab: 'Tab moves to the next control, and F6 to the next region of the window. Enter and Space activate a control, and Escape closes a dialog or menu. Arrow keys move within tabs, lists, tables and menus.',
+    browser: 'Use the browser’s own shortcuts to close, quit and zoom.',
   },
   errors: {
     intro:
-      'Every failure has a code that never changes. This page says what each means and what to do; the sentence that Cloister showed may have said more.',
+      'Every error has a permanent code. This page lists what each code means and what to do. The original error message may give more detail.',
     filter: 'Filter codes',
     code: 'Code',
     title: 'What happened',
     todo: 'What to do',
-    noMatch: 'No code or sentence has “{{text}}” in it.',
-    unknownTitle: 'This version has no code {{code}}.',
-    unknown: 'It may belong to another version of Cloister. All codes of this one are below.',
+    noMatch: 'No errors match “{{text}}”.',
+    unknownTitle: 'This version has no error code {{code}}.',
+    unknown: 'The code may come from another version of Cloister. All codes in this version are listed below.',
     found_one: '{{shown}} code',
     found_other: '{{shown}} codes',
     areas: {
-      APP: 'Window and program',
+      APP: 'Application',
       ENC: 'Isolated process',
       SYS: 'This computer',
       RUN: 'Runs',
@@ -128,160 +130,159 @@ export const help = defineTexts({
       DAT: 'Data',
       REC: 'Approvals and records',
       STU: 'Studies',
-      ATT: 'Proof of the server',
+      ATT: 'Server attestation',
       NET: 'Connection',
     },
   },
   threats: {
-    intro: 'Both sides, because what a program does not protect from is as important as what it does.',
-    holds: 'What holds',
+    intro: 'This page lists what Cloister protects against and what it does not.',
+    holds: 'Protections',
     holdsHelp: 'in this version',
-    not: 'What does not hold',
-    notHelp: 'and what to do about it',
+    not: 'Limits of protection',
+    notHelp: 'and what you can do',
   },
   holds: {
     connection: {
-      title: 'Training opens no connection.',
-      text: 'The process that holds data and adapters loads no networking module, but to the accelerator of a shielded run; a test walks all that it loads.',
+      title: 'The training process opens no network connections.',
+      text: 'The process that holds data and adapters loads no networking module, except to reach the accelerator in shielded training. An automated test checks every module that it loads.',
     },
     leaves: {
-      title: 'Nothing leaves by itself.',
-      text: 'What connects is a study that you agreed to, a model download that you ask for, and a look for new versions where a place for them is set. All of it is counted under Trust › What left.',
+      title: 'Cloister connects only for purposes that you choose.',
+      text: 'Cloister uses the network for studies that you join or run, model downloads that you request, and update checks if an update source is set. This traffic is counted under Trust › Data sent.',
     },
     token: {
-      title: 'A hub token goes to the hub alone.',
-      text: 'It is sent to the address in Settings, follows no redirect, and never comes back to this window.',
+      title: 'Your hub token is sent only to the hub.',
+      text: 'The token is sent only to the address in Settings and is not forwarded on redirects. Once saved, it is never returned to this window.',
     },
     downloads: {
-      title: 'Downloads are checked.',
-      text: 'Each file against the digest in the hub’s list. One that does not match is deleted.',
+      title: 'Downloads are verified.',
+      text: 'Each downloaded file is checked against the hub’s checksum, and is deleted if it does not match.',
     },
     window: {
-      title: 'This window cannot reach out.',
-      text: 'It may open no connection of its own, run no foreign code and use no device, and it knows no path of a file.',
+      title: 'This window is sandboxed.',
+      text: 'The window cannot open its own network connections, run external code, use devices or see file paths.',
     },
     process: {
-      title: 'Data is in a process of its own.',
-      text: 'A fault of the window does not reach the memory of the training. The process gets no token and no proxy.',
+      title: 'Data is handled in an isolated process.',
+      text: 'A fault in the window cannot reach the memory of the training process. That process receives neither the hub token nor the proxy login.',
     },
     calls: {
-      title: 'Every message between the parts is checked.',
-      text: 'Name, size and shape, before anything is done. In a browser the address works once, and other sites are refused.',
+      title: 'Messages between Cloister’s processes are validated.',
+      text: 'Each message’s name, size and structure are checked before it is used. In a browser, the sign-in address works only once, and requests from other websites are refused.',
     },
     files: {
-      title: 'Files from elsewhere are read with care.',
-      text: 'Sizes and counts are checked before memory is used. No code in a model’s files is run.',
+      title: 'External files are treated as untrusted.',
+      text: 'Sizes and counts are checked before memory is allocated. Code in a model’s files is never run.',
     },
     logs: {
-      title: 'Logs hold no contents.',
-      text: 'Event names, counts and codes. Notifications are one of two fixed sentences. What you type under “Try it” is kept nowhere.',
+      title: 'Logs contain no text from records.',
+      text: 'Logs contain event names, counts and codes. Notifications use one of two fixed sentences. What you type under “Try it” is not stored.',
     },
     report: {
-      title: 'The report runs no code.',
-      text: 'One HTML file without scripts, which loads nothing from elsewhere.',
+      title: 'Reports run no code.',
+      text: 'A report is a single HTML file that has no scripts and loads nothing from the network.',
     },
     server: {
-      title: 'A study’s server is accepted only on its evidence.',
-      text: 'It has to run the software that the policy lists, on hardware that says so itself, proved for this connection and again on a timer. Simulated studies prove nothing, and say so everywhere.',
+      title: 'A study’s server must pass attestation.',
+      text: 'The server’s hardware must provide signed evidence that it runs the software listed in the study’s policy. Cloister checks this for each connection and at regular intervals. Simulated servers and Flower servers are not attested, and the study’s terms say so.',
     },
   },
   notHolds: {
     wall: {
-      title: 'A separate process is not a hardware enclave.',
-      text: 'Another program of the same user, or an administrator of this computer, can read the memory of the isolated process. Keep such programs off the computer that holds the data.',
+      title: 'The isolated process is not a hardware enclave.',
+      text: 'An administrator of this computer, or another program running as the same user, can read the isolated process’s memory. Do not run untrusted programs on the computer that holds the data.',
     },
     simulation: {
-      title: 'A simulation protects nothing.',
-      text: 'Its hospitals share one process, and its attestation proves nothing about hardware.',
+      title: 'A simulation provides no protection between hospitals.',
+      text: 'The virtual hospitals share one process, and simulated attestation does not verify any hardware.',
     },
     privacy: {
-      title: 'A model can carry traces of single people.',
-      text: 'Unless noise hid them while it was trained: a study’s terms say so, and how well. Treat other run folders and exported adapters like the data itself.',
+      title: 'A model may reveal information about individual patients.',
+      text: 'Differential privacy limits this risk by adding noise during training. A study’s terms state whether it is used, and how strongly. Without it, protect run folders and exported adapters as you protect the data itself.',
     },
     identifiers: {
-      title: 'The identifiers check misses some.',
-      text: 'Datasets are searched for names and numbers when they are imported; the import says how many the search misses. A file that a study reads directly is not searched. Names of columns and answers appear in reports: put nothing about a person into them.',
+      title: 'The identifier check misses some identifiers.',
+      text: 'Datasets are checked for names and ID numbers on import, and the import page shows how often the check misses them. A file that a study reads directly is not checked. Column names and labels appear in reports, so keep personal information out of them.',
     },
     activity: {
-      title: 'Not everything is in the audit log.',
-      text: 'It holds what is done with your datasets, their records and runs on them. The list “This app” is neither signed nor chained: whoever can write the data folder can change it.',
+      title: 'The audit log does not cover everything.',
+      text: 'The audit log records actions on your datasets, their approvals and the runs that use them. The “App activity” list is not signed or hash-chained, so anyone with write access to the data folder can change it.',
     },
     browser: {
-      title: 'In a browser, Cloister is as private as the browser.',
-      text: 'Its extensions can read the page. Other programs on this computer that serve pages on 127.0.0.1 receive the page’s cookie when this browser visits them. Use a browser profile without extensions.',
+      title: 'In a browser, Cloister is only as private as the browser.',
+      text: 'Browser extensions can read the page. Other programs that serve pages on 127.0.0.1 receive Cloister’s session cookie if you visit them in the same browser. Use a browser profile without extensions.',
     },
     keystore: {
-      title: 'Without a system keystore a token is not encrypted.',
-      text: 'Then, and always in a browser, it is protected by file permissions only. Settings says which it is.',
+      title: 'Without a system keystore, the hub token is not encrypted.',
+      text: 'In that case, and always in a browser, only file permissions protect the token. Settings shows whether the token is encrypted.',
     },
     hub: {
-      title: 'The hub sees who asks.',
-      text: 'A download shows the hub, or the mirror, the address of this computer and the name of the model.',
+      title: 'The model hub sees who downloads a model.',
+      text: 'The hub or mirror learns this computer’s network address and the name of the model.',
     },
     aggregation: {
-      title: 'The server’s enclave sees each adapter.',
-      text: 'Adapters travel sealed, and only the enclave can open them. It sees each hospital’s own, unless the terms ask for secure aggregation: then it sees their sum alone. With two hospitals, each can work out the other’s part.',
+      title: 'Without secure aggregation, the server sees each hospital’s model updates.',
+      text: 'Updates are encrypted in transit and decrypted on the server, inside its enclave if the server is attested. If the terms require secure aggregation, the server sees only the total of the hospitals’ updates. In a study of two hospitals, each can work out the other’s update.',
     },
   },
   limits: {
     simulation: {
       title: 'Simulations',
-      only: 'The app’s simulation trains its hospitals in one process. On the command line they are processes of their own, over the same channel as a real study.',
-      data: 'A file that a study reads directly is not checked for identifiers; an imported dataset is.',
-      turns: 'Virtual hospitals train one after another. The time of a run says little about the time of a real one.',
-      same: 'The same choices give the same numbers on the same computer, with the same number of threads and the same version. On another computer small differences are possible.',
+      only: 'In the app, all virtual hospitals train in one process. On the command line, each has its own process and uses the same encrypted channel as in a real study.',
+      data: 'Imported datasets are checked for identifiers, but a file that a study reads directly is not.',
+      turns: 'Virtual hospitals share one computer, so a simulation’s duration says little about a real study’s.',
+      same: 'The same settings give identical results on the same computer, with the same number of threads and the same version of Cloister. Results on another computer may differ slightly.',
     },
     numbers: {
-      title: 'Reading the numbers',
+      title: 'Interpreting results',
       interval:
-        'The 95% interval of an accuracy comes from the number of test rows. It does not cover what another seed or another split would give. Make several runs before you rely on a small difference.',
+        'The 95% confidence interval of an accuracy reflects only the size of the test set, not the variation between random seeds or data splits. Repeat a run with several seeds before you rely on a small difference.',
       difference:
-        'The interval of a difference is a paired one where the run recorded its results by row; runs of older versions have a wider one.',
-      perplexity: 'Perplexity has no interval.',
+        'The confidence interval of a difference is paired if the run recorded both models’ results for each row. Comparisons between runs, and runs from older versions, use an unpaired interval, which tends to be wider.',
+      perplexity: 'Perplexity is reported without a confidence interval.',
       names:
-        'Long names are shortened in charts; the tables have them whole. From about 37 hospitals on, two lines can look the same.',
+        'Charts shorten long names, and tables show them in full. With about 37 or more hospitals, two lines can look the same.',
     },
     models: {
       title: 'Models and adapters',
       kinds:
-        'BERT and its relatives (RoBERTa, DistilBERT, MPNet, ModernBERT, DeBERTa), Llama, Mistral, Qwen, GLM and GPT-2 are trained; others are refused by name.',
-      gguf: 'GGUF in F32, F16, BF16, Q4_0 to Q8_0 and K-quants such as Q4_K_M. Models in several parts are refused.',
+        'Cloister trains BERT and its relatives (RoBERTa, DistilBERT, MPNet, ModernBERT, DeBERTa), Llama, Mistral, Qwen, Gemma 3, Phi-3, Phi-4, GLM and GPT-2. Other architectures are refused.',
+      gguf: 'GGUF files can use F32, F16, BF16, Q4_0 to Q8_0, and K-quants such as Q4_K_M. Multi-part GGUF files are refused.',
       adapters:
-        'LoRA, P-tuning v2 and classification heads. The command line also trains prompts, DoRA, and LoRA on embeddings.',
-      dropout: 'Attention probabilities are not dropped in training; hidden values and adapter inputs are.',
-      text: 'Written answers are compared with the expected ones at the end; rounds report loss and perplexity. What an answer adds to its input is found by comparing words: a false statement without a number or name is not.',
+        'The app trains LoRA, P-tuning v2 and classification heads. The command line also supports prompt tuning, DoRA and LoRA on embeddings.',
+      dropout: 'Dropout is applied to hidden states and adapter inputs, but not to attention probabilities.',
+      text: 'Generated text is scored against the reference text only at the end of a run. Rounds report loss and perplexity. Content that the model adds to its input is detected by comparing words, so a false statement without a number or name goes undetected.',
     },
     hub: {
       title: 'Model hubs',
-      tested:
-        'Downloads were tested against an imitation of the public hub on one computer, not against huggingface.co itself.',
-      names: 'Old models without an organisation need their current name: openai-community/gpt2 instead of gpt2.',
-      one: 'One download of a model at a time. Two programs that load the same one disturb each other; the check of the digests then refuses the file.',
+      tested: 'Downloads were tested against a local imitation of the public hub, not against huggingface.co itself.',
+      names: 'Enter a model’s full name, including its organisation: openai-community/gpt2, not gpt2.',
+      one: 'If two programs download the same model at once, the checksum test may reject the file. Download a model in one program at a time.',
     },
     folder: {
       title: 'The data folder',
-      lock: 'One program at a time uses it, as far as one computer can tell. Do not share it between computers or containers.',
+      lock: 'Only one instance of Cloister can use a data folder at a time, but the lock works only within one computer. Do not share the folder between computers or containers.',
       killed:
-        'On macOS and Windows, after the program was killed, another program may be taken for it until that one ends. Restarting the computer helps.',
+        'On macOS and Windows, the folder can stay locked after Cloister is force-quit, if another program reuses its process ID. Restart the computer to release the lock.',
     },
   },
   about: {
-    title: 'This program',
+    title: 'Version and system',
     version: 'Cloister',
     shell: 'Runs as',
-    shells: { electron: 'desktop app', browser: 'page in a browser' },
+    shells: { electron: 'desktop app', browser: 'web page in a browser' },
     platform: 'System',
     computer: 'Computer',
     computerValue_one: '{{cores}} core, {{memory}} of memory',
     computerValue_other: '{{cores}} cores, {{memory}} of memory',
     copy: 'Copy',
-    copied: 'Copied the versions.',
+    copied: 'Version information copied.',
     licences: 'Licences',
-    own: 'Cloister is under the Apache License 2.0.',
+    own: 'Cloister is licensed under the Apache License 2.0.',
     others:
-      'Third-party software and its licences are listed in the file THIRD-PARTY-LICENCES.txt that is installed with it.',
-    sample: 'The model and the typeface that come with it, and who made them, are named in the file NOTICE.',
-    use: 'Use',
-    research: 'For research. Not for care decisions.',
+      'Third-party software and its licences are listed in THIRD-PARTY-LICENCES.txt, which is installed with Cloister.',
+    sample: 'The NOTICE file credits the included model and typeface.',
+    use: 'Intended use',
+    research: 'For research only. Not for care decisions.',
   },
 });
