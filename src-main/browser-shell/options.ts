@@ -2,8 +2,17 @@
 
 import { parseArgs } from 'node:util';
 
-export const usage =
-  "Run Cloister in a browser on this computer.\n\n  npm run start:browser -- [--port N] [--open]\n\n  --port N  the port to listen on, 1024 to 65535 (default: any free port)\n  --open    also open the address in this computer's browser\n\nCloister listens only on 127.0.0.1. To use it from another computer, forward the port over SSH, with the same number on both ends:\n  ssh -L N:127.0.0.1:N computer\nModels, runs and settings are stored in CLOISTER_HOME if it is set, and otherwise in your application data folder.\n";
+export const usage = `Run Cloister in a browser on this computer.
+
+  npm run start:browser -- [--port N] [--open]
+
+  --port N  the port to listen on, 1024 to 65535 (default: any free port)
+  --open    also open the address in this computer's browser
+
+Cloister listens only on 127.0.0.1. To use it from another computer, forward the port over SSH, with the same number on both ends:
+  ssh -L N:127.0.0.1:N computer
+Models, runs and settings are stored in CLOISTER_HOME if it is set, and otherwise in your application data folder.
+`;
 
 export type ShellOptions = { readonly port: number; readonly isOpening: boolean };
 type ParsedOptions =

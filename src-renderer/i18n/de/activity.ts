@@ -151,7 +151,7 @@ export const activity: Texts<typeof english> = {
       'agreement-recorded': 'Vereinbarung eingetragen',
       'consent-recorded': 'Freigabe eingetragen',
       'consent-withdrawn': 'Freigabe widerrufen',
-      'records-withdrawn': 'Personen oder Daten zurückgezogen',
+      'records-withdrawn': 'Patientendaten oder Datensätze widerrufen',
       'certificate-issued': 'Bescheinigung ausgestellt',
       'study-joined': 'Studie beigetreten',
       'software-approved': 'Neue Serversoftware freigegeben',

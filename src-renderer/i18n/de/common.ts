@@ -61,7 +61,7 @@ export const common: Texts<typeof english> = {
   startSimulation: 'Simulation starten',
   state: 'Status',
   study: 'Studie',
-  takenOut: 'Zurückgezogen',
+  takenOut: 'Widerrufen',
   text: 'Text',
   time: 'Zeit',
   tryIt: 'Ausprobieren',

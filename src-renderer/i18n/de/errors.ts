@@ -258,7 +258,7 @@ export const errors: Texts<typeof english> = {
     todo: 'Die Seite des Datensatzes unter „Daten“ zeigt, welche Genehmigung fehlt oder abgelaufen ist und wie viel Privacy-Budget bleibt. Die Studie kann erst damit trainieren, wenn eine datenverantwortliche Person das behoben hat.',
   },
   'people-withdrawn': {
-    title: 'Das Training wurde gestoppt, weil Personen aus dem Datensatz zurückgezogen wurden.',
+    title: 'Das Training wurde gestoppt, weil Patientendaten in diesem Datensatz widerrufen wurden.',
     todo: 'Starten Sie eine neue Simulation, die deren Zeilen ausschließt. In einer Studie kann eine datenverantwortliche Person ohne diese Zeilen fortfahren oder die Studie verlassen.',
   },
   'record-missing': {

@@ -82,7 +82,7 @@ export const help: Texts<typeof english> = {
       permission:
         'Bevor eine Studie mit einem Datensatz trainieren darf, trägt eine datenverantwortliche Person das Votum, die Studie und ein Enddatum ein. Läuft diese Freigabe ab, endet das Training. Labelvergabe und Testläufe auf diesem Computer brauchen kein Votum.',
       where:
-        'Cloister sendet Ihre Zeilen nie von diesem Computer. Eine Studie sendet Modell-Updates und Statistiken. Eine Studie mit Split Learning sendet verschlüsselte Hidden States. Wer diese entschlüsseln kann, kann den Text rekonstruieren.',
+        'Cloister sendet nie die Zeilen Ihrer Datensätze. Eine Studie sendet Modell-Updates und Statistiken. Eine Studie mit Split Learning sendet verschlüsselte Hidden States. Wer diese entschlüsseln kann, kann den Text rekonstruieren.',
     },
     studies: {
       title: 'Studien zwischen Krankenhäusern',
@@ -93,9 +93,9 @@ export const help: Texts<typeof english> = {
       gate: '„Trennen“ im Menü „Vertrauen“ schließt sofort alle Verbindungen von Studien.',
     },
     withdraw: {
-      title: 'Personen oder Daten zurückziehen',
-      how: 'Mit „Personen oder Daten herausnehmen …“ ziehen Sie eine Person, eine Liste von Personen, einen Datensatz oder das ganze Krankenhaus zurück. Vor dem Bestätigen sehen Sie die Auswirkungen.',
-      when: 'Zurückgezogene Zeilen werden nie wieder verwendet. Eine Simulation auf diesem Computer stoppt vor ihrer nächsten Runde. Eine Studie stoppt je nach ihren Bedingungen oder läuft ab der nächsten Runde ohne diese Zeilen weiter.',
+      title: 'Patientendaten widerrufen',
+      how: 'Mit „Patientendaten oder Datensätze widerrufen …“ widerrufen Sie die Daten einer Person, einer Liste von Personen, eines Datensatzes oder des ganzen Krankenhauses. Vor dem Bestätigen sehen Sie die Auswirkungen.',
+      when: 'Widerrufene Zeilen werden nie wieder verwendet. Eine Simulation auf diesem Computer stoppt vor ihrer nächsten Runde. Eine Studie stoppt je nach ihren Bedingungen oder läuft ab der nächsten Runde ohne diese Zeilen weiter.',
       certificate:
         'Eine signierte Bescheinigung nennt die Runden, in denen die Zeilen verwendet wurden. Ein Widerruf entfernt nicht, was ein Modell bereits gelernt hat.',
     },

@@ -81,7 +81,7 @@ export const help = defineTexts({
       permission:
         'Before a study can train on a dataset, a data steward must record the approval, the study and an end date. Training stops when that permission expires. Labelling and test runs on this computer need no approval.',
       where:
-        'Cloister never sends your rows from this computer. A study sends model updates and statistics. A split study sends encrypted hidden states, from which anyone who can decrypt them can recover the text.',
+        'Cloister never sends the rows of your datasets. A study sends model updates and statistics. A split study sends encrypted hidden states, from which anyone who can decrypt them can recover the text.',
     },
     studies: {
       title: 'Studies between hospitals',
@@ -93,7 +93,7 @@ export const help = defineTexts({
     },
     withdraw: {
       title: 'Withdrawing patients or data',
-      how: '“Withdraw people or data…” withdraws one patient, a list of patients, a dataset or the whole hospital. You can review the effect before you confirm.',
+      how: '“Withdraw patients or data…” withdraws one patient, a list of patients, a dataset or the whole hospital. You can review the effect before you confirm.',
       when: 'Withdrawn rows are never used again. A simulation on this computer stops before its next round. Depending on its terms, a study either stops or continues without those rows from the next round.',
       certificate:
         'A signed certificate lists the rounds that used the rows. A withdrawal does not remove what a model has already learned.',
