@@ -4,18 +4,18 @@ import type { exporting as english } from '../en/exporting.ts';
 import type { Texts } from '../texts.ts';
 
 export const exporting: Texts<typeof english> = {
-  title: 'Für welches Programm exportieren?',
+  title: 'Exportformat wählen',
   label: 'Format',
-  adapter: { title: 'Cloister oder PEFT', help: 'Nur der Adapter. Klein; er braucht sein Basismodell.' },
+  adapter: { title: 'Cloister oder PEFT', help: 'Nur der Adapter: eine kleine Datei, die ihr Basismodell benötigt.' },
   gguf: { title: 'Ollama oder llama.cpp', help: 'Das ganze Modell in einer GGUF-Datei (F16), mit Modelfile.' },
-  smallGguf: { title: 'Ollama oder llama.cpp, halb so groß', help: 'Dasselbe, auf 8 Bit gerundet (Q8_0).' },
-  ggufLora: { title: 'llama.cpp, neben dem Basismodell', help: 'Nur der Adapter, als GGUF-LoRA.' },
+  smallGguf: { title: 'Ollama oder llama.cpp, halb so groß', help: 'Das ganze Modell in einer GGUF-Datei, auf 8 Bit quantisiert (Q8_0).' },
+  ggufLora: { title: 'llama.cpp, nur Adapter', help: 'Eine GGUF-LoRA-Datei, die ihr Basismodell benötigt.' },
   safetensors: { title: 'transformers oder vLLM', help: 'Das ganze Modell als safetensors.' },
-  onnx: { title: 'ONNX Runtime', help: 'Das ganze Modell. Mit dem beiliegenden Skript gibt es dieselben Antworten.' },
+  onnx: { title: 'ONNX Runtime', help: 'Das ganze Modell. Das beiliegende Skript liefert dieselben Vorhersagen wie Cloister.' },
   classifier: {
     title: 'transformers',
-    help: 'Das ganze Modell als safetensors. Antworten können dort abweichen: Fenster, Kalibrierung und Schwelle fehlen.',
+    help: 'Das ganze Modell als safetensors. Vorhersagen können abweichen, da transformers Textfenster, Kalibrierung und Schwellenwert von Cloister nicht anwendet.',
   },
   caution:
-    'Ein Modell kann verraten, woraus es gelernt hat, und andere Programme maskieren keine Identifikatoren. Geben Sie es mit Bedacht weiter.',
+    'Ein Modell kann seine Trainingsdaten preisgeben, und andere Programme schwärzen keine Identifikatoren. Geben Sie das Modell mit Bedacht weiter.',
 };
