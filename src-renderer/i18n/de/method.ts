@@ -4,32 +4,32 @@ import type { method as english } from '../en/method.ts';
 import type { Texts } from '../texts.ts';
 
 export const method: Texts<typeof english> = {
-  title: 'Wie Krankenhäuser gemeinsam trainieren',
+  title: 'Trainingsverfahren',
   federated: 'Föderiert',
   federatedHelp:
-    'Jedes Krankenhaus lernt aus seinen eigenen Zeilen, Schritt für Schritt mit den anderen. Übertragen werden nur ein kleiner Adapter und seine Änderungen.',
-  masks: 'Maskieren, was jedes Krankenhaus sendet',
+    'Die Krankenhäuser trainieren synchron, jedes mit seinen eigenen Daten. Sie tauschen einen kleinen Adapter und seine Updates aus, keine Akten.',
+  masks: 'Sichere Aggregation verwenden',
   masksHelp:
-    'Ab drei Krankenhäusern: Der Server sieht nur ihre Summe. Rauschen, falls gewählt, wird geteilt und kostet weniger Genauigkeit.',
-  split: 'Geteilt',
+    'Der Server sieht nur die Summe der Updates aller Krankenhäuser. Erfordert mindestens drei Krankenhäuser. Differential Privacy, falls gewählt, kostet dann weniger Genauigkeit.',
+  split: 'Split Learning',
   splitHelp:
-    'Jedes Krankenhaus berechnet einmal die ersten Schichten des Modells. Der Server trainiert die übrigen mit dem, was herauskommt. Für Krankenhäuser mit schwachen Computern.',
+    'Jedes Krankenhaus berechnet einmal die ersten Schichten des Modells. Der Server trainiert die übrigen mit deren Ausgabe. Geeignet für Krankenhäuser mit langsamen Computern.',
   splitLeaves:
-    'Was ein Krankenhaus in einer geteilten Studie verlässt, lässt sich in Text zurückverwandeln. Es ist versiegelt, und nur ein Server, dessen Hardware sich ausgewiesen hat, darf es öffnen.',
+    'Bei Split Learning senden Krankenhäuser Hidden States, aus denen sich der Text rekonstruieren lässt. Sie werden verschlüsselt und in einer echten Studie nur an einen Server gesendet, der die Hardware-Attestierung besteht.',
   combinedSplit:
-    'keines: hinter Schicht {{layers}} mit dem trainiert, was die ersten Schichten aus allen Zeilen machten, in einem Prozess',
+    'keines: Die Schichten nach Schicht {{layers}} wurden mit den Hidden States aller Zeilen in einem Prozess trainiert',
   states: {
     compute: 'Berechnet',
     send: 'Gesendet',
     both: 'Von den Krankenhäusern berechnet und gesendet',
     bytes: '{{done}} von {{total}} · {{share}}',
   },
-  cut: 'Schichten, die in den Krankenhäusern bleiben',
-  cutHelp: 'Leer: die Hälfte. Der Server trainiert mindestens eine.',
-  cutHelpOf: 'Leer: die Hälfte. {{model}} hat {{layers}}; der Server trainiert mindestens eine.',
+  cut: 'Von den Krankenhäusern berechnete Schichten',
+  cutHelp: 'Standard: die Hälfte der Schichten. Der Server trainiert mindestens eine.',
+  cutHelpOf: 'Standard: die Hälfte der Schichten. {{model}} hat {{layers}}; der Server trainiert mindestens eine.',
   tooDeep:
-    'Höchstens {{most}} Schichten dieses Modells können in den Krankenhäusern bleiben: Der Server trainiert mindestens eine.',
+    'Die Krankenhäuser können höchstens {{most}} Schichten dieses Modells berechnen, da der Server mindestens eine trainieren muss.',
   oneLayer: 'Dieses Modell hat eine Schicht und lässt sich nicht teilen.',
-  spf: 'Anteil der eigenen Gewichte des Modells, der trainiert wird',
-  spfHelp: 'Die Köpfe und Zeilen mit den größten Gewichten (SPF), neben dem Adapter. Leer: nur der Adapter.',
+  spf: 'Trainierter Anteil der Basismodell-Gewichte',
+  spfHelp: 'Trainiert zusätzlich die Attention-Heads und Matrixzeilen mit den größten Gewichten (SPF). Leer lassen, um nur den Adapter zu trainieren.',
 };

@@ -3,20 +3,20 @@
 import { defineTexts } from '../texts.ts';
 
 export const method = defineTexts({
-  title: 'How hospitals train together',
+  title: 'Training method',
   federated: 'Federated',
   federatedHelp:
-    'Each hospital learns from its own rows, step by step with the others. Only a small adapter and what changes it travel.',
-  masks: 'Mask what each hospital sends',
+    'Hospitals train synchronously, each on its own data. They exchange a small adapter and its updates, not records.',
+  masks: 'Use secure aggregation',
   masksHelp:
-    'With three hospitals or more: the server sees only their sum. Noise, if you choose it, is shared and costs less accuracy.',
-  split: 'Split',
+    'The server sees only the total of all hospitals’ updates. Requires at least three hospitals. Differential privacy, if used, then costs less accuracy.',
+  split: 'Split learning',
   splitHelp:
-    'Each hospital computes the first layers of the model, once. The server trains the others on what comes out of them. For hospitals with weak computers.',
+    'Each hospital computes the model’s first layers once. The server trains the remaining layers on their output. Suits hospitals with slow computers.',
   splitLeaves:
-    'What leaves a hospital in a split study can be turned back into text. It is sealed, and only a server whose hardware has proved itself may open it.',
+    'In split learning, hospitals send hidden states, from which the text can be reconstructed. They are encrypted and, in a real study, sent only to a server that passes hardware attestation.',
   // Shown in a run's record, in place of the aggregation rule.
-  combinedSplit: 'none: trained behind layer {{layers}} on what the first layers made of all rows, inside one process',
+  combinedSplit: 'none: the layers after layer {{layers}} were trained on the hidden states of all rows, in one process',
   // The progress of computing and sending hidden states.
   states: {
     compute: 'Computed',
@@ -24,11 +24,11 @@ export const method = defineTexts({
     both: 'Computed and sent by the hospitals',
     bytes: '{{done}} of {{total}} · {{share}}',
   },
-  cut: 'Layers that stay at the hospitals',
-  cutHelp: 'Empty: half of them. The server trains at least one.',
-  cutHelpOf: 'Empty: half of them. {{model}} has {{layers}}; the server trains at least one.',
-  tooDeep: 'At most {{most}} layers of this model can stay at the hospitals: the server trains at least one.',
+  cut: 'Layers computed by the hospitals',
+  cutHelp: 'Default: half of the layers. The server trains at least one.',
+  cutHelpOf: 'Default: half of the layers. {{model}} has {{layers}}; the server trains at least one.',
+  tooDeep: 'Hospitals can compute at most {{most}} layers of this model, because the server must train at least one.',
   oneLayer: 'This model has one layer and cannot be split.',
-  spf: 'Share of the model’s own weights that is trained',
-  spfHelp: 'The heads and rows with the largest weights (SPF), beside the adapter. Empty: the adapter alone.',
+  spf: 'Share of base model weights to train',
+  spfHelp: 'Also trains the attention heads and matrix rows with the largest weights (SPF). Leave blank to train only the adapter.',
 });
