@@ -1,8 +1,9 @@
-"""Answers with the model in this folder as Cloister does: windows, word counts, calibration and threshold.
+"""Runs the model in this folder as Cloister does, with text windows, word features, calibration and threshold.
 
     python classify.py "A text" ["Its pair"]
 
-or `Classifier(folder)(text)`. Needs onnxruntime, tokenizers and safetensors. It masks no identifiers.
+In Python, call `Classifier(folder)(text)`. Requires onnxruntime, tokenizers and safetensors.
+This script does not redact identifiers.
 """
 
 import collections, json, math, pathlib, re, sys, unicodedata, zlib
@@ -80,7 +81,7 @@ def decide(logits, decision):
 
 
 def words_in(text):
-    """Where each word begins and ends: a run of letters and digits, or any other sign or Chinese or Japanese character."""
+    """Finds each word's start and end. A word is a run of letters and digits, one symbol, or one Chinese or Japanese character."""
     def kind(letter):
         category = unicodedata.category(letter)
         if letter.isspace() or category in ("Cc", "Cf"):
@@ -90,7 +91,7 @@ def words_in(text):
 
 
 def best_tags(logits):
-    """Viterbi: the likeliest tags in which every I continues its label. 0 is O; label n has 2n + 1 for B and 2n + 2 for I."""
+    """Finds the most likely valid BIO tags (Viterbi). Tag 0 is O; label n has 2n + 1 for B and 2n + 2 for I."""
     tags = numpy.arange(logits.shape[1])
     scores, paths = numpy.where(tags == 0, 0, -numpy.inf), []
     for row in logits:
@@ -114,7 +115,7 @@ class Classifier:
         self.words = {name: tensor.tolist() for name, tensor in words.items()}
 
     def windows(self, texts):
-        """Token ids and token types of each window."""
+        """Returns the token ids and token types of each window."""
         card, tokenizer = self.card, self.tokenizer
         if "window" not in card:
             tokenizer.enable_truncation(card["maxTokens"], strategy="only_second" if card.get("task") == "context" else "longest_first")
@@ -137,12 +138,12 @@ class Classifier:
     def logits(self, ids, types):
         given = {"input_ids": ids, "token_type_ids": types, "attention_mask": [1] * len(ids)}
         inputs = {name: numpy.array([row], numpy.int64) for name, row in given.items()}
-        # They count for `probabilities` only. Here they are added once the windows are pooled.
+        # Word logits affect only the `probabilities` output, so pass zeros. They are added after the windows are pooled.
         inputs["word_logits"] = numpy.zeros((1, len(self.card["labels"])), numpy.float32)
         return self.session.run(["logits"], {one.name: inputs[one.name] for one in self.session.get_inputs()})[0][0]
 
     def spans(self, text):
-        """`start` and `end` count the characters of the text."""
+        """Returns the entities in a text. `start` and `end` are character offsets."""
         ids_of = lambda word: self.tokenizer.encode(" " + unicodedata.normalize("NFC", word), add_special_tokens=False).ids
         tokenize = lambda part: [token for start, end in words_in(part) for token in ids_of(part[start:end])]
         first, *_, last = self.tokenizer.encode("").ids
@@ -162,7 +163,7 @@ class Classifier:
         return {"spans": found}
 
     def __call__(self, *texts):
-        """The label or labels of one text or pair, and the probability of each label; or the spans of one text."""
+        """Returns the predicted labels and their probabilities for a text or pair, or the entities in a text."""
         if self.card.get("pooling") == "tokens":
             return self.spans(*texts)
         rows = numpy.array([self.logits(*window) for window in self.windows(texts)], numpy.float64)

@@ -25,7 +25,7 @@ rounds = 5
 
 
 def cloister(*words: str, wait: bool = True) -> subprocess.Popen[str]:
-    """Runs a command of this checkout; its output goes to a file named after it."""
+    """Runs a Cloister command from this checkout and writes its output to a log file named after the command."""
     log = work / f"{words[0]}-{Path(words[1]).stem}.log"
     command = ["node", str(checkout / "bin/cloister.js"), *words]
     with log.open("w") as out:
@@ -41,7 +41,7 @@ def free_port() -> int:
         return int(found.getsockname()[1])
 
 
-# 1. Each hospital has its own rows; nobody trains on those of the test.
+# 1. Give each hospital its own rows, and keep a test set that no hospital trains on.
 work.mkdir(parents=True)
 os.environ.update(CLOISTER_HOME=str(work / "home"), FLWR_HOME=str(work / "flwr"), FLWR_TELEMETRY_ENABLED="0")
 with (checkout / "assets/samples/sample-pairs.csv").open(encoding="utf-8", newline="") as table:
@@ -53,7 +53,7 @@ for name, chosen in parts.items():
     with (work / f"{name}.csv").open("w", encoding="utf-8", newline="") as table:
         csv.writer(table).writerows([head, *(rows[row] for row in chosen)])
 
-# 2. The app is built once; the study names it, and hospitals approve both.
+# 2. Build the app once. The study refers to the app, and the hospitals approve both.
 shutil.copytree(here, work / "app")
 subprocess.run(["flwr", "build"], cwd=work / "app", check=True)
 bundle = next((work / "app").glob("*.fab"))
@@ -64,9 +64,9 @@ cloister(
 )  # fmt: skip
 terms = json.loads((work / "study/flower/flower-study.json").read_text())["terms"]
 
-# 3. A SuperLink, and the app on it.
+# 3. Start a SuperLink and run the app on it.
 port = free_port()
-# What the app needs is installed beside Flower already.
+# The app's dependencies are already installed in Flower's environment.
 superlink = ["flower-superlink", "--insecure", "--port", str(port), "--disable-runtime-dependency-installation"]
 started = [subprocess.Popen(superlink, cwd=work)]
 (work / "flwr").mkdir(exist_ok=True)
@@ -81,7 +81,7 @@ for _ in range(60):
 config = f'study="{work}/study/flower" out="{work}/adapters"'
 subprocess.run(["flwr", "run", ".", "--run-config", config], cwd=work / "app", check=True)
 
-# 4. The hospitals: two on Cloister, one with Flower's own node.
+# 4. Start the hospitals: two with Cloister and one with Flower's SuperNode.
 joined = []
 for name in hospitals[:2]:
     invitation = f"{name}.cloister-study"
@@ -100,7 +100,7 @@ started.append(
 for hospital in joined:
     hospital.wait()
 
-# 5. What came of it, on rows that nobody trained on.
+# 5. Evaluate the result on the test set.
 flags = [word for column, value in columns.items() for word in (f"--{column}", value)]
 cloister("evaluate", "--adapter", f"adapters/round-{rounds}", "--model", "minilm-med", "--data", "test.csv", "--task", "pair", "--part", "all", *flags)  # fmt: skip
 print(next(work.glob("evaluate-*.log")).read_text())

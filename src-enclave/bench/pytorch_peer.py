@@ -33,7 +33,7 @@ import torch  # noqa: E402
 import transformers  # noqa: E402
 from safetensors.torch import load_file  # noqa: E402
 
-# Only answers may reach stdout: libraries that print are sent to stderr.
+# Stdout is reserved for responses, so library output is redirected to stderr.
 ANSWERS = os.fdopen(os.dup(1), "w", buffering=1)
 os.dup2(2, 1)
 
@@ -41,7 +41,7 @@ transformers.utils.logging.disable_progress_bar()
 
 
 def load_gguf(path):
-    """The model of a GGUF file: through transformers when it can, else dequantised here."""
+    """Loads a GGUF model with transformers if possible, and otherwise dequantises it directly."""
     try:
         return transformers.AutoModelForCausalLM.from_pretrained(
             os.path.dirname(os.path.abspath(path)),
@@ -49,7 +49,7 @@ def load_gguf(path):
             dtype=torch.float32,
             local_files_only=True,
         ), "transformers"
-    except Exception as error:  # An unsupported version pairing: read the tensors ourselves.
+    except Exception as error:  # These library versions are incompatible, so read the tensors directly.
         print(f"transformers could not read the GGUF file ({error}); dequantising it here", file=sys.stderr)
         return dequantise_llama(path), "gguf"
 
@@ -126,7 +126,7 @@ def with_adapter(model, case):
 
 
 def load_encoder(folder, **options):
-    """The built-in encoder in float32, without dropout."""
+    """Loads the built-in encoder in float32, without dropout."""
     raw = load_file(os.path.join(folder, "model.safetensors"))
     scaled = lambda name: raw[name].float() * raw[f"{name}_scale"].view(-1, 1)  # noqa: E731
     state = {name: scaled(name) if f"{name}_scale" in raw else raw[name] for name in raw}
@@ -149,7 +149,7 @@ class HiddenStates(torch.nn.Module):
 
 
 def in_onnx_runtime(folder, threads):
-    """Exported, and fused by the runtime's own optimizer for transformers."""
+    """Exports the encoder to ONNX and fuses it with ONNX Runtime's transformer optimiser."""
     import onnxruntime
     from onnxruntime.transformers import optimizer
 
@@ -169,7 +169,7 @@ def in_onnx_runtime(folder, threads):
 
 
 class Reader:
-    """As sentence-transformers reads: sorted by length, 32 at a time, each batch padded to its longest, the mean of the tokens."""
+    """Embeds texts as sentence-transformers does: sorted by length, in padded batches of 32, with mean pooling."""
 
     def __init__(self, folder, peer, threads):
         self.tokenizer = tokenizers.Tokenizer.from_file(os.path.join(folder, "tokenizer.json"))
@@ -231,7 +231,7 @@ def reset_peak_memory():
         with open("/proc/self/clear_refs", "w") as file:
             file.write("5")
     except OSError:
-        pass  # Not Linux, or not allowed: the peak then includes loading.
+        pass  # The peak cannot be reset (not Linux, or not permitted), so it includes loading.
 
 
 def memory_bytes(field):

@@ -1,4 +1,4 @@
-"""PyTorch + PEFT on the conversations of chat-peer.ts: transformers' own template, trainer and generation, and rouge-score."""
+"""The PyTorch + PEFT reference for chat-peer.ts. It uses transformers' chat template, trainer and generation, and rouge-score."""
 import json, sys
 
 import torch
@@ -40,7 +40,7 @@ optimizer = torch.optim.AdamW(trained.values(), lr=job["learningRate"], weight_d
 schedule = get_linear_schedule_with_warmup(optimizer, 0, steps)
 losses = []
 for batch in job["batches"]:
-    # The line break behind the token that ends the answer is not learned.
+    # Drop the line break after the response's end token, so that it is not trained on.
     rows = [(ids_of(row)[:-1], len(ids_of(row[:-1], add_generation_prompt=True))) for row in batch]
     learned = sum(len(ids) - start for ids, start in rows)
     losses.append(0)

@@ -1,5 +1,5 @@
-"""Makes the golden numbers of Gemma 3 and Phi-3, and the checkpoints in PyTorch's own format, in the layout that
-tests/fixtures/golden/README.md describes. Run from the repository's root, with torch, transformers and peft."""
+"""Generates the golden values for Gemma 3 and Phi-3, and the checkpoints in PyTorch's format, in the layout that
+tests/fixtures/golden/README.md describes. Run it from the repository root, with torch, transformers and peft."""
 
 import copy, json, pathlib, platform
 
@@ -88,7 +88,7 @@ def golden_lora(name, base, batch):
 
 
 def torch_files():
-    """With what old checkpoints have: matrices that lie transposed, shared storage, parts of a storage, integer buffers."""
+    """Writes checkpoints with legacy features: transposed matrices, shared storage, storage slices and integer buffers."""
     torch.manual_seed(7)
     folder = ROOT / 'torch'
     folder.mkdir(exist_ok=True)

@@ -1,4 +1,4 @@
-"""Loads adapters with PEFT, tells their logits, and saves them again, for peft-round-trip.ts. A line of the input is one adapter."""
+"""Loads adapters with PEFT, prints their logits and saves them again, for peft-round-trip.ts. Each input line is one adapter."""
 
 import json
 import sys
@@ -18,5 +18,5 @@ for line in sys.stdin:
         logits = adapted(input_ids=torch.tensor([ids])).logits[0].tolist()
         adapted.save_pretrained(out)
         print(json.dumps(logits), flush=True)
-    except Exception as error:  # whatever PEFT throws is the answer
+    except Exception as error:  # Report any PEFT error as the result.
         print(json.dumps(f"{type(error).__name__}: {error}"), flush=True)

@@ -1,7 +1,7 @@
-"""What transformers makes of some texts, for published-models.ts: their token ids, the last hidden states of some of them and, of a
-classifier, its logits. Each line of the input asks for one model and gets one line back: nothing, or what went wrong.
+"""Computes reference outputs with transformers for published-models.ts: token ids, the last hidden states of some texts,
+and a classifier's logits. Each input line requests one model. Each output line is empty or has an error message.
 
-The tokenizer comes from the hub as transformers gets it, the weights from a folder where the same files lie already.
+The tokenizer is loaded from the hub, and the weights from a local folder that already has the same files.
 """
 
 import json
@@ -36,5 +36,5 @@ for line in sys.stdin:
     try:
         answer(**json.loads(line))
         print(flush=True)
-    except Exception as error:  # whatever transformers throws is the answer
+    except Exception as error:  # Report any transformers error as the result.
         print(f"{type(error).__name__}: {error}".replace("\n", " "), flush=True)

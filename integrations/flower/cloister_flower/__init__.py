@@ -1,1 +1,1 @@
-"""A Flower app for hospitals that run Cloister, alone or with clients on PyTorch and PEFT."""
+"""A Flower app for hospitals that run Cloister, optionally together with clients that use PyTorch and PEFT."""

@@ -1,4 +1,4 @@
-"""Asks a hospital again that has not answered."""
+"""Resends messages to hospitals that have not replied."""
 
 from __future__ import annotations
 
@@ -10,14 +10,17 @@ from flwr.app import Message
 from flwr.serverapp import Grid
 
 PULL_EVERY = 3.0
-# Of ErrorCode in flwr/common/constant.py: the message, its answer or its hospital is not there.
+# ErrorCode values from flwr/common/constant.py: the message, the reply or the node is unavailable.
 AWAY = (3, 4, 5)
 
 
 class PatientGrid:
-    """A SuperLink hands out each message once, so one that is cut on its way is lost. After `patience` seconds without an answer
-    the hospital is asked again; the first answer counts. For a hospital that is away the SuperLink answers itself, with an error:
-    that is no answer, and the hospital is asked again when it is back. Everything else is the grid's own."""
+    """Wraps a Grid and resends a message after `patience` seconds without a reply. The first reply is used.
+
+    A SuperLink delivers each message only once, so an interrupted delivery is lost. If a hospital is offline, the
+    SuperLink replies with an error. That error is ignored, and the message is resent when the hospital reconnects.
+    All other calls are delegated to the wrapped grid.
+    """
 
     def __init__(self, grid: Grid, patience: float, pull_every: float = PULL_EVERY) -> None:
         self._grid = grid
@@ -28,7 +31,7 @@ class PatientGrid:
         return getattr(self._grid, name)
 
     def send_and_receive(self, messages: Iterable[Message], *, timeout: float | None = None) -> Iterable[Message]:
-        """One answer of each hospital that gave one in time."""
+        """Returns one reply from each hospital that replied before the timeout."""
         questions = {message.metadata.dst_node_id: message for message in messages}
         answers: dict[int, Message] = {}
         asked: dict[str, int] = {}

@@ -1,4 +1,4 @@
-"""Strategies over adapters: any of Flower's, with what Cloister hospitals need to be told."""
+"""Adapts Flower's strategies to adapters, and adds the configuration that Cloister hospitals need."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ WEIGHT = "num-examples"
 
 
 def mean_over_rows(records: list[RecordDict], weighted_by: str) -> MetricRecord:
-    """The mean of each figure, weighted by rows; hospitals without held-out rows do not count."""
+    """Averages each metric, weighted by rows. Hospitals without validation rows are ignored."""
     metrics = [next(iter(record.metric_records.values())) for record in records]
     rows = sum(_number(metric[weighted_by]) for metric in metrics)
     if rows == 0:
@@ -34,17 +34,17 @@ def _number(value: Any) -> float:
 
 
 def _was_tested(reply: Message) -> bool:
-    """A refusal passes too, for FedAvg to log."""
+    """True if the hospital evaluated at least one row, or replied with an error that FedAvg should log."""
     return reply.has_error() or any(_number(one[WEIGHT]) > 0 for one in reply.content.metric_records.values())
 
 
 class CloisterAveraging(FedAvg):
-    """Weighted mean of adapters. Waits for every hospital in round 1, then for as many as the terms ask for."""
+    """Computes the weighted mean of adapters. Round 1 waits for all hospitals; later rounds for the minimum in the terms."""
 
     def __init__(self, study: Study, out: Path, **options: Any) -> None:
         super().__init__(
             weighted_by_key=WEIGHT,
-            # FedAvg counts who is there before it waits for the others, so the first round asks for all of them by number.
+            # FedAvg counts the connected nodes before it waits for more, so round 1 must require the full number explicitly.
             min_train_nodes=study.hospitals,
             min_evaluate_nodes=study.minimum_hospitals,
             min_available_nodes=study.hospitals,
@@ -85,7 +85,7 @@ class CloisterAveraging(FedAvg):
         return arrays, metrics
 
     def aggregate_evaluate(self, server_round: int, replies: Iterable[Message]) -> MetricRecord | None:
-        """FedAvg wants the same figures of all, and a hospital without held-out rows has no accuracy."""
+        """Skips hospitals without validation rows: they report no accuracy, and FedAvg needs the same metrics from all."""
         return super().aggregate_evaluate(server_round, [reply for reply in replies if _was_tested(reply)])
 
     def configure_evaluate(

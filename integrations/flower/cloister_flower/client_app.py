@@ -1,7 +1,7 @@
-"""A hospital without Cloister: the same rounds on PyTorch and PEFT, on a table of its own.
+"""A client for hospitals without Cloister. It trains the same rounds with PyTorch and PEFT on a local table.
 
-Start it with `flower-supernode --node-config 'study="…/flower" base="…" data="rows.csv" text="question" label="answer"'`, and
-`pair="…"` for a second text. `base` is the folder or hub name of the model that the study names.
+Start it with `flower-supernode --node-config 'study="…/flower" base="…" data="rows.csv" text="question" label="answer"'`.
+Add `pair="…"` for a second text. `base` is the folder or hub name of the study's base model.
 """
 
 from __future__ import annotations
@@ -27,19 +27,19 @@ app = ClientApp()
 
 @dataclass(frozen=True)
 class Rows:
-    """Texts with the number of their label; every fifth row is held out."""
+    """Texts with their label indices. Every fifth row is held out for validation."""
 
     texts: list[str]
     pairs: list[str] | None
     labels: list[int]
 
     def part(self, is_held_out: bool) -> Rows:
-        """The rows to train on, or the others."""
+        """Returns the validation rows if `is_held_out` is true, and the training rows otherwise."""
         chosen = [index for index in range(len(self.labels)) if (index % 5 == 4) == is_held_out]
         return self.pick(chosen)
 
     def pick(self, chosen: Iterable[int]) -> Rows:
-        """Some rows, in this order."""
+        """Returns the rows at the given indices, in that order."""
         rows = list(chosen)
         return Rows(
             [self.texts[row] for row in rows],
@@ -49,7 +49,7 @@ class Rows:
 
 
 def read_rows(file: str, text: str, pair: str | None, label: str, labels: list[str]) -> Rows:
-    """Rows of a CSV file whose label is one of the study's."""
+    """Reads a CSV file and keeps the rows that have one of the study's labels."""
     with open(file, encoding="utf-8-sig", newline="") as table:
         rows = [row for row in csv.DictReader(table) if row[label] in labels]
     if not rows:
@@ -77,7 +77,7 @@ class Model:
         weights = Path(base) / "model.safetensors"
         stored = load_file(str(weights)) if weights.exists() else {}
         if any(name.endswith("_scale") for name in stored):
-            # The model that comes with Cloister has int8 rows.
+            # Cloister's built-in model stores weights as int8 rows, which must be dequantised.
             state = {
                 name: value.float() * stored[f"{name}_scale"].view(-1, 1) if f"{name}_scale" in stored else value
                 for name, value in stored.items()
@@ -104,7 +104,7 @@ class Model:
         ]
 
     def take(self, arrays: ArrayRecord) -> None:
-        """Puts the shared adapter in place."""
+        """Loads the shared adapter's weights into the model."""
         if set(arrays) != set(self.parameters):
             raise ValueError("The adapter has other tensors than the study's.")
         with self.torch.no_grad():
@@ -112,23 +112,23 @@ class Model:
                 value.copy_(self.torch.from_numpy(np.array(arrays[name].numpy(), dtype=np.float32)))
 
     def give(self) -> ArrayRecord:
-        """The adapter as it is."""
+        """Returns the adapter's current weights."""
         return ArrayRecord({name: Array(value.detach().numpy()) for name, value in self.parameters.items()})
 
     def logits(self, rows: Rows) -> Any:
-        """Of each row, for each label."""
+        """Returns the logits for each row and label."""
         texts = [rows.texts] if rows.pairs is None else [rows.texts, rows.pairs]
         return self.torch.stack([self.logits_of(*of_row) for of_row in zip(*texts)])
 
     def logits_of(self, *texts: str) -> Any:
-        """Of one text or pair, which is read whole."""
+        """Returns the logits for one text or pair, without truncating it."""
         encoded = windows(self.tokenizer, self.card, *texts)
         mask = encoded["attention_mask"]
         hidden = self.encoder(**encoded).last_hidden_state * mask.unsqueeze(-1)
         return pooled(self.torch.nn.functional.linear(hidden.sum(1) / mask.sum(1, keepdim=True), *self.head))
 
     def train(self, rows: Rows, seed: int) -> float:
-        """As many passes as the terms say; returns the mean loss."""
+        """Trains for the number of epochs in the terms and returns the mean loss."""
         torch, recipe = self.torch, self.recipe
         torch.manual_seed(seed)
         head = {id(value) for value in self.head}
@@ -153,7 +153,7 @@ class Model:
         return sum(losses) / len(losses)
 
     def judge(self, rows: Rows) -> Mapping[str, float]:
-        """Mean loss and accuracy."""
+        """Returns the mean loss and the accuracy."""
         self.encoder.eval()
         loss, right = 0.0, 0
         with self.torch.no_grad():
@@ -167,12 +167,12 @@ class Model:
 
 @lru_cache(maxsize=1)
 def opened(base: str, folder: str) -> Model:
-    """Once for each process."""
+    """Loads the model once per process."""
     return Model(base, Path(folder))
 
 
 def model_and_rows(context: Context) -> tuple[Model, Rows]:
-    """What the node's operator named."""
+    """Loads the model and the rows named in the node's configuration."""
     config = context.node_config
     model = opened(str(config["base"]), str(config["study"]))
     pair = str(config["pair"]) if "pair" in config else None
@@ -182,7 +182,7 @@ def model_and_rows(context: Context) -> tuple[Model, Rows]:
 
 @app.train()
 def train(message: Message, context: Context) -> Message:
-    """One round."""
+    """Trains for one round."""
     model, rows = model_and_rows(context)
     model.take(cast(ArrayRecord, message.content["arrays"]))
     own = rows.part(is_held_out=False)
@@ -194,7 +194,7 @@ def train(message: Message, context: Context) -> Message:
 
 @app.evaluate()
 def evaluate(message: Message, context: Context) -> Message:
-    """The shared adapter on this hospital's held-out rows."""
+    """Evaluates the shared adapter on this hospital's validation set."""
     model, rows = model_and_rows(context)
     model.take(cast(ArrayRecord, message.content["arrays"]))
     own = rows.part(is_held_out=True)

@@ -1,4 +1,4 @@
-"""What `flwr run` starts on the server: the rounds or steps of one study."""
+"""The ServerApp that `flwr run` starts. It runs one study, in rounds or synchronously."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ app = ServerApp()
 
 @app.main()
 def main(grid: Grid, context: Context) -> None:
-    """Runs all rounds; each leaves its adapter as a PEFT folder."""
+    """Runs all rounds and saves each round's adapter as a PEFT folder."""
     config = context.run_config
     study = read_study(str(config["study"]))
     out = Path(str(config["out"]) or study.folder.parent / "adapters").expanduser()

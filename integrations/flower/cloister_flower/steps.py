@@ -1,5 +1,8 @@
-"""FedSGD under masks. The coordinator is Cloister's own (`cloister flower-steps`), so the model is the one that its server gives; this
-carries its frames to the hospitals and back. Nobody here can read a hospital's gradient: only the sum of all is free of masks."""
+"""Synchronous training (FedSGD) with secure aggregation.
+
+This module relays frames between the hospitals and Cloister's coordinator (`cloister flower-steps`), so it produces the
+same model as Cloister's server. The server sees only the sum of all gradients, never one hospital's gradient.
+"""
 
 from __future__ import annotations
 
@@ -28,7 +31,7 @@ Exchange = Callable[[dict[str, Any]], dict[str, Any]]
 
 
 def run_steps(grid: Grid, study: Study, out: Path, cloister: str) -> None:
-    """Runs the study to its end, or goes on with it where `out` has its state."""
+    """Runs the study to completion, resuming from the state in `out` if there is one."""
     command = [*shlex.split(cloister), "flower-steps", str(study.folder), str(out)]
     try:
         coordinator = subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True)
@@ -51,7 +54,7 @@ def run_steps(grid: Grid, study: Study, out: Path, cloister: str) -> None:
 
 
 def carry(grid: Grid, exchange: Exchange, pull_every: float = PULL_EVERY) -> None:
-    """Until the coordinator says that all is over."""
+    """Relays frames until the coordinator reports that the study has ended."""
     asked: set[str] = set()
     told_at = -TELL_EVERY
     while True:
@@ -80,6 +83,6 @@ def _message(node: str, frames: str) -> Message:
 
 
 def _frames_of(reply: Message) -> str:
-    """Nothing, of a node that runs something else."""
+    """Returns the reply's frames as Base64, or an empty string if it has none, as when the node runs another app."""
     arrays = reply.content.array_records.get("arrays")
     return b64encode(arrays["frames"].numpy().tobytes()).decode() if arrays is not None and "frames" in arrays else ""

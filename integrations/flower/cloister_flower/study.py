@@ -1,4 +1,4 @@
-"""The folder of a study for its ServerApp: what was agreed, and the adapter that round 1 starts from."""
+"""Reads a study's folder for the ServerApp: the agreed terms and the initial adapter."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ ADAPTER_FILE = "adapter_model.safetensors"
 
 @dataclass(frozen=True)
 class Study:
-    """What the ServerApp has to know of the terms."""
+    """The parts of the study terms that the ServerApp needs."""
 
     folder: Path
     terms: str
@@ -29,14 +29,14 @@ class Study:
     is_in_steps: bool
 
     def initial_arrays(self) -> ArrayRecord:
-        """The adapter of round 0 under its PEFT names."""
+        """Returns the initial adapter, with PEFT's parameter names."""
         return ArrayRecord({name: Array(np.asarray(value)) for name, value in self._tensors().items()})
 
     def _tensors(self) -> dict[str, NDArray[np.float32]]:
         return load_file(str(self.folder / ADAPTER_FILE))
 
     def save(self, arrays: ArrayRecord, folder: Path) -> None:
-        """Writes an adapter as PEFT loads it, with the files that describe it."""
+        """Saves an adapter in PEFT format, with its metadata files."""
         expected = {name: value.shape for name, value in self._tensors().items()}
         tensors = {name: arrays[name].numpy().astype(np.float32) for name in arrays}
         if {name: value.shape for name, value in tensors.items()} != expected:
@@ -49,7 +49,7 @@ class Study:
 
 
 def read_study(folder: str) -> Study:
-    """Reads the folder `flower` of a study."""
+    """Reads a study's `flower` folder."""
     path = Path(folder).expanduser()
     file = path / "flower-study.json"
     if folder == "" or not file.exists():

@@ -1,4 +1,4 @@
-"""A long text as the windows that Cloister reads it in."""
+"""Splits a long text into the same windows as Cloister does."""
 
 import re
 from collections.abc import Callable, Iterator

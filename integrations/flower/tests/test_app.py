@@ -1,4 +1,4 @@
-"""The parts of the app that need no SuperLink."""
+"""Tests the parts of the app that do not need a SuperLink."""
 
 from __future__ import annotations
 
@@ -32,7 +32,7 @@ def study_folder(tmp_path: Path) -> Path:
 
 
 def reply(rows: int, value: float, node: int = 1) -> Message:
-    """A message from a hospital and to it."""
+    """Builds a message whose source and destination are the same hospital."""
     arrays = ArrayRecord({"a": Array(np.full((2, 2), value, np.float32))})
     metrics = MetricRecord({"num-examples": rows, "loss": value})
     metadata = Metadata(
@@ -113,7 +113,7 @@ class LossyGrid:
 
 
 def test_a_hospital_that_does_not_answer_is_asked_again(monkeypatch: pytest.MonkeyPatch) -> None:
-    # Only within a run can messages be made.
+    # Flower can create messages only inside a run.
     monkeypatch.setattr(PatientGrid, "_copy", staticmethod(lambda message: message))
     lossy: Any = LossyGrid()
     grid = PatientGrid(lossy, patience=0.05, pull_every=0.01)
@@ -124,7 +124,7 @@ def test_a_hospital_that_does_not_answer_is_asked_again(monkeypatch: pytest.Monk
 
 
 class GridWithoutTwo(LossyGrid):
-    """Hospital 2 is away at first: the SuperLink answers for it."""
+    """Hospital 2 is offline at first, so the SuperLink replies with an error in its place."""
 
     def pull_messages(self, message_ids: Iterable[str]) -> list[Message]:
         if self.pushed.count(2) > 1:
@@ -145,7 +145,7 @@ def test_what_the_superlink_says_for_a_hospital_that_is_away_is_no_answer(monkey
 
 
 class GrowingGrid:
-    """One more hospital is there each time somebody looks."""
+    """Reports one more connected hospital on each call."""
 
     def __init__(self) -> None:
         self.nodes: list[int] = []
@@ -176,9 +176,9 @@ def test_the_first_round_asks_every_hospital_and_later_ones_who_is_there(
 
 
 def test_frames_of_steps_are_carried_bit_for_bit(monkeypatch: pytest.MonkeyPatch) -> None:
-    # Outside of a run Flower makes no message.
+    # Flower can create messages only inside a run.
     monkeypatch.setattr("cloister_flower.steps.Message", lambda content, **_: SimpleNamespace(content=content))
-    # As floats, the first word is a signalling NaN.
+    # Read as a float, the first four bytes are a signalling NaN.
     frames = b64encode(bytes([1, 0, 128, 127, 1, 2, 3, 4])).decode()
     heard: list[dict[str, Any]] = []
 
