@@ -7,22 +7,29 @@ export const counts: Texts<typeof english> = {
   begin: 'Training starten',
   callOff: 'Studie absagen …',
   callOffTitle: 'Die Studie absagen?',
-  callOffText: 'Es wird kein Modell trainiert, und die Krankenhäuser werden benachrichtigt. Das lässt sich nicht rückgängig machen.',
+  callOffText:
+    'Es wird kein Modell trainiert, und die Krankenhäuser werden benachrichtigt. Das lässt sich nicht rückgängig machen.',
   callOffConfirm: 'Studie absagen',
   yours: 'Die Fallzahlen liegen vor. Die Krankenhäuser warten auf Ihre Entscheidung.',
   report: 'Bericht speichern …',
   testing: 'Das Modell wird mit den Daten dieses Krankenhauses getestet.',
   validated: 'Das Modell wurde mit den Daten dieses Krankenhauses validiert.',
   validates: 'nur Validierung',
-  invite: { title: 'Ein Krankenhaus zur Validierung einladen', name: 'Name des Krankenhauses', button: 'Zur Validierung einladen' },
+  invite: {
+    title: 'Ein Krankenhaus zur Validierung einladen',
+    name: 'Name des Krankenhauses',
+    button: 'Zur Validierung einladen',
+  },
   showsOwn: 'Einzelergebnisse dieses Krankenhauses der Studienleitung zeigen',
   agreed: 'Sie haben zugestimmt. Zeilen zum Testen: {{rows}}.',
   seers: 'Server, Studienleitung und Krankenhäuser',
   sees: 'die Summen der in den Studienbedingungen genannten Zahlen. Differential Privacy schützt diese Summen nicht.',
   plain: {
     validates: 'Ihr Krankenhaus testet das Modell nur, mit allen seinen Zeilen. Keine Zeile verlässt diesen Computer.',
-    feasibility: 'Vor dem Training werden Ihre Zeilen- und Fallzahlen mit sicherer Aggregation gesendet: Der Server sieht nur die Summe aller Krankenhäuser.',
-    results: 'Die Anzahl Ihrer richtigen und falschen Testvorhersagen wird mit sicherer Aggregation gesendet: Der Server sieht nur die Summe aller Krankenhäuser.',
+    feasibility:
+      'Vor dem Training werden Ihre Zeilen- und Fallzahlen mit sicherer Aggregation gesendet: Der Server sieht nur die Summe aller Krankenhäuser.',
+    results:
+      'Die Anzahl Ihrer richtigen und falschen Testvorhersagen wird mit sicherer Aggregation gesendet: Der Server sieht nur die Summe aller Krankenhäuser.',
     both: 'Ihre Zeilen- und Fallzahlen und Ihre Testergebnisse werden mit sicherer Aggregation gesendet: Der Server sieht nur die Summe aller Krankenhäuser.',
   },
 };

@@ -73,10 +73,12 @@ export const data: Texts<typeof english> = {
     nothing: 'Noch kein Lauf mit Differential Privacy hat diesen Datensatz verwendet.',
     guesses:
       'Differential Privacy begrenzt, was Modelle über einen Patienten verraten. Bei ε = {{epsilon}} errät ein Angreifer, der alle diese Modelle und alle übrigen Einträge kennt, in höchstens etwa {{right}} von 100 Fällen, ob ein Patient in diesem Datensatz ist (Zufall: 50). Ohne Patienten-ID gilt diese Grenze nur je Zeile.',
-    withoutNoise_one: '{{count}} Lauf hat diesen Datensatz ohne Differential Privacy verwendet. Sein Modell kann Informationen über einzelne Patienten preisgeben.',
+    withoutNoise_one:
+      '{{count}} Lauf hat diesen Datensatz ohne Differential Privacy verwendet. Sein Modell kann Informationen über einzelne Patienten preisgeben.',
     withoutNoise_other:
       '{{count}} Läufe haben diesen Datensatz ohne Differential Privacy verwendet. Ihre Modelle können Informationen über einzelne Patienten preisgeben.',
-    shared: 'Patienten dieses Datensatzes kommen auch in {{datasets}} vor. Die Läufe all dieser Datensätze zählen mit, und es gilt das kleinste Budget.',
+    shared:
+      'Patienten dieses Datensatzes kommen auch in {{datasets}} vor. Die Läufe all dieser Datensätze zählen mit, und es gilt das kleinste Budget.',
     budget: 'Maximales Gesamt-ε aller Läufe',
     budgetHelp:
       'Ein kleineres ε schützt Patienten besser, senkt aber die Genauigkeit. Läufe enden, bevor sie das Budget überschreiten; Läufe ohne Differential Privacy können nicht starten.',
@@ -85,7 +87,8 @@ export const data: Texts<typeof english> = {
   },
   card: {
     missing: 'Dieser Datensatz wurde auf diesem Computer nicht gefunden.',
-    missingText: 'Der Datensatz liegt möglicherweise auf einem anderen Computer, oder die gespeicherten Daten sind gesperrt.',
+    missingText:
+      'Der Datensatz liegt möglicherweise auf einem anderen Computer, oder die gespeicherten Daten sind gesperrt.',
     all: 'Alle Datensätze',
     newVersion: 'Neue Version importieren …',
     verify: 'Gespeicherte Kopie prüfen',
@@ -93,7 +96,8 @@ export const data: Texts<typeof english> = {
     damaged:
       'Die gespeicherte Kopie passt nicht zu ihrer Prüfsumme und ist nicht verwendbar. Importieren Sie den Datensatz erneut, oder spielen Sie eine Sicherung ein.',
     permitted: 'Erlaubnis',
-    misread: 'Eine ältere Version von Cloister hat diesen Datensatz importiert und die Datei möglicherweise falsch gelesen.',
+    misread:
+      'Eine ältere Version von Cloister hat diesen Datensatz importiert und die Datei möglicherweise falsch gelesen.',
     misreadRemedy:
       'Importieren Sie {{file}} als neue Version und erteilen Sie die Erlaubnis erneut. Patienten mit Widerruf bleiben ausgeschlossen. Vorhandene Modelle ändern sich erst durch ein neues Training.',
     permittedHelp: 'welche Studien diesen Datensatz verwenden dürfen, und bis wann',

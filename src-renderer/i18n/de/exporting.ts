@@ -8,10 +8,16 @@ export const exporting: Texts<typeof english> = {
   label: 'Format',
   adapter: { title: 'Cloister oder PEFT', help: 'Nur der Adapter: eine kleine Datei, die ihr Basismodell benötigt.' },
   gguf: { title: 'Ollama oder llama.cpp', help: 'Das ganze Modell in einer GGUF-Datei (F16), mit Modelfile.' },
-  smallGguf: { title: 'Ollama oder llama.cpp, halb so groß', help: 'Das ganze Modell in einer GGUF-Datei, auf 8 Bit quantisiert (Q8_0).' },
+  smallGguf: {
+    title: 'Ollama oder llama.cpp, halb so groß',
+    help: 'Das ganze Modell in einer GGUF-Datei, auf 8 Bit quantisiert (Q8_0).',
+  },
   ggufLora: { title: 'llama.cpp, nur Adapter', help: 'Eine GGUF-LoRA-Datei, die ihr Basismodell benötigt.' },
   safetensors: { title: 'transformers oder vLLM', help: 'Das ganze Modell als safetensors.' },
-  onnx: { title: 'ONNX Runtime', help: 'Das ganze Modell. Das beiliegende Skript liefert dieselben Vorhersagen wie Cloister.' },
+  onnx: {
+    title: 'ONNX Runtime',
+    help: 'Das ganze Modell. Das beiliegende Skript liefert dieselben Vorhersagen wie Cloister.',
+  },
   classifier: {
     title: 'transformers',
     help: 'Das ganze Modell als safetensors. Vorhersagen können abweichen, da transformers Textfenster, Kalibrierung und Schwellenwert von Cloister nicht anwendet.',

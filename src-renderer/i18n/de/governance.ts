@@ -149,7 +149,8 @@ export const governance: Texts<typeof english> = {
     withdrawConfirm: 'Widerrufen',
     sign: 'Gegenzeichnen …',
     signTitle: 'Zweite Unterschrift',
-    signText: 'Dieser Datensatz enthält noch Identifikatoren, daher muss eine zweite verantwortliche Person unterschreiben.',
+    signText:
+      'Dieser Datensatz enthält noch Identifikatoren, daher muss eine zweite verantwortliche Person unterschreiben.',
     signConfirm: 'Unterschreiben',
   },
   give: {

@@ -87,7 +87,7 @@ export const home: Texts<typeof english> = {
     band: 'Runde {{round}}',
     tagResult: 'Ergebnis: {{accuracy}}',
     result: 'Ergebnis {{value}}',
-    captionDone: 'Durchgezogen: {{rows}} Validierungszeilen. Gepunktet: Testdatensatz.',
+    captionDone: 'Kurven: {{rows}} Validierungszeilen. Gepunktete Referenzlinien: Testdatensatz.',
   },
   hospitals: {
     title: 'Krankenhäuser',
@@ -110,7 +110,8 @@ export const home: Texts<typeof english> = {
     noteTogether:
       '„Alle“ ist das Ergebnis des gemeinsamen Adapters im Validierungsdatensatz: {{accuracy}}. Beim synchronen Training haben Krankenhäuser keinen eigenen Adapter.',
     note: '„Alle“ ist das Ergebnis des gemeinsamen Adapters im Validierungsdatensatz: {{accuracy}}. Der eigene Adapter jedes Krankenhauses wird nach dem Training an {{glance}} Validierungszeilen ausgewertet.',
-    noteEmpty: '„Alle“ ist das Ergebnis des gemeinsamen Adapters im Validierungsdatensatz. Ergebnisse erscheinen nach Runde 1.',
+    noteEmpty:
+      '„Alle“ ist das Ergebnis des gemeinsamen Adapters im Validierungsdatensatz. Ergebnisse erscheinen nach Runde 1.',
   },
   timeline: {
     title: 'Runde {{round}}',
@@ -126,7 +127,8 @@ export const home: Texts<typeof english> = {
     preparing: 'Vorbereitung: mitgeliefertes Modell, {{rows}} Zeilen, {{hospitals}} virtuelle Krankenhäuser.',
     preparingModel: 'Vorbereitung: {{model}}, {{rows}} Zeilen, {{hospitals}} virtuelle Krankenhäuser.',
     preparingPlain: 'Vorbereitung von {{hospitals}} virtuellen Krankenhäusern.',
-    preparingSince: 'Seit {{since}} ({{sofar}}). Das Training hat noch nicht begonnen, und das Netzwerk wird nicht verwendet.',
+    preparingSince:
+      'Seit {{since}} ({{sofar}}). Das Training hat noch nicht begonnen, und das Netzwerk wird nicht verwendet.',
     continuing: 'Die Fortsetzung nach Runde {{done}} von {{rounds}} wird vorbereitet.',
     continuingEarly: 'Die Fortsetzung wird vorbereitet.',
     continuingSince: 'Seit {{since}} ({{sofar}}).',
@@ -138,7 +140,8 @@ export const home: Texts<typeof english> = {
     serverTrains:
       'Der Server trainiert die oberen Schichten, Schritt {{step}} von {{steps}}; Runde {{round}} von {{rounds}}.',
     together: 'Alle Krankenhäuser trainieren, Schritt {{step}} von {{steps}}; Runde {{round}} von {{rounds}}.',
-    turns: 'Die Krankenhäuser wechseln sich auf diesem Computer ab: {{sent}} von {{hospitals}} haben ihr Update gesendet.',
+    turns:
+      'Die Krankenhäuser wechseln sich auf diesem Computer ab: {{sent}} von {{hospitals}} haben ihr Update gesendet.',
     roundStarted: 'Die Runde begann {{since}} ({{sofar}}).',
     usual: 'Runden dauerten {{from}} bis {{to}}.',
     usualOne: 'Runden dauerten {{to}}.',
@@ -186,14 +189,15 @@ export const home: Texts<typeof english> = {
     stoppedNext: 'Sie können den Adapter aus Runde {{done}} exportieren oder den Lauf fortsetzen.',
     stoppedEarly: 'Von Ihnen vor dem Ende von Runde 1 beendet.',
     stoppedEarlyNext: 'Es gibt noch keinen Adapter zum Exportieren. Sie können den Lauf fortsetzen.',
-    interrupted: 'In Runde {{round}} unterbrochen: Der isolierte Prozess wurde beendet oder der Computer ausgeschaltet.',
-    interruptedNext:
-      'Sie können beim letzten gespeicherten Schritt fortsetzen. Kein Update wird doppelt gesendet.',
+    interrupted:
+      'In Runde {{round}} unterbrochen: Der isolierte Prozess wurde beendet oder der Computer ausgeschaltet.',
+    interruptedNext: 'Sie können beim letzten gespeicherten Schritt fortsetzen. Kein Update wird doppelt gesendet.',
     restarting: 'Der isolierte Prozess wurde beendet und startet neu.',
     restartingSince: 'Seit {{since}}.',
     restartingNext: 'Der Lauf wird beim letzten gespeicherten Schritt fortgesetzt. Kein Update wird doppelt gesendet.',
     enclaveFailed: 'Fehler: Der isolierte Prozess wurde um {{since}} beendet und konnte nicht neu starten.',
-    enclaveFailedNext: 'Der gespeicherte Fortschritt ist intakt. Starten Sie den isolierten Prozess neu und setzen Sie dann den Lauf fort.',
+    enclaveFailedNext:
+      'Der gespeicherte Fortschritt ist intakt. Starten Sie den isolierten Prozess neu und setzen Sie dann den Lauf fort.',
     broken: 'Fehler: {{failure}}',
     brokenAt: 'Angehalten {{since}}. Der gespeicherte Fortschritt ist intakt, und Sie können den Lauf fortsetzen.',
     brokenNext:

@@ -281,7 +281,8 @@ export const importing: Texts<typeof english> = {
     stays: 'Bleibt auf diesem Computer:',
     staysText: 'alle Zeilen, Spalten und Patienten-IDs.',
     leaves: 'Wird verschlüsselt gesendet:',
-    leavesText: 'Modell-Updates, Anzahlen und Kennzahlen; bei Split Learning auch Hidden States, aus denen sich Text rekonstruieren lässt. Simulationen senden nichts.',
+    leavesText:
+      'Modell-Updates, Anzahlen und Kennzahlen; bei Split Learning auch Hidden States, aus denen sich Text rekonstruieren lässt. Simulationen senden nichts.',
     cannot: 'Nicht rückgängig zu machen:',
     cannotText: 'was gemeinsame Modelle schon gelernt haben. Ein Widerruf gilt ab der nächsten Runde.',
     next: 'Weiter zur Vorschau',
@@ -344,7 +345,8 @@ export const importing: Texts<typeof english> = {
     noPermission: 'noch keine: Studien und reguläres Training brauchen zuerst eine Freigabe',
     statements: 'Erklärungen',
     noOther: catalogues.de.prompts.noOther,
-    mayWithdraw: 'Ich bin befugt, diese Erlaubnis zu erteilen, und kann sie jederzeit unter Studien › Widerrufen zurücknehmen.',
+    mayWithdraw:
+      'Ich bin befugt, diese Erlaubnis zu erteilen, und kann sie jederzeit unter Studien › Widerrufen zurücknehmen.',
     secondHelp: 'Identifikatoren werden behalten, daher muss eine zweite verantwortliche Person unterschreiben.',
     sign: 'Unterschreiben und registrieren',
     signing: 'Der Datensatz wird gespeichert',

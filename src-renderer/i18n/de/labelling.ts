@@ -10,7 +10,8 @@ export const labelling: Texts<typeof english> = {
     question: 'Frage (optional)',
     labels: 'Labels, durch Kommas getrennt',
     usual: 'ja, nein',
-    proposes: 'Ein Modell wählt den nächsten Text. Das spart Labels, aber Differential Privacy deckt die Auswahl nicht ab.',
+    proposes:
+      'Ein Modell wählt den nächsten Text. Das spart Labels, aber Differential Privacy deckt die Auswahl nicht ab.',
   },
   offer: { text: 'Diese Briefe haben keine Labels.', button: 'Labels vergeben …' },
   signed: 'Der Datensatz {{title}} ist registriert. Er hat noch keine Labels.',

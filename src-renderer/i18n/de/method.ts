@@ -31,5 +31,6 @@ export const method: Texts<typeof english> = {
     'Die Krankenhäuser können höchstens {{most}} Schichten dieses Modells berechnen, da der Server mindestens eine trainieren muss.',
   oneLayer: 'Dieses Modell hat eine Schicht und lässt sich nicht teilen.',
   spf: 'Trainierter Anteil der Basismodell-Gewichte',
-  spfHelp: 'Trainiert zusätzlich die Attention-Heads und Matrixzeilen mit den größten Gewichten (SPF). Leer lassen, um nur den Adapter zu trainieren.',
+  spfHelp:
+    'Trainiert zusätzlich die Attention-Heads und Matrixzeilen mit den größten Gewichten (SPF). Leer lassen, um nur den Adapter zu trainieren.',
 };

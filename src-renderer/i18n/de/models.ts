@@ -84,7 +84,8 @@ export const models: Texts<typeof english> = {
     chosenFiles_one: '{{name}}: {{files}} Datei, {{size}}',
     chosenFiles_other: '{{name}}: {{files}} Dateien, {{size}}',
     copyNote: 'Das Modell wird in den Datenordner von Cloister kopiert. Das Original bleibt unverändert.',
-    uploadNote: 'Der Browser übergibt die Dateien an Cloister auf diesem Computer. Sie werden nirgendwohin sonst gesendet.',
+    uploadNote:
+      'Der Browser übergibt die Dateien an Cloister auf diesem Computer. Sie werden nirgendwohin sonst gesendet.',
     uploading: '{{name}} wird kopiert',
     name: 'Name',
     nameHelp: 'Optional. Ohne Namen heißt das Modell wie seine Datei, sein Ordner oder seine Hub-Kennung.',
@@ -149,7 +150,8 @@ export const models: Texts<typeof english> = {
     clear: 'Leeren',
     empty: 'Füllen Sie zuerst jedes Feld aus.',
     tooLong: 'Geben Sie höchstens {{most}} Zeichen ein. Verwenden Sie für längere Texte eine Datei.',
-    byThreshold: 'Die Vorhersage lautet „{{answer}}“. Sie beruht auf dem Schwellenwert, nicht auf der höchsten Wahrscheinlichkeit.',
+    byThreshold:
+      'Die Vorhersage lautet „{{answer}}“. Sie beruht auf dem Schwellenwert, nicht auf der höchsten Wahrscheinlichkeit.',
     asking: 'Basismodell und trainiertes Modell werden ausgeführt',
     result: 'Vorhersage',
     resultHelp: 'Wahrscheinlichkeiten; jede Spalte ergibt 100 %',
@@ -165,7 +167,8 @@ export const models: Texts<typeof english> = {
     tokens_one: '{{tokens}} Token verarbeitet.',
     tokens_other: '{{tokens}} Token verarbeitet.',
     truncatedTitle: 'Der Text wurde gekürzt.',
-    truncated: 'Der Text überschreitet die Längengrenze dieses Modells. Nur die ersten {{tokens}} Token wurden verwendet.',
+    truncated:
+      'Der Text überschreitet die Längengrenze dieses Modells. Nur die ersten {{tokens}} Token wurden verwendet.',
     eachHelp: 'Ein Label wird vorhergesagt, wenn seine Wahrscheinlichkeit seinen Schwellenwert erreicht.',
     apply: 'Vorhergesagte Labels: {{labels}}',
     noneApplies: 'Kein Label wurde vorhergesagt.',

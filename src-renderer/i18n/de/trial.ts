@@ -17,7 +17,8 @@ export const trial: Texts<typeof english> = {
   mayUse: 'Ich bin befugt, diese Datei für einen Testlauf auf diesem Computer zu verwenden.',
   untold: 'Bestätigen Sie, dass Sie diese Datei verwenden dürfen',
   start: 'Testlauf starten',
-  rowsHidden: 'Ein Testlauf behandelt jede Zeile als einen Patienten. Differential Privacy schützt Patienten mit mehreren Zeilen daher schwächer.',
+  rowsHidden:
+    'Ein Testlauf behandelt jede Zeile als einen Patienten. Differential Privacy schützt Patienten mit mehreren Zeilen daher schwächer.',
   kept: 'Ein Testlauf gehört nie zu einer Studie. Ergebnis und Modell werden nach {{days}} Tagen oder beim Import der Datei gelöscht. Die Briefe werden nicht gespeichert.',
   keptCopy:
     'Ein Testlauf gehört nie zu einer Studie. Ergebnis, Modell und diese Kopie der Datei werden nach {{days}} Tagen oder beim Import der Datei gelöscht.',

@@ -53,7 +53,8 @@ export const withdrawal: Texts<typeof english> = {
   done: 'Widerruf um {{time}} abgeschlossen.',
   doneInPart: 'Widerruf um {{time}} teilweise abgeschlossen.',
   nobodyOut: 'Es wurden keine Patienten ausgeschlossen.',
-  doneBefore: 'Für diese Patienten lag bereits ein Widerruf vor. Die Bescheinigung {{id}} hält fest, dass sich keine Zeile geändert hat.',
+  doneBefore:
+    'Für diese Patienten lag bereits ein Widerruf vor. Die Bescheinigung {{id}} hält fest, dass sich keine Zeile geändert hat.',
   withUnmatched_one: '{{scope}}; {{keys}} ID passte zu keinem Patienten',
   withUnmatched_other: '{{scope}}; {{keys}} IDs passten zu keinem Patienten',
   more: '{{keys}} weitere',
@@ -70,7 +71,8 @@ export const withdrawal: Texts<typeof english> = {
   certificatesHelp: 'jede Bescheinigung steht auch im Audit-Protokoll',
   unconfirmed: {
     title: 'Die Bescheinigung {{id}} ist noch nicht vollständig.',
-    atWork: 'Ein Lauf wurde zum Anhalten aufgefordert. Die Bescheinigung wird aktualisiert, sobald das Anhalten bestätigt ist.',
+    atWork:
+      'Ein Lauf wurde zum Anhalten aufgefordert. Die Bescheinigung wird aktualisiert, sobald das Anhalten bestätigt ist.',
     atServer:
       'Der Server einer Studie hat noch nicht bestätigt, dass er die Hidden States dieser Zeilen gelöscht hat, und kann noch damit trainieren. Lassen Sie die Studie auf diesem Computer bis zur Bestätigung laufen.',
   },
@@ -83,7 +85,8 @@ export const withdrawal: Texts<typeof english> = {
     take: '{{key}} verwenden',
     keep: 'Diese ID aus künftigen Datensätzen ausschließen',
   },
-  doneNothing: 'Die nicht gefundenen IDs werden aus künftigen Datensätzen ausgeschlossen. Die Bescheinigung {{id}} hält das fest.',
+  doneNothing:
+    'Die nicht gefundenen IDs werden aus künftigen Datensätzen ausgeschlossen. Die Bescheinigung {{id}} hält das fest.',
   staysRuns: '{{run}}: Runden {{from}} bis {{to}}',
   staysRun: '{{run}}: Runde {{from}}',
 };

@@ -2,10 +2,10 @@
 
 export const counts = {
   begin: 'Start training',
-  callOff: 'Cancel study…',
-  callOffTitle: 'Cancel the study?',
+  callOff: 'End study…',
+  callOffTitle: 'End the study without training?',
   callOffText: 'No model will be trained, and the hospitals will be notified. This cannot be undone.',
-  callOffConfirm: 'Cancel study',
+  callOffConfirm: 'End study',
   yours: 'The feasibility counts are ready. The hospitals are waiting for your decision.',
   report: 'Save report…',
   testing: 'Testing the model on this hospital’s data.',
@@ -18,8 +18,10 @@ export const counts = {
   sees: 'the totals of the counts listed in the study terms. Differential privacy does not protect these totals.',
   plain: {
     validates: 'Your hospital only tests the model, on all its rows. No rows leave this computer.',
-    feasibility: 'Before training, your row and case counts are sent with secure aggregation: the server sees only the total of all hospitals.',
-    results: 'Your counts of correct and incorrect test predictions are sent with secure aggregation: the server sees only the total of all hospitals.',
+    feasibility:
+      'Before training, your row and case counts are sent with secure aggregation: the server sees only the total of all hospitals.',
+    results:
+      'Your counts of correct and incorrect test predictions are sent with secure aggregation: the server sees only the total of all hospitals.',
     both: 'Your row and case counts and your test results are sent with secure aggregation: the server sees only the total of all hospitals.',
   },
 } as const;

@@ -68,9 +68,12 @@ export const data = defineTexts({
     nothing: 'No run with differential privacy has used this dataset yet.',
     guesses:
       'Differential privacy limits what models reveal about one patient. At ε = {{epsilon}}, an attacker who has all these models and all other records can correctly guess whether a patient is in this dataset at most about {{right}} times in 100 (chance: 50). Without patient IDs, this limit applies to each row instead.',
-    withoutNoise_one: '{{count}} run used this dataset without differential privacy. Its model may reveal information about individual patients.',
-    withoutNoise_other: '{{count}} runs used this dataset without differential privacy. Their models may reveal information about individual patients.',
-    shared: 'This dataset shares patients with {{datasets}}. Runs on any of these datasets count towards the total, and the smallest budget applies.',
+    withoutNoise_one:
+      '{{count}} run used this dataset without differential privacy. Its model may reveal information about individual patients.',
+    withoutNoise_other:
+      '{{count}} runs used this dataset without differential privacy. Their models may reveal information about individual patients.',
+    shared:
+      'This dataset shares patients with {{datasets}}. Runs on any of these datasets count towards the total, and the smallest budget applies.',
     budget: 'Maximum total ε for all runs',
     budgetHelp:
       'A smaller ε protects patients better but lowers accuracy. Runs stop before they exceed the budget, and runs without differential privacy cannot start.',
@@ -84,7 +87,8 @@ export const data = defineTexts({
     newVersion: 'Import new version…',
     verify: 'Verify stored copy',
     whole: 'The stored rows match the signed version.',
-    damaged: 'The stored copy does not match its checksum and cannot be used. Import the dataset again or restore a backup.',
+    damaged:
+      'The stored copy does not match its checksum and cannot be used. Import the dataset again or restore a backup.',
     misread: 'An older version of Cloister imported this dataset and may have read the file incorrectly.',
     misreadRemedy:
       'Import {{file}} as a new version and give permission again. Withdrawn patients stay excluded. Existing models do not change until you retrain them.',
@@ -106,7 +110,8 @@ export const data = defineTexts({
     check: 'Identifier check',
     checkValue: '{{findings}} identifiers found by version {{version}} of the check. {{sample}}',
     sampleNone: 'No redacted texts were reviewed.',
-    sampleRead: '{{read}} redacted texts were reviewed. {{left}} had missed identifiers, which were then redacted in {{again}} places.',
+    sampleRead:
+      '{{read}} redacted texts were reviewed. {{left}} had missed identifiers, which were then redacted in {{again}} places.',
     use: 'Permitted use',
     useNone: 'not specified yet',
     signedValue: '{{name}}, {{time}}',

@@ -5,7 +5,10 @@ export const exporting = {
   label: 'Format',
   adapter: { title: 'Cloister or PEFT', help: 'Only the adapter: a small file that requires its base model.' },
   gguf: { title: 'Ollama or llama.cpp', help: 'The full model in one GGUF file (F16), with a Modelfile.' },
-  smallGguf: { title: 'Ollama or llama.cpp, half the size', help: 'The full model in one GGUF file, quantised to 8 bits (Q8_0).' },
+  smallGguf: {
+    title: 'Ollama or llama.cpp, half the size',
+    help: 'The full model in one GGUF file, quantised to 8 bits (Q8_0).',
+  },
   ggufLora: { title: 'llama.cpp, adapter only', help: 'A GGUF LoRA file that requires its base model.' },
   safetensors: { title: 'transformers or vLLM', help: 'The full model as safetensors.' },
   onnx: {
@@ -16,5 +19,6 @@ export const exporting = {
     title: 'transformers',
     help: 'The full model as safetensors. Predictions may differ, because transformers does not apply Cloister’s text windows, calibration or threshold.',
   },
-  caution: 'A model can reveal its training data, and other programs do not redact identifiers. Share the model with care.',
+  caution:
+    'A model can reveal its training data, and other programs do not redact identifiers. Share the model with care.',
 } as const;

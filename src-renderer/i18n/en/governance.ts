@@ -106,7 +106,8 @@ export const governance = defineTexts({
     different: 'The passphrases do not match.',
     create: 'Set passphrase',
     firstTitle: 'Stored data',
-    first: 'Datasets are encrypted on this computer. The system keystore holds the key, so you do not need a passphrase.',
+    first:
+      'Datasets are encrypted on this computer. The system keystore holds the key, so you do not need a passphrase.',
   },
   study: {
     new: 'New study…',

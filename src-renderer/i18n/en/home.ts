@@ -9,7 +9,8 @@ export const home = defineTexts({
     titleSecond: 'Keep every record here.',
     lead: 'Cloister trains a medical language model inside your hospital and shares model updates instead of patient records.',
     see: 'See a demo',
-    seeText: 'Four virtual hospitals train a model to detect thrombosis in synthetic letters. It takes about a minute, with no set-up or network.',
+    seeText:
+      'Four virtual hospitals train a model to detect thrombosis in synthetic letters. It takes about a minute, with no set-up or network.',
     start: 'Start simulation',
     simulated: 'Attestation (the hardware check) is simulated and does not verify real hardware.',
     setUp: 'Set up this hospital',
@@ -87,7 +88,7 @@ export const home = defineTexts({
     band: 'round {{round}}',
     tagResult: 'Result: {{accuracy}}',
     result: 'Result {{value}}',
-    captionDone: 'Solid lines: {{rows}} validation rows. Dotted lines: test set.',
+    captionDone: 'Curves: {{rows}} validation rows. Dotted reference lines: test set.',
   },
   hospitals: {
     title: 'Hospitals',

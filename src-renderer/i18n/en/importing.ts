@@ -148,8 +148,7 @@ export const importing = defineTexts({
     clean: 'No identifiers found',
     checked: '{{rows}} rows checked on this computer for the 18 HIPAA Safe Harbor identifier types.',
     blockedTitle: 'You cannot continue yet.',
-    blocked:
-      'Redact the identifiers or exclude their rows. Keeping them needs a reason and a second data steward.',
+    blocked: 'Redact the identifiers or exclude their rows. Keeping them needs a reason and a second data steward.',
     refusedTitle: 'This dataset was rejected.',
     setAside_one: '{{count}} unreadable row was skipped.',
     setAside_other: '{{count}} unreadable rows were skipped.',
@@ -271,7 +270,8 @@ export const importing = defineTexts({
     stays: 'Stays on this computer:',
     staysText: 'all rows, columns and patient IDs.',
     leaves: 'Sent, encrypted:',
-    leavesText: 'model updates, counts and scores; in split learning, also hidden states, from which text can be reconstructed. Simulations send nothing.',
+    leavesText:
+      'model updates, counts and scores; in split learning, also hidden states, from which text can be reconstructed. Simulations send nothing.',
     cannot: 'Cannot be undone:',
     cannotText: 'what shared models have already learned. Withdrawal applies from the next round.',
     next: 'Continue to preview',
@@ -312,8 +312,7 @@ export const importing = defineTexts({
     costValue:
       'One round: about {{time}} on this computer, {{out}} sent, {{memory}} memory. {{rounds}} rounds: {{timeAll}}, {{outAll}}.',
     measuredWhole: 'Based on {{steps}} steps with {{model}}. No text is truncated.',
-    measured:
-      'Based on {{steps}} steps with {{model}}. {{share}} of texts exceed {{tokens}} tokens and are truncated.',
+    measured: 'Based on {{steps}} steps with {{model}}. {{share}} of texts exceed {{tokens}} tokens and are truncated.',
     singly: 'Reviewed individually',
     singlyValue: {
       mask: '{{findings}} redacted',

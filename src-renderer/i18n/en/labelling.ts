@@ -11,7 +11,8 @@ export const labelling = defineTexts({
     question: 'Question (optional)',
     labels: 'Labels, separated by commas',
     usual: 'yes, no',
-    proposes: 'Let a model pick the next text. This saves labelling, but differential privacy does not cover the selection.',
+    proposes:
+      'Let a model pick the next text. This saves labelling, but differential privacy does not cover the selection.',
   },
   offer: { text: 'These letters have no labels.', button: 'Label letters…' },
   signed: 'Dataset {{title}} is registered. It has no labels yet.',

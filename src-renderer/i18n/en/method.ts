@@ -16,7 +16,8 @@ export const method = defineTexts({
   splitLeaves:
     'In split learning, hospitals send hidden states, from which the text can be reconstructed. They are encrypted and, in a real study, sent only to a server that passes hardware attestation.',
   // Shown in a run's record, in place of the aggregation rule.
-  combinedSplit: 'none: the layers after layer {{layers}} were trained on the hidden states of all rows, in one process',
+  combinedSplit:
+    'none: the layers after layer {{layers}} were trained on the hidden states of all rows, in one process',
   // The progress of computing and sending hidden states.
   states: {
     compute: 'Computed',
@@ -30,5 +31,6 @@ export const method = defineTexts({
   tooDeep: 'Hospitals can compute at most {{most}} layers of this model, because the server must train at least one.',
   oneLayer: 'This model has one layer and cannot be split.',
   spf: 'Share of base model weights to train',
-  spfHelp: 'Also trains the attention heads and matrix rows with the largest weights (SPF). Leave blank to train only the adapter.',
+  spfHelp:
+    'Also trains the attention heads and matrix rows with the largest weights (SPF). Leave blank to train only the adapter.',
 });

@@ -146,7 +146,8 @@ export const models = defineTexts({
     clear: 'Clear',
     empty: 'Fill in every field first.',
     tooLong: 'Enter at most {{most}} characters. Use a file for longer texts.',
-    byThreshold: 'The prediction is “{{answer}}”. It is based on the decision threshold, not on the highest probability.',
+    byThreshold:
+      'The prediction is “{{answer}}”. It is based on the decision threshold, not on the highest probability.',
     asking: 'Running the base model and the trained model',
     result: 'Prediction',
     resultHelp: 'Probabilities; each column adds up to 100%',

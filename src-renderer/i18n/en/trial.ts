@@ -16,7 +16,8 @@ export const trial = defineTexts({
   mayUse: 'I am authorised to use this file for a test run on this computer.',
   untold: 'Confirm that you may use this file',
   start: 'Start test run',
-  rowsHidden: 'A test run treats each row as one patient, so differential privacy gives less protection to patients with several rows.',
+  rowsHidden:
+    'A test run treats each row as one patient, so differential privacy gives less protection to patients with several rows.',
   kept: 'A test run is never part of a study. The result and model are deleted after {{days}} days, or when you import the file. The letters are not stored.',
   keptCopy:
     'A test run is never part of a study. The result, the model and this copy of the file are deleted after {{days}} days, or when you import the file.',

@@ -38,7 +38,8 @@ export const withdrawal = defineTexts({
   staysText_one: 'The adapter from {{rounds}} round was already trained on these rows. Cloister cannot undo this.',
   staysText_other: 'The adapters from {{rounds}} rounds were already trained on these rows. Cloister cannot undo this.',
   law: 'Earlier processing remains lawful',
-  lawText: '(GDPR Art. 7(3)). The certificate states what was and was not undone. It gives counts and never identifies patients.',
+  lawText:
+    '(GDPR Art. 7(3)). The certificate states what was and was not undone. It gives counts and never identifies patients.',
   withdraw: 'Withdraw and issue certificate',
   done: 'Withdrawal completed at {{time}}.',
   doneInPart: 'Withdrawal partly completed at {{time}}.',
