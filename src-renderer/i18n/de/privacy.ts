@@ -19,12 +19,12 @@ export const privacy: Texts<typeof english> = {
   },
   sees: {
     title: 'Wer was erfahren kann',
-    help: 'über die Zeilen dieses Krankenhauses',
+    help: 'über die Daten dieses Krankenhauses',
     server: 'Der Server',
-    operator: 'Wer den Server betreibt',
+    operator: 'Der Serverbetreiber',
     others: 'Die anderen Krankenhäuser',
     office: 'Die Studienleitung',
-    model: 'Wer das Modell bekommt',
+    model: 'Jeder, der das Modell hat',
     operatorSealed:
       'nur Größe und Zeitpunkt verschlüsselter Nachrichten, soweit auf die Attestierung des Servers Verlass ist.',
     operatorAll: 'alles, was der Server sieht, denn der Server ist nicht attestiert.',
@@ -49,7 +49,7 @@ export const privacy: Texts<typeof english> = {
     'Das Training verwendet Differential Privacy: Rauschen begrenzt, was Modell-Updates über eine Person verraten, auch dem Server. Wer sie sieht und rät, ob eine bestimmte Person in den Daten war, liegt höchstens in etwa {{right}} von 100 Fällen richtig; ein Münzwurf trifft in 50. Ohne Personenschlüssel gilt das je Zeile statt je Person. Wer in zwei Krankenhäusern behandelt wurde, ist schwächer geschützt.',
   run: {
     figure: 'ε {{epsilon}}',
-    detail: 'wer in den Daten war, errät man höchstens in {{right}} von 100 Fällen; per Münzwurf in 50',
+    detail: 'ein Angreifer errät höchstens in {{right}} von 100 Fällen, ob jemand in den Daten war (Zufall: 50)',
     person:
       'Differential Privacy: Wer das Modell hat und rät, ob eine bestimmte Person in den Daten war, liegt höchstens in {{right}} von 100 Fällen richtig; ein Münzwurf trifft in 50 (ε {{epsilon}}).',
     row: 'Differential Privacy: Wer das Modell hat und rät, ob eine bestimmte Zeile in den Daten war, liegt höchstens in {{right}} von 100 Fällen richtig; ein Münzwurf trifft in 50 (ε {{epsilon}}). Es gibt keinen Personenschlüssel: Wer mehrere Zeilen hat, ist schwächer geschützt.',

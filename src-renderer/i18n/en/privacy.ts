@@ -14,16 +14,16 @@ export const privacy = defineTexts({
     guesses:
       'Differential privacy adds random noise during training; a smaller ε protects more. An attacker who has the model and all other records and guesses whether a given person was in the data is right at most about {{right}} times in 100; a coin is right 50 times. If the data has no person key, this applies to each row rather than each person.',
     budget:
-      'This dataset has a privacy budget, and ε {{spent}} of {{budget}} is spent. Training on it requires differential privacy, and a run that would exceed the budget is refused.',
+      'This dataset has a privacy budget, and ε {{spent}} of {{budget}} has been used. Training on it requires differential privacy, and a run that would exceed the budget is refused.',
   },
   sees: {
     title: 'Who can learn what',
-    help: 'about the rows of this hospital',
+    help: 'about this hospital’s data',
     server: 'The server',
-    operator: 'Whoever runs the server',
+    operator: 'The server operator',
     others: 'The other hospitals',
     office: 'The study office',
-    model: 'Whoever gets the model',
+    model: 'Anyone who has the model',
     operatorSealed:
       'only the size and timing of encrypted messages, as far as the server’s attestation can be relied on.',
     operatorAll: 'everything that the server sees, because the server is not attested.',
@@ -46,7 +46,7 @@ export const privacy = defineTexts({
     'Training uses differential privacy: random noise limits what model updates reveal about any one person, even to the server. An attacker who sees them and guesses whether a given person was in the data is right at most about {{right}} times in 100; a coin is right 50 times. If the data has no person key, this applies to each row rather than each person. A patient of two hospitals is less protected.',
   run: {
     figure: 'ε {{epsilon}}',
-    detail: 'guessing who was in the data: at most {{right}} of 100 right; a coin: 50',
+    detail: 'guessing whether someone was in the data succeeds at most {{right}} times in 100 (chance: 50)',
     person:
       'Differential privacy: an attacker who has the model and guesses whether a given person was in the data is right at most {{right}} times in 100; a coin is right 50 times (ε {{epsilon}}).',
     row: 'Differential privacy: an attacker who has the model and guesses whether a given row was in the data is right at most {{right}} times in 100; a coin is right 50 times (ε {{epsilon}}). The data has no person key, so a person with several rows is less protected.',
