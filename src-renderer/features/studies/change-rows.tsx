@@ -44,7 +44,8 @@ function Fields({ study, onClose }: { readonly study: StudyView; readonly onClos
     );
     setPending(false);
     if (changed === undefined) return;
-    toasts.show({ message: t('studies.agree.done', { rows: format.count(changed.agreement?.trainRows ?? 0) }) });
+    const count = format.count(changed.agreement?.[study.validates ? 'testRows' : 'trainRows'] ?? 0);
+    toasts.show({ message: t(study.validates ? 'counts.agreed' : 'studies.agree.done', { rows: count }) });
     onClose();
   };
   return (
@@ -55,7 +56,7 @@ function Fields({ study, onClose }: { readonly study: StudyView; readonly onClos
           {t('studies.agree.mayAgree')}
         </Checkbox>
       )}
-      <p className="t2 sm">{t('studies.change.text')}</p>
+      <p className="t2 sm">{t(study.validates ? 'studies.change.textValidator' : 'studies.change.text')}</p>
       <div className="row wrap">
         <Button variant="primary" isPending={isPending} onPress={() => void change()} blockedReason={problem}>
           {t('studies.change.button')}

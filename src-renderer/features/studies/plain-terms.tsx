@@ -59,7 +59,7 @@ export function PlainTerms({
     ...(isSimulated || software === undefined
       ? []
       : [t('studies.software.runs', { software: saySoftware(software, language) })]),
-    t('studies.plain.leave'),
+    t(study.validates ? 'studies.plain.leaveValidator' : 'studies.plain.leave'),
   ];
   const answers = format.list(recipe.labels.map((label) => t('studies.agree.answer', { label })));
   return (

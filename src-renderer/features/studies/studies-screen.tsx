@@ -17,6 +17,7 @@ import { describeFailure } from '../../app/failures.ts';
 import { go } from '../../app/places.ts';
 import { takeFile } from '../../app/take-file.ts';
 import { useApp } from '../../app/use-app.ts';
+import { withLocalTimes } from '../../app/local-times.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { ConsentsCard } from '../governance/consents-card.tsx';
 import { OfficesCard } from '../office/offices-card.tsx';
@@ -86,13 +87,13 @@ function DamagedNote({ studies }: { readonly studies: readonly StudyView[] }): R
 }
 
 function InvitationPick(): ReactElement {
-  const { t, language } = useTexts();
+  const { t, format, language } = useTexts();
   const hasDialog = useApp(({ info }) => info?.shell === 'electron');
   const { failure } = useInvitationFailure();
   const words = failure && describeFailure(t, failure);
+  const detail = withLocalTimes(words?.detail ?? '', format);
   // The original message names the cause but is in English only, so other languages show it after the translated generic message.
-  const error =
-    words === null ? undefined : language === 'en' ? words.detail : `${words.title} ${words.todo} (${words.detail})`;
+  const error = words === null ? undefined : language === 'en' ? detail : `${words.title} ${words.todo} (${detail})`;
   return (
     <Card label={t('studies.invitation.label')}>
       <FilePick

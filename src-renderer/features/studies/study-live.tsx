@@ -16,6 +16,7 @@ import { decimalsOf } from '../../components/charts/ticks.ts';
 import type { Fact } from '../../components/fact-list.tsx';
 import { KeyFigures } from '../../components/key-figures.tsx';
 import { SimpleTable } from '../../components/simple-table.tsx';
+import type { DataColumn } from '../../components/table-rows.ts';
 import { go } from '../../app/places.ts';
 import { useResultWords } from '../../app/result-words.ts';
 import { useApp } from '../../app/use-app.ts';
@@ -300,10 +301,10 @@ function RoundsCard({ study }: { readonly study: StudyView }): ReactElement {
   const results = useResultWords();
   const { rounds } = study.progress;
   const measure = measureOfStudy(study);
-  const share = (metrics: StudyRound['own']): string => {
+  const share = (metrics: StudyRound['own']): ReactElement | string => {
     const value = valueBy(measure, metrics);
     if (value === null) return '';
-    return measure === 'loss' ? format.number(value, 3) : results.score(measure, value);
+    return <span className="num">{measure === 'loss' ? format.number(value, 3) : results.score(measure, value)}</span>;
   };
   const of = (value: number | null, row: StudyRound): ReactElement =>
     value === null ? (
@@ -311,6 +312,55 @@ function RoundsCard({ study }: { readonly study: StudyView }): ReactElement {
     ) : (
       <span className="num">{format.count(value)}</span>
     );
+  // A cell without a value is '', and a column with only such cells is hidden.
+  const columns: readonly DataColumn<StudyRound>[] = [
+    {
+      id: 'round',
+      header: t('common.round'),
+      isRowHeader: true,
+      cell: ({ round }) => format.count(round),
+    },
+    {
+      id: 'examples',
+      header: t('studies.progress.columns.examples'),
+      align: 'end',
+      cell: (row) => of(row.examples, row),
+    },
+    {
+      id: 'hospitals',
+      header: t('studies.progress.columns.hospitals'),
+      align: 'end',
+      cell: (row) => of(row.hospitals, row),
+    },
+    {
+      id: 'loss',
+      header: t('common.loss'),
+      align: 'end',
+      priority: 3,
+      cell: ({ loss }) => (loss === null || reportedLoss(loss) === null ? '' : format.number(loss, 3)),
+    },
+    {
+      id: 'own',
+      header: t('studies.progress.own'),
+      align: 'end',
+      priority: 2,
+      cell: ({ own }) => share(own),
+    },
+    {
+      id: 'shared',
+      header: t('studies.progress.shared'),
+      align: 'end',
+      cell: ({ shared }) => share(shared),
+    },
+    {
+      id: 'at',
+      header: t('studies.progress.columns.at'),
+      align: 'end',
+      priority: 4,
+      cell: ({ publishedAtMs }) =>
+        publishedAtMs === null ? '' : <span className="num">{format.time(publishedAtMs)}</span>,
+    },
+  ];
   return (
     <Card title={t('common.rounds')} help={t('studies.progress.roundsHelp')} padding="none">
       {rounds.length === 0 ? (
@@ -321,54 +371,7 @@ function RoundsCard({ study }: { readonly study: StudyView }): ReactElement {
           rows={rounds.toReversed()}
           rowKey={({ round }: StudyRound) => String(round)}
           density="compact"
-          columns={[
-            {
-              id: 'round',
-              header: t('common.round'),
-              isRowHeader: true,
-              cell: ({ round }) => format.count(round),
-            },
-            {
-              id: 'examples',
-              header: t('studies.progress.columns.examples'),
-              align: 'end',
-              cell: (row) => of(row.examples, row),
-            },
-            {
-              id: 'hospitals',
-              header: t('studies.progress.columns.hospitals'),
-              align: 'end',
-              cell: (row) => of(row.hospitals, row),
-            },
-            {
-              id: 'loss',
-              header: t('common.loss'),
-              align: 'end',
-              priority: 3,
-              cell: ({ loss }) => (loss === null || reportedLoss(loss) === null ? '' : format.number(loss, 3)),
-            },
-            {
-              id: 'own',
-              header: t('studies.progress.own'),
-              align: 'end',
-              priority: 2,
-              cell: ({ own }) => (own === null ? '' : <span className="num">{share(own)}</span>),
-            },
-            {
-              id: 'shared',
-              header: t('studies.progress.shared'),
-              align: 'end',
-              cell: ({ shared }) => <span className="num">{share(shared)}</span>,
-            },
-            {
-              id: 'at',
-              header: t('studies.progress.columns.at'),
-              align: 'end',
-              priority: 4,
-              cell: ({ publishedAtMs }) =>
-                publishedAtMs === null ? '' : <span className="num">{format.time(publishedAtMs)}</span>,
-            },
-          ]}
+          columns={columns.filter(({ cell }) => rounds.some((row) => cell(row) !== ''))}
         />
       )}
     </Card>

@@ -67,6 +67,8 @@ function AgreementCard({ study }: { readonly study: StudyView }): ReactElement |
   const { agreement } = study;
   const { t, format } = useTexts();
   if (agreement === null) return null;
+  const time = format.dateTime(agreement.atMs);
+  const test = format.count(agreement.testRows);
   return (
     <Card title={t('studies.agree.agreed')}>
       <div className="stack loose">
@@ -74,11 +76,9 @@ function AgreementCard({ study }: { readonly study: StudyView }): ReactElement |
           items={[
             {
               term: t('studies.agree.agreed'),
-              value: t('studies.agree.agreedValue', {
-                time: format.dateTime(agreement.atMs),
-                rows: format.count(agreement.trainRows),
-                test: format.count(agreement.testRows),
-              }),
+              value: study.validates
+                ? t('studies.agree.agreedValidator', { time, test })
+                : t('studies.agree.agreedValue', { time, rows: format.count(agreement.trainRows), test }),
             },
             { term: t('studies.agree.agreedData'), value: <AgreedRows agreement={agreement} /> },
             agreement.padBook !== null && {

@@ -69,7 +69,8 @@ export const newStudy: Texts<typeof english> = {
   addressHere:
     '127.0.0.1 ist nur von diesem Computer aus erreichbar. Für andere Computer geben Sie seinen Netzwerknamen ein.',
   address: 'Fragen Sie den Serverbetreiber. Beispiel: wss://study.example.org:7443.',
-  policyHelp: 'Legt fest, welche Server-Hardware und -Software die Krankenhäuser zulassen. Sie erhalten die Datei vom Serverbetreiber.',
+  policyHelp:
+    'Legt fest, welche Server-Hardware und -Software die Krankenhäuser zulassen. Sie erhalten die Datei vom Serverbetreiber.',
   showTerms: 'Bedingungen prüfen',
   termsHelp: 'Die Krankenhäuser sehen diese Bedingungen. Nach dem Anlegen der Studie können Sie sie nicht mehr ändern.',
   make: 'Studie anlegen',
@@ -94,7 +95,8 @@ export const newStudy: Texts<typeof english> = {
     noiseNeedsMasks:
       'Beim synchronen Training braucht Differential Privacy sichere Aggregation. Wählen Sie „Nur die Summe“, oder trainieren Sie in Runden.',
     badAddress: 'Geben Sie die Adresse als ws://NAME:PORT ein, mit TLS als wss://NAME:PORT.',
-    plainAddress: 'Ein Server auf diesem Computer verwendet kein TLS. Beginnen Sie die Adresse mit ws://. Nachrichten werden trotzdem verschlüsselt.',
+    plainAddress:
+      'Ein Server auf diesem Computer verwendet kein TLS. Beginnen Sie die Adresse mit ws://. Nachrichten werden trotzdem verschlüsselt.',
     portTaken: 'Dieser Port ist nicht verfügbar. Setzen Sie eine andere Portnummer über 1024 ans Ende der Adresse.',
     noPolicy: 'Wählen Sie die Datei mit der Attestierungsrichtlinie.',
   },

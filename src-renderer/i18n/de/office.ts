@@ -41,7 +41,8 @@ export const office: Texts<typeof english> = {
     diskFull:
       'Der Server kann keine Daten speichern. Der Betreiber muss Speicherplatz freigeben. Die Krankenhäuser warten, und nichts geht verloren.',
     since: 'Seit {{time}}.',
-    goesOn: 'Frist {{time}}: Danach läuft die Studie ohne die fehlenden Krankenhäuser weiter, wenn mindestens {{minimum}} teilnehmen.',
+    goesOn:
+      'Frist {{time}}: Danach läuft die Studie ohne die fehlenden Krankenhäuser weiter, wenn mindestens {{minimum}} teilnehmen.',
     noDeadline: 'Es gibt keine Frist.',
     retries: 'Cloister versucht es automatisch erneut.',
   },

@@ -104,7 +104,8 @@ export const runs: Texts<typeof english> = {
     all: 'Alle',
     footAll:
       'Gemessen an {{examples}} Testzeilen, mit denen kein Krankenhaus trainiert hat. „Alle“ zeigt den Mittelwert der rein lokalen Ergebnisse.',
-    footEarly: 'Dieser Lauf enthielt kein rein lokales Training; der Vorteil des föderierten Trainings ist daher unbekannt.',
+    footEarly:
+      'Dieser Lauf enthielt kein rein lokales Training; der Vorteil des föderierten Trainings ist daher unbekannt.',
     together: 'Föderiert',
     difference: 'Unterschied in Prozentpunkten (95-%-KI)',
     differenceValue: '{{difference}} ({{between}})',
@@ -126,8 +127,9 @@ export const runs: Texts<typeof english> = {
     network: 'Netzwerk',
     networkValue: 'von diesem Lauf nicht verwendet',
     aggregation: 'Aggregation',
-    aggregationSteps: 'in jedem Schritt ein Optimierungsschritt mit dem Mittel aller Gradienten, unverschlüsselt innerhalb eines Prozesses',
-    aggregationValue: 'innerhalb eines Prozesses: {{how}}',
+    aggregationSteps:
+      'in jedem Schritt ein Optimierungsschritt mit dem Mittel aller Gradienten, unverschlüsselt innerhalb eines Prozesses',
+    aggregationValue: 'unverschlüsselt innerhalb eines Prozesses: {{how}}',
     privacyValue: 'keine Differential Privacy: Das Modell kann Informationen über einzelne Patienten preisgeben',
     seed: 'Startwert',
     modelHash: 'Prüfsumme des Modells (SHA-256)',
@@ -148,8 +150,7 @@ export const runs: Texts<typeof english> = {
     trainingHere_one: 'bis zu {{epochs}} Epoche, Batchgröße {{batch}}, Lernrate {{rate}}',
     trainingHere_other: 'bis zu {{epochs}} Epochen, Batchgröße {{batch}}, Lernrate {{rate}}',
     trainingValue_one: '{{epochs}} Epoche je Runde, Batchgröße {{batch}}, Lernrate {{rate}}',
-    trainingValue_other:
-      '{{epochs}} Epochen je Runde, Batchgröße {{batch}}, Lernrate {{rate}}',
+    trainingValue_other: '{{epochs}} Epochen je Runde, Batchgröße {{batch}}, Lernrate {{rate}}',
   },
   partition: {
     iid: 'ähnlich: Zeilen zufällig verteilt',
@@ -190,8 +191,7 @@ export const runs: Texts<typeof english> = {
     exchanged: 'Datenaustausch innerhalb dieses Computers',
     chart: '{{measure}} des gemeinsamen Adapters',
     chartCaption: 'Im Validierungsdatensatz',
-    within:
-      '{{a}} und {{b}} unterscheiden sich nicht klar: {{difference}} Prozentpunkte (95-%-KI {{between}}).',
+    within: '{{a}} und {{b}} unterscheiden sich nicht klar: {{difference}} Prozentpunkte (95-%-KI {{between}}).',
     better: '{{a}} ist besser als {{b}}: {{difference}} Prozentpunkte (95-%-KI {{between}}).',
     otherData: '{{a}} und {{b}} wurden mit verschiedenen Daten getestet; ihre Ergebnisse sind nicht vergleichbar.',
     unfinished: '{{a}} und {{b}} lassen sich vergleichen, sobald beide Läufe abgeschlossen sind.',
@@ -230,7 +230,8 @@ export const runs: Texts<typeof english> = {
   },
   time: {
     about: 'Das Training dauert auf diesem Computer etwa {{time}}.',
-    between: 'Das Training dauert auf diesem Computer etwa {{least}}, und bis zu {{most}}, wenn sich das Modell weiter verbessert.',
+    between:
+      'Das Training dauert auf diesem Computer etwa {{least}}, und bis zu {{most}}, wenn sich das Modell weiter verbessert.',
   },
   folds: {
     label: 'Mit allen Zeilen testen (Kreuzvalidierung)',
@@ -282,8 +283,7 @@ export const runs: Texts<typeof english> = {
   },
   learning: {
     title: 'Das Modell zeigt noch keinen klaren Lernfortschritt.',
-    earlyCases:
-      'Im Validierungsdatensatz: {{cases}}. Ist die nächste Auswertung nicht besser, beenden Sie den Lauf.',
+    earlyCases: 'Im Validierungsdatensatz: {{cases}}. Ist die nächste Auswertung nicht besser, beenden Sie den Lauf.',
     early:
       'Die Genauigkeit beträgt {{accuracy}} bei {{examples}} Validierungszeilen; stets das häufigste Label vorherzusagen ergibt {{commonest}}. Ist die nächste Auswertung nicht besser, beenden Sie den Lauf.',
     earlyWriter:

@@ -17,7 +17,8 @@ export const shielding: Texts<typeof english> = {
   accelerator: 'Beschleuniger',
   state: {
     starting: 'Der Beschleuniger wird gestartet. Er erhält nur die öffentlichen Gewichte des Modells.',
-    working: 'Der Beschleuniger berechnet die eingefrorenen Schichten mit Werten, die durch One-Time-Pads verborgen sind. Bisher haben alle Ergebnisse die Prüfung bestanden.',
+    working:
+      'Der Beschleuniger berechnet die eingefrorenen Schichten mit Werten, die durch One-Time-Pads verborgen sind. Bisher haben alle Ergebnisse die Prüfung bestanden.',
     waiting: 'Der Beschleuniger wartet, solange der Lauf angehalten ist.',
     none: 'Es läuft kein Beschleuniger. Cloister startet für jeden abgeschirmten Lauf einen und beendet ihn danach.',
   },

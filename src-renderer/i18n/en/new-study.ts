@@ -78,14 +78,17 @@ export const newStudy = defineTexts({
     badName: 'Write “{{what}}” in Latin letters.',
     nameTwice: '{{what}} appears twice. Give each hospital a unique name.',
     fewHospitals: 'Enter at least two hospitals, one per line.',
-    fewForMasks: 'Secure aggregation needs three hospitals. Add a hospital, or let the server see each hospital’s update.',
-    needsResults: 'Validation-only hospitals and the comparison need test results. Choose which results the study office gets, or remove both options.',
+    fewForMasks:
+      'Secure aggregation needs three hospitals. Add a hospital, or let the server see each hospital’s update.',
+    needsResults:
+      'Validation-only hospitals and the comparison need test results. Choose which results the study office gets, or remove both options.',
     aloneHasNoNoise:
       'A hospital’s own model is trained without differential privacy. Turn off either the comparison or differential privacy.',
     noiseNeedsMasks:
       'In synchronous training, differential privacy needs secure aggregation. Choose “Only the total”, or train in rounds.',
     badAddress: 'Enter the address as ws://NAME:PORT, or as wss://NAME:PORT for TLS.',
-    plainAddress: 'A server on this computer does not use TLS, so begin the address with ws://. Messages are still encrypted.',
+    plainAddress:
+      'A server on this computer does not use TLS, so begin the address with ws://. Messages are still encrypted.',
     portTaken: 'This port is not available. End the address with another port number above 1024.',
     noPolicy: 'Choose the attestation policy file.',
   },

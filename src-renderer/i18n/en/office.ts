@@ -36,7 +36,8 @@ export const office = defineTexts({
     busy: 'Round {{round}} of {{rounds}} is not waiting for any hospital.',
     paused: 'You paused the study in round {{round}} of {{rounds}}. No new training starts.',
     finished: 'The study has ended. Its result is the adapter of round {{round}}.',
-    diskFull: 'The server cannot save data. Its operator must free disk space. Hospitals are waiting, and nothing is lost.',
+    diskFull:
+      'The server cannot save data. Its operator must free disk space. Hospitals are waiting, and nothing is lost.',
     since: 'Since {{time}}.',
     goesOn: 'At {{time}} the study continues without the missing hospitals, if at least {{minimum}} are taking part.',
     noDeadline: 'There is no deadline.',

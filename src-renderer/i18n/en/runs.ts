@@ -126,7 +126,7 @@ export const runs = defineTexts({
     networkValue: 'not used by this run',
     aggregation: 'Aggregation',
     aggregationSteps: 'one optimiser step on the mean of all gradients at each step, unencrypted within one process',
-    aggregationValue: 'within one process: {{how}}',
+    aggregationValue: 'unencrypted within one process: {{how}}',
     privacyValue: 'no differential privacy: the model may reveal information about individual patients',
     seed: 'Seed',
     modelHash: 'Model hash (SHA-256)',

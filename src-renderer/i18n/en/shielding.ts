@@ -16,7 +16,8 @@ export const shielding = defineTexts({
   accelerator: 'Accelerator',
   state: {
     starting: 'The accelerator is starting. It receives only the model’s public weights.',
-    working: 'The accelerator is computing the frozen layers on values hidden by one-time pads. All its results so far passed verification.',
+    working:
+      'The accelerator is computing the frozen layers on values hidden by one-time pads. All its results so far passed verification.',
     waiting: 'The accelerator is idle while the run is paused.',
     none: 'No accelerator is running. Cloister starts one for each shielded run and stops it afterwards.',
   },
