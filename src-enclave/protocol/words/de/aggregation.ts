@@ -6,11 +6,11 @@ export const aggregation = {
   rules: {
     mean: 'gewichtetes Mittel der Adapter (FedAvg)',
     'lora-product': 'gewichtetes Mittel der Gewichtsänderungen der Adapter, auf den ursprünglichen Rang reduziert',
-    median: 'Median jedes Wertes',
-    'trimmed-mean': 'Mittel jedes Wertes ohne die {{hostile}} größten und kleinsten',
+    median: 'koordinatenweiser Median der Adapter',
+    'trimmed-mean': 'koordinatenweises Mittel der Adapter ohne die {{hostile}} größten und kleinsten Werte (getrimmtes Mittel)',
     krum: 'der Adapter, der den anderen am ähnlichsten ist (Krum)',
     'multi-krum': 'gewichtetes Mittel der Adapter, die den anderen am ähnlichsten sind (Multi-Krum)',
-    bulyan: 'die Werte nächst dem Median, aus Adaptern, die einander ähneln (Bulyan)',
+    bulyan: 'Mittel der Werte, die dem Median am nächsten liegen, aus den ähnlichsten Adaptern (Bulyan)',
   },
   server: {
     fedavgm: 'ein Optimierer am Server wendet das Ergebnis an (FedAvgM)',
@@ -24,7 +24,7 @@ export const aggregation = {
   clipSteps:
     'Gradienten, die weit größer sind als die anderen, werden gekürzt oder ignoriert, und die Studienleitung erfährt, von wem sie kamen',
   mostRows: 'das Gewicht eines Krankenhauses im Mittel ist auf {{rows}} Zeilen begrenzt',
-  proximal: 'Krankenhäuser bleiben beim Training nahe am gemeinsamen Adapter (FedProx)',
+  proximal: 'ein Strafterm hält den Adapter jedes Krankenhauses beim Training nahe am gemeinsamen Adapter (FedProx)',
   factors: {
     b: 'Krankenhäuser trainieren einen der beiden Faktoren von LoRA (FFA-LoRA)',
     'in-turn': 'Krankenhäuser trainieren die beiden Faktoren von LoRA abwechselnd (RoLoRA)',

@@ -10,9 +10,9 @@ export const contributors = {
   difference:
     'wenn ein Krankenhaus in einer Summe der Studie enthalten ist und in einer anderen fehlt, kann die Differenz zeigen, wie viele Zeilen es hat und wie viele je Label',
   ownEpsilon:
-    'Ihr eigenes ε gilt nicht für die Fallzahlen, die diese Studie addiert, denn sie haben kein Rauschen. Es gilt nur für das Training',
+    'Ihre eigene Einstellung für Differential Privacy (ε) gilt nur für das Training. Die Fallzahlen, die diese Studie addiert, haben kein Rauschen und sind nicht abgedeckt',
   fewTrainingRows:
-    'Dieses Krankenhaus ist zu klein, um die anderen in einer Summe mit zu verbergen: Es hat {{rows}} Trainingszeilen, nötig sind mindestens {{needed}}. Es würde trotzdem als eines der {{fewest}} Krankenhäuser zählen, die eine Summe braucht. Ergänzen Sie Zeilen, oder informieren Sie die Studienleitung',
+    'Dieses Krankenhaus ist zu klein, um bei der sicheren Aggregation zum Schutz der anderen beizutragen: Es hat {{rows}} Trainingszeilen, nötig sind mindestens {{needed}}. Es würde trotzdem als eines der {{fewest}} Krankenhäuser zählen, die eine Summe braucht. Ergänzen Sie Zeilen, oder informieren Sie die Studienleitung',
   fewTestRows:
     'Dieses Krankenhaus ist zu klein, um zu den Kennzahlen der Studie beizutragen: Es hat {{rows}} Testzeilen und braucht mindestens {{needed}}. {{consequence}}Ergänzen Sie Zeilen, oder informieren Sie die Studienleitung',
   othersNeeded: 'Gepoolte Kennzahlen gibt es nur, wenn {{fewest}} andere Krankenhäuser beitragen. ',
@@ -20,8 +20,8 @@ export const contributors = {
     needs: 'Die Studie kann nicht weitergehen, denn sie braucht {{minimum}} Krankenhäuser und hat {{available}}',
     left_one: '{{names, list}} hat die Studie verlassen',
     left_other: '{{names, list}} haben die Studie verlassen',
-    away_one: '{{names, list}} ist abwesend und kann zurückkommen',
-    away_other: '{{names, list}} sind abwesend und können zurückkommen',
+    away_one: '{{names, list}} ist offline und kann sich wieder verbinden',
+    away_other: '{{names, list}} sind offline und können sich wieder verbinden',
     remedy:
       'Die Studienleitung kann ein weiteres Krankenhaus einladen, wenn die Bedingungen es erlauben, oder die Studie beenden',
   },

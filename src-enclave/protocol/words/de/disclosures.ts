@@ -14,11 +14,11 @@ export const disclosures = {
   adapterWithLoss:
     'je Runde: der von Ihnen trainierte Adapter ({{size, bytes}}), die Zahl Ihrer Zeilen und der mittlere Verlust',
   adapterReveals: 'Ein Adapter kann Informationen über die Patienten preisgeben, mit deren Daten er trainiert wurde',
-  rowsAreExact: 'Die Zahl der Zeilen ist exakt und liegt außerhalb von ε',
+  rowsAreExact: 'Die Zahl der Zeilen ist exakt, und Differential Privacy deckt sie nicht ab',
   gradient: 'je Schritt: ein Gradient ({{size, bytes}}) aus {{rows}} oder mehr Ihrer Zeilen und ihr mittlerer Verlust',
   summedGradient:
     'je Schritt: ein Gradient ({{size, bytes}}) aus Ihrem Anteil an den Zeilen des Schritts und ihr mittlerer Verlust',
-  noisyGradient: 'je Schritt: ein Gradient ({{size, bytes}}) mit Ihrem Anteil am Rauschen',
+  noisyGradient: 'je Schritt: ein Gradient ({{size, bytes}}) mit Ihrem Anteil am Rauschen für Differential Privacy',
   gradientReveals:
     'Aus Gradienten weniger Zeilen lassen sich Text und Labels rekonstruieren. Die anderen Krankenhäuser können den mittleren Gradienten jedes Schritts berechnen',
   headGradient:
@@ -44,10 +44,10 @@ export const disclosures = {
     'Eine Zeile, die allein in ihrer Klasse des Histogramms liegt, zeigt ihren Score und ihr Label, aber weder ihren Text noch ihr Krankenhaus',
   wordSums: 'bei wie vielen Personen jedes Wort und Zeichen-n-Gramm außerhalb der gefundenen Identifikatoren vorkommt',
   wordSumsReveal:
-    'Der Server sieht diese Terme mit einem Schlüssel verschleiert, den nur die Krankenhäuser und die Studienleitung haben. Er erfährt, welche Terme bei {{people}} oder mehr Personen vorkommen und in wie vielen Zeilen jeder davon mit jedem Label steht',
+    'Der Server sieht die Wörter und n-Gramme mit einem Schlüssel verschleiert, den nur die Krankenhäuser und die Studienleitung haben. Er erfährt, welche davon bei {{people}} oder mehr Personen vorkommen und in wie vielen Zeilen je Label sie stehen',
   feasibility: 'vor dem Training: wie viele Zeilen und Personen Sie haben und wie viele Zeilen jedes Label haben',
   feasibilityReveals:
-    'Zahlen unter {{smallest}} werden der Studienleitung und den Krankenhäusern nicht gezeigt. Das Training wartet auf die Studienleitung',
+    'Zahlen unter {{smallest}} werden der Studienleitung und den Krankenhäusern nicht gezeigt. Das Training beginnt erst, wenn die Studienleitung es startet',
   testCounts: 'nach dem Training: Fallzahlen und Score-Histogramme auf Ihrem Testdatensatz, für {{models, list}}',
   validationCounts: 'Fallzahlen und Score-Histogramme auf allen Ihren Zeilen, für {{models, list}}',
   ownTestCounts: 'nur wenn Sie es beim Beitritt erlauben: dieselben Zahlen für Ihr Krankenhaus allein',
@@ -83,9 +83,9 @@ export const disclosures = {
   protections: {
     clear: 'Lesezugriff auf all das: {{readers, list}}',
     'secure-sum':
-      'All das wird mit Secure Aggregation gesendet: Der Server sieht nur die Summe von {{minimum}} oder mehr Krankenhäusern und teilt Ergebnisse mit den Mitgliedern der Studie',
+      'All das wird mit sicherer Aggregation gesendet: Der Server sieht nur die Summe von {{minimum}} oder mehr Krankenhäusern und teilt Ergebnisse mit den Mitgliedern der Studie',
     sealed: 'Das ist für {{readers, list}} verschlüsselt; der Server kann es nicht lesen',
   },
-  covered: 'ε deckt das ab',
-  notCovered: 'ε deckt das nicht ab',
+  covered: 'Differential Privacy (ε) deckt diese Daten ab',
+  notCovered: 'Differential Privacy (ε) deckt diese Daten nicht ab',
 };

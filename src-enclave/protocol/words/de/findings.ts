@@ -1,135 +1,135 @@
 // German text for a run's main finding, its verdict and the accompanying remarks.
 
 const ofPerplexity =
-  'Weniger ist besser: Sie sagt, zwischen wie vielen Wörtern oder Wortteilen es im Mittel schwankt. Ein Intervall wird dafür nicht berechnet.';
+  'Die Perplexität gibt an, zwischen wie vielen Token das Modell im Mittel schwankt; weniger ist besser. Ein Konfidenzintervall wird nicht berechnet.';
 
 export const finding = {
   alone: {
     each: {
-      who: 'für ein Krankenhaus, das allein trainiert',
-      advice: 'Sehen Sie sich die Krankenhäuser an, bevor Sie diesen Adapter benutzen.',
+      who: 'bei nur lokalem Training',
+      advice: 'Prüfen Sie die Ergebnisse der einzelnen Krankenhäuser, bevor Sie diesen Adapter verwenden.',
     },
     own: {
-      who: 'für dieses Krankenhaus allein',
-      advice: 'Für seine eigenen Fälle ist ein Modell besser, das es allein trainiert.',
+      who: 'nur mit den Daten dieses Krankenhauses',
+      advice: 'Für die Fälle dieses Krankenhauses ist ein Modell besser, das nur mit dessen Daten trainiert wurde.',
     },
   },
   besideNoise: {
-    who: ', und zwar ohne Differential Privacy',
-    advice: 'Differential Privacy kostet Genauigkeit und kann der Grund sein.',
+    who: ' und ohne Differential Privacy',
+    advice: 'Differential Privacy senkt die Genauigkeit, was dieses Ergebnis erklären kann.',
   },
   advice:
-    'Prüfen Sie, ob die richtigen Spalten gewählt sind und ein Mensch die Antwort am Text erkennen könnte. Trainieren Sie dann mit mehr Zeilen, länger oder mit einem größeren Modell.',
-  heldOut: ', mit denen es nicht trainiert wurde',
-  chosen: ' Mit Zeilen, mit denen es trainiert wurde, sieht es besser aus, als es ist.',
-  fewWritten: 'Gemessen an {{rows}}, zu wenig, um zu sagen, wie gut es ist. ',
+    'Prüfen Sie, ob die richtigen Spalten gewählt sind und ein Mensch die erwartete Ausgabe aus dem Text ableiten könnte. Trainieren Sie dann mit mehr Zeilen, länger oder mit einem größeren Modell.',
+  heldOut: ' (nicht im Training verwendet)',
+  chosen: ' Wurde das Modell mit einigen dieser Zeilen trainiert, ist das Ergebnis zu optimistisch.',
+  fewWritten: 'Das Modell wurde an {{rows}} ausgewertet, zu wenig für ein verlässliches Ergebnis. ',
   before: 'Vor dem Training war die Perplexität {{untrained}}. ',
   beforeOnSome:
     'Auf einem Teil dieser Zeilen war die Perplexität vor dem Training {{untrained}} und ist danach {{trained}}. ',
   few: {
-    sentence: 'Zu wenige Testzeilen, um zu sagen, wie gut es ist: {{right}} richtig.',
-    detail: 'Auf anderen Zeilen können {{interval}} richtig sein. Testen Sie mit mindestens 200 Zeilen.',
+    sentence: 'Zu wenige Testzeilen für ein verlässliches Ergebnis: {{right}} richtig.',
+    detail: 'Auf ähnlichen Daten kann die Genauigkeit {{interval}} betragen. Testen Sie mit mindestens 200 Zeilen.',
   },
   guessing: {
     sentence:
-      'Es lernt nichts: {{right}} Testzeilen richtig ({{share}}); immer die häufigste Antwort zu geben, trifft {{commonest}}.',
+      'Das Modell hat nichts gelernt: {{right}} Testzeilen sind richtig ({{share}}); immer das häufigste Label vorherzusagen, erreicht {{commonest}}.',
     detail: '{{advice}}',
   },
   unclear: {
     sentence:
-      'Ob es etwas gelernt hat, ist nicht klar: {{right}} Testzeilen richtig ({{share}}); immer die häufigste Antwort zu geben, trifft {{commonest}}.',
-    detail: 'Mehr Testzeilen können es zeigen. {{advice}}',
+      'Ob das Modell etwas gelernt hat, ist unklar: {{right}} Testzeilen sind richtig ({{share}}); immer das häufigste Label vorherzusagen, erreicht {{commonest}}.',
+    detail: 'Ein größerer Testdatensatz kann Klarheit schaffen. {{advice}}',
   },
   ranked: {
     sentence:
-      'Seine Antworten sind nicht eindeutig besser als die häufigste: {{right}} Testzeilen richtig ({{share}}); immer die häufigste Antwort zu geben, trifft {{commonest}}.',
+      'Das Modell ist nicht eindeutig besser, als immer das häufigste Label vorherzusagen ({{commonest}}): {{right}} Testzeilen sind richtig ({{share}}).',
     detail:
-      'Gelernt hat es etwas: Von zwei Zeilen, einer mit einer Antwort und einer ohne sie, erkennt es bei {{ranked}} der Paare, welche welche ist. Richten Sie sich nach den Wahrscheinlichkeiten.',
+      'Das Modell hat etwas gelernt: Bei {{ranked}} der Paare bewertet es eine Zeile mit einem Label höher als eine Zeile ohne dieses Label (AUROC). Verwenden Sie die Wahrscheinlichkeiten statt der vorhergesagten Labels.',
   },
   gain: {
-    sentence: 'Gemeinsames Training war besser: {{together}} gegenüber {{alone}} {{who}}.',
+    sentence: 'Föderiertes Training war besser: {{together}} gegenüber {{alone}} {{who}}.',
     detail:
-      'Auf denselben {{rows}} Testzeilen. Der Unterschied beträgt {{difference}} Prozentpunkte (95-%-KI {{between}}).',
+      'Auf denselben {{rows}} Testzeilen beträgt der Unterschied {{difference}} Prozentpunkte (95-%-KI {{between}}).',
   },
   noGain: {
-    sentence: 'Kein klarer Unterschied: {{together}} gemeinsam, {{alone}} {{who}}.',
+    sentence: 'Föderiertes Training brachte keinen klaren Unterschied: {{together}} gegenüber {{alone}} {{who}}.',
     detail:
-      'Auf {{rows}} Testzeilen. Der Unterschied beträgt {{difference}} Prozentpunkte und kann alles von {{between}} sein.',
+      'Auf {{rows}} Testzeilen beträgt der Unterschied {{difference}} Prozentpunkte (95-%-KI {{between}}).',
   },
   worse: {
-    sentence: 'Gemeinsames Training war schlechter: {{together}} gegenüber {{alone}} {{who}}.',
+    sentence: 'Föderiertes Training war schlechter: {{together}} gegenüber {{alone}} {{who}}.',
     detail:
-      'Auf denselben {{rows}} Testzeilen. Der Unterschied beträgt {{difference}} Prozentpunkte (95-%-KI {{between}}). {{advice}}',
+      'Auf denselben {{rows}} Testzeilen beträgt der Unterschied {{difference}} Prozentpunkte (95-%-KI {{between}}). {{advice}}',
   },
   measured: {
-    sentence: 'Richtig bei {{share}} der Testzeilen{{heldOut}}: {{right}}.',
-    detail: 'Auf anderen Zeilen dieser Art sind {{interval}} zu erwarten (95-%-KI).',
+    sentence: 'Die Genauigkeit beträgt {{share}} auf den Testzeilen{{heldOut}}: {{right}} richtig.',
+    detail: 'Auf ähnlichen Daten sind {{interval}} zu erwarten (95-%-KI).',
   },
   unlearned: {
     sentence:
-      'Es lernt nichts: Die Perplexität auf Testzeilen ist {{perplexity}} und war vor dem Training {{untrained}}.',
+      'Das Modell hat nichts gelernt: Die Perplexität auf dem Testdatensatz ist {{perplexity}} und war vor dem Training {{untrained}}.',
     detail: '{{advice}}',
   },
   worsePerplexity: {
-    sentence: 'Gemeinsames Training war schlechter: Perplexität {{perplexity}} gemeinsam, {{alone}} {{who}}.',
-    detail: 'Weniger ist besser. {{advice}}',
+    sentence: 'Föderiertes Training war schlechter: Perplexität {{perplexity}} gegenüber {{alone}} {{who}}.',
+    detail: 'Eine niedrigere Perplexität ist besser. {{advice}}',
   },
   perplexity: {
-    sentence: 'Es erreicht eine Perplexität von {{perplexity}} auf Testzeilen{{heldOut}}.',
+    sentence: 'Das Modell erreicht eine Perplexität von {{perplexity}} auf den Testzeilen{{heldOut}}.',
     detail: ofPerplexity,
   },
   perplexityTogether: {
-    sentence: 'Die Perplexität auf Testzeilen ist {{perplexity}} gemeinsam und {{alone}} {{who}}.',
+    sentence: 'Die Perplexität auf dem Testdatensatz ist {{perplexity}} bei föderiertem Training und {{alone}} {{who}}.',
     detail: ofPerplexity,
   },
 };
 
 export const verdict = {
-  found_one: 'Es fand {{found}} Fall mit „{{label}}“, bei {{alarms}} unter {{others}} anderen Zeilen.',
-  found_other: 'Es fand {{found}} Fällen mit „{{label}}“, bei {{alarms}} unter {{others}} anderen Zeilen.',
-  noAlarm: 'keinem Fehlalarm',
-  alarms_one: '{{count}} Fehlalarm',
-  alarms_other: '{{count}} Fehlalarmen',
+  found_one: 'Das Modell fand {{found}} Fall mit „{{label}}“, bei {{alarms}} unter {{others}} negativen Zeilen.',
+  found_other: 'Das Modell fand {{found}} Fällen mit „{{label}}“, bei {{alarms}} unter {{others}} negativen Zeilen.',
+  noAlarm: 'keinem falsch positiven Ergebnis',
+  alarms_one: '{{count}} falsch positiven Ergebnis',
+  alarms_other: '{{count}} falsch positiven Ergebnissen',
   noCase:
-    'Keine Testzeile hat „{{label}}“, also ist nicht bekannt, ob es das findet. Es blieb bei {{alarms}} in {{rows}}.',
-  expect: 'Auf anderen Zeilen dieser Art ist zu erwarten, dass es {{found}} der Fälle findet (95-%-KI).',
+    'Keine Testzeile hat das Label „{{label}}“, daher ist die Sensitivität nicht messbar. Es kam zu {{alarms}} in {{rows}}.',
+  expect: 'Auf ähnlichen Daten ist eine Sensitivität von {{found}} zu erwarten (95-%-KI).',
   expectBoth:
-    'Auf anderen Zeilen dieser Art ist zu erwarten, dass es {{found}} der Fälle findet und {{right}} seiner Alarme stimmen (95-%-KI).',
-  fewCases: 'Zu wenige Fälle, um zu sagen, wie gut es ist.',
-  chance: 'Das ist nicht eindeutig besser als Zufall.',
-  only: 'Es sagt „{{label}}“ zu allen {{rows}}',
+    'Auf ähnlichen Daten sind eine Sensitivität von {{found}} und ein positiver Vorhersagewert von {{right}} zu erwarten (95-%-KI).',
+  fewCases: 'Für ein verlässliches Ergebnis gibt es zu wenige positive Fälle.',
+  chance: 'Dieses Ergebnis ist nicht eindeutig besser als der Zufall.',
+  only: 'Das Modell sagt „{{label}}“ für alle {{rows}} vorher',
   baseline: {
-    better: 'Es übertrifft ein Worthäufigkeitsmodell',
-    worse: 'Ein Worthäufigkeitsmodell ist besser',
-    ahead: 'Es übertrifft ein Worthäufigkeitsmodell nicht eindeutig',
-    level: 'Es übertrifft ein Worthäufigkeitsmodell nicht',
-    few: 'Zu wenige Zeilen, um zu sagen, ob es ein Worthäufigkeitsmodell übertrifft',
+    better: 'Das Modell übertrifft die Wortzählungs-Baseline (TF-IDF)',
+    worse: 'Die Wortzählungs-Baseline (TF-IDF) übertrifft das Modell',
+    ahead: 'Das Modell übertrifft die Wortzählungs-Baseline (TF-IDF) nicht eindeutig',
+    level: 'Das Modell übertrifft die Wortzählungs-Baseline (TF-IDF) nicht',
+    few: 'Für einen verlässlichen Vergleich mit der Wortzählungs-Baseline (TF-IDF) gibt es zu wenige Zeilen',
   },
   against:
-    'Dieses Modell hat {{own}}, ein Modell aus Worthäufigkeiten {{words}} ({{points}} Prozentpunkte, 95-%-KI {{between}}).',
+    'Das Modell erreicht {{own}}, die Baseline {{words}} ({{points}} Prozentpunkte, 95-%-KI {{between}}).',
   folds:
-    'Mit {{folds}}-facher Kreuzvalidierung: Jede Zeile wurde von einem Modell beurteilt, das nicht mit ihr trainiert wurde.',
+    'Die Ergebnisse stammen aus {{folds}}-facher Kreuzvalidierung: Jede Zeile wurde von einem Modell beurteilt, das nicht mit ihr trainiert wurde.',
   moved:
-    'Seine Schwelle wurde verschoben, um {{find}} von 100 Fällen zu finden; Vergleiche gelten für die Schwelle aus dem Training.',
+    'Der Schwellenwert wurde auf eine Zielsensitivität von {{find}} % eingestellt. Vergleiche verwenden den Schwellenwert aus dem Training.',
   unread: '{{share}} des Textes wurden abgeschnitten und nicht gelesen.',
   suspect:
-    'Wahrscheinlichste Ursache: {{share}} des Textes wurden abgeschnitten und nicht gelesen. Trainieren Sie noch einmal mit einer höheren Grenze für die Länge der Texte oder ohne.',
+    'Wahrscheinliche Ursache: {{share}} des Textes wurden abgeschnitten und nicht gelesen. Erhöhen oder entfernen Sie das Limit für die Textlänge, und trainieren Sie erneut.',
 };
 
 export const remarks = {
-  'steps-few': 'Über alle Runden sind es zu wenige Trainingsschritte, um viel zu lernen. Mehr Runden helfen.',
-  'rounds-shortened': 'Es gab weniger Runden als geplant, damit es nicht länger dauert.',
-  'begun-again': 'Das Training begann von vorn, mit kleinerer Lernrate, weil anfangs nichts gelernt wurde.',
-  'learns-nothing-yet': 'Die erste Messung gab kein klares Zeichen, dass es lernt.',
+  'steps-few': 'Die Krankenhäuser machen insgesamt zu wenige Trainingsschritte, um viel zu lernen. Wählen Sie mehr Runden.',
+  'rounds-shortened': 'Die Zahl der Runden wurde verringert, um die Trainingsdauer zu begrenzen.',
+  'begun-again': 'Das Training wurde mit kleinerer Lernrate neu gestartet, weil das Modell anfangs nichts lernte.',
+  'learns-nothing-yet': 'Die erste Auswertung zeigte keinen klaren Lernfortschritt.',
   'worse-than-alone-yet':
-    'Nach der ersten Runde war das gemeinsame Modell schlechter als die eigenen Modelle der Krankenhäuser.',
+    'Nach der ersten Runde war das föderierte Modell schlechter als die nur lokal trainierten Modelle.',
   'test-rows-repeated':
-    'Einige Testzeilen sind Dubletten von Trainingszeilen. Auf neuen kann das Ergebnis schlechter sein.',
+    'Einige Testzeilen sind Dubletten von Trainingszeilen. Auf neuen Daten kann das Ergebnis schlechter sein.',
   'test-people-known':
-    'Einige Personen kommen in Trainings- und Testdaten vor. Bei neuen Personen kann das Ergebnis schlechter sein.',
+    'Einige Patienten kommen im Trainings- und im Testdatensatz vor. Bei neuen Patienten kann das Ergebnis schlechter sein.',
   'not-calibrated':
-    'Mit Rauschen gibt es seine wahrscheinlichste Antwort und hat keine Schwelle: Eine, die an zurückgehaltenen Zeilen gewählt ist, würde etwas über sie verraten.',
+    'Mit Differential Privacy sagt das Modell das wahrscheinlichste Label vorher. Es wird kein Schwellenwert angepasst, weil das Informationen über die zurückgehaltenen Zeilen preisgäbe.',
   'comparisons-skipped':
-    'Die Vergleiche mit lokalem und zentralem Training wurden übersprungen. Sie trainieren ohne Differential Privacy, und dieser Datensatz hat ein Datenschutzbudget.',
-  'permission-ends': 'Die Erlaubnis, diesen Datensatz zu benutzen, endet bald. Dann enden auch die Läufe.',
+    'Die Vergleiche mit lokalem und zentralem Training wurden übersprungen. Sie trainieren ohne Differential Privacy, und dieser Datensatz hat ein Privacy-Budget.',
+  'permission-ends': 'Die Erlaubnis zur Nutzung dieses Datensatzes läuft bald ab. Läufe werden dann beendet.',
 };

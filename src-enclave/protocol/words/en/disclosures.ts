@@ -4,7 +4,7 @@
 export const disclosures = {
   presence: 'throughout: your hospital’s name, whether it is connected, and protocol messages without patient data',
   rowCount: 'at the start: how many rows you train on',
-  rowCountAndProgress: 'each round: how many rows you train on, and how far your training is',
+  rowCountAndProgress: 'each round: how many rows you train on, and your training progress',
   rowTotal: 'before the first step: how many rows you train on',
   labelCounts: 'before the first step: how many of your rows have each label',
   labelCountsEachRound: 'each round: how many of your rows have each label',
@@ -13,10 +13,10 @@ export const disclosures = {
   adapterWithRows: 'each round: the adapter that you trained ({{size, bytes}}), and your number of rows',
   adapterWithLoss: 'each round: the adapter that you trained ({{size, bytes}}), your number of rows and the mean loss',
   adapterReveals: 'An adapter may reveal information about the patients that it was trained on',
-  rowsAreExact: 'The number of rows is exact, and outside ε',
+  rowsAreExact: 'The number of rows is exact, and differential privacy does not cover it',
   gradient: 'each step: a gradient ({{size, bytes}}) of {{rows}} or more of your rows, and their mean loss',
   summedGradient: 'each step: a gradient ({{size, bytes}}) of your share of the step’s rows, and their mean loss',
-  noisyGradient: 'each step: a gradient ({{size, bytes}}) with your share of the noise',
+  noisyGradient: 'each step: a gradient ({{size, bytes}}) with your share of the differential privacy noise',
   gradientReveals:
     'Text and labels can be reconstructed from gradients of few rows. The other hospitals can compute each step’s mean gradient',
   headGradient: 'in the first {{steps}} steps: a gradient of the classification head over up to {{rows}} of your rows',
@@ -29,23 +29,23 @@ export const disclosures = {
   statesByPerson:
     'once: the model’s hidden states at layer {{layer}} for each of your training texts, with its length, its label or response, and which texts belong to one person',
   statesReveal: 'Text can be recovered from hidden states, so they are as sensitive as your records',
-  questionStates: 'when you ask the model: the hidden states of your question',
+  questionStates: 'when you query the model: the hidden states of your query',
   linearSums:
-    'in the linear stage and after each round of steps: some dozens of sums of up to {{size, bytes}} each, with your numbers of rows, people and labels, the mean of the model’s vectors, losses and gradients',
+    'in the linear stage and after each round of training steps: several dozen sums of up to {{size, bytes}} each, with your numbers of rows, people and labels, the mean of the model’s vectors, losses and gradients',
   linearSumsReveal:
-    'A server that departs from the protocol could use these sums to learn about single rows, but not which hospital has them',
+    'A server that departs from the protocol could use these sums to learn about individual rows, but not which hospital has them',
   scoreHistograms: 'histograms of held-out scores by label',
   scoreHistogramsReveal:
     'A row that is alone in a bin of a histogram shows its score and label, but not its text or its hospital',
-  wordSums: 'how many people have each word and character n-gram outside the identifiers that were found',
+  wordSums: 'for each word and character n-gram, how many people’s texts contain it, excluding detected identifiers',
   wordSumsReveal:
-    'The server sees the words and n-grams disguised by a key that only hospitals and the office have. It learns which of them {{people}} or more people have, and how many rows have each of those with each label',
+    'The server sees the words and n-grams disguised by a key that only the hospitals and the study office have. It learns which ones occur in the texts of {{people}} or more people, and in how many rows with each label those occur',
   feasibility: 'before training: how many rows and people you have, and how many rows have each label',
   feasibilityReveals:
-    'Counts below {{smallest}} are not shown to the office or the hospitals. Training waits for the office',
+    'Counts below {{smallest}} are not shown to the study office or the hospitals. Training begins only when the study office starts it',
   testCounts: 'after training: counts and score histograms on your test set, for {{models, list}}',
   validationCounts: 'counts and score histograms on all your rows, for {{models, list}}',
-  ownTestCounts: 'only if you allow it when you join: the same counts of your hospital alone',
+  ownTestCounts: 'only if you allow it when you join: the same counts for your hospital alone',
   names: {
     'row-count': 'the number of rows',
     'label-counts': 'label counts',
@@ -55,13 +55,13 @@ export const disclosures = {
     'head-gradient': 'gradients of the head',
     'validation-metrics': 'validation metrics',
     'hidden-states': 'hidden states of texts',
-    'question-states': 'hidden states of questions',
+    'question-states': 'hidden states of queries',
     'linear-sums': 'sums for the linear models',
     'score-histograms': 'score histograms',
     'word-sums': 'word counts',
     'feasibility-counts': 'feasibility counts',
     'test-counts': 'test results',
-    'own-test-counts': 'test results by name (if you allow it or are the only validator)',
+    'own-test-counts': 'test results under your hospital’s name (if you allow it or are the only validator)',
     presence: 'the connection status',
   },
   serverView: {
@@ -81,6 +81,6 @@ export const disclosures = {
       'All of this is sent with secure aggregation: the server sees only the total of {{minimum}} or more hospitals, and shares results with the study’s members',
     sealed: 'This is encrypted for {{readers, list}}, so the server cannot read it',
   },
-  covered: 'ε covers it',
-  notCovered: 'ε does not cover it',
+  covered: 'Differential privacy (ε) covers this data',
+  notCovered: 'Differential privacy (ε) does not cover this data',
 } as const;

@@ -2,121 +2,121 @@
 // claim anything about patients or care.
 
 const ofPerplexity =
-  'Lower is better: how many tokens it hesitates between, on average. No interval is computed for it.';
+  'Perplexity is the average number of tokens that the model is choosing between, so lower is better. No confidence interval is computed.';
 
 export const finding = {
   alone: {
     each: {
-      who: 'for a hospital that trains alone',
-      advice: 'Look at the hospitals before using this adapter.',
+      who: 'with local-only training',
+      advice: 'Check each hospital’s results before you use this adapter.',
     },
-    own: { who: 'for this hospital alone', advice: 'For its own cases, a model that it trains alone serves better.' },
+    own: { who: 'with this hospital’s data only', advice: 'For this hospital’s cases, a model trained only on its own data performs better.' },
   },
   besideNoise: {
     who: ' and without differential privacy',
-    advice: 'Differential privacy costs accuracy, which may be the reason.',
+    advice: 'Differential privacy reduces accuracy, which may explain this result.',
   },
   advice:
-    'Check that the right columns were chosen, and that a person could tell the answer from the text. Then train on more rows, for longer, or with a larger model.',
-  heldOut: ', which it was not trained on',
-  chosen: ' Rows that it was trained on make it look better than it is.',
-  fewWritten: 'Measured on {{rows}}, too few to say how good it is. ',
-  before: 'Before training its perplexity was {{untrained}}. ',
-  beforeOnSome: 'On some of these rows its perplexity was {{untrained}} before training, and is {{trained}} after it. ',
+    'Check that you chose the right columns, and that a person could work out the expected output from the text. Then train on more rows, for longer, or with a larger model.',
+  heldOut: ' (not used in training)',
+  chosen: ' If the model was trained on any of these rows, the result is too optimistic.',
+  fewWritten: 'The model was evaluated on {{rows}}, too few for a reliable result. ',
+  before: 'Before training, the perplexity was {{untrained}}. ',
+  beforeOnSome: 'On a subset of these rows, the perplexity was {{untrained}} before training and {{trained}} after. ',
   few: {
-    sentence: 'Too few test rows to say how good it is: {{right}} right.',
-    detail: 'On other rows it may be right on {{interval}} of them. Test on 200 rows or more.',
+    sentence: 'Too few test rows for a reliable result: {{right}} correct.',
+    detail: 'On similar data, accuracy could be {{interval}}. Test on at least 200 rows.',
   },
   guessing: {
     sentence:
-      'It does not learn: {{right}} test rows right ({{share}}), where always giving the commonest answer is right on {{commonest}}.',
+      'The model did not learn: {{right}} test rows are correct ({{share}}), and always predicting the most common label scores {{commonest}}.',
     detail: '{{advice}}',
   },
   unclear: {
     sentence:
-      'It is not clear that it learned anything: {{right}} test rows right ({{share}}), where always giving the commonest answer is right on {{commonest}}.',
-    detail: 'More test rows may tell. {{advice}}',
+      'It is unclear whether the model learned anything: {{right}} test rows are correct ({{share}}), and always predicting the most common label scores {{commonest}}.',
+    detail: 'A larger test set may give a clearer result. {{advice}}',
   },
   ranked: {
     sentence:
-      'Its answers are not clearly better than the commonest one: {{right}} test rows right ({{share}}), where always giving the commonest answer is right on {{commonest}}.',
+      'The model is not clearly better than always predicting the most common label, which scores {{commonest}}: {{right}} test rows are correct ({{share}}).',
     detail:
-      'It has learned something: of two rows, one with an answer and one without it, it tells which is which in {{ranked}} of pairs. Go by its probabilities.',
+      'The model has learned something: it ranks a row with a given label above a row without that label in {{ranked}} of pairs (AUROC). Use its probabilities rather than its predicted labels.',
   },
   gain: {
-    sentence: 'Joining helped: {{together}} together, {{alone}} {{who}}.',
-    detail: 'On the same {{rows}} test rows. The difference is {{difference}} points (95% interval {{between}}).',
+    sentence: 'Federated training did better: {{together}}, compared with {{alone}} {{who}}.',
+    detail: 'On the same {{rows}} test rows, the difference is {{difference}} percentage points (95% CI {{between}}).',
   },
   noGain: {
-    sentence: 'Joining made no clear difference: {{together}} together, {{alone}} {{who}}.',
-    detail: 'On {{rows}} test rows. The difference is {{difference}} points, and may be anything from {{between}}.',
+    sentence: 'Federated training made no clear difference: {{together}}, compared with {{alone}} {{who}}.',
+    detail: 'On {{rows}} test rows, the difference is {{difference}} percentage points (95% CI {{between}}).',
   },
   worse: {
-    sentence: 'Joining made it worse: {{together}} together, {{alone}} {{who}}.',
+    sentence: 'Federated training did worse: {{together}}, compared with {{alone}} {{who}}.',
     detail:
-      'On the same {{rows}} test rows. The difference is {{difference}} points (95% interval {{between}}). {{advice}}',
+      'On the same {{rows}} test rows, the difference is {{difference}} percentage points (95% CI {{between}}). {{advice}}',
   },
   measured: {
-    sentence: 'Right on {{share}} of the test rows{{heldOut}}: {{right}}.',
-    detail: 'On other rows like them, expect {{interval}} (95% interval).',
+    sentence: 'Accuracy is {{share}} on the test rows{{heldOut}}: {{right}} correct.',
+    detail: 'On similar data, expect {{interval}} (95% confidence interval).',
   },
   unlearned: {
     sentence:
-      'It does not learn: its perplexity on test rows is {{perplexity}}, and was {{untrained}} before training.',
+      'The model did not learn: its perplexity on the test set is {{perplexity}}, and was {{untrained}} before training.',
     detail: '{{advice}}',
   },
   worsePerplexity: {
-    sentence: 'Joining made it worse: a perplexity of {{perplexity}} together, {{alone}} {{who}}.',
-    detail: 'Lower is better. {{advice}}',
+    sentence: 'Federated training did worse: perplexity {{perplexity}}, compared with {{alone}} {{who}}.',
+    detail: 'Lower perplexity is better. {{advice}}',
   },
-  perplexity: { sentence: 'It reaches a perplexity of {{perplexity}} on test rows{{heldOut}}.', detail: ofPerplexity },
+  perplexity: { sentence: 'The model’s perplexity is {{perplexity}} on the test rows{{heldOut}}.', detail: ofPerplexity },
   perplexityTogether: {
-    sentence: 'On test rows its perplexity is {{perplexity}} together, {{alone}} {{who}}.',
+    sentence: 'Perplexity on the test set is {{perplexity}} with federated training, and {{alone}} {{who}}.',
     detail: ofPerplexity,
   },
 } as const;
 
 export const verdict = {
-  found_one: 'It found {{found}} case of “{{label}}”, with {{alarms}} among {{others}} other rows.',
-  found_other: 'It found {{found}} cases of “{{label}}”, with {{alarms}} among {{others}} other rows.',
-  noAlarm: 'no false alarm',
-  alarms_one: '{{count}} false alarm',
-  alarms_other: '{{count}} false alarms',
-  noCase: 'No test row has “{{label}}”, so it is not known whether it finds it: {{alarms}} in {{rows}}.',
-  expect: 'On other rows like them, expect it to find {{found}} of the cases (95% intervals).',
+  found_one: 'The model found {{found}} case of “{{label}}”, with {{alarms}} among {{others}} negative rows.',
+  found_other: 'The model found {{found}} cases of “{{label}}”, with {{alarms}} among {{others}} negative rows.',
+  noAlarm: 'no false positives',
+  alarms_one: '{{count}} false positive',
+  alarms_other: '{{count}} false positives',
+  noCase: 'No test row is labelled “{{label}}”, so sensitivity cannot be measured. The model had {{alarms}} in {{rows}}.',
+  expect: 'On similar data, expect a sensitivity of {{found}} (95% confidence interval).',
   expectBoth:
-    'On other rows like them, expect it to find {{found}} of the cases, and {{right}} of its alarms to be right (95% intervals).',
-  fewCases: 'Too few cases to say how good it is.',
-  chance: 'That is not clearly better than chance.',
-  only: 'It says “{{label}}” to all {{rows}}',
+    'On similar data, expect a sensitivity of {{found}} and a positive predictive value of {{right}} (95% confidence intervals).',
+  fewCases: 'There are too few positive cases for a reliable result.',
+  chance: 'This result is not clearly better than chance.',
+  only: 'The model predicts “{{label}}” for all {{rows}}',
   baseline: {
-    better: 'It beats counting words',
-    worse: 'Counting words does better',
-    ahead: 'It does not clearly beat counting words',
-    level: 'It does not beat counting words',
-    few: 'Too few rows to say whether it beats counting words',
+    better: 'The model beats the word-count baseline (TF-IDF)',
+    worse: 'The word-count baseline (TF-IDF) beats the model',
+    ahead: 'The model does not clearly beat the word-count baseline (TF-IDF)',
+    level: 'The model does not beat the word-count baseline (TF-IDF)',
+    few: 'There are too few rows for a reliable comparison with the word-count baseline (TF-IDF)',
   },
-  against: 'this model has {{own}}, a word-count model {{words}} ({{points}} points, 95% interval {{between}}).',
-  folds: 'By {{folds}}-fold cross-validation: each row was judged by a model that was not trained on it.',
-  moved: 'Its threshold was moved to find {{find}} of 100 cases; comparisons are at the one that training chose.',
-  unread: '{{share}} of the text was cut off and not read.',
+  against: 'the model has {{own}}, the baseline {{words}} ({{points}} percentage points, 95% CI {{between}}).',
+  folds: 'Results are from {{folds}}-fold cross-validation: each row was predicted by a model that was not trained on it.',
+  moved: 'The threshold was adjusted for a target sensitivity of {{find}}%. Comparisons use the threshold from training.',
+  unread: '{{share}} of the text was truncated, so the model did not read it.',
   suspect:
-    'Suspect this first: {{share}} of the text was cut off and not read. Train again with a higher limit on the length of texts, or none.',
+    'Likely cause: {{share}} of the text was truncated, so the model did not read it. Raise or remove the text length limit, and train again.',
 } as const;
 
 /** The warnings of a run, by code. */
 export const remarks = {
-  'steps-few': 'Over all rounds, hospitals take too few steps to learn much. More rounds help.',
-  'rounds-shortened': 'There were fewer rounds than planned, so that it would not take longer.',
-  'begun-again': 'Training began again, more gently, because nothing was learned at first.',
-  'learns-nothing-yet': 'The first measurement gave no clear sign that it learns.',
-  'worse-than-alone-yet': 'After the first round the shared model was worse than the hospitals’ own.',
-  'test-rows-repeated': 'Some test rows duplicate training rows. On new ones the result may be worse.',
+  'steps-few': 'The hospitals take too few training steps in total to learn much. Use more rounds.',
+  'rounds-shortened': 'The number of rounds was reduced to limit the training time.',
+  'begun-again': 'Training restarted with a lower learning rate, because the model learned nothing at first.',
+  'learns-nothing-yet': 'The first evaluation showed no clear sign that the model is learning.',
+  'worse-than-alone-yet': 'After the first round, the federated model was worse than the local-only models.',
+  'test-rows-repeated': 'Some test rows duplicate training rows. Results on new data may be worse.',
   'test-people-known':
-    'Some people have rows in both the training and the test set. For new people the result may be worse.',
+    'Some patients have rows in both the training and the test set. Results for new patients may be worse.',
   'not-calibrated':
-    'With noise it gives its likeliest answer, and has no threshold: one chosen on held-out rows would leak information about them.',
+    'With differential privacy, the model predicts the most likely label. No threshold is tuned, because that would leak information about the held-out rows.',
   'comparisons-skipped':
     'The local-only and centralised comparisons were skipped. They train without differential privacy, and this dataset has a privacy budget.',
-  'permission-ends': 'The permission to use this dataset ends soon. Runs stop then.',
+  'permission-ends': 'The permission to use this dataset expires soon. Runs will stop when it expires.',
 } as const;
