@@ -81,18 +81,7 @@ export function termRows(terms: StudyTerms, privacy = terms.recipe.privacy, read
     ['caution', trainsEmbeddings(recipe) && sentence('terms.wordTable')],
     ...(privacy ? privacyRows(terms, privacy) : ([['people', sentence('terms.noNoise')]] as const)),
     ...cautions,
-    [
-      'privacy',
-      sentence(
-        isMasked
-          ? 'terms.restsOnMasks'
-          : !flower
-            ? 'terms.restsOnEvidence'
-            : privacy
-              ? 'terms.flowerNoise'
-              : 'terms.flowerNone',
-      ),
-    ],
+    ['privacy', protection(terms, privacy !== undefined)],
   ];
   const given = terms.counts?.given;
   const tested: Rows = [
@@ -104,6 +93,13 @@ export function termRows(terms: StudyTerms, privacy = terms.recipe.privacy, read
     ...cautions,
   ];
   return (reader.validates || given ? tested : rows).flatMap(([topic, says]) => (says ? [{ topic, says }] : []));
+}
+
+/** Says what protects a hospital's updates from the server's operator. */
+function protection({ aggregation, flower, isSimulated }: StudyTerms, hasNoise: boolean): Sentence {
+  if (isSecure(aggregation)) return sentence('terms.restsOnMasks');
+  if (flower) return sentence(hasNoise ? 'terms.flowerNoise' : 'terms.flowerNone');
+  return sentence(isSimulated ? 'terms.restsOnOperator' : 'terms.restsOnEvidence');
 }
 
 function countRows(terms: StudyTerms, { hospital, validates }: Reader): Rows {

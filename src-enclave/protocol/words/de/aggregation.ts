@@ -7,7 +7,8 @@ export const aggregation = {
     mean: 'gewichtetes Mittel der Adapter (FedAvg)',
     'lora-product': 'gewichtetes Mittel der Gewichtsänderungen der Adapter, auf den ursprünglichen Rang reduziert',
     median: 'koordinatenweiser Median der Adapter',
-    'trimmed-mean': 'koordinatenweises Mittel der Adapter ohne die {{hostile}} größten und kleinsten Werte (getrimmtes Mittel)',
+    'trimmed-mean':
+      'koordinatenweises Mittel der Adapter ohne die {{hostile}} größten und kleinsten Werte (getrimmtes Mittel)',
     krum: 'der Adapter, der den anderen am ähnlichsten ist (Krum)',
     'multi-krum': 'gewichtetes Mittel der Adapter, die den anderen am ähnlichsten sind (Multi-Krum)',
     bulyan: 'Mittel der Werte, die dem Median am nächsten liegen, aus den ähnlichsten Adaptern (Bulyan)',

@@ -38,7 +38,8 @@ export const counts = {
   until: 'Am {{time}} wird die Studie ohne die fehlenden Krankenhäuser fortgesetzt.',
   rows_one: '{{count}} Zeile',
   rows_other: '{{count}} Zeilen',
-  enough: 'Die Fallzahl reicht für eine Auswertung: {{rows}} in {{hospitals}} Krankenhäusern, davon {{test}} im Testdatensatz.',
+  enough:
+    'Die Fallzahl reicht für eine Auswertung: {{rows}} in {{hospitals}} Krankenhäusern, davon {{test}} im Testdatensatz.',
   fewRows: 'Zu wenige Testzeilen, um ein Modell zu beurteilen: {{test}} in {{hospitals}} Krankenhäusern.',
   fewCases: 'Zu wenige Testfälle, um die Sensitivität zu beurteilen: {{labels}}.',
   more: '{{count}} weitere',
@@ -49,7 +50,8 @@ export const counts = {
     'Zahlen unter {{smallest}} werden nicht gezeigt, die übrigen sind auf Vielfache von {{smallest}} abgerundet.',
   approximate:
     'Die Summen sind ungefähr: Krankenhäuser mit einer Zahl unter {{smallest}} haben ihre Zahlen je Label zufällig auf Vielfache von {{smallest}} gerundet.',
-  rareLabels: 'In den Ergebnissen eines einzelnen Krankenhauses fehlen Labels, die dort weniger als {{smallest}} Testfälle haben.',
+  rareLabels:
+    'In den Ergebnissen eines einzelnen Krankenhauses fehlen Labels, die dort weniger als {{smallest}} Testfälle haben.',
   inSum: 'Einbezogene Krankenhäuser: {{names, list}}.',
   on: '{{figure}}, auf {{rows}} von {{names}}.',
   hospitals: '{{count}} Krankenhäusern',

@@ -35,8 +35,14 @@ export const cases = {
     ppv: { name: 'PPV', meaning: 'Anteil der positiven Vorhersagen, die richtig sind' },
     npv: { name: 'NPV', meaning: 'Anteil der negativen Vorhersagen, die richtig sind' },
     f1: { name: 'F1', meaning: 'harmonisches Mittel aus Sensitivität und PPV' },
-    auroc: { name: 'AUROC', meaning: 'Wahrscheinlichkeit, dass eine positive Zeile höher bewertet wird als eine negative (Zufall: 0,5)' },
-    averagePrecision: { name: 'Mittlere Präzision', meaning: 'PPV, gemittelt über alle Schwellenwerte (Zufall: die Prävalenz)' },
+    auroc: {
+      name: 'AUROC',
+      meaning: 'Wahrscheinlichkeit, dass eine positive Zeile höher bewertet wird als eine negative (Zufall: 0,5)',
+    },
+    averagePrecision: {
+      name: 'Mittlere Präzision',
+      meaning: 'PPV, gemittelt über alle Schwellenwerte (Zufall: die Prävalenz)',
+    },
   },
   roc: { title: 'ROC-Kurve', x: 'Falsch-positiv-Rate (%)' },
   precisionRecall: { title: 'Precision-Recall-Kurve', x: 'Sensitivität (%)' },
@@ -47,8 +53,7 @@ export const cases = {
 };
 
 export const labels = {
-  reached:
-    'Mikro-F1 ist {{f1}} auf {{rows}}, bei {{recall}} Sensitivität und {{precision}} Präzision.',
+  reached: 'Mikro-F1 ist {{f1}} auf {{rows}}, bei {{recall}} Sensitivität und {{precision}} Präzision.',
   expect: 'Auf ähnlichen Daten sind {{interval}} zu erwarten (95-%-KI).',
   overlap: 'Zählen teilweise überlappende Textstellen als richtig, ist F1 {{f1}}.',
   few: 'Für ein verlässliches Ergebnis gibt es zu wenige Testzeilen.',
@@ -76,7 +81,8 @@ export const written = {
   overlap: 'Die Antworten des Modells haben {{share}} Wortüberlappung mit den Referenzen (ROUGE-1)',
   before: '{{value}} vor dem Training',
   alone: 'Nur lokales Training erreicht {{share}}.',
-  measured: 'Es wurden Antworten für {{rows}} generiert. Wortüberlappung zeigt nicht, dass eine Antwort richtig ist; lesen Sie eine Stichprobe.',
+  measured:
+    'Es wurden Antworten für {{rows}} generiert. Wortüberlappung zeigt nicht, dass eine Antwort richtig ist; lesen Sie eine Stichprobe.',
   unsupported: '{{some}} von {{all}} Antworten enthalten Angaben, die nicht in ihrer Eingabe stehen',
   supported: 'Keine Antwort enthält eine Zahl, eine Dosis oder einen Namen, die nicht in ihrer Eingabe stehen',
   counts: 'Zahlen {{numbers}}, Dosen {{doses}}, Namen {{names}}',
@@ -97,8 +103,7 @@ export const written = {
 
 export const calibration = {
   few: 'Zu wenige Vorhersagen hatten mindestens {{from}} Konfidenz, um ihre Genauigkeit zu messen.',
-  honest:
-    'Vorhersagen mit mindestens {{from}} Konfidenz sind gut kalibriert: {{right}} waren richtig ({{share}}).',
+  honest: 'Vorhersagen mit mindestens {{from}} Konfidenz sind gut kalibriert: {{right}} waren richtig ({{share}}).',
   'too-sure':
     'Die Konfidenz des Modells ist zu hoch: Unter den Vorhersagen mit mindestens {{from}} Konfidenz (Mittel {{mean}}) waren {{right}} richtig ({{share}}).',
   'too-shy':

@@ -53,8 +53,7 @@ export const finding = {
   },
   noGain: {
     sentence: 'Föderiertes Training brachte keinen klaren Unterschied: {{together}} gegenüber {{alone}} {{who}}.',
-    detail:
-      'Auf {{rows}} Testzeilen beträgt der Unterschied {{difference}} Prozentpunkte (95-%-KI {{between}}).',
+    detail: 'Auf {{rows}} Testzeilen beträgt der Unterschied {{difference}} Prozentpunkte (95-%-KI {{between}}).',
   },
   worse: {
     sentence: 'Föderiertes Training war schlechter: {{together}} gegenüber {{alone}} {{who}}.',
@@ -79,7 +78,8 @@ export const finding = {
     detail: ofPerplexity,
   },
   perplexityTogether: {
-    sentence: 'Die Perplexität auf dem Testdatensatz ist {{perplexity}} bei föderiertem Training und {{alone}} {{who}}.',
+    sentence:
+      'Die Perplexität auf dem Testdatensatz ist {{perplexity}} bei föderiertem Training und {{alone}} {{who}}.',
     detail: ofPerplexity,
   },
 };
@@ -105,8 +105,7 @@ export const verdict = {
     level: 'Das Modell übertrifft die Wortzählungs-Baseline (TF-IDF) nicht',
     few: 'Für einen verlässlichen Vergleich mit der Wortzählungs-Baseline (TF-IDF) gibt es zu wenige Zeilen',
   },
-  against:
-    'Das Modell erreicht {{own}}, die Baseline {{words}} ({{points}} Prozentpunkte, 95-%-KI {{between}}).',
+  against: 'Das Modell erreicht {{own}}, die Baseline {{words}} ({{points}} Prozentpunkte, 95-%-KI {{between}}).',
   folds:
     'Die Ergebnisse stammen aus {{folds}}-facher Kreuzvalidierung: Jede Zeile wurde von einem Modell beurteilt, das nicht mit ihr trainiert wurde.',
   moved:
@@ -117,7 +116,8 @@ export const verdict = {
 };
 
 export const remarks = {
-  'steps-few': 'Die Krankenhäuser machen insgesamt zu wenige Trainingsschritte, um viel zu lernen. Wählen Sie mehr Runden.',
+  'steps-few':
+    'Die Krankenhäuser machen insgesamt zu wenige Trainingsschritte, um viel zu lernen. Wählen Sie mehr Runden.',
   'rounds-shortened': 'Die Zahl der Runden wurde verringert, um die Trainingsdauer zu begrenzen.',
   'begun-again': 'Das Training wurde mit kleinerer Lernrate neu gestartet, weil das Modell anfangs nichts lernte.',
   'learns-nothing-yet': 'Die erste Auswertung zeigte keinen klaren Lernfortschritt.',

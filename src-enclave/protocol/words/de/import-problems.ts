@@ -41,8 +41,7 @@ export const importProblems = {
       'Die Label- oder Antwortspalte ist in {{percent}} % der Zeilen leer. Diese Zeilen sind nicht nutzbar; wählen Sie eine andere Spalte.',
     'answer-sparse': 'Die Label- oder Antwortspalte ist in vielen Zeilen leer.',
     'one-answer': 'Alle Zeilen haben dasselbe Label, daher kann das Modell nichts lernen.',
-    'answer-lists':
-      'Diese Spalte enthält Listen von Labels. Wählen Sie die Aufgabe „Multi-Label-Klassifikation“.',
+    'answer-lists': 'Diese Spalte enthält Listen von Labels. Wählen Sie die Aufgabe „Multi-Label-Klassifikation“.',
     'too-many-answers':
       'Diese Spalte hat mehr als 1.000 verschiedene Labels. Prüfen Sie, ob es die richtige Spalte ist. Wählen Sie für Freitext die Aufgabe „Textgenerierung“.',
     'answers-alike':
@@ -63,11 +62,13 @@ export const importProblems = {
     'permission-over': 'Der {{until}} liegt in der Vergangenheit. Wählen Sie einen späteren Tag.',
     'approval-ends-before-study':
       'Das Votum endet am {{approval}}, vor dem Studienende am {{study}}. Läufe halten am {{approval}} an.',
-    'permission-later': 'Studien und reguläres Training brauchen eine Freigabe. Bis dahin können Sie nur Labels vergeben und Testläufe starten.',
+    'permission-later':
+      'Studien und reguläres Training brauchen eine Freigabe. Bis dahin können Sie nur Labels vergeben und Testläufe starten.',
     'no-test-rows': 'Der Testdatensatz ist leer. Erhöhen Sie seinen Anteil an den Zeilen.',
     'duplicates-across':
       'Einige Zeilen kommen im Trainings- und im Testdatensatz vor (gleiche Paare: {{exact}}, fast gleiche Paare: {{near}}). Ordnen Sie jedes Paar nur einem der beiden zu.',
-    'split-without-people': 'Keine Spalte kennzeichnet den Patienten, daher können Zeilen eines Patienten im Trainings- und im Testdatensatz stehen.',
+    'split-without-people':
+      'Keine Spalte kennzeichnet den Patienten, daher können Zeilen eines Patienten im Trainings- und im Testdatensatz stehen.',
     'small-group_one': '{{labels}} Label hat weniger als 10 Zeilen; seine Anzahl wird nirgends gezeigt.',
     'small-group_other': '{{labels}} Labels haben weniger als 10 Zeilen; ihre Anzahl wird nirgends gezeigt.',
     'statements-unticked': 'Bestätigen Sie beide Erklärungen.',

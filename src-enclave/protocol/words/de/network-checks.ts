@@ -2,197 +2,198 @@
 // `checkCauses`, and `fix` holds the remedies under the same names.
 
 const unasked = {
-  'no-server': 'Dieses Krankenhaus nimmt an keiner Studie teil; deshalb wird kein Server angesprochen.',
-  'studies-unread': 'Die Studien dieses Krankenhauses ließen sich nicht lesen; deshalb wurde kein Server angesprochen.',
-  'server-address': 'Die Adresse des Servers einer Studie ist nicht verwendbar; deshalb wurde er nicht angesprochen.',
-  broken: 'Das ließ sich nicht ansehen ({{code}}).',
+  'no-server': 'Dieses Krankenhaus nimmt an keiner Studie teil, daher gibt es keinen Server zu prüfen.',
+  'studies-unread': 'Die Studien dieses Krankenhauses ließen sich nicht lesen, daher wurde kein Server kontaktiert.',
+  'server-address': 'Die Serveradresse einer Studie ist ungültig, daher wurde dieser Server nicht kontaktiert.',
+  broken: 'Diese Prüfung konnte nicht ausgeführt werden ({{code}}).',
 };
 
 const clockFix =
-  'Bitte die Uhr dieses Computers nach dem Zeitserver des Krankenhauses (NTP) stellen und seine Zeitzone prüfen. Geht diese Uhr richtig, dann bitte der Studienleitung sagen, dass die von {{host}} falsch geht.';
+  'Bitte synchronisieren Sie die Uhr dieses Computers mit dem Zeitserver des Krankenhauses (NTP) und prüfen Sie die Zeitzone. Geht diese Uhr richtig, teilen Sie der Studienleitung bitte mit, dass die Uhr von {{host}} falsch geht.';
 const authorityFix =
-  'Bitte das Wurzelzertifikat von {{signer}} in den Zertifikatspeicher dieses Computers legen, oder ihn {{host}} erreichen lassen, ohne dass TLS unterwegs geöffnet wird.';
-const comparePlease = 'Bitte die Adresse {{host}} mit der in der Einladung vergleichen';
+  'Bitte fügen Sie das Wurzelzertifikat von {{signer}} dem Zertifikatspeicher dieses Computers hinzu, oder nehmen Sie {{host}} von der TLS-Inspektion aus.';
+const comparePlease = 'Bitte vergleichen Sie die Adresse {{host}} mit der in der Einladung';
 const connectPlease =
-  'Bitte ausgehende TCP-Verbindungen von diesem Computer zu {{host}} erlauben. Es ist ein WebSocket, der offen bleibt.';
+  'Bitte erlauben Sie ausgehende TCP-Verbindungen von diesem Computer zu {{host}}. Cloister nutzt eine dauerhafte WebSocket-Verbindung.';
 
 export const networkChecks = {
   proxy: {
     title: 'Proxy',
-    why: 'Viele Krankenhäuser lassen Verbindungen nur durch einen Proxy hinaus. Cloister muss durch den richtigen gehen.',
+    why: 'Viele Krankenhäuser erlauben ausgehende Verbindungen nur über einen Proxy. Cloister muss daher den richtigen verwenden.',
     proved: {
       none: 'Für {{host}} ist kein Proxy gesetzt: Cloister verbindet sich direkt.',
       excluded: '{{variable}} ist gesetzt, und {{exceptions}} nimmt {{host}} aus: Cloister verbindet sich direkt.',
-      used: '{{variable}} gilt: Cloister geht zu {{host}} durch {{proxy}}.',
-      'system-none': 'Das System nennt keinen HTTP-Proxy für {{host}}: Cloister verbindet sich direkt.',
-      'system-used': 'Die Einstellungen des Systems gelten: Cloister geht zu {{host}} durch {{proxy}}.',
+      used: 'Cloister verbindet sich mit {{host}} über {{proxy}}, wie in {{variable}} festgelegt.',
+      'system-none':
+        'Die Systemeinstellungen enthalten keinen HTTP-Proxy für {{host}}: Cloister verbindet sich direkt.',
+      'system-used': 'Cloister verbindet sich mit {{host}} über {{proxy}}, wie in den Systemeinstellungen festgelegt.',
     },
     caution: {
       'no-scheme':
-        '{{variable}} gilt, ohne http:// davor: Mit dem Proxy {{proxy}} selbst wird TLS gesprochen, was wenige Proxys verstehen.',
-      'two-spellings':
-        '{{lower}} und {{upper}} sind beide gesetzt und verschieden. Cloister nimmt {{lower}}, also {{proxy}}.',
+        '{{variable}} beginnt nicht mit http://. Cloister verbindet sich daher per TLS mit dem Proxy {{proxy}}, was nur wenige Proxys unterstützen.',
+      'two-spellings': '{{lower}} und {{upper}} haben verschiedene Werte. Cloister verwendet {{lower}} ({{proxy}}).',
       ranges:
-        'Cloister geht zu {{host}} durch {{proxy}}. {{exceptions}} nennt Bereiche wie 10.0.0.0/8, die Cloister nicht versteht.',
+        'Cloister verbindet sich mit {{host}} über {{proxy}}. {{exceptions}} enthält Adressbereiche wie 10.0.0.0/8, die Cloister nicht unterstützt.',
     },
     failed: {
-      'no-address': '{{variable}} ist gesetzt und keine gültige Adresse.',
+      'no-address': '{{variable}} ist keine gültige Proxy-Adresse.',
       'no-http': '{{variable}} nennt einen Proxy, der kein HTTP-Proxy ist (sondern etwa SOCKS).',
-      'system-unusable':
-        'Das System nennt für {{host}} einen Proxy, der kein HTTP-Proxy ist oder dessen Adresse nicht verwendbar ist.',
+      'system-unusable': 'Der System-Proxy für {{host}} ist kein HTTP-Proxy, oder seine Adresse ist ungültig.',
     },
     'not-checked': unasked,
     fix: {
-      'no-scheme': 'Bitte in {{variable}} das Schema mitschreiben: {{address}} bei einem gewöhnlichen Proxy.',
-      'two-spellings': 'Bitte {{lower}} und {{upper}} gleich setzen oder eines davon entfernen.',
+      'no-scheme': 'Bitte geben Sie in {{variable}} das Schema an. Für einen üblichen Proxy ist das {{address}}.',
+      'two-spellings':
+        'Bitte setzen Sie {{lower}} und {{upper}} auf denselben Wert, oder entfernen Sie eine der Variablen.',
       ranges:
-        'Wenn {{host}} im Krankenhaus steht und keinen Proxy braucht, bitte {{host}} selbst in {{exceptions}} aufnehmen, für den Benutzer, der Cloister startet.',
+        'Wenn {{host}} im Krankenhaus steht und keinen Proxy braucht, tragen Sie {{host}} bitte für den Benutzer, der Cloister startet, in {{exceptions}} ein.',
       'no-address':
-        'Bitte {{variable}} für den Benutzer, der Cloister startet, auf den HTTP-Proxy des Krankenhauses setzen, etwa http://proxy.hospital.example:3128. In einem Namen oder Passwort darin % als %25 schreiben, @ als %40 und : als %3A.',
+        'Bitte setzen Sie {{variable}} für den Benutzer, der Cloister startet, auf den HTTP-Proxy des Krankenhauses, etwa http://proxy.hospital.example:3128. Schreiben Sie in Benutzername und Passwort % als %25, @ als %40 und : als %3A.',
       'no-http':
-        'Bitte {{variable}} für den Benutzer, der Cloister startet, auf den HTTP-Proxy des Krankenhauses setzen, etwa http://proxy.hospital.example:3128.',
+        'Bitte setzen Sie {{variable}} für den Benutzer, der Cloister startet, auf den HTTP-Proxy des Krankenhauses, etwa http://proxy.hospital.example:3128.',
       'system-unusable':
-        'Bitte in den Einstellungen des Systems einen HTTP-Proxy für {{host}} nennen, oder keinen, wenn es direkt zu erreichen ist.',
+        'Bitte tragen Sie in den Systemeinstellungen einen HTTP-Proxy für {{host}} ein, oder entfernen Sie den Proxy, wenn der Server direkt erreichbar ist.',
     },
   },
   server: {
     title: 'Server',
-    why: 'Die Runden gehen über eine ausgehende Verbindung zum Server der Studie. Ohne sie wartet das Training; verloren geht nichts.',
+    why: 'Das Training nutzt eine ausgehende Verbindung zum Studienserver. Ist sie unterbrochen, wartet das Training, und kein Fortschritt geht verloren.',
     proved: {
-      serving: '{{host}} ist zu erreichen. Dort läuft Cloister {{version}} und arbeitet.',
-      finished: '{{host}} ist zu erreichen. Dort läuft Cloister {{version}}, und die Studie ist abgeschlossen.',
+      serving: '{{host}} ist erreichbar. Dort läuft Cloister {{version}}.',
+      finished: '{{host}} ist erreichbar. Dort läuft Cloister {{version}}, und die Studie ist abgeschlossen.',
     },
     caution: {
-      answered: '{{host}} ist zu erreichen und antwortet {{status}}, wo ein Server von Cloister sagt, dass er läuft.',
+      answered: '{{host}} ist erreichbar, aber die Statusabfrage liefert HTTP {{status}}.',
       stranger:
-        '{{host}} ist zu erreichen, aber was antwortet, ist kein Server von Cloister: eine falsche Adresse oder eine Anmeldeseite des Netzes.',
+        '{{host}} ist erreichbar, aber die Antwort stammt nicht von einem Cloister-Server. Möglicherweise ist die Adresse falsch, oder das Netzwerk zeigt eine Anmeldeseite.',
     },
     failed: {
-      refused: '{{host}} lehnt ab: Dort läuft nichts, oder eine Firewall steht dazwischen.',
-      'name-unknown': 'Der Namensdienst dieses Computers kennt den Namen in {{host}} nicht.',
-      'name-service': 'Der Namensdienst dieses Computers antwortet nicht; {{host}} war nicht zu finden.',
+      refused: '{{host}} hat die Verbindung abgelehnt. Der Server läuft nicht, oder eine Firewall blockiert ihn.',
+      'name-unknown': 'Der Hostname von {{host}} lässt sich per DNS nicht auflösen.',
+      'name-service': 'Der DNS-Server dieses Computers antwortet nicht, daher ließ sich {{host}} nicht auflösen.',
       timeout: '{{host}} hat nicht rechtzeitig geantwortet. Vielleicht verwirft eine Firewall die Verbindung.',
-      'no-route': 'Aus diesem Netz führt kein Weg zu {{host}}, oder es gibt kein Netz.',
+      'no-route': 'Es gibt keine Route zu {{host}}, oder dieser Computer ist offline.',
       'not-reached': '{{host}} ist nicht zu erreichen ({{code}}).',
-      'proxy-unreached': 'Der Proxy {{proxy}} ist nicht zu erreichen ({{code}}), also auch {{host}} nicht.',
+      'proxy-unreached':
+        'Der Proxy {{proxy}} ist nicht erreichbar ({{code}}), daher kann sich Cloister nicht mit {{host}} verbinden.',
       'proxy-password':
         'Der Proxy {{proxy}} verlangt Benutzername und Passwort, bevor er sich mit {{host}} verbindet (407).',
       'proxy-password-wrong':
-        'Der Proxy {{proxy}} nimmt den Namen und das Passwort nicht an, die er für {{host}} bekam (407).',
-      'proxy-failed':
-        'Der Proxy {{proxy}} hat versucht, sich mit {{host}} zu verbinden, und konnte nicht ({{status}}).',
-      'proxy-refuses': 'Der Proxy {{proxy}} verbindet nicht mit {{host}} ({{status}}).',
+        'Der Proxy {{proxy}} hat Benutzername und Passwort für die Verbindung zu {{host}} abgelehnt (407).',
+      'proxy-failed': 'Der Proxy {{proxy}} konnte sich nicht mit {{host}} verbinden ({{status}}).',
+      'proxy-refuses': 'Der Proxy {{proxy}} verweigert die Verbindung zu {{host}} ({{status}}).',
       'proxy-strange':
         '{{proxy}} antwortet nicht wie ein HTTP-Proxy ({{code}}); deshalb ist {{host}} nicht zu erreichen.',
-      'no-tls': '{{host}} nimmt Verbindungen an und spricht nicht TLS, wie es sollte ({{code}}).',
-      'no-answer': '{{host}} nimmt Verbindungen an und gibt keine Antwort ({{code}}).',
-      'cannot-serve': '{{host}} antwortet {{status}}: Was vor dem Server steht, ist da, der Server nicht.',
+      'no-tls': '{{host}} nimmt Verbindungen an, aber der TLS-Handshake schlägt fehl ({{code}}).',
+      'no-answer': '{{host}} nimmt Verbindungen an, antwortet aber nicht ({{code}}).',
+      'cannot-serve': '{{host}} liefert HTTP {{status}}: Der Reverse-Proxy läuft, der Server dahinter aber nicht.',
       'cannot-save':
-        '{{host}} kann gerade nicht speichern: Vielleicht ist die Festplatte voll. Die Krankenhäuser warten, und nichts geht verloren.',
+        '{{host}} kann seinen Zustand nicht speichern; möglicherweise ist die Festplatte voll. Die Krankenhäuser warten, und kein Fortschritt geht verloren.',
       'no-websocket':
-        '{{host}} ist zu erreichen, und etwas dazwischen reicht WebSocket nicht weiter ({{status}} statt 101). Eine Studie braucht eine solche Verbindung.',
+        '{{host}} ist erreichbar, aber ein Proxy oder eine Firewall blockiert die WebSocket-Verbindung, die eine Studie braucht (HTTP {{status}} statt 101).',
     },
     'not-checked': {
       ...unasked,
-      'proxy-unusable': 'Der Proxy ist nicht verwendbar; deshalb wurde {{host}} nicht gefragt.',
+      'proxy-unusable': 'Der Proxy ist nicht verwendbar, daher wurde {{host}} nicht kontaktiert.',
     },
     fix: {
-      answered: `${comparePlease} und die Studienleitung fragen, ob der Server läuft. Er antwortet {{status}} auf /health.`,
-      stranger: `${comparePlease}. Zeigt dieses Netz eine Anmeldeseite, dann diesen Computer bitte ohne sie zu {{host}} durchlassen.`,
-      refused: `${connectPlease} Ist das schon erlaubt, dann bitte die Studienleitung fragen, ob der Server läuft.`,
-      'name-unknown': `${comparePlease}. Stimmt sie, dann muss dieser Computer den Namen nachschlagen können (DNS) oder braucht einen Proxy, der es kann.`,
+      answered: `${comparePlease} und fragen Sie die Studienleitung, ob der Server läuft. Er liefert HTTP {{status}} auf /health.`,
+      stranger: `${comparePlease}. Hat dieses Netzwerk eine Anmeldeseite, erlauben Sie diesem Computer bitte den Zugriff auf {{host}} ohne Anmeldung.`,
+      refused: `${connectPlease} Ist die Verbindung bereits erlaubt, fragen Sie bitte die Studienleitung, ob der Server läuft.`,
+      'name-unknown': `${comparePlease}. Stimmt die Adresse, muss dieser Computer sie auflösen können (DNS) oder einen Proxy verwenden, der das kann.`,
       'name-service':
-        'Bitte den Namensdienst (DNS) dieses Computers prüfen. Er muss den Namen in {{host}} nachschlagen.',
+        'Bitte prüfen Sie die DNS-Einstellungen dieses Computers. Er muss den Hostnamen von {{host}} auflösen können.',
       timeout: connectPlease,
       'no-route':
-        'Bitte prüfen, ob dieser Computer ein Netz mit einem Weg zu {{host}} hat. Müssen Verbindungen durch einen Proxy gehen, dann bitte mir seine Adresse sagen.',
+        'Bitte prüfen Sie, ob dieser Computer eine Netzwerkroute zu {{host}} hat. Falls ein Proxy nötig ist, senden Sie mir bitte seine Adresse.',
       'not-reached': connectPlease,
       'proxy-unreached':
-        'Bitte prüfen, ob {{proxy}} der richtige HTTP-Proxy für diesen Computer ist und läuft. Cloister braucht ihn, um {{host}} zu erreichen.',
+        'Bitte prüfen Sie, ob {{proxy}} der richtige HTTP-Proxy für diesen Computer ist und läuft. Cloister braucht ihn, um {{host}} zu erreichen.',
       'proxy-password':
-        'Bitte diesen Computer ohne Anmeldung durch den Proxy {{proxy}} zu {{host}} lassen oder mir ein Konto dafür geben, das Basic kann. Es kommt in Einstellungen › Proxy, für die Kommandozeile als http://NAME:PASSWORT@HOST:PORT in HTTPS_PROXY. Mit NTLM oder Kerberos kann Cloister sich nicht anmelden.',
+        'Bitte erlauben Sie diesem Computer den Zugriff auf {{host}} über den Proxy {{proxy}} ohne Anmeldung, oder geben Sie mir ein Proxy-Konto mit Basic-Authentifizierung. Die Zugangsdaten werden unter Einstellungen › Proxy eingetragen, für die Kommandozeile in HTTPS_PROXY als http://NAME:PASSWORT@HOST:PORT. Cloister unterstützt weder NTLM noch Kerberos.',
       'proxy-password-wrong':
-        'Bitte mir den Namen und das Passwort sagen, mit denen dieser Computer durch den Proxy {{proxy}} zu {{host}} darf, oder ihn ohne durchlassen. Sie kommen in Einstellungen › Proxy, für die Kommandozeile in HTTPS_PROXY.',
+        'Bitte senden Sie mir Benutzername und Passwort für den Zugriff auf {{host}} über den Proxy {{proxy}}, oder erlauben Sie diesem Computer den Zugriff ohne Anmeldung. Die Zugangsdaten werden unter Einstellungen › Proxy eingetragen, für die Kommandozeile in HTTPS_PROXY.',
       'proxy-failed':
-        'Bitte prüfen, ob der Proxy {{proxy}} {{host}} nachschlagen und erreichen kann. Kann er es, dann läuft vielleicht der Server nicht: die Studienleitung fragen.',
+        'Bitte prüfen Sie, ob der Proxy {{proxy}} den Server {{host}} auflösen und erreichen kann. Falls ja, fragen Sie die Studienleitung, ob der Server läuft.',
       'proxy-refuses':
-        'Bitte diesem Computer CONNECT zu {{host}} durch den Proxy {{proxy}} erlauben. Es ist ein WebSocket, der offen bleibt.',
+        'Bitte erlauben Sie CONNECT-Anfragen von diesem Computer an {{host}} über den Proxy {{proxy}}. Cloister nutzt eine dauerhafte WebSocket-Verbindung.',
       'proxy-strange':
-        'Bitte mir die richtige Adresse und den Port des HTTP-Proxys zu {{host}} sagen. Cloister hat {{proxy}} bekommen.',
+        'Bitte senden Sie mir die richtige Adresse und den Port des HTTP-Proxys für {{host}}. Derzeit verwendet Cloister {{proxy}}.',
       'no-tls':
-        'Bitte prüfen, dass nichts zwischen diesem Computer und {{host}} TLS blockiert, und die Adresse mit der Einladung vergleichen: wss:// ist mit TLS, ws:// ohne.',
+        'Bitte prüfen Sie, ob etwas zwischen diesem Computer und {{host}} TLS blockiert, und vergleichen Sie die Adresse mit der Einladung: wss:// verwendet TLS, ws:// nicht.',
       'no-answer':
-        'Bitte prüfen, dass nichts zwischen diesem Computer und {{host}} HTTP und WebSocket zurückhält, und die Adresse mit der Einladung vergleichen: wss:// ist mit TLS, ws:// ohne.',
-      'cannot-serve': 'Bitte der Studienleitung sagen: {{host}} antwortet {{status}} auf /health.',
+        'Bitte prüfen Sie, ob etwas zwischen diesem Computer und {{host}} HTTP oder WebSocket blockiert, und vergleichen Sie die Adresse mit der Einladung: wss:// verwendet TLS, ws:// nicht.',
+      'cannot-serve': 'Bitte teilen Sie der Studienleitung mit, dass {{host}} auf /health HTTP {{status}} liefert.',
       'cannot-save':
-        'Bitte der Studienleitung sagen: Der Server auf {{host}} kann nicht speichern. Wer ihn betreibt, muss Platz schaffen.',
+        'Bitte teilen Sie der Studienleitung mit, dass der Server auf {{host}} nicht speichern kann. Der Betreiber muss Speicherplatz freigeben.',
       'no-websocket':
-        'Bitte den Proxy oder Lastverteiler vor {{host}} WebSocket weiterreichen lassen: HTTP/1.1 mit den Kopfzeilen Upgrade und Connection, und keine Grenze unter einer Minute für eine stille Verbindung.',
+        'Bitte aktivieren Sie WebSocket-Verbindungen am Proxy oder Load Balancer vor {{host}}: HTTP/1.1 mit den Headern Upgrade und Connection und ein Leerlauf-Timeout von mindestens einer Minute.',
     },
   },
   tls: {
-    title: 'TLS-Prüfung',
-    why: 'Viele Krankenhäuser öffnen TLS an ihrer Grenze und unterschreiben es neu. Was Cloister sendet, ist darin für den geprüften Server versiegelt und hängt nicht von TLS ab. Das Zertifikat muss aber angenommen werden, sonst gibt es keine Verbindung.',
+    title: 'TLS-Inspektion',
+    why: 'Viele Krankenhäuser entschlüsseln TLS-Verkehr und signieren ihn neu. Außer in Flower-Studien verschlüsselt Cloister zusätzlich Ende-zu-Ende bis zum Server, unabhängig von TLS. Das Zertifikat muss trotzdem vertrauenswürdig sein, sonst scheitert die Verbindung.',
     proved: {
       public:
-        'Das Zertifikat von {{host}} ist von {{signer}} unterschrieben, einer öffentlichen Stelle: Niemand öffnet TLS unterwegs.',
+        'Das Zertifikat von {{host}} ist von {{signer}} signiert, einer öffentlichen Zertifizierungsstelle. Nichts deutet auf TLS-Inspektion hin.',
     },
     caution: {
       private:
-        'Das Zertifikat von {{host}} ist von {{signer}} unterschrieben, keiner öffentlichen Stelle: Ein Proxy öffnet TLS, oder die Studie hat eine eigene Stelle. Cloister funktioniert trotzdem.',
+        'Das Zertifikat von {{host}} ist von {{signer}} signiert, keiner öffentlichen Zertifizierungsstelle. Entweder inspiziert ein Proxy TLS, oder die Studie hat eine eigene Zertifizierungsstelle. Cloister funktioniert in beiden Fällen.',
     },
     failed: {
-      expired:
-        'Das Zertifikat von {{host}} (unterschrieben von {{signer}}) ist nach der Uhr dieses Computers abgelaufen.',
+      expired: 'Das Zertifikat von {{host}} (signiert von {{signer}}) ist laut der Uhr dieses Computers abgelaufen.',
       'not-yet-valid':
-        'Das Zertifikat von {{host}} (unterschrieben von {{signer}}) gilt nach der Uhr dieses Computers noch nicht; wahrscheinlich geht sie nach.',
-      'other-name': 'Das Zertifikat, das {{host}} zeigt (unterschrieben von {{signer}}), gilt für einen anderen Namen.',
-      'refused-public': 'Das Zertifikat von {{host}} (unterschrieben von {{signer}}) wird nicht angenommen ({{code}}).',
+        'Das Zertifikat von {{host}} (signiert von {{signer}}) ist noch nicht gültig. Wahrscheinlich geht die Uhr dieses Computers nach.',
+      'other-name':
+        'Das Zertifikat von {{host}} (signiert von {{signer}}) wurde für einen anderen Hostnamen ausgestellt.',
+      'refused-public': 'Das Zertifikat von {{host}} (signiert von {{signer}}) wurde abgelehnt ({{code}}).',
       'unknown-authority':
-        'Das Zertifikat von {{host}} ist von {{signer}} unterschrieben, die Cloister nicht kennt: Ein Proxy öffnet TLS, oder die Studie hat eine eigene Stelle.',
+        'Das Zertifikat von {{host}} ist von {{signer}} signiert. Cloister vertraut dieser Zertifizierungsstelle nicht. Entweder inspiziert ein Proxy TLS, oder die Studie hat eine eigene Zertifizierungsstelle.',
       'authority-unreadable':
-        'Das Zertifikat von {{host}} ist von {{signer}} unterschrieben, die Cloister nicht kennt. NODE_EXTRA_CA_CERTS nennt eine Datei, die nicht zu lesen ist.',
+        'Das Zertifikat von {{host}} ist von {{signer}} signiert. Cloister vertraut dieser Zertifizierungsstelle nicht. Die Datei in NODE_EXTRA_CA_CERTS ist nicht lesbar.',
       'authority-other':
-        'Das Zertifikat von {{host}} ist von {{signer}} unterschrieben, die Cloister nicht kennt, obwohl NODE_EXTRA_CA_CERTS gesetzt ist.',
+        'Das Zertifikat von {{host}} ist von {{signer}} signiert. Cloister vertraut dieser Zertifizierungsstelle nicht, obwohl NODE_EXTRA_CA_CERTS gesetzt ist.',
     },
     'not-checked': {
       ...unasked,
-      plain: '{{host}} wird ohne TLS gefragt; es gibt keines zu öffnen. Was Cloister sendet, ist trotzdem versiegelt.',
+      plain:
+        'Die Verbindung zu {{host}} verwendet kein TLS. Außer in Flower-Studien schützt Cloisters eigene Verschlüsselung die gesendeten Daten trotzdem.',
       'no-connection': 'Eine TLS-Verbindung zu {{host}} kam nicht zustande.',
     },
     fix: {
       private:
-        'Zu ändern ist nichts. Erwartet niemand, dass {{signer}} hier Verbindungen unterschreibt, dann bitte herausfinden, wer TLS zwischen diesem Computer und {{host}} öffnet.',
+        'Es ist keine Änderung nötig. Wenn Sie keine Zertifikate von {{signer}} erwarten, klären Sie bitte, wer TLS zwischen diesem Computer und {{host}} inspiziert.',
       expired:
-        'Bitte zuerst die Uhr dieses Computers prüfen. Geht sie richtig, dann bitte dem Betreiber von {{host}} sagen, dass sein Zertifikat abgelaufen ist.',
+        'Bitte prüfen Sie zuerst die Uhr dieses Computers. Geht sie richtig, teilen Sie dem Betreiber von {{host}} bitte mit, dass das Zertifikat abgelaufen ist.',
       'not-yet-valid':
-        'Bitte die Uhr dieses Computers nach dem Zeitserver des Krankenhauses (NTP) stellen. Nach ihr gilt das Zertifikat von {{host}} noch nicht.',
+        'Bitte synchronisieren Sie die Uhr dieses Computers mit dem Zeitserver des Krankenhauses (NTP). Laut dieser Uhr ist das Zertifikat von {{host}} noch nicht gültig.',
       'other-name':
-        'Bitte {{host}} mit der Adresse in der Einladung vergleichen; es muss ein Name sein, den das Zertifikat des Servers hat.',
+        'Bitte vergleichen Sie {{host}} mit der Adresse in der Einladung. Der Hostname muss im Zertifikat des Servers stehen.',
       'refused-public':
-        'Bitte dem Betreiber von {{host}} sagen, dass seine Zertifikatskette mit {{code}} abgelehnt wird; vielleicht fehlt ein Zwischenzertifikat.',
+        'Bitte teilen Sie dem Betreiber von {{host}} mit, dass die Zertifikatskette mit {{code}} abgelehnt wird. Möglicherweise fehlt ein Zwischenzertifikat.',
       'unknown-authority': authorityFix,
       'authority-unreadable':
-        'Bitte den Benutzer, der Cloister startet, die Datei lesen lassen, die NODE_EXTRA_CA_CERTS nennt. Sie muss das Wurzelzertifikat von {{signer}} enthalten; ohne es ist {{host}} nicht zu erreichen.',
+        'Bitte geben Sie dem Benutzer, der Cloister startet, Lesezugriff auf die Datei in NODE_EXTRA_CA_CERTS. Sie muss das Wurzelzertifikat von {{signer}} enthalten, das für {{host}} nötig ist.',
       'authority-other': authorityFix,
     },
   },
   clock: {
     title: 'Uhr',
-    why: 'Belege des Servers, Einladungen und Zertifikate haben ein Datum. Eine falsche Uhr lehnt gute ab oder nimmt alte an.',
+    why: 'Attestierungsnachweise, Einladungen und Zertifikate gelten nur begrenzte Zeit. Bei falscher Uhrzeit kann Cloister gültige ablehnen oder abgelaufene annehmen.',
     proved: {
-      agrees: 'Stimmt mit {{host}} auf die Sekunde überein; Grenze {{limitMs, ms}}.',
-      behind: 'Geht gegenüber {{host}} {{offMs, ms}} nach; Grenze {{limitMs, ms}}.',
-      ahead: 'Geht gegenüber {{host}} {{offMs, ms}} vor; Grenze {{limitMs, ms}}.',
+      agrees: 'Diese Uhr stimmt mit {{host}} auf die Sekunde überein (Grenze: {{limitMs, ms}}).',
+      behind: 'Diese Uhr geht gegenüber {{host}} {{offMs, ms}} nach (Grenze: {{limitMs, ms}}).',
+      ahead: 'Diese Uhr geht gegenüber {{host}} {{offMs, ms}} vor (Grenze: {{limitMs, ms}}).',
     },
     failed: {
-      behind: 'Geht gegenüber {{host}} {{offMs, ms}} nach; Grenze {{limitMs, ms}}.',
-      ahead: 'Geht gegenüber {{host}} {{offMs, ms}} vor; Grenze {{limitMs, ms}}.',
+      behind: 'Diese Uhr geht gegenüber {{host}} {{offMs, ms}} nach (Grenze: {{limitMs, ms}}).',
+      ahead: 'Diese Uhr geht gegenüber {{host}} {{offMs, ms}} vor (Grenze: {{limitMs, ms}}).',
     },
     'not-checked': {
       ...unasked,
-      'proxy-unusable': 'Der Proxy ist nicht verwendbar; deshalb wurde {{host}} nicht nach der Zeit gefragt.',
-      'not-reached': '{{host}} war nicht zu erreichen und konnte nicht nach der Zeit gefragt werden.',
+      'proxy-unusable': 'Der Proxy ist nicht verwendbar, daher ließ sich die Uhr nicht mit {{host}} vergleichen.',
+      'not-reached': '{{host}} war nicht erreichbar, daher ließen sich die Uhren nicht vergleichen.',
       'no-time': '{{host}} meldet keine Uhrzeit.',
     },
     fix: {
@@ -202,26 +203,29 @@ export const networkChecks = {
   },
   isolation: {
     title: 'Abschottung',
-    why: 'Ein Prozess mit Patientendaten soll weder das Netz noch fremde Dateien erreichen.',
-    proved: { confined: 'Getestet: Das Betriebssystem verweigert ihm Verbindungen und fremde Dateien.' },
+    why: 'Der Prozess, der Patientendaten verarbeitet, soll weder auf das Netzwerk noch auf fremde Dateien zugreifen können.',
+    proved: {
+      confined: 'Getestet: Das Betriebssystem sperrt für den isolierten Prozess das Netzwerk und fremde Dateien.',
+    },
     caution: {
       'network-only':
-        'Getestet: Verbindungen werden verweigert, fremde Dateien nicht. Dieser Kernel hat kein Landlock oder nur dessen erste Version.',
-      'unconfined-off': 'Abgeschaltet: Der Prozess kann sich verbinden und alles öffnen, was Sie öffnen können.',
+        'Getestet: Der Netzwerkzugriff ist gesperrt, der Zugriff auf fremde Dateien nicht. Dieser Kernel hat kein Landlock oder nur dessen erste Version.',
+      'unconfined-off':
+        'Die Abschottung ist ausgeschaltet: Der isolierte Prozess kann das Netzwerk nutzen und alle Dateien öffnen, die Sie öffnen können.',
       'unconfined-system':
-        'Auf diesem System kann sich der Prozess nicht selbst abschotten. Er hat eine Gegenstelle auf diesem Computer erreicht.',
+        'Auf diesem System kann sich der isolierte Prozess nicht selbst abschotten. Im Test hat er einen Port auf diesem Computer erreicht.',
       'unconfined-library':
-        'Die Bibliothek koffi lässt sich nicht laden. Der Prozess kann sich verbinden und alles öffnen, was Sie öffnen können.',
-      'unconfined-kernel': 'Getestet: Der Prozess kann sich weiterhin verbinden.',
+        'Die Bibliothek koffi lässt sich nicht laden. Der isolierte Prozess kann daher das Netzwerk nutzen und alle Dateien öffnen, die Sie öffnen können.',
+      'unconfined-kernel': 'Getestet: Der isolierte Prozess kann weiterhin Netzwerkverbindungen öffnen.',
       'firewall-set':
-        'Die Windows-Firewall ist so eingestellt, dass sie den Prozess sperrt. Das ist abgelesen, nicht getestet: Verbindungen innerhalb dieses Computers filtert sie nicht. Dateien sind nicht gesperrt.',
+        'Die Windows-Firewall ist so eingestellt, dass sie den isolierten Prozess sperrt. Cloister hat die Regel gelesen, konnte sie aber nicht testen, weil die Firewall lokale Verbindungen nicht filtert. Der Dateizugriff ist nicht eingeschränkt.',
       'firewall-not-applied':
         'Eine Regel sperrt den Prozess, aber in manchen Netzen ist die Windows-Firewall ausgeschaltet oder ignoriert lokale Regeln.',
       'firewall-none': 'In der Windows-Firewall wurde keine Regel gefunden, die den Prozess sperrt.',
     },
     failed: {
       required:
-        'Dieser Computer darf nur abgeschottet trainieren, und das ist nicht gelungen. Es wird nicht trainiert.',
+        'Dieser Computer darf nur mit Abschottung trainieren, und die Abschottung ist fehlgeschlagen. Das Training ist gesperrt.',
     },
     'not-checked': { broken: unasked.broken, 'no-process': 'Es läuft kein isolierter Prozess.' },
     fix: {

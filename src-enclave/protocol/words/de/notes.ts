@@ -12,14 +12,15 @@ export const notes = {
   'lines-joined_one': '{{count}} Text steht in mehreren nummerierten Zeilen, die zusammengefügt werden.',
   'lines-joined_other': '{{count}} Texte stehen in mehreren nummerierten Zeilen, die zusammengefügt werden.',
   'lines-apart':
-    'Die Zeilen sehen aus wie nummerierte Stücke von Texten, unterscheiden sich aber in {{column}}. Sie werden nicht zusammengefügt.',
+    'Die Zeilen sehen aus wie nummerierte Teile längerer Texte, unterscheiden sich aber in {{column}} und werden daher nicht zusammengefügt.',
   'lines-missing_one':
-    '{{count}} zusammengefügtem Text fehlt eine seiner nummerierten Zeilen. War der Export vollständig?',
-  'lines-missing_other': '{{count}} zusammengefügten Texten fehlen nummerierte Zeilen. War der Export vollständig?',
+    '{{count}} zusammengefügtem Text fehlt eine seiner nummerierten Zeilen. Prüfen Sie, ob der Export vollständig ist.',
+  'lines-missing_other':
+    '{{count}} zusammengefügten Texten fehlen nummerierte Zeilen. Prüfen Sie, ob der Export vollständig ist.',
   escapes_one:
-    'In {{count}} Text sind Umbrüche oder Tabulatoren ausgeschrieben, etwa als \\n. Sie werden als solche gelesen.',
+    '{{count}} Text enthält Escape-Sequenzen wie \\n. Sie werden in Zeilenumbrüche oder Tabulatoren umgewandelt.',
   escapes_other:
-    'In {{count}} Texten sind Umbrüche oder Tabulatoren ausgeschrieben, etwa als \\n. Sie werden als solche gelesen.',
+    '{{count}} Texte enthalten Escape-Sequenzen wie \\n. Sie werden in Zeilenumbrüche oder Tabulatoren umgewandelt.',
   decoded_one: '{{count}} Text ist in Base64 oder hexadezimal geschrieben und wird dekodiert.',
   decoded_other: '{{count}} Texte sind in Base64 oder hexadezimal geschrieben und werden dekodiert.',
   'blobs-left-out_one':
@@ -27,24 +28,27 @@ export const notes = {
   'blobs-left-out_other':
     '{{count}} Zellen enthalten in Base64 oder hexadezimal Dateien, die kein Text sind (PDF, Word, Bilder). Sie gelten als leer.',
   'repeating-forms_one':
-    '{{count}} Zeile eines REDCap-Formulars oder -Ereignisses bekam, was zu ihrem Fall nur einmal erfragt wurde.',
+    '{{count}} Zeile eines wiederholten REDCap-Formulars oder -Ereignisses wurde um die einmalig erhobenen Felder ihres Falls ergänzt.',
   'repeating-forms_other':
-    '{{count}} Zeilen von REDCap-Formularen oder -Ereignissen bekamen, was zu ihrem Fall nur einmal erfragt wurde.',
+    '{{count}} Zeilen wiederholter REDCap-Formulare oder -Ereignisse wurden um die einmalig erhobenen Felder ihres Falls ergänzt.',
   'empty-parts_one': '{{count}} Datei des Ordners ist leer.',
   'empty-parts_other': '{{count}} Dateien des Ordners sind leer.',
-  'parts-without-names_one': '{{count}} Datei des Ordners hat keine Namen über den Spalten und bekommt die der ersten.',
+  'parts-without-names_one':
+    '{{count}} Datei im Ordner hat keine Kopfzeile, daher gelten die Spaltennamen der ersten Datei.',
   'parts-without-names_other':
-    '{{count}} Dateien des Ordners haben keine Namen über den Spalten und bekommen die der ersten.',
+    '{{count}} Dateien im Ordner haben keine Kopfzeile, daher gelten die Spaltennamen der ersten Datei.',
   'not-accepted_one':
     '{{count}} Zeile wurde im Annotationswerkzeug abgelehnt, übersprungen oder noch nicht annotiert und wird weggelassen.',
   'not-accepted_other':
     '{{count}} Zeilen wurden im Annotationswerkzeug abgelehnt, übersprungen oder noch nicht annotiert und werden weggelassen.',
-  'spans-rejected_one': '{{count}} Textstelle wurde im Annotationswerkzeug abgelehnt und wird nicht gelernt.',
-  'spans-rejected_other': '{{count}} Textstellen wurden im Annotationswerkzeug abgelehnt und werden nicht gelernt.',
+  'spans-rejected_one':
+    '{{count}} Textstelle wurde im Annotationswerkzeug abgelehnt und wird nicht zum Training verwendet.',
+  'spans-rejected_other':
+    '{{count}} Textstellen wurden im Annotationswerkzeug abgelehnt und werden nicht zum Training verwendet.',
   'several-annotations_one':
-    '{{count}} Text wurde mehrmals annotiert. Gelesen wird seine Referenz, sonst die neueste Annotation.',
+    '{{count}} Text wurde mehrmals annotiert. Es gilt die Referenzannotation oder, wenn sie fehlt, die neueste.',
   'several-annotations_other':
-    '{{count}} Texte wurden mehrmals annotiert. Gelesen wird ihre Referenz, sonst die neueste Annotation.',
+    '{{count}} Texte wurden mehrmals annotiert. Es gilt die Referenzannotation oder, wenn sie fehlt, die neueste.',
   'annotations-left-out_one':
     '{{count}} Annotation ist weder Label noch Textstelle, etwa eine Relation, und wird weggelassen.',
   'annotations-left-out_other':
@@ -60,133 +64,138 @@ export const notes = {
   'spans-within-words_other':
     'In {{count}} Zeilen beginnen oder enden Textstellen mitten im Wort ({{rows}}). Sie werden auf ganze Wörter erweitert.',
   'spans-masked':
-    'In {{count}} der {{all}} Textstellen zum Trainieren sind identifizierende Angaben maskiert; das Modell lernt also die Masken. Soll es solche Angaben finden, behalten Sie sie in den Texten.',
+    'In {{count}} der {{all}} Textstellen im Trainingsdatensatz sind Identifikatoren geschwärzt; das Modell lernt also die Platzhalter. Soll es Identifikatoren finden, behalten Sie diese in den Texten.',
   'hidden-text_one':
     '{{count}} Text enthält Kommentare oder ausgeblendete, gelöschte oder durchgestrichene Wörter. Sie werden weggelassen.',
   'hidden-text_other':
     '{{count}} Texte enthalten Kommentare oder ausgeblendete, gelöschte oder durchgestrichene Wörter. Sie werden weggelassen.',
   'unknown-signs_one':
-    '{{count}} Text enthält Zeichen, die nicht lesbar sind. Sie stehen als \uFFFD: Sehen Sie nach, ob eine Einheit oder ein Haken darunter ist.',
+    '{{count}} Text enthält unlesbare Zeichen, dargestellt als \uFFFD. Prüfen Sie, ob eine Einheit oder ein Häkchen verloren ging.',
   'unknown-signs_other':
-    '{{count}} Texte enthalten Zeichen, die nicht lesbar sind. Sie stehen als \uFFFD: Sehen Sie nach, ob eine Einheit oder ein Haken darunter ist.',
+    '{{count}} Texte enthalten unlesbare Zeichen, dargestellt als \uFFFD. Prüfen Sie, ob eine Einheit oder ein Häkchen verloren ging.',
   'parts-left-out_one':
-    '{{count}} Text enthält einen Teil, der nicht lesbar ist, etwa ein Diagramm, eine Formel oder eine eingebettete Datei. Er wird weggelassen.',
+    '{{count}} Text enthält einen unlesbaren Teil, etwa ein Diagramm, eine Formel oder eine eingebettete Datei. Dieser Teil wird weggelassen.',
   'parts-left-out_other':
-    '{{count}} Texte enthalten Teile, die nicht lesbar sind, etwa Diagramme, Formeln oder eingebettete Dateien. Sie werden weggelassen.',
+    '{{count}} Texte enthalten unlesbare Teile, etwa Diagramme, Formeln oder eingebettete Dateien. Diese Teile werden weggelassen.',
   pictures_one: '{{count}} Text enthält Bilder. Wörter darin werden nicht gelesen.',
   pictures_other: '{{count}} Texte enthalten Bilder. Wörter darin werden nicht gelesen.',
-  'page-heads_one': '{{count}} Brief hat eine Kopf- oder Fußzeile, die weggelassen wird.',
-  'page-heads_other': '{{count}} Briefe haben Kopf- oder Fußzeilen, die weggelassen werden.',
-  'text-cut_one': '{{count}} Text bricht vor seinem Ende ab und wird bis dahin gelesen. Begrenzt der Export die Länge?',
+  'page-heads_one': '{{count}} Dokument hat eine Kopf- oder Fußzeile, die weggelassen wird.',
+  'page-heads_other': '{{count}} Dokumente haben Kopf- oder Fußzeilen, die weggelassen werden.',
+  'text-cut_one':
+    '{{count}} Text ist abgeschnitten; nur der vorhandene Teil wird gelesen. Prüfen Sie, ob der Export die Textlänge begrenzt.',
   'text-cut_other':
-    '{{count}} Texte brechen vor ihrem Ende ab und werden bis dahin gelesen. Begrenzt der Export die Länge?',
-  'other-files_one':
-    '{{count}} Datei im Ordner ist von einer Art, die nicht gelesen wird, und wird weggelassen: {{endings}}.',
+    '{{count}} Texte sind abgeschnitten; nur der vorhandene Teil wird gelesen. Prüfen Sie, ob der Export die Textlänge begrenzt.',
+  'other-files_one': '{{count}} Datei im Ordner hat einen nicht unterstützten Typ und wird weggelassen: {{endings}}.',
   'other-files_other':
-    '{{count}} Dateien im Ordner sind von Arten, die nicht gelesen werden, und werden weggelassen: {{endings}}.',
+    '{{count}} Dateien im Ordner haben nicht unterstützte Typen und werden weggelassen: {{endings}}.',
   misread:
-    'Der Datensatz {{dataset}} wurde mit einer älteren Version von Cloister importiert, die manche Dateien ohne Hinweis falsch las. Seine Seite in der App oder cloister dataset show sagt, was falsch sein kann. Importieren Sie ihn neu.',
+    'Der Datensatz {{dataset}} wurde mit einer älteren Version von Cloister importiert, die manche Dateien ohne Warnung falsch las. Einzelheiten zeigt die Seite des Datensatzes in der App oder cloister dataset show. Importieren Sie den Datensatz erneut.',
   'misread-documents':
-    'In Briefen kann mg statt µg stehen, 109 statt 10⁹ und „4020 mg“ statt einer berichtigten Dosis. Ausgeblendete Wörter können im Text stehen; Kästchen, Antworten in Formularen, Fußnoten und Chinesisch in PDFs können fehlen.',
+    'In Dokumenten kann mg statt µg stehen, 109 statt 10⁹ und „4020 mg“ statt einer von 40 auf 20 mg korrigierten Dosis. Ausgeblendete Wörter können enthalten sein. Kontrollkästchen, Formularfelder, Fußnoten und chinesischer Text in PDFs können fehlen.',
   'misread-attachments':
-    'Bei Anhängen in CDA können Name und Anschrift des Patienten unmaskiert im Text stehen. Von mehreren Anhängen wurde nur der erste gelesen.',
+    'Text aus CDA-Anhängen kann Name und Anschrift des Patienten ungeschwärzt enthalten. Von mehreren Anhängen wurde nur der erste gelesen.',
   'misread-markup':
-    'Wo Texte formatiert oder als RTF oder HTML gespeichert waren, kann mg statt µg und 109 statt 10⁹ stehen. Wörter nach „<“ können fehlen und Namen mit Akzenten unmaskiert sein.',
+    'In formatierten Texten, RTF oder HTML kann mg statt µg und 109 statt 10⁹ stehen. Wörter nach „<“ können fehlen, und Namen mit Akzenten können ungeschwärzt sein.',
   'misread-cells':
-    'Zellen von Arbeitsmappen können von dem abweichen, was sie zeigen: Kennungen ohne führende Nullen oder als Datum, Datumsangaben vier Jahre zu früh, 45% als 0.45.',
+    'Importierte Zellen können von der Anzeige in der Arbeitsmappe abweichen: Kennungen ohne führende Nullen oder als Datum, Datumsangaben vier Jahre zu früh, 45% als 0.45.',
   'misread-hidden-rows':
     'Falls ein Filter Zeilen ausblendete, etwa die ohne Einwilligung, wurden sie mit importiert. Auch ein ausgeblendetes Blatt kann gelesen worden sein.',
   'misread-numbers':
-    'Zahlen mit mehr als 15 Stellen wurden gerundet, sodass zwei Personen dieselbe Kennung haben können.',
+    'Zahlen mit mehr als 15 Stellen wurden gerundet, sodass zwei Patienten dieselbe Kennung haben können.',
   'misread-exports':
-    'Ein Text über nummerierte Zeilen steht in Stücken da. Wo Zeilenumbrüche als \\n oder Texte in Base64 oder hexadezimal geschrieben waren, können Identifikatoren unmaskiert sein.',
-  'encoding-guessed': 'Die Datei ist kein UTF-8 und sagt nicht, was sie ist. Sie sieht aus wie {{encoding}}.',
-  'no-header': 'Die erste Zeile sieht nach Daten aus, nicht nach Namen. Die Spalten heißen 1, 2, 3…',
-  'title-rows': 'Die Tabelle beginnt in Zeile {{line}}; was darüber steht, wird weggelassen.',
-  'columns-renamed_one': '{{count}} Spalte hat keinen eigenen Namen und bekam einen.',
-  'columns-renamed_other': '{{count}} Spalten haben keinen eigenen Namen und bekamen einen.',
-  'short-rows_one': '{{count}} Zeile endet früher. Ihre letzten Zellen gelten als leer.',
-  'short-rows_other': '{{count}} Zeilen enden früher. Ihre letzten Zellen gelten als leer.',
+    'Texte, die sich über nummerierte Zeilen erstrecken, wurden in Einzelteilen importiert. In Texten mit \\n als Zeilenumbruch, in Base64 oder in Hexadezimalform können Identifikatoren ungeschwärzt sein.',
+  'encoding-guessed': 'Die Datei ist kein UTF-8 und gibt ihre Kodierung nicht an. Vermutlich ist es {{encoding}}.',
+  'no-header': 'Die erste Zeile sieht nach Daten aus, nicht nach einer Kopfzeile. Die Spalten heißen 1, 2, 3…',
+  'title-rows': 'Die Tabelle beginnt in Zeile {{line}}. Die Zeilen darüber werden weggelassen.',
+  'columns-renamed_one': '{{count}} Spalte hat einen leeren oder doppelten Namen und wurde umbenannt.',
+  'columns-renamed_other': '{{count}} Spalten haben leere oder doppelte Namen und wurden umbenannt.',
+  'short-rows_one': '{{count}} Zeile hat zu wenige Zellen. Die fehlenden Zellen gelten als leer.',
+  'short-rows_other': '{{count}} Zeilen haben zu wenige Zellen. Die fehlenden Zellen gelten als leer.',
   'footer-rows_one': '{{count}} Zeile unter der Tabelle gehört nicht dazu und wird weggelassen.',
   'footer-rows_other': '{{count}} Zeilen unter der Tabelle gehören nicht dazu und werden weggelassen.',
-  'header-again_one': 'Die Namen der Spalten kommen in {{count}} Zeile wieder, die weggelassen wird.',
-  'header-again_other': 'Die Namen der Spalten kommen in {{count}} Zeilen wieder, die weggelassen werden.',
+  'header-again_one': '{{count}} Zeile wiederholt die Kopfzeile und wird weggelassen.',
+  'header-again_other': '{{count}} Zeilen wiederholen die Kopfzeile und werden weggelassen.',
   'page-rows_one':
     '{{count}} Zeile in der Tabelle gehört nicht dazu, etwa eine Summe oder Seitenzahl, und wird weggelassen.',
   'page-rows_other':
     '{{count}} Zeilen in der Tabelle gehören nicht dazu, etwa Summen und Seitenzahlen, und werden weggelassen.',
   'quotes-over-lines_one':
-    '{{count}} Text in Anführungszeichen geht über Zeilen, die eigene sein könnten. Sehen Sie nach, ob ein Zeichen fehlt.',
+    '{{count}} Text in Anführungszeichen umfasst Zeilen, die wie eigene Tabellenzeilen aussehen. Prüfen Sie, ob ein Anführungszeichen fehlt.',
   'quotes-over-lines_other':
-    '{{count}} Texte in Anführungszeichen gehen über Zeilen, die eigene sein könnten. Sehen Sie nach, ob ein Zeichen fehlt.',
-  'wrong-letters_one': '{{count}} Buchstabe ist nicht in der Kodierung der Datei und steht als \uFFFD im Text.',
-  'wrong-letters_other': '{{count}} Buchstaben sind nicht in der Kodierung der Datei und stehen als \uFFFD im Text.',
+    '{{count}} Texte in Anführungszeichen umfassen Zeilen, die wie eigene Tabellenzeilen aussehen. Prüfen Sie, ob Anführungszeichen fehlen.',
+  'wrong-letters_one': '{{count}} Zeichen ist in der Kodierung der Datei ungültig und erscheint im Text als \uFFFD.',
+  'wrong-letters_other':
+    '{{count}} Zeichen sind in der Kodierung der Datei ungültig und erscheinen im Text als \uFFFD.',
   'saved-twice_one':
-    '{{count}} Text wurde zweimal als UTF-8 gespeichert, sodass aus ä Ã¤ wurde. Gelesen wird er, wie er war.',
+    '{{count}} Text wurde doppelt als UTF-8 kodiert, sodass aus ä Ã¤ wurde. Die ursprünglichen Zeichen werden wiederhergestellt.',
   'saved-twice_other':
-    '{{count}} Texte wurden zweimal als UTF-8 gespeichert, sodass aus ä Ã¤ wurde. Gelesen werden sie, wie sie waren.',
-  'marked-up_one': '{{count}} Text ist als RTF oder HTML geschrieben. Gelesen wird, was er zeigt.',
-  'marked-up_other': '{{count}} Texte sind als RTF oder HTML geschrieben. Gelesen wird, was sie zeigen.',
+    '{{count}} Texte wurden doppelt als UTF-8 kodiert, sodass aus ä Ã¤ wurde. Die ursprünglichen Zeichen werden wiederhergestellt.',
+  'marked-up_one': '{{count}} Text liegt als RTF oder HTML vor. Nur der sichtbare Text wird gelesen.',
+  'marked-up_other': '{{count}} Texte liegen als RTF oder HTML vor. Nur der sichtbare Text wird gelesen.',
   'no-value_one': '{{count}} Zelle enthält NULL, NaN oder einen Fehler von Excel. Sie gilt als leer.',
   'no-value_other': '{{count}} Zellen enthalten NULL, NaN oder einen Fehler von Excel. Sie gelten als leer.',
-  'cut-short': 'Die Datei endet mitten in einer Zeile. Wurde sie ganz exportiert und kopiert?',
+  'cut-short': 'Die Datei endet mitten in einer Zeile. Prüfen Sie, ob sie vollständig exportiert und kopiert wurde.',
   sheet: 'Die Arbeitsmappe hat mehrere Blätter. Gelesen wird „{{sheet}}“.',
-  scans_one: '{{count}} PDF ist ein Scan ohne Text und wird weggelassen. Lassen Sie den Text zuerst erkennen.',
-  scans_other: '{{count}} PDFs sind Scans ohne Text und werden weggelassen. Lassen Sie den Text zuerst erkennen.',
-  'file-table': '{{file}} nennt die Briefe. Die übrigen Spalten gehören zu ihnen.',
+  scans_one:
+    '{{count}} PDF ist ein Scan ohne Text und wird weggelassen. Führen Sie zuerst eine Texterkennung (OCR) aus.',
+  scans_other:
+    '{{count}} PDFs sind Scans ohne Text und werden weggelassen. Führen Sie zuerst eine Texterkennung (OCR) aus.',
+  'file-table':
+    '{{file}} listet die Dokumente nach Dateinamen auf. Die übrigen Spalten werden den passenden Dokumenten zugeordnet.',
   'entered-in-error_one': '{{count}} Eintrag ist als Fehleingabe markiert und wird weggelassen.',
   'entered-in-error_other': '{{count}} Einträge sind als Fehleingabe markiert und werden weggelassen.',
   'older-versions_one': '{{count}} ältere Fassung wird weggelassen: Gelesen wird die neueste.',
   'older-versions_other': '{{count}} ältere Fassungen werden weggelassen: Gelesen werden die neuesten.',
   deleted_one: '{{count}} Eintrag wurde auf dem Server gelöscht und wird weggelassen.',
   deleted_other: '{{count}} Einträge wurden auf dem Server gelöscht und werden weggelassen.',
-  superseded_one: '{{count}} Dokument gilt als abgelöst und wird gelesen.',
-  superseded_other: '{{count}} Dokumente gelten als abgelöst und werden gelesen.',
-  extension: 'Der Name {{file}} sagt es nicht, aber der Inhalt ist: {{kind}}.',
-  'several-kinds': 'Der Ordner enthält auch andere Arten von Daten, die weggelassen werden: {{kinds}}.',
-  'links-left-out_one': '{{count}} Verknüpfung im Ordner wird nicht verfolgt.',
-  'links-left-out_other': '{{count}} Verknüpfungen im Ordner werden nicht verfolgt.',
+  superseded_one: '{{count}} Dokument ist als ersetzt markiert, wird aber trotzdem gelesen.',
+  superseded_other: '{{count}} Dokumente sind als ersetzt markiert, werden aber trotzdem gelesen.',
+  extension: 'Die Endung von {{file}} passt nicht zum Inhalt. Erkanntes Format: {{kind}}.',
+  'several-kinds': 'Der Ordner enthält auch Daten in anderen Formaten, die weggelassen werden: {{kinds}}.',
+  'links-left-out_one': '{{count}} symbolischer Link im Ordner wird übersprungen.',
+  'links-left-out_other': '{{count}} symbolische Links im Ordner werden übersprungen.',
   'formula-cells_one': '{{count}} Zelle beginnt mit = oder @. Sie gilt als Text und wird nie ausgeführt.',
   'formula-cells_other': '{{count}} Zellen beginnen mit = oder @. Sie gelten als Text und werden nie ausgeführt.',
   'more-pages':
-    '{{file}} ist eine Seite von dem, was der Server fand. Speichern Sie die nächsten in denselben Ordner und wählen Sie diesen.',
+    '{{file}} ist nur eine Seite der Suchergebnisse des Servers. Speichern Sie die übrigen Seiten im selben Ordner, und importieren Sie diesen Ordner.',
   'conversations-flattened_one':
-    '{{count}} Gespräch hat eine Systemanweisung oder mehrere Wortwechsel, und die Spalte „prompt“ macht daraus eine einzige Frage. Die Aufgabe für Gespräche lässt es, wie es ist.',
+    '{{count}} Gespräch hat eine Systemanweisung oder mehrere Beiträge, die die Spalte „prompt“ zu einem Prompt zusammenfasst. Wählen Sie die Aufgabe Chat, um die Beiträge zu erhalten.',
   'conversations-flattened_other':
-    '{{count}} Gespräche haben eine Systemanweisung oder mehrere Wortwechsel, und die Spalte „prompt“ macht aus jedem eine einzige Frage. Die Aufgabe für Gespräche lässt sie, wie sie sind.',
+    '{{count}} Gespräche haben eine Systemanweisung oder mehrere Beiträge, die die Spalte „prompt“ zu je einem Prompt zusammenfasst. Wählen Sie die Aufgabe Chat, um die Beiträge zu erhalten.',
   'nested-left-out_one':
     '{{count}} Liste innerhalb einer Zeile wird weggelassen. Um aus ihrem Inhalt zu lernen, exportieren Sie eine Zeile je Eintrag.',
   'nested-left-out_other':
     '{{count}} Listen innerhalb von Zeilen werden weggelassen. Um aus ihrem Inhalt zu lernen, exportieren Sie eine Zeile je Eintrag.',
   'without-text_one': '{{count}} Eintrag enthält keinen Text und wird weggelassen.',
   'without-text_other': '{{count}} Einträge enthalten keinen Text und werden weggelassen.',
-  'without-person_one': '{{count}} Eintrag gehört zu niemandem in der Liste der Patienten.',
-  'without-person_other': '{{count}} Einträge gehören zu niemandem in der Liste der Patienten.',
+  'without-person_one': '{{count}} Eintrag passt zu niemandem in der Patientenliste.',
+  'without-person_other': '{{count}} Einträge passen zu niemandem in der Patientenliste.',
   'attachments-left-out_one': '{{count}} Anhang ist kein Text (PDF, Bild) oder leer und wird weggelassen.',
   'attachments-left-out_other': '{{count}} Anhänge sind kein Text (PDF, Bilder) oder leer und werden weggelassen.',
   'outside-references_one':
-    '{{count}} Anhang liegt anderswo und wurde nicht geholt. Exportieren Sie mit den Anhängen darin.',
+    '{{count}} Anhang ist extern gespeichert und wurde nicht heruntergeladen. Exportieren Sie die Daten mit eingebetteten Anhängen.',
   'outside-references_other':
-    '{{count}} Anhänge liegen anderswo und wurden nicht geholt. Exportieren Sie mit den Anhängen darin.',
-  'ids-unchecked_one': 'Die letzte Zeile wurde nicht auf doppelte Kennungen geprüft: Es sind zu viele.',
-  'ids-unchecked_other': 'Die letzten {{count}} Zeilen wurden nicht auf doppelte Kennungen geprüft: Es sind zu viele.',
-  'row-errors_one': '{{count}} Zeile ist nicht lesbar und wird beiseitegelegt.',
-  'row-errors_other': '{{count}} Zeilen sind nicht lesbar und werden beiseitegelegt.',
+    '{{count}} Anhänge sind extern gespeichert und wurden nicht heruntergeladen. Exportieren Sie die Daten mit eingebetteten Anhängen.',
+  'ids-unchecked_one': 'Die letzte Zeile wurde nicht auf doppelte Kennungen geprüft, weil es zu viele Zeilen gibt.',
+  'ids-unchecked_other':
+    'Die letzten {{count}} Zeilen wurden nicht auf doppelte Kennungen geprüft, weil es zu viele Zeilen gibt.',
+  'row-errors_one': '{{count}} Zeile ist nicht lesbar und wird weggelassen.',
+  'row-errors_other': '{{count}} Zeilen sind nicht lesbar und werden weggelassen.',
   'rows-incomplete':
-    '{{left}} von {{rows}} Zeilen werden weggelassen: {{withoutText}} ohne Text, {{withoutAnswer}} ohne Antwort.',
+    '{{left}} von {{rows}} Zeilen werden weggelassen: {{withoutText}} ohne Text, {{withoutAnswer}} ohne Label oder Antwort.',
   'rows-drawn': '{{drawn}} von {{rows}} Zeilen wurden zufällig gezogen.',
   'answers-alike':
-    '{{others}} von {{answers}} Antworten unterscheiden sich von einer anderen nur durch Groß- und Kleinschreibung und werden als eigene gelernt.',
+    '{{others}} von {{answers}} Labels unterscheiden sich von einem anderen nur durch Groß- und Kleinschreibung und gelten als eigene Labels.',
   'one-answer':
-    'Alle Zeilen zum Trainieren haben die Antwort {{answer}}. Andere Krankenhäuser haben die übrigen, also kann dieses teilnehmen.',
+    'Alle Trainingszeilen haben das Label {{answer}}. Dieses Krankenhaus kann trotzdem teilnehmen, weil andere Krankenhäuser die übrigen Labels beisteuern können.',
   'text-is-answer':
-    'In {{same}} von {{rows}} Zeilen ist der Text selbst die Antwort, also sagt das Ergebnis nichts über andere Texte.',
+    'In {{same}} von {{rows}} Zeilen ist der Text mit dem Label oder der Antwort identisch, daher sagt das Ergebnis nichts über andere Texte.',
   'cases-few_one':
-    'Die Testzeilen haben {{count}} Fall mit „{{label}}“, zu wenig, um zu sagen, wie gut es gefunden wird. Eine Kreuzvalidierung testet an allen {{all}}.',
+    'Der Testdatensatz hat {{count}} Fall mit „{{label}}“, zu wenig, um die Sensitivität zu messen. Mit einer Kreuzvalidierung testen Sie an allen {{all}} Fällen.',
   'cases-few_other':
-    'Die Testzeilen haben {{count}} Fälle mit „{{label}}“, zu wenige, um zu sagen, wie gut es gefunden wird. Eine Kreuzvalidierung testet an allen {{all}}.',
+    'Der Testdatensatz hat {{count}} Fälle mit „{{label}}“, zu wenige, um die Sensitivität zu messen. Mit einer Kreuzvalidierung testen Sie an allen {{all}} Fällen.',
   'cases-few-labelled':
-    'Die Testzeilen haben zu wenige Fälle mit „{{label}}“, um zu sagen, wie gut es gefunden wird. Vergeben Sie weitere Labels.',
+    'Der Testdatensatz hat zu wenige Fälle mit „{{label}}“, um die Sensitivität zu messen. Vergeben Sie weitere Labels.',
   'positives-few':
     'Das Label „{{label}}“ hat zu wenige positive Fälle für ε {{epsilon, epsilon}}: Die Trainingsdaten enthalten {{positives}}, nötig sind etwa {{needed}}. Das Modell lernt darüber möglicherweise wenig oder nichts.',
   'positives-few-undescribed':
@@ -194,28 +203,27 @@ export const notes = {
   'positives-few-described':
     'Das Label „{{label}}“ hat wenige positive Fälle für ε {{epsilon, epsilon}}: Die Trainingsdaten enthalten {{positives}}, zum Lernen sind etwa {{needed}} nötig. Das Modell stützt sich vor allem auf die Beschreibung und kann daher auch Texte melden, die den Befund verneinen.',
   'labels-commas':
-    'Kommas in „{{column}}“ gelten als Trennung von Antworten. Enthält eine Antwort ein Komma, trennen Sie mit Semikolons.',
-  'labels-none_one': '{{count}} Zeile hat keine Antwort; es gilt, dass keine zutrifft.',
-  'labels-none_other': '{{count}} Zeilen haben keine Antwort; es gilt, dass keine zutrifft.',
-  'labels-unjoined_one': '{{count}} Kennung aus {{file}} gehört zu keinem Text. Ihre Antworten werden weggelassen.',
-  'labels-unjoined_other':
-    '{{count}} Kennungen aus {{file}} gehören zu keinem Text. Ihre Antworten werden weggelassen.',
-  'labels-others_one': '{{count}} Antwort ist nicht unter den verlangten und wird weggelassen.',
-  'labels-others_other': '{{count}} Antworten sind nicht unter den verlangten und werden weggelassen.',
+    'Kommas in „{{column}}“ gelten als Trennzeichen zwischen Labels. Enthält ein Label ein Komma, trennen Sie die Labels mit Semikolons.',
+  'labels-none_one': '{{count}} Zeile hat kein Label und gilt für jedes Label als negativ.',
+  'labels-none_other': '{{count}} Zeilen haben kein Label und gelten für jedes Label als negativ.',
+  'labels-unjoined_one': '{{count}} Kennung aus {{file}} passt zu keinem Text. Ihre Labels werden weggelassen.',
+  'labels-unjoined_other': '{{count}} Kennungen aus {{file}} passen zu keinem Text. Ihre Labels werden weggelassen.',
+  'labels-others_one': '{{count}} Label gehört nicht zu den gewählten Labels und wird weggelassen.',
+  'labels-others_other': '{{count}} Labels gehören nicht zu den gewählten Labels und werden weggelassen.',
   'labels-rare_one':
-    '{{count}} von {{all}} Antworten hat weniger als {{fewest}} Trainingszeilen, wenig zum Lernen: {{labels}}.',
+    '{{count}} von {{all}} Labels hat weniger als {{fewest}} Trainingszeilen und wird möglicherweise schlecht gelernt: {{labels}}.',
   'labels-rare_other':
-    '{{count}} von {{all}} Antworten haben weniger als {{fewest}} Trainingszeilen, wenig zum Lernen: {{labels}}.',
+    '{{count}} von {{all}} Labels haben weniger als {{fewest}} Trainingszeilen und werden möglicherweise schlecht gelernt: {{labels}}.',
   'labels-outside-noise':
-    'Die Liste der Antworten stammt aus den Zeilen und hat kein Rauschen: Das Modell verrät, dass jede davon vorkommt.',
+    'Die Liste der Labels stammt aus den Daten, und Differential Privacy deckt sie nicht ab: Das Modell verrät, dass jedes Label in den Daten vorkommt.',
   'labels-proposed':
-    'Ein Modell hat vorgeschlagen, welche Trainingszeilen ein Label bekommen. Die Testzeilen sind zufällig gezogen. Ein ε deckt diese Auswahl nicht ab.',
+    'Ein Modell hat vorgeschlagen, welche Trainingszeilen ein Label bekommen; Differential Privacy (ε) deckt diese Auswahl nicht ab. Die Testzeilen wurden zufällig gezogen.',
   'model-labelled':
-    'Die Labels stammen von einem Modell: Die Kennzahlen sagen, wie gut dieses Modell mit jenem übereinstimmt.',
+    'Die Labels stammen von einem anderen Modell, daher zeigen die Kennzahlen nur, wie gut beide Modelle übereinstimmen.',
   'last-layer-left-out':
-    'Das Modell kam mit einer letzten Schicht, die keine Texte einordnet. Sie wird weggelassen, und eine neue beginnt.',
+    'Die letzte Schicht des Basismodells ist kein Klassifikationskopf für Texte. Sie wird durch einen neuen Kopf ersetzt.',
   'pooling-ignored':
     'Cloister unterstützt diese Teile der sentence-transformers-Konfiguration des Modells nicht oder kann sie nicht lesen: {{parts}}. Sie werden ignoriert, daher kann das Modell weniger genau sein als veröffentlicht.',
   'classifier-left-out':
-    'Das Modell kam mit einer Einordnung in andere Antworten ({{answers}}). Sie wird weggelassen, und eine neue beginnt.',
+    'Das Basismodell hat einen Klassifikationskopf für andere Labels ({{answers}}). Er wird durch einen neuen Kopf ersetzt.',
 };

@@ -1,17 +1,17 @@
 // German names of training options and adapters, and templates for their values.
 
 export const options = {
-  from: 'Beginnt mit',
+  from: 'Ausgangsadapter',
   system: 'Systemanweisung',
   alpha: 'Alpha',
   dropout: 'Dropout',
-  targets: 'Schichten',
+  targets: 'Zielschichten',
   rslora: 'Rangstabilisiert (rsLoRA)',
   biases: 'Bias-Werte werden trainiert',
-  projection: 'Präfix durch ein kleines Netz',
-  spf: 'Trainierte Köpfe und FFN-Zeilen des Basismodells (SPF)',
-  spfRanking: 'Rangfolge der Köpfe',
-  batch: 'Batch',
+  projection: 'Präfix-Projektion',
+  spf: 'Trainierte Attention-Köpfe und FFN-Zeilen des Basismodells (SPF)',
+  spfRanking: 'Rangfolge der Attention-Köpfe',
+  batch: 'Batchgröße',
   learningRate: 'Lernrate',
   headLearningRate: 'Lernrate des Kopfes',
   warmup: 'Warm-up',
@@ -24,8 +24,8 @@ export const adapters = {
   lora: '{{name}} Rang {{rank}}',
   prefix_one: 'P-Tuning v2 mit {{count}} virtuellen Token',
   prefix_other: 'P-Tuning v2 mit {{count}} virtuellen Token',
-  prompt_one: 'Prompt aus {{count}} virtuellen Token',
-  prompt_other: 'Prompt aus {{count}} virtuellen Token',
+  prompt_one: 'Prompt-Tuning mit {{count}} virtuellen Token',
+  prompt_other: 'Prompt-Tuning mit {{count}} virtuellen Token',
   head: 'Klassifikationskopf',
 };
 

@@ -3,8 +3,8 @@
 export const prompts = {
   licence: 'Lizenz oder Quelle, falls es eine gibt',
   noOther: 'Mir ist keine andere Angabe darin bekannt, die eine Person erkennbar machen könnte.',
-  secondSteward: 'Zweite verantwortliche Person, als Unterschrift',
-  stopped: 'Angehalten. Was beantwortet wurde, bleibt.',
-  passphraseChanged: 'Die Passphrase ist geändert. Die alte öffnet nichts mehr, außer älteren Sicherungen.',
-  passphraseWrong: 'Das ist nicht die Passphrase der gespeicherten Daten.',
+  secondSteward: 'Unterschrift der zweiten verantwortlichen Person (Name)',
+  stopped: 'Abgebrochen. Ihre bisherigen Eingaben sind gespeichert.',
+  passphraseChanged: 'Die Passphrase wurde geändert. Die alte Passphrase öffnet nur noch ältere Sicherungen.',
+  passphraseWrong: 'Die Passphrase für die gespeicherten Daten ist falsch.',
 };

@@ -1,13 +1,13 @@
 // German reasons for which the coordinator rejects a hospital's contribution.
 
 export const refusals = {
-  late: 'Das kam zu spät: Runde {{round}} ging ohne diesen Beitrag weiter.',
-  duplicate: 'Ein anderer Beitrag zu Runde {{round}} ist schon gezählt.',
-  'wrong-round': 'Danach war in Runde {{round}} nicht gefragt.',
-  'wrong-plan': 'Das beruht auf anderen Bedingungen als den vereinbarten.',
+  late: 'Das Update kam zu spät, daher wurde Runde {{round}} ohne dieses Update fortgesetzt.',
+  duplicate: 'Für Runde {{round}} wurde bereits ein anderes Update dieses Krankenhauses gezählt.',
+  'wrong-round': 'Der Server hat dieses Update in Runde {{round}} nicht angefordert.',
+  'wrong-plan': 'Die Nachricht beruht auf anderen Bedingungen als den vereinbarten.',
   malformed:
-    'Das ist nicht lesbar oder passt nicht zu den Bedingungen. Nehmen Sie auf beiden Seiten dieselbe Version von Cloister.',
-  'not-finite': 'Darin sind Werte, die keine Zahlen sind.',
-  'unknown-participant': 'So heißt niemand, der teilnimmt.',
+    'Die Nachricht ist nicht lesbar oder passt nicht zu den Bedingungen. Verwenden Sie im Krankenhaus und auf dem Server dieselbe Version von Cloister.',
+  'not-finite': 'Das Update enthält ungültige Zahlen (NaN oder unendlich).',
+  'unknown-participant': 'Die Studie hat keinen Teilnehmer mit diesem Namen.',
   left: 'Dieses Krankenhaus hat die Studie verlassen.',
 };

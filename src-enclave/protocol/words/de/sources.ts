@@ -9,7 +9,7 @@ export const sourceKinds = {
   workbook: 'Arbeitsmappe',
   'fhir-ndjson': 'FHIR NDJSON',
   omop: 'OMOP-Tabellen',
-  'text-folder': 'Ordner mit Briefen',
+  'text-folder': 'Ordner mit Dokumenten',
   'table-folder': 'Ordner mit Tabellen',
   conll: 'CoNLL',
 };

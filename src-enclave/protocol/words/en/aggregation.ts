@@ -7,7 +7,8 @@ export const aggregation = {
     mean: 'weighted average of the adapters (FedAvg)',
     'lora-product': 'weighted average of the adapters’ weight changes, reduced to the original rank',
     median: 'coordinate-wise median of the adapters',
-    'trimmed-mean': 'coordinate-wise mean of the adapters without the {{hostile}} largest and smallest values (trimmed mean)',
+    'trimmed-mean':
+      'coordinate-wise mean of the adapters without the {{hostile}} largest and smallest values (trimmed mean)',
     krum: 'the adapter that is most like the others (Krum)',
     'multi-krum': 'weighted average of the adapters that are most like the others (Multi-Krum)',
     bulyan: 'average of the values nearest to the median, among the most similar adapters (Bulyan)',

@@ -20,7 +20,8 @@ export const counts = {
       'the histograms hold only the mean scores of groups of {{smallest}} or more of your test rows, and how many rows of each group have the label. If all rows of a group have the same label, the server could learn that label for a patient whom it knows to be in the group. The pooled counts of cases and errors are exact, even if they are small',
     named:
       'no results are sent under a hospital’s name unless all hospitals in the sum allow it, or at least {{fewest}} stay unnamed. A hospital stays unnamed if a label occurs in its test rows, but fewer than {{smallest}} times',
-    rareLabels: 'labels with fewer than {{smallest}} test cases at your hospital are left out of your hospital’s results',
+    rareLabels:
+      'labels with fewer than {{smallest}} test cases at your hospital are left out of your hospital’s results',
     noNoise:
       'differential privacy (ε) does not cover these counts. Models trained without differential privacy are not tested, and a dataset with a privacy budget contributes no counts',
   },
@@ -39,7 +40,8 @@ export const counts = {
   until: 'The study continues without the missing hospitals on {{time}}.',
   rows_one: '{{count}} row',
   rows_other: '{{count}} rows',
-  enough: 'There is enough data to evaluate a model: {{rows}} in {{hospitals}} hospitals, with {{test}} in the test set.',
+  enough:
+    'There is enough data to evaluate a model: {{rows}} in {{hospitals}} hospitals, with {{test}} in the test set.',
   fewRows: 'Too few test rows to evaluate a model: {{test}} in {{hospitals}} hospitals.',
   fewCases: 'Too few test cases to measure sensitivity for these labels: {{labels}}.',
   more: '{{count}} more',

@@ -35,8 +35,14 @@ export const cases = {
     ppv: { name: 'PPV', meaning: 'share of positive predictions that are correct' },
     npv: { name: 'NPV', meaning: 'share of negative predictions that are correct' },
     f1: { name: 'F1', meaning: 'harmonic mean of sensitivity and PPV' },
-    auroc: { name: 'AUROC', meaning: 'probability that a positive row scores higher than a negative row (chance: 0.5)' },
-    averagePrecision: { name: 'Average precision', meaning: 'PPV averaged over all thresholds (chance: the prevalence)' },
+    auroc: {
+      name: 'AUROC',
+      meaning: 'probability that a positive row scores higher than a negative row (chance: 0.5)',
+    },
+    averagePrecision: {
+      name: 'Average precision',
+      meaning: 'PPV averaged over all thresholds (chance: the prevalence)',
+    },
   },
   roc: { title: 'ROC curve', x: 'false positive rate (%)' },
   precisionRecall: { title: 'Precision-recall curve', x: 'sensitivity (%)' },
@@ -47,8 +53,7 @@ export const cases = {
 } as const;
 
 export const labels = {
-  reached:
-    'Micro F1 is {{f1}} on {{rows}}, with {{recall}} recall and {{precision}} precision.',
+  reached: 'Micro F1 is {{f1}} on {{rows}}, with {{recall}} recall and {{precision}} precision.',
   expect: 'On similar data, expect {{interval}} (95% confidence interval).',
   overlap: 'If partly overlapping spans count as correct, F1 is {{f1}}.',
   few: 'There are too few test rows for a reliable result.',
@@ -76,7 +81,8 @@ export const written = {
   overlap: 'The model’s responses have {{share}} word overlap with the references (ROUGE-1)',
   before: '{{value}} before training',
   alone: 'Local-only training reaches {{share}}.',
-  measured: 'Responses were generated for {{rows}}. Word overlap does not show that a response is correct, so read a sample.',
+  measured:
+    'Responses were generated for {{rows}}. Word overlap does not show that a response is correct, so read a sample.',
   unsupported: '{{some}} of {{all}} responses contain details that are not in their input',
   supported: 'No response contains a number, dose or name that is not in its input',
   counts: 'numbers {{numbers}}, doses {{doses}}, names {{names}}',
@@ -117,8 +123,7 @@ export const predicted = {
   truncated: 'Texts truncated to the model’s limit of {{mostTokens}} tokens: {{truncated}}.',
   otherWords:
     'These texts use different words from the training data (similarity {{similarity}}; texts of the same kind score 0.9 to 1). Check a sample of the predictions before you rely on them.',
-  otherLength:
-    'These texts have about {{tokens}} tokens each, but the training texts had about {{trainedTokens}}.',
+  otherLength: 'These texts have about {{tokens}} tokens each, but the training texts had about {{trainedTokens}}.',
   alike: 'The texts are similar to the training data in vocabulary and length.',
 } as const;
 

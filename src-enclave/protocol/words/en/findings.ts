@@ -10,7 +10,10 @@ export const finding = {
       who: 'with local-only training',
       advice: 'Check each hospital’s results before you use this adapter.',
     },
-    own: { who: 'with this hospital’s data only', advice: 'For this hospital’s cases, a model trained only on its own data performs better.' },
+    own: {
+      who: 'with this hospital’s data only',
+      advice: 'For this hospital’s cases, a model trained only on its own data performs better.',
+    },
   },
   besideNoise: {
     who: ' and without differential privacy',
@@ -69,7 +72,10 @@ export const finding = {
     sentence: 'Federated training did worse: perplexity {{perplexity}}, compared with {{alone}} {{who}}.',
     detail: 'Lower perplexity is better. {{advice}}',
   },
-  perplexity: { sentence: 'The model’s perplexity is {{perplexity}} on the test rows{{heldOut}}.', detail: ofPerplexity },
+  perplexity: {
+    sentence: 'The model’s perplexity is {{perplexity}} on the test rows{{heldOut}}.',
+    detail: ofPerplexity,
+  },
   perplexityTogether: {
     sentence: 'Perplexity on the test set is {{perplexity}} with federated training, and {{alone}} {{who}}.',
     detail: ofPerplexity,
@@ -82,7 +88,8 @@ export const verdict = {
   noAlarm: 'no false positives',
   alarms_one: '{{count}} false positive',
   alarms_other: '{{count}} false positives',
-  noCase: 'No test row is labelled “{{label}}”, so sensitivity cannot be measured. The model had {{alarms}} in {{rows}}.',
+  noCase:
+    'No test row is labelled “{{label}}”, so sensitivity cannot be measured. The model had {{alarms}} in {{rows}}.',
   expect: 'On similar data, expect a sensitivity of {{found}} (95% confidence interval).',
   expectBoth:
     'On similar data, expect a sensitivity of {{found}} and a positive predictive value of {{right}} (95% confidence intervals).',
@@ -97,8 +104,10 @@ export const verdict = {
     few: 'There are too few rows for a reliable comparison with the word-count baseline (TF-IDF)',
   },
   against: 'the model has {{own}}, the baseline {{words}} ({{points}} percentage points, 95% CI {{between}}).',
-  folds: 'Results are from {{folds}}-fold cross-validation: each row was predicted by a model that was not trained on it.',
-  moved: 'The threshold was adjusted for a target sensitivity of {{find}}%. Comparisons use the threshold from training.',
+  folds:
+    'Results are from {{folds}}-fold cross-validation: each row was predicted by a model that was not trained on it.',
+  moved:
+    'The threshold was adjusted for a target sensitivity of {{find}}%. Comparisons use the threshold from training.',
   unread: '{{share}} of the text was truncated, so the model did not read it.',
   suspect:
     'Likely cause: {{share}} of the text was truncated, so the model did not read it. Raise or remove the text length limit, and train again.',

@@ -3,8 +3,7 @@
 export const importProblems = {
   /** The reasons why a row could not be read. */
   rows: {
-    ragged:
-      'the number of fields differs from the header. Look for a separator or a line break in an unquoted text.',
+    ragged: 'the number of fields differs from the header. Look for a separator or a line break in an unquoted text.',
     quote: 'a quotation mark is not closed, or encloses the following rows.',
     letter: 'the document cannot be opened.',
     nul: 'the row contains a NUL character.',
@@ -41,8 +40,7 @@ export const importProblems = {
       'The label or response column is empty in {{percent}}% of rows. Those rows cannot be used; choose another column.',
     'answer-sparse': 'The label or response column is empty in many rows.',
     'one-answer': 'Every row has the same label, so the model has nothing to learn.',
-    'answer-lists':
-      'This column contains lists of labels. Choose the task “Multi-label classification”.',
+    'answer-lists': 'This column contains lists of labels. Choose the task “Multi-label classification”.',
     'too-many-answers':
       'This column has more than 1,000 different labels. Check that it is the right column. For free text, choose the task “Text generation”.',
     'answers-alike': '{{others}} of {{answers}} labels differ from another label only in capitalisation.',
@@ -62,11 +60,13 @@ export const importProblems = {
     'permission-over': '{{until}} is in the past. Choose a later day.',
     'approval-ends-before-study':
       'The approval ends on {{approval}}, before the study ends on {{study}}. Runs will stop on {{approval}}.',
-    'permission-later': 'Studies and regular training need a recorded consent. Until then, you can only label rows and start test runs.',
+    'permission-later':
+      'Studies and regular training need a recorded consent. Until then, you can only label rows and start test runs.',
     'no-test-rows': 'The test set is empty. Increase its share of the rows.',
     'duplicates-across':
       'Some rows are duplicated across the training and test sets (exact pairs: {{exact}}, near-duplicate pairs: {{near}}). Move each pair into one set.',
-    'split-without-people': 'No column identifies the patient, so one patient’s rows may be in both the training and the test set.',
+    'split-without-people':
+      'No column identifies the patient, so one patient’s rows may be in both the training and the test set.',
     'small-group_one': '{{labels}} label has fewer than 10 rows; its count is not shown anywhere.',
     'small-group_other': '{{labels}} labels have fewer than 10 rows; their counts are not shown anywhere.',
     'statements-unticked': 'Confirm both statements.',

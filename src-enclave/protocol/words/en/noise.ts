@@ -1,18 +1,18 @@
 // The English messages on the accuracy that DP-SGD costs (see protocol/dp/noise-costs.ts).
 
 export const noise = {
-  cost: 'With {{people}} people, expect about {{points}} points less accuracy than without differential privacy, as measured on similar public data.',
+  cost: 'With {{people}} patients, expect accuracy to be about {{points}} percentage points lower than without differential privacy, as measured on similar public data.',
   costBySize:
-    'Expect about {{points}} points less accuracy than without differential privacy with {{few}} people in all, and {{fewer}} points with {{many}}, as measured on similar public data.',
+    'Expect differential privacy to lower accuracy by about {{points}} percentage points with {{few}} patients in total, and by {{fewer}} with {{many}}, as measured on similar public data.',
   notMeasured: 'The accuracy cost of differential privacy has not been measured for this task and adapter.',
   needs:
-    'At ε {{epsilon, epsilon}} training needs about {{fewest}} people in all. With fewer, expect the model to learn little or nothing.',
+    'At ε {{epsilon, epsilon}}, training needs about {{fewest}} patients in total. With fewer, expect the model to learn little or nothing.',
   needsPositives:
-    'At ε {{epsilon, epsilon}} training needs about {{fewest}} people in all, and about {{positives}} people with each label. The model may learn little or nothing about a rarer label.',
+    'At ε {{epsilon, epsilon}}, training needs about {{fewest}} patients in total, and about {{positives}} with each label. The model may learn little or nothing about a rarer label.',
   described:
-    'Training starts from the descriptions of these labels, which helps with rare findings and costs no privacy: {{labels}}.',
+    'Training starts from the descriptions of these labels, which helps with rare findings and uses no privacy budget: {{labels}}.',
   undescribed:
     'Training does not start from descriptions of the labels. The study office can add them (--meanings) to help with rare findings.',
   tooFew:
-    '{{people}} people are too few for ε {{epsilon, epsilon}}: expect the model to learn little or nothing. It needs about {{fewest}}, or a larger ε.',
+    '{{people}} patients are too few for ε {{epsilon, epsilon}}: expect the model to learn little or nothing. Training needs about {{fewest}} patients, or a larger ε.',
 };

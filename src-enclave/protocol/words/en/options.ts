@@ -1,19 +1,19 @@
 // The English names that reports and terms use for the recorded options of protocol/options/table.ts.
 
 export const options = {
-  from: 'Begins from',
+  from: 'Initial adapter',
   system: 'System prompt',
   alpha: 'Alpha',
   dropout: 'Dropout',
-  targets: 'Layers',
+  targets: 'Target layers',
   rslora: 'Rank-stabilised (rsLoRA)',
   biases: 'Biases are trained',
-  projection: 'Prefix through a small network',
-  spf: 'Trained heads and FFN rows of the base (SPF)',
-  spfRanking: 'Ranking of heads',
-  batch: 'Batch',
+  projection: 'Prefix projection',
+  spf: 'Trained attention heads and FFN rows of the base model (SPF)',
+  spfRanking: 'Attention head ranking',
+  batch: 'Batch size',
   learningRate: 'Learning rate',
-  headLearningRate: 'Learning rate of the head',
+  headLearningRate: 'Head learning rate',
   warmup: 'Warm-up',
   weightDecay: 'Weight decay',
   frozenLayers: 'Frozen layers',
@@ -24,8 +24,8 @@ export const adapters = {
   lora: '{{name}} rank {{rank}}',
   prefix_one: 'P-tuning v2 with {{count}} virtual token',
   prefix_other: 'P-tuning v2 with {{count}} virtual tokens',
-  prompt_one: 'Prompt of {{count}} virtual token',
-  prompt_other: 'Prompt of {{count}} virtual tokens',
+  prompt_one: 'Prompt tuning with {{count}} virtual token',
+  prompt_other: 'Prompt tuning with {{count}} virtual tokens',
   head: 'Classification head',
 };
 

@@ -3,8 +3,8 @@
 export const prompts = {
   licence: 'Licence or source, if any',
   noOther: 'I know of no other information here that could identify a person.',
-  secondSteward: 'Second steward, to sign',
-  stopped: 'Stopped. What was answered is kept.',
-  passphraseChanged: 'The passphrase is changed. The old one opens nothing any more, except older backups.',
-  passphraseWrong: 'That is not the passphrase of the stored data.',
+  secondSteward: 'Signature of the second data steward (name)',
+  stopped: 'Stopped. The answers that you have entered are saved.',
+  passphraseChanged: 'The passphrase has been changed. The old passphrase now opens only older backups.',
+  passphraseWrong: 'Incorrect passphrase for the stored data.',
 } as const;

@@ -2,11 +2,11 @@
 
 export const recovery = {
   title: 'Recovery sheet',
-  for: 'Opens the stored data of Cloister on this hospital’s computer when its passphrase is forgotten.',
-  made: 'Made on',
-  code: 'Code',
-  use: 'Type it where Cloister asks for the passphrase. Dashes and letter case do not matter.',
-  keep: 'Print this page, put it where the hospital keeps its keys, and delete the file. Whoever has the code and the computer can read the data.',
-  ends: 'A newer sheet makes this one invalid. A new passphrase does not.',
-  none: 'Without passphrase, keystore and this sheet nobody can read the data again, the makers of Cloister included.',
+  for: 'This code unlocks Cloister’s stored data on this hospital’s computer if you forget the passphrase.',
+  made: 'Created on',
+  code: 'Recovery code',
+  use: 'Enter the code when Cloister asks for the passphrase. Dashes and capitalisation do not matter.',
+  keep: 'Print this page, store it where the hospital keeps its keys, and delete the file. Anyone who has the code and the computer can read the data.',
+  ends: 'Creating a new recovery sheet invalidates this code. Changing the passphrase does not.',
+  none: 'If the passphrase, the system keystore and this sheet are all lost, nobody can recover the data, not even Cloister’s developers.',
 } as const;

@@ -1,12 +1,13 @@
 // The English reasons why the coordinator refused a hospital's message.
 
 export const refusals = {
-  late: 'It came too late: round {{round}} went on without it.',
-  duplicate: 'Another contribution to round {{round}} has been counted already.',
-  'wrong-round': 'Nobody had asked for it in round {{round}}.',
-  'wrong-plan': 'It follows terms other than those agreed to.',
-  malformed: 'It cannot be read, or does not fit the terms. Use the same version of Cloister on both sides.',
-  'not-finite': 'It has values that are not numbers.',
-  'unknown-participant': 'No participant has that name.',
+  late: 'The update arrived too late, so round {{round}} continued without it.',
+  duplicate: 'Another update from this hospital has already been counted for round {{round}}.',
+  'wrong-round': 'The server did not request this update in round {{round}}.',
+  'wrong-plan': 'The message is based on different terms from the agreed ones.',
+  malformed:
+    'The message cannot be read or does not match the terms. Use the same version of Cloister at the hospital and on the server.',
+  'not-finite': 'The update contains invalid numbers (NaN or infinity).',
+  'unknown-participant': 'The study has no participant with this name.',
   left: 'This hospital has left the study.',
 } as const;

@@ -7,7 +7,7 @@ export const sourceKinds = {
   workbook: 'Workbook',
   'fhir-ndjson': 'FHIR NDJSON',
   omop: 'OMOP tables',
-  'text-folder': 'Folder of letters',
+  'text-folder': 'Folder of documents',
   'table-folder': 'Folder of tables',
   conll: 'CoNLL',
 } as const;
