@@ -61,7 +61,7 @@ export const importProblems = {
     'approval-ends-before-study':
       'The approval ends on {{approval}}, before the study ends on {{study}}. Runs will stop on {{approval}}.',
     'permission-later':
-      'Studies and regular training need a recorded consent. Until then, you can only label rows and start test runs.',
+      'You can label rows and start test runs, but studies and regular training need a recorded consent.',
     'no-test-rows': 'The test set is empty. Increase its share of the rows.',
     'duplicates-across':
       'Some rows are duplicated across the training and test sets (exact pairs: {{exact}}, near-duplicate pairs: {{near}}). Move each pair into one set.',

@@ -173,9 +173,9 @@ export const notes = {
   'text-is-answer':
     'In {{same}} of {{rows}} rows, the text is the same as the label or response, so the result says nothing about other texts.',
   'cases-few_one':
-    'The test set has {{count}} case of “{{label}}”, too few to measure sensitivity. Use cross-validation to test on all {{all}} cases.',
+    'The test set has {{count}} case of “{{label}}”, too few to measure sensitivity. Cross-validation would test on all {{all}} cases.',
   'cases-few_other':
-    'The test set has {{count}} cases of “{{label}}”, too few to measure sensitivity. Use cross-validation to test on all {{all}} cases.',
+    'The test set has {{count}} cases of “{{label}}”, too few to measure sensitivity. Cross-validation would test on all {{all}} cases.',
   'cases-few-labelled': 'The test set has too few cases of “{{label}}” to measure sensitivity. Label more rows.',
   'positives-few':
     'The label “{{label}}” has too few positives for ε {{epsilon, epsilon}}: the training data has {{positives}}, and about {{needed}} are needed. The model may learn little or nothing about it.',
