@@ -93,7 +93,7 @@ export function withDynamicShapes(
         last.map((size) => size + 0),
       )
     )
-      throw new TypeError('a size of the graph is no polynomial in batch and tokens');
+      throw new TypeError('a dimension of the graph is not a polynomial in batch size and sequence length');
     const name = `sizes_${polynomials.map((one) => one.join('_')).join('__')}`;
     if (!initializers.has(`${name}_factors`)) {
       const factors = constant(integers(`${name}_factors`, polynomials.flat(), [last.length, 6]));
@@ -109,7 +109,7 @@ export function withDynamicShapes(
     const centre = ({ shape }: OnnxInitializer) => shape.map((size, axis) => ((large.shape[axis] ?? 0) - size) / 2);
     const small = expectDefined(all[0], 'table');
     const startsOf = [corner, centre].find((way) => isSliceAt(small, large, way(small)));
-    if (startsOf === undefined) throw new TypeError('a table of the graph is no part of that for the longest text');
+    if (startsOf === undefined) throw new TypeError('a table of the graph is not a slice of the table for the longest sequence');
     const ends = all.map((table) => startsOf(table).map((start, axis) => start + (table.shape[axis] ?? 0)));
     nodes.push(node('Slice', [constant(large), sizes(all.map(startsOf)), sizes(ends)], name));
     return name;
@@ -117,7 +117,7 @@ export function withDynamicShapes(
   for (const [index, own] of expectDefined(models.at(-1), 'model').nodes.entries()) {
     const twins = models.map((model) => model.nodes[index]);
     if (!twins.every((twin) => isDeepStrictEqual({ ...twin, inputs: [] }, { ...own, inputs: [] })))
-      throw new TypeError('the graph has other nodes for another size');
+      throw new TypeError('the graph\'s nodes differ between input sizes');
     const inputs = own.inputs.map((input, place) => {
       const all = twins.flatMap((twin, model) => known[model]?.get(twin?.inputs[place] ?? '') ?? []);
       const last = all.at(-1);

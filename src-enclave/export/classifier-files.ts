@@ -30,14 +30,14 @@ export function stepsOutsideNetwork(trained: Trained): readonly string[] {
   const { window, maxTokens } = readingForInference(trained);
   return [
     window === undefined
-      ? `texts are cut at ${maxTokens} tokens`
-      : `texts of more than ${window} tokens are read in windows`,
+      ? `texts are truncated to ${maxTokens} tokens`
+      : `texts longer than ${window} tokens are split into windows`,
     ...(isTokenHead(definition.head)
-      ? ['each word is tokenised by itself and tagged at its first token, and an I follows its own label only']
+      ? ['each word is tokenised separately and tagged at its first token, and an I tag may only follow a tag of the same label']
       : []),
-    ...(definition.words === null ? [] : ['word counts are added']),
+    ...(definition.words === null ? [] : ['the logits of the word features are added']),
     ...(decision === null ? [] : ['probabilities are calibrated']),
-    ...(decision?.labels ? ['each label has a threshold of its own'] : []),
-    ...(decision?.finding ? [`the label goes by a threshold of ${decision.finding.threshold.toPrecision(3)}`] : []),
+    ...(decision?.labels ? ['each label has its own threshold'] : []),
+    ...(decision?.finding ? [`the decision threshold is ${decision.finding.threshold.toPrecision(3)}`] : []),
   ];
 }

@@ -69,19 +69,19 @@ export async function exportModel(
   if (!precisionsOf[format].includes(precision))
     throw new Failure(
       'option-invalid',
-      `The format ${format} comes in ${precisionsOf[format].join(', ')}, not in ${precision}.`,
+      `The format ${format} does not support the precision ${precision}. Choose one of ${precisionsOf[format].join(', ')}.`,
     );
   const out = resolve(options.out);
   const isFile = extname(out).toLowerCase() === '.gguf' && format.startsWith('gguf');
   if (!isFile && /\.(gguf|onnx|safetensors)$/i.test(out))
     throw new Failure(
       'option-invalid',
-      `The format ${format} is a folder of several files. Give --out a name without ${extname(out)}.`,
+      `The format ${format} is exported as a folder. Pass --out a name that does not end in ${extname(out)}.`,
     );
   if (options.adapter === null && format === 'gguf-lora')
     throw new Failure(
       'option-invalid',
-      'The format gguf-lora holds an adapter. Name the folder of a run or of an adapter.',
+      'The format gguf-lora needs an adapter. Specify a run folder or an adapter folder.',
     );
   const folder = options.adapter === null ? null : adapterFolder(resolve(options.adapter));
   const nameOf = (name: string): string =>
@@ -140,11 +140,11 @@ function commonCautions({ sidecar }: Trained, precision: Precision): readonly st
   return [
     ...(sidecar?.masking
       ? [
-          'It learned from texts whose identifiers were masked, and Cloister masks those that it is asked. Other programs do not: mask them first.',
+          'The model was trained on texts with redacted identifiers. Cloister also redacts its inputs, but other programs do not, so redact texts before you pass them to the model.',
         ]
       : []),
     ...(precision === 'q8_0' || precision === 'bf16'
-      ? [`${precision} rounds the weights, and a small change by the adapter with them. Test it on your own rows.`]
+      ? [`${precision} rounds the weights, which can erase small changes made by the adapter. Test the exported model on your own data.`]
       : []),
   ];
 }

@@ -29,9 +29,9 @@ export function formatCard({ trained, format, precision, adapter, loading, cauti
     introduction: [],
     sections: [
       { title: 'Result', fromRows: adapter?.result ?? [] },
-      { title: 'How to load it', lines: loading },
-      { title: 'Where its predictions can differ from Cloister’s', lines: bullets(cautions) },
-      { title: 'What it is made of', lines: bullets(parts) },
+      { title: 'Usage', lines: loading },
+      { title: 'Differences from Cloister’s predictions', lines: bullets(cautions) },
+      { title: 'Model details', lines: bullets(parts) },
     ],
   };
 }

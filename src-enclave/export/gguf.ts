@@ -21,10 +21,10 @@ const fileTypes = { f32: 0, f16: 1, q8_0: 7, bf16: 32 };
 const maxOllamaContext = 8192;
 
 function layoutOf(format: ExportFormat, { definition: { config, head } }: Trained) {
-  if (isEncoder(config)) throw cannotHold(format, 'an encoder with its head', 'onnx');
+  if (isEncoder(config)) throw cannotHold(format, 'an encoder with a classification head', 'onnx');
   if (head.kind !== 'languageModel') throw cannotHold(format, 'a classifier', 'safetensors');
   const layout = ggufLayoutOf(config.modelType);
-  if (layout === null) throw cannotHold(format, `a model of the type ${config.modelType}`, 'safetensors');
+  if (layout === null) throw cannotHold(format, `models of type ${config.modelType}`, 'safetensors');
   /** Reads a weight, a bias or LoRA's B matrix, whose rows are a module's outputs, and returns the rows in GGUF's order. */
   const inFileOrder = (module: string, { shape, read }: Omit<LazyTensor, 'name'>): Float32Array => {
     const values = read();
@@ -80,7 +80,7 @@ function scaledPositions(config: LlamaConfig, architecture: string): Positions {
   if (amplitude === undefined && new Set(factors).size === 1)
     return { keys: { 'rope.scaling.type': 'linear', 'rope.scaling.factor': { float: factors[0] ?? 1 } }, tensors: [] };
   if (amplitude === undefined && architecture === 'llama') return { keys: {}, tensors: [named('rope_freqs')] };
-  throw cannotHold('gguf', 'the way in which this model scales positions', 'safetensors');
+  throw cannotHold('gguf', 'this model’s RoPE scaling', 'safetensors');
 }
 
 function slidingKeys({ sliding }: LlamaConfig): GgufKeys {
@@ -89,7 +89,7 @@ function slidingKeys({ sliding }: LlamaConfig): GgufKeys {
   const { isSliding, window, ropeTheta } = sliding;
   const period = [...isSliding, false].indexOf(false) + 1;
   if (isSliding.some((is, layer) => is !== ((layer + 1) % period !== 0)))
-    throw cannotHold('gguf', 'this order of sliding and full layers', 'safetensors');
+    throw cannotHold('gguf', 'this model’s pattern of sliding-window and full attention layers', 'safetensors');
   return {
     'attention.sliding_window': window,
     'attention.sliding_window_pattern': period,
@@ -169,9 +169,9 @@ export function mergedGguf({ trained, precision, nameOf }: ExportJob): Exported 
       ...licenceFiles(checkpoint),
     ],
     loading: [
-      'The file has the chat template that the model was trained with. With llama.cpp, on this computer only:',
+      'The file includes the chat template that the model was trained with. To serve it locally with llama.cpp:',
       ...codeBlock('sh', `llama-server --host 127.0.0.1 --model "${model}" --jinja --temp 0`),
-      'With Ollama:',
+      'To run it with Ollama:',
       ...codeBlock('sh', `ollama create my-model -f "${nameOf('Modelfile')}"`, 'ollama run my-model'),
     ],
     cautions: [],
@@ -185,10 +185,10 @@ export function loraGguf({ trained, precision, nameOf }: ExportJob): Exported {
   const { adapterConfig: adapter } = definition;
   const refuse = (what: string) => cannotHold('gguf-lora', what, 'gguf');
   if (adapter.kind !== 'lora') throw refuse('IA3');
-  if (adapter.trainsLengths) throw refuse('the lengths that DoRA trains');
-  if (definition.sparseRows !== null) throw refuse('the rows of the base that SPF trains');
+  if (adapter.trainsLengths) throw refuse('DoRA’s magnitude vectors');
+  if (definition.sparseRows !== null) throw refuse('the base model rows that SPF trains');
   if ([...parameters.keys()].some((name) => name.endsWith('.bias'))) throw refuse('trained biases');
-  if (changed !== undefined && changed.size > 0) throw refuse('modules of the base that were trained whole');
+  if (changed !== undefined && changed.size > 0) throw refuse('fully fine-tuned modules of the base model');
   const alpha = adapter.alpha || 1;
   const tensors = selectLoraTargets(adapter, definition.adaptable).flatMap(({ site, rank, scale }): LazyTensor[] => {
     if (site.isEmbedding) throw refuse('LoRA on the embeddings');
@@ -219,14 +219,14 @@ export function loraGguf({ trained, precision, nameOf }: ExportJob): Exported {
       fileOf('chat_template.jinja', trainedTemplate(trained).jinja),
     ],
     loading: [
-      'Beside a GGUF file of the base model; `cloister export --model NAME --format gguf --out base.gguf` makes one:',
+      'The adapter needs a GGUF file of the base model. Create one with `cloister export --model NAME --format gguf --out base.gguf`, then run:',
       ...codeBlock(
         'sh',
         `llama-server --host 127.0.0.1 --model base.gguf --lora "${nameOf('adapter.gguf')}" --jinja --chat-template-file "${template}" --temp 0`,
       ),
     ],
     cautions: [
-      `llama.cpp does not check that its base is ${checkpoint.name}, and takes the chat template from there: give it the right base, and ${template}.`,
+      `llama.cpp does not check that the base model is ${checkpoint.name}, and uses the base model’s chat template by default. Pass the correct base model and ${template}.`,
     ],
   };
 }

@@ -159,18 +159,18 @@ export function encoderOnnx({ trained }: ExportJob): Exported {
       ...licenceFiles(checkpoint),
     ],
     loading: [
-      '`classify.py` gives the answers of Cloister, as a program or as a module:',
+      '`classify.py` reproduces Cloister’s predictions. Run it as a script or import it as a module:',
       ...codeBlock('sh', 'pip install onnxruntime tokenizers safetensors', 'python classify.py "A text" ["Its pair"]'),
-      `\`model.onnx\` takes ${model.inputs.map(({ name }) => `\`${name}\``).join(', ')} (int64, padded on the right), a row for each window.`,
+      `\`model.onnx\` takes ${model.inputs.map(({ name }) => `\`${name}\``).join(', ')} (int64, right-padded), with one row per window.`,
       ...(definition.words === null
         ? []
-        : ['It also needs `word_logits`, which `classify.py` computes from `word_head.safetensors`.']),
+        : ['The model also takes `word_logits`, which `classify.py` computes from `word_head.safetensors`.']),
       isTokenHead(head)
-        ? 'It gives `logits` and `probabilities` of each token’s tag: O, then B and I of each label.'
-        : 'It gives `logits`, and the calibrated `probabilities` of a text that is one window.',
+        ? 'The model returns `logits` and `probabilities` for each token’s tag, in the order O, then B and I of each label.'
+        : 'The model returns `logits` and, for a text that fits in one window, calibrated `probabilities`.',
     ],
     cautions: [
-      `model.onnx reads one window. Ask it through classify.py, or do as that does: ${stepsOutsideNetwork(trained).join('; ')}.`,
+      `model.onnx processes one window at a time. Use classify.py, or reproduce its steps: ${stepsOutsideNetwork(trained).join('; ')}.`,
     ],
   };
 }

@@ -76,13 +76,13 @@ function generativeModel(trained: Trained): Kind {
       jsonFile('generation_config.json', { eos_token_id: endIds, do_sample: false }),
     ],
     loading: [
-      'The folder has the chat template that the model was trained with. In it, with transformers:',
+      'The folder includes the chat template that the model was trained with. To use it with transformers, run this in the folder:',
       ...codeBlock(
         'python',
         'from transformers import pipeline',
         'pipeline("text-generation", ".")([{"role": "user", "content": "…"}], max_new_tokens=256, do_sample=False)',
       ),
-      'With vLLM, on this computer only:',
+      'To serve the model locally with vLLM:',
       ...codeBlock('sh', 'vllm serve . --host 127.0.0.1'),
     ],
     cautions: [],
@@ -93,14 +93,14 @@ function classifier(trained: Trained): Kind {
   const { definition, parameters } = trained;
   const { config, head } = definition;
   const instead = isEncoder(config) ? 'onnx' : null;
-  if (definition.words !== null) throw cannotHold('safetensors', 'the word counts that are part of this head', instead);
+  if (definition.words !== null) throw cannotHold('safetensors', 'a classification head with word features', instead);
   const isByToken = isTokenHead(head);
   // ModernBERT's token classifier in transformers has an extra layer before the head, so it cannot hold ours.
   if (
     head.kind !== 'classification' ||
     (isByToken ? config.architecture !== 'encoder' : head.pooling !== publishedPooling(config))
   )
-    throw cannotHold('safetensors', 'a head that transformers has no class for', instead);
+    throw cannotHold('safetensors', 'a classification head that has no equivalent in transformers', instead);
   const own = [...parameters]
     .filter(([name]) => definition.headParameterNames.has(name))
     .map(([name, { shape, values }]) => ({ name: name.replace('base_model.model.', ''), shape, read: () => values }));
@@ -120,7 +120,7 @@ function classifier(trained: Trained): Kind {
     },
     files: classifierFiles(trained),
     loading: [
-      'In this folder, with transformers:',
+      'To use the model with transformers, run this in the folder:',
       ...codeBlock(
         'python',
         'from transformers import pipeline',
@@ -131,8 +131,8 @@ function classifier(trained: Trained): Kind {
       outside.length === 0
         ? []
         : [
-            `transformers gives the logits of one window. For Cloister’s answers, add what it does not know of: ${outside.join('; ')}. ` +
-              `docs/adapter-format.md has the Python${instead === null ? '' : ', and the format onnx comes with it'}.`,
+            'transformers returns the logits of a single window. To reproduce Cloister’s predictions, add these ' +
+`steps: ${outside.join('; ')}. See docs/adapter-format.md for the Python code${instead === null ? '' : ', or export as onnx, which includes it'}.`,
           ],
   };
 }
@@ -145,7 +145,7 @@ export function mergedSafetensors({ trained, precision }: ExportJob): Exported {
   if (checkpoint.kind === 'gguf')
     throw cannotHold(
       'safetensors',
-      'a model that came as a GGUF file, without the files of transformers',
+      'a base model that was added as a GGUF file, without its transformers files',
       isWriter ? 'gguf' : null,
     );
   const { tensors, fields, files, template, ...said } = isWriter ? generativeModel(trained) : classifier(trained);

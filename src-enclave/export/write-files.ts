@@ -30,7 +30,7 @@ function expectFree({ folder, isShared }: Destination, files: readonly ExportFil
     !isShared && statSync(path).isDirectory() && readdirSync(path).length === 0;
   const paths = isShared ? files.map(({ name }) => join(folder, name)) : [folder];
   const taken = paths.find((path) => existsSync(path) && !isEmpty(path));
-  if (taken !== undefined) throw new Failure('run-exists', `${taken} is there already. Give a new name.`);
+  if (taken !== undefined) throw new Failure('run-exists', `${taken} already exists. Choose another name.`);
 }
 
 /**
@@ -79,12 +79,12 @@ export async function writeFiles(
   } catch (error) {
     for (const path of made) await rm(path, { recursive: true, force: true });
     if (hasCode(error, 'ENOTDIR', 'EEXIST'))
-      throw new Failure('option-invalid', `${basename(parent)} is not a folder. Name another place.`, { cause: error });
+      throw new Failure('option-invalid', `${basename(parent)} is not a folder. Choose another destination.`, { cause: error });
     if (hasCode(error, 'EFBIG'))
-      throw new Failure('disk-full', 'This disk takes no file of that size; nothing was kept. Choose another disk.', {
+      throw new Failure('disk-full', 'A file of the export is too large for this file system, so nothing was saved. Choose another disk.', {
         cause: error,
       });
-    throw asFailure(error, 'exporting; nothing of it was kept', 'export it again');
+    throw asFailure(error, 'exporting the model, so nothing was saved', 'export the model again');
   }
 }
 

@@ -9,7 +9,7 @@ import { pendingCount } from '../protocol/study/counts.ts';
 
 const states: Readonly<Record<OfficeHospital['state'], string>> = {
   invited: 'invited, has not joined yet',
-  excused: 'nobody waits for it until it is there again',
+  excused: 'excused, so the study does not wait for it until it reconnects',
   left: 'has left the study',
   away: 'not connected',
   connected: 'connected',
@@ -19,17 +19,17 @@ function describeHospital({ hospital, state, isAwaited, lastHeard, progress, val
   return [
     `  ${hospital}: ${state === 'excused' && isAwaited ? 'excused, but needed' : states[state]}`,
     ...(validates ? ['validates'] : []),
-    ...(isAwaited ? [validates ? 'the study waits for it' : 'the round waits for it'] : []),
+    ...(isAwaited ? [validates ? 'the study is waiting for this hospital' : 'the round is waiting for this hospital'] : []),
     ...(progress === null ? [] : [`round ${progress.round}, step ${progress.step} of ${progress.steps}`]),
-    ...(lastHeard === null ? [] : [`last heard ${lastHeard}`]),
+    ...(lastHeard === null ? [] : [`last seen ${formatLocalTime(lastHeard)}`]),
   ].join(', ');
 }
 
 function describeRound({ round, hospitals, examples, loss, completedAt, contributions }: OfficeRound): string {
   const shares = contributions.map((one) => `${one.hospital} ${one.examples}`).join(', ');
-  const counted = examples === 0 ? '' : `${plural(examples, 'example', 'examples')} of `;
+  const counted = examples === 0 ? '' : `${plural(examples, 'example', 'examples')} at `;
   const who = `${counted}${plural(hospitals, 'hospital', 'hospitals')}`;
-  return `  Round ${round}, complete ${completedAt}: ${who}${shares === '' ? '' : ` (${shares})`}${reportedLoss(loss) === null ? '' : `, mean loss ${loss.toPrecision(4)}`}`;
+  return `  Round ${round}, completed ${formatLocalTime(completedAt)}: ${who}${shares === '' ? '' : ` (${shares})`}${reportedLoss(loss) === null ? '' : `, mean loss ${loss.toPrecision(4)}`}`;
 }
 
 /** Waits shorter than this are normal and are not reported. */
@@ -52,7 +52,7 @@ export class StudyNews {
     );
     const decision =
       now && terms && before === undefined
-        ? [...countLines(now, terms), 'Begin: cloister office resume. Call it off: cloister office end.']
+        ? [...countLines(now, terms), 'To start training, run cloister office resume. To cancel the study, run cloister office end.']
         : [];
     const news = [...this.#newsOf(view, nowMs), ...decision];
     if (news.length > 0) this.#reportedAtMs = nowMs;
@@ -84,7 +84,7 @@ export class StudyNews {
       ...view.refusals
         .slice(0, seen === -1 ? undefined : seen)
         .toReversed()
-        .map(({ hospital, reason }) => `Refused, ${hospital ?? 'somebody'}: ${reason}`),
+        .map(({ hospital, reason }) => `Refused ${hospital ?? 'an unknown sender'}: ${reason}`),
       ...view.completed.slice(last.completed.length).map((round) => `${describeRound(round).trim()}.`),
       ...(isNews || isLongWait ? [view.sentence] : []),
     ];
@@ -104,7 +104,7 @@ export function describeView(view: OfficeView): readonly string[] {
           'Refused',
           ...refusals.slice(0, 20).map(({ at, hospital, reason }) => `  ${at} ${hospital ?? 'somebody'}: ${reason}`),
         ]),
-    ...(policy === null ? [] : [`Policy    version ${policy.version}, valid until ${policy.validUntil.slice(0, 10)}`]),
+    ...(policy === null ? [] : [`Policy    version ${policy.version}, valid until ${formatLocalTime(policy.validUntil)}`]),
   ];
 }
 
@@ -120,8 +120,8 @@ export function describeStudy(view: OfficeView, saved: readonly string[]): reado
   return [
     ...completed.map((round) => describeRound(round).trim()),
     ...(saved.length === 0
-      ? [last.hasAdapter ? 'Every adapter was there already.' : 'The server keeps the model.']
+      ? [last.hasAdapter ? 'All adapters have already been saved.' : 'The server keeps the model.']
       : []),
-    state === 'finished' ? `The study has ended: round ${last.round} is its result.` : view.sentence,
+    state === 'finished' ? `The study has ended. Its final model is from round ${last.round}.` : view.sentence,
   ];
 }

@@ -9,18 +9,18 @@ export function describeTrainingMode(
   megabitsPerSecond: number,
   stepSeconds: number | null,
 ): string {
-  const line = `${formatDuration(lineSeconds)} on a line of ${formatCount(megabitsPerSecond)} Mbit/s`;
+  const line = `${formatDuration(lineSeconds)} at ${formatCount(megabitsPerSecond)} Mbit/s`;
   const computing =
-    stepSeconds === null ? '' : ` and ${formatDuration(steps * stepSeconds)} of computing on a computer like this one`;
-  const cost = `${formatCount(steps)} steps, ${formatBytes(bytesEachWay)} each way for a hospital: ${line}${computing}`;
+    stepSeconds === null ? '' : `, plus ${formatDuration(steps * stepSeconds)} of computation on a computer like this one`;
+  const cost = `${formatCount(steps)} steps, ${formatBytes(bytesEachWay)} each way per hospital: ${line}${computing}`;
   switch (reason) {
     case 'differ':
-      return `The hospitals train together step by step, because they saw different cases and averages of their adapters would learn little (${cost}).`;
+      return `The hospitals use synchronous training, because their data differs and averaging their adapters would work poorly (${cost}).`;
     case 'unknown':
-      return `The hospitals train together step by step, because they may have seen different cases and averages of their adapters would learn little then (${cost}).`;
+      return `The hospitals use synchronous training, because their data may differ, in which case averaging their adapters would work poorly (${cost}).`;
     case 'alike':
-      return `The hospitals train together step by step, because that learns what one place with all rows would (${cost}).`;
+      return `The hospitals use synchronous training, because it matches centralised training on the pooled data (${cost}).`;
     case 'slow-line':
-      return `The hospitals train in rounds, because steps would keep the line busy for too long (${cost}).`;
+      return `The hospitals train in rounds, because the network is too slow for synchronous training (${cost}).`;
   }
 }

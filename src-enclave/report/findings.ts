@@ -63,7 +63,7 @@ export function findMain(view: RunView): Finding {
     };
   const localOnly = view.result?.localOnly ?? null;
   const found = findingOf({ test: main.metrics, localOnly, guessing: main.guessing, hiding: view.plan.privacy });
-  if (found.kind === 'none') throw new TypeError('a measured run has a finding');
+  if (found.kind === 'none') throw new TypeError('an evaluated run must have a finding');
   const [sentence = '', detail = '', ...more] = findingLines(found, view.language);
   const said = { sentence, detail, more };
   const [large] = largeFigures(main.metrics, view.language) ?? [];

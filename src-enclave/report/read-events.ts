@@ -21,7 +21,7 @@ function parseLine(line: string): RunEvent | null {
 function invalidLine(number: number): Failure {
   return new Failure(
     'run-invalid',
-    `Line ${number} of metrics.jsonl is not an event of a run. The file was changed or damaged; run the training again.`,
+    `Line ${number} of metrics.jsonl is not a valid run event. The file was changed or damaged. Run the training again.`,
   );
 }
 
@@ -29,11 +29,11 @@ async function readBounded(path: string): Promise<string> {
   try {
     const { size } = await stat(path);
     if (size > maxFileBytes)
-      throw new Failure('run-invalid', `${path} is too large to be the events of a run. Give the folder of a run.`);
+      throw new Failure('run-invalid', `${path} is too large to be a run’s event log. Specify a run folder.`);
     return await readFile(path, 'utf8');
   } catch (error) {
     if (hasCode(error, 'ENOENT'))
-      throw new Failure('run-missing', `There is no ${path}. Give the folder of a run.`, { cause: error });
+      throw new Failure('run-missing', `${path} does not exist. Specify a run folder.`, { cause: error });
     throw asFailure(error, `reading ${path}`);
   }
 }

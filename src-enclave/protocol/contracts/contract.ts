@@ -127,19 +127,19 @@ export function createDispatch<C extends Contract>(
   return async (name, input) => {
     const call = typeof name === 'string' ? findCall(contract, name) : null;
     if (typeof name !== 'string' || call?.kind !== 'invoke')
-      return { ok: false, code: 'call-unknown', detail: 'There is no such call.' };
+      return { ok: false, code: 'call-unknown', detail: 'The requested call does not exist.' };
     if (!isBounded(input, maxInputCharacters))
       return { ok: false, code: 'call-too-large', detail: `The input of ${name} is too large.` };
     const parsed = call.input.safeParse(input);
     if (!parsed.success)
-      return { ok: false, code: 'call-invalid', detail: `The input of ${name} has the wrong shape.` };
+      return { ok: false, code: 'call-invalid', detail: `The input of ${name} does not match its schema.` };
     const [group = '', method = ''] = name.split('.');
     // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- Handlers<C> has it; the compiler cannot follow a computed name
     const handler = (handlers as Record<string, Record<string, (value: unknown) => unknown>>)[group]?.[method];
     try {
       if (handler === undefined) throw new TypeError(`no handler for ${name}`);
       const answer = call.output.safeParse(await handler(parsed.data));
-      if (!answer.success) throw new TypeError(`the answer of ${name} has the wrong shape`);
+      if (!answer.success) throw new TypeError(`the response of ${name} does not match its schema`);
       return { ok: true, value: answer.data };
     } catch (error) {
       return { ok: false, ...describeError(error, name) };
@@ -170,10 +170,10 @@ export function createClient<C extends Contract>(contract: C, bridge: Pick<Bridg
 function callOver(bridge: Pick<Bridge, 'call'>, name: string, call: InvokeCall) {
   return async (input: unknown): Promise<unknown> => {
     const reply = replySchema.safeParse(await bridge.call(name, input));
-    if (!reply.success) throw new RemoteFailure('answer-invalid', `The answer of ${name} could not be read.`);
+    if (!reply.success) throw new RemoteFailure('answer-invalid', `The response of ${name} is invalid.`);
     if (!reply.data.ok) throw new RemoteFailure(reply.data.code, reply.data.detail);
     const value = call.output.safeParse(reply.data.value);
-    if (!value.success) throw new RemoteFailure('answer-invalid', `The answer of ${name} could not be read.`);
+    if (!value.success) throw new RemoteFailure('answer-invalid', `The response of ${name} is invalid.`);
     return value.data;
   };
 }

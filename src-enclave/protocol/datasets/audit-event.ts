@@ -73,22 +73,22 @@ export const auditOutcomes = ['done', 'refused', 'failed', 'cancelled'] as const
 export type AuditOutcome = (typeof auditOutcomes)[number];
 
 const maxEntries = 16;
-const name = z.string().regex(/^[a-z][A-Za-z0-9]{0,31}$/, 'must be a name such as bytesOut');
+const name = z.string().regex(/^[a-z][A-Za-z0-9]{0,31}$/, 'must be a camelCase name such as bytesOut');
 export const auditIdSchema = z
   .string()
-  .regex(/^[A-Za-z0-9][A-Za-z0-9._:-]{0,149}$/, 'must be an id: letters, digits, . _ : - and at most 150 of them');
+  .regex(/^[A-Za-z0-9][A-Za-z0-9._:-]{0,149}$/, 'must be an id of at most 150 characters (letters, digits and . _ : -)');
 /** Converts an address or another public name to an audit id: `https://hub.example/models` becomes `hub.example:models`. */
 export function auditName(text: string): string {
   const plain = text.replace(/^[a-z]+:\/\//, '').replaceAll(/[^A-Za-z0-9._-]+/g, ':');
   return plain.replaceAll(/^[^A-Za-z0-9]+|:$/g, '').slice(0, 150);
 }
 
-const hash = z.string().regex(/^[0-9a-f]{64}$/, 'must be a SHA-256 in lower-case hexadecimal');
+const hash = z.string().regex(/^[0-9a-f]{64}$/, 'must be a SHA-256 hash in lower-case hexadecimal');
 
 function table<Value extends z.ZodType>(value: Value) {
   return z
     .record(name, value)
-    .refine((entries) => Object.keys(entries).length <= maxEntries, `must hold at most ${maxEntries}`)
+    .refine((entries) => Object.keys(entries).length <= maxEntries, `must have at most ${maxEntries} entries`)
     .optional();
 }
 

@@ -19,7 +19,7 @@ export const readersVersion = 2;
 /** A dataset's id, which is also the name of its folder and its name in commands. */
 export const datasetIdSchema = z
   .string()
-  .regex(/^[a-z0-9][a-z0-9-]{0,62}$/, 'must be lower-case letters, digits and -');
+  .regex(/^[a-z0-9][a-z0-9-]{0,62}$/, 'must be lower-case letters, digits and hyphens');
 
 /** The roles that a source column can have. A column without a role is left out. */
 export const columnUses = ['text', 'pair', 'answer', 'person', 'date', 'group', 'leave-out'] as const;

@@ -29,75 +29,75 @@ const onlyKinds =
   ({ research }) => {
     const other = research.filter((kind) => !allowed.has(kind));
     return other.length === 0
-      ? fits(`The study is ${name}.`)
-      : conflicts(`The data is for ${name} only, and the study is also ${other.join(' and ')} research.`);
+      ? fits(`The study falls under ${name}.`)
+      : conflicts(`The data may be used only for ${name}, but the study includes ${other.join(' and ')} research.`);
   };
 
 const needsStewardCheck =
   (what: string): Judge =>
   (_uses, value) =>
-    undecided(`${what}${value === null ? '' : `: ${value}`}. The steward checks that the study does it.`);
+    undecided(`${what}${value === null ? '' : `: ${value}`}. The data steward must check that the study complies.`);
 
 const isSameWord = (first: string | null, second: string | null): boolean =>
   first !== null && second !== null && first.trim().toLowerCase() === second.trim().toLowerCase();
 
 const judges: Readonly<Record<DuoCode, Judge>> = {
-  'DUO:0000004': () => fits('The data has no restriction.'),
-  'DUO:0000042': () => fits('The data is for any research.'),
+  'DUO:0000004': () => fits('Use of the data is not restricted.'),
+  'DUO:0000042': () => fits('The data may be used for any research.'),
   'DUO:0000006': onlyKinds(biomedical, 'health, medical or biomedical research'),
   'DUO:0000007': ({ research, disease }, value) => {
     if (!research.includes('disease') || research.some((kind) => !biomedical.has(kind)))
-      return conflicts('The data is for research on one disease only, and the study is not.');
-    if (value === null) return undecided('The data is for one disease, which is not named.');
+      return conflicts('The data may be used only for research on a specific disease, but the study is not limited to that.');
+    if (value === null) return undecided('The data may be used only for research on a specific disease, but its permitted use does not name the disease.');
     return isSameWord(value, disease)
       ? fits(`The study is on ${value}.`)
-      : conflicts(`The data is for research on ${value} only, and the study is on ${disease ?? 'no named disease'}.`);
+      : conflicts(`The data may be used only for research on ${value}, but the study is on ${disease ?? 'an unspecified disease'}.`);
   },
   'DUO:0000011': onlyKinds(new Set(['ancestry']), 'population origins or ancestry research'),
   'DUO:0000016': onlyKinds(new Set(['genetic']), 'genetic studies'),
   'DUO:0000015': ({ research }) =>
     research.includes('methods')
-      ? conflicts('The data is not for the development of methods alone, and the study develops methods.')
-      : fits('The study develops no general methods.'),
+      ? conflicts('The data may not be used for general methods research, but the study develops methods.')
+      : fits('The study does not develop general methods.'),
   'DUO:0000018': ({ isCommercial, isForProfit }) =>
     isCommercial || isForProfit
-      ? conflicts('The data is for not-for-profit, non-commercial use only, and the study is commercial or for profit.')
+      ? conflicts('The data is restricted to not-for-profit, non-commercial use, but the study is commercial or for profit.')
       : fits('The study is neither commercial nor for profit.'),
   'DUO:0000046': ({ isCommercial }) =>
     isCommercial
-      ? conflicts('The data is for non-commercial use only, and the study is commercial.')
+      ? conflicts('The data is restricted to non-commercial use, but the study is commercial.')
       : fits('The study is not commercial.'),
   'DUO:0000045': ({ isForProfit }) =>
     isForProfit
-      ? conflicts('The data is for not-for-profit organisations only, and the sponsor works for profit.')
-      : fits('The sponsor does not work for profit.'),
-  'DUO:0000012': needsStewardCheck('The data is for certain research only'),
+      ? conflicts('The data is restricted to not-for-profit organisations, but the sponsor is a for-profit organisation.')
+      : fits('The sponsor is a not-for-profit organisation.'),
+  'DUO:0000012': needsStewardCheck('The data is restricted to specific research'),
   'DUO:0000019': needsStewardCheck('Results must be published'),
-  'DUO:0000020': needsStewardCheck('The study must collaborate with those who gave the data'),
-  'DUO:0000021': () => fits('Ethics approval is required, and no dataset is used without one.'),
+  'DUO:0000020': needsStewardCheck('The study must collaborate with the data providers'),
+  'DUO:0000021': () => fits('Ethics approval is required. Cloister requires an approval before a study can use a dataset.'),
   'DUO:0000022': ({ country }, value) => {
-    if (value === null || country === null) return undecided('The data may be used in certain countries only.');
+    if (value === null || country === null) return undecided('The data may be used only in specific countries.');
     return isSameWord(value, country)
-      ? fits(`The study is in ${value}.`)
-      : conflicts(`The data may be used in ${value} only, and the study is in ${country}.`);
+      ? fits(`The study takes place in ${value}.`)
+      : conflicts(`The data may be used only in ${value}, but the study takes place in ${country}.`);
   },
-  'DUO:0000024': needsStewardCheck('Nothing may be published before a date'),
+  'DUO:0000024': needsStewardCheck('Results may not be published before a set date'),
   'DUO:0000025': (_uses, value, on) => {
     if (value === null || !/^\d{4}-\d{2}-\d{2}$/.test(value))
       return undecided('The data may be used for a limited time.');
     return on <= value
       ? fits(`The data may be used until ${value}.`)
-      : conflicts(`The data could be used until ${value}.`);
+      : conflicts(`Permission to use the data ended on ${value}.`);
   },
-  'DUO:0000026': needsStewardCheck('The data is for certain people only'),
-  'DUO:0000027': needsStewardCheck('The data is for one project only'),
+  'DUO:0000026': needsStewardCheck('The data is restricted to specific users'),
+  'DUO:0000027': needsStewardCheck('The data is restricted to a specific project'),
   'DUO:0000028': ({ institution }, value) => {
-    if (value === null || institution === null) return undecided('The data is for certain institutions only.');
+    if (value === null || institution === null) return undecided('The data is restricted to specific institutions.');
     return isSameWord(value, institution)
       ? fits(`The study is run by ${value}.`)
-      : conflicts(`The data is for ${value} only, and the study is run by ${institution}.`);
+      : conflicts(`The data is restricted to ${value}, but the study is run by ${institution}.`);
   },
-  'DUO:0000029': needsStewardCheck('Results must be returned to those who gave the data'),
+  'DUO:0000029': needsStewardCheck('Results must be returned to the data providers'),
 };
 
 /**
@@ -110,7 +110,7 @@ export function matchUse(uses: Uses, permitted: PermittedUse, on: string): reado
       {
         code: 'DUO:0000004',
         verdict: 'conflicts',
-        reason: 'It is not said what the data may be used for. Name at least one term, such as DUO:0000042.',
+        reason: 'The dataset has no permitted use. Add at least one Data Use Ontology term, such as DUO:0000042.',
       },
     ];
   return permitted.flatMap(({ code, value }) => {

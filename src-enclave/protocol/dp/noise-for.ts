@@ -9,7 +9,7 @@ const precision = 1e-6;
  * @throws RangeError if no noise multiplier in the search range achieves so small an ε.
  */
 export function noiseFor(wanted: number, epsilonOf: (noiseMultiplier: number) => number): number {
-  if (!(wanted > 0)) throw new RangeError(`the wanted epsilon must be positive, got ${wanted}`);
+  if (!(wanted > 0)) throw new RangeError(`the target epsilon must be positive, got ${wanted}`);
   /** The log ratio of the achieved ε to the target, which is positive if there is too little noise. */
   const excess = (logNoise: number): number => Math.log(Math.max(1e-12, epsilonOf(Math.exp(logNoise))) / wanted);
   let [low, high] = [0, 0];
@@ -21,7 +21,7 @@ export function noiseFor(wanted: number, epsilonOf: (noiseMultiplier: number) =>
     above = excess(low);
   }
   while (below > 0) {
-    if (Math.exp(high) > maxNoise) throw new RangeError(`no noise gives an epsilon of ${wanted}`);
+    if (Math.exp(high) > maxNoise) throw new RangeError(`no noise multiplier achieves an epsilon of ${wanted}`);
     [low, above] = [high, below];
     high += 0.5;
     below = excess(high);

@@ -8,7 +8,7 @@ import type { MaskMode } from '../results/run-events.ts';
 export const acceleratorsSchema = z.string().transform((text, context): readonly string[] => {
   const addresses = text.split(',').map((address) => address.trim());
   if (addresses.every((address) => parseHostPort(address) !== null)) return addresses;
-  return refuse(context, 'must be HOST:PORT, or two of them separated by a comma');
+  return refuse(context, 'must be HOST:PORT, or two such addresses separated by a comma');
 });
 
 /** Returns what is wrong with `--accelerator`, or null. It needs a shielded run, and as many addresses as the `--masks` mode uses. */
@@ -17,14 +17,14 @@ export function acceleratorProblem(
   { accelerator = [], masks }: { readonly accelerator?: readonly string[]; readonly masks?: MaskMode },
 ): string | null {
   if (accelerator.length === 0) return null;
-  if (!isShielded) return 'is for shielded runs: train --shielded, simulate --method shielded';
+  if (!isShielded) return 'needs shielded training: use train --shielded or simulate --method shielded';
   const needed = masks === 'book' ? 1 : 2;
   if (accelerator.length !== needed)
-    return `must name ${needed === 1 ? 'one address' : 'two addresses'} with --masks ${masks}`;
+    return `needs ${needed === 1 ? 'one address' : 'two addresses'} with --masks ${masks}`;
   // One accelerator gets the one-time pads and the other the padded values, over unencrypted connections. Anyone who observes or runs both
   // can recover the values, so at most one of them may be remote.
   return accelerator.filter((address) => !isThisComputer(address)).length > 1
-    ? 'may name one other computer, since what goes there is not sealed. Reach a second one by a tunnel that ends here, such as ssh -L'
+    ? 'can include only one remote address, because the connections are not encrypted. Reach the second accelerator through a local tunnel, such as ssh -L'
     : null;
 }
 

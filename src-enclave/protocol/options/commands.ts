@@ -18,30 +18,30 @@ import {
   writingOptions,
 } from './table.ts';
 
-export const dataHeading = 'Data (without --data: a made-up sample):';
-export const registeredHeading = 'A registered dataset instead of a file (cloister dataset list):';
+export const dataHeading = 'Data (without --data, a synthetic sample is used):';
+export const registeredHeading = 'Registered dataset, instead of a file (see cloister dataset list):';
 const rows = { [dataHeading]: dataOptions, [registeredHeading]: registeredOptions };
 
 const { epochs, batch, maxTokens, seed, threads } = trainingOptions;
 const { weights, arithmetic } = computeOptions;
-const words = toggle('count no words or character n-grams, so that the adapter is the whole model', {
+const words = toggle('disable word and character n-gram features, so that predictions use only the base model and adapter', {
   default: true,
 });
 
-const system = { ...trainingOptions.system, otherwise: 'as the adapter was trained' };
-const answers = whole(0, 1_000_000, 'test rows that a model that writes answers, for ROUGE', { default: 50 });
+const system = { ...trainingOptions.system, otherwise: 'the prompt used in training' };
+const answers = whole(0, 1_000_000, 'number of test rows for which a generative model generates text, to compute ROUGE', { default: 50 });
 
 const runFolder = {
-  out: text('<dir>', 'run folder', { otherwise: 'a new one under runs' }),
-  resume: parsed('[dir]', 'resume', 'continue the run in dir, in --out, or the newest one under runs', {
+  out: text('<dir>', 'output folder for the run', { otherwise: 'a new folder in runs' }),
+  resume: parsed('[dir]', 'resume', 'resume the run in dir; without dir, the run in --out or the newest run in runs', {
     default: { kind: 'no' },
   }),
 };
 
 /** The options that select a trained model. Without an adapter, the classifier that was published with the model is used. */
 const trained = {
-  adapter: text('<dir>', 'adapter folder that a run left, or one saved by PEFT'),
-  model: text('<name|path>', 'the base model', { otherwise: 'the one the adapter names' }),
+  adapter: text('<dir>', 'adapter folder, saved by a Cloister run or by PEFT'),
+  model: text('<name|path>', 'base model', { otherwise: 'the adapter’s base model' }),
 };
 
 export const commandOptions = {
@@ -61,27 +61,27 @@ export const commandOptions = {
       ...trainingOptions,
       epochs: {
         ...epochs,
-        help: 'passes over the data',
+        help: 'number of training epochs',
         otherwise:
-          '3, up to 16 for few rows; 1 to 6 over long texts; none where the linear stage leaves nothing to gain',
+          '3, or up to 16 for small datasets; 1 to 6 for long texts; 0 if fine-tuning cannot improve on the linear stage',
       },
       cut: whole(
         1,
         1000,
-        'leaves so many layers in front as they are, and computes them once instead of in each epoch',
+        'number of lower layers to freeze; their output is computed once instead of in every epoch',
         { value: '<layers>', otherwise: 'none' },
       ),
       words,
       answers,
-      folds: whole(2, 20, 'the result is that of k-fold cross-validation over all rows', {
+      folds: whole(2, 20, 'evaluate with k-fold cross-validation over all rows', {
         value: '<k>',
-        otherwise: 'the test rows',
+        otherwise: 'evaluate on the test set',
       }),
-      patience: whole(0, 1000, 'stop after n epochs without a better validation score', {
+      patience: whole(0, 1000, 'stop early after n epochs without improvement on the validation set', {
         default: 0,
         otherwise: 'never',
       }),
-      newHead: toggle('begin with a new classifier though the model came with one for these labels'),
+      newHead: toggle('train a new classification head even if the model includes one for these labels'),
     },
     'People in the data:': { ...privacyOptions, ...descriptionOptions },
     'Output:': runFolder,
@@ -89,18 +89,18 @@ export const commandOptions = {
   study: {
     'The study:': studyOptions,
     'What is learned:': {
-      like: text('<run>', 'take task, labels, model and recipe from this run folder; other flags override them'),
+      like: text('<run>', 'copy the task, labels, model and hyperparameters from this run folder; other flags override them'),
       task: { ...dataOptions.task, default: 'pair' },
-      labels: { ...dataOptions.labels, otherwise: 'those of the sample data' },
+      labels: { ...dataOptions.labels, otherwise: 'the labels of the sample data' },
       meanings: text(
         '<a=…;b=…>',
-        'what labels mean: hospitals read it in the terms, and with --epsilon training starts from it',
+        'description of each label, shown to hospitals in the terms; with --epsilon, it also initialises the classification head',
       ),
     },
     'Its server, for one file for each party in the folder send (or later: cloister invite):': {
-      server: text('<url>', 'where it will be, such as wss://study.example.org:7443'),
-      policy: text('<file>', 'attestation policy that hospitals go by', { otherwise: 'simulated: any' }),
-      days: whole(1, 36_500, 'how long invitations can be used for the first time', { default: 14 }),
+      server: text('<url>', 'URL of the study’s server, such as wss://study.example.org:7443'),
+      policy: text('<file>', 'attestation policy that hospitals check the server against', { otherwise: 'with --simulated, any server is accepted' }),
+      days: whole(1, 36_500, 'number of days within which an invitation must first be used', { default: 14 }),
     },
     'Model and adapter:': adapterOptions,
     'Training:': { ...trainingOptions, words },
@@ -111,15 +111,15 @@ export const commandOptions = {
     'What is evaluated:': {
       ...trained,
       ...computeOptions,
-      part: choice('<part>', ['test', 'validation', 'all'], 'test, validation or all (every row of the file)', {
+      part: choice('<part>', ['test', 'validation', 'all'], 'rows to evaluate on: test, validation or all', {
         default: 'test',
       }),
-      batch: { ...batch, help: 'examples at a time', otherwise: '16; generation 8' },
-      maxTokens: { ...maxTokens, help: 'longer texts are cut', otherwise: 'as the adapter was trained' },
+      batch: { ...batch, help: 'evaluation batch size', otherwise: '16; generation 8' },
+      maxTokens: { ...maxTokens, help: 'truncate texts to this many tokens', otherwise: 'the limit used in training' },
       system,
       answers,
-      show: whole(1, 50, 'print so many answers beside the expected ones, identifiers masked', { otherwise: 'none' }),
-      seed: { ...seed, help: 'decides a split by ratio; use that of the training' },
+      show: whole(1, 50, 'print this many generated responses next to the expected ones, with identifiers redacted', { otherwise: 'none' }),
+      seed: { ...seed, help: 'random seed for a split by ratio; use the same seed as in training' },
       threads,
     },
   },
@@ -131,20 +131,20 @@ export const commandOptions = {
       ...sourceOptions,
       data: { ...sourceOptions.data, isNeeded: true },
       text: { ...dataOptions.text, isNeeded: true },
-      pair: text('<column>', 'column of the second text or the context, where the adapter was trained on two'),
-      id: text('<column>', 'column that is copied into each line'),
-      label: text('<column>', 'column of the true label, where there is one: right answers are counted'),
-      maskIdentifiers: toggle('mask them although the adapter does not say so', { otherwise: 'as it was trained' }),
+      pair: text('<column>', 'column with the second text or the context, if the adapter was trained on two texts'),
+      id: text('<column>', 'ID column to copy into the output'),
+      label: text('<column>', 'column with the true labels, if any; used to count correct predictions'),
+      maskIdentifiers: toggle('redact identifiers even if the adapter was trained without redaction', { otherwise: 'as in training' }),
     },
     'Output:': {
-      out: text('<file>', 'the table, with a line for each row: CSV, or a workbook where it ends in .xlsx', {
+      out: text('<file>', 'output file for the predictions: CSV, or an Excel workbook if the name ends in .xlsx', {
         isNeeded: true,
       }),
-      language: choice('<code>', ['en', 'de'], 'of its heads: en, or de (CSV with semicolons and decimal commas)', {
+      language: choice('<code>', ['en', 'de'], 'language of the column headers: en, or de (CSV with semicolons and decimal commas)', {
         default: 'en',
       }),
-      resume: toggle('go on with a table that was stopped; the same file comes of it'),
-      overwrite: toggle('replace the file once the new table is complete'),
+      resume: toggle('resume an interrupted prediction; the output is identical to an uninterrupted one'),
+      overwrite: toggle('replace an existing output file once the new one is complete'),
     },
   },
 } as const;

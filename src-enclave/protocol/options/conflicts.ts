@@ -29,7 +29,7 @@ function frozenLayersProblem(choices: Choices, frozenLayers: number): string | n
   const [method, flag] = methodOf(choices);
   if (method === 'split')
     return `cannot be combined with ${flag}: a split model already freezes the layers at the hospitals`;
-  if (choices.cut !== null) return 'cannot be combined with --cut: here both set the number of frozen layers';
+  if (choices.cut !== null) return 'cannot be combined with --cut: both set the number of frozen layers';
   if (frozenLayers === 0) return null;
   if (method === 'shielded') return `cannot be combined with ${flag}: shielded training adapts all layers`;
   if (choices.adapter !== 'lora') return 'needs --adapter lora';
@@ -57,9 +57,9 @@ function conflictsOf(choices: Choices): readonly Conflict[] {
   const isStudy = 'title' in choices;
   const needsSplit = `needs ${isStudy ? '--cut' : '--method split'}`;
   return [
-    ['dora', choices.dora && adapter !== 'lora' && 'goes with --adapter lora'],
-    ['biases', choices.biases && adapter !== 'lora' && 'goes with --adapter lora'],
-    ['cut', method === 'shielded' && cut !== null && `does not go with ${flag}`],
+    ['dora', choices.dora && adapter !== 'lora' && 'needs --adapter lora'],
+    ['biases', choices.biases && adapter !== 'lora' && 'needs --adapter lora'],
+    ['cut', method === 'shielded' && cut !== null && `cannot be combined with ${flag}`],
     ['cut', isSplit && cut === 0 && `must be at least 1 with ${flag}`],
     ['cut', choices.method === 'federated' && (cut ?? 0) > 0 && adapter !== 'lora' && 'needs --adapter lora'],
     ['frozenLayers', frozenLayers !== null && frozenLayersProblem(choices, frozenLayers)],
@@ -67,7 +67,7 @@ function conflictsOf(choices: Choices): readonly Conflict[] {
     ['states', isStudy && !isSplit && choices.states !== 'fp16' && needsSplit],
     ['keepModel', !isSplit && choices.keepModel === true && needsSplit],
     ['faults', !isPlain && faults.length > 0 && 'needs --method federated'],
-    ['together', !isPlain && together === 'steps' && `steps does not go with ${flag}`],
+    ['together', !isPlain && together === 'steps' && `steps cannot be combined with ${flag}`],
     ['weights', isSplit && (choices.weights ?? 'stored') !== 'stored' && 'needs --method federated'],
     ['engine', !isPlain && engine === 'tfjs' && `cannot be tfjs with ${flag}`],
     ['accelerator', acceleratorProblem(method === 'shielded', choices)],
@@ -90,24 +90,24 @@ function conflictsOf(choices: Choices): readonly Conflict[] {
       (choices.flower ?? null) !== null &&
         together === 'steps' &&
         (choices.dora || choices.projection || (choices.spf ?? null) !== null) &&
-        'does not go with --dora, --projection and --spf: its app saves what is trained as it is, and PEFT could not load that',
+        'cannot be combined with --dora, --projection or --spf: the Flower app saves the trained tensors unconverted, and PEFT could not load them',
     ],
     [
       'attestedHospitals',
       choices.attestedHospitals === true &&
         (isSplit || choices.simulated === true || (choices.flower ?? null) !== null) &&
-        'does not go with --simulated, --cut and --flower',
+        'cannot be combined with --simulated, --cut or --flower',
     ],
     [
       'like',
       (choices.like ?? null) !== null &&
         (choices.validate ?? null) !== null &&
-        'cannot be combined with --validate: that study trains nothing',
+        'cannot be combined with --validate: a validation study does not train a model',
     ],
-    ['delta', !hasNoise && delta !== null && 'goes with --epsilon'],
+    ['delta', !hasNoise && delta !== null && 'needs --epsilon'],
     [
       'meanings',
-      !isStudy && !hasNoise && choices.meanings !== null && 'needs --epsilon: other runs learn from the rows alone',
+      !isStudy && !hasNoise && choices.meanings !== null && 'needs --epsilon: label descriptions are used only with differential privacy',
     ],
     [
       'meanings',
@@ -120,22 +120,22 @@ function conflictsOf(choices: Choices): readonly Conflict[] {
       'batch',
       (sharesNoise || (hasNoise && isSplit)) &&
         choices.batch !== null &&
-        `does not go with --epsilon ${isSplit ? `and ${flag}` : 'in steps'}: a step draws a share of all people, and nobody is told how many there are`,
+        `cannot be combined with --epsilon ${isSplit ? `and ${flag}` : 'in synchronous training'}: each step samples a fixed fraction of all patients, and their number is not disclosed`,
     ],
-    ['aggregate', sharesNoise && aggregate?.mostRows !== undefined && 'cannot have most-rows with --epsilon in steps'],
+    ['aggregate', sharesNoise && aggregate?.mostRows !== undefined && 'cannot include most-rows with --epsilon in synchronous training'],
     [
       'epsilon',
       hasNoise &&
         aggregate?.adjustsLosses === true &&
-        'does not go with --aggregate adjusted: hospitals would tell how many rows have each label',
+        'cannot be combined with --aggregate adjusted: hospitals would reveal their label counts',
     ],
     [
       'folds',
       hasNoise &&
         (choices.folds ?? null) !== null &&
-        'does not go with --epsilon: each fold would learn from the same people again',
+        'cannot be combined with --epsilon: each fold would spend the privacy budget of the same patients again',
     ],
-    ['patience', hasNoise && patience > 0 && 'does not go with --epsilon: when it ends would tell of single people'],
+    ['patience', hasNoise && patience > 0 && 'cannot be combined with --epsilon: the stopping point could reveal information about individual patients'],
   ];
 }
 

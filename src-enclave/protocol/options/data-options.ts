@@ -32,36 +32,36 @@ export function checkData(
 ): void {
   const complain = complainTo(context);
   if (options.dataset !== null) {
-    if (options.study === null) complain('study', 'is needed with --dataset: the study that the data is used in');
+    if (options.study === null) complain('study', 'is required with --dataset. Specify the study that uses the data');
     for (const field of ['data', ...readingFields, 'task', ...rowFields] as const)
       if (options[field] !== null && field !== 'labels')
-        complain(field, 'does not go with --dataset: the dataset was registered with its own');
+        complain(field, 'cannot be combined with --dataset: this setting was fixed when the dataset was registered');
     return;
   }
-  if (options.study !== null) complain('study', 'goes with --dataset: a file has no records');
+  if (options.study !== null) complain('study', 'needs --dataset: only a registered dataset can be linked to a study');
   if (options.data === null) {
     const { task } = samples[options.sample];
     if (options.task !== null && options.task !== samples.pairs.task && options.task !== task)
-      complain('task', `needs --data: the embedded sample is a ${task} task, it has no ${options.task}`);
+      complain('task', `needs --data: the built-in sample is for the task ${task}, not ${options.task}`);
     for (const field of [...readingFields, ...rowFields])
-      if (options[field] !== null) complain(field, 'needs --data: it describes a file of your own');
+      if (options[field] !== null) complain(field, 'needs --data: this option applies only to your own file');
     return;
   }
   // A resumed run takes its columns from its saved options.
   if (options.resume !== undefined && options.resume.kind !== 'no') return;
   if (options.task === null) {
-    complain('task', `is needed with --data: one of ${taskSchema.options.join(', ')}`);
+    complain('task', `is required with --data. Choose one of ${taskSchema.options.join(', ')}`);
     return;
   }
   if (options.labels?.length === 1 && specOf(options.task).target.kind === 'class')
     complain('labels', 'must be at least two different labels, separated by commas');
   if (options.labelTable !== null && !hasLabelSets(options.task))
-    complain('labelTable', 'goes with --task multi-label');
+    complain('labelTable', 'needs --task multi-label');
   if ((options.labelTable === null) !== (options.join === null))
-    complain('join', 'and --label-table go together: the second table, and the id that both tables have');
+    complain('join', 'and --label-table must be used together: --label-table is the second table, and --join is the ID column that both tables share');
   for (const field of specOf(options.task).columns)
     if (options[field] === null && specOf(options.task).usualColumns?.[field] === undefined)
-      complain(field, `is needed for the task ${options.task}: the name of that column`);
+      complain(field, `is required for the task ${options.task}. Specify the name of the column`);
 }
 
 /**

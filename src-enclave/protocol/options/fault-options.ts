@@ -22,5 +22,5 @@ export const faults = z.string().transform((text, context): readonly FaultName[]
   const names = text.split(',').map((part) => part.trim());
   const known = faultNames.filter((fault) => names.includes(fault));
   if (known.length === names.length) return known;
-  return refuse(context, `must be all, or some of ${faultNames.join(', ')}`);
+  return refuse(context, `must be all, or a comma-separated list of ${faultNames.join(', ')}`);
 });

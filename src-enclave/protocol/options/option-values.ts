@@ -59,7 +59,7 @@ type ResumeChoice =
   | { readonly kind: 'again'; readonly path: string };
 
 const ratioSentence =
-  'must be a split file, a fraction for training between 0 and 1 (0.8), or three shares (80/10/10 for train/validation/test)';
+  'must be a split file, a training fraction between 0 and 1 (0.8), or train/validation/test percentages (80/10/10)';
 
 export const split = name().transform((text, context): DataSplit => {
   const shares = text.split('/').map(Number);
@@ -89,7 +89,7 @@ export const partition = z.string().transform((text, context): PartitionChoice =
 export const labels = z.string().transform((text, context): readonly string[] => {
   const values = text.split(',').map((label) => label.trim());
   if (values.every((label) => label !== '') && new Set(values).size === values.length) return values;
-  return refuse(context, 'must be different labels, separated by commas');
+  return refuse(context, 'must be a comma-separated list of distinct labels');
 });
 
 export const targets = z.string().transform((text, context): 'all' | readonly string[] => {
@@ -99,7 +99,7 @@ export const targets = z.string().transform((text, context): 'all' | readonly st
     return values;
   return refuse(
     context,
-    'must be all, or different linear layers separated by commas (q,v; or names as in the model: q_proj,v_proj)',
+    'must be all, or a comma-separated list of distinct linear layers (q,v, or module names such as q_proj,v_proj)',
   );
 });
 
@@ -114,5 +114,5 @@ export const deadline = z.string().transform((text, context): number | 'none' =>
   const seconds = Number(text);
   return seconds > 0 && seconds <= 31_536_000
     ? seconds
-    : refuse(context, 'must be the seconds of a round, from 1 to 31536000, or none');
+    : refuse(context, 'must be none, or a number of seconds above 0 and at most 31536000');
 });

@@ -22,7 +22,7 @@ function checkModelOrAdapter(
   context: z.RefinementCtx,
 ): void {
   if (adapter === null && model === null)
-    complainTo(context)('adapter', 'is needed, or --model with a model that was published with a classifier');
+    complainTo(context)('adapter', 'is required, unless --model names a model that includes a classification head');
 }
 
 export const simulateSchema = schemaOf(commandOptions.simulate).superRefine(checkData).superRefine(checkConflicts);

@@ -5,118 +5,118 @@ import { choice, parsed, real, text, toggle, whole } from './option.ts';
 import { taskList } from '../tasks/index.ts';
 
 export const sourceOptions = {
-  data: text('<file>', 'table (CSV, Excel, OpenDocument, JSON, Parquet), FHIR or OMOP export, or folder of letters'),
-  encoding: parsed('<name>', 'encoding', 'of its text, such as windows-1252', { otherwise: 'found out' }),
-  sheet: text('<name>', 'sheet of a workbook, or all for those with the same columns', {
-    otherwise: 'the first that holds a table',
+  data: text('<file>', 'input data: a table (CSV, Excel, OpenDocument, JSON, Parquet), a FHIR or OMOP export, or a folder of letters'),
+  encoding: parsed('<name>', 'encoding', 'text encoding of the file, such as windows-1252', { otherwise: 'detected automatically' }),
+  sheet: text('<name>', 'worksheet to read, or all to read every sheet with the same columns', {
+    otherwise: 'the first sheet that contains a table',
   }),
-  hiddenRows: parsed('<what>', 'hiddenRows', 'rows of a sheet that a filter hides: leave-out or read', {
+  hiddenRows: parsed('<what>', 'hiddenRows', 'how to handle rows hidden by a spreadsheet filter: leave-out or read', {
     otherwise: 'leave-out',
   }),
 };
 
 export const dataOptions = {
   ...sourceOptions,
-  sample: parsed('<name>', 'sample', 'letters, pairs or answers; taken where nothing else names the rows', {
+  sample: parsed('<name>', 'sample', 'built-in sample to use if no data is given: letters, pairs or answers', {
     default: 'pairs',
   }),
   task: parsed('<task>', 'task', taskList),
-  text: text('<column>', 'column of the text, the first text, or the question'),
-  pair: text('<column>', 'column of the second text (pair) or the context (context)'),
-  label: text('<column>', 'column of the label; for multi-label also several, as a,b,c or dx_*'),
-  labelTable: text('<file>', 'multi-label: a second table that holds the column of --label'),
-  join: text('<column>', 'the id that --data and --label-table both have, or OURS=THEIRS'),
-  answer: text('<column>', 'column of the answer (generation, chat)'),
-  person: text('<column>', 'column that says whose a row is: nobody is in train and test'),
+  text: text('<column>', 'column with the text, the first text of a pair, or the question'),
+  pair: text('<column>', 'column with the second text (--task pair) or the context (--task context)'),
+  label: text('<column>', 'column with the label; for multi-label, also several columns, such as a,b,c or dx_*'),
+  labelTable: text('<file>', 'second table that contains the --label column (multi-label only)'),
+  join: text('<column>', 'ID column shared by --data and --label-table; if the names differ, DATA_COLUMN=LABEL_COLUMN'),
+  answer: text('<column>', 'column with the target response (--task generation or chat)'),
+  person: text('<column>', 'column with the patient ID, used to keep each patient out of either the training set or the test set'),
   split: parsed(
     '<file|ratio>',
     'split',
-    'JSON file {"train":[…],"val":[…],"test":[…]} of zero-based rows, or 0.8, or 80/10/10',
+    'data split: a JSON file {"train":[…],"val":[…],"test":[…]} of zero-based row numbers, or a ratio such as 0.8 or 80/10/10',
     { otherwise: '80/10/10' },
   ),
-  labels: parsed('<a,b,…>', 'labels', 'the labels in order', { otherwise: 'as found' }),
-  ignoreCase: toggle('labels that differ in case only are one'),
-  maskIdentifiers: toggle('names, dates and numbers of people are masked before anything is learned'),
-  mostRows: whole(1, 100_000_000, 'so many rows, drawn at random', { otherwise: 'all' }),
+  labels: parsed('<a,b,…>', 'labels', 'comma-separated list of the labels, in order', { otherwise: 'inferred from the data' }),
+  ignoreCase: toggle('treat labels that differ only in case as the same label'),
+  maskIdentifiers: toggle('redact detected identifiers, such as names, dates and ID numbers, before training'),
+  mostRows: whole(1, 100_000_000, 'use a random sample of at most this many rows', { otherwise: 'all' }),
 };
 
 export const registeredOptions = {
-  dataset: parsed('<name>', 'dataset', 'the dataset; letters@2 is its version 2'),
-  study: parsed('<id>', 'study', 'the study whose records permit it'),
+  dataset: parsed('<name>', 'dataset', 'name of a registered dataset; letters@2 selects version 2'),
+  study: parsed('<id>', 'study', 'ID of the study that is permitted to use the dataset'),
 };
 
 const ofLora = { recorded: 'always', adapters: ['lora'] } as const;
 const inForm = { form: { min: 1, max: 256 } };
 
 export const adapterOptions = {
-  model: text('<name|path>', 'model of the store, model folder or GGUF file', { default: 'minilm-med' }),
-  from: text('<dir>', 'begin from this earlier adapter or run, with its model and shape', { recorded: 'apart' }),
-  adapter: choice('<kind>', ['lora', 'prefix', 'prompt', 'head'], 'lora, prefix (P-tuning v2), prompt or head', {
+  model: text('<name|path>', 'base model: a name in the model store, a model folder or a GGUF file', { default: 'minilm-med' }),
+  from: text('<dir>', 'continue training from this adapter or run, using its base model and adapter configuration', { recorded: 'apart' }),
+  adapter: choice('<kind>', ['lora', 'prefix', 'prompt', 'head'], 'adapter type: lora, prefix (P-tuning v2), prompt (prompt tuning) or head (classification head only)', {
     default: 'lora',
     recorded: 'always',
   }),
   rank: whole(1, 1024, 'LoRA rank', { default: 8, ...ofLora, ...inForm }),
-  alpha: real(1e-3, 65_536, 'LoRA alpha', { otherwise: '2 x rank', ...ofLora }),
-  dropout: real(0, 0.9, 'dropout on the LoRA input', { default: 0.05, isShare: true, ...ofLora }),
-  targets: parsed('<list|all>', 'targets', 'linear layers that get LoRA; embeddings is the table of words', {
+  alpha: real(1e-3, 65_536, 'LoRA scaling parameter alpha', { otherwise: '2 x rank', ...ofLora }),
+  dropout: real(0, 0.9, 'dropout probability for the LoRA layers', { default: 0.05, isShare: true, ...ofLora }),
+  targets: parsed('<list|all>', 'targets', 'linear layers to apply LoRA to; embeddings selects the token embeddings', {
     default: ['q', 'v'],
     otherwise: 'q,v',
     ...ofLora,
   }),
-  rslora: toggle('scale by alpha / sqrt(rank) (rsLoRA)', ofLora),
-  dora: toggle('train direction and length of the weights apart (DoRA)', { recorded: 'if-chosen' }),
-  biases: toggle('also train the biases of these layers', { recorded: 'if-chosen' }),
-  virtualTokens: whole(1, 512, 'length of a prefix or prompt', { default: 16, recorded: 'always', ...inForm }),
-  projection: toggle('train the prefix through a small network', { recorded: 'always', adapters: ['prefix'] }),
-  spf: real(0.001, 1, 'also train this share of heads and FFN rows of the base', {
+  rslora: toggle('use rank-stabilised LoRA (rsLoRA), which scales by alpha / sqrt(rank)', ofLora),
+  dora: toggle('use DoRA, which trains the magnitude and direction of the weights separately', { recorded: 'if-chosen' }),
+  biases: toggle('also train the biases of the target layers', { recorded: 'if-chosen' }),
+  virtualTokens: whole(1, 512, 'number of virtual tokens in a prefix or prompt', { default: 16, recorded: 'always', ...inForm }),
+  projection: toggle('reparameterise the prefix with a small MLP during training', { recorded: 'always', adapters: ['prefix'] }),
+  spf: real(0.001, 1, 'also train this fraction of the base model’s attention heads and feed-forward rows (SPF)', {
     value: '<ratio>',
     otherwise: 'none',
     recorded: 'apart',
     isShare: true,
   }),
-  spfRanking: choice('<how>', ['separate', 'joint'], 'rank heads of Q, K and V separate or joint', {
+  spfRanking: choice('<how>', ['separate', 'joint'], 'how SPF ranks the query, key and value heads: separate or joint', {
     default: 'separate',
     recorded: 'apart',
   }),
 };
 
 export const trainingOptions = {
-  epochs: whole(1, 1000, 'passes over its own data by each hospital in a round', {
-    otherwise: '1; adapter head 5',
+  epochs: whole(1, 1000, 'number of local epochs that each hospital trains per round', {
+    otherwise: '1; 5 with --adapter head',
     recorded: 'always',
   }),
-  batch: whole(1, 1024, 'examples in a step', {
-    otherwise: '16, or fewer for few rows; generation 8',
+  batch: whole(1, 1024, 'number of examples per training step', {
+    otherwise: '16, or fewer for small datasets; 8 for generative tasks',
     recorded: 'always',
   }),
-  learningRate: real(1e-8, 10, "the adapter's learning rate", {
-    otherwise: 'lora 0.002, generation 0.001; prefix and prompt 0.01',
+  learningRate: real(1e-8, 10, 'learning rate of the adapter', {
+    otherwise: '0.002 for LoRA, 0.001 for generative tasks; 0.01 for prefix and prompt',
     recorded: 'always',
   }),
-  headLearningRate: real(1e-8, 10, "the head's learning rate", {
-    otherwise: '0.005; adapter head 0.02',
+  headLearningRate: real(1e-8, 10, 'learning rate of the classification head', {
+    otherwise: '0.005; 0.02 with --adapter head',
     recorded: 'always',
   }),
-  warmup: real(0, 1, 'share of the steps in which the learning rates rise from 0; then they fall to 0', {
+  warmup: real(0, 1, 'fraction of steps over which the learning rates warm up from 0, before they decay to 0', {
     value: '<share>',
-    otherwise: '0.06; 0 in rounds and for a split model',
+    otherwise: '0.06; 0 for training in rounds and split training',
     recorded: 'if-chosen',
     isShare: true,
   }),
-  weightDecay: real(0, 1, "AdamW's decoupled weight decay, on every trained tensor", {
+  weightDecay: real(0, 1, 'AdamW weight decay, applied to all trained tensors', {
     default: 0,
     recorded: 'if-chosen',
   }),
-  frozenLayers: whole(0, 1000, 'lower layers that get no LoRA; their output is computed once for each text', {
+  frozenLayers: whole(0, 1000, 'number of lower layers without LoRA; their output is computed once per text', {
     otherwise: '0',
     recorded: 'apart',
   }),
-  maxTokens: whole(8, 65_536, 'longer texts are cut, and the result says how much', {
-    otherwise: 'none: texts are read whole',
+  maxTokens: whole(8, 65_536, 'truncate texts to this many tokens; the result reports the truncation', {
+    otherwise: 'no truncation',
   }),
-  system: text('<prompt>', 'system prompt of questions, and of conversations that have none', { recorded: 'apart' }),
-  seed: whole(0, 4_294_967_295, 'decides every random choice', { default: 1, recorded: 'always' }),
-  threads: whole(1, 256, 'CPU threads', { otherwise: 'all cores, at most 8' }),
+  system: text('<prompt>', 'system prompt for questions, and for conversations that do not have one', { recorded: 'apart' }),
+  seed: whole(0, 4_294_967_295, 'random seed', { default: 1, recorded: 'always' }),
+  threads: whole(1, 256, 'number of CPU threads', { otherwise: 'all cores, at most 8' }),
 };
 
 /** The options for differential privacy, which protects each person in the data. */
@@ -124,16 +124,16 @@ export const privacyOptions = {
   epsilon: real(
     0.01,
     1000,
-    'differential privacy (DP-SGD); a smaller ε protects each person more and costs accuracy (docs/privacy.md)',
-    { otherwise: 'no noise' },
+    'train with differential privacy (DP-SGD) at this ε; smaller values give more privacy and lower accuracy (docs/privacy.md)',
+    { otherwise: 'no differential privacy' },
   ),
-  delta: real(1e-12, 0.1, 'how rarely that may fail', { otherwise: '0.00001, or less for many people' }),
+  delta: real(1e-12, 0.1, 'δ of differential privacy: the probability with which the ε guarantee may fail', { otherwise: '0.00001, or less for large datasets' }),
 };
 
 export const descriptionOptions = {
   meanings: text(
     '<a=…;b=…>',
-    'with --epsilon: a short description of each finding, which training starts from; it helps with rare labels',
+    'short description of each label, used to initialise the classification head with --epsilon; helps with rare labels',
   ),
 };
 
@@ -141,19 +141,19 @@ export const computeOptions = {
   weights: choice(
     '<form>',
     ['stored', 'int8', 'int4'],
-    "the base model's matrices: stored, int8, or int4 (4-bit integers, for large models)",
+    'format of the base model’s weights: stored (unchanged), or quantised to int8 or int4 (for large models)',
     { default: 'stored' },
   ),
   engine: choice(
     '<name>',
     ['auto', 'onnx', 'tfjs', 'gpu'],
-    'onnx, tfjs, gpu, or auto: what a self-test finds right and fast here',
+    'compute backend: onnx, tfjs, gpu, or auto to choose a correct and fast one by self-test',
     { default: 'auto' },
   ),
   arithmetic: choice(
     '<kind>',
     ['auto', 'float32', 'int8', 'int16'],
-    'for the frozen matrices: float32, int16, int8 (coarser), or auto: what a self-test finds right and fast',
+    'precision of the frozen layers’ matrix products: float32, int16, int8 (less precise), or auto to choose by self-test',
     { default: 'auto' },
   ),
 };
@@ -162,19 +162,19 @@ export const acceleratorOptions = {
   masks: choice(
     '<who>',
     ['book', 'two-accelerators'],
-    'who multiplies the masks of a shielded run: book (this process) or two-accelerators',
+    'where shielded training multiplies the one-time pads: book (in this process) or two-accelerators (on a second accelerator)',
     { default: 'book' },
   ),
   accelerator: parsed(
     '<host:port>',
     'accelerators',
-    'where cloister accelerator runs; two with a comma between them for --masks two-accelerators',
+    'address of a running cloister accelerator; two comma-separated addresses with --masks two-accelerators',
     { default: [], otherwise: 'started on this computer' },
   ),
 };
 
 export const shieldingOptions = {
-  shielded: toggle('an accelerator process computes the frozen layers and sees one-time-masked numbers only'),
+  shielded: toggle('offload the frozen layers to an accelerator process, whose inputs are encrypted with one-time pads'),
   ...acceleratorOptions,
 };
 
@@ -183,109 +183,109 @@ export const federationOptions = {
   together: choice(
     '<how>',
     ['steps', 'rounds'],
-    'steps (FedSGD: one optimiser for the gradients of all) or rounds (FedAvg: each trains, adapters are averaged)',
-    { otherwise: 'as the rows ask for; rounds with --rounds, --epochs or --aggregate' },
+    'training mode: steps (synchronous training, FedSGD) or rounds (local training with averaged adapters, FedAvg)',
+    { otherwise: 'chosen from the data; rounds with --rounds, --epochs or --aggregate' },
   ),
   aggregate: parsed(
     '<list>',
     'aggregate',
-    'how adapters become one: mean, lora-product, or the Byzantine-robust median, trimmed-mean, krum, multi-krum or bulyan; with fedavgm, fedadam, fedyogi, fedadagrad, fedprox, ffa-lora, rolora, adjusted, most-rows, secure (docs/federated-training.md)',
+    'aggregation rule: mean, lora-product, or the Byzantine-robust median, trimmed-mean, krum, multi-krum or bulyan; can be combined with fedavgm, fedadam, fedyogi, fedadagrad, fedprox, ffa-lora, rolora, adjusted, most-rows, secure (docs/federated-training.md)',
     { otherwise: 'mean, with outliers clipped' },
   ),
-  line: real(0.01, 1e6, "the slowest hospital's line, for the choice of steps or rounds", {
+  line: real(0.01, 1e6, 'bandwidth of the slowest hospital’s connection, used to choose the training mode', {
     value: '<mbit/s>',
     default: 10,
   }),
-  rounds: whole(1, 1000, 'federated rounds', { default: 3, form: { min: 1, max: 100 } }),
+  rounds: whole(1, 1000, 'number of federated rounds', { default: 3, form: { min: 1, max: 100 } }),
   states: choice(
     '<format>',
     ['fp32', 'fp16', 'int8'],
-    'how hidden states of a split model are sent: fp32, fp16 or int8',
+    'format in which split training sends hidden states: fp32, fp16 or int8',
     { default: 'fp16' },
   ),
-  noise: real(0, 100, 'Gaussian noise on hidden states, of their own deviation', { value: '<share>', default: 0 }),
+  noise: real(0, 100, 'Gaussian noise added to hidden states in split training, as a multiple of their standard deviation', { value: '<share>', default: 0 }),
 };
 
 export const simulationOptions = {
   method: choice(
     '<how>',
     ['federated', 'split', 'shielded'],
-    'federated, shielded (with accelerators that see one-time-masked numbers) or split (server trains)',
+    'training method: federated, shielded (accelerators compute the frozen layers under one-time pads) or split (the server trains the upper layers)',
     { default: 'federated' },
   ),
-  cut: whole(0, 1000, 'lower layers that stay as they are; with --method split, at the hospitals', {
+  cut: whole(0, 1000, 'number of lower layers to freeze; with --method split, hospitals compute these layers', {
     value: '<layers>',
-    otherwise: 'none; half of them for split',
+    otherwise: 'none; half of the layers with --method split',
   }),
   ...federationOptions,
-  hospitals: whole(1, 1000, 'virtual hospitals', { default: 4, form: { min: 2, max: 8 } }),
+  hospitals: whole(1, 1000, 'number of virtual hospitals', { default: 4, form: { min: 2, max: 8 } }),
   partition: parsed(
     '<how>',
     'partition',
-    'iid, or dirichlet:ALPHA (non-IID; smaller is more uneven); else the sample letters stay with their four hospitals',
+    'how rows are distributed across hospitals: iid, or dirichlet:ALPHA (non-IID; smaller is more uneven); if omitted, the sample letters keep their four hospitals',
     { default: { kind: 'dirichlet', alpha: 0.5 }, otherwise: 'dirichlet:0.5' },
   ),
-  compare: toggle('also train on all data in one place (centralised)'),
-  local: toggle('skip training each hospital alone', { default: true }),
+  compare: toggle('also train a centralised model on the pooled data, for comparison'),
+  local: toggle('skip the local-only baseline of each hospital', { default: true }),
   faults: parsed(
     '<list|all>',
     'faults',
-    'what is done to the federation: kill-hospital, kill-server, cut, delay, sleep, and bad evidence',
+    'faults to inject: all, or a list of kill-hospital, kill-server, cut, delay, sleep and the kinds of invalid attestation evidence',
     { default: [], otherwise: 'none' },
   ),
-  budget: real(1, 1e6, 'fewer rounds where this computer would need longer', {
+  budget: real(1, 1e6, 'time budget; reduces the number of rounds to fit, but not below 2, and is ignored with --epsilon', {
     value: '<seconds>',
-    otherwise: 'as long as it takes',
+    otherwise: 'no limit',
   }),
 };
 
 export const studyOptions = {
-  title: text('<text>', 'its title', { isNeeded: true }),
-  office: text('<text>', 'who runs it and signs its invitations', { isNeeded: true }),
-  purpose: text('<text>', 'what the adapter is for', { isNeeded: true }),
-  hospitals: text('<a,b,…>', 'names of the hospitals that can take part', { isNeeded: true }),
-  cut: whole(1, 1000, 'split the model: so many layers stay at hospitals', {
+  title: text('<text>', 'title of the study', { isNeeded: true }),
+  office: text('<text>', 'name of the study office, which runs the study and signs its invitations', { isNeeded: true }),
+  purpose: text('<text>', 'purpose of the study, shown to hospitals in the terms', { isNeeded: true }),
+  hospitals: text('<a,b,…>', 'comma-separated names of the hospitals to invite', { isNeeded: true }),
+  cut: whole(1, 1000, 'use split training: hospitals compute this many lower layers, and the server trains the rest', {
     value: '<layers>',
-    otherwise: 'not split',
+    otherwise: 'no split training',
   }),
   ...federationOptions,
   together: {
     ...federationOptions.together,
-    otherwise: 'steps; rounds with --rounds, --epochs, --deadline, --aggregate or one-time pads, or on a slow line',
+    otherwise: 'steps; rounds with --rounds, --epochs, --deadline, --aggregate or one-time pads, or on a slow connection',
   },
-  keepModel: toggle('the server keeps a split model and answers; no adapter leaves it'),
+  keepModel: toggle('in split training, keep the adapter on the server, which serves predictions instead of sending it; the operator can read it unless the state disk is encrypted'),
   secureAggregation: toggle(
-    'the server learns the sum of what hospitals have, and no part of it; as --aggregate secure. In rounds, unless --together steps is given',
+    'use secure aggregation, so that the server sees only the total of all hospitals’ updates; same as --aggregate secure. Trains in rounds unless you pass --together steps',
   ),
-  minimum: whole(1, 10_000, 'contributions that a round needs at its deadline', {
+  minimum: whole(1, 10_000, 'minimum number of hospitals that must contribute for a round to end at its deadline', {
     otherwise: '2; 3 with --secure-aggregation',
   }),
-  deadline: parsed('<seconds>', 'deadline', 'how long a round, or a step, waits for who is missing; none: for ever', {
-    otherwise: 'a day for a round, 10 minutes for a step, 3 days for the first',
+  deadline: parsed('<seconds>', 'deadline', 'how long a round or step waits for missing hospitals, or none to wait indefinitely; selects rounds unless you pass --together steps', {
+    otherwise: '1 day per round; 10 minutes per step, but 3 days for the first step; none with --cut',
   }),
-  feasibility: toggle('before training, hospitals add up rows and cases under masks; it begins with: office resume'),
+  feasibility: toggle('count rows and labels across hospitals with secure aggregation first; training waits for cloister office resume'),
   results: choice(
     '<how>',
     ['pooled', 'by-hospital'],
-    'figures of the test rows for the office: pooled under masks, or also by-hospital where one allows it',
+    'test metrics that the study office receives: pooled (with secure aggregation), or by-hospital to add those of each hospital that agrees',
     { otherwise: 'none' },
   ),
-  compareAlone: toggle('pooled too: what each hospital reaches on its own rows alone'),
-  validators: text('<a,b,…>', 'more hospitals, which only test the result on all their rows'),
-  validate: text('<adapter>', 'train nothing: all hospitals validate this adapter'),
-  closed: toggle('the office cannot add hospitals later'),
-  attestedHospitals: toggle('admit only hospitals that run the measured image (docs/server.md)'),
-  channel: choice('<mode>', ['keystream', 'pad'], 'keystream, or pad for one-time pads', { default: 'keystream' }),
-  licence: text('<text>', 'licence of the model', { otherwise: 'Apache-2.0 of the built-in one' }),
-  simulated: toggle('the server proves nothing: for trying out'),
-  flower: text('<fab>', 'run it on a Flower SuperLink, by this app bundle (docs/flower.md)'),
+  compareAlone: toggle('also report the pooled metrics of the hospitals’ local-only models'),
+  validators: text('<a,b,…>', 'additional hospitals that do not train, and validate the final model on all their rows'),
+  validate: text('<adapter>', 'run a validation study without training, in which all hospitals evaluate this adapter'),
+  closed: toggle('prevent the study office from adding hospitals later'),
+  attestedHospitals: toggle('admit only hospitals that pass attestation with the measured image (docs/server.md)'),
+  channel: choice('<mode>', ['keystream', 'pad'], 'encryption of the connection: keystream, or pad for one-time pads', { default: 'keystream' }),
+  licence: text('<text>', 'licence of the model', { otherwise: 'Apache-2.0 for the built-in model' }),
+  simulated: toggle('use simulated attestation, which does not verify the server; for testing only'),
+  flower: text('<fab>', 'run the study on a Flower SuperLink with this Flower app bundle (docs/flower.md)'),
 };
 
 export const writingOptions = {
-  maxNewTokens: whole(4, 4096, 'longest answer; the question is read whole', { default: 256 }),
-  temperature: real(0, 5, '0 writes the likeliest answer, more varies it', { value: '<t>', default: 0 }),
-  topP: real(0.001, 1, 'draws from the likeliest tokens that make up this share', { value: '<p>', default: 1 }),
-  seed: { ...trainingOptions.seed, help: 'the same seed draws the same answer' },
+  maxNewTokens: whole(4, 4096, 'maximum number of tokens to generate, not counting the prompt', { default: 256 }),
+  temperature: real(0, 5, 'sampling temperature; 0 is greedy decoding, and higher values give more varied text', { value: '<t>', default: 0 }),
+  topP: real(0.001, 1, 'nucleus sampling: sample from the most likely tokens whose probabilities add up to p', { value: '<p>', default: 1 }),
+  seed: { ...trainingOptions.seed, help: 'random seed for sampling' },
 };
 
 /** The allowed ranges of the numbers in the app's form for a new run. */

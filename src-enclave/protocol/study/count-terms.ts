@@ -6,7 +6,7 @@ import { z } from 'zod';
 /** The id of a study, or of a hospital within a study. */
 export const nameInStudySchema = z
   .string()
-  .regex(/^[a-z0-9][a-z0-9-]{0,62}$/, 'must be lower-case letters, digits and hyphens, at most 63 of them');
+  .regex(/^[a-z0-9][a-z0-9-]{0,62}$/, 'must be at most 63 lower-case letters, digits and hyphens');
 
 export const countTermsSchema = z.strictObject({
   /** True if the hospitals' row and label counts are summed first, and training waits until the study office starts it. */
@@ -106,19 +106,19 @@ export function countsProblem(terms: Study): string | null {
   if (counts === undefined) return null;
   const { feasibility, results, alone, validators, given } = counts;
   const problems = [
-    flower !== undefined && 'are not added up on Flower. Leave out --feasibility, --results and validators',
+    flower !== undefined && 'cannot be aggregated on Flower. Remove --feasibility, --results and --validators',
     results !== undefined &&
       recipe.split?.keepsModel !== undefined &&
-      'of test rows need the model at the hospitals. Leave out --keep-model, or --results and validators',
-    feasibility && hospitals.length < 2 && 'of one hospital are no sum. Leave out --feasibility',
+      'on test sets require hospitals to receive the model. Remove --keep-model, or remove --results and --validators',
+    feasibility && hospitals.length < 2 && 'need at least two hospitals for secure aggregation. Remove --feasibility',
     alone &&
       recipe.privacy !== undefined &&
-      'of a model that is trained alone have no noise, and would tell of the training rows. Leave out --compare-alone',
+      'from local-only models are not covered by differential privacy and could reveal training data. Remove --compare-alone',
     new Set(everyoneIn(terms)).size < everyoneIn(terms).length &&
-      'need each hospital named once: in --hospitals if it trains, else in --validators',
+      'require each hospital to be listed once: in --hospitals if it trains, otherwise in --validators',
     given &&
       Boolean(feasibility ?? alone ?? validators ?? recipe.privacy ?? recipe.split) &&
-      'of --validate come without training. Leave out --feasibility, --compare-alone, --validators, --epsilon and --cut',
+      'from --validate involve no training. Remove --feasibility, --compare-alone, --validators, --epsilon and --cut',
   ];
   return problems.find((problem) => typeof problem === 'string') ?? null;
 }

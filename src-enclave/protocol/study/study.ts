@@ -110,7 +110,7 @@ export const termsSchema = z
     isSimulated: z.boolean(),
     model: z.strictObject({
       // A name may be a path, so UNC paths are rejected: to open one, Windows would connect to another computer and identify the user.
-      name: line.refine((name) => !/^[\\/]{2}/.test(name), 'must not lie on another computer'),
+      name: line.refine((name) => !/^[\\/]{2}/.test(name), 'must not be a network path'),
       sha256: hash,
       licence: line,
     }),
@@ -142,11 +142,11 @@ export const termsSchema = z
     /** The size of an adapter on the wire, for the reader of the terms. */
     adapterBytes: z.int().positive(),
   })
-  .refine((terms) => new Set(terms.hospitals).size === terms.hospitals.length, 'hospitals must be named once')
-  .refine((terms) => terms.minimumHospitals <= terms.hospitals.length, 'minimumHospitals is more than there are')
+  .refine((terms) => new Set(terms.hospitals).size === terms.hospitals.length, 'hospital names must be unique')
+  .refine((terms) => terms.minimumHospitals <= terms.hospitals.length, 'minimumHospitals exceeds the number of hospitals')
   .refine(
     ({ isSimulated, hospitals, minimumHospitals }) => isSimulated || hospitals.length === 1 || minimumHospitals > 1,
-    'minimumHospitals must be 2 at least: what one hospital learned would go to the others as it is',
+    'minimumHospitals must be at least 2, or a single hospital’s update would reach the others unaggregated',
   )
   .refine(
     ({ flower, steps, recipe, channel, aggregation }) =>
@@ -154,27 +154,27 @@ export const termsSchema = z
       (recipe.split === undefined &&
         channel === 'keystream' &&
         (steps === undefined ? aggregation === 'fedavg' : isSecure(aggregation))),
-    'on Flower, hospitals train in steps under masks, or in rounds whose adapters the server’s app combines',
+    'a study on Flower must use synchronous training with secure aggregation, or rounds that the Flower server app aggregates',
   )
   .refine(
     ({ steps, recipe, aggregation }) =>
       steps === undefined || recipe.privacy === undefined || (recipe.dpSgd !== undefined && isSecure(aggregation)),
-    'in steps, noise is shared under masks, by a schedule that is the same for all',
+    'synchronous training with differential privacy needs secure aggregation and a DP-SGD schedule shared by all hospitals',
   )
   .refine(
     ({ attestsHospitals, isSimulated, flower, recipe }) =>
       !attestsHospitals || !(isSimulated || flower || recipe.split),
-    'hospitals are attested neither in a simulated or split study nor on Flower',
+    'hospital attestation is not available in simulated studies, in split training or on Flower',
   )
   .refine(
     ({ steps, recipe, rounds }) =>
       !steps?.linear || (steps.head !== undefined && !recipe.privacy && (rounds === 1 || !steps.linear.isFinal)),
-    'a linear stage needs steps of the head, no differential privacy, and a single round if nothing follows it',
+    'a linear stage needs training steps for the head, no differential privacy, and a single round if no fine-tuning follows',
   )
-  .refine(({ recipe, rounds }) => (recipe.dpSgd?.steps ?? 0) % rounds === 0, 'every round must have as many steps')
+  .refine(({ recipe, rounds }) => (recipe.dpSgd?.steps ?? 0) % rounds === 0, 'the number of DP-SGD steps must be divisible by the number of rounds')
   .refine(
     ({ recipe: { split, privacy, dpSgd, headFirst } }) => !split || !privacy || (dpSgd !== undefined && !headFirst),
-    'a server that adds noise needs dpSgd, and fits no head first',
+    'split training with differential privacy needs dpSgd and cannot use headFirst',
   )
   .superRefine((terms, context) => {
     const message = countsProblem(terms);

@@ -59,10 +59,10 @@ export const supports = (task: Task, feature: Feature): boolean =>
 
 /** The error messages for unsupported features that a user can request. Other unsupported features are skipped automatically. */
 const refusals = {
-  split: (task) => `A split model cannot learn the task ${task}. Let the hospitals train it themselves.`,
-  'system-prompt': (task) => `--system does not go with the task ${task}. Leave it out.`,
-  folds: (task) => `--folds does not go with the task ${task}. Leave it out.`,
-  mistakes: (task) => `Mistakes can be read of models whose answers are right or wrong, not for the task ${task}.`,
+  split: (task) => `Split training does not support the task ${task}. Use federated training instead.`,
+  'system-prompt': (task) => `The task ${task} does not support --system. Remove that option.`,
+  folds: (task) => `The task ${task} does not support --folds. Remove that option.`,
+  mistakes: (task) => `Misclassified rows can be listed only for models that predict one label per row, not for the task ${task}.`,
 } satisfies Partial<Record<Feature, (task: Task) => string>>;
 
 /** Checks that a task supports a feature. @throws Failure option-invalid. */

@@ -5,8 +5,8 @@ import type { TaskSpec } from './spec.ts';
 import { jsonList } from './multi-label/label-lists.ts';
 
 const use = {
-  en: 'Research on sorting texts like those of the data.',
-  de: 'Forschung zum Einordnen von Texten wie denen der Daten.',
+  en: 'Research on classifying texts similar to the training data.',
+  de: 'Forschung zur Klassifikation von Texten, die den Trainingsdaten ähneln.',
 };
 
 export const classification: TaskSpec = {
@@ -32,22 +32,22 @@ export const classification: TaskSpec = {
       name: 'text classification',
       choice: 'Classification',
       example: 'One label for each text. Example: does this letter report a thrombosis?',
-      learned: (labels) => `To read a text and answer ${labels}.`,
+      learned: (labels) => `The model learned to classify a text as ${labels}.`,
       use: use.en,
     },
     de: {
       name: 'Textklassifikation',
       choice: 'Klassifikation',
       example: 'Ein Label je Text. Beispiel: Berichtet dieser Arztbrief eine Thrombose?',
-      learned: (labels) => `Einen Text zu lesen und mit ${labels} zu antworten.`,
+      learned: (labels) => `Das Modell hat gelernt, einen Text als ${labels} zu klassifizieren.`,
       use: use.de,
     },
   },
 };
 
 const ofTwo = {
-  en: { learned: (labels: string) => `To read two texts and answer ${labels}.`, use: use.en },
-  de: { learned: (labels: string) => `Zwei Texte zu lesen und mit ${labels} zu antworten.`, use: use.de },
+  en: { learned: (labels: string) => `The model learned to classify a pair of texts as ${labels}.`, use: use.en },
+  de: { learned: (labels: string) => `Das Modell hat gelernt, ein Textpaar als ${labels} zu klassifizieren.`, use: use.de },
 };
 
 export const pair: TaskSpec = {

@@ -81,23 +81,23 @@ export function aggregationProblem(aggregation: Aggregation, setting: Aggregatio
   if (aggregation === 'fedavg') return null;
   const { rule, factors, adjustsLosses, secure } = aggregation;
   const isOfLora = rule === 'lora-product' || factors !== undefined;
-  if (setting.isSplit) return 'needs hospitals that train: here the server does';
+  if (setting.isSplit) return 'is not available in split training, where only the server trains';
   const { secure: _secure, ...unmasked } = aggregation;
   if (setting.isInSteps && needsRounds(unmasked))
-    return 'needs rounds: in steps, the gradients of all hospitals are averaged';
-  if (isOfLora && (setting.adapter !== 'lora' || setting.hasDora)) return 'has a method that is for plain LoRA';
+    return 'needs training in rounds: synchronous training always averages the hospitals’ gradients';
+  if (isOfLora && (setting.adapter !== 'lora' || setting.hasDora)) return 'includes a method that needs LoRA without DoRA';
   if (rule === 'lora-product' && factors !== undefined)
-    return 'must not have lora-product beside ffa-lora or rolora: each of them makes averages exact';
-  if (adjustsLosses === true && !setting.hasLabels) return 'can be adjusted only where answers are labels';
+    return 'cannot combine lora-product with ffa-lora or rolora: each of them already makes the average exact';
+  if (adjustsLosses === true && !setting.hasLabels) return 'can include adjusted only for tasks with one label per row';
   if (secure === true) {
     if (rule !== 'mean' || adjustsLosses === true)
-      return `cannot be secure with ${rule === 'mean' ? 'adjusted' : rule}: it compares what single hospitals send, and the server sees the sum alone`;
+      return `cannot combine secure with ${rule === 'mean' ? 'adjusted' : rule}, which needs each hospital’s values: with secure aggregation, the server sees only the total`;
     if (setting.contributions < minHospitalsInSum)
-      return `needs at least ${minHospitalsInSum} hospitals in every ${setting.isInSteps ? 'step' : 'round'} to be secure: of two, each can take its own part off the sum`;
+      return `needs at least ${minHospitalsInSum} hospitals in every ${setting.isInSteps ? 'step' : 'round'} for secure aggregation: with two, each could subtract its own update from the total and see the other’s`;
   }
   const fewest = minContributions(aggregation);
   return setting.contributions < fewest
-    ? `needs at least ${fewest} hospitals in every round for ${rule}, to tolerate ${aggregation.hostile ?? 1} that may be hostile`
+    ? `needs at least ${fewest} hospitals in every round for ${rule}, so that it can tolerate ${aggregation.hostile ?? 1} of them being malicious`
     : null;
 }
 
@@ -182,14 +182,14 @@ export const aggregationText = z.string().transform((text, context): Aggregation
   for (const word of text.split(',')) {
     const [name = '', numberText, ...rest] = word.trim().split(':');
     if (!isName(name) || rest.length > 0)
-      return refuse(context, `must be some of ${Object.keys(named).join(', ')}, with commas between them`);
+      return refuse(context, `must be a comma-separated list of ${Object.keys(named).join(', ')}`);
     const usual = named[name];
     if (usual === null && numberText !== undefined)
       return refuse(context, `must be given without a number for ${name}`);
     const number = numberText === undefined ? (usual ?? 0) : Number(numberText || Number.NaN);
     const part = partOf(name, number);
     if (Object.keys(part).some((field) => Object.hasOwn(parsed, field)))
-      return refuse(context, `must not have ${name} beside another of its kind`);
+      return refuse(context, `cannot combine ${name} with another method of the same kind`);
     parsed = { ...parsed, ...part };
     if (name === 'unclipped') isClipped = false;
   }
@@ -198,6 +198,6 @@ export const aggregationText = z.string().transform((text, context): Aggregation
     ...parsed,
   });
   if (!checked.success)
-    return refuse(context, 'must have a number that its method can use, such as krum:1 or fedadam:0.01');
+    return refuse(context, 'has a parameter that is invalid for its method. Valid examples are krum:1 and fedadam:0.01');
   return checked.data;
 });

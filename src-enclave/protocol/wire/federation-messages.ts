@@ -274,8 +274,8 @@ function checked(unchecked: unknown, tensors: NamedTensors | null): [FederationM
   if (!parsed.success) throw new FrameError('message-invalid', 'the message does not follow the federation protocol');
   const rule = tensorRule[parsed.data.kind];
   if (rule === 'required' && tensors === null)
-    throw new FrameError('tensors-missing', `a ${parsed.data.kind} message lacks its tensors`);
+    throw new FrameError('tensors-missing', `a ${parsed.data.kind} message is missing its tensors`);
   if (rule === 'none' && tensors !== null)
-    throw new FrameError('tensors-unexpected', `a ${parsed.data.kind} message has tensors`);
+    throw new FrameError('tensors-unexpected', `a ${parsed.data.kind} message must not contain tensors`);
   return [parsed.data, tensors];
 }

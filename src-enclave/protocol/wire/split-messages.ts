@@ -125,8 +125,8 @@ export function decodeSplitMessage(bytes: Uint8Array): {
   const { message, tensors } = decodeTensorFrame(bytes);
   const parsed = splitMessageSchema.safeParse(message);
   if (!parsed.success)
-    throw new FrameError('message-invalid', 'the message does not follow the protocol of split studies');
+    throw new FrameError('message-invalid', 'the message does not follow the split training protocol');
   if (parsed.data.kind !== 'result' && withTensors.has(parsed.data.kind) !== (tensors !== null))
-    throw new FrameError('tensors-unexpected', `a ${parsed.data.kind} message with the wrong tensors`);
+    throw new FrameError('tensors-unexpected', `a ${parsed.data.kind} message has missing or unexpected tensors`);
   return { message: parsed.data, tensors };
 }

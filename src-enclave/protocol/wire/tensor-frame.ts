@@ -127,15 +127,15 @@ function frameOf(
 
 function splitFrame(bytes: Uint8Array): Header & { readonly payload: Uint8Array } {
   if (bytes.length > largestFrameBytes)
-    throw new FrameError('too-large', `${bytes.length} bytes are more than a frame may have`);
-  if (bytes.length < lengthBytes) throw new FrameError('too-short', `${bytes.length} bytes are too few for a frame`);
+    throw new FrameError('too-large', `a frame of ${bytes.length} bytes exceeds the size limit`);
+  if (bytes.length < lengthBytes) throw new FrameError('too-short', `a frame of ${bytes.length} bytes is too short`);
   const headerBytes = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength).getUint32(0, true);
-  if (headerBytes > largestHeaderBytes) throw new FrameError('too-large', 'the header claims more bytes than it may');
+  if (headerBytes > largestHeaderBytes) throw new FrameError('too-large', 'the declared header length exceeds the size limit');
   const payloadStart = lengthBytes + headerBytes;
   if (payloadStart > bytes.length) throw new FrameError('too-short', 'the header is longer than the frame');
   const header = parseHeader(bytes.subarray(lengthBytes, payloadStart));
   if (header.tensors === null && payloadStart < bytes.length)
-    throw new FrameError('payload-length', 'values follow a header that names no tensors');
+    throw new FrameError('payload-length', 'the frame has a payload, but its header lists no tensors');
   return { ...header, payload: bytes.subarray(payloadStart) };
 }
 
@@ -176,7 +176,7 @@ function readTensors(described: NonNullable<Header['tensors']>, payload: Uint8Ar
   );
   // This also rejects a shape whose product overflows or is rounded: it is not a safe integer, or does not match the payload.
   if (!counts.every(Number.isSafeInteger) || payloadBytes !== payload.length)
-    throw new FrameError('payload-length', `${payload.length} bytes of values do not fit the sizes in the header`);
+    throw new FrameError('payload-length', `the payload of ${payload.length} bytes does not match the tensor shapes in the header`);
   const tensors = new Map<string, NamedTensor>();
   let offset = 0;
   for (const [index, { name, shape, exponent }] of described.entries()) {

@@ -12,106 +12,106 @@ const answers = ({ labels }: PageFacts): string => or(labels.slice(0, 12).map((l
 const out = ({ certificate, atMs, rows: taken, rounds, isUnconfirmed }: TakenOut): string => {
   const used =
     rounds === null
-      ? 'No round had used them.'
+      ? 'The rows were not used in any training round.'
       : rounds.first === rounds.last
-        ? `Round ${rounds.first} had used them; what it learned stays learned.`
-        : `Rounds ${rounds.first} to ${rounds.last} had used them; what they learned stays learned.`;
-  return `${rows(taken)} on ${day(atMs)} (certificate ${certificate}). ${used}${isUnconfirmed ? ' That learning from them has ended is not confirmed yet.' : ''}`;
+        ? `The rows were used in round ${rounds.first}. The withdrawal does not undo that training.`
+        : `The rows were used in rounds ${rounds.first} to ${rounds.last}. The withdrawal does not undo that training.`;
+  return `${rows(taken)} withdrawn on ${day(atMs)} (certificate ${certificate}). ${used}${isUnconfirmed ? ' It is not yet confirmed that training on these rows has stopped.' : ''}`;
 };
 
 export const en: PageWords = {
   kicker: 'For colleagues and the ethics board',
   made: ({ madeAtMs, finishedAtMs, version }) =>
-    `${finishedAtMs === null ? 'Not finished' : `Trained until ${day(finishedAtMs)}`}. Page made on ${day(madeAtMs)} with Cloister ${version}, from what it wrote down.`,
+    `${finishedAtMs === null ? 'Training not finished' : `Training finished on ${day(finishedAtMs)}`}. Generated on ${day(madeAtMs)} by Cloister ${version} from the training logs.`,
   simulated: ({ kind }) =>
     kind === 'study'
       ? 'Simulated study: its server was not attested.'
       : 'Simulated: all hospitals were on one computer.',
   noResult: 'There is no test result yet.',
   heads: {
-    learned: 'What was learned',
-    data: 'On whose data',
-    good: 'How good it is',
-    wrong: 'Where it is wrong',
-    left: 'What left',
-    takenOut: 'Who was withdrawn',
-    notProved: 'What is not proved',
-    card: 'Facts about the model',
+    learned: 'Task',
+    data: 'Data',
+    good: 'Performance',
+    wrong: 'Common errors',
+    left: 'Data sent',
+    takenOut: 'Withdrawals',
+    notProved: 'Limitations',
+    card: 'Model details',
   },
   learned: (facts) => [
     facts.kind === 'sample'
       ? hasPair(facts.task)
-        ? 'To tell whether the answer to a known medical question also answers the question of a person.'
-        : 'To tell from a discharge letter whether a venous thrombosis or pulmonary embolism was found in that stay.'
+        ? 'The model learned to tell whether the answer to a known medical question also answers a patient’s question.'
+        : 'The model learned to tell from a discharge letter whether a venous thrombosis or pulmonary embolism was diagnosed during the stay.'
       : specOf(facts.task).words.en.learned(answers(facts)),
     facts.hospitals === 0
-      ? 'It was trained on one computer.'
-      : `${facts.hospitals === null ? 'Hospitals' : `${count(facts.hospitals)} ${facts.kind === 'study' ? '' : 'virtual '}hospitals`} trained together in ${count(facts.rounds.done)} of ${count(facts.rounds.planned)} rounds.`,
+      ? 'The model was trained on a single computer.'
+      : `${facts.hospitals === null ? 'The hospitals' : `${count(facts.hospitals)} ${facts.kind === 'study' ? '' : 'virtual '}hospitals`} completed ${count(facts.rounds.done)} of ${count(facts.rounds.planned)} rounds of federated training.`,
     ...(facts.used === null
       ? []
       : [
-          `Rounds that learned from this hospital’s rows: ${count(facts.used.rounds.length)}${facts.used.passes === null ? '' : `; passes over them: ${tenths(facts.used.passes)}`}.`,
+          `Rounds that used this hospital’s data: ${count(facts.used.rounds.length)}${facts.used.passes === null ? '' : `; epochs: ${tenths(facts.used.passes)}`}.`,
         ]),
   ],
   data: ({ kind, data, hospitals }) => [
     data.train === null
-      ? `${data.name}: the model was tested on ${rows(data.test)} that it never learned from. Differential privacy covers the model, but not the test results and counts on this page.`
-      : `${data.name}: ${rows(data.train)} to learn from${data.validation === null ? '' : `, ${count(data.validation)} to follow the training`}, ${count(data.test)} to test with, which it never learned from.`,
+      ? `${data.name}: the model was tested on ${rows(data.test)} not used for training. Differential privacy covers the model, but not the test results and counts on this page.`
+      : `${data.name}: ${rows(data.train)} in the training set${data.validation === null ? '' : `, ${count(data.validation)} in the validation set`} and ${count(data.test)} in the test set. The test set was not used for training.`,
     {
-      sample: 'They are a sample that came with the program. No patient of a hospital is among them.',
-      own: `They are a registered dataset of this hospital${hospitals === 0 ? '' : ', dealt to virtual hospitals on this computer'}.`,
-      trial: 'They are a file of this hospital, tried without a study. The identifiers that were found were redacted.',
+      sample: 'The data is a sample included with Cloister and contains no hospital’s patients.',
+      own: `The data is a registered dataset of this hospital${hospitals === 0 ? '' : ', divided among virtual hospitals on this computer'}.`,
+      trial: 'The data is a file from this hospital, used in a test run without a study. Detected identifiers were redacted.',
       study:
-        'They are the rows of this hospital. Those of the others stayed with them, and nothing is known of them here.',
+        'These rows belong to this hospital. The other hospitals kept their own data, which this page does not describe.',
     }[kind],
   ],
   worseOff: (hospitals) =>
-    `It serves ${list(hospitals)} worse than what ${hospitals.length === 1 ? 'it' : 'each'} would have trained alone.`,
-  groups: 'By group, on test rows',
-  groupColumns: ['Group', 'Right', '95% interval'],
-  noGroups: 'The data has no column for groups of people, so nobody knows whether it is as good for each.',
-  noMistakes: 'It got no test row wrong.',
+    `For ${list(hospitals)}, the federated model performs worse than a model trained only on ${hospitals.length === 1 ? 'that' : 'each'} hospital’s own data.`,
+  groups: 'Test results by subgroup',
+  groupColumns: ['Subgroup', 'Correct', '95% CI'],
+  noGroups: 'The data has no subgroup column, so it is unknown whether the model performs equally well for all patient groups.',
+  noMistakes: 'The model classified every test row correctly.',
   left: ({ left }) =>
     left === null
       ? 'Nothing left this computer.'
       : `${bytes(left.bytes)} left this computer, ${left.isFlower ? 'for a Flower server' : 'encrypted for the study’s server'}. No rows were sent. The approved terms allow only the following:`,
   takenOut: ({ takenOut }) =>
     takenOut === null
-      ? ['The stored data was locked when this page was made, so this is not known here.']
+      ? ['Withdrawals could not be checked, because the stored data was locked when this page was generated.']
       : takenOut.length === 0
-        ? ['Nobody whose rows were used.']
+        ? ['None of the data used has been withdrawn.']
         : takenOut.map(out),
   notProved: ({ isSimulated, server, kind, hiding, left }) => [
-    'That it is right for patients of other places or times: it was tested on rows like those it learned from.',
+    'The model was tested only on data similar to its training data. It may perform worse for patients from other sites or periods.',
     hiding === null
-      ? 'That nothing about a person can be guessed from it. It was trained without differential privacy, and encryption protects only what is sent.'
-      : `That nothing about a person can be guessed from it. Differential privacy (random noise added during training) limits this: an attacker who has the model and guesses whether a given ${hiding.isByPerson === false ? 'row' : 'person'} was in the data is right at most about ${count(attackAccuracyPercent(hiding))} times in 100; a coin is right 50 times (ε ${epsilon(hiding.epsilon)}).${hiding.isByPerson === undefined ? ' If the data has no person key, this applies to each row rather than each person.' : hiding.isByPerson ? '' : ' A person with several rows is less protected.'}`,
+      ? 'The model may reveal information about individual patients. It was trained without differential privacy, and encryption does not prevent this.'
+      : `Differential privacy (random noise added during training) limits, but does not eliminate, what the model reveals about individual patients: an attacker who has the model and guesses whether a given ${hiding.isByPerson === false ? 'row' : 'person'} was in the data is right at most about ${count(attackAccuracyPercent(hiding))} times in 100; a coin is right 50 times (ε ${epsilon(hiding.epsilon)}).${hiding.isByPerson === undefined ? ' If the data has no patient ID, this applies to each row rather than each person.' : hiding.isByPerson ? '' : ' A person with several rows is less protected.'}`,
     ...(isSimulated
       ? [
           kind === 'study'
-            ? 'That the server ran in a genuine enclave: its attestation was simulated.'
-            : 'Anything about hardware, networks or isolation between hospitals: they were simulated.',
+            ? 'The server’s attestation was simulated, so there is no evidence that it ran in a genuine enclave.'
+            : 'The hospitals were simulated. Hardware, networking and isolation between hospitals were not tested.',
         ]
       : server !== null && server.class !== 'hardware'
-        ? ['That the server ran in a genuine enclave: no chip attested it directly.']
+        ? ['The server was not attested directly by hardware, so it is not proven that it ran in a genuine enclave.']
         : []),
-    ...(left?.isFlower === true ? ['Anything about the Flower server: it is not attested.'] : []),
-    ...(kind === 'study' ? ['What the other hospitals’ rows are like.'] : []),
+    ...(left?.isFlower === true ? ['The Flower server is not attested, so its hardware and software were not verified.'] : []),
+    ...(kind === 'study' ? ['This hospital cannot check the other hospitals’ data.'] : []),
   ],
   terms: {
     use: 'Intended use',
-    notFor: 'Not for',
+    notFor: 'Not intended for',
     model: 'Base model',
-    adapter: 'What was trained',
+    adapter: 'Adapter',
     data: 'Data, SHA-256',
-    length: 'Longest text',
-    repeat: 'To repeat it',
-    version: 'Made with',
+    length: 'Maximum text length',
+    repeat: 'Reproducibility',
+    version: 'Created with',
   },
   use: (facts) => specOf(facts.task).words.en.use,
-  notFor: 'Decisions about the care of a patient',
+  notFor: 'Decisions about patient care',
   adapter: ({ adapter, trainedNumbers }) =>
-    `${adapterName(adapter)}${trainedNumbers === null ? '' : `, ${count(trainedNumbers)} numbers`}; the base model stayed as it was`,
-  length: (tokens) => `${count(tokens)} tokens; longer ones lose their end`,
+    `${adapterName(adapter)}${trainedNumbers === null ? '' : `, ${count(trainedNumbers)} trained parameters`}; the base model is unchanged`,
+  length: (tokens) => `${count(tokens)} tokens; longer texts are truncated`,
   repeat: ({ seed }) => `seed ${seed}`,
 };

@@ -33,14 +33,14 @@ export const multiLabel: TaskSpec = {
       name: 'multi-label classification',
       choice: 'Multi-label classification',
       example: 'Any number of labels for each text. Example: the ICD codes of a letter.',
-      learned: (labels) => `To read a text and say for each whether it applies: ${labels}.`,
+      learned: (labels) => `The model learned to assign any number of these labels to a text: ${labels}.`,
     },
     de: {
       ...classification.words.de,
       name: 'Multi-Label-Klassifikation',
       choice: 'Multi-Label-Klassifikation',
       example: 'Beliebig viele Labels je Text. Beispiel: die ICD-Codes eines Arztbriefs.',
-      learned: (labels) => `Einen Text zu lesen und jeweils zu sagen, ob es zutrifft: ${labels}.`,
+      learned: (labels) => `Das Modell hat gelernt, einem Text beliebig viele dieser Labels zuzuordnen: ${labels}.`,
     },
   },
 };

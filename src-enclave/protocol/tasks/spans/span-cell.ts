@@ -57,7 +57,7 @@ export function checkedSpans(cell: string, text: string): Checked {
   const written = writtenSpans(cell);
   if (written === null)
     return {
-      wrong: 'its spans are no JSON list such as [{"start": 0, "end": 6, "label": "Disease"}], or [] for none.',
+      wrong: 'the spans must be a JSON list such as [{"start": 0, "end": 6, "label": "Disease"}], or [] if there are none.',
     };
   const words = wordsIn(text);
   const [starts, ends] = [new Set(words.map(({ start }) => start)), new Set(words.map(({ end }) => end))];
@@ -76,17 +76,17 @@ export function checkedSpans(cell: string, text: string): Checked {
   const remarks = new Set<Remark>();
   const whole: Span[] = [];
   for (const [index, span] of spans.entries()) {
-    const named = `its span from ${written[index]?.start} to ${written[index]?.end}`;
+    const named = `the span from ${written[index]?.start} to ${written[index]?.end}`;
     if (span.start < 0 || span.end > text.length)
       return { wrong: `${named} lies outside the text, which has ${Array.from(text).length} characters.` };
-    if (span.end <= span.start) return { wrong: `${named} does not end behind its start.` };
+    if (span.end <= span.start) return { wrong: `${named} must end after it starts.` };
     if (!isQuoted(span))
       return {
-        wrong: `${named} quotes words that are not at that place. Was the text changed after it was annotated?`,
+        wrong: `${named} quotes words that do not match the text at that position. Was the text changed after it was annotated?`,
       };
     const own = fits(span) ? [span] : words.filter((word) => overlap(word, span));
     const [start, end] = [own[0]?.start, own.at(-1)?.end];
-    if (start === undefined || end === undefined) return { wrong: `${named} holds no word.` };
+    if (start === undefined || end === undefined) return { wrong: `${named} contains no words.` };
     if (start < span.start || end > span.end) remarks.add('spans-within-words');
     whole.push({ start, end, label: span.label });
   }
