@@ -109,7 +109,8 @@ export function withDynamicShapes(
     const centre = ({ shape }: OnnxInitializer) => shape.map((size, axis) => ((large.shape[axis] ?? 0) - size) / 2);
     const small = expectDefined(all[0], 'table');
     const startsOf = [corner, centre].find((way) => isSliceAt(small, large, way(small)));
-    if (startsOf === undefined) throw new TypeError('a table of the graph is not a slice of the table for the longest sequence');
+    if (startsOf === undefined)
+      throw new TypeError('a table of the graph is not a slice of the table for the longest sequence');
     const ends = all.map((table) => startsOf(table).map((start, axis) => start + (table.shape[axis] ?? 0)));
     nodes.push(node('Slice', [constant(large), sizes(all.map(startsOf)), sizes(ends)], name));
     return name;
@@ -117,7 +118,7 @@ export function withDynamicShapes(
   for (const [index, own] of expectDefined(models.at(-1), 'model').nodes.entries()) {
     const twins = models.map((model) => model.nodes[index]);
     if (!twins.every((twin) => isDeepStrictEqual({ ...twin, inputs: [] }, { ...own, inputs: [] })))
-      throw new TypeError('the graph\'s nodes differ between input sizes');
+      throw new TypeError("the graph's nodes differ between input sizes");
     const inputs = own.inputs.map((input, place) => {
       const all = twins.flatMap((twin, model) => known[model]?.get(twin?.inputs[place] ?? '') ?? []);
       const last = all.at(-1);

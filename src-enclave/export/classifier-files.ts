@@ -33,7 +33,9 @@ export function stepsOutsideNetwork(trained: Trained): readonly string[] {
       ? `texts are truncated to ${maxTokens} tokens`
       : `texts longer than ${window} tokens are split into windows`,
     ...(isTokenHead(definition.head)
-      ? ['each word is tokenised separately and tagged at its first token, and an I tag may only follow a tag of the same label']
+      ? [
+          'each word is tokenised separately and tagged at its first token, and an I tag may only follow a tag of the same label',
+        ]
       : []),
     ...(definition.words === null ? [] : ['the logits of the word features are added']),
     ...(decision === null ? [] : ['probabilities are calibrated']),

@@ -144,7 +144,9 @@ function commonCautions({ sidecar }: Trained, precision: Precision): readonly st
         ]
       : []),
     ...(precision === 'q8_0' || precision === 'bf16'
-      ? [`${precision} rounds the weights, which can erase small changes made by the adapter. Test the exported model on your own data.`]
+      ? [
+          `${precision} rounds the weights, which can erase small changes made by the adapter. Test the exported model on your own data.`,
+        ]
       : []),
   ];
 }

@@ -68,8 +68,7 @@ function keysOfJson(checkpoint: Checkpoint, { start }: TrainedTemplate): GgufKey
   const pre = json?.model.byte_fallback
     ? 'default'
     : splittingName(json?.pre_tokenizer, json?.model.ignore_merges ?? false);
-  if (json === undefined || pre === null)
-    throw cannotHold('gguf', 'this model’s tokenizer', 'safetensors');
+  if (json === undefined || pre === null) throw cannotHold('gguf', 'this model’s tokenizer', 'safetensors');
   const { vocab, merges, unk_token: unknown, byte_fallback: isSentencePiece } = json.model;
   const tokens = Array.from({ length: checkpoint.config.vocabSize }, (_, id) => `[PAD${id}]`);
   const types = tokens.map(() => tokenTypes.unused);
@@ -83,7 +82,8 @@ function keysOfJson(checkpoint: Checkpoint, { start }: TrainedTemplate): GgufKey
     if (!/^▁+$/.test(content))
       types[id] = content === unknown ? tokenTypes.unknown : special ? tokenTypes.control : tokenTypes.added;
   }
-  if (new Set(tokens).size < tokens.length) throw cannotHold('gguf', 'a vocabulary with duplicate tokens', 'safetensors');
+  if (new Set(tokens).size < tokens.length)
+    throw cannotHold('gguf', 'a vocabulary with duplicate tokens', 'safetensors');
   const common = { pre, tokens: { strings: tokens }, token_type: { integers: types } };
   if (!isSentencePiece) return { model: 'gpt2', ...common, merges: { strings: merges } };
   // SentencePiece merges the pair with the highest score first, so the result of the earliest merge gets the highest score.

@@ -62,9 +62,15 @@ function largestOf(values: Float32Array, start: number, end: number): number {
 function encoded(values: Float32Array, { name, precision }: StoredTensor): Uint8Array {
   const largest = largestOf(values, 0, values.length);
   if (!Number.isFinite(largest))
-    throw new Failure('adapter-invalid', `With this adapter, the tensor ${name} contains NaN or infinite values. Train the adapter again.`);
+    throw new Failure(
+      'adapter-invalid',
+      `With this adapter, the tensor ${name} contains NaN or infinite values. Train the adapter again.`,
+    );
   if (largest > largestHalf && (precision === 'f16' || precision === 'q8_0'))
-    throw new Failure('option-invalid', `The tensor ${name} has values that are too large for ${precision}. Export the model in f32.`);
+    throw new Failure(
+      'option-invalid',
+      `The tensor ${name} has values that are too large for ${precision}. Export the model in f32.`,
+    );
   switch (precision) {
     case 'f32':
       return bytesOf(values);

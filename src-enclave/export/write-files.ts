@@ -79,11 +79,17 @@ export async function writeFiles(
   } catch (error) {
     for (const path of made) await rm(path, { recursive: true, force: true });
     if (hasCode(error, 'ENOTDIR', 'EEXIST'))
-      throw new Failure('option-invalid', `${basename(parent)} is not a folder. Choose another destination.`, { cause: error });
-    if (hasCode(error, 'EFBIG'))
-      throw new Failure('disk-full', 'A file of the export is too large for this file system, so nothing was saved. Choose another disk.', {
+      throw new Failure('option-invalid', `${basename(parent)} is not a folder. Choose another destination.`, {
         cause: error,
       });
+    if (hasCode(error, 'EFBIG'))
+      throw new Failure(
+        'disk-full',
+        'A file of the export is too large for this file system, so nothing was saved. Choose another disk.',
+        {
+          cause: error,
+        },
+      );
     throw asFailure(error, 'exporting the model, so nothing was saved', 'export the model again');
   }
 }

@@ -2,7 +2,7 @@
 
 import type { OfficeHospital, OfficeRound, OfficeView } from '../protocol/study/office.ts';
 import { reportedLoss } from '../protocol/dp/dp-plan.ts';
-import { plural } from './format.ts';
+import { formatLocalTime, plural } from './format.ts';
 import type { StudyTerms } from '../protocol/study/study.ts';
 import { countLines } from './describe-counts.ts';
 import { pendingCount } from '../protocol/study/counts.ts';
@@ -17,9 +17,11 @@ const states: Readonly<Record<OfficeHospital['state'], string>> = {
 
 function describeHospital({ hospital, state, isAwaited, lastHeard, progress, validates }: OfficeHospital): string {
   return [
-    `  ${hospital}: ${state === 'excused' && isAwaited ? 'excused, but needed' : states[state]}`,
-    ...(validates ? ['validates'] : []),
-    ...(isAwaited ? [validates ? 'the study is waiting for this hospital' : 'the round is waiting for this hospital'] : []),
+    `  ${hospital}: ${state === 'excused' && isAwaited ? 'excused, but required for the minimum' : states[state]}`,
+    ...(validates ? ['validation only'] : []),
+    ...(isAwaited
+      ? [validates ? 'the study is waiting for this hospital' : 'the round is waiting for this hospital']
+      : []),
     ...(progress === null ? [] : [`round ${progress.round}, step ${progress.step} of ${progress.steps}`]),
     ...(lastHeard === null ? [] : [`last seen ${formatLocalTime(lastHeard)}`]),
   ].join(', ');
@@ -52,7 +54,10 @@ export class StudyNews {
     );
     const decision =
       now && terms && before === undefined
-        ? [...countLines(now, terms), 'To start training, run cloister office resume. To cancel the study, run cloister office end.']
+        ? [
+            ...countLines(now, terms),
+            'To start training, run cloister office resume. To cancel the study, run cloister office end.',
+          ]
         : [];
     const news = [...this.#newsOf(view, nowMs), ...decision];
     if (news.length > 0) this.#reportedAtMs = nowMs;
@@ -102,9 +107,15 @@ export function describeView(view: OfficeView): readonly string[] {
       ? []
       : [
           'Refused',
-          ...refusals.slice(0, 20).map(({ at, hospital, reason }) => `  ${at} ${hospital ?? 'somebody'}: ${reason}`),
+          ...refusals
+            .slice(0, 20)
+            .map(
+              ({ at, hospital, reason }) => `  ${formatLocalTime(at)}, ${hospital ?? 'an unknown sender'}: ${reason}`,
+            ),
         ]),
-    ...(policy === null ? [] : [`Policy    version ${policy.version}, valid until ${formatLocalTime(policy.validUntil)}`]),
+    ...(policy === null
+      ? []
+      : [`Policy    version ${policy.version}, valid until ${formatLocalTime(policy.validUntil)}`]),
   ];
 }
 

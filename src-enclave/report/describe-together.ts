@@ -11,7 +11,9 @@ export function describeTrainingMode(
 ): string {
   const line = `${formatDuration(lineSeconds)} at ${formatCount(megabitsPerSecond)} Mbit/s`;
   const computing =
-    stepSeconds === null ? '' : `, plus ${formatDuration(steps * stepSeconds)} of computation on a computer like this one`;
+    stepSeconds === null
+      ? ''
+      : `, plus ${formatDuration(steps * stepSeconds)} of computation on a computer like this one`;
   const cost = `${formatCount(steps)} steps, ${formatBytes(bytesEachWay)} each way per hospital: ${line}${computing}`;
   switch (reason) {
     case 'differ':

@@ -58,7 +58,10 @@ export function viewRun(events: readonly RunEvent[], language: ResultLanguage = 
   for (const event of events) told.apply(event);
   const { startedAt, plan, isResumed, result, test } = told;
   if (startedAt === null || plan === null)
-    throw new Failure('run-invalid', 'The report cannot be created, because the run’s event log has no start event. Run the training again.');
+    throw new Failure(
+      'run-invalid',
+      'The report cannot be created, because the run’s event log has no start event. Run the training again.',
+    );
   const contributions = [...told.contributions.values()]
     .flatMap((ofRound) => [...ofRound.values()])
     .toSorted((a, b) => a.round - b.round);

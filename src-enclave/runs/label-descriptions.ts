@@ -21,7 +21,7 @@ export function meaningsOf(text: string, labels: readonly string[]): Record<stri
       if (labels.includes(label.trim()) && meaning !== '') return [label.trim(), meaning];
       throw new Failure(
         'option-invalid',
-        `--meanings must be LABEL=WHAT IT MEANS with semicolons between them, not “${part.trim()}”; the labels are ${labels.join(', ') || 'not named'}.`,
+        `--meanings must be LABEL=DESCRIPTION pairs separated by semicolons, not “${part.trim()}”. The labels are ${labels.join(', ') || 'not specified'}.`,
       );
     }),
   );
@@ -66,6 +66,6 @@ export async function startRunFromDescriptions(meanings: string, start: Start): 
   if (described !== null) return described;
   throw new Failure(
     'option-invalid',
-    '--meanings sets the initial value of a new classification head. It needs --task classification or multi-label, an encoder with --adapter head (the default with --epsilon), and a description of the label that is to be found.',
+    '--meanings initialises a new classification head. It needs --task classification or multi-label, an encoder with --adapter head (the default with --epsilon), and a description of the positive label.',
   );
 }

@@ -51,7 +51,7 @@ export function namedBaseModel(folder: string): string {
   if (existsSync(join(folder, 'cloister.json'))) return 'minilm-med';
   throw new Failure(
     'adapter-invalid',
-    'The adapter does not say which model it belongs to. Name that one with --model.',
+    'The adapter does not name its base model. Specify the base model with --model.',
   );
 }
 
@@ -87,7 +87,7 @@ export async function openInferenceModel(options: EvaluateChoice): Promise<Infer
     checkpoint.close();
     throw new Failure(
       'model-unsupported',
-      `The model ${checkpoint.name} came without a classifier. Name an adapter that was trained on it with --adapter.`,
+      `The model ${checkpoint.name} has no classification head. Use --adapter to specify an adapter that was trained on this model.`,
     );
   }
   const classifying = new ModelDefinition(checkpoint.config, { kind: 'head' }, published.head);
@@ -105,19 +105,19 @@ export async function openAdapter(
   if (!existsSync(folder))
     throw new Failure(
       'adapter-invalid',
-      `There is no adapter at ${options.adapter}. Give the folder of a run or of an adapter.`,
+      `No adapter was found at ${options.adapter}. Specify a run folder or an adapter folder.`,
     );
   if (existsSync(join(folder, 'study.json')))
     throw new Failure(
       'adapter-invalid',
-      `${options.adapter} holds a study and no adapter: no round is combined yet, or its server keeps the model. Such a one answers no files; ask it one case at a time with cloister ask.`,
+      `${options.adapter} is a study folder without an adapter: either no round is complete yet, or the server keeps the model. A model on the server cannot process files. Query it one text at a time with cloister ask.`,
     );
   const checkpoint = await openNamedModel(options.storeRoot, options.model ?? namedBaseModel(folder), options.weights);
   const loaded = loadAdapter(folder, checkpoint.config, checkpoint.weights);
   if (loaded.sidecar && loaded.sidecar.baseModelSha256 !== checkpoint.sha256()) {
     throw new Failure(
       'adapter-mismatch',
-      `The adapter was trained on weights other than those of ${checkpoint.name}. Give the base model it was trained on with --model.`,
+      `The adapter was trained on different weights from those of ${checkpoint.name}. Specify its original base model with --model.`,
     );
   }
   return { ...loaded, checkpoint: { ...checkpoint, weights: withChangedTensors(checkpoint.weights, loaded.changed) } };

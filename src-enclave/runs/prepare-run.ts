@@ -182,8 +182,8 @@ function expectFolds({ task, headFirst }: Recipe, canHold: boolean): void {
   throw new Failure(
     'option-invalid',
     canHold
-      ? '--folds needs labels, an encoder with a new head, and no learning rate of your own. Leave it out, or change those.'
-      : '--folds is for few rows: these are enough to test on a part of them. Leave it out.',
+      ? '--folds needs labelled data, an encoder with a new classification head, and the default learning rate. Remove --folds, or change those settings.'
+      : '--folds is only for small datasets, and this dataset is large enough for a separate test set. Remove --folds.',
   );
 }
 
@@ -213,13 +213,13 @@ async function prepareWith(
   if (chosen.examples.test.length === 0)
     throw new Failure(
       'data-empty',
-      'The split leaves no test rows, so nothing could be said about the result. Give a split with test rows, or more data.',
+      'The split leaves no test rows, so the model cannot be evaluated. Use a split that has a test set, or add more data.',
     );
   const folds = 'folds' in options ? options.folds : null;
   if (registered !== null && isActivelySampled(registered.card) && folds !== null)
     throw new Failure(
       'option-invalid',
-      `Proposals chose the training rows of ${registered.card.title}, so cross-validation would not test on a random sample. Leave it out, or label all rows.`,
+      `The training rows of ${registered.card.title} were selected by active learning, so cross-validation would not test on a random sample. Turn off cross-validation, or label all rows.`,
     );
   const ofLabels = await unprotectedLabelsNote(options, chosen);
   const isAlone = 'newHead' in options;

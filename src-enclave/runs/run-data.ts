@@ -36,7 +36,11 @@ export async function loadSample(
 
 function sampleFor(task: Task): SampleName {
   const sample = sampleOfTask(task);
-  if (sample === null) throw new Failure('option-invalid', `No sample is for the task ${task}. Name rows with --data.`);
+  if (sample === null)
+    throw new Failure(
+      'option-invalid',
+      `There is no built-in sample for the task ${task}. Specify a file with --data.`,
+    );
   return sample;
 }
 
@@ -61,7 +65,7 @@ type FileChoices = Pick<
 } & { readonly maskStyle?: MaskStyle | undefined };
 
 function splitText(split: DataSplit | null): string {
-  if (split === null) throw new TypeError('a file of the person’s own has a split');
+  if (split === null) throw new TypeError('a data file must have a split');
   return split.kind === 'file'
     ? split.path
     : [split.train, split.validation, split.test].map((share) => (100 * share).toFixed(6)).join('/');
@@ -95,11 +99,11 @@ export async function openChosenData(
   controls: DataControls = {},
 ): Promise<ChosenData> {
   if (choices.dataset === null) return { dataset: await loadChosenData(choices, reading, controls), registered: null };
-  if (open === null) throw new TypeError('a registered dataset was chosen where none can be opened');
+  if (open === null) throw new TypeError('this process cannot open registered datasets');
   const registered = await open({ dataset: choices.dataset, study: expectDefined(choices.study, 'study'), kind });
   const { title, task } = registered.card;
   if (task !== choices.task)
-    throw new Failure('option-invalid', `${title} is for the task ${task}, not for ${choices.task}.`);
+    throw new Failure('option-invalid', `The dataset ${title} is for the task ${task}, not ${choices.task}.`);
   const labels = reading.labels ?? choices.labels ?? undefined;
   return { dataset: withLabels(await registered.read(), labels, reading.study?.labelOf), registered };
 }
@@ -124,7 +128,7 @@ export function withLabels(
     if (number !== -1) return number;
     throw new Failure(
       'label-unknown',
-      `${dataset.name} has answers that are not among those asked for: ${labels.join(', ')}. Say which is which with --map, or import it with these answers.`,
+      `${dataset.name} contains labels other than the expected ones (${labels.join(', ')}). Map them with --map, or import the data with the expected labels.`,
     );
   };
   // In a multi-label task, the caller may request only some of the labels. The others are dropped.
@@ -156,14 +160,14 @@ export async function loadChosenData(
     if (choices.isOfFormerSample === true)
       throw new Failure(
         'sample-gone',
-        `This run began on ${formerSampleFile}, the sample of an earlier version, which no longer comes with Cloister. To go on, add --data with that file (in assets/data of that version, its split file beside it), or start a new run.`,
+        `This run was started on ${formerSampleFile}, a sample that is no longer included with Cloister. To resume, pass that file with --data (it is in assets/data of the earlier version, and its split file must be next to it), or start a new run.`,
       );
     // The labels of the sample pairs are matched by position, whatever names an adapter gives to its two labels.
     const named = choices.task === samples.pairs.task ? undefined : labels;
     return await loadSample(sampleFor(choices.task), { labels: named, isForEvaluation });
   }
   if (choices.text === null)
-    throw new Failure('option-invalid', 'This run began on a sample, not on a file. Leave out --data to continue it.');
+    throw new Failure('option-invalid', 'This run was started on a built-in sample. Remove --data to resume it.');
   const options: DatasetOptions = {
     path: data,
     reading: {

@@ -85,8 +85,8 @@ export function expectCut(cut: number, layers: number): void {
   throw new Failure(
     'option-invalid',
     layers === 1
-      ? 'This model has one layer and cannot be split. Choose a larger one.'
-      : `--cut must be at most ${layers - 1}: this model has ${layers} layers, and at least one is trained behind the cut.`,
+      ? 'This model has only one layer and cannot be split. Choose a larger model.'
+      : `--cut must be at most ${layers - 1}: this model has ${layers} layers, and at least one must be trained.`,
   );
 }
 
@@ -106,7 +106,7 @@ function adapterConfig(options: AdapterChoices, config: ModelConfig, cut: number
       if (cut > 0 && options.projection)
         throw new Failure(
           'option-invalid',
-          '--projection changes the prefixes of all layers at once, also of those in front of the cut. Leave it out.',
+          '--projection trains the prefixes of all layers, including the frozen layers below the cut. Remove --projection.',
         );
       return {
         kind: 'prefix',
@@ -117,14 +117,14 @@ function adapterConfig(options: AdapterChoices, config: ModelConfig, cut: number
       if (cut > 0)
         throw new Failure(
           'option-invalid',
-          '--adapter prompt is trained in front of the first layer, where a split model stays as it is. Choose lora or prefix.',
+          '--adapter prompt trains the input of the first layer, which is frozen in a split model. Use --adapter lora or prefix.',
         );
       return { kind: 'prompt', virtualTokens: options.virtualTokens };
     case 'lora':
       if (cut > 0 && options.targets.includes('embeddings'))
         throw new Failure(
           'option-invalid',
-          '--targets embeddings lies in front of the first layer, where a split model stays as it is. Leave it out.',
+          '--targets embeddings trains the token embeddings, which are frozen in a split model. Remove embeddings from --targets.',
         );
       return {
         kind: 'lora',

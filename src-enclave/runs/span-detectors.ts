@@ -35,7 +35,7 @@ export async function openSpanDetector(adapter: string, storeRoot: string, threa
   if (!findsIdentifiers(adapter))
     throw new Failure(
       'model-unsupported',
-      'This adapter finds no identifiers. Choose one that was trained with --task spans, on labels such as NAME, PLACE or DATE.',
+      'This adapter cannot detect identifiers. Choose an adapter that was trained with --task spans, on labels such as NAME, PLACE or DATE.',
     );
   const computing = { weights: 'stored', engine: 'auto', arithmetic: 'auto' } as const;
   const trained = await openPredictor({ adapter, model: null, storeRoot, threads, ...computing });

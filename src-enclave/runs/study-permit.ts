@@ -60,11 +60,11 @@ export class StudyPermit implements Permit {
     // The local-only model is trained without differential privacy, which a budget forbids.
     if (isCompared) await this.ask({ hasNews: false });
     if (isCompared || isResumed) return;
-    await whileDoing(`making ${folder}`, mkdir(folder, { recursive: true, mode: 0o700 }), 'join again');
+    await whileDoing(`creating ${folder}`, mkdir(folder, { recursive: true, mode: 0o700 }), 'join the study again');
     await whileDoing(
-      `writing in ${folder}`,
+      `writing to ${folder}`,
       writeFileAtomically(join(folder, runNameFile), `${name}\n`, 0o600),
-      'join again',
+      'join the study again',
     );
   }
 

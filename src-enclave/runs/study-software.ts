@@ -31,7 +31,7 @@ const policyIn = async (folder: string, invited: Invited): Promise<Buffer> =>
 async function isApproved(folder: string, policy: Uint8Array): Promise<boolean> {
   const text = await readTextIfThere(join(folder, approvalFile));
   if (text === null) return true;
-  const damaged = `${approvalFile} of this study is damaged. Restore it from a backup.`;
+  const damaged = `This study’s ${approvalFile} is damaged. Restore the file from a backup.`;
   const approved = orFail('study-invalid', damaged, () => softwareSchema.parse(JSON.parse(text)));
   return isWithin(softwareOfPolicy(policy), approved);
 }
@@ -68,8 +68,11 @@ export async function softwareOfStudy(folder: string, invited: Invited): Promise
 export async function approveSoftware(folder: string, invited: Invited, digest: string): Promise<void> {
   const software = softwareOfPolicy(await policyIn(folder, invited));
   if (softwareDigest(software) !== digest)
-    throw new Failure('not-approved', 'The study accepts other software than was shown. Read it again.');
-  await whileDoing('keeping the approval', mkdir(folder, { recursive: true, mode: 0o700 }), 'approve again');
+    throw new Failure(
+      'not-approved',
+      'The study’s list of accepted server software has changed since it was shown. Review the list again.',
+    );
+  await whileDoing('saving the approval', mkdir(folder, { recursive: true, mode: 0o700 }), 'approve again');
   await writeFileAtomically(join(folder, approvalFile), `${JSON.stringify(software, null, 2)}\n`, 0o600);
 }
 
@@ -83,6 +86,6 @@ export async function expectSoftwareApproved(folder: string, policy: string): Pr
   if (isAllowed) return;
   throw new Failure(
     'software-not-approved',
-    'The study office now accepts other software on the server than this hospital approved. Nothing was sent to it. Give the same command again to see it.',
+    'The study office now accepts server software that this hospital has not approved. Nothing was sent to that software. Run the same command again to review the change.',
   );
 }

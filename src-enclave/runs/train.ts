@@ -78,7 +78,7 @@ async function* trainToEnd(
       if (state.watch.restarts === restarts) return trainer;
     } catch (error) {
       if (!(error instanceof Diverged) || error.step === 1 || restarts >= maxRestarts) throw error;
-      yield* restartTraining(context, `The loss was no longer a number at step ${error.step}.`);
+      yield* restartTraining(context, `Training diverged at step ${error.step}: the loss was not a finite number.`);
       await context.journal();
     }
   }
@@ -93,7 +93,7 @@ function watchedTuning(context: RunContext, options: TrainOptions): Tune<RunEven
     const { definition, executor, session, plan, recipe: planned } = context.prepared;
     const recipe = withPasses(planned, plan.data.task, texts.length, isExtended);
     if (recipe.epochs > planned.epochs && context.state.progress === null) {
-      const message = `The linear model leaves much to learn, so fine-tuning takes ${recipe.epochs} epochs.`;
+      const message = `The linear model leaves room for improvement, so fine-tuning will run for ${recipe.epochs} epochs.`;
       yield* context.emit({ kind: 'status', message });
     }
     const cache = new HiddenStates(join(context.folder.path, hiddenStatesFolder), cutLimits(definition, plan.data));
@@ -114,10 +114,10 @@ function watchedTuning(context: RunContext, options: TrainOptions): Tune<RunEven
 }
 
 function whatIsKept({ isTuned, words }: Learned): string {
-  const withWords = words === null ? '' : ', with word counts';
+  const withWords = words === null ? '' : ' with word features';
   return isTuned
-    ? `Kept: the fine-tuned adapter${withWords}.`
-    : `Kept: the linear model${withWords}. The validation set shows no gain from training more than the head.`;
+    ? `The final model is the fine-tuned adapter${withWords}.`
+    : `The final model is the linear model${withWords}. The validation set shows no gain from training more than the classification head.`;
 }
 
 async function* learn(
@@ -153,7 +153,7 @@ export async function* train(
     await prepared.dispose();
     throw new Failure(
       'option-invalid',
-      '--patience needs validation rows to watch. Give a split that has some, for example --split 80/10/10.',
+      '--patience needs a validation set. Use a split that has one, such as --split 80/10/10.',
     );
   }
   const context = await RunContext.open(prepared, options, resumed, { signal, pausePoint, onSign });

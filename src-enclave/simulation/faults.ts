@@ -26,11 +26,11 @@ const falseKinds: Readonly<Partial<Record<FaultName, FalseKind>>> = {
 };
 
 const falseWords: Readonly<Record<FalseKind, string>> = {
-  honest: 'a simulated server, where the policy asks for hardware',
-  'wrong-software': 'a server that runs other software',
-  'other-connection': 'a server that shows evidence of another connection',
-  'altered-evidence': 'a server whose evidence was altered',
-  'wrong-policy': 'a server that goes by another policy',
+  honest: 'a simulated server although the policy requires hardware attestation',
+  'wrong-software': 'a server running unapproved software',
+  'other-connection': 'a server presenting attestation evidence from another connection',
+  'altered-evidence': 'a server with tampered attestation evidence',
+  'wrong-policy': 'a server using a different policy',
 };
 
 export class FaultSchedule implements FaultHooks {
@@ -57,24 +57,24 @@ export class FaultSchedule implements FaultHooks {
     const lastRound = federation.study.terms.rounds;
     strike('kill-hospital', 1, isStep && event.step >= 2, () => {
       federation.process(hospital)?.kill();
-      return `the process of ${hospital} was killed in the middle of its training. It starts again and goes on from its last step.`;
+      return `the process of ${hospital} was killed during training. It restarts and resumes from its last step.`;
     });
     strike('kill-server', 0, event.kind === 'contributed', () => {
       federation.restartServer();
-      return 'the server was killed as a contribution arrived. It starts again with what it had acknowledged; the hospitals connect again.';
+      return 'the server was killed while receiving a contribution. It restarts from its last acknowledged state, and the hospitals reconnect.';
     });
     strike('cut', 2, event.kind === 'announced' && event.round === Math.min(2, lastRound), () => {
       federation.process(hospital)?.cut();
-      return `the connection of ${hospital} was cut. It trains on and connects again.`;
+      return `the connection of ${hospital} was cut. The hospital keeps training and reconnects.`;
     });
     strike('delay', 3, event.kind === 'announced', () => {
       federation.delay(hospital, 300, 6);
-      return `six messages of ${hospital} are held up by 300 ms each.`;
+      return `six messages of ${hospital} are delayed by 300 ms each.`;
     });
     strike('sleep', 3, isStep && event.round === Math.min(2, lastRound), () => {
       const processId = federation.process(hospital)?.processId ?? null;
-      if (processId === null) return `${hospital} had ended already.`;
-      if (process.platform === 'win32') return 'left out, since Windows has no signal that stops a process.';
+      if (processId === null) return `the process of ${hospital} had already exited.`;
+      if (process.platform === 'win32') return 'skipped, because Windows has no signal that suspends a process.';
       process.kill(processId, 'SIGSTOP');
       setTimeout(() => {
         try {
@@ -83,7 +83,7 @@ export class FaultSchedule implements FaultHooks {
           // The process was killed in the meantime.
         }
       }, sleepMs);
-      return `${hospital} sleeps for ${sleepMs / 1000} seconds.`;
+      return `the process of ${hospital} is suspended for ${sleepMs / 1000} seconds.`;
     });
   };
 
@@ -126,8 +126,8 @@ async function refusal(
       () => null,
       (error: unknown) => (error instanceof Failure ? error.message : null),
     );
-    if (reason === null || sent > 0) throw new TypeError(`${hospital} let the fault ${fault} pass`);
-    return `SIMULATED fault ${fault}: ${hospital} met ${falseWords[kind]} and refused it. ${reason}`;
+    if (reason === null || sent > 0) throw new TypeError(`${hospital} did not detect the fault ${fault}`);
+    return `SIMULATED fault ${fault}: ${hospital} reached ${falseWords[kind]}, and rejected it. ${reason}`;
   } finally {
     await server.close();
     remove();

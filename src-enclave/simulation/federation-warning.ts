@@ -16,7 +16,7 @@ export function federationWarning(event: ProblemEvent): Extract<RunEvent, { kind
       return { kind: 'warning', code: event.code, message: `${event.hospital}: ${event.message}` };
     case 'message-refused': {
       const { code, participant, reason } = event;
-      return { kind: 'warning', code, message: `The coordinator refused a message of ${participant}: ${reason}` };
+      return { kind: 'warning', code, message: `The server rejected a message from ${participant}: ${reason}` };
     }
     case 'contribution-stands-out':
       return { kind: 'warning', code: event.kind, message: describeOutlier(event) };

@@ -341,7 +341,7 @@ export class ProcessFederation {
         break;
       case 'states':
         if (event.doing === 'send' && event.done === event.parts && event.totalBytes > 0)
-          this.note(`${hospital} has sent its hidden states, sealed: ${formatBytes(event.totalBytes)}.`);
+          this.note(`${hospital} has sent ${formatBytes(event.totalBytes)} of encrypted hidden states.`);
         break;
       case 'evaluation':
         this.#eventsOf(event.round, hospital).own ??= event;

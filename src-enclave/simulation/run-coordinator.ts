@@ -32,7 +32,7 @@ export function runCoordinator(
   if (saved === null && completed > 0 && hasMemory)
     throw new Failure(
       'run-invalid',
-      'Hospitals of this run have processes. Continue it with cloister simulate --resume.',
+      'This run’s hospitals are separate processes, which cannot be started from here. Resume the run with cloister simulate --resume.',
     );
   const options = {
     participants,

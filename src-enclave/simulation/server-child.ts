@@ -63,7 +63,7 @@ export async function startServerChild(study: SimulatedStudy, socket: string): P
       const error = errorSchema.safeParse(line);
       if (error.success) failed(error.data.message);
     });
-    void ended.then(() => failed('The simulated server ended before it listened. Run the same command with --resume.'));
+    void ended.then(() => failed('The simulated server exited during start-up. Run the same command with --resume.'));
   });
   return {
     stop: async () => await endWith(child, ended, 'SIGTERM'),

@@ -39,7 +39,7 @@ export const splitRounds: RunRounds = async function* (context, { epochs, batch,
     const { sent, texts, states } = yield* computeStates(context, cache, split, batch, hospitals);
     const session = new ModelSession(definition, executor, states);
     for (const [hospital, { bytes }] of sent) {
-      const message = `${hospital} has sent its hidden states, sealed: ${formatBytes(bytes)}.`;
+      const message = `${hospital} has sent ${formatBytes(bytes)} of encrypted hidden states.`;
       yield* context.emit({ kind: 'status', message });
     }
     const noise = plannedNoise(plan, serverParty, folder.path);

@@ -76,7 +76,10 @@ const maxEntries = 16;
 const name = z.string().regex(/^[a-z][A-Za-z0-9]{0,31}$/, 'must be a camelCase name such as bytesOut');
 export const auditIdSchema = z
   .string()
-  .regex(/^[A-Za-z0-9][A-Za-z0-9._:-]{0,149}$/, 'must be an id of at most 150 characters (letters, digits and . _ : -)');
+  .regex(
+    /^[A-Za-z0-9][A-Za-z0-9._:-]{0,149}$/,
+    'must be an id of at most 150 characters (letters, digits and . _ : -)',
+  );
 /** Converts an address or another public name to an audit id: `https://hub.example/models` becomes `hub.example:models`. */
 export function auditName(text: string): string {
   const plain = text.replace(/^[a-z]+:\/\//, '').replaceAll(/[^A-Za-z0-9._-]+/g, ':');

@@ -47,11 +47,18 @@ const judges: Readonly<Record<DuoCode, Judge>> = {
   'DUO:0000006': onlyKinds(biomedical, 'health, medical or biomedical research'),
   'DUO:0000007': ({ research, disease }, value) => {
     if (!research.includes('disease') || research.some((kind) => !biomedical.has(kind)))
-      return conflicts('The data may be used only for research on a specific disease, but the study is not limited to that.');
-    if (value === null) return undecided('The data may be used only for research on a specific disease, but its permitted use does not name the disease.');
+      return conflicts(
+        'The data may be used only for research on a specific disease, but the study is not limited to that.',
+      );
+    if (value === null)
+      return undecided(
+        'The data may be used only for research on a specific disease, but its permitted use does not name the disease.',
+      );
     return isSameWord(value, disease)
       ? fits(`The study is on ${value}.`)
-      : conflicts(`The data may be used only for research on ${value}, but the study is on ${disease ?? 'an unspecified disease'}.`);
+      : conflicts(
+          `The data may be used only for research on ${value}, but the study is on ${disease ?? 'an unspecified disease'}.`,
+        );
   },
   'DUO:0000011': onlyKinds(new Set(['ancestry']), 'population origins or ancestry research'),
   'DUO:0000016': onlyKinds(new Set(['genetic']), 'genetic studies'),
@@ -61,7 +68,9 @@ const judges: Readonly<Record<DuoCode, Judge>> = {
       : fits('The study does not develop general methods.'),
   'DUO:0000018': ({ isCommercial, isForProfit }) =>
     isCommercial || isForProfit
-      ? conflicts('The data is restricted to not-for-profit, non-commercial use, but the study is commercial or for profit.')
+      ? conflicts(
+          'The data is restricted to not-for-profit, non-commercial use, but the study is commercial or for profit.',
+        )
       : fits('The study is neither commercial nor for profit.'),
   'DUO:0000046': ({ isCommercial }) =>
     isCommercial
@@ -69,12 +78,15 @@ const judges: Readonly<Record<DuoCode, Judge>> = {
       : fits('The study is not commercial.'),
   'DUO:0000045': ({ isForProfit }) =>
     isForProfit
-      ? conflicts('The data is restricted to not-for-profit organisations, but the sponsor is a for-profit organisation.')
+      ? conflicts(
+          'The data is restricted to not-for-profit organisations, but the sponsor is a for-profit organisation.',
+        )
       : fits('The sponsor is a not-for-profit organisation.'),
   'DUO:0000012': needsStewardCheck('The data is restricted to specific research'),
   'DUO:0000019': needsStewardCheck('Results must be published'),
   'DUO:0000020': needsStewardCheck('The study must collaborate with the data providers'),
-  'DUO:0000021': () => fits('Ethics approval is required. Cloister requires an approval before a study can use a dataset.'),
+  'DUO:0000021': () =>
+    fits('Ethics approval is required. Cloister requires an approval before a study can use a dataset.'),
   'DUO:0000022': ({ country }, value) => {
     if (value === null || country === null) return undecided('The data may be used only in specific countries.');
     return isSameWord(value, country)

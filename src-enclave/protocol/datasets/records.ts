@@ -12,7 +12,9 @@ const long = z.string().trim().max(4000);
 const date = z.iso.date();
 
 /** A record's id in lower case, such as `nrec-26-0417`. It is chosen by the user or derived from the title. */
-export const recordIdSchema = z.string().regex(/^[a-z0-9][a-z0-9-]{0,62}$/, 'must be lower-case letters, digits and hyphens');
+export const recordIdSchema = z
+  .string()
+  .regex(/^[a-z0-9][a-z0-9-]{0,62}$/, 'must be lower-case letters, digits and hyphens');
 
 /** The name and hash of a record's supporting document. The file itself is not copied. */
 const documentSchema = z.strictObject({ fileName: z.string().max(300), sha256: hash }).nullable();

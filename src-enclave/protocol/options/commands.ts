@@ -24,12 +24,20 @@ const rows = { [dataHeading]: dataOptions, [registeredHeading]: registeredOption
 
 const { epochs, batch, maxTokens, seed, threads } = trainingOptions;
 const { weights, arithmetic } = computeOptions;
-const words = toggle('disable word and character n-gram features, so that predictions use only the base model and adapter', {
-  default: true,
-});
+const words = toggle(
+  'disable word and character n-gram features, so that predictions use only the base model and adapter',
+  {
+    default: true,
+  },
+);
 
 const system = { ...trainingOptions.system, otherwise: 'the prompt used in training' };
-const answers = whole(0, 1_000_000, 'number of test rows for which a generative model generates text, to compute ROUGE', { default: 50 });
+const answers = whole(
+  0,
+  1_000_000,
+  'number of test rows for which a generative model generates text, to compute ROUGE',
+  { default: 50 },
+);
 
 const runFolder = {
   out: text('<dir>', 'output folder for the run', { otherwise: 'a new folder in runs' }),
@@ -50,13 +58,13 @@ export const commandOptions = {
     'Model and adapter:': adapterOptions,
     'Federation:': { ...simulationOptions, ...acceleratorOptions, ...computeOptions },
     'Training:': { ...trainingOptions, words, answers },
-    'People in the data:': { ...privacyOptions, ...descriptionOptions },
+    'Differential privacy:': { ...privacyOptions, ...descriptionOptions },
     'Output:': runFolder,
   },
   train: {
     ...rows,
     'Model and adapter:': adapterOptions,
-    'How it is computed:': { ...shieldingOptions, ...computeOptions },
+    'Computation:': { ...shieldingOptions, ...computeOptions },
     'Training:': {
       ...trainingOptions,
       epochs: {
@@ -65,12 +73,10 @@ export const commandOptions = {
         otherwise:
           '3, or up to 16 for small datasets; 1 to 6 for long texts; 0 if fine-tuning cannot improve on the linear stage',
       },
-      cut: whole(
-        1,
-        1000,
-        'number of lower layers to freeze; their output is computed once instead of in every epoch',
-        { value: '<layers>', otherwise: 'none' },
-      ),
+      cut: whole(1, 1000, 'number of lower layers to freeze; their output is computed once instead of in every epoch', {
+        value: '<layers>',
+        otherwise: 'none',
+      }),
       words,
       answers,
       folds: whole(2, 20, 'evaluate with k-fold cross-validation over all rows', {
@@ -83,13 +89,16 @@ export const commandOptions = {
       }),
       newHead: toggle('train a new classification head even if the model includes one for these labels'),
     },
-    'People in the data:': { ...privacyOptions, ...descriptionOptions },
+    'Differential privacy:': { ...privacyOptions, ...descriptionOptions },
     'Output:': runFolder,
   },
   study: {
-    'The study:': studyOptions,
-    'What is learned:': {
-      like: text('<run>', 'copy the task, labels, model and hyperparameters from this run folder; other flags override them'),
+    'Study:': studyOptions,
+    'Task:': {
+      like: text(
+        '<run>',
+        'copy the task, labels, model and hyperparameters from this run folder; other flags override them',
+      ),
       task: { ...dataOptions.task, default: 'pair' },
       labels: { ...dataOptions.labels, otherwise: 'the labels of the sample data' },
       meanings: text(
@@ -97,52 +106,63 @@ export const commandOptions = {
         'description of each label, shown to hospitals in the terms; with --epsilon, it also initialises the classification head',
       ),
     },
-    'Its server, for one file for each party in the folder send (or later: cloister invite):': {
+    'Server and invitations (written to the folder send, or later with cloister invite):': {
       server: text('<url>', 'URL of the study’s server, such as wss://study.example.org:7443'),
-      policy: text('<file>', 'attestation policy that hospitals check the server against', { otherwise: 'with --simulated, any server is accepted' }),
+      policy: text('<file>', 'attestation policy that hospitals check the server against', {
+        otherwise: 'with --simulated, any server is accepted',
+      }),
       days: whole(1, 36_500, 'number of days within which an invitation must first be used', { default: 14 }),
     },
     'Model and adapter:': adapterOptions,
     'Training:': { ...trainingOptions, words },
-    'People in the data, whom each hospital hides:': privacyOptions,
+    'Differential privacy:': privacyOptions,
   },
   evaluate: {
     ...rows,
-    'What is evaluated:': {
+    'Evaluation:': {
       ...trained,
       ...computeOptions,
       part: choice('<part>', ['test', 'validation', 'all'], 'rows to evaluate on: test, validation or all', {
         default: 'test',
       }),
-      batch: { ...batch, help: 'evaluation batch size', otherwise: '16; generation 8' },
+      batch: { ...batch, help: 'evaluation batch size', otherwise: '16; 8 for generative tasks' },
       maxTokens: { ...maxTokens, help: 'truncate texts to this many tokens', otherwise: 'the limit used in training' },
       system,
       answers,
-      show: whole(1, 50, 'print this many generated responses next to the expected ones, with identifiers redacted', { otherwise: 'none' }),
+      show: whole(1, 50, 'print this many generated responses next to the expected ones, with identifiers redacted', {
+        otherwise: 'none',
+      }),
       seed: { ...seed, help: 'random seed for a split by ratio; use the same seed as in training' },
       threads,
     },
   },
-  answer: { 'Who answers:': { ...trained, system, weights, arithmetic, threads } },
-  generate: { 'Who answers:': { ...trained, system, weights, threads }, 'How:': writingOptions },
+  answer: { 'Model:': { ...trained, system, weights, arithmetic, threads } },
+  generate: { 'Model:': { ...trained, system, weights, threads }, 'Generation:': writingOptions },
   predict: {
-    'Who answers:': { ...trained, system, weights, arithmetic, threads },
-    'New texts:': {
+    'Model:': { ...trained, system, weights, arithmetic, threads },
+    'Input:': {
       ...sourceOptions,
       data: { ...sourceOptions.data, isNeeded: true },
       text: { ...dataOptions.text, isNeeded: true },
       pair: text('<column>', 'column with the second text or the context, if the adapter was trained on two texts'),
       id: text('<column>', 'ID column to copy into the output'),
       label: text('<column>', 'column with the true labels, if any; used to count correct predictions'),
-      maskIdentifiers: toggle('redact identifiers even if the adapter was trained without redaction', { otherwise: 'as in training' }),
+      maskIdentifiers: toggle('redact identifiers even if the adapter was trained without redaction', {
+        otherwise: 'as in training',
+      }),
     },
     'Output:': {
       out: text('<file>', 'output file for the predictions: CSV, or an Excel workbook if the name ends in .xlsx', {
         isNeeded: true,
       }),
-      language: choice('<code>', ['en', 'de'], 'language of the column headers: en, or de (CSV with semicolons and decimal commas)', {
-        default: 'en',
-      }),
+      language: choice(
+        '<code>',
+        ['en', 'de'],
+        'language of the column headers: en, or de (CSV with semicolons and decimal commas)',
+        {
+          default: 'en',
+        },
+      ),
       resume: toggle('resume an interrupted prediction; the output is identical to an uninterrupted one'),
       overwrite: toggle('replace an existing output file once the new one is complete'),
     },

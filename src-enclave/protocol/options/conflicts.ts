@@ -107,7 +107,10 @@ function conflictsOf(choices: Choices): readonly Conflict[] {
     ['delta', !hasNoise && delta !== null && 'needs --epsilon'],
     [
       'meanings',
-      !isStudy && !hasNoise && choices.meanings !== null && 'needs --epsilon: label descriptions are used only with differential privacy',
+      !isStudy &&
+        !hasNoise &&
+        choices.meanings !== null &&
+        'needs --epsilon: label descriptions are used only with differential privacy',
     ],
     [
       'meanings',
@@ -122,7 +125,12 @@ function conflictsOf(choices: Choices): readonly Conflict[] {
         choices.batch !== null &&
         `cannot be combined with --epsilon ${isSplit ? `and ${flag}` : 'in synchronous training'}: each step samples a fixed fraction of all patients, and their number is not disclosed`,
     ],
-    ['aggregate', sharesNoise && aggregate?.mostRows !== undefined && 'cannot include most-rows with --epsilon in synchronous training'],
+    [
+      'aggregate',
+      sharesNoise &&
+        aggregate?.mostRows !== undefined &&
+        'cannot include most-rows with --epsilon in synchronous training',
+    ],
     [
       'epsilon',
       hasNoise &&
@@ -135,7 +143,12 @@ function conflictsOf(choices: Choices): readonly Conflict[] {
         (choices.folds ?? null) !== null &&
         'cannot be combined with --epsilon: each fold would spend the privacy budget of the same patients again',
     ],
-    ['patience', hasNoise && patience > 0 && 'cannot be combined with --epsilon: the stopping point could reveal information about individual patients'],
+    [
+      'patience',
+      hasNoise &&
+        patience > 0 &&
+        'cannot be combined with --epsilon: the stopping point could reveal information about individual patients',
+    ],
   ];
 }
 

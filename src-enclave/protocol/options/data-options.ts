@@ -55,10 +55,12 @@ export function checkData(
   }
   if (options.labels?.length === 1 && specOf(options.task).target.kind === 'class')
     complain('labels', 'must be at least two different labels, separated by commas');
-  if (options.labelTable !== null && !hasLabelSets(options.task))
-    complain('labelTable', 'needs --task multi-label');
+  if (options.labelTable !== null && !hasLabelSets(options.task)) complain('labelTable', 'needs --task multi-label');
   if ((options.labelTable === null) !== (options.join === null))
-    complain('join', 'and --label-table must be used together: --label-table is the second table, and --join is the ID column that both tables share');
+    complain(
+      'join',
+      'and --label-table must be used together: --label-table is the second table, and --join is the ID column that both tables share',
+    );
   for (const field of specOf(options.task).columns)
     if (options[field] === null && specOf(options.task).usualColumns?.[field] === undefined)
       complain(field, `is required for the task ${options.task}. Specify the name of the column`);

@@ -5,8 +5,13 @@ import { choice, parsed, real, text, toggle, whole } from './option.ts';
 import { taskList } from '../tasks/index.ts';
 
 export const sourceOptions = {
-  data: text('<file>', 'input data: a table (CSV, Excel, OpenDocument, JSON, Parquet), a FHIR or OMOP export, or a folder of letters'),
-  encoding: parsed('<name>', 'encoding', 'text encoding of the file, such as windows-1252', { otherwise: 'detected automatically' }),
+  data: text(
+    '<file>',
+    'input data: a table (CSV, Excel, OpenDocument, JSON, Parquet), a FHIR or OMOP export, or a folder of letters',
+  ),
+  encoding: parsed('<name>', 'encoding', 'text encoding of the file, such as windows-1252', {
+    otherwise: 'detected automatically',
+  }),
   sheet: text('<name>', 'worksheet to read, or all to read every sheet with the same columns', {
     otherwise: 'the first sheet that contains a table',
   }),
@@ -27,14 +32,19 @@ export const dataOptions = {
   labelTable: text('<file>', 'second table that contains the --label column (multi-label only)'),
   join: text('<column>', 'ID column shared by --data and --label-table; if the names differ, DATA_COLUMN=LABEL_COLUMN'),
   answer: text('<column>', 'column with the target response (--task generation or chat)'),
-  person: text('<column>', 'column with the patient ID, used to keep each patient out of either the training set or the test set'),
+  person: text(
+    '<column>',
+    'column with the patient ID, so that no patient appears in both the training set and the test set',
+  ),
   split: parsed(
     '<file|ratio>',
     'split',
     'data split: a JSON file {"train":[…],"val":[…],"test":[…]} of zero-based row numbers, or a ratio such as 0.8 or 80/10/10',
     { otherwise: '80/10/10' },
   ),
-  labels: parsed('<a,b,…>', 'labels', 'comma-separated list of the labels, in order', { otherwise: 'inferred from the data' }),
+  labels: parsed('<a,b,…>', 'labels', 'comma-separated list of the labels, in order', {
+    otherwise: 'inferred from the data',
+  }),
   ignoreCase: toggle('treat labels that differ only in case as the same label'),
   maskIdentifiers: toggle('redact detected identifiers, such as names, dates and ID numbers, before training'),
   mostRows: whole(1, 100_000_000, 'use a random sample of at most this many rows', { otherwise: 'all' }),
@@ -49,12 +59,21 @@ const ofLora = { recorded: 'always', adapters: ['lora'] } as const;
 const inForm = { form: { min: 1, max: 256 } };
 
 export const adapterOptions = {
-  model: text('<name|path>', 'base model: a name in the model store, a model folder or a GGUF file', { default: 'minilm-med' }),
-  from: text('<dir>', 'continue training from this adapter or run, using its base model and adapter configuration', { recorded: 'apart' }),
-  adapter: choice('<kind>', ['lora', 'prefix', 'prompt', 'head'], 'adapter type: lora, prefix (P-tuning v2), prompt (prompt tuning) or head (classification head only)', {
-    default: 'lora',
-    recorded: 'always',
+  model: text('<name|path>', 'base model: a name in the model store, a model folder or a GGUF file', {
+    default: 'minilm-med',
   }),
+  from: text('<dir>', 'continue training from this adapter or run, using its base model and adapter configuration', {
+    recorded: 'apart',
+  }),
+  adapter: choice(
+    '<kind>',
+    ['lora', 'prefix', 'prompt', 'head'],
+    'adapter type: lora, prefix (P-tuning v2), prompt (prompt tuning) or head (classification head only)',
+    {
+      default: 'lora',
+      recorded: 'always',
+    },
+  ),
   rank: whole(1, 1024, 'LoRA rank', { default: 8, ...ofLora, ...inForm }),
   alpha: real(1e-3, 65_536, 'LoRA scaling parameter alpha', { otherwise: '2 x rank', ...ofLora }),
   dropout: real(0, 0.9, 'dropout probability for the LoRA layers', { default: 0.05, isShare: true, ...ofLora }),
@@ -64,20 +83,34 @@ export const adapterOptions = {
     ...ofLora,
   }),
   rslora: toggle('use rank-stabilised LoRA (rsLoRA), which scales by alpha / sqrt(rank)', ofLora),
-  dora: toggle('use DoRA, which trains the magnitude and direction of the weights separately', { recorded: 'if-chosen' }),
+  dora: toggle('use DoRA, which trains the magnitude and direction of the weights separately', {
+    recorded: 'if-chosen',
+  }),
   biases: toggle('also train the biases of the target layers', { recorded: 'if-chosen' }),
-  virtualTokens: whole(1, 512, 'number of virtual tokens in a prefix or prompt', { default: 16, recorded: 'always', ...inForm }),
-  projection: toggle('reparameterise the prefix with a small MLP during training', { recorded: 'always', adapters: ['prefix'] }),
+  virtualTokens: whole(1, 512, 'number of virtual tokens in a prefix or prompt', {
+    default: 16,
+    recorded: 'always',
+    ...inForm,
+  }),
+  projection: toggle('reparameterise the prefix with a small MLP during training', {
+    recorded: 'always',
+    adapters: ['prefix'],
+  }),
   spf: real(0.001, 1, 'also train this fraction of the base model’s attention heads and feed-forward rows (SPF)', {
     value: '<ratio>',
     otherwise: 'none',
     recorded: 'apart',
     isShare: true,
   }),
-  spfRanking: choice('<how>', ['separate', 'joint'], 'how SPF ranks the query, key and value heads: separate or joint', {
-    default: 'separate',
-    recorded: 'apart',
-  }),
+  spfRanking: choice(
+    '<how>',
+    ['separate', 'joint'],
+    'how SPF ranks the query, key and value heads: separate or joint',
+    {
+      default: 'separate',
+      recorded: 'apart',
+    },
+  ),
 };
 
 export const trainingOptions = {
@@ -114,7 +147,9 @@ export const trainingOptions = {
   maxTokens: whole(8, 65_536, 'truncate texts to this many tokens; the result reports the truncation', {
     otherwise: 'no truncation',
   }),
-  system: text('<prompt>', 'system prompt for questions, and for conversations that do not have one', { recorded: 'apart' }),
+  system: text('<prompt>', 'system prompt for questions, and for conversations that do not have one', {
+    recorded: 'apart',
+  }),
   seed: whole(0, 4_294_967_295, 'random seed', { default: 1, recorded: 'always' }),
   threads: whole(1, 256, 'number of CPU threads', { otherwise: 'all cores, at most 8' }),
 };
@@ -127,7 +162,9 @@ export const privacyOptions = {
     'train with differential privacy (DP-SGD) at this ε; smaller values give more privacy and lower accuracy (docs/privacy.md)',
     { otherwise: 'no differential privacy' },
   ),
-  delta: real(1e-12, 0.1, 'δ of differential privacy: the probability with which the ε guarantee may fail', { otherwise: '0.00001, or less for large datasets' }),
+  delta: real(1e-12, 0.1, 'δ of differential privacy: the probability with which the ε guarantee may fail', {
+    otherwise: '0.00001, or less for large datasets',
+  }),
 };
 
 export const descriptionOptions = {
@@ -174,7 +211,9 @@ export const acceleratorOptions = {
 };
 
 export const shieldingOptions = {
-  shielded: toggle('offload the frozen layers to an accelerator process, whose inputs are encrypted with one-time pads'),
+  shielded: toggle(
+    'offload the frozen layers to an accelerator process, whose inputs are encrypted with one-time pads',
+  ),
   ...acceleratorOptions,
 };
 
@@ -203,7 +242,12 @@ export const federationOptions = {
     'format in which split training sends hidden states: fp32, fp16 or int8',
     { default: 'fp16' },
   ),
-  noise: real(0, 100, 'Gaussian noise added to hidden states in split training, as a multiple of their standard deviation', { value: '<share>', default: 0 }),
+  noise: real(
+    0,
+    100,
+    'Gaussian noise added to hidden states in split training, as a multiple of their standard deviation',
+    { value: '<share>', default: 0 },
+  ),
 };
 
 export const simulationOptions = {
@@ -233,15 +277,22 @@ export const simulationOptions = {
     'faults to inject: all, or a list of kill-hospital, kill-server, cut, delay, sleep and the kinds of invalid attestation evidence',
     { default: [], otherwise: 'none' },
   ),
-  budget: real(1, 1e6, 'time budget; reduces the number of rounds to fit, but not below 2, and is ignored with --epsilon', {
-    value: '<seconds>',
-    otherwise: 'no limit',
-  }),
+  budget: real(
+    1,
+    1e6,
+    'time budget; reduces the number of rounds to fit, but not below 2, and is ignored with --epsilon',
+    {
+      value: '<seconds>',
+      otherwise: 'no limit',
+    },
+  ),
 };
 
 export const studyOptions = {
   title: text('<text>', 'title of the study', { isNeeded: true }),
-  office: text('<text>', 'name of the study office, which runs the study and signs its invitations', { isNeeded: true }),
+  office: text('<text>', 'name of the study office, which runs the study and signs its invitations', {
+    isNeeded: true,
+  }),
   purpose: text('<text>', 'purpose of the study, shown to hospitals in the terms', { isNeeded: true }),
   hospitals: text('<a,b,…>', 'comma-separated names of the hospitals to invite', { isNeeded: true }),
   cut: whole(1, 1000, 'use split training: hospitals compute this many lower layers, and the server trains the rest', {
@@ -251,19 +302,29 @@ export const studyOptions = {
   ...federationOptions,
   together: {
     ...federationOptions.together,
-    otherwise: 'steps; rounds with --rounds, --epochs, --deadline, --aggregate or one-time pads, or on a slow connection',
+    otherwise:
+      'steps; rounds with --rounds, --epochs, --deadline, --aggregate or one-time pads, or on a slow connection',
   },
-  keepModel: toggle('in split training, keep the adapter on the server, which serves predictions instead of sending it; the operator can read it unless the state disk is encrypted'),
+  keepModel: toggle(
+    'in split training, keep the adapter on the server, which serves predictions instead of sending it; the operator can read it unless the state disk is encrypted',
+  ),
   secureAggregation: toggle(
     'use secure aggregation, so that the server sees only the total of all hospitals’ updates; same as --aggregate secure. Trains in rounds unless you pass --together steps',
   ),
   minimum: whole(1, 10_000, 'minimum number of hospitals that must contribute for a round to end at its deadline', {
     otherwise: '2; 3 with --secure-aggregation',
   }),
-  deadline: parsed('<seconds>', 'deadline', 'how long a round or step waits for missing hospitals, or none to wait indefinitely; selects rounds unless you pass --together steps', {
-    otherwise: '1 day per round; 10 minutes per step, but 3 days for the first step; none with --cut',
-  }),
-  feasibility: toggle('count rows and labels across hospitals with secure aggregation first; training waits for cloister office resume'),
+  deadline: parsed(
+    '<seconds>',
+    'deadline',
+    'how long a round or step waits for missing hospitals, or none to wait indefinitely; selects rounds unless you pass --together steps',
+    {
+      otherwise: '1 day per round; 10 minutes per step, but 3 days for the first step; none with --cut',
+    },
+  ),
+  feasibility: toggle(
+    'count rows and labels across hospitals with secure aggregation first; training waits for cloister office resume',
+  ),
   results: choice(
     '<how>',
     ['pooled', 'by-hospital'],
@@ -275,7 +336,9 @@ export const studyOptions = {
   validate: text('<adapter>', 'run a validation study without training, in which all hospitals evaluate this adapter'),
   closed: toggle('prevent the study office from adding hospitals later'),
   attestedHospitals: toggle('admit only hospitals that pass attestation with the measured image (docs/server.md)'),
-  channel: choice('<mode>', ['keystream', 'pad'], 'encryption of the connection: keystream, or pad for one-time pads', { default: 'keystream' }),
+  channel: choice('<mode>', ['keystream', 'pad'], 'encryption of the connection: keystream, or pad for one-time pads', {
+    default: 'keystream',
+  }),
   licence: text('<text>', 'licence of the model', { otherwise: 'Apache-2.0 for the built-in model' }),
   simulated: toggle('use simulated attestation, which does not verify the server; for testing only'),
   flower: text('<fab>', 'run the study on a Flower SuperLink with this Flower app bundle (docs/flower.md)'),
@@ -283,8 +346,14 @@ export const studyOptions = {
 
 export const writingOptions = {
   maxNewTokens: whole(4, 4096, 'maximum number of tokens to generate, not counting the prompt', { default: 256 }),
-  temperature: real(0, 5, 'sampling temperature; 0 is greedy decoding, and higher values give more varied text', { value: '<t>', default: 0 }),
-  topP: real(0.001, 1, 'nucleus sampling: sample from the most likely tokens whose probabilities add up to p', { value: '<p>', default: 1 }),
+  temperature: real(0, 5, 'sampling temperature; 0 is greedy decoding, and higher values give more varied text', {
+    value: '<t>',
+    default: 0,
+  }),
+  topP: real(0.001, 1, 'nucleus sampling: sample from the most likely tokens whose probabilities add up to p', {
+    value: '<p>',
+    default: 1,
+  }),
   seed: { ...trainingOptions.seed, help: 'random seed for sampling' },
 };
 

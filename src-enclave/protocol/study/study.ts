@@ -143,7 +143,10 @@ export const termsSchema = z
     adapterBytes: z.int().positive(),
   })
   .refine((terms) => new Set(terms.hospitals).size === terms.hospitals.length, 'hospital names must be unique')
-  .refine((terms) => terms.minimumHospitals <= terms.hospitals.length, 'minimumHospitals exceeds the number of hospitals')
+  .refine(
+    (terms) => terms.minimumHospitals <= terms.hospitals.length,
+    'minimumHospitals exceeds the number of hospitals',
+  )
   .refine(
     ({ isSimulated, hospitals, minimumHospitals }) => isSimulated || hospitals.length === 1 || minimumHospitals > 1,
     'minimumHospitals must be at least 2, or a single hospital’s update would reach the others unaggregated',
@@ -171,7 +174,10 @@ export const termsSchema = z
       !steps?.linear || (steps.head !== undefined && !recipe.privacy && (rounds === 1 || !steps.linear.isFinal)),
     'a linear stage needs training steps for the head, no differential privacy, and a single round if no fine-tuning follows',
   )
-  .refine(({ recipe, rounds }) => (recipe.dpSgd?.steps ?? 0) % rounds === 0, 'the number of DP-SGD steps must be divisible by the number of rounds')
+  .refine(
+    ({ recipe, rounds }) => (recipe.dpSgd?.steps ?? 0) % rounds === 0,
+    'the number of DP-SGD steps must be divisible by the number of rounds',
+  )
   .refine(
     ({ recipe: { split, privacy, dpSgd, headFirst } }) => !split || !privacy || (dpSgd !== undefined && !headFirst),
     'split training with differential privacy needs dpSgd and cannot use headFirst',

@@ -62,7 +62,8 @@ const refusals = {
   split: (task) => `Split training does not support the task ${task}. Use federated training instead.`,
   'system-prompt': (task) => `The task ${task} does not support --system. Remove that option.`,
   folds: (task) => `The task ${task} does not support --folds. Remove that option.`,
-  mistakes: (task) => `Misclassified rows can be listed only for models that predict one label per row, not for the task ${task}.`,
+  mistakes: (task) =>
+    `Misclassified rows can be listed only for models that predict one label per row, not for the task ${task}.`,
 } satisfies Partial<Record<Feature, (task: Task) => string>>;
 
 /** Checks that a task supports a feature. @throws Failure option-invalid. */

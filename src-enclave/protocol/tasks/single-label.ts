@@ -47,7 +47,10 @@ export const classification: TaskSpec = {
 
 const ofTwo = {
   en: { learned: (labels: string) => `The model learned to classify a pair of texts as ${labels}.`, use: use.en },
-  de: { learned: (labels: string) => `Das Modell hat gelernt, ein Textpaar als ${labels} zu klassifizieren.`, use: use.de },
+  de: {
+    learned: (labels: string) => `Das Modell hat gelernt, ein Textpaar als ${labels} zu klassifizieren.`,
+    use: use.de,
+  },
 };
 
 export const pair: TaskSpec = {

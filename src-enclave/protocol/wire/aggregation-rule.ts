@@ -85,7 +85,8 @@ export function aggregationProblem(aggregation: Aggregation, setting: Aggregatio
   const { secure: _secure, ...unmasked } = aggregation;
   if (setting.isInSteps && needsRounds(unmasked))
     return 'needs training in rounds: synchronous training always averages the hospitals’ gradients';
-  if (isOfLora && (setting.adapter !== 'lora' || setting.hasDora)) return 'includes a method that needs LoRA without DoRA';
+  if (isOfLora && (setting.adapter !== 'lora' || setting.hasDora))
+    return 'includes a method that needs LoRA without DoRA';
   if (rule === 'lora-product' && factors !== undefined)
     return 'cannot combine lora-product with ffa-lora or rolora: each of them already makes the average exact';
   if (adjustsLosses === true && !setting.hasLabels) return 'can include adjusted only for tasks with one label per row';
@@ -198,6 +199,9 @@ export const aggregationText = z.string().transform((text, context): Aggregation
     ...parsed,
   });
   if (!checked.success)
-    return refuse(context, 'has a parameter that is invalid for its method. Valid examples are krum:1 and fedadam:0.01');
+    return refuse(
+      context,
+      'has a parameter that is invalid for its method. Valid examples are krum:1 and fedadam:0.01',
+    );
   return checked.data;
 });

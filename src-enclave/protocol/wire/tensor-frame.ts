@@ -130,7 +130,8 @@ function splitFrame(bytes: Uint8Array): Header & { readonly payload: Uint8Array 
     throw new FrameError('too-large', `a frame of ${bytes.length} bytes exceeds the size limit`);
   if (bytes.length < lengthBytes) throw new FrameError('too-short', `a frame of ${bytes.length} bytes is too short`);
   const headerBytes = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength).getUint32(0, true);
-  if (headerBytes > largestHeaderBytes) throw new FrameError('too-large', 'the declared header length exceeds the size limit');
+  if (headerBytes > largestHeaderBytes)
+    throw new FrameError('too-large', 'the declared header length exceeds the size limit');
   const payloadStart = lengthBytes + headerBytes;
   if (payloadStart > bytes.length) throw new FrameError('too-short', 'the header is longer than the frame');
   const header = parseHeader(bytes.subarray(lengthBytes, payloadStart));
@@ -176,7 +177,10 @@ function readTensors(described: NonNullable<Header['tensors']>, payload: Uint8Ar
   );
   // This also rejects a shape whose product overflows or is rounded: it is not a safe integer, or does not match the payload.
   if (!counts.every(Number.isSafeInteger) || payloadBytes !== payload.length)
-    throw new FrameError('payload-length', `the payload of ${payload.length} bytes does not match the tensor shapes in the header`);
+    throw new FrameError(
+      'payload-length',
+      `the payload of ${payload.length} bytes does not match the tensor shapes in the header`,
+    );
   const tensors = new Map<string, NamedTensor>();
   let offset = 0;
   for (const [index, { name, shape, exponent }] of described.entries()) {

@@ -114,8 +114,8 @@ export const de: ReportWords = {
     all: 'Alle',
     model: 'Modell',
     training: 'Training',
-    heldOut: 'Validierung',
-    heldOutRows: 'Validierungsdatensatz',
+    heldOut: 'Hold-out',
+    heldOutRows: 'Hold-out-Daten',
     round: 'Runde',
     step: 'Schritt',
     columns: { round: 'Runde', step: 'Schritt', model: 'Modell', where: 'Standort', steps: 'Schritte' },
@@ -138,7 +138,7 @@ export const de: ReportWords = {
     lossCourse: (start, ends) => `Der Verlust beginnt im Training bei etwa ${start}. Am Ende: ${ends}.`,
     lossHelp: 'Trainingsverlust je Schritt',
     smoothed: (steps) => `, gemittelt über ${count(steps)} Schritte`,
-    thickHeldOut: '; die dicke Linie ist der Validierungsverlust.',
+    thickHeldOut: '; die dicke Linie ist der Verlust auf nicht zum Training genutzten Daten.',
     thickMean: '; die dicke Linie ist der Mittelwert.',
   },
   hospitals: {
@@ -152,12 +152,14 @@ export const de: ReportWords = {
     accuracy: 'Genauigkeit',
     perplexity: 'Perplexität',
     comparison: 'Föderiertes vs. nur lokales Training',
-    comparisonHelp: (name) => `${name} im Testdatensatz. Bei nur lokalem Training zeigt „Alle Krankenhäuser“ den Mittelwert.`,
+    comparisonHelp: (name) =>
+      `${name} im Testdatensatz. Bei nur lokalem Training zeigt „Alle Krankenhäuser“ den Mittelwert.`,
     lower: ' Niedriger ist besser.',
     besideNoise: ' Nur das föderierte Modell wurde mit Differential Privacy trainiert.',
     hospital: 'Krankenhaus',
     labels: 'Label-Verteilung je Krankenhaus',
-    labelsHelp: 'Anteil jedes Labels an den Trainingsbeispielen eines Krankenhauses. Die Zahl nennt alle seine Beispiele.',
+    labelsHelp:
+      'Anteil jedes Labels an den Trainingsbeispielen eines Krankenhauses. Die Zahl nennt alle seine Beispiele.',
     examples: 'Trainingsbeispiele',
     title: 'Krankenhäuser',
     rounds: 'Runden',
@@ -193,7 +195,8 @@ export const de: ReportWords = {
     perHospital: 'Datenübertragung je Runde und Krankenhaus',
     wentBoth: (up, down) => `Die Krankenhäuser haben ${bytes(up)} an den Server gesendet und ${bytes(down)} empfangen.`,
     help: {
-      adapters: (up, down) => `Es wurden nur Adapter übertragen. Die Krankenhäuser haben ${bytes(up)} gesendet und ${bytes(down)} empfangen.`,
+      adapters: (up, down) =>
+        `Es wurden nur Adapter übertragen. Die Krankenhäuser haben ${bytes(up)} gesendet und ${bytes(down)} empfangen.`,
       gradients: (up, down) =>
         `Die Krankenhäuser haben ${bytes(up)} an Gradienten gesendet und ${bytes(down)} an Adapter-Updates empfangen.`,
       states: (up, down) =>

@@ -92,7 +92,8 @@ export const en = {
     pooled: 'Centralised training',
     together: (value: string) => `federated: ${value}`,
     /** `difference` is the centralised model's score minus the federated model's. */
-    besideTogether: (difference: number) => `${points(difference)} ${difference < 0 ? 'below' : 'above'} the federated model`,
+    besideTogether: (difference: number) =>
+      `${points(difference)} ${difference < 0 ? 'below' : 'above'} the federated model`,
     loss: 'Test loss',
     lossNote: 'mean, in nats',
     sent: 'Sent by hospitals',
@@ -112,8 +113,8 @@ export const en = {
     all: 'All',
     model: 'Model',
     training: 'Training',
-    heldOut: 'Validation',
-    heldOutRows: 'Validation set',
+    heldOut: 'Held-out',
+    heldOutRows: 'Held-out data',
     round: 'round',
     step: 'step',
     columns: { round: 'Round', step: 'Step', model: 'Model', where: 'Site', steps: 'Steps' },
@@ -141,7 +142,7 @@ export const en = {
     lossCourse: (start: string, ends: string) => `Training loss starts near ${start}. At the end: ${ends}.`,
     lossHelp: 'Training loss at each step',
     smoothed: (steps: number) => `, averaged over ${count(steps)} steps`,
-    thickHeldOut: '; the thick line is the validation loss.',
+    thickHeldOut: '; the thick line is the loss on held-out data.',
     thickMean: '; the thick line is the overall mean.',
   },
   hospitals: {
@@ -179,8 +180,8 @@ export const en = {
     right: 'Precision (PPV)',
     caption: 'Rows show true labels and columns show predicted labels',
     untested: (labels: readonly string[]) => {
-      const it = labels.length === 1 ? 'that label' : 'those labels';
-      return `No test row has ${someOf(labels)}, so the sensitivity for ${it} is unknown.`;
+      const which = labels.length === 1 ? 'that label' : 'those labels';
+      return `No test row has ${someOf(labels)}, so the sensitivity for ${which} is unknown.`;
     },
     truth: 'True label',
     predicted: 'Predicted',
@@ -191,8 +192,7 @@ export const en = {
     bytes: 'Data transfer',
     perRound: 'Data transfer per round',
     perHospital: 'Data transfer per round and hospital',
-    wentBoth: (up: number, down: number) =>
-      `Hospitals sent ${bytes(up)} to the server and received ${bytes(down)}.`,
+    wentBoth: (up: number, down: number) => `Hospitals sent ${bytes(up)} to the server and received ${bytes(down)}.`,
     help: {
       adapters: (up: number, down: number) =>
         `Only adapters were exchanged. Hospitals sent ${bytes(up)} and received ${bytes(down)}.`,
@@ -211,7 +211,8 @@ export const en = {
     time: 'Duration',
     timeOf: 'Duration of each round',
     timeline: 'Round timeline',
-    timelineHelp: 'Each hospital’s training time per round. Overhead covers start-up, transfer, checks and aggregation.',
+    timelineHelp:
+      'Each hospital’s training time per round. Overhead covers start-up, transfer, checks and aggregation.',
     timelineHelpServer: 'Duration of each training round on the server.',
     rest: 'Overhead',
     server: 'Server',

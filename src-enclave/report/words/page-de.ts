@@ -70,7 +70,8 @@ export const de: PageWords = {
     `Für ${list(hospitals)} ist das föderierte Modell schlechter als ein Modell, das ${hospitals.length === 1 ? 'dieses Krankenhaus' : 'jedes dieser Krankenhäuser'} nur mit eigenen Daten trainiert.`,
   groups: 'Testergebnisse nach Subgruppe',
   groupColumns: ['Subgruppe', 'Richtig', '95-%-KI'],
-  noGroups: 'Die Daten haben keine Spalte für Subgruppen. Daher ist unbekannt, ob das Modell für alle Patientengruppen gleich gut ist.',
+  noGroups:
+    'Die Daten haben keine Spalte für Subgruppen. Daher ist unbekannt, ob das Modell für alle Patientengruppen gleich gut ist.',
   noMistakes: 'Das Modell hat alle Testzeilen richtig klassifiziert.',
   left: ({ left }) =>
     left === null
@@ -78,7 +79,9 @@ export const de: PageWords = {
       : `${bytes(left.bytes)} haben diesen Computer verlassen, ${left.isFlower ? 'an einen Flower-Server' : 'verschlüsselt für den Server der Studie'}. Zeilen wurden nicht gesendet. Die genehmigten Bedingungen erlauben nur Folgendes:`,
   takenOut: ({ takenOut }) =>
     takenOut === null
-      ? ['Widerrufe konnten nicht geprüft werden, weil die gespeicherten Daten beim Erstellen dieser Seite gesperrt waren.']
+      ? [
+          'Widerrufe konnten nicht geprüft werden, weil die gespeicherten Daten beim Erstellen dieser Seite gesperrt waren.',
+        ]
       : takenOut.length === 0
         ? ['Für die verwendeten Daten liegt kein Widerruf vor.']
         : takenOut.map(out),
@@ -94,9 +97,13 @@ export const de: PageWords = {
             : 'Die Krankenhäuser waren simuliert. Hardware, Netzwerke und die Isolation der Krankenhäuser wurden nicht geprüft.',
         ]
       : server !== null && server.class !== 'hardware'
-        ? ['Der Server wurde nicht direkt durch Hardware attestiert. Es ist nicht nachgewiesen, dass er in einer echten Enklave lief.']
+        ? [
+            'Der Server wurde nicht direkt durch Hardware attestiert. Es ist nicht nachgewiesen, dass er in einer echten Enklave lief.',
+          ]
         : []),
-    ...(left?.isFlower === true ? ['Der Flower-Server ist nicht attestiert. Seine Hardware und Software wurden daher nicht geprüft.'] : []),
+    ...(left?.isFlower === true
+      ? ['Der Flower-Server ist nicht attestiert. Seine Hardware und Software wurden daher nicht geprüft.']
+      : []),
     ...(kind === 'study' ? ['Dieses Krankenhaus kann die Daten der anderen Krankenhäuser nicht prüfen.'] : []),
   ],
   terms: {

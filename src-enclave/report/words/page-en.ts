@@ -60,7 +60,8 @@ export const en: PageWords = {
     {
       sample: 'The data is a sample included with Cloister and contains no hospital’s patients.',
       own: `The data is a registered dataset of this hospital${hospitals === 0 ? '' : ', divided among virtual hospitals on this computer'}.`,
-      trial: 'The data is a file from this hospital, used in a test run without a study. Detected identifiers were redacted.',
+      trial:
+        'The data is a file from this hospital, used in a test run without a study. Detected identifiers were redacted.',
       study:
         'These rows belong to this hospital. The other hospitals kept their own data, which this page does not describe.',
     }[kind],
@@ -69,7 +70,8 @@ export const en: PageWords = {
     `For ${list(hospitals)}, the federated model performs worse than a model trained only on ${hospitals.length === 1 ? 'that' : 'each'} hospital’s own data.`,
   groups: 'Test results by subgroup',
   groupColumns: ['Subgroup', 'Correct', '95% CI'],
-  noGroups: 'The data has no subgroup column, so it is unknown whether the model performs equally well for all patient groups.',
+  noGroups:
+    'The data has no subgroup column, so it is unknown whether the model performs equally well for all patient groups.',
   noMistakes: 'The model classified every test row correctly.',
   left: ({ left }) =>
     left === null
@@ -95,7 +97,9 @@ export const en: PageWords = {
       : server !== null && server.class !== 'hardware'
         ? ['The server was not attested directly by hardware, so it is not proven that it ran in a genuine enclave.']
         : []),
-    ...(left?.isFlower === true ? ['The Flower server is not attested, so its hardware and software were not verified.'] : []),
+    ...(left?.isFlower === true
+      ? ['The Flower server is not attested, so its hardware and software were not verified.']
+      : []),
     ...(kind === 'study' ? ['This hospital cannot check the other hospitals’ data.'] : []),
   ],
   terms: {

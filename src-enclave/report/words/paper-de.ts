@@ -88,7 +88,8 @@ export const de: PaperWords = {
       'Für Anteile werden 95-%-KI nach Wilson angegeben, für Mikro-F1 mit effektiver Fallzahl nach der Delta-Methode. Die AUROC wird aus Histogrammen der Scores berechnet, bei zwei Labels mit dem KI nach DeLong.',
     text: 'Die Perplexität wird auf allen Testzeilen berechnet, ROUGE auf bis zu 50 Zeilen je Krankenhaus.',
   },
-  aurocError: (error) => `Die aus Histogrammen berechnete AUROC weicht voraussichtlich höchstens um ${error} vom exakten Wert ab.`,
+  aurocError: (error) =>
+    `Die aus Histogrammen berechnete AUROC weicht voraussichtlich höchstens um ${error} vom exakten Wert ab.`,
   baseline:
     'Die Baseline ist eine logistische Regression auf TF-IDF-Merkmalen, die jedes Krankenhaus an seinen Trainingsdatensatz anpasste.',
   noUpdating: 'Das Modell wurde nicht angepasst. Die validierenden Krankenhäuser nutzten es unverändert.',

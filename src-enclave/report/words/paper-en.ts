@@ -89,7 +89,8 @@ export const en = {
       'Proportions are reported with Wilson 95% confidence intervals; for micro-F1, the effective sample size is estimated by the delta method. The AUROC is computed from score histograms, with DeLong’s interval for binary outcomes.',
     text: 'Perplexity is computed on all test rows, and ROUGE on up to 50 rows per hospital.',
   },
-  aurocError: (error: string) => `The AUROC computed from histograms is expected to differ from the exact value by at most ${error}.`,
+  aurocError: (error: string) =>
+    `The AUROC computed from histograms is expected to differ from the exact value by at most ${error}.`,
   baseline: 'The baseline is logistic regression on TF-IDF features, fitted by each hospital on its own training set.',
   noUpdating: 'The model was not updated. Validating hospitals used it unchanged.',
   computed: (version: string) =>

@@ -77,6 +77,6 @@ async function smallestGenerativeModel(storeRoot: string): Promise<Checkpoint> {
   }
   throw new Failure(
     'model-missing',
-    'No model on this computer writes answers, so training cannot be tried. Add one, such as SmolLM2-135M-Instruct, then measure again.',
+    'Training cannot be timed, because this computer has no generative model. Add one, such as SmolLM2-135M-Instruct, and measure again.',
   );
 }

@@ -26,7 +26,7 @@ export const openPlainEngine: OpenEngine = async ({ weights }, { threads, shield
   if (shielding !== null)
     throw new Failure(
       'option-invalid',
-      'This process has no accelerator for a shielded run. Run it, or go on with it, on the command line: cloister train, cloister simulate.',
+      'This process cannot use an accelerator for shielded training. Start or resume the run on the command line, with cloister train or cloister simulate.',
     );
   const executor = createExecutor(computing, weightSource(weights), threads);
   return { executor, dispose: async () => await executor.dispose() };

@@ -52,7 +52,7 @@ export async function* evaluate(
   if (sidecar && sidecar.task !== options.task) {
     throw new Failure(
       'adapter-mismatch',
-      `The adapter was trained for the task ${sidecar.task}, not ${options.task}. Name that task, and the columns it needs.`,
+      `The adapter was trained for the task ${sidecar.task}, not ${options.task}. Pass --task ${sidecar.task} and the columns that this task needs.`,
     );
   }
   const labels = sidecar && sidecar.labels.length > 0 ? sidecar.labels : undefined;
@@ -73,7 +73,7 @@ export async function* evaluate(
   if (!isTokenHead(definition.head) && classes !== dataset.labels.length) {
     throw new Failure(
       'adapter-mismatch',
-      `The adapter tells ${classes} classes apart, the data has ${dataset.labels.length}. Name the task, columns and --labels it was trained with.`,
+      `The adapter predicts ${classes} classes, but the data has ${dataset.labels.length}. Pass the task, columns and --labels that the adapter was trained with.`,
     );
   }
   const isAssumed = sidecar === null && published === null && classes > 0 && options.labels === null;
@@ -89,7 +89,7 @@ export async function* evaluate(
   if (options.show !== null && !writes(dataset.task))
     throw new Failure(
       'option-invalid',
-      '--show is for a model that writes. cloister predict gives the label of each row.',
+      '--show needs a generative model. To see the predicted label of each row, use cloister predict.',
     );
   const { maxTokens } = reading;
   const { train, validation, test } = dataset.examples;

@@ -22,8 +22,9 @@ export function inPublishedOrder(dataset: TaskDataset, published: PublishedClass
   if (isNamed && dataset.labels.length === published.labels.length) return dataset;
   throw new Failure(
     'label-unknown',
-    `The model answers ${published.labels.slice(0, 20).join(', ')}; the rows have ${dataset.labels.slice(0, 20).join(', ')}. ` +
-      "Name the rows' labels with --labels in the order of the model's.",
+    `The model’s labels are ${published.labels.slice(0, 20).join(', ')}, but the data’s labels are ` +
+      `${dataset.labels.slice(0, 20).join(', ')}. Pass the data’s labels with --labels, in the same order as ` +
+      'the model’s.',
   );
 }
 
@@ -31,9 +32,9 @@ export function assumedOrder({ labels, examples }: TaskDataset): string {
   const rows = [...examples.train, ...examples.validation, ...examples.test];
   const order = labels.map((label, number) => {
     const example = rows.find((row) => row.label === number);
-    return `${number + 1} ${label}${example === undefined ? '' : ` (as row ${example.row + 1})`}`;
+    return `${number + 1} ${label}${example === undefined ? '' : ` (as in row ${example.row + 1})`}`;
   });
-  return `The adapter does not name its labels. Its answers are taken for: ${order.join(', ')}. Where that is not their order, name them in it with --labels.`;
+  return `The adapter does not store its label names, so this order is assumed: ${order.join(', ')}. If the order is wrong, pass the correct one with --labels.`;
 }
 
 /** @throws Failure label-unknown if another label order would make more of the predictions correct. */
@@ -51,7 +52,7 @@ export function expectLikeliestOrder({ labels, counts }: Confusion): void {
   const share = (order: readonly number[]): string => formatPercent(agreeing(order) / rows);
   throw new Failure(
     'label-unknown',
-    `The adapter does not name its labels, and in the order ${labels.join(', ')} its answers agree with ${share(assumed)} of the rows, in the order ${named.join(', ')} with ${share(best)}. Name them with --labels in the order that it was trained with.`,
+    `The adapter does not store its label names. Its predictions match ${share(assumed)} of the rows with the order ${labels.join(', ')}, but ${share(best)} with the order ${named.join(', ')}. Pass the order used in training with --labels.`,
   );
 }
 

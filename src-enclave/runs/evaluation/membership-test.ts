@@ -111,7 +111,7 @@ export async function testMembership(
     if (learned.length < minTexts || others.length < minTexts)
       throw new Failure(
         'data-empty',
-        `This needs at least ${minTexts} rows that were learned and ${2 * minTexts} that were held out. Give a run with a larger split.`,
+        `The membership inference test needs at least ${minTexts} training rows and ${2 * minTexts} validation or test rows. Use a run with more data.`,
       );
     const unseen = held.filter((_, index) => index % 2 === 1);
     const comparison = await reference(prepared, unseen, signal);

@@ -26,13 +26,13 @@ export function thresholdOf(adapter: string): Fitted {
   if (!existsSync(join(adapter, 'adapter_model.safetensors')))
     throw new Failure(
       'adapter-invalid',
-      `There is no adapter at ${adapter}. Give the folder of a run or of an adapter.`,
+      `No adapter was found at ${adapter}. Specify a run folder or an adapter folder.`,
     );
   const decision = readDecision(adapter);
   if (decision === null || decision.finding === null)
     throw new Failure(
       'option-invalid',
-      'This model has no threshold to move. One is fitted where a training without noise has two labels, and at least two held-out rows of each.',
+      'This model has no decision threshold. A threshold is fitted only for models with two labels that are trained without differential privacy, with at least two held-out rows per label.',
     );
   return { ...decision, finding: decision.finding };
 }
@@ -80,7 +80,7 @@ function resultAt(events: readonly RunEvent[], decision: Fitted): readonly RunEv
 }
 
 async function moveInStudy(folder: string, adapter: string, decision: Fitted): Promise<Metrics | null> {
-  const lock = await takeFolder(folder, 'Another program takes part in this study from this folder. Close it first.');
+  const lock = await takeFolder(folder, 'Another process is using this study folder. Close that process first.');
   try {
     const events = (await eventsOfFolder(folder)).map(({ event }) => event);
     const before = events.filter((event) => event.kind === 'evaluation').findLast(isAsTrained);

@@ -26,7 +26,7 @@ async function asRunFailure<T>(path: string, work: Promise<T>): Promise<T> {
     if (hasCode(error, 'EEXIST', 'ENOTDIR'))
       throw new Failure(
         'option-invalid',
-        `${path} cannot be the run folder: there is a file of that name, or a file where a folder should be. Choose another with --out.`,
+        `The run folder ${path} cannot be created, because it or one of its parents is a file. Choose another folder with --out.`,
         { cause: error },
       );
     throw asFailure(error, writing(path));
@@ -40,7 +40,10 @@ const ofApp: ReadonlySet<string> = new Set(Object.values(appFiles));
 async function takeRun<T>(path: string, work: (lock: FolderLock) => Promise<T>): Promise<T> {
   const lock = await asRunFailure(
     path,
-    takeFolder(path, `Another program is at the run in ${path}. Wait until it ends, or stop it, and try again.`),
+    takeFolder(
+      path,
+      `Another process is using the run in ${path}. Wait for that process to finish or stop it, then try again.`,
+    ),
   );
   try {
     return await work(lock);
@@ -76,8 +79,8 @@ export class RunFolder {
     const make = async (lock: FolderLock): Promise<RunFolder> => {
       const names = (await readdir(path)).filter((name) => !ofApp.has(name) && !isLockFile(name));
       if (names.length > 0) {
-        const other = names.includes('options.json') ? `, or continue the run in it with --resume ${path}` : '';
-        throw new Failure('run-exists', `The folder ${path} is not empty. Choose another with --out${other}.`);
+        const other = names.includes('options.json') ? `, or resume the existing run with --resume ${path}` : '';
+        throw new Failure('run-exists', `The folder ${path} is not empty. Choose another folder with --out${other}.`);
       }
       await writeFileAtomically(join(path, 'options.json'), `${JSON.stringify(options, null, 2)}\n`);
       await writeFileAtomically(join(path, 'plan.json'), `${JSON.stringify(plan, null, 2)}\n`);
@@ -112,7 +115,7 @@ export class RunFolder {
     if (size < state.eventsBytes)
       throw new Failure(
         'run-invalid',
-        `metrics.jsonl in ${path} is shorter than the run's journal says. Start a new run with another --out.`,
+        `metrics.jsonl in ${path} is shorter than recorded in the run's journal. Start a new run with a different --out.`,
       );
     if (size > 0) await asRunFailure(path, truncate(file, state.eventsBytes));
     return { folder: await RunFolder.#open(path, lock, state.eventsBytes), state, isRemasked };
@@ -130,7 +133,7 @@ export class RunFolder {
       const entry = await (await openJournal(path, 'state')).read();
       const ended = entry && decodeRunState(entry.bytes);
       if (ended?.isFinished !== true)
-        throw new Failure('run-invalid', `The run in ${path} has not ended. Continue it with --resume first.`);
+        throw new Failure('run-invalid', `The run in ${path} has not finished. Finish it with --resume first.`);
       await asRunFailure(path, truncate(join(path, 'metrics.jsonl'), ended.eventsBytes));
       return { folder: await RunFolder.#open(path, lock, ended.eventsBytes), state: ended };
     });
@@ -179,7 +182,7 @@ export class RunFolder {
 function changed(path: string, what: string): Failure {
   return new Failure(
     'run-invalid',
-    `The run in ${path} cannot end with the same numbers: ${what} changed since it began. Put that back as it was, or start a new run with another --out.`,
+    `The run in ${path} cannot be resumed, because ${what} has changed since the run started. Undo the change, or start a new run with a different --out.`,
   );
 }
 
@@ -201,7 +204,7 @@ export async function readRunPlan(path: string): Promise<RunPlan> {
   try {
     return planSchema.parse(JSON.parse(await readFile(file, 'utf8')));
   } catch (error) {
-    throw new Failure('run-invalid', `plan.json in ${path} is damaged. Start a new run with another --out.`, {
+    throw new Failure('run-invalid', `plan.json in ${path} is damaged. Start a new run with a different --out.`, {
       cause: asFailure(error, `reading ${file}`),
     });
   }
@@ -217,7 +220,7 @@ async function expectSamePlan(path: string, plan: RunPlan): Promise<RunPlan> {
     throw changed(path, `the data file ${saved.data.name}`);
   const { truncated } = (hasOtherRedactionVersion(saved, plan) ? saved : plan).data;
   if (comparable(saved) !== comparable({ ...plan, data: { ...plan.data, truncated } }))
-    throw changed(path, 'the split, the tokenizer or the program');
+    throw changed(path, 'the split, the tokenizer or the Cloister version');
   return saved;
 }
 
@@ -235,13 +238,13 @@ export async function readRunOptions(
   if (!existsSync(file))
     throw new Failure(
       'run-missing',
-      `There is no run to continue in ${path}. Give the folder of a run, or leave out --resume to start one.`,
+      `There is no run to resume in ${path}. Specify a run folder, or remove --resume to start a new run.`,
     );
   let options: z.infer<typeof optionsSchema>;
   try {
     options = optionsSchema.parse(JSON.parse(await readFile(file, 'utf8')));
   } catch (error) {
-    throw new Failure('run-invalid', `options.json in ${path} is damaged. Start a new run with another --out.`, {
+    throw new Failure('run-invalid', `options.json in ${path} is damaged. Start a new run with a different --out.`, {
       cause: asFailure(error, `reading ${file}`),
     });
   }
@@ -250,7 +253,7 @@ export async function readRunOptions(
   if (made !== command)
     throw new Failure(
       'option-invalid',
-      `The run in ${path} was made by cloister ${made}. Continue it with cloister ${made} --resume ${path}.`,
+      `The run in ${path} was created by cloister ${made}. Resume it with cloister ${made} --resume ${path}.`,
     );
   // These defaults describe earlier releases, whose runs did not record these options. They used float32, no restarts and a new classifier,
   // and split the data by row rather than by person. Their simulations trained in rounds with plain FedAvg.
@@ -286,6 +289,6 @@ export async function newestRun(runs: string): Promise<string> {
   const names = existsSync(runs) ? await readdir(runs) : [];
   const candidates = names.filter((name) => existsSync(join(runs, name, 'options.json'))).sort();
   if (candidates.length === 0)
-    throw new Failure('run-missing', `There is no run to continue under ${runs}. Start one without --resume.`);
+    throw new Failure('run-missing', `There is no run to resume in ${runs}. Remove --resume to start a new run.`);
   return join(runs, expectDefined(candidates.at(-1), 'run'));
 }

@@ -198,7 +198,7 @@ export function decodeRunState(bytes: Uint8Array): RunState {
   } catch (error) {
     throw new Failure(
       'run-invalid',
-      'The state of this run cannot be read by this version. Start the run again in a new folder.',
+      'This version of Cloister cannot read the run’s saved state. Start the run again in a new folder.',
       { cause: error },
     );
   }

@@ -42,7 +42,7 @@ async function readPlan(folder: string): Promise<RunPlan> {
   try {
     return planSchema.parse(JSON.parse(await readFile(join(folder, 'plan.json'), 'utf8')));
   } catch (error) {
-    throw new Failure('run-invalid', 'The plan of this run is missing or damaged. Start the run again.', {
+    throw new Failure('run-invalid', 'This run’s plan.json is missing or damaged. Start the run again.', {
       cause: error,
     });
   }
@@ -52,8 +52,8 @@ function nothingToExport(given: SimulateOptions | TrainOptions): Failure {
   return new Failure(
     'run-nothing-to-export',
     'hospitals' in given
-      ? 'No round of this run has been combined yet, so it has no adapter. Let it finish at least one round.'
-      : 'This run has not finished, so it has no adapter yet. Let it finish.',
+      ? 'This run has no adapter yet. Wait until at least one round is complete.'
+      : 'This run has no adapter yet. Wait until the run has finished.',
   );
 }
 
@@ -81,7 +81,7 @@ export async function openStoredRun(folder: string, given: SimulateOptions | Tra
     if (checkpoint.sha256() !== plan.model.sha256)
       throw new Failure(
         'adapter-mismatch',
-        `The model ${plan.model.name} is not the one that this run was trained on. Put that one back.`,
+        `The model ${plan.model.name} differs from the base model that this run was trained on. Restore the original model.`,
       );
     const { task, labels } = plan.data;
     const base = { ...sparseOf(options), split: plan.federation?.split, keptLayers: plan.training.cut };

@@ -49,7 +49,7 @@ export function expectMostlyUntruncated(
   if (!writes(task) || maxTokens !== null || 2 * cut <= rows) return;
   throw new Failure(
     'data-invalid',
-    `Most rows have more than the ${reading.maxTokens.toLocaleString('en')} tokens that this model and this computer hold of a question with its answer. A model that learns from cut rows makes answers up. Shorten the texts, or choose a length with --max-tokens.`,
+    `Most rows are longer than ${reading.maxTokens.toLocaleString('en')} tokens, the limit for a prompt and its response with this model on this computer. Training on truncated rows teaches a model to make up responses. Shorten the texts, or set a limit with --max-tokens.`,
   );
 }
 
@@ -110,7 +110,7 @@ export function expectRoom({ config, virtualTokens }: Model, { maxTokens, window
   if (room < 8)
     throw new Failure(
       'option-invalid',
-      `--virtual-tokens must be at most ${config.maxPositions - 8} for this model, so that room is left for text.`,
+      `--virtual-tokens must be at most ${config.maxPositions - 8} for this model, to leave room for the text.`,
     );
   if ((window ?? maxTokens) > room)
     throw new Failure(

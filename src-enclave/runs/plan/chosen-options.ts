@@ -49,7 +49,7 @@ export async function chosenOptions<T extends Options>(options: T): Promise<{ op
     ) {
       throw new Failure(
         'option-invalid',
-        `${flagOf(name)} differs from the run in ${path}. Leave it out to continue that run, or start a new one.`,
+        `${flagOf(name)} differs from the value saved for the run in ${path}. Remove the option to resume that run, or start a new run.`,
       );
     }
   }

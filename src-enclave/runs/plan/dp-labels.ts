@@ -35,7 +35,7 @@ export async function unprotectedLabelsNote(
   if (rare > 0)
     throw new Failure(
       'option-invalid',
-      `Fewer than ${minPeople} people have ${rare === 1 ? 'one' : rare} of the labels, and the model would give that away: its list of labels has no noise. Name all labels that could occur with --labels, or leave those rows out.`,
+      `Fewer than ${minPeople} patients have ${rare === 1 ? 'one' : rare} of the labels. Differential privacy does not cover the model’s list of labels, so the list would reveal that such patients are in the data. List all possible labels with --labels, or remove those rows.`,
     );
-  return noteOf('labels-outside-noise', {}, 'Name the labels that could occur with --labels.');
+  return noteOf('labels-outside-noise', {}, 'List all possible labels with --labels.');
 }

@@ -24,7 +24,7 @@ export async function flagsOfAdapter(
   const baseModel = model ?? namedBaseModel(adapterFolder(from));
   const made = definition.adapterConfig;
   if (made.kind === 'ia3')
-    throw new Failure('adapter-mismatch', 'Cloister uses IA3 adapters, and does not train them. Leave out --from.');
+    throw new Failure('adapter-mismatch', 'Cloister can run IA3 adapters but cannot train them. Remove --from.');
   if (made.kind === 'head') return { model: baseModel, adapter: made.kind };
   if (made.kind !== 'lora') return { model: baseModel, adapter: made.kind, virtualTokens: String(made.virtualTokens) };
   return {
@@ -56,20 +56,24 @@ export function beginFrom(
 ): string {
   const earlier = loadAdapter(adapterFolder(from), checkpoint.config, checkpoint.weights);
   const mismatch = (what: string): Failure =>
-    new Failure('adapter-mismatch', `Training cannot begin from ${from}: ${what}.`);
+    new Failure('adapter-mismatch', `Training cannot start from ${from}: ${what}.`);
   if (earlier.sidecar !== null && earlier.sidecar.baseModelSha256 !== checkpoint.sha256())
-    throw mismatch(`it was trained on weights other than those of ${checkpoint.name}. Leave out --model`);
+    throw mismatch(`the adapter was trained on different weights from those of ${checkpoint.name}. Remove --model`);
   if (earlier.changed.size > 0 || earlier.definition.sparseRows !== null)
-    throw mismatch('it changes weights of its base model. Export it merged, and train on that model');
-  const other = 'Leave out --adapter, --rank, --alpha, --targets, --frozen-layers and --cut: they are taken from it';
+    throw mismatch(
+      'the adapter modifies the weights of its base model. Export it as a merged model, and train on that model',
+    );
+  const other =
+    'Remove --adapter, --rank, --alpha, --targets, --frozen-layers and --cut, so that they are read from the adapter';
   if (!isDeepStrictEqual(scaleOf(earlier.definition.adapterConfig), scaleOf(definition.adapterConfig)))
-    throw mismatch(`it is of another kind or scale. ${other}`);
+    throw mismatch(`the adapter has a different type or scaling. ${other}`);
   const { head } = earlier.definition;
   const hasSameHead = isDeepStrictEqual(earlier.sidecar?.labels, labels);
   for (const [name, { shape, values }] of earlier.parameters) {
     if (head.kind === 'classification' && name.includes(`${head.module}.`) && !hasSameHead) continue;
     const entry = definition.layout.entries.find((one) => one.name === name);
-    if (entry === undefined || !isDeepStrictEqual(entry.shape, shape)) throw mismatch(`${name} does not fit. ${other}`);
+    if (entry === undefined || !isDeepStrictEqual(entry.shape, shape))
+      throw mismatch(`the tensor ${name} does not match the new adapter. ${other}`);
     initial.set(values, entry.offset);
   }
   return `${basename(resolve(from)).slice(0, 100)} (${adapterHash(earlier.parameters).slice(0, 12)})`;

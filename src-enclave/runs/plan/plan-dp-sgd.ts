@@ -32,7 +32,7 @@ export function expectDpCompatible(definition: ModelDefinition): void {
     if (!(error instanceof TypeError)) throw error;
     throw new Failure(
       'option-invalid',
-      '--epsilon needs an adapter whose parts can be told apart by person. Choose --adapter lora, prefix, prompt or head, without --dora, --projection, --spf and --targets embeddings.',
+      '--epsilon needs an adapter that supports per-patient gradients. Use --adapter lora, prefix, prompt or head, without --dora, --projection, --spf or --targets embeddings.',
       { cause: error },
     );
   }
@@ -101,7 +101,7 @@ function expectOneHospitalPerPerson(hospitals: readonly (readonly EncodedText[])
   if (new Set(people).size === people.length) return;
   throw new Failure(
     'option-invalid',
-    'The split file gives rows of one person to several hospitals, so --epsilon would not hold for them. Give each person to one hospital, or take the hospitals out of the file.',
+    'The split file assigns one patient’s rows to several hospitals, so the --epsilon guarantee would not hold for that patient. Assign each patient to one hospital, or remove the hospitals from the file.',
   );
 }
 

@@ -146,7 +146,8 @@ export async function withinBudget(
   const { federation } = prepared.plan;
   if (budget === null || federation === null) return { prepared, options, warnings: [] };
   if (prepared.plan.privacy !== undefined) {
-    const message = 'The noise is planned for all steps of this run, so it is not shortened to fit the time given.';
+    const message =
+      'The time budget is ignored, because the noise for differential privacy is calibrated to the full number of steps.';
     return { prepared, options, warnings: [{ code: 'budget-ignored', message }] };
   }
   try {
@@ -155,7 +156,7 @@ export async function withinBudget(
     const rounds = fittingRounds(work, cost, asked, budget);
     if (rounds === asked) return { prepared, options, warnings: [] };
     const seconds = Math.round(estimateSeconds(work, cost, asked));
-    const message = `This computer would need about ${seconds} seconds for ${asked} rounds, more than the ${budget} that were given. The run has ${rounds}.`;
+    const message = `${asked} rounds would take about ${seconds} seconds on this computer, which exceeds the time budget of ${budget} seconds. The run was shortened to ${rounds} rounds.`;
     const recipe = {
       ...prepared.recipe,
       federation: { ...expectDefined(prepared.recipe.federation, 'federation'), rounds },

@@ -25,17 +25,17 @@ export type RunWarning = { readonly code: string; readonly message: string; read
 const fewSteps = 30;
 
 export const earlierAdapterPrivacyWarning =
-  'Epsilon covers this training only. What the earlier adapter learned of anybody, the new one may tell too.';
+  'Epsilon covers this training only. The new adapter may also reveal what the earlier adapter learned about individual patients.';
 
 /** Returns the warning that some texts were truncated. @param all The total number of texts. */
 export function truncatedTextsMessage(truncated: number, all: number, maxTokens: number): string {
   const [are, were] = truncated === 1 ? ['is', 'was'] : ['are', 'were'];
-  return `${formatCount(truncated)} of ${formatCount(all)} texts ${are} longer than ${formatCount(maxTokens)} tokens and ${were} cut.`;
+  return `${formatCount(truncated)} of ${formatCount(all)} texts ${are} longer than ${formatCount(maxTokens)} tokens and ${were} truncated.`;
 }
 
 /** Returns the warning that a single input text was truncated at inference. */
 export function truncatedQuestionMessage(maxTokens: number): string {
-  return `Only the first ${formatCount(maxTokens)} tokens of the text were read, as in this model's training. The answer knows nothing of the rest.`;
+  return `The text was truncated to its first ${formatCount(maxTokens)} tokens, as in this model's training. The result ignores the rest.`;
 }
 
 function stepsOfEach(plan: RunPlan): string {
@@ -106,13 +106,13 @@ export function warningsOf({
   if (truncated > 0)
     warnings.push({
       code: 'text-truncated',
-      message: `${truncatedTextsMessage(truncated, train + validation + test, maxTokens)} Raise --max-tokens to keep more of their words.`,
+      message: `${truncatedTextsMessage(truncated, train + validation + test, maxTokens)} Increase --max-tokens to keep more of each text.`,
     });
   // This advice is omitted under differential privacy, where more or smaller steps cost privacy.
   if (plan.privacy === undefined && trainingHospitals(plan) !== null && Math.round(stepsOf(plan)) < fewSteps)
     warnings.push({
       code: 'steps-few',
-      message: `${stepsOfEach(plan)} in all rounds together, few to learn from. More rounds or smaller batches help. Use --rounds or --batch.`,
+      message: `${stepsOfEach(plan)} across all rounds, which may be too few to learn the task. More rounds or smaller batches help. Use --rounds or --batch.`,
     });
   const noise = plannedNoise(plan);
   const tooFew = noise && sizeSentence(...noise);
@@ -121,13 +121,13 @@ export function warningsOf({
     warnings.push({
       code: 'not-calibrated',
       message:
-        'With --epsilon the model gives its likeliest label, and its probabilities are not calibrated: a threshold that is fitted on held-out rows would tell of them without noise.',
+        'With --epsilon, the model predicts the most likely label and its probabilities are not calibrated. A threshold fitted on the validation set would not be covered by differential privacy.',
     });
   if (registered?.permission.endsSoon === true) {
     const day = new Date(registered.permission.untilMs - 1).toLocaleDateString('en-GB', { dateStyle: 'medium' });
     warnings.push({
       code: 'permission-ends',
-      message: `The permission to use ${registered.name} ends on ${day}. Runs stop then.`,
+      message: `The permission to use ${registered.name} ends on ${day}. Runs that use the dataset will stop then.`,
     });
   }
   return warnings;
@@ -140,23 +140,23 @@ export function earlyWarning(heldOut: Metrics): RunWarning | null {
   if (measured === null) return null;
   return {
     code: 'learns-nothing-yet',
-    message: `There is no clear sign yet that it learns: ${measured}. It may still come. ${learningAdvice('en', found)}`,
+    message: `The model shows no clear sign of learning yet: ${measured}. It may still improve. ${learningAdvice('en', found)}`,
   };
 }
 
 /** Describes the poor result. Returns null if the model has learned something, or if it is too early to tell. */
 function whatItShows(found: Finding): string | null {
   if (found.kind === 'unlearned')
-    return `its perplexity on held-out rows is ${formatPerplexity(found.perplexity)}, and was ${formatPerplexity(found.untrained)} before training`;
+    return `its perplexity on held-out data is ${formatPerplexity(found.perplexity)}, compared with ${formatPerplexity(found.untrained)} before training`;
   if (found.kind !== 'guessing' || found.ranked !== null) return null;
   const { measured, commonest, cases, labelled } = found;
-  if (labelled !== undefined) return `its micro-F1 on held-out rows is ${formatPercent(measured.share)}`;
-  if (cases !== undefined) return `on held-out rows ${sayCases(cases, 'en')}`;
-  return `right on ${formatPercent(measured.share)} of ${formatCount(measured.examples)} held-out rows, where always giving the commonest answer is right on ${formatPercent(commonest)}`;
+  if (labelled !== undefined) return `its micro-F1 on held-out data is ${formatPercent(measured.share)}`;
+  if (cases !== undefined) return `on held-out data, ${sayCases(cases, 'en')}`;
+  return `its accuracy on ${formatCount(measured.examples)} held-out rows is ${formatPercent(measured.share)}, compared with ${formatPercent(commonest)} for always predicting the most common label`;
 }
 
 export const remaskedWarning: RunWarning = {
   code: 'masked-anew',
   message:
-    'The identifiers check is newer than this run, and masks some other words. The run goes on with the same rows and the same style of masks; its numbers may differ slightly.',
+    'De-identification has been updated since this run started, and now redacts some words differently. The run resumes with the same rows and redaction style, but its results may differ slightly.',
 };

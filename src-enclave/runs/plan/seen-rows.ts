@@ -51,7 +51,7 @@ export function leakageWarnings(texts: Texts): readonly RunWarning[] {
       ? [
           {
             code: 'test-rows-repeated',
-            message: `${repeated} of ${all} test rows ${repeated === 1 ? 'says' : 'say'} the same as rows to train on, so the result may look better than on new ones. Leave repeated rows out of the data.`,
+            message: `${repeated} of ${all} test rows ${repeated === 1 ? 'duplicates' : 'duplicate'} a training row, so the result may overestimate performance on new data. Remove duplicate rows from the data.`,
           },
         ]
       : []),
@@ -59,7 +59,7 @@ export function leakageWarnings(texts: Texts): readonly RunWarning[] {
       ? [
           {
             code: 'test-people-known',
-            message: `${known} of ${all} test rows ${known === 1 ? 'is' : 'are'} of people who have rows to train on too, so the result may look better than for new people. Use a split with each person on one side, as cloister import makes it.`,
+            message: `${known} of ${all} test rows ${known === 1 ? 'belongs' : 'belong'} to patients who are also in the training set, so the result may overestimate performance on new patients. Split the data by patient, as cloister import does.`,
           },
         ]
       : []),

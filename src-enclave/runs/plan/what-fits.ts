@@ -75,5 +75,5 @@ export async function longRunMessage(
     seconds < 3600
       ? formatDuration(Math.round(seconds / 600) * 600)
       : `${(seconds / 3600).toFixed(seconds < 36_000 ? 1 : 0)} hours`;
-  return `Training on ${formatCount(tokens)} tokens takes roughly ${hours} on this computer's CPU. It can be stopped, and goes on where it was.`;
+  return `Training on ${formatCount(tokens)} tokens takes roughly ${hours} on this computer's CPU. You can stop the run and resume it later.`;
 }

@@ -119,11 +119,14 @@ export async function surveyRows(source: NewSource, model: ModelFacts, controls:
   }
   const { text, label } = source.columns;
   if (!hasText)
-    throw new Failure('data-empty', `No row of ${basename(source.path)} has a text in "${text}". Name another column.`);
+    throw new Failure(
+      'data-empty',
+      `The column "${text}" is empty in every row of ${basename(source.path)}. Choose another text column.`,
+    );
   if (label !== null && !votes.areKnown)
     throw new Failure(
       'label-unknown',
-      `The column "${label}" does not hold the labels of this adapter (${model.labels.slice(0, 10).join(', ') || 'it has none'}). Name another column as the true label, or none.`,
+      `The column "${label}" does not contain this adapter’s labels (${model.labels.slice(0, 10).join(', ') || 'the adapter has no labels'}). Choose another column for the true labels, or none.`,
     );
   return { rows, characters, sha256: hash.digest('hex'), notes };
 }

@@ -39,7 +39,10 @@ type PredictionJob = PredictionRequest & NewSource & { readonly model: Predictor
 function expectRoom(lines: number, { format, language }: PredictionRequest): void {
   const { mostLines } = tableWriter(format, language);
   if (lines >= mostLines)
-    throw new Failure('option-invalid', `A workbook holds ${formatCount(mostLines - 1)} rows. Save more as CSV.`);
+    throw new Failure(
+      'option-invalid',
+      `An Excel workbook can hold at most ${formatCount(mostLines - 1)} rows. Save the predictions as CSV instead.`,
+    );
 }
 
 /**
@@ -169,7 +172,10 @@ async function writeTable(job: PredictionJob, place: TablePlace, { signal, onPro
       throwIfCancelled(signal);
     }
     if (rows !== survey.rows || characters !== survey.characters)
-      throw new Failure('data-invalid', `${basename(job.path)} changed while it was read. Start again.`);
+      throw new Failure(
+        'data-invalid',
+        `${basename(job.path)} changed while it was being read. Start the prediction again.`,
+      );
     await table.finish();
     return counted;
   } finally {
@@ -193,6 +199,6 @@ export async function predictFile(
     const shift = shiftFrom(model.profile, sums);
     return { ...tally, mostTokens: model.maxTokens, isMasked: model.masking !== null, shift, notes };
   } catch (error) {
-    throw asFailure(error, `writing ${basename(place.path)}`, 'go on from where it stopped');
+    throw asFailure(error, `writing ${basename(place.path)}`, 'resume the prediction');
   }
 }

@@ -87,7 +87,7 @@ export function expectTexts(model: ModelFacts, isGiven: boolean, second: string)
   throw new Failure(
     'option-invalid',
     isGiven
-      ? `This adapter was trained on single texts. Leave out ${second}.`
-      : `This adapter was trained on two texts. Give ${second} as well.`,
+      ? `This adapter was trained on single texts. Remove ${second}.`
+      : `This adapter was trained on text pairs. Specify ${second} as well.`,
   );
 }

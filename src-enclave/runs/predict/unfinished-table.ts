@@ -42,7 +42,7 @@ export const unfinishedFolder = (path: string): string => `${path}.unfinished`;
 const stateFile = (path: string): string => join(unfinishedFolder(path), 'state.json');
 
 const noFile = (path: string): Failure =>
-  new Failure('option-invalid', `${path} cannot be a file. Name the file that the table is to be.`);
+  new Failure('option-invalid', `${path} is not a valid file path. Specify a file name for the predictions.`);
 
 /** @throws Failure run-exists, option-invalid. */
 export function expectFreePlace({ path, resumes, overwrites }: TablePlace): void {
@@ -50,19 +50,28 @@ export function expectFreePlace({ path, resumes, overwrites }: TablePlace): void
   if (found?.isFile() === false || /[\\/]$/.test(path)) throw noFile(path);
   if (overwrites) return;
   if (found !== undefined)
-    throw new Failure('run-exists', `${path} is there already. Name another file, or replace it with --overwrite.`);
+    throw new Failure(
+      'run-exists',
+      `${path} already exists. Choose another file name, or replace the file with --overwrite.`,
+    );
   if (!resumes && existsSync(stateFile(path)))
-    throw new Failure('run-exists', `${path} was begun earlier. Go on with --resume, or start again with --overwrite.`);
+    throw new Failure(
+      'run-exists',
+      `An earlier prediction for ${path} was interrupted. Continue it with --resume, or start again with --overwrite.`,
+    );
 }
 
 async function earlierState(path: string, job: string, lines: string): Promise<z.infer<typeof stateSchema> | null> {
   const text = await readTextIfThere(stateFile(path));
   if (text === null) return null;
-  const remedy = 'Name another file, or start again with --overwrite and without --resume.';
+  const remedy = 'Choose another file name, or start again with --overwrite and without --resume.';
   const damaged = `${unfinishedFolder(path)} is damaged. ${remedy}`;
   const state = orFail('run-exists', damaged, () => stateSchema.parse(JSON.parse(text)));
   if (state.job !== job)
-    throw new Failure('run-exists', `${path} was begun with other rows, columns or another adapter. ${remedy}`);
+    throw new Failure(
+      'run-exists',
+      `The prediction for ${path} was started with different rows, columns or a different adapter. ${remedy}`,
+    );
   if (!existsSync(lines) || (await stat(lines)).size < state.sizeBytes) throw new Failure('run-exists', damaged);
   return state;
 }
@@ -85,7 +94,10 @@ export async function openTable(
     throw hasCode(error, 'EEXIST', 'ENOTDIR') ? noFile(path) : error;
   });
   await mkdir(folder, { recursive: true, mode: 0o700 });
-  const lock = await takeFolder(folder, `Another process is writing ${path}. Wait for it, or name another file.`);
+  const lock = await takeFolder(
+    folder,
+    `Another process is writing ${path}. Wait for it to finish, or choose another file name.`,
+  );
   try {
     const earlier = place.resumes ? await earlierState(path, job, lines) : null;
     if (earlier === null) {

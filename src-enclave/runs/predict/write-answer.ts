@@ -84,10 +84,7 @@ async function* classesOf(
 ): AsyncGenerator<string, void, void> {
   const task = sidecar?.task ?? 'classification';
   if (hasPair(task))
-    throw new Failure(
-      'option-invalid',
-      'This adapter compares two texts. Try it on rows of a file: cloister evaluate.',
-    );
+    throw new Failure('option-invalid', 'This adapter needs a pair of texts. Run it on a file with cloister evaluate.');
   const example = { row: 0, first: text, second: null, label: 0, answer: null };
   const reading = readingForInference({ sidecar, published, definition: session.definition });
   const { texts, truncated } = encodeExamples([example], checkpoint.tokenizer(), checkpoint.config, {
@@ -110,7 +107,8 @@ async function* classesOf(
   const lines = classes
     .toSorted((a, b) => Number(b.isSaid) - Number(a.isSaid) || b.share - a.share)
     .map(
-      ({ share, label, isSaid }) => `${formatPercent(share)}  ${label}${isSaid && 'labels' in said ? '  (given)' : ''}`,
+      ({ share, label, isSaid }) =>
+        `${formatPercent(share)}  ${label}${isSaid && 'labels' in said ? '  (predicted)' : ''}`,
     );
   yield lines.join('\n');
 }

@@ -49,7 +49,7 @@ export function parentForRetraining(folder: string, registry: Registry): string 
   throw new Failure(
     'not-permitted',
     hasAdapter(original)
-      ? `The run in ${folder} was not trained again: it started from the adapter ${name}, which learned from withdrawn data and has no retrained version on this computer. Train that adapter again, then start a new run from it.`
-      : `The run in ${folder} was not trained again: it started from the adapter ${name}, which is no longer at ${original}. Put that adapter back, or start a new run.`,
+      ? `The run in ${folder} was not retrained: it started from the adapter ${name}, which was trained on withdrawn data and has no retrained version on this computer. Retrain that adapter, then start a new run from it.`
+      : `The run in ${folder} was not retrained: it started from the adapter ${name}, which is no longer at ${original}. Restore that adapter, or start a new run.`,
   );
 }

@@ -55,7 +55,8 @@ export function filesSection({ filesWithoutNoise }: AdapterFacts): CardSection {
 const datasetNames = { file: 'a local file', sample: 'the built-in sample', hospitals: 'the hospitals’ data' };
 
 function describeTraining({ kind, datasets, study, privacy }: Training): string {
-  if (kind === 'unknown') return 'its training data, its use of differential privacy and its own parents are unknown';
+  if (kind === 'unknown')
+    return 'its training data, its use of differential privacy and any earlier adapters are unknown';
   const data = datasets
     .map((one) => (one.kind === 'registered' ? `the dataset ${escaped(one.name)}` : datasetNames[one.kind]))
     .join(', including ');
@@ -103,7 +104,7 @@ export function modelCard(content: CardContent, { adapter, withdrawals }: CardSu
     `# ${content.title}`,
     '',
     ...content.introduction,
-    '**Not for care decisions** before it was tested for them. The licence of the base model applies to it.',
+    '**Do not use this model for clinical decisions** until it has been validated for that purpose. The base model’s licence applies.',
     ...sections.flatMap(({ title, lines = [], fromRows = [] }) => {
       const shown = adapter !== null && isPrivate(adapter) ? lines : [...lines, ...fromRows];
       return shown.length === 0 ? [] : ['', `## ${title}`, '', ...shown];

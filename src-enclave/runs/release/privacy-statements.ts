@@ -22,15 +22,17 @@ const claimOf = ({ provenance, filesWithoutNoise }: AdapterFacts): Guarantee | n
 
 const protectedUnit: Readonly<Record<PrivacyUnit, string>> = {
   person: 'any one person.',
-  row: 'any one row. Training data had no person column, so a person with several rows is protected less.',
-  unknown: 'any one person, or any one row where a hospital’s data had no person column.',
+  row: 'any one row. The training data had no patient ID, so a person with several rows is less protected.',
+  unknown: 'any one person, or any one row where a hospital’s data had no patient ID.',
 };
 
 function claimed({ epsilon, delta, unit }: Guarantee, lineage: Lineage): string {
   const number = formatIn('en').epsilon;
   return [
     `This model was trained with differential privacy (ε ${number(epsilon)}, δ ${number(delta)}), which limits what it reveals about ${protectedUnit[unit]}`,
-    ...(lineage.length > 1 ? [`These values are the sums over all ${lineage.length} trainings that led to it.`] : []),
+    ...(lineage.length > 1
+      ? [`These values are the sums over all ${lineage.length} training runs that produced the model.`]
+      : []),
     ...(lineage.some(({ kind }) => kind === 'study') ? ['A patient of two hospitals counts as two people.'] : []),
   ].join(' ');
 }
@@ -54,21 +56,21 @@ export function guaranteeStatement(facts: AdapterFacts): string {
   const claim = claimOf(facts);
   if (claim !== null) return claimed(claim, facts.provenance.lineage);
   const risk = facts.isGenerative
-    ? 'It may repeat passages of its training texts, and reveal whether a text was among them.'
-    : 'It may reveal whether a text was among its training texts.';
-  return `${whyNotClaimed(facts)} ${risk} Share it only as you would share those texts.`;
+    ? 'The model may reproduce passages of its training texts, and reveal whether a given text was among them.'
+    : 'The model may reveal whether a given text was among its training texts.';
+  return `${whyNotClaimed(facts)} ${risk} Protect the model as you would protect those texts.`;
 }
 
 const countedUnit: Readonly<Record<PrivacyUnit, string>> = {
   person: `the training texts of at least ${minTermPeople} people.`,
-  row: `at least ${minTermPeople} training rows. Training data had no person column, so these rows may all be about one patient.`,
-  unknown: `the training texts of at least ${minTermPeople} people, or in ${minTermPeople} rows where the data had no person column.`,
+  row: `at least ${minTermPeople} training rows. The training data had no patient ID, so these rows may all be about one patient.`,
+  unknown: `the training texts of at least ${minTermPeople} people, or in ${minTermPeople} rows where the data had no patient ID.`,
 };
 
 function wordsStatement({ hasWordPairs, provenance }: AdapterFacts): string {
   return hasWordPairs
     ? wordPairsStatement
-    : `\`${wordFileName}\` lists the words and character n-grams that occur in ${countedUnit[provenance.lineage[0].unit]} The identifiers that were found are left out. Its weights show which labels the words go with.`;
+    : `\`${wordFileName}\` lists the words and character n-grams that occur in ${countedUnit[provenance.lineage[0].unit]} Detected identifiers are excluded. The file’s weights show which labels each word is associated with.`;
 }
 
 /** Returns statements about what individual files reveal about the training texts. */
@@ -91,11 +93,11 @@ export function withdrawalStatements({ certificates, isChecked }: Withdrawals): 
   const named = certificates.join(', ');
   if (!isChecked)
     return [
-      `The stored data was locked, so it was not checked whether this model learned from data that has since been withdrawn${named === '' ? '' : ` (${named})`}.`,
+      `Withdrawals could not be checked, because the stored data was locked. This model may have been trained on data that has since been withdrawn${named === '' ? '' : ` (${named})`}.`,
     ];
   return certificates.length === 0
     ? []
     : [
-        `**This model, or an earlier adapter that it builds on, learned from data that has since been withdrawn (${named}).** The withdrawal did not undo that. Use a model that was trained again without the data.`,
+        `**This model, or an earlier adapter that it builds on, was trained on data that has since been withdrawn (${named}).** The withdrawal did not undo that training. Use a model that was retrained without the data.`,
       ];
 }

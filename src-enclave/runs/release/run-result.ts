@@ -17,6 +17,8 @@ export async function describeStoredResult(run: string): Promise<readonly string
   const events = existsSync(file) ? await readEvents(file, (line) => /"kind":"(started|result)"/.test(line)) : [];
   if (!events.some((event) => event.kind === 'started')) return [];
   const result = events.findLast((event) => event.kind === 'result');
-  if (result === undefined) return ['The run was not finished, and this model was not tested.'];
-  return describeFinding(findingOf(result)).map((line) => `${line} Measured by its run, before the export.`);
+  if (result === undefined) return ['The run did not finish, so this model has not been tested.'];
+  return describeFinding(findingOf(result)).map(
+    (line) => `${line} These results were measured during the run, before the export.`,
+  );
 }

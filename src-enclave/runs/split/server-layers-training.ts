@@ -41,7 +41,7 @@ export async function openServerLayers(
     checkpoint.close();
     throw new Failure(
       'model-corrupt',
-      `The model ${model.name} on this server is not the one that the study names. Add that one with cloister model add.`,
+      `The model ${model.name} on this server differs from the base model in the study’s terms. Add the correct model with cloister model add.`,
     );
   }
   const definition = defineModel(checkpoint, recipe, { ...recipe, classes: recipe.labels.length });

@@ -13,7 +13,7 @@ const writing = (encode: TaskKind['encode']): TaskKind => ({
     if (!isEncoder(config)) return encode(example, tokenizer, config, options);
     throw new Failure(
       'model-unsupported',
-      'Answering questions needs a model that writes text, and this one only reads it. Choose another model, for example SmolLM2-135M-Instruct.',
+      'This task needs a generative model, but the selected model is an encoder. Choose a generative model, such as SmolLM2-135M-Instruct.',
     );
   },
   anyTarget: (tokens) => ({ kind: 'completion', start: Math.floor(tokens / 2) }),

@@ -35,7 +35,7 @@ export const spans: TaskKind = {
     if (!isEncoder(config))
       throw new Failure(
         'model-unsupported',
-        `Finding spans needs a model that reads a text in both directions, and ${name} only writes. Choose an encoder, such as the built-in model.`,
+        `Entity recognition needs an encoder, but ${name} is a generative model. Choose an encoder, such as the built-in model.`,
       );
     const classes = tagCount(labels);
     return { kind: 'classification', pooling: 'tokens', classes, module: 'classifier', dropout: config.hiddenDropout };

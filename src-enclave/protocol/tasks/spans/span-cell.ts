@@ -57,7 +57,8 @@ export function checkedSpans(cell: string, text: string): Checked {
   const written = writtenSpans(cell);
   if (written === null)
     return {
-      wrong: 'the spans must be a JSON list such as [{"start": 0, "end": 6, "label": "Disease"}], or [] if there are none.',
+      wrong:
+        'the spans must be a JSON list such as [{"start": 0, "end": 6, "label": "Disease"}], or [] if there are none.',
     };
   const words = wordsIn(text);
   const [starts, ends] = [new Set(words.map(({ start }) => start)), new Set(words.map(({ end }) => end))];
