@@ -19,9 +19,13 @@ export async function runAccelerator({ given, context, tell }: Invocation): Prom
   const watch = watchInterrupts(context, () => undefined);
   const server = await listenAsAccelerator(formatHostPort(asked), threads).catch((error: unknown) => {
     if (hasCode(error, 'EADDRINUSE', 'EADDRNOTAVAIL', 'EACCES', 'ENOTFOUND'))
-      throw new Failure('option-invalid', `Nothing can listen at ${formatHostPort(asked)}. Choose another --listen.`, {
-        cause: error,
-      });
+      throw new Failure(
+        'option-invalid',
+        `Cannot listen on ${formatHostPort(asked)}. Choose another address with --listen.`,
+        {
+          cause: error,
+        },
+      );
     throw error;
   });
   const bound = server.address();
@@ -29,8 +33,8 @@ export async function runAccelerator({ given, context, tell }: Invocation): Prom
   const port = typeof bound === 'object' && bound !== null ? bound.port : asked.port;
   const address = formatHostPort({ host: asked.host, port });
   tell({ kind: 'listening', address, multiplier: ring.name, threads }, [
-    `Multiplying at ${address} with ${ring.name}, ${threads} threads. Ctrl-C stops it.`,
-    `On the computer with the data: cloister train --shielded --accelerator ${address}`,
+    `Accelerator listening on ${address} (${ring.name}, ${threads} threads). Press Ctrl-C to stop.`,
+    `On the computer with the data, run: cloister train --shielded --accelerator ${address}`,
   ]);
   if (!watch.signal.aborted) await once(watch.signal, 'abort');
   watch.stop();

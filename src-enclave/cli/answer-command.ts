@@ -25,7 +25,10 @@ function casesIn(line: string): readonly Case[] {
     return casesSchema.parse(JSON.parse(line));
   } catch {
     // The parser's error is not attached as the cause, because its message quotes the input text.
-    throw new Failure('data-invalid', 'Give a list of texts, such as ["Fever since Monday."], or of {"text", "pair"}.');
+    throw new Failure(
+      'data-invalid',
+      'Each input line must be a JSON array of texts, such as ["Fever since Monday."], or of {"text", "pair"} objects.',
+    );
   }
 }
 

@@ -26,7 +26,7 @@ export async function askStudy(file: string, question: string, asked: Invocation
   if (!existsSync(join(link.folder, 'study.json')))
     throw new Failure(
       'not-approved',
-      'This hospital has not joined the study from here. Join it first, or give the folder that join used with --state.',
+      'This computer has not joined the study. Run cloister join first, or pass the state folder that it used with --state.',
     );
   const writing = Object.fromEntries(writingFlags.flatMap((name) => (name in given ? [[name, given[name]]] : [])));
   const options = parseOnMachine(generateSchema, { adapter: '-', ...writing }, context);
@@ -37,7 +37,7 @@ export async function askStudy(file: string, question: string, asked: Invocation
   const take = (answer: ServerAnswer): void => {
     if (answer.kind === 'busy') {
       const who = plural(answer.others, 'other hospital is', 'other hospitals are');
-      context.stderr.write(`${who} asking too: answers take turns.\n`);
+      context.stderr.write(`${who} also querying the model, so the response may be slower.\n`);
       return;
     }
     if (answer.kind === 'cut') {

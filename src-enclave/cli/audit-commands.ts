@@ -22,6 +22,7 @@ import type { Invocation, GivenFlags } from './asked.ts';
 import { type ExitCode, exitCodes } from './exit-codes.ts';
 import { optionalText, readOr, wholeNumber } from './given-flags.ts';
 import { expectNewFile } from './record-commands.ts';
+import { localTime } from './local-time.ts';
 
 export type AuditAction = 'verify' | 'show' | 'head' | 'export' | 'retain';
 
@@ -49,7 +50,10 @@ export async function runAuditCommand(action: AuditAction, asked: Invocation): P
       const limit = wholeNumber(given, 'limit', maxEntriesShown) ?? 20;
       const from = wholeNumber(given, 'from') ?? Math.max(1, (await readLastIndex(folder)) - limit + 1);
       const entries = await readEntries(folder, { from, limit });
-      print({ entries }, entries.length === 0 ? ['No entries from there on.'] : entries.map(describeEntry));
+      print(
+        { entries },
+        entries.length === 0 ? ['The audit log has no entries in this range.'] : entries.map(describeEntry),
+      );
       return exitCodes.ok;
     }
     case 'head': {
@@ -64,7 +68,11 @@ export async function runAuditCommand(action: AuditAction, asked: Invocation): P
     }
     case 'export': {
       const out = optionalText(given, 'out');
-      if (isJson && out === null) throw new Failure('option-invalid', '--json needs --out: the export itself is JSON.');
+      if (isJson && out === null)
+        throw new Failure(
+          'option-invalid',
+          '--json requires --out, because the export would otherwise be mixed with the JSON result.',
+        );
       expectNewFile(out);
       const found = await verifyChain(folder, await depositedOf(given));
       // A log that fails verification is not exported, because the export would pass for a valid record.
@@ -72,7 +80,7 @@ export async function runAuditCommand(action: AuditAction, asked: Invocation): P
       const isFhir = given['fhir'] === true;
       const lines = exportLines(folder, found, isFhir);
       const form = isFhir ? 'FHIR R5 AuditEvent' : 'JSON';
-      const said = `Exported ${formatCount(found.entries)} entries as ${form}, one a line.`;
+      const said = `Exported ${formatCount(found.entries)} entries as ${form}, one per line.`;
       if (out === null) {
         for await (const line of lines) if (!context.stdout.write(line)) await once(context.stdout, 'drain');
         context.stderr.write(`${said}\n`);
@@ -84,9 +92,13 @@ export async function runAuditCommand(action: AuditAction, asked: Invocation): P
     }
     case 'retain': {
       const years = wholeNumber(given, 'years', 100);
-      if (years === null) throw new Failure('option-invalid', 'Say how many years are kept: --years 10.');
+      if (years === null)
+        throw new Failure(
+          'option-invalid',
+          '--years is required. Pass the number of years to keep, such as --years 10.',
+        );
       if (given['yes'] !== true)
-        throw new Failure('option-invalid', 'Removed entries cannot be brought back. Give --yes to remove them.');
+        throw new Failure('option-invalid', 'Removed audit log entries cannot be restored. Pass --yes to confirm.');
       // Verify first, so that nothing is removed from a broken log and no new log is created where none exists.
       const found = await verifyChain(folder);
       if (found.kind === 'broken') return printBroken(found);
@@ -98,8 +110,8 @@ export async function runAuditCommand(action: AuditAction, asked: Invocation): P
       print(
         { removed },
         removed === null
-          ? 'No file of the log is old enough; nothing was removed.'
-          : `Removed entries ${formatCount(removed.entries.first)} to ${formatCount(removed.entries.last)}. A signed entry says so.`,
+          ? 'No audit log file is old enough to remove.'
+          : `Removed entries ${formatCount(removed.entries.first)} to ${formatCount(removed.entries.last)}. A signed entry records the removal.`,
       );
       return exitCodes.ok;
     }
@@ -111,7 +123,7 @@ export async function runAuditCommand(action: AuditAction, asked: Invocation): P
 async function depositedOf(given: GivenFlags): Promise<{ deposited?: Head }> {
   const path = optionalText(given, 'head');
   if (path === null) return {};
-  const bytes = readOr(path, `${path} cannot be read. Give the path of a file.`);
+  const bytes = readOr(path, `Cannot read ${path}. Check the path passed to --head.`);
   return { deposited: parseHead(bytes.subarray(0, maxHeadBytes)) };
 }
 
@@ -125,7 +137,7 @@ async function writeOut(path: string, lines: Iterable<string> | AsyncIterable<st
     await rm(draft, { force: true }).catch(() => undefined);
     const failure = asFailure(error, `writing ${path}`, 'try again');
     if (failure instanceof Failure) throw failure;
-    throw new Failure('option-invalid', `${path} cannot be written. Give a file in a folder that is there.`, {
+    throw new Failure('option-invalid', `Cannot write ${path}. Choose a file in an existing folder.`, {
       cause: error,
     });
   }
@@ -133,15 +145,21 @@ async function writeOut(path: string, lines: Iterable<string> | AsyncIterable<st
 
 function describeIntact(found: IntactChain): readonly string[] {
   const { entries, first, lastSigned, unsigned, unfinishedBytes, chain, key, deposited } = found;
-  const signed = lastSigned === null ? 'not signed yet' : `last signed ${lastSigned.at}`;
+  const signed = lastSigned === null ? 'not signed yet' : `last signed on ${localTime(lastSigned.at)}`;
   return [
-    `${formatCount(entries)} entries, chain unbroken, ${signed}.`,
+    `The audit log is intact: ${formatCount(entries)} entries, ${signed}.`,
     `Chain     ${chain}`,
     `Key       ${key}`,
-    ...(unsigned > 0 ? [`Unsigned  ${formatCount(unsigned)} at the end: nobody vouches for these yet`] : []),
-    ...(first > 1 ? [`Begins    at entry ${formatCount(first)}; a signed entry says what was removed before it`] : []),
+    ...(unsigned > 0
+      ? [`Unsigned  ${formatCount(unsigned)} at the end of the log (no signature covers these entries yet)`]
+      : []),
+    ...(first > 1
+      ? [`Starts    at entry ${formatCount(first)} (a signed entry records the removal of earlier entries)`]
+      : []),
     ...(unfinishedBytes > 0
-      ? [`Unfinished  ${formatCount(unfinishedBytes)} bytes at the end: a crash, or an entry being written now`]
+      ? [
+          `Partial   ${formatCount(unfinishedBytes)} bytes at the end of the log (left by a crash, or still being written)`,
+        ]
       : []),
     describeDeposited(deposited),
   ];
@@ -150,11 +168,11 @@ function describeIntact(found: IntactChain): readonly string[] {
 function describeDeposited(deposited: IntactChain['deposited']): string {
   switch (deposited) {
     case 'contained':
-      return 'The deposited head is in this log: nothing up to it was cut or put back.';
+      return 'The log contains the saved head, so it was not truncated or rolled back before that entry.';
     case 'too-old':
-      return 'The deposited head is older than what is kept, and could not be compared. Give a newer one.';
+      return 'The saved head is older than the oldest retained entry and cannot be compared. Pass a newer one with --head.';
     case 'none':
-      return 'No deposited head was given: a cut end or an older copy cannot be seen without one (--head).';
+      return 'Truncation and rollback were not checked. To check them, pass a file from cloister audit head with --head.';
     default:
       return assertNever(deposited);
   }
@@ -164,9 +182,11 @@ function describeBroken(broken: BrokenChain): readonly string[] {
   const { segment, reason, intactBefore, signedBefore, lastSigned } = broken;
   return [
     faultSentence(broken),
-    `Before it ${formatCount(intactBefore)} entries fit together; the device key vouches for ${formatCount(signedBefore)} of them.`,
-    `Where     segment ${segment} (${reason})`,
-    ...(lastSigned === null ? [] : [`Signed    entry ${formatCount(lastSigned.index)}, ${lastSigned.at}`]),
+    `The ${formatCount(intactBefore)} earlier entries form an unbroken chain, and ${formatCount(signedBefore)} of them are signed with the device key.`,
+    `Location  segment ${segment} (${reason})`,
+    ...(lastSigned === null
+      ? []
+      : [`Signed    up to entry ${formatCount(lastSigned.index)}, on ${localTime(lastSigned.at)}`]),
   ];
 }
 
@@ -174,19 +194,19 @@ function faultSentence({ index, reason }: BrokenChain): string {
   const entry = `Entry ${formatCount(index)}`;
   switch (reason) {
     case 'changed':
-      return `${entry} was changed.`;
+      return `${entry} was modified.`;
     case 'missing':
       return `${entry} is missing.`;
     case 'reordered':
-      return `${entry} is not in its place: entries were put in another order.`;
+      return `${entry} is out of order.`;
     case 'inserted':
-      return `${entry} was inserted, or put there a second time.`;
+      return `${entry} was inserted or duplicated.`;
     case 'bad-signature':
-      return `${entry} is not signed by the key of this log: entries since the signature before were rewritten.`;
+      return `${entry} has an invalid signature: the entries since the previous signature were rewritten.`;
     case 'older-than-deposited':
-      return `${entry} is missing: the log ends before the deposited head. Its end was cut, or an older copy was put back.`;
+      return `${entry} is missing: the log ends before the saved head. The log was truncated or replaced with an older copy.`;
     case 'other-chain':
-      return 'This is not the log whose head was deposited: it was started again.';
+      return 'The saved head belongs to a different audit log: this log was started again from scratch.';
     default:
       return assertNever(reason);
   }
@@ -194,17 +214,17 @@ function faultSentence({ index, reason }: BrokenChain): string {
 
 function describeHead({ index, at, hash, chain }: Head, out: string | null): readonly string[] {
   return [
-    `Signed everything up to entry ${formatCount(index)}, ${at}.`,
+    `Signed the audit log up to entry ${formatCount(index)} (${localTime(at)}).`,
     `Hash      ${hash}`,
     `Chain     ${chain}`,
     out === null
-      ? 'Give --out FILE for a file to deposit.'
-      : `Keep ${out} on another computer, or print it: cloister audit verify --head ${out}`,
+      ? 'To save this head for later verification, pass --out FILE.'
+      : `Store ${out} on another computer, or print it. To verify the log against it, run: cloister audit verify --head ${out}`,
   ];
 }
 
 function describeEntry({ index, at, event }: AuditEntry): string {
-  const start = `${formatCount(index).padStart(9)}  ${at}`;
+  const start = `${formatCount(index).padStart(9)}  ${localTime(at).padStart(21)}`;
   if (event.kind !== 'event') return `${start}  ${'system'.padEnd(10)}  ${logWords[event.kind]}`;
   const { role, action, outcome, object, study } = event;
   const about = [
@@ -221,9 +241,9 @@ function describeEntry({ index, at, event }: AuditEntry): string {
 }
 
 const logWords: Readonly<Record<Exclude<AuditEntry['event']['kind'], 'event'>, string>> = {
-  segment: 'the log goes on in a new file',
-  head: 'everything before this was signed',
-  unclosed: 'the program had ended without closing the log',
-  torn: 'an unfinished line was cut',
-  retention: 'old parts of the log were removed',
+  segment: 'started a new log file',
+  head: 'signed all earlier entries',
+  unclosed: 'the program exited without closing the log',
+  torn: 'removed an incomplete entry',
+  retention: 'removed old log files',
 };

@@ -2,52 +2,47 @@
 
 import { jsonFlag, output, passphraseFlag, threadsFlag, type Flag, type FlagGroup } from './flags.ts';
 
-const logFlag: Flag = ['--state <dir>', 'folder of the log', 'ledger in CLOISTER_HOME'];
-const depositedFlag: Flag = ['--head <file>', 'a head that was deposited: finds a cut end and an older copy'];
+const logFlag: Flag = ['--state <dir>', 'audit log folder', 'ledger in CLOISTER_HOME'];
+const depositedFlag: Flag = ['--head <file>', 'file from cloister audit head, used to detect truncation and rollback'];
 
-export const auditVerifyFlags: readonly FlagGroup[] = [['The log:', logFlag, depositedFlag], output];
+export const auditVerifyFlags: readonly FlagGroup[] = [['Audit log:', logFlag, depositedFlag], output];
 
 export const auditShowFlags: readonly FlagGroup[] = [
   [
-    'The log:',
+    'Audit log:',
     logFlag,
-    ['--from <n>', 'first entry', 'so that the last ones are shown'],
-    ['--limit <n>', 'how many entries', '20'],
+    ['--from <n>', 'number of the first entry to show', 'show the latest entries'],
+    ['--limit <n>', 'maximum number of entries to show', '20'],
   ],
   output,
 ];
 
 export const auditHeadFlags: readonly FlagGroup[] = [
-  ['The log:', logFlag],
-  ['Output:', ['--out <file>', 'the file to deposit', 'printed only'], jsonFlag],
+  ['Audit log:', logFlag],
+  ['Output:', ['--out <file>', 'save the signed head to this file', 'only print it'], jsonFlag],
 ];
 
 export const auditExportFlags: readonly FlagGroup[] = [
-  ['The log:', logFlag, depositedFlag],
+  ['Audit log:', logFlag, depositedFlag],
   [
     'Output:',
-    ['--fhir', 'as FHIR R5 AuditEvent', 'the form of the log'],
-    ['--out <file>', 'the file, one entry a line', 'standard output'],
+    ['--fhir', 'export as FHIR R5 AuditEvent resources', 'the log’s own JSON format'],
+    ['--out <file>', 'write to this file, one entry per line', 'standard output'],
     jsonFlag,
   ],
 ];
 
 export const auditPrivacyFlags: readonly FlagGroup[] = [
-  [
-    'This computer:',
-    ['--data <file>', 'the rows that it learned from, where the file has moved'],
-    threadsFlag,
-    passphraseFlag,
-  ],
+  ['Data and compute:', ['--data <file>', 'the run’s data file, if it has moved'], threadsFlag, passphraseFlag],
   output,
 ];
 
 export const auditRetainFlags: readonly FlagGroup[] = [
   [
-    'The log:',
+    'Audit log:',
     logFlag,
-    ['--years <n>', 'how many years are kept; whole files that are older go'],
-    ['--yes', 'remove them: they cannot be brought back'],
+    ['--years <n>', 'number of years to keep; log files with only older entries are removed'],
+    ['--yes', 'confirm the removal, which cannot be undone'],
   ],
   output,
 ];

@@ -14,8 +14,8 @@ const stepsSchema = z.coerce.number().int().min(1).max(1000).default(5);
 
 const names: Readonly<Record<CostKind, string>> = {
   plain: 'plain',
-  ready: 'shielded, masks ready',
-  book: 'shielded, masks on the way',
+  ready: 'shielded, pads precomputed',
+  book: 'shielded, pads on demand',
   'two-accelerators': 'shielded, two accelerators',
 };
 
@@ -58,15 +58,15 @@ function describe({
           row.preparingMs === 0 ? '' : milliseconds(row.preparingMs),
         ]),
   ]);
-  const heads = ['One step', 'time', 'of plain', 'products', 'out', 'back', 'masking', 'waiting', 'ahead'];
+  const heads = ['Mode', 'time', 'vs plain', 'products', 'sent', 'received', 'masking', 'waiting', 'ahead'];
   return [
-    `${model}, ${batch} texts of ${tokens} tokens, medians of ${steps} steps taken in turn, ${threads} threads`,
+    `${model}, ${batch} texts of ${tokens} tokens, median of ${steps} interleaved steps, ${threads} threads`,
     `Accelerator: ${accelerator}, a process on this computer`,
     `The plain step multiplies frozen matrices in ${arithmetic}.`,
     '',
     ...alignColumns([heads, ...cells]),
     '',
-    'masking: quantise, mask, unmask and check, inside. waiting: for the accelerator. ahead: masks prepared before the step.',
-    'An accelerator on the same processor makes training slower, not faster; it is there to measure.',
+    'masking: local time to quantise, apply and remove one-time pads, and verify. waiting: time spent waiting for the accelerator. ahead: time to precompute pads.',
+    'This benchmark runs the accelerator on the same CPU, so it measures overhead and shows no speed-up.',
   ];
 }

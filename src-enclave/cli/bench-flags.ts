@@ -4,39 +4,39 @@ import { arithmeticFlag, output, modelFlag, type FlagGroup, threadsFlag } from '
 
 export const benchFlags: readonly FlagGroup[] = [
   [
-    'What is measured:',
-    ['--model <name|path>', 'a Llama model to measure beside the built-in encoder', 'none'],
-    ['--python <path>', 'a Python with torch, transformers and peft', 'python3'],
-    ['--compile', 'also beside torch.compile, which takes minutes to begin'],
-    ['--runs <n>', 'timed steps of each', '10'],
-    ['--arithmetic <kind>', 'only float32, int16 or int8', 'all'],
-    ['--threads <n>', 'processor threads of each side', '2'],
-    ['--memory <setting>', 'low or speed', 'as in training'],
-    ['--gpu', 'also on the GPU'],
-    ['--accuracy', 'also train the embedded sample in each way'],
-    ['--case <text>', 'only cases whose name holds this', 'all'],
+    'Benchmark:',
+    ['--model <name|path>', 'Llama model to benchmark in addition to the built-in encoder', 'none'],
+    ['--python <path>', 'Python interpreter with torch, transformers and peft installed', 'python3'],
+    ['--compile', 'also compare with torch.compile, which takes minutes to start'],
+    ['--runs <n>', 'number of timed steps per case', '10'],
+    ['--arithmetic <kind>', 'benchmark only float32, int16 or int8', 'all'],
+    ['--threads <n>', 'number of CPU threads for each implementation', '2'],
+    ['--memory <setting>', 'memory mode: low or speed', 'same as training'],
+    ['--gpu', 'also benchmark on the GPU'],
+    ['--accuracy', 'also train on the built-in sample in each mode and report accuracy'],
+    ['--case <text>', 'run only the cases whose name contains this text', 'all'],
   ],
   output,
 ];
 
 export const benchWritingFlags: readonly FlagGroup[] = [
   [
-    'What is measured:',
-    ['--model <name|path>', 'a model that writes; llama.cpp needs a GGUF file'],
-    ['--llama-bench <path>', "llama.cpp's own benchmark program", 'llama-bench'],
-    ['--runs <n>', 'timed answers of each', '5'],
-    ['--threads <n>', 'processor threads of each side', '2'],
+    'Benchmark:',
+    ['--model <name|path>', 'generative model; llama.cpp requires a GGUF file'],
+    ['--llama-bench <path>', "path to llama.cpp's benchmark program", 'llama-bench'],
+    ['--runs <n>', 'number of timed responses per implementation', '5'],
+    ['--threads <n>', 'number of CPU threads for each implementation', '2'],
   ],
   output,
 ];
 
 export const benchShieldedFlags: readonly FlagGroup[] = [
   [
-    'What is measured:',
+    'Benchmark:',
     modelFlag,
-    ['--batch <n>', 'texts in a step', '16'],
-    ['--max-tokens <n>', 'tokens of each text', '128'],
-    ['--steps <n>', 'steps of each kind', '5'],
+    ['--batch <n>', 'number of texts per step', '16'],
+    ['--max-tokens <n>', 'number of tokens per text', '128'],
+    ['--steps <n>', 'number of timed steps per mode', '5'],
     arithmeticFlag,
     threadsFlag,
   ],
@@ -45,9 +45,9 @@ export const benchShieldedFlags: readonly FlagGroup[] = [
 
 export const acceleratorFlags: readonly FlagGroup[] = [
   [
-    'Where it listens:',
-    ['--listen <host:port>', 'address and port; port 0 is any free one'],
-    ['--threads <n>', 'processor threads', 'all cores'],
+    'Options:',
+    ['--listen <host:port>', 'address to listen on; port 0 picks a free port'],
+    ['--threads <n>', 'number of CPU threads', 'all cores'],
   ],
   output,
 ];

@@ -32,10 +32,10 @@ const counted = (value: number): string => formatIn('en').number(value, Number.i
 /** The columns shown instead of accuracy when the positive class is rare. */
 const caseColumns: readonly Column[] = [
   {
-    title: 'cases found',
+    title: 'true positives',
     cell: ({ finding }) => (finding ? `${counted(finding.found)} of ${counted(finding.cases)}` : null),
   },
-  { title: 'false alarms', cell: ({ finding }) => optional(finding?.falseAlarms, counted) },
+  { title: 'false positives', cell: ({ finding }) => optional(finding?.falseAlarms, counted) },
   { title: 'F1', cell: ({ finding }) => optional(finding?.f1, formatPercent) },
   { title: 'AUROC', cell: ({ auroc }) => optional(auroc ?? undefined, formatScore) },
 ];
@@ -47,7 +47,7 @@ const columns: readonly Column[] = [
   { title: 'ROUGE-1', cell: (metrics) => optional(metrics.rouge1, formatPercent) },
   { title: 'ROUGE-L', cell: (metrics) => optional(metrics.rougeL, formatPercent) },
   { title: 'exact match', cell: (metrics) => optional(metrics.exactMatch, formatPercent) },
-  { title: 'answers', cell: (metrics) => optional(metrics.answers, formatCount) },
+  { title: 'responses', cell: (metrics) => optional(metrics.answers, formatCount) },
   { title: 'perplexity', cell: (metrics) => optional(metrics.perplexity, formatPerplexity) },
   { title: 'loss', cell: (metrics) => optional(metrics.loss, formatScore) },
   { title: 'examples', cell: (metrics) => optional(metrics.examples, formatCount) },
@@ -62,7 +62,7 @@ export function closingTable(result: RunResult): string {
   const models = [
     ...settings,
     [main?.folds === undefined ? 'Test' : 'Cross-validated', result.test] as const,
-    ['Counting words', words] as const,
+    ['Word-count baseline', words] as const,
     ['Before training', main?.untrained && { ...main.untrained, answers: main.answers }] as const,
   ].flatMap(([title, metrics]) => (metrics ? [{ title, metrics }] : []));
   const isRare = rareFinding(main) !== null;
@@ -109,7 +109,7 @@ function labelLines(metrics: Metrics | null): readonly string[] {
   return [
     '',
     ...alignColumns([table.heads, ...table.rows.slice(0, maxLabelLines)].map((row) => row.map(printable))),
-    ...(rest > 0 ? [`… and ${formatCount(rest)} more, in the report and with --json.`] : []),
+    ...(rest > 0 ? [`… and ${formatCount(rest)} more. See the report, or use --json.`] : []),
     ...(table.help === null ? [] : [table.help]),
   ];
 }
@@ -142,7 +142,7 @@ export function alignColumns(rows: readonly (readonly string[])[]): readonly str
 function checkpointLine({ epoch, measure, score }: EpochScore): string {
   const figure =
     measure === 'loss' ? `Loss ${formatScore(score)}` : `${caseWords.en.measures[measure]} ${formatPercent(score)}`;
-  return `${en.learning.checkpoint(epoch)} Its validation score: ${figure}.`;
+  return `${en.learning.checkpoint(epoch)} Validation score of the adapter alone at that epoch: ${figure}.`;
 }
 
 function closingLines(result: RunResult): readonly string[] {
@@ -151,8 +151,8 @@ function closingLines(result: RunResult): readonly string[] {
   if (result.hiding !== undefined && result.localOnly !== undefined) lines.push(en.hospitals.besideNoise.trim());
   if (result.checkpoint !== undefined) lines.push(checkpointLine(result.checkpoint));
   lines.push(
-    `${formatDuration(result.seconds)} on ${plural(result.environment.threads, 'thread', 'threads')}, ` +
-      `${formatBytes(result.peakMemoryBytes)} of memory at the peak.`,
+    `Took ${formatDuration(result.seconds)} on ${plural(result.environment.threads, 'thread', 'threads')}. ` +
+      `Peak memory: ${formatBytes(result.peakMemoryBytes)}.`,
   );
   if (result.out !== null) {
     lines.push(
@@ -161,7 +161,7 @@ function closingLines(result: RunResult): readonly string[] {
     );
     if (mainMetrics(result)?.answers !== undefined)
       lines.push(
-        'Answers  cloister evaluate --show 5, with this adapter and the same rows, prints some beside the expected ones',
+        'To compare generated and expected responses, run cloister evaluate --show 5 with this adapter and the same data.',
       );
   }
   return lines;

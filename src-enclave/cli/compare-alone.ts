@@ -18,8 +18,8 @@ export function describeCompared({ together, alone, hiding }: Compared): string 
   const own = accuracyOf(alone);
   // Some findings describe only the federated model. In that case the local-only result is added as a separate sentence.
   const cases = rareFinding(alone);
-  const reached = cases === null ? own && `${resultNumbers('en').rightOf(own)} right` : sayCases(cases, 'en');
-  const beside = 'alone' in found || reached === null ? '' : ` Trained on these rows alone: ${reached}.`;
+  const reached = cases === null ? own && `${resultNumbers('en').rightOf(own)} correct` : sayCases(cases, 'en');
+  const beside = 'alone' in found || reached === null ? '' : ` Model trained on this hospital’s data only: ${reached}.`;
   return `${said.sentence}${beside} ${said.detail}`;
 }
 

@@ -14,6 +14,7 @@ import { withHospital } from './open-hospital.ts';
 import { readJson, writeOut } from './record-commands.ts';
 import { runWithdrawal } from './withdraw-command.ts';
 import { describeMisses, describeUnconfirmed } from './withdrawal-words.ts';
+import { localDate } from './local-time.ts';
 
 type ConsentAction = 'check' | 'add' | 'list' | 'withdraw' | 'certificate' | 'verify';
 
@@ -38,8 +39,8 @@ export async function runConsentCommand(action: ConsentAction, value: string, as
         print(
           { permission },
           isPermitted
-            ? `Permitted under ${permission.consent} until ${new Date(permission.untilMs - 1).toISOString().slice(0, 10)}.${permission.endsSoon ? ' That is within 30 days.' : ''}`
-            : `Not usable: ${describeRefusal(permission)}`,
+            ? `Permitted by consent ${permission.consent} until ${localDate(permission.untilMs - 1)}.${permission.endsSoon ? ' The permission expires within 30 days.' : ''}`
+            : `Not permitted: ${describeRefusal(permission)}`,
         );
         return isPermitted ? exitCodes.ok : exitCodes.policyRefuses;
       }
@@ -59,11 +60,11 @@ export async function runConsentCommand(action: ConsentAction, value: string, as
           ...certificates.flatMap((certificate) => {
             const { id, scope, rows, unmatched } = certificate;
             return [
-              `${id}  withdrawal of ${scope}, ${formatCount(rows)} rows${unmatched === undefined ? '' : `; keys that matched nobody: ${formatCount(unmatched.keys)}`}`,
+              `${id}  withdrawal of ${scope}, ${formatCount(rows)} rows${unmatched === undefined ? '' : `; unmatched patient IDs: ${formatCount(unmatched.keys)}`}`,
               ...describeUnconfirmed(certificate).map((line) => `  ${line}`),
             ];
           }),
-          ...(consents.length + certificates.length === 0 ? ['No consent is recorded yet.'] : []),
+          ...(consents.length + certificates.length === 0 ? ['No consents have been recorded yet.'] : []),
         ]);
         return exitCodes.ok;
       }
@@ -84,9 +85,11 @@ async function verifyFile(path: string, { given, print }: Invocation): Promise<E
   print({ isGenuine, certificate, key: own }, [
     ...(isGenuine ? [...describeMisses(certificate), ...describeUnconfirmed(certificate)] : []),
     isGenuine
-      ? `${certificate.id} is as it was signed by ${key === null ? `the key it names, ${own}` : 'this key'}.`
-      : 'This certificate was changed, or signed by another key.',
-    ...(isGenuine && key === null ? ['Compare that key with one that you know from the hospital.'] : []),
+      ? `Certificate ${certificate.id} has a valid signature from ${key === null ? `the key that it names, ${own}` : 'the key passed with --key'}.`
+      : 'The signature is invalid: the certificate was modified, or was signed with a different key.',
+    ...(isGenuine && key === null
+      ? ['Compare this key with a copy that you received from the hospital separately.']
+      : []),
   ]);
   return isGenuine ? exitCodes.ok : exitCodes.evidenceBad;
 }

@@ -3,15 +3,15 @@
 import { output, passphraseFlag, type Flag, type FlagGroup } from './flags.ts';
 
 const storedGroup: FlagGroup = ['Stored data:', passphraseFlag];
-const outFlag: Flag = ['--out <file>', 'write there instead of to the terminal'];
+const outFlag: Flag = ['--out <file>', 'write to this file instead of standard output'];
 
 export const storedFlags: readonly FlagGroup[] = [storedGroup, output];
 
 export const privacyAccountFlags: readonly FlagGroup[] = [
   [
-    'The budget:',
-    ['--budget <epsilon>', 'the most that all runs together may tell of a person; 0.01 to 1000'],
-    ['--delta <x>', 'how rarely that may fail', '0.00001'],
+    'Privacy budget:',
+    ['--budget <epsilon>', 'maximum total ε of all differentially private runs; above 0, at most 1000'],
+    ['--delta <x>', 'δ of the budget, set with --budget; above 0, at most 0.1', '0.00001'],
   ],
   storedGroup,
   output,
@@ -19,36 +19,36 @@ export const privacyAccountFlags: readonly FlagGroup[] = [
 
 export const importFlags: readonly FlagGroup[] = [
   [
-    'Answers:',
-    ['--answers <file>', 'answers to all steps as JSON; - reads standard input'],
-    ['--print-answers', 'print what Cloister would answer, and stop'],
-    ['--labels <a,b>', 'no column has the answer: these labels are given in the app'],
-    ['--model-labelled', 'a model gave the answers: the card and every run say so'],
-    ['--resume <id>', 'go on with an import that was left'],
-    ['--list', 'list the imports that were left'],
-    ['--cancel <id>', 'remove an import that was left'],
+    'Import:',
+    ['--answers <file>', 'JSON file that answers the import’s questions; - reads standard input'],
+    ['--print-answers', 'print the suggested answers as JSON and exit'],
+    ['--labels <a,b>', 'import unlabelled data, to be labelled in the app with these labels'],
+    ['--model-labelled', 'mark the labels as model-generated on the dataset card and in every run'],
+    ['--resume <id>', 'resume an unfinished import'],
+    ['--list', 'list unfinished imports'],
+    ['--cancel <id>', 'delete an unfinished import'],
   ],
   storedGroup,
   output,
 ];
 
 export const backupFlags: readonly FlagGroup[] = [
-  ['The backup:', ['--backup-passphrase-file <file>', 'first line: passphrase of the backup']],
+  ['Backup:', ['--backup-passphrase-file <file>', 'file whose first line is the backup’s passphrase']],
   storedGroup,
   output,
 ];
 
 export const recordAddFlags: readonly FlagGroup[] = [
-  ['The record:', ['--from <file>', 'the record as JSON; - reads standard input']],
+  ['Record:', ['--from <file>', 'JSON file with the record; - reads standard input']],
   storedGroup,
   output,
 ];
 
 export const recordExportFlags: readonly FlagGroup[] = [
   [
-    'The export:',
-    ['--fhir', 'as FHIR R5 resources'],
-    ['--iso27560', 'a consent as an ISO/IEC TS 27560 consent record'],
+    'Format:',
+    ['--fhir', 'export as FHIR R5 resources'],
+    ['--iso27560', 'export a consent as an ISO/IEC TS 27560 consent record'],
     outFlag,
   ],
   storedGroup,
@@ -56,20 +56,24 @@ export const recordExportFlags: readonly FlagGroup[] = [
 ];
 
 export const consentCheckFlags: readonly FlagGroup[] = [
-  ['The question:', ['--dataset <name>', 'the dataset'], ['--study <id>', 'the study that it would be used in']],
+  [
+    'Options:',
+    ['--dataset <name>', 'name of the dataset'],
+    ['--study <id>', 'ID of the study that would use the dataset'],
+  ],
   storedGroup,
   output,
 ];
 
 export const withdrawFlags: readonly FlagGroup[] = [
   [
-    'Who or what:',
-    ['--keys <file>', 'keys of people, one a line; - reads standard input'],
-    ['--dataset <name>', 'with --keys: out of this dataset only; alone: the whole dataset'],
-    ['--hospital', 'all datasets of this hospital'],
-    ['--name <hospital>', 'name of the hospital on the certificate'],
-    ['--require-match', 'a key that matches nobody is an error: exit code 2, and nothing is withdrawn'],
-    ['--yes', 'do not ask once more'],
+    'Withdrawal:',
+    ['--keys <file>', 'file of patient IDs, one per line; - reads standard input'],
+    ['--dataset <name>', 'withdraw this whole dataset or, with --keys, only those patients from it'],
+    ['--hospital', 'withdraw all of this hospital’s datasets'],
+    ['--name <hospital>', 'hospital name to put on the certificate'],
+    ['--require-match', 'withdraw nothing and exit with code 2 if any ID matches no patient'],
+    ['--yes', 'skip the confirmation prompt'],
     outFlag,
   ],
   storedGroup,
@@ -77,14 +81,14 @@ export const withdrawFlags: readonly FlagGroup[] = [
 ];
 
 export const retrainFlags: readonly FlagGroup[] = [
-  ['Which runs:', ['--run <id>', 'only this one of those that the certificate names']],
+  ['Runs:', ['--run <id>', 'retrain only this run from the certificate']],
   storedGroup,
   output,
 ];
 
-export const certificateFlags: readonly FlagGroup[] = [['The certificate:', outFlag], storedGroup, output];
+export const certificateFlags: readonly FlagGroup[] = [['Certificate:', outFlag], storedGroup, output];
 
 export const certificateVerifyFlags: readonly FlagGroup[] = [
-  ['Check:', ['--key <hex>', "the hospital's device key, known from elsewhere"]],
+  ['Verification:', ['--key <hex>', "the hospital's public device key, obtained separately"]],
   output,
 ];

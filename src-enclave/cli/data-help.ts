@@ -3,7 +3,7 @@
 export const importExamples = `
 Examples:
   $ cloister import letters.csv
-      asks step by step; Ctrl-C keeps what was answered
+      import interactively; Ctrl-C saves your answers so far
   $ cloister import letters.csv --print-answers > answers.json
   $ cloister import letters.csv --answers answers.json --passphrase-file secret.txt
   $ cloister import --resume import-0a1b2c3d4e5f
@@ -14,14 +14,14 @@ Examples:
   $ cloister dataset list
   $ cloister dataset show discharge-letters
   $ cloister dataset verify discharge-letters
-      compares the stored rows with their hash
+      verify the stored rows against their hash
   $ cloister train --dataset discharge-letters --study pilot
 `;
 
 export const recordExamples = `
 Examples:
   $ cloister record add --from study.json
-      a study, an ethics approval, a data-use agreement or a consent; docs/data.md has them
+      add a study, ethics approval, data-use agreement or consent (see docs/data.md)
   $ cloister record list
   $ cloister record export letters-v1-pilot --fhir --out consent.fhir.json
 `;
@@ -29,14 +29,14 @@ Examples:
 export const consentExamples = `
 Examples:
   $ cloister consent check --dataset discharge-letters --study pilot
-      exit code 0 permitted, 4 refused, with the reason
+      exit with code 0 if the use is permitted, or print the reason and exit with code 4
   $ cloister consent withdraw --keys people.txt
-      one key per line; they are never given on the command line, where other programs see them
+      read one patient ID per line from a file, because other programs can see command lines
   $ cloister consent withdraw --keys people.txt --require-match --yes
-      for scripts: exit code 2 where a key matches nobody
+      for scripts: exit with code 2 if any ID matches no patient
   $ cloister consent withdraw --dataset discharge-letters
   $ cloister consent retrain WC-0001
-      trains the runs that had used the rows again, without them
+      retrain the affected runs without the withdrawn rows
   $ cloister consent certificate WC-0001 --out WC-0001.json
   $ cloister consent verify WC-0001.json
 `;
@@ -45,5 +45,5 @@ export const vaultExamples = `
 Examples:
   $ cloister vault status
   $ cloister vault passphrase --passphrase-file old.txt
-      asks for the new one
+      prompt for the new passphrase
 `;

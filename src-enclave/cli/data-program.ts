@@ -19,23 +19,23 @@ import { output } from './flags.ts';
 import { actions, type CommandText } from './program-parts.ts';
 
 const aDataset = { '<name>': 'name of the dataset' };
-const aRecord = { '<id>': 'id of the record' };
-const aBackup = { '<folder>': 'folder of the backup' };
+const aRecord = { '<id>': 'ID of the record' };
+const aBackup = { '<folder>': 'backup folder' };
 
 const datasetCommands: readonly CommandText[] = [
   {
     name: 'privacy',
     arguments: aDataset,
-    summary: 'say what trainings told of its people, and set a budget',
+    summary: 'show or set a dataset’s differential privacy budget',
     flags: privacyAccountFlags,
     run: async (asked, name = '') => await (await import('./privacy-command.ts')).runPrivacyCommand(name, asked),
   },
   ...actions(
     [
-      ['list', 'list the datasets', storedFlags],
-      ['show', 'describe a dataset', storedFlags, aDataset],
-      ['verify', 'compare the stored rows with their hash', storedFlags, aDataset],
-      ['remove', 'erase the rows of a dataset; its card stays', storedFlags, aDataset],
+      ['list', 'list datasets', storedFlags],
+      ['show', 'show a dataset’s details', storedFlags, aDataset],
+      ['verify', 'verify a dataset’s stored rows against their hash', storedFlags, aDataset],
+      ['remove', 'erase a dataset’s rows and keep its dataset card', storedFlags, aDataset],
     ],
     async (action, asked, name) => await (await import('./dataset-commands.ts')).runDatasetCommand(action, name, asked),
   ),
@@ -44,9 +44,9 @@ const datasetCommands: readonly CommandText[] = [
 const recordCommands = actions(
   [
     ['add', 'add a record', recordAddFlags],
-    ['list', 'list the records', storedFlags],
+    ['list', 'list records', storedFlags],
     ['show', 'show a record', storedFlags, aRecord],
-    ['export', 'write a record for another system', recordExportFlags, aRecord],
+    ['export', 'export a record as JSON, FHIR R5 or ISO/IEC TS 27560', recordExportFlags, aRecord],
   ],
   async (action, asked, id) => await (await import('./record-commands.ts')).runRecordCommand(action, id, asked),
 );
@@ -54,20 +54,30 @@ const recordCommands = actions(
 const consentCommands: readonly CommandText[] = [
   ...actions(
     [
-      ['check', 'say whether a dataset may be used in a study', consentCheckFlags],
-      ['add', 'add a consent', recordAddFlags],
-      ['list', 'list consents and certificates', storedFlags],
-      ['withdraw', 'take people, a dataset or the hospital out', withdrawFlags],
-      ['certificate', 'write a certificate of withdrawal', certificateFlags, { '<id>': 'such as WC-0001' }],
-      ['verify', 'check a certificate of withdrawal', certificateVerifyFlags, { '<file>': 'the certificate' }],
+      ['check', 'check whether a dataset may be used in a study', consentCheckFlags],
+      ['add', 'add a consent record', recordAddFlags],
+      ['list', 'list consents and withdrawal certificates', storedFlags],
+      ['withdraw', 'withdraw patients, a dataset or all of this hospital’s data', withdrawFlags],
+      [
+        'certificate',
+        'export a withdrawal certificate',
+        certificateFlags,
+        { '<id>': 'certificate ID, such as WC-0001' },
+      ],
+      [
+        'verify',
+        'verify a withdrawal certificate’s signature',
+        certificateVerifyFlags,
+        { '<file>': 'certificate file' },
+      ],
     ],
     async (action, asked, value) =>
       await (await import('./consent-commands.ts')).runConsentCommand(action, value, asked),
   ),
   {
     name: 'retrain',
-    arguments: { '<id>': 'the certificate, such as WC-0001' },
-    summary: 'train runs again without the rows that were taken out',
+    arguments: { '<id>': 'withdrawal certificate ID, such as WC-0001' },
+    summary: 'retrain the affected runs without the withdrawn rows',
     flags: retrainFlags,
     run: async (asked, id = '') => await (await import('./retrain-command.ts')).runRetrainCommand(id, asked),
   },
@@ -76,7 +86,7 @@ const consentCommands: readonly CommandText[] = [
 const vaultCommands: readonly CommandText[] = [
   {
     name: 'status',
-    summary: 'say how the stored data is protected',
+    summary: 'show how the stored data is protected',
     flags: storedFlags,
     run: async (asked) => await (await import('./vault-commands.ts')).showVaultStatus(asked),
   },
@@ -88,8 +98,8 @@ const vaultCommands: readonly CommandText[] = [
   },
   ...actions(
     [
-      ['backup', 'copy the stored data into a new folder', backupFlags, aBackup],
-      ['restore', 'put a backup where stored data was lost', backupFlags, aBackup],
+      ['backup', 'back up the stored data to a new folder', backupFlags, aBackup],
+      ['restore', 'restore lost stored data from a backup', backupFlags, aBackup],
     ],
     async (action, asked, folder) =>
       await (await import('./vault-commands.ts')).runBackupCommand(action, folder, asked),
@@ -99,9 +109,9 @@ const vaultCommands: readonly CommandText[] = [
 export const dataCommands: readonly CommandText[] = [
   {
     name: 'import',
-    arguments: { '[source]': 'CSV, TSV, JSONL, Parquet, FHIR NDJSON, OMOP folder or folder of text' },
-    summary: 'turn an export into a checked dataset',
-    description: 'Reads an export, checks it for identifiers, and registers it as a dataset of this computer.',
+    arguments: { '[source]': 'CSV, TSV, JSONL, Parquet or FHIR NDJSON file, OMOP folder, or folder of text files' },
+    summary: 'import and de-identify a dataset',
+    description: 'Reads exported data, checks it for identifiers, and registers it as a dataset on this computer.',
     flags: importFlags,
     examples: importExamples,
     run: async (asked, source) => {
@@ -111,37 +121,38 @@ export const dataCommands: readonly CommandText[] = [
   },
   {
     name: 'dataset',
-    summary: 'list, describe, verify and remove datasets',
-    description: 'The datasets of this computer: what they hold, and what they may be used for.',
+    summary: 'list, show, verify and remove datasets',
+    description: 'Manages the datasets on this computer, and shows their contents and permitted uses.',
     examples: datasetExamples,
     commands: datasetCommands,
   },
   {
     name: 'record',
-    summary: 'studies, ethics approvals, agreements and consents',
-    description: 'The records that permit datasets to be used.',
+    summary: 'manage records of studies, ethics approvals, agreements and consents',
+    description: 'Manages the governance records that permit the use of a dataset.',
     examples: recordExamples,
     commands: recordCommands,
   },
   {
     name: 'consent',
     summary: 'check, add and withdraw consent',
-    description: 'What a dataset may be used for, and how it is taken out again.',
+    description: 'Manages what a dataset may be used for, and withdraws patients or datasets from use.',
     examples: consentExamples,
     commands: consentCommands,
   },
   {
     name: 'vault',
-    summary: 'the store of datasets and records',
+    summary: 'manage the encrypted storage for datasets and records',
     description:
-      'Datasets and records are stored encrypted; the key is in the keystore of this computer or behind a passphrase.',
+      'Manages the encrypted storage for datasets and records. Its key is protected by the system keystore or a passphrase.',
     examples: vaultExamples,
     commands: vaultCommands,
   },
   {
     name: 'egress',
-    summary: 'say what left this computer',
-    description: 'Says what left this computer through studies, as the enclave and the relay counted it.',
+    summary: 'show what studies have sent from this computer',
+    description:
+      'Shows how much data each study has sent from this computer, as counted separately by the enclave and the network relay.',
     flags: [output],
     run: async (asked) => await (await import('./egress-command.ts')).runEgressCommand(asked),
   },

@@ -13,6 +13,7 @@ import { formatBytes, formatCount } from '../report/format.ts';
 import type { Invocation } from './asked.ts';
 import { type ExitCode, exitCodes } from './exit-codes.ts';
 import { withHospital } from './open-hospital.ts';
+import { localDate, localTime } from './local-time.ts';
 
 type DatasetAction = 'list' | 'show' | 'verify' | 'remove';
 
@@ -28,7 +29,7 @@ export async function runDatasetCommand(action: DatasetAction, name: string, ask
         for (const dataset of datasets.names()) found.push(await datasetView(dataset, data));
         print(
           { datasets: found },
-          found.length === 0 ? 'No datasets yet: cloister import FILE.' : found.map(describeLine),
+          found.length === 0 ? 'No datasets yet. To add one, run: cloister import FILE' : found.map(describeLine),
         );
         return exitCodes.ok;
       }
@@ -47,10 +48,10 @@ export async function runDatasetCommand(action: DatasetAction, name: string, ask
           ...describeDataset(view),
           ...permissions.map(({ study, consent, permission }) =>
             permission.kind === 'permitted'
-              ? `May be used in ${study} until ${new Date(permission.untilMs - 1).toISOString().slice(0, 10)} (${consent})`
+              ? `May be used in ${study} until ${localDate(permission.untilMs - 1)} (consent ${consent})`
               : `May not be used in ${study}: ${permission.reason}`,
           ),
-          ...(permissions.length === 0 ? ['May not be used yet: this version has no consent.'] : []),
+          ...(permissions.length === 0 ? ['May not be used in a study yet: this version has no consent record.'] : []),
           ...describeMisreading(view),
         ]);
         return exitCodes.ok;
@@ -60,8 +61,8 @@ export async function runDatasetCommand(action: DatasetAction, name: string, ask
         print(
           { dataset: name, isWhole },
           isWhole
-            ? 'The stored rows are those of the card.'
-            : 'The stored copy does not match its checksum. Import it again.',
+            ? 'The stored rows match the hash on the dataset card.'
+            : 'The stored rows do not match the hash on the dataset card. Import the dataset again.',
         );
         return isWhole ? exitCodes.ok : exitCodes.evidenceBad;
       }
@@ -78,7 +79,7 @@ export async function runDatasetCommand(action: DatasetAction, name: string, ask
         datasets.remove(name);
         await deleteDueSecrets(data, context.nowMs());
         await datasets.eraseRemoved();
-        print({ dataset: name }, `Erased the rows of ${name}. Its card and what was done with it stay.`);
+        print({ dataset: name }, `Erased the rows of ${name}. Its dataset card and usage history are kept.`);
         return exitCodes.ok;
       }
       default:
@@ -95,8 +96,8 @@ function describeLine({ card, state, withdrawn, rowsLeft, misread }: DatasetView
     `${card.columns.filter(({ use }) => use !== 'leave-out').length} of ${card.columns.length} columns`,
     ...(withdrawn > 0 ? [`${formatCount(withdrawn)} withdrawn`] : []),
     ...(state === 'ready' ? [] : [state]),
-    ...(card.toLabel ? ['to be labelled'] : card.isModelLabelled ? ['model-labelled'] : []),
-    ...(misread.length === 0 ? [] : [`may be misread: cloister dataset show ${card.dataset}`]),
+    ...(card.toLabel ? ['unlabelled'] : card.isModelLabelled ? ['model-labelled'] : []),
+    ...(misread.length === 0 ? [] : [`may have been imported incorrectly; see cloister dataset show ${card.dataset}`]),
   ];
   return parts.join('  ');
 }
@@ -106,19 +107,19 @@ function describeDataset({ card, state, withdrawn, rowsLeft, uses }: DatasetView
   return [
     `${card.title} (${card.dataset}, version ${card.version}, ${state})`,
     `Rows        train ${formatCount(train)}, validation ${formatCount(validation)}, test ${formatCount(test)}; ${formatBytes(card.contentBytes)}`,
-    `Task        ${card.task}${card.labels.length > 0 ? `: ${card.statistics.labels.map(({ label, rows }) => `${label} ${rows === null ? 'fewer than 10 or not told' : formatCount(rows)}`).join(', ')}` : ''}`,
+    `Task        ${card.task}${card.labels.length > 0 ? `: ${card.statistics.labels.map(({ label, rows }) => `${label} ${rows === null ? 'fewer than 10 or not reported' : formatCount(rows)}`).join(', ')}` : ''}`,
     ...describeLabelling(card),
-    `People      ${card.statistics.people === null ? 'not told' : formatCount(card.statistics.people)}; ${formatCount(withdrawn)} of them taken out`,
-    `Source      ${card.source.fileName}, ${formatCount(card.source.rows)} rows, ${formatCount(card.source.rowErrors)} not readable`,
+    `Patients    ${card.statistics.people === null ? 'not reported' : formatCount(card.statistics.people)}; ${formatCount(withdrawn)} withdrawn`,
+    `Source      ${card.source.fileName}, ${formatCount(card.source.rows)} rows, ${formatCount(card.source.rowErrors)} unreadable`,
     `Columns     ${card.columns
       .filter(({ use }) => use !== 'leave-out')
       .map(({ name, use }) => `${name} (${use})`)
       .join(', ')}; ${card.columns.filter(({ use }) => use === 'leave-out').length} left out`,
-    `Split       by ${card.split.isByPerson ? 'person' : 'row'}`,
-    `Check       ${card.identifiers.summary}, ${card.identifiers.verdict.kind}`,
-    `Permitted   ${card.permittedUse.map(({ code, value }) => `${nameOf(code)}${value === null ? '' : ` (${value})`}`).join(', ') || 'nothing said'}`,
+    `Split       by ${card.split.isByPerson ? 'patient' : 'row'}`,
+    `Identifiers ${card.identifiers.summary}, ${card.identifiers.verdict.kind}`,
+    `Permitted   ${card.permittedUse.map(({ code, value }) => `${nameOf(code)}${value === null ? '' : ` (${value})`}`).join(', ') || 'not specified'}`,
     `Hash        ${card.contentSha256}`,
-    `Signed      ${card.signatures.map(({ name, atMs }) => `${name}, ${new Date(atMs).toISOString()}`).join('; ')}`,
+    `Signed      ${card.signatures.map(({ name, atMs }) => `${name}, ${localTime(atMs)}`).join('; ')}`,
     ...uses.map(
       ({ run, kind, study, firstRound, lastRound }) =>
         `Used in     ${run} (${kind}, ${study}), rounds ${firstRound ?? 'none yet'} to ${lastRound ?? 'none yet'}`,
@@ -127,11 +128,12 @@ function describeDataset({ card, state, withdrawn, rowsLeft, uses }: DatasetView
 }
 
 function describeLabelling({ toLabel, labelled, isModelLabelled }: DatasetView['card']): readonly string[] {
-  if (toLabel !== undefined) return [`Labels      none yet; to be given in the app: ${toLabel.labels.join(', ')}`];
-  if (labelled === undefined) return isModelLabelled ? ['Labels      model-labelled'] : [];
+  if (toLabel !== undefined)
+    return [`Labels      none yet; label the rows in the app as: ${toLabel.labels.join(', ')}`];
+  if (labelled === undefined) return isModelLabelled ? ['Labels      generated by a model'] : [];
   const by = labelled.by.map(({ name, rows }) => `${name} ${formatCount(rows)}`).join(', ');
   return [
-    `Labels      by ${by}; ${formatCount(labelled.proposed)} rows proposed, ${formatCount(labelled.without)} of version ${labelled.of} without a label`,
+    `Labels      by ${by}; ${formatCount(labelled.proposed)} rows selected by a model for labelling, ${formatCount(labelled.without)} rows of version ${labelled.of} unlabelled`,
   ];
 }
 
@@ -139,10 +141,10 @@ function describeMisreading({ card, misread }: DatasetView): readonly string[] {
   if (misread.length === 0) return [];
   return [
     '',
-    'An older Cloister imported it, which misread some files without saying so. What may be wrong:',
+    'This dataset was imported by an older version of Cloister, which silently misread some files. Possible problems:',
     ...misread.map(({ message }) => `  - ${message}`),
-    `Import ${card.source.fileName} again with cloister import, and call it ${card.dataset}: that makes version ${card.version + 1}, which needs its own consent.`,
-    'People who were taken out stay out. Models that learned from this version keep what they learned: train them again.',
+    `Run cloister import on ${card.source.fileName} again with the name ${card.dataset}. This creates version ${card.version + 1}, which needs its own consent record.`,
+    'Withdrawn patients stay withdrawn. Models trained on this version are not corrected, so retrain them.',
   ];
 }
 

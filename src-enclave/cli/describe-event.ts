@@ -30,7 +30,7 @@ export function settingTitle(setting: Setting): string {
     case 'federated':
       return 'Federated';
     case 'localOnly':
-      return 'Local only';
+      return 'Local-only';
     case 'centralised':
       return 'Centralised';
     case 'train':
@@ -72,6 +72,27 @@ export function describeEvent(event: RunEvent): string | null {
   }
 }
 
+/**
+ * Returns a `describeEvent` for one run, which also names the model that each validation line of `train` measures. The linear model is
+ * measured with its word features and calibration. After an epoch the adapter is measured without them, so its scores can be lower even
+ * though it is then kept.
+ */
+export function createEventDescriber(): (event: RunEvent) => string | null {
+  let linearStage: { readonly words: boolean } | null = null;
+  let followsStep = false;
+  return (event) => {
+    const isAfterEpoch = followsStep;
+    followsStep = event.kind === 'step' && event.setting === 'train';
+    if (event.kind === 'started') linearStage = event.plan.training.headFirst ?? null;
+    if (linearStage === null || event.kind !== 'evaluation') return describeEvent(event);
+    if (event.setting !== 'train' || event.split !== 'validation') return describeEvent(event);
+    const model = isAfterEpoch
+      ? `Adapter alone (${linearStage.words ? 'no word features, ' : ''}uncalibrated)`
+      : `Linear model${linearStage.words ? ' with word features' : ''}`;
+    return printable(`${model}, validation: ${describeMetrics(event.metrics)}`);
+  };
+}
+
 export function describeMetrics(metrics: Metrics): string {
   if (metrics.perplexity !== undefined) {
     const finding = findingOf({ test: metrics });
@@ -83,7 +104,7 @@ export function describeMetrics(metrics: Metrics): string {
   }
   const parts = [`loss ${formatScore(metrics.loss)}`];
   const only = onlyLabelOf(metrics);
-  if (only !== null) parts.push(`says “${only}” to all`);
+  if (only !== null) parts.push(`predicts “${only}” for every row`);
   const cases = rareFinding(metrics);
   if (cases !== null) {
     const area = typeof metrics.auroc === 'number' ? [`AUROC ${formatScore(metrics.auroc)}`] : [];
@@ -94,10 +115,10 @@ export function describeMetrics(metrics: Metrics): string {
   const { accuracy, commonest, examples } = metrics;
   if (accuracy === undefined) return parts.join(', ');
   const isFew = areTooFewForVerdict(examples);
-  parts.unshift(`accuracy ${formatPercent(accuracy)}${isFew ? ` of ${plural(examples, 'row', 'rows')}` : ''}`);
+  parts.unshift(`accuracy ${formatPercent(accuracy)}${isFew ? ` on ${plural(examples, 'row', 'rows')}` : ''}`);
   if (!isFew && isGuessing(metrics) && commonest !== undefined)
     parts.push(
-      `${accuracy > commonest ? 'not clearly' : 'no'} better than always the commonest answer (${formatPercent(commonest)})`,
+      `${accuracy > commonest ? 'not clearly' : 'no'} better than always predicting the most common label (${formatPercent(commonest)})`,
     );
   return parts.join(', ');
 }
@@ -105,33 +126,35 @@ export function describeMetrics(metrics: Metrics): string {
 function headOf(classifier: 'new' | 'published', labels: number): string {
   return classifier === 'new'
     ? `a new classifier for ${plural(labels, 'label', 'labels')}`
-    : `the classifier that came with the model, for ${plural(labels, 'label', 'labels')}`;
+    : `the model’s pre-trained classifier for ${plural(labels, 'label', 'labels')}`;
 }
 
 function describeRecipe({ epochs, headFirst, folds }: RunPlan['training']): string {
   const passes = plural(epochs, 'epoch', 'epochs');
   if (headFirst === undefined) return passes;
-  const head = `linear stage (${headFirst.words ? 'head, words and character n-grams' : 'head'}), then up to ${passes} of fine-tuning`;
+  const head = `linear stage (${headFirst.words ? 'head and word features' : 'head'}), then up to ${passes} of fine-tuning`;
   return folds === undefined ? head : `${head}; ${folds}-fold cross-validation`;
 }
 
 function describePlan(plan: RunPlan, isResumed: boolean): string {
-  const lines = isResumed ? ['Continuing an earlier run.'] : [];
+  const lines = isResumed ? ['Resuming an earlier run.'] : [];
   const { adapter, data, federation, model } = plan;
   lines.push(
     `Model    ${model.name} (${model.modelType}, ${model.weights}, ${formatCount(model.parameters)} parameters)`,
     `Adapter  ${adapterWithTargets(adapter)}, ${formatCount(adapter.trainableParameters)} trainable parameters`,
     ...(adapter.classifier === undefined ? [] : [`Head     ${headOf(adapter.classifier, data.labels.length)}`]),
-    `Data     ${data.name} (${data.task}): ${plural(data.train, 'example', 'examples')} to train on, ${formatCount(data.validation)} to validate, ${formatCount(data.test)} to test`,
+    `Data     ${data.name} (${data.task}): ${plural(data.train, 'training example', 'training examples')}, ${formatCount(data.validation)} validation, ${formatCount(data.test)} test`,
   );
   if (data.truncated > 0)
-    lines.push(`         ${plural(data.truncated, 'example is', 'examples are')} cut to ${data.maxTokens} tokens`);
-  if (isReadWhole(data)) lines.push('         every text is read whole');
+    lines.push(
+      `         ${plural(data.truncated, 'example is', 'examples are')} truncated to ${data.maxTokens} tokens`,
+    );
+  if (isReadWhole(data)) lines.push('         no text is truncated');
   if (plan.arithmetic)
     lines.push(`Compute  frozen layers in ${integerBits[plan.arithmetic]}-bit integers, the rest in float32`);
   if (plan.shielding !== undefined)
     lines.push(
-      `Shield   frozen layers on an accelerator that sees one-time-masked numbers; masks: ${plan.shielding === 'book' ? 'this process' : 'a second accelerator, which must not share what it sees'}`,
+      `Shield   frozen layers run on an accelerator, on values hidden by one-time pads; pads are prepared by ${plan.shielding === 'book' ? 'this process' : 'a second accelerator, which must not collude with the first'}`,
     );
   const noise = plannedNoise(plan);
   if (plan.privacy && noise)
@@ -145,10 +168,14 @@ function describePlan(plan: RunPlan, isResumed: boolean): string {
     lines.push(`Split    ${en.plan.splitValue(federation.split)}`, `         ${en.exchange.readable.states}`);
   if (federation)
     lines.push(
-      `Plan     ${plural(federation.hospitals.length, 'hospital', 'hospitals')}, ${plural(federation.rounds, 'round', 'rounds')}${federation.together === 'steps' ? ' of steps together' : ''}, partition ${federation.partition}, seed ${plan.seed}`,
+      `Plan     ${plural(federation.hospitals.length, 'hospital', 'hospitals')}, ${plural(federation.rounds, 'round', 'rounds')}${federation.together === 'steps' ? ' of synchronous training' : ''}, partition ${federation.partition}, seed ${plan.seed}`,
     );
   else lines.push(`Plan     ${describeRecipe(plan.training)}, seed ${plan.seed}`);
+  if (!federation && plan.training.headFirst !== undefined)
+    lines.push(
+      `         the fine-tuned adapter${plan.training.headFirst.words ? ', combined with the word features,' : ''} is kept only if its calibrated validation loss beats the linear model’s`,
+    );
   if (federation && aggregationNames(federation.aggregation) !== 'mean')
-    lines.push(`         combined: ${inWords(aggregationClauses(federation.aggregation, federation.together))}`);
+    lines.push(`         aggregation: ${inWords(aggregationClauses(federation.aggregation, federation.together))}`);
   return lines.map(printable).join('\n');
 }

@@ -11,10 +11,12 @@ export function describeTerms(
   const { recipe, steps } = terms;
   const canAsk = steps === undefined && recipe.split === undefined;
   const asking = canAsk
-    ? `. You can ask for ${recipe.privacy ? 'a smaller ε' : 'differential privacy'} with --epsilon`
+    ? `. You can request ${recipe.privacy ? 'a smaller ε' : 'differential privacy'} with --epsilon`
     : '';
   return [
-    ...(terms.isSimulated ? ['SIMULATED: the server is not attested, so nothing shows which software it runs.'] : []),
+    ...(terms.isSimulated
+      ? ['SIMULATED: the server is not attested, so you cannot verify which software it runs.']
+      : []),
     `Study     ${terms.title}`,
     ...termRows(terms, recipe.privacy, reader).map(({ topic, says }) => {
       const line = `${inWords(sentence(`terms.topics.${topic}`)).padEnd(10)}${inWords(says)}`;

@@ -41,7 +41,8 @@ const installation = {
 /** @throws Failure option-invalid. */
 export async function runDoctor({ given, context, print }: Invocation): Promise<ExitCode> {
   const flags = flagsSchema.safeParse(given);
-  if (!flags.success) throw new Failure('option-invalid', `${flags.error.issues[0]?.message ?? 'An option is wrong'}.`);
+  if (!flags.success)
+    throw new Failure('option-invalid', `${flags.error.issues[0]?.message ?? 'An option is invalid'}.`);
   const server = flags.data.server === undefined ? null : readServer(flags.data.server);
   const folder = resolve(flags.data.state ?? context.dataRoot);
   const options = {
@@ -59,7 +60,7 @@ export async function runDoctor({ given, context, print }: Invocation): Promise<
 
 const words: Readonly<Record<CheckState, string>> = {
   ok: 'ok',
-  caution: 'caution',
+  caution: 'warning',
   failed: 'FAILED',
   'not-checked': 'not checked',
 };
@@ -83,7 +84,7 @@ function describe(checks: readonly Check[], { isTTY, columns }: OutputStream): r
   const row = (first: string, text: string): readonly string[] =>
     wrapped(text, width - stateWidth).map((line, index) => (index === 0 ? first : '').padEnd(stateWidth) + line);
   return [
-    'Check-up of this computer. It changes nothing. "Help desk" is a text to copy and send.',
+    'These checks change nothing on this computer. You can send the "Help desk" lines to your IT department.',
     '',
     ...checks.flatMap(({ state, title, found, why, fix }) => [
       ...row(words[state], `${title}: ${found}`),
@@ -103,8 +104,8 @@ function summary(checks: readonly Check[]): string {
       .join(', ');
   const [bad, look, open] = [titles('failed'), titles('caution'), titles('not-checked')];
   return [
-    bad === '' ? 'Nothing failed.' : `Failed: ${bad}.`,
-    ...(look === '' ? [] : [`Look at: ${look}.`]),
+    bad === '' ? 'No check failed.' : `Failed: ${bad}.`,
+    ...(look === '' ? [] : [`Needs attention: ${look}.`]),
     ...(open === '' ? [] : [`Not checked: ${open}.`]),
   ].join(' ');
 }

@@ -6,12 +6,13 @@ import type { StudyEgress } from '../protocol/datasets/data-view.ts';
 import { formatBytes } from '../report/format.ts';
 import type { Invocation } from './asked.ts';
 import { type ExitCode, exitCodes } from './exit-codes.ts';
+import { localDate } from './local-time.ts';
 
 /** @throws Failure run-invalid, state-newer, no-permission. */
 export async function runEgressCommand({ context, print }: Invocation): Promise<ExitCode> {
   const studies = await egressOf(dataFolders(context.dataRoot).ledger);
   const mismatches = studies.reduce((sum, study) => sum + study.mismatches, 0);
-  const lines = studies.length === 0 ? ['Nothing has left this computer through a study.'] : studies.flatMap(describe);
+  const lines = studies.length === 0 ? ['No study has sent any data from this computer.'] : studies.flatMap(describe);
   print({ studies, mismatches }, lines);
   return mismatches === 0 ? exitCodes.ok : exitCodes.evidenceBad;
 }
@@ -22,18 +23,18 @@ export async function runEgressCommand({ context, print }: Invocation): Promise<
  */
 export function describeEgress(bytes: number, sealing: string, hasStates: boolean): string {
   const records = hasStates
-    ? '. Hidden states of texts are among them, which are worth what records are: nearly every word can be recovered.'
-    : '; 0 bytes of records.';
+    ? '. This includes hidden states, which are as sensitive as the records: nearly every word of a text can be recovered from them.'
+    : '; no records were sent.';
   return `${formatBytes(bytes)}, ${sealing}${records}`;
 }
 
 function describe(egress: StudyEgress): readonly string[] {
   const { study, sent, enclaveTotal, relayTotal, firstAt, lastAt, mismatches } = egress;
   return [
-    `${study}, ${firstAt.slice(0, 10)} to ${lastAt.slice(0, 10)}: ${describeEgress(enclaveTotal, 'sealed unless the study runs on Flower', sent.activations > 0)}`,
+    `${study}, ${localDate(firstAt)} to ${localDate(lastAt)}: ${describeEgress(enclaveTotal, 'end-to-end encrypted unless the study runs on Flower', sent.activations > 0)}`,
     `  adapters ${formatBytes(sent.adapters)}, activations ${formatBytes(sent.activations)}, counts ${formatBytes(sent.counts)}, handshakes ${formatBytes(sent.handshake)}, heartbeats ${formatBytes(sent.heartbeats)}`,
     mismatches === 0
-      ? `  The enclave and the relay counted the same ${enclaveTotal} bytes.`
-      : `  The enclave counted ${enclaveTotal} bytes and the relay ${relayTotal}. Something else may have left: tell your IT department, and keep the audit log.`,
+      ? `  The enclave and the network relay both counted ${enclaveTotal} bytes.`
+      : `  The enclave counted ${enclaveTotal} bytes, but the network relay counted ${relayTotal}. Other data may have been sent. Tell your IT department and keep the audit log.`,
   ];
 }

@@ -27,12 +27,12 @@ export async function hospitalEvidence(
   const name = optionalText(given, 'evidence');
   if (attestsHospitals === undefined) {
     if (name === null) return {};
-    throw new Failure('option-invalid', 'This study asks for no evidence of hospitals. Leave --evidence out.');
+    throw new Failure('option-invalid', 'This study does not require hospitals to be attested. Remove --evidence.');
   }
   if (name !== 'tpm' && name !== 'tsm')
     throw new Failure(
       'machine-refused',
-      'This study admits only hospitals whose machine proves what it runs (--evidence tpm or tsm). Join from Cloister’s measured image, as docs/server.md says. Nothing was read or sent.',
+      'This study requires each hospital’s machine to pass attestation. Join from Cloister’s measured image with --evidence tpm or tsm (see docs/server.md). No data was read or sent.',
     );
   const { openProvider } = await import('../server/evidence/open-provider.ts');
   const provider = await openProvider(name, providerOptionsOf(given));

@@ -20,7 +20,7 @@ export async function runExport(adapter: string | null, asked: Invocation): Prom
   if (adapter === null && model === null)
     throw new Failure(
       'option-invalid',
-      'Name the folder of a run, a study or an adapter: cloister export FOLDER --format … --out …',
+      'Specify the run, study or adapter folder to export: cloister export FOLDER --format … --out …',
     );
   const precision = optionalText(given, 'precision')?.toLowerCase();
   const { data: choice, error } = exportChoiceSchema.safeParse({
@@ -36,7 +36,7 @@ export async function runExport(adapter: string | null, asked: Invocation): Prom
     );
   const out = requiredText(given, 'out');
   const presenter = createTransferPresenter(context, isJson);
-  const watch = watchInterrupts(context, () => presenter.note('Stopping. Nothing of the export is kept.'));
+  const watch = watchInterrupts(context, () => presenter.note('Stopping. The incomplete export is discarded.'));
   const onProgress = (doneBytes: number, totalBytes: number): void =>
     presenter.show({ phase: 'writing', file: basename(out), doneBytes, totalBytes });
   const options = { ...choice, adapter, model, out, storeRoot: context.storeRoot };
@@ -48,6 +48,6 @@ export async function runExport(adapter: string | null, asked: Invocation): Prom
   print({ out, ...result }, [
     ...alignColumns(files.map(({ name, sizeBytes }) => [name, formatBytes(sizeBytes)])),
     ...warnings.map((warning) => `warning: ${warning}`),
-    `Saved as ${out}. ${files.at(-1)?.name} says how to load it.`,
+    `Saved to ${out}. See ${files.at(-1)?.name} for how to load the model.`,
   ]);
 }

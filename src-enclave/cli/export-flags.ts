@@ -4,22 +4,30 @@ import { type FlagGroup, jsonFlag, passphraseFlag } from './flags.ts';
 
 export const exportFlags: readonly FlagGroup[] = [
   [
-    'What to write:',
+    'Export:',
     [
       '--format <format>',
       'gguf (llama.cpp, Ollama), gguf-lora (llama.cpp), safetensors (transformers, vLLM), onnx (encoders)',
     ],
-    ['--precision <type>', 'gguf: f16, q8_0, f32; gguf-lora: f32, f16; safetensors: f32, bf16, f16', 'the first'],
-    ['--model <name>', 'base model; without an adapter it is exported as it was published', 'the adapter’s'],
+    [
+      '--precision <type>',
+      'gguf: f16, q8_0, f32; gguf-lora: f32, f16; safetensors: f32, bf16, f16',
+      'the first listed for the format',
+    ],
+    [
+      '--model <name>',
+      'base model; without an adapter, it is exported with its published weights',
+      'the adapter’s base model',
+    ],
   ],
-  ['To check for withdrawals:', passphraseFlag],
-  ['Output:', ['--out <path>', 'a new folder, or a .gguf file'], jsonFlag],
+  ['Withdrawal check:', passphraseFlag],
+  ['Output:', ['--out <path>', 'new folder or .gguf file to write'], jsonFlag],
 ];
 
 export const exportExamples = `
 Examples:
   $ cloister export runs/notes --format gguf --precision q8_0 --out notes
-      one file for llama-server, and a Modelfile for ollama create
+      export a GGUF file for llama-server, with a Modelfile for ollama create
   $ cloister export runs/delirium --format onnx --out delirium
-      a classifier for ONNX Runtime, and a script that asks it as Cloister does
+      export a classifier for ONNX Runtime, with a script that reproduces Cloister’s predictions
 `;

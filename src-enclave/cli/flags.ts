@@ -10,7 +10,7 @@ export type FlagGroup = readonly [heading: string, ...flags: readonly Flag[]];
 
 export const passphraseFlag: Flag = [
   '--passphrase-file <file>',
-  'first line: passphrase of the stored data, where this computer has no keystore',
+  'file whose first line is the stored data’s passphrase, if no keystore is used',
 ];
 
 function flagFor(name: string, { kind, value, help, otherwise, default: usual }: Option): Flag {
@@ -22,7 +22,7 @@ function flagFor(name: string, { kind, value, help, otherwise, default: usual }:
 
 export const flagsOf = (options: Options): readonly Flag[] => Object.entries(options).map((entry) => flagFor(...entry));
 
-export const jsonFlag: Flag = ['--json', 'one JSON object a line, the last the result or error'];
+export const jsonFlag: Flag = ['--json', 'print one JSON object per line; the last line is the result or the error'];
 export const output: FlagGroup = ['Output:', jsonFlag];
 
 /** Converts option groups to flag groups. The help merges groups that have the same heading. */
@@ -34,10 +34,7 @@ const groupsOf = (groups: OptionGroups): readonly FlagGroup[] => [
 
 export const simulateFlags = groupsOf(commandOptions.simulate);
 export const trainFlags = groupsOf(commandOptions.train);
-export const studyFlags = groupsOf(commandOptions.study).toSpliced(-1, 0, [
-  'To check for withdrawals:',
-  passphraseFlag,
-]);
+export const studyFlags = groupsOf(commandOptions.study).toSpliced(-1, 0, ['Withdrawal check:', passphraseFlag]);
 export const evaluateFlags = groupsOf(commandOptions.evaluate);
 export const generateFlags = groupsOf(commandOptions.generate);
 export const answerFlags = groupsOf(commandOptions.answer);
@@ -47,54 +44,60 @@ export const threadsFlag = flagFor('threads', trainingOptions.threads);
 export const modelFlag = flagFor('model', adapterOptions.model);
 export const arithmeticFlag = flagFor('arithmetic', computeOptions.arithmetic);
 
-export const padFlag: Flag = ['--pad <dir>', 'this side of the pad book, where the study asks for one'];
-export const officeKeyFlag: Flag = ['--office-key <hex>', 'key that must have signed the invitation'];
+export const padFlag: Flag = [
+  '--pad <dir>',
+  'this hospital’s side of the pad book, if the study requires one-time pads',
+];
+export const officeKeyFlag: Flag = [
+  '--office-key <hex>',
+  'require the invitation to be signed with this study office key',
+];
 /** The flags that give access to a study that this computer has joined. */
 export const joinedFlags: readonly Flag[] = [
-  ['--state <dir>', 'the folder that join used', 'studies in CLOISTER_HOME'],
+  ['--state <dir>', 'state folder used by cloister join', 'studies in CLOISTER_HOME'],
   padFlag,
   officeKeyFlag,
 ];
 
 export const modelAddFlags: readonly FlagGroup[] = [
-  ['Options:', ['--name <name>', 'name in the store', 'that of the folder, file or model']],
+  ['Options:', ['--name <name>', 'name to register the model under', 'the name of the folder, file or repository']],
   [
-    'Models of the hub:',
+    'Model hub:',
     ['--revision <name>', 'branch, tag or commit', 'main'],
-    ['--file <name>', 'the GGUF file to use, when there are several'],
-    ['--mirror <url>', 'address of the hub', 'HF_ENDPOINT, else https://huggingface.co'],
-    ['--token-file <file>', 'file with the access token', 'HF_TOKEN, else none'],
+    ['--file <name>', 'GGUF file to download, if the repository has several'],
+    ['--mirror <url>', 'URL of the hub or a mirror', 'HF_ENDPOINT, or https://huggingface.co'],
+    ['--token-file <file>', 'file that contains the access token', 'HF_TOKEN, if set'],
   ],
   output,
 ];
 
 export const verifyFlags: readonly FlagGroup[] = [
   [
-    'What goes with the evidence:',
-    ['--collateral <file...>', 'certificates, revocation lists, statements on firmware or keys; several, in any order'],
-    ['--report-data <hex>', 'what the evidence must answer: 64 bytes'],
-    ['--nonce <text>', 'the nonce it must answer: hexadecimal; of a Google token, text'],
-    ['--audience <text>', 'whom a Google token must be for'],
-    ['--at <time>', 'the time to check at, ISO 8601', 'now'],
+    'Verification inputs:',
+    ['--collateral <file...>', 'certificates, revocation lists, and firmware or key endorsements, in any order'],
+    ['--report-data <hex>', 'report data that the evidence must contain (64 bytes)'],
+    ['--nonce <text>', 'nonce that the evidence must contain, in hex (plain text for a Google token)'],
+    ['--audience <text>', 'expected audience of a Google token'],
+    ['--at <time>', 'verify as of this time (ISO 8601)', 'now'],
   ],
   [
-    'What is accepted:',
-    ['--policy <file>', 'policy file', 'no debugging, firmware up to date'],
-    ['--policy-keys <file>', 'keys whose signatures the policy needs, and how many'],
+    'Policy:',
+    ['--policy <file>', 'attestation policy file', 'require debugging off and up-to-date firmware'],
+    ['--policy-keys <file>', 'file with the keys that may sign the policy and the number of signatures required'],
   ],
   output,
 ];
 
 export const padCreateFlags: readonly FlagGroup[] = [
-  ['Options:', ['--size <bytes>', 'what each side can send, such as 200MB', '100MB']],
+  ['Options:', ['--size <bytes>', 'amount of data that each side can send, such as 200MB', '100MB']],
   output,
 ];
 
 export const doctorFlags: readonly FlagGroup[] = [
   [
-    'What is checked:',
-    ['--server <url>', 'also the way to this server; the address in the invitation'],
-    ['--state <dir>', 'the state folder of join or serve', 'CLOISTER_HOME'],
+    'Checks:',
+    ['--server <url>', 'also check the connection to this server (the address in the invitation)'],
+    ['--state <dir>', 'state folder used by cloister join or serve', 'CLOISTER_HOME'],
   ],
   output,
 ];

@@ -9,7 +9,7 @@ import { readOr } from './given-flags.ts';
 
 function fileOf(given: GivenFlags, name: string): Buffer {
   const path = String(given[name]);
-  return readOr(path, `--${name} names a file that cannot be read: ${path}.`);
+  return readOr(path, `Cannot read ${path}. Check the path passed to --${name}.`);
 }
 
 /** Identifies the Flower app by the SHA-256 hash of its bundle, as built by `flwr build`. */
@@ -18,7 +18,7 @@ export function flowerFlag(given: GivenFlags): Pick<StudyTerms, 'flower'> {
   const bundle = fileOf(given, 'flower');
   // A bundle is a zip archive.
   if (bundle.subarray(0, 2).toString('latin1') !== 'PK')
-    throw new Failure('option-invalid', '--flower must be an app bundle (.fab), as flwr build makes it.');
+    throw new Failure('option-invalid', '--flower must be a Flower app bundle (.fab) created by flwr build.');
   return { flower: { app: sha256Hex(bundle) } };
 }
 
@@ -36,7 +36,7 @@ export function superLinkFlags(
   if (server.startsWith('http:') && !isHere)
     throw new Failure(
       'option-invalid',
-      'A SuperLink elsewhere needs TLS: whoever carries the messages would read every adapter. Start it with --ssl-certfile and --ssl-keyfile, and give its https:// address.',
+      'A remote SuperLink requires TLS, or anyone on the network path could read the adapters. Start it with --ssl-certfile and --ssl-keyfile, and pass its https:// address.',
     );
   const authority = given['authority'] === undefined ? {} : { authority: fileOf(given, 'authority').toString('utf8') };
   return { server, policy: '{}', ...authority };

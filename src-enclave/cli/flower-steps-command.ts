@@ -50,15 +50,21 @@ async function saveRound(study: string, folder: string, { adapter, words, decisi
 
 /** Coordinates the study until standard input ends. @throws Failure. */
 export async function flowerSteps(study: string, out: string, { context }: Invocation): Promise<void> {
-  const terms = readTerms(readNamedFile(join(study, studyFiles.terms), 'in the folder flower of a study in steps'));
+  const terms = readTerms(
+    readNamedFile(join(study, studyFiles.terms), 'in the “flower” folder of a study with synchronous training'),
+  );
   const initialAdapter = floatTensors(readSafetensorsFile(join(study, adapterFile)));
   if (terms.flower === undefined || terms.steps === undefined || adapterHash(initialAdapter) !== terms.initialAdapter)
     throw new Failure(
       'study-invalid',
-      `${study} is not the folder flower of a study in steps, as cloister study made it.`,
+      `${study} is not the “flower” folder that cloister study creates for a study with synchronous training.`,
     );
   await mkdir(out, { recursive: true });
-  const lock = await takeFolder(out, 'Another run of this app uses the folder out. Stop it first.', 15_000);
+  const lock = await takeFolder(
+    out,
+    'Another run of this Flower app is using the output folder. Stop that run first.',
+    15_000,
+  );
   const database = StudyDatabase.open(join(out, studyDatabaseFile));
   const steps = new FlowerSteps({ terms, initialAdapter, folder: out, database, clock });
   let savedRound = 0;

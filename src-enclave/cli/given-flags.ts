@@ -19,7 +19,7 @@ export function optionalText(given: GivenFlags, name: string): string | null {
 export function requiredText(given: GivenFlags, name: string): string {
   const value = optionalText(given, name);
   if (value !== null) return value;
-  throw new Failure('option-invalid', `${flagOf(name)} is needed.`);
+  throw new Failure('option-invalid', `${flagOf(name)} is required.`);
 }
 
 /** Returns the values of a flag that takes several, or an empty list if the flag is missing. */
@@ -46,7 +46,7 @@ export function requiredAddress(given: GivenFlags, name: string): HostPort {
 export async function readGiven(path: string, what = 'file'): Promise<Buffer> {
   return await readFile(path).catch((error: unknown) => {
     if (hasCode(error, 'ENOENT', 'ENOTDIR', 'EISDIR'))
-      throw new Failure('option-invalid', `There is no ${what} ${path}. Check the path.`, { cause: error });
+      throw new Failure('option-invalid', `Cannot find the ${what} ${path}. Check the path.`, { cause: error });
     throw asFailure(error, `reading ${path}`, 'try again');
   });
 }
@@ -63,5 +63,5 @@ export function readOr(path: string, sentence: string, code: FailureCode = 'opti
 
 /** @throws Failure option-invalid. */
 export function readPolicy(path: string): string {
-  return readOr(path, `${path} cannot be read: --policy must be an attestation policy file.`).toString('utf8');
+  return readOr(path, `Cannot read ${path}. --policy must be an attestation policy file.`).toString('utf8');
 }

@@ -2,59 +2,59 @@
 
 export const programNotes = `
 Examples:
-  $ cloister simulate                        four hospitals, the built-in model and sample pairs
-  $ cloister simulate --help                 every flag of a command
+  $ cloister simulate                        simulate four hospitals on sample data
+  $ cloister simulate --help                 list all flags of a command
 
 Exit codes:
-  0    done
-  1    a mistake of Cloister itself; the message says how to report it
-  2    bad input: a file, a flag or a value; the message says what to change
-  3    verify: the evidence is bad; audit: the log is broken
-  4    not permitted: the records do not allow this use of the data;
-       verify: the evidence is good, and the policy does not accept it
-  130  stopped with Ctrl-C; simulate and train continue with --resume
+  0    success
+  1    internal error; the message explains how to report it
+  2    invalid file, flag or value; the message explains what to change
+  3    verification failed, for example of attestation evidence or the audit log
+  4    not permitted: the governance records do not allow this use of the data,
+       or the policy rejects otherwise valid attestation evidence
+  130  interrupted with Ctrl-C; resume simulate or train with --resume
 
 Environment:
-  CLOISTER_HOME     folder of models, stored data, studies and the app's runs
-  HF_TOKEN          access token for models whose licence has to be accepted (model add)
-  HF_ENDPOINT       address of a mirror of the model hub (model add)
-  HF_HUB_OFFLINE=1  take models from the hub's cache on this computer only (model add)
-  HTTPS_PROXY       proxy, with its login where it wants one: http://name:password@proxy:port
-  CLOISTER_DEBUG=1  print details of errors
+  CLOISTER_HOME     folder for models, stored data, studies and the app's runs
+  HF_TOKEN          access token for gated models (model add)
+  HF_ENDPOINT       URL of a model hub mirror (model add)
+  HF_HUB_OFFLINE=1  use only the local hub cache (model add)
+  HTTPS_PROXY       proxy URL, with credentials if needed: http://name:password@proxy:port
+  CLOISTER_DEBUG=1  print stack traces for errors
 `;
 
 export const simulateExamples = `
 Examples:
   $ cloister simulate
-      LoRA on the built-in model, four hospitals that saw different cases, three rounds
+      train LoRA on the built-in model across four hospitals with non-IID data
   $ cloister simulate --sample letters
-      made-up discharge letters of four hospitals, with a rare finding
+      use synthetic discharge letters from four hospitals, with a rare positive label
   $ cloister simulate --compare --partition iid --out runs/iid
-      hospitals that saw the same mix, beside training on all data in one place
+      give the hospitals IID data, and compare with centralised training
   $ cloister simulate --data notes.csv --task classification --text note --label ward --split 0.8
-      your own data; a tenth each for validation and test
+      use your own data, with 10% each for the validation and test sets
   $ cloister simulate --resume runs/iid
-      continue a stopped run to the same result
+      resume an interrupted run; the result is the same as without the interruption
 `;
 
 export const trainExamples = `
 Examples:
   $ cloister train --data pairs.csv --task pair --text first --pair second --label same
-      LoRA on the built-in model; 80/10/10 of the rows
+      train LoRA on the built-in model, with an 80/10/10 split
   $ cloister train --model smollm2.gguf --data qa.jsonl --task generation --text question --answer answer
-      answers, with a language model from a GGUF file
+      fine-tune a generative model from a GGUF file
   $ cloister train --model smollm2 --data chats.jsonl --task chat
-      conversations through the model's own template: messages, ShareGPT or Alpaca
+      train on conversations (messages, ShareGPT or Alpaca format) with the model's chat template
   $ cloister train --adapter prefix --virtual-tokens 32
-      P-tuning v2 on the sample pairs
+      train P-tuning v2 on the sample text pairs
 `;
 
 export const evaluateExamples = `
 Examples:
   $ cloister evaluate --adapter runs/iid/adapter
-      on the test rows of the sample that it fits
+      evaluate on the test set of the matching built-in sample
   $ cloister evaluate --adapter runs/mine/adapter --data new.csv --task classification --text note --label ward --part all
-      on every row of a file
+      evaluate on every row of a file
 `;
 
 export const generateExamples = `
@@ -62,18 +62,18 @@ Examples:
   $ cloister generate "What helps against gout?" --adapter runs/answers
   $ cloister generate "What helps against gout?" --adapter runs/answers --temperature 0.7 --top-p 0.9 --seed 3
 
-What it writes is not medical advice.
+Generated text is not medical advice.
 `;
 
 export const modelExamples = `
 Examples:
   $ cloister model add ~/Downloads/SmolLM2-135M-Instruct.Q4_1.gguf --name smollm2
   $ cloister model add HuggingFaceTB/SmolLM2-135M-Instruct
-      from the model hub; Ctrl-C keeps what was downloaded, and the same command goes on with it
+      download from the model hub; after Ctrl-C, the same command resumes the download
   $ cloister model add org/name --file name.Q4_1.gguf --mirror https://hub.hospital.example --token-file token.txt
-      one file of several, from a mirror, with an access token that is not on the command line
+      download one GGUF file from a mirror, reading the access token from a file
   $ cloister model suggest
-      models for other languages, and for written answers
+      find models for other languages or for text generation
   $ cloister model list
   $ cloister simulate --model smollm2 --data qa.jsonl --task generation --text question --answer answer
 `;
@@ -81,19 +81,19 @@ Examples:
 export const verifyExamples = `
 Examples:
   $ cloister verify quote.bin --collateral collateral.json --policy policy.json
-      an Intel quote with Intel's statements, against what a hospital accepts
+      verify an Intel quote and its collateral against a hospital's policy
   $ cloister verify report.bin --collateral vcek.pem --collateral ask.pem --report-data 9a9d48e7… --json
-      an AMD report that must answer a question, for another program
+      verify that an AMD report contains the expected report data, and print JSON
   $ cloister verify quote.bin --collateral collateral.json --at 2025-07-04T00:00:00Z
-      kept evidence, at the time it was made
+      verify archived evidence as of the time it was created
 `;
 
 export const padExamples = `
 Examples:
   $ cloister pad create books/study --size 200MB
-      a pad book: books/study/a for this machine, books/study/b for the other
+      create books/study/a for this machine and books/study/b for the other
   $ cloister pad split books/study /media/stick
-      moves b to a stick, and overwrites it here
+      move side b to a USB drive and overwrite the original
   $ cloister pad status books/study/a
   $ cloister pad burn books/study/a
 `;
@@ -101,39 +101,39 @@ Examples:
 export const acceleratorExamples = `
 Examples:
   $ cloister accelerator --listen 0.0.0.0:7500
-      on the fast computer; let nobody but your own machines reach the port
+      run this on the fast computer; allow only your own machines to reach the port
   $ cloister train --shielded --accelerator fast.example.org:7500
-      on the computer with the data
+      run this on the computer with the data
 `;
 
 export const auditExamples = `
 Examples:
   $ cloister audit verify
-      whether the log of this computer is intact; names the first entry that is not
+      check that the audit log is intact, and report the first invalid entry
   $ cloister audit head --out /media/stick/head.json
-      a signed head, to be kept elsewhere
+      save the log's signed latest hash (its head), to store elsewhere
   $ cloister audit verify --head /media/stick/head.json
-      also finds a cut end, or an older copy that was put back
+      also detect whether the log was truncated or replaced with an older copy
   $ cloister audit show --limit 50
   $ cloister audit export --fhir --out audit.ndjson
-      FHIR R5 AuditEvent, one a line; nothing is exported of a broken log
+      export one FHIR R5 AuditEvent per line; a log that fails verification is not exported
   $ cloister audit retain --years 10 --yes
-      removes whole files of the log that are older; a signed entry says which
+      remove log files older than 10 years; a signed entry records the removal
 
 Exit codes:
   0    the log is intact
-  2    bad input: there is no log, or a flag or a file cannot be used
-  3    the log is broken
+  2    there is no log, or a flag or file is invalid
+  3    the log failed verification
 `;
 
 export const studyExamples = `
 Examples:
   $ cloister study pilots/pairs --title "Question pairs" --office "Study office" --purpose "Match questions" --hospitals ash,birch --simulated
-      a study to try out with two hospitals, the built-in model and the sample's labels
+      create a simulated study with two hospitals, the built-in model and the sample's labels
   $ cloister study pilots/pairs … --hospitals ash,birch,cedar --together steps --secure-aggregation
-      the server sees only the sum of all gradients; with --epsilon the hospitals share one noise
+      the server sees only the sum of all gradients; with --epsilon, each hospital adds part of the noise
   $ cloister study pilots/pairs … --server wss://study.example.org:7443 --policy policy.json
-      also makes one file for each party, in pilots/pairs/send
+      also create the invitations and the server file in pilots/pairs/send
 `;
 
 export const inviteExamples = `
@@ -144,50 +144,50 @@ Examples:
 export const serveExamples = `
 Examples:
   $ cloister serve pairs.cloister-server
-      the file that the study office made; a real study also needs --evidence
+      serve from the study office's server file; a real study also requires --evidence
   $ cloister serve --study pilots/pairs --policy policy.json --listen 0.0.0.0:7443 --state state --evidence tsm --collateral collateral.json
-      in a confidential virtual machine
+      serve from a confidential virtual machine
   $ cloister serve --study pilots/pairs --policy policy.json --listen 127.0.0.1:7443 --state state --evidence simulated
 `;
 
 export const joinExamples = `
 Examples:
   $ cloister join pairs-ash.cloister-study --data pairs.csv --text first --pair second --label same
-      shows the terms and asks; goes on by itself after a cut, and with the same command after a stop
+      review the terms and join; reconnects automatically, and the same command resumes after a stop
   $ cloister join pairs-ash.cloister-study --approve 4be1… --data pairs.csv --text first --pair second --label same --json
   $ cloister join pairs-ash.cloister-study --dataset pairs --sign "Ada Okafor"
-      with a dataset that was imported for a study of this title: what a real study needs
+      join with a dataset imported for a study of the same title, as a real study requires
   $ cloister join pairs-ash.cloister-study --dataset pairs --study pilot --without-withdrawn
-      goes on after a withdrawal that stopped this hospital, without those rows
+      resume after a withdrawal, without the withdrawn rows
   $ cloister join pairs-ash.cloister-study --data pairs.csv --text first --pair second --label same --alone
-      once the study is over: what joining brought, beside training on these rows alone
+      after the study, compare its model with one trained on this hospital's data only
   $ cloister join pairs-ash.cloister-study --data pairs.csv --text first --pair second --label same --shielded --accelerator 10.0.0.7:7500
-      a faster computer that need not be trusted computes the frozen layers, and sees masked numbers only
+      run the frozen layers on an untrusted accelerator, on values hidden by one-time pads
 `;
 
 export const askExamples = `
 Examples:
   $ cloister ask pairs-ash.cloister-study "Can I take aspirin with warfarin?" --pair "Does warfarin interact with aspirin?"
-      how likely each answer is; a model that was trained to write writes its answer
+      print each label's probability, or the response of a generative model
 `;
 
 export const leaveExamples = `
 Examples:
   $ cloister leave pairs-ash.cloister-study
-      stop join first; the server takes nothing from this hospital any more, and no round waits for it
+      stop cloister join first; the server then no longer waits for this hospital or accepts its updates
 `;
 
 export const placeExamples = `
 Examples:
   $ cloister place list state
   $ cloister place free state --hospital ash
-      for a new computer, an invitation that went astray, or a hospital that left and comes back; then: cloister invite
+      use this for a new computer, a lost invitation or a returning hospital, then run cloister invite
 `;
 
 export const officeExamples = `
 Examples:
   $ cloister office follow pilots/pairs
-      until the study has ended; keeps the adapter of each round in pilots/pairs/results
+      follow the study until it ends, saving each round's adapter in pilots/pairs/results
   $ cloister office show pilots/pairs
   $ cloister office without pilots/pairs --hospital cedar
   $ cloister office wait pilots/pairs --minutes 90
@@ -197,35 +197,35 @@ Examples:
 export const flowerStepsExamples = `
 Examples:
   $ cloister flower-steps study/flower adapters
-      as the app of integrations/flower starts it
+      the Flower app in integrations/flower runs this command for you
 `;
 
 export const statusExamples = `
 Examples:
   $ cloister status state
-      of a server or a hospital: whom it waits for, since when, and what happens at the deadline
+      show the status of the server or hospital that uses the folder "state"
 `;
 
 export const doctorExamples = `
 Examples:
   $ cloister doctor
-      this computer: disk, folder, keys, processor, memory, cryptography, engine
+      check the disk, data folder, keys, CPU, memory, cryptography and compute engine
   $ cloister doctor --server wss://study.example.org:7443
-      also proxy, firewall, TLS inspection and clock on the way to the server of a study
+      also check the proxy, firewall, TLS inspection and clock against a study's server
 
 Exit codes:
-  0    nothing failed
-  2    something failed; its line has a text for the help desk
+  0    no check failed
+  2    a check failed; the output includes a message for your IT help desk
 
 Environment:
-  HTTPS_PROXY, HTTP_PROXY, ALL_PROXY, NO_PROXY   the way out of the hospital
-  NODE_EXTRA_CA_CERTS                            file with the root certificate of a proxy that opens TLS
+  HTTPS_PROXY, HTTP_PROXY, ALL_PROXY, NO_PROXY   proxy settings for outgoing connections
+  NODE_EXTRA_CA_CERTS                            root certificate file of a TLS-inspecting proxy
 `;
 
 export const predictExamples = `
 Examples:
   $ cloister predict --adapter runs/mine --data new.xlsx --text Letter --id "Patient ID" --out answers.csv
-      label, probabilities and the deciding passage of each letter
+      write each letter's predicted label, probabilities and most influential passage
   $ cloister predict --adapter runs/mine --data letters/ --text text --id file --out answers.xlsx --resume
-      a folder of letters, from where it was stopped
+      resume an interrupted prediction on a folder of letters
 `;

@@ -3,43 +3,46 @@
 import { output, type Flag } from './flags.ts';
 import type { CommandText } from './program-parts.ts';
 
-export const tpmFlag: Flag = ['--tpm <device>', 'the TPM, or the Unix socket of an emulated one', '/dev/tpmrm0'];
+export const tpmFlag: Flag = ['--tpm <device>', 'TPM device, or the Unix socket of a TPM emulator', '/dev/tpmrm0'];
 
 export const snpFlags: readonly Flag[] = [
-  ['--snp-firmware <file>', 'the OVMF that an SEV-SNP guest is started with: gives its launch digest'],
-  ['--vcpus <n>', 'processors of that guest'],
-  ['--vcpu-type <name>', 'their QEMU model: EPYC-v4, EPYC-Milan, EPYC-Genoa or EPYC-Turin'],
+  ['--snp-firmware <file>', 'OVMF firmware of the SEV-SNP guest, used to compute its launch digest'],
+  ['--vcpus <n>', 'number of virtual CPUs of the SEV-SNP guest'],
+  ['--vcpu-type <name>', 'QEMU CPU model: EPYC-v4, EPYC-Milan, EPYC-Genoa or EPYC-Turin'],
 ];
 
 export const imageCommands: readonly CommandText[] = [
   {
     name: 'policy',
-    arguments: { '<image...>': 'cloister.efi, or the folder that npm run image made' },
-    summary: 'make and sign an attestation policy from an image',
+    arguments: { '<image...>': 'cloister.efi, or the folder created by npm run image' },
+    summary: 'create and sign an attestation policy for a server image',
     flags: [
       [
         'Machines with a TPM:',
-        ['--tpm-key <hash...>', 'those that may be the server, as cloister tpm-key prints them'],
-        ['--hospital-tpm-key <hash...>', 'those that may be hospitals, where the terms ask hospitals for evidence'],
+        ['--tpm-key <hash...>', 'TPM keys of the machines allowed to run the server, from cloister tpm-key'],
+        [
+          '--hospital-tpm-key <hash...>',
+          'TPM keys of the hospitals’ machines, if the terms require them to be attested',
+        ],
       ],
-      ['Confidential machines:', ...snpFlags],
+      ['Confidential virtual machines:', ...snpFlags],
       [
-        'The policy:',
-        ['--out <file>', 'the file', 'policy.json'],
-        ['--name <text>', 'its name', 'Cloister image'],
-        ['--policy-version <n>', 'higher than that of the policy that it replaces', '1'],
-        ['--days <n>', 'how long it holds', '90'],
-        ['--rules <file>', 'JSON with more of what a policy can ask, such as minTcb'],
-        ['--sign <pem...>', 'Ed25519 private keys that sign it'],
+        'Policy:',
+        ['--out <file>', 'file to write', 'policy.json'],
+        ['--name <text>', 'name of the policy', 'Cloister image'],
+        ['--policy-version <n>', 'version number; must be higher than that of the policy it replaces', '1'],
+        ['--days <n>', 'number of days for which the policy is valid', '90'],
+        ['--rules <file>', 'JSON file with additional requirements, such as minTcb'],
+        ['--sign <pem...>', 'Ed25519 private keys to sign the policy with'],
       ],
       output,
     ],
     examples: `
 Examples:
   $ cloister policy image --tpm-key 5d1c… --sign signer.pem
-      this image, on the machine with this TPM
+      accept this image on the machine with this TPM
   $ cloister policy image --snp-firmware OVMF.amdsev.fd --vcpus 4 --vcpu-type EPYC-Genoa --rules rules.json --sign signer.pem
-      this image, in any SEV-SNP guest of that shape
+      accept this image in any SEV-SNP guest with this firmware and these CPUs
 `,
     run: async (asked, ...images) =>
       await (
@@ -51,12 +54,12 @@ Examples:
   },
   {
     name: 'tpm-key',
-    summary: 'print the key that a policy enrols this machine’s TPM by',
-    flags: [['This computer:', tpmFlag], output],
+    summary: 'print this machine’s TPM key hash for use in a policy',
+    flags: [['Options:', tpmFlag], output],
     examples: `
 Examples:
   $ cloister tpm-key
-      on the machine itself; the image prints the same on its console
+      run this on the machine with the TPM; the image also prints the hash on its console
 `,
     run: async (asked) => await (await import('./policy-command.ts')).printTpmKey(asked),
   },

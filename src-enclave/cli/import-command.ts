@@ -45,7 +45,10 @@ export async function runImport(
   const cancelled = optionalText(given, 'cancel');
   const isListing = given['list'] === true;
   if ([source, resumed, cancelled, isListing ? 'list' : null].filter((way) => way !== null).length !== 1)
-    throw new Failure('option-invalid', 'Name one source, or give --resume ID, --cancel ID or --list.');
+    throw new Failure(
+      'option-invalid',
+      'Specify exactly one of: a source to import, --resume ID, --cancel ID or --list.',
+    );
   // The paths to read are not known yet if they are in the stored data (`--resume`) or may be typed at a prompt. In those cases every file
   // stays readable.
   const isOpen = resumed !== null || (answers === null && given['printAnswers'] !== true);
@@ -53,17 +56,20 @@ export async function runImport(
     await context.confine?.({ named: [source, given, answers], reads: isOpen ? ['/'] : [] });
   const data = await openHospital(asked, { mayCreate: true, prompter: asking });
   const presenter = createTransferPresenter(context, isJson);
-  const watch = watchInterrupts(context, () => context.stderr.write('Stopping. What was answered is kept.\n'));
+  const watch = watchInterrupts(context, () => context.stderr.write('Stopping. Your answers so far are saved.\n'));
   try {
     if (isListing) {
       const found = await data.imports.list();
-      print({ imports: found.map(shown) }, found.length === 0 ? 'No import is open.' : found.map(describeOpen));
+      print(
+        { imports: found.map(shown) },
+        found.length === 0 ? 'There are no unfinished imports.' : found.map(describeOpen),
+      );
       return exitCodes.ok;
     }
     if (cancelled !== null) {
       await data.imports.view(cancelled);
       await data.imports.cancel(cancelled);
-      print({ cancelled }, `Removed ${cancelled}. Nothing of it was registered.`);
+      print({ cancelled }, `Deleted the unfinished import ${cancelled}. No dataset was registered.`);
       return exitCodes.ok;
     }
     const found =
@@ -108,15 +114,17 @@ export async function runImport(
     const card = await data.imports.sign(ready.id, session);
     const consents = data.records.consentsOf(card.dataset).filter(({ version }) => version === card.version);
     print({ card, consents: consents.map(({ id }) => id) }, [
-      `Signed. Dataset ${card.title}, version ${card.version}, is ${consents.length === 0 || card.toLabel ? 'registered' : 'ready'}: ${formatCount(rowsOf(card))} rows as ${card.dataset}.`,
+      `Signed. Dataset ${card.title}, version ${card.version}, is ${consents.length === 0 || card.toLabel ? 'registered' : 'ready'} under the name ${card.dataset} (${formatCount(rowsOf(card))} rows).`,
       card.identifiers.summary,
       ...(card.toLabel !== undefined
-        ? [`Its rows have no labels yet. Label them in the app, under Data.`]
+        ? ['The rows have no labels yet. Label them on the app’s Data page.']
         : consents.length === 0
-          ? ['Studies and regular training need a consent first: cloister consent add --from FILE.']
+          ? [
+              'Only test runs can use this dataset until it has a consent record. To add one, run: cloister consent add --from FILE',
+            ]
           : consents.map(
               ({ id, study }) =>
-                `Consent ${id} is recorded. Train on it: cloister train --dataset ${card.dataset} --study ${study}`,
+                `Recorded consent ${id}. To train, run: cloister train --dataset ${card.dataset} --study ${study}`,
             )),
     ]);
     return exitCodes.ok;
@@ -164,7 +172,7 @@ async function onTerminal(
   if (asking === null)
     throw new Failure(
       'option-invalid',
-      `Nobody can answer here. Give --answers FILE; ${begun.id} is kept. cloister import FILE --print-answers writes what to fill in.`,
+      `Cannot prompt for answers in a non-interactive session. Pass --answers FILE; cloister import FILE --print-answers prints a template. The import is saved as ${begun.id}.`,
     );
   return await answerOnTerminal(begun, session, asking);
 }
@@ -198,9 +206,9 @@ function openExit(view: ImportView, isByFile: boolean, { print }: Invocation): E
   const isRefused = problems.some(({ code }) => code === 'language-not-covered');
   print({ open: shown(view), problems }, [
     ...problems.map(
-      (problem) => `${problem.isBlocking ? 'open' : 'note'}, ${problem.step}: ${describeProblem(problem)}`,
+      (problem) => `${problem.isBlocking ? 'error' : 'note'} (${problem.step}): ${describeProblem(problem)}`,
     ),
-    `Nothing is registered. Go on with cloister import --resume ${view.id}${isByFile ? ' --answers FILE' : ''}, or remove it with --cancel ${view.id}.`,
+    `The dataset is not registered yet. Resume with cloister import --resume ${view.id}${isByFile ? ' --answers FILE' : ''}, or delete the import with --cancel ${view.id}.`,
   ]);
   return isRefused ? exitCodes.policyRefuses : exitCodes.badInput;
 }
@@ -210,7 +218,7 @@ function shown({ id, fileName, createdAtMs, state, step }: ImportView) {
 }
 
 function describeOpen({ id, fileName, state, step }: ImportView): string {
-  return `${id}  ${fileName}  ${state === 'ready-to-sign' ? 'ready to sign' : `open: ${step}`}`;
+  return `${id}  ${fileName}  ${state === 'ready-to-sign' ? 'ready to sign' : `next step: ${step}`}`;
 }
 
 /**
@@ -227,16 +235,17 @@ async function answersOf(given: GivenFlags): Promise<ImportAnswers | null> {
   const path = optionalText(given, 'answers');
   if (path === null) return null;
   const text = typedText(await readGivenOrInput(path, 'answers file'));
-  if (text.length > maxAnswersLength) throw new Failure('option-invalid', 'The answers are longer than 1 MB.');
+  if (text.length > maxAnswersLength)
+    throw new Failure('option-invalid', 'The answers file is larger than 1 MB. Check the path passed to --answers.');
   let value: unknown;
   try {
     value = JSON.parse(text);
   } catch {
-    throw new Failure('option-invalid', 'The answers are not valid JSON. --print-answers writes a file to begin with.');
+    throw new Failure('option-invalid', 'The answers file is not valid JSON. Use --print-answers to get a template.');
   }
   const parsed = importAnswersSchema.safeParse(value);
   if (parsed.success) return parsed.data;
-  throw new Failure('option-invalid', `The answers are wrong: ${describeIssues(parsed.error)}.`);
+  throw new Failure('option-invalid', `The answers file is invalid: ${describeIssues(parsed.error)}.`);
 }
 
 /** Describes up to five problems at once, so that the user can correct the file in one go. */

@@ -61,7 +61,7 @@ async function askSpelling(view: ImportView, session: ImportSession, prompter: P
   const alike = view.problems.find(({ code }) => code === 'answers-alike');
   if (alike === undefined || view.answers.minimise?.ignoreCase !== undefined) return view;
   const ignoreCase = await prompter.confirm(
-    `${alike.args['others'] ?? ''} of ${alike.args['answers'] ?? ''} answers differ from another one in case only. Are they the same?`,
+    `${alike.args['others'] ?? ''} of ${alike.args['answers'] ?? ''} labels differ from another label only in capitalisation. Merge them?`,
     true,
   );
   const { imports } = session.data;
@@ -73,7 +73,7 @@ async function askSpelling(view: ImportView, session: ImportSession, prompter: P
  * Adds an estimate of the training cost. The estimate is only informative, so a failure is shown as a note and does not stop the import.
  */
 async function withEstimate(view: ImportView, { data, say, signal, tryTraining }: ImportSession): Promise<ImportView> {
-  say(['Trying a few steps of training on these rows, to tell how long it takes…']);
+  say(['Running a few training steps to estimate the training time…']);
   try {
     const measured = await data.imports.estimate(view.id, tryTraining, signal);
     say(describeTraining(measured));
@@ -87,10 +87,10 @@ async function withEstimate(view: ImportView, { data, say, signal, tryTraining }
 
 const titles: Readonly<Record<ImportStepId, string>> = {
   source: 'source',
-  task: 'what to learn',
+  task: 'task',
   fields: 'columns',
-  minimise: 'only what is needed',
-  identifiers: 'identifiers check',
+  minimise: 'data minimisation',
+  identifiers: 'de-identification',
   permission: 'approval and consent',
   split: 'split and size',
   'sign-off': 'sign-off',
@@ -125,15 +125,18 @@ async function asked(
 async function askTask({ answers, suggestions }: ImportView, prompter: Prompter): Promise<unknown> {
   const given = answers.task ?? suggestions.task;
   const task = await prompter.select(
-    'What is learned?',
+    'Which task should the model learn?',
     taskSchema.options.map((value) => ({ value, name: specOf(value).summary })),
     given?.task,
   );
   return {
     task,
-    dataset: await prompter.input('Name for commands (small letters, digits, -)', given?.dataset),
+    dataset: await prompter.input(
+      'Dataset name for use in commands (lower-case letters, digits and -)',
+      given?.dataset,
+    ),
     title: await prompter.input('Title', given?.title),
-    noun: await prompter.input('What is a row called? (letter, note, question)', given?.noun ?? 'row'),
+    noun: await prompter.input('What does one row contain? (such as letter, note or question)', given?.noun ?? 'row'),
     description: given?.description ?? '',
     licence: await prompter.input(prompts.licence, given?.licence ?? ''),
   };
@@ -158,21 +161,26 @@ async function askFields({ answers, suggestions, facts }: ImportView, prompter: 
     if (answer !== nobody) chosen[answer] = use;
     return answer !== nobody;
   };
-  await ask('text', 'Text to learn from', true);
-  if (hasPair(task)) await ask('pair', 'Second text', true);
+  await ask('text', 'Column with the input text', true);
+  if (hasPair(task)) await ask('pair', 'Column with the second text', true);
   const labelTable = hasLabelSets(task) ? await askLabelTable(columns, prompter) : undefined;
   const hasColumn = hasTarget(task) && labelTable === undefined;
   const isToLabel =
     hasColumn &&
-    !(await ask('answer', 'Answer to predict', !supports(task, 'labelling'), 'none: label them in the app'));
+    !(await ask(
+      'answer',
+      'Column with the label or response to predict',
+      !supports(task, 'labelling'),
+      'none (label the rows in the app)',
+    ));
   const toLabel = isToLabel && {
     labels: typedLabels(await prompter.input('Labels to choose from', named?.labels.join('; ') ?? 'yes, no')),
   };
   let hasMore = hasLabelSets(task) && hasColumn && !isToLabel;
-  while (hasMore) hasMore = await ask('answer', 'Another column of labels', false);
-  await ask('person', 'Key of the person (kept as a keyed hash; for the split and for withdrawal)', false);
-  await ask('date', 'Date (only the year is kept)', false);
-  await ask('group', 'Group for a fairness report', false);
+  while (hasMore) hasMore = await ask('answer', 'Additional label column', false);
+  await ask('person', 'Column with the patient ID (stored as a keyed hash; used for splitting and withdrawal)', false);
+  await ask('date', 'Column with the date (only the year is kept)', false);
+  await ask('group', 'Column with the subgroup for a fairness report', false);
   return {
     columns: chosen,
     ...(labelTable && { labelTable }),
@@ -182,28 +190,31 @@ async function askFields({ answers, suggestions, facts }: ImportView, prompter: 
 }
 
 async function askLabelTable(columns: readonly string[], prompter: Prompter) {
-  const path = (await prompter.input('Second table with the labels, if they are not in this one', '')).trim();
+  const path = (
+    await prompter.input('Path to a separate table of labels (leave empty if this table has them)', '')
+  ).trim();
   if (path === '') return undefined;
   const choices = columns.map((name) => ({ name, value: name }));
-  const join = await prompter.select('Id that both tables have', choices, undefined);
-  return { path: resolve(path), join, label: await prompter.input('Column of the labels in that table', undefined) };
+  const join = await prompter.select('ID column that both tables share', choices, undefined);
+  return { path: resolve(path), join, label: await prompter.input('Label column in the table of labels', undefined) };
 }
 
 async function askMinimise({ answers, facts }: ImportView, prompter: Prompter): Promise<unknown> {
   const used = Object.keys(answers.fields?.columns ?? {}).length;
   const isLimited = await prompter.confirm(
-    `${used} of ${facts.source?.columns.length ?? 0} columns are used. Limit rows, years or length too?`,
+    `${used} of ${facts.source?.columns.length ?? 0} columns are used. Also limit the rows, years or text length?`,
     false,
   );
   if (!isLimited) return {};
   const number = (text: string): number | null => (text.trim() === '' ? null : Number(text));
-  const whole = (text: string): string | null => (/^\d*$/.test(text.trim()) ? null : 'A whole number, or nothing.');
-  const from = number(await prompter.input('First year, if any', '', whole));
-  const to = from === null ? null : number(await prompter.input('Last year', '', whole));
+  const whole = (text: string): string | null =>
+    /^\d*$/.test(text.trim()) ? null : 'Enter a whole number, or leave this empty.';
+  const from = number(await prompter.input('First year to include (optional)', '', whole));
+  const to = from === null ? null : number(await prompter.input('Last year to include', '', whole));
   return {
     ...answers.minimise,
-    mostRows: number(await prompter.input('At most so many rows', '', whole)),
-    longestText: number(await prompter.input('Leave out texts longer than so many characters', '', whole)),
+    mostRows: number(await prompter.input('Maximum number of rows (optional)', '', whole)),
+    longestText: number(await prompter.input('Exclude texts with more characters than (optional)', '', whole)),
     years: from === null || to === null ? null : { from, to },
   };
 }
@@ -219,14 +230,14 @@ async function askIdentifiers(view: ImportView, session: ImportSession, prompter
     if (entry.findings === 0) continue;
     const usual = entry.class === 'date' || entry.class === 'age' ? 'generalise' : 'mask';
     decisions[entry.class] = await prompter.select(
-      `${entry.class}: ${entry.findings} in ${entry.texts} texts`,
+      `${entry.class}: ${entry.findings} found in ${entry.texts} texts`,
       [
-        { value: 'mask', name: 'mask' },
+        { value: 'mask', name: 'redact' },
         ...(usual === 'generalise'
-          ? [{ value: 'generalise', name: 'generalise (year of a date, 90+ of an age)' }]
+          ? [{ value: 'generalise', name: 'generalise (dates to the year, ages over 89 to 90+)' }]
           : []),
-        { value: 'drop', name: 'leave out those rows' },
-        { value: 'keep', name: 'keep (reason and a second steward)' },
+        { value: 'drop', name: 'exclude the affected rows' },
+        { value: 'keep', name: 'keep (requires a reason and a second data steward)' },
       ],
       before.decisions[entry.class] ?? usual,
     );
@@ -236,9 +247,9 @@ async function askIdentifiers(view: ImportView, session: ImportSession, prompter
   const isKept = [...Object.values(decisions), ...Object.values(findings)].includes('keep');
   const override = isKept
     ? {
-        reason: await prompter.input('Why may they stay?'),
+        reason: await prompter.input('Reason for keeping these identifiers'),
         decidedBy: await prompter.input('Your name'),
-        confirmedBy: await prompter.input('Name of the second steward'),
+        confirmedBy: await prompter.input('Name of the second data steward'),
       }
     : null;
   const sample = await readSample(view, session, prompter);
@@ -254,7 +265,7 @@ async function askModel(
   const models = await detectors.list();
   if (models.length === 0) return before;
   const chosen = await prompter.select(
-    'Let a language model look for identifiers too? It takes seconds a letter.',
+    'Also detect identifiers with a language model? This takes a few seconds per letter.',
     [{ value: '', name: 'no' }, ...models.map((name) => ({ value: name, name }))],
     before ?? '',
   );
@@ -267,7 +278,7 @@ async function askPermission({ data }: ImportSession, prompter: Prompter): Promi
   const isNow =
     studies.length > 0 &&
     approvals.length > 0 &&
-    (await prompter.confirm('Record the consent now? Without it the dataset cannot be used.', true));
+    (await prompter.confirm('Record the consent now? Until then, only test runs can use the dataset.', true));
   if (!isNow) return { when: 'later' };
   const study = await prompter.select(
     'Study',
@@ -275,17 +286,17 @@ async function askPermission({ data }: ImportSession, prompter: Prompter): Promi
   );
   const fitting = approvals.filter((approval) => approval.studies.includes(study));
   if (fitting.length === 0)
-    throw new Failure('option-invalid', 'No approval is for this study. Add it with cloister record add.');
+    throw new Failure('option-invalid', 'No ethics approval covers this study. Add one with cloister record add.');
   const approval = await prompter.select(
     'Ethics approval',
-    fitting.map(({ id, number, validUntil }) => ({ value: id, name: `${number}, until ${validUntil}` })),
+    fitting.map(({ id, number, validUntil }) => ({ value: id, name: `${number}, valid until ${validUntil}` })),
   );
   const code = await prompter.select(
-    'The data may be used for',
+    'Permitted use of the data',
     Object.entries(duoTerms).map(([value, name]) => ({ value, name: `${name} (${value})` })),
     'DUO:0000042',
   );
-  const value = await prompter.input('Of what (disease, country, day), if the term needs it', '');
+  const value = await prompter.input('Disease, country or date that this use refers to, if any', '');
   return {
     when: 'now',
     hospital: await prompter.input('Name of this hospital'),
@@ -304,14 +315,17 @@ async function askSplit(view: ImportView, prompter: Prompter): Promise<unknown> 
   const given = view.answers.split ?? view.suggestions.split;
   const hasTwins = view.problems.some(({ code }) => code === 'duplicates-across');
   if (hasTwins) {
-    const isMended = await prompter.confirm('Put rows that say nearly the same on one side?', true);
+    const isMended = await prompter.confirm(
+      'Keep near-duplicate rows in the same set (training, validation or test)?',
+      true,
+    );
     return { ...given, duplicates: isMended ? 'one-side' : 'refuse' };
   }
   const usual = view.answers.fields?.toLabel
     ? `${100 - 100 * labellingTestShare}/0/${100 * labellingTestShare}`
     : '80/10/10';
-  const text = await prompter.input('Train, validation and test, as 80/10/10', usual, (answer) =>
-    /^\d+\/\d+\/\d+$/.test(answer.trim()) ? null : 'Three whole numbers, as 80/10/10.',
+  const text = await prompter.input('Training/validation/test split, such as 80/10/10', usual, (answer) =>
+    /^\d+\/\d+\/\d+$/.test(answer.trim()) ? null : 'Enter three whole numbers, such as 80/10/10.',
   );
   const [train = 0, validation = 0, test = 0] = text.split('/').map(Number);
   return { split: { kind: 'ratio', train, validation, test, seed: 1 }, duplicates: given?.duplicates ?? 'refuse' };
@@ -319,8 +333,11 @@ async function askSplit(view: ImportView, prompter: Prompter): Promise<unknown> 
 
 async function askSignOff(view: ImportView, prompter: Prompter): Promise<unknown> {
   const noOtherIdentifiers = await prompter.confirm(prompts.noOther, false);
-  const mayWithdraw = await prompter.confirm('I may give this permission, and I can withdraw it at any time.', false);
-  const name = await prompter.input('Your name, to sign');
+  const mayWithdraw = await prompter.confirm(
+    'I am authorised to give this permission, and I can withdraw it at any time.',
+    false,
+  );
+  const name = await prompter.input('Type your name to sign');
   const override = view.answers.identifiers?.override ?? null;
   const secondName = override === null ? null : await prompter.input(prompts.secondSteward, override.confirmedBy);
   return { name, statements: { noOtherIdentifiers, mayWithdraw }, secondName };

@@ -27,7 +27,7 @@ export async function reviewFindings(
   const singly = { ...decided };
   for (;;) {
     const chosen = await prompter.select(
-      'Look at findings one by one?',
+      'Review the detected identifiers one by one?',
       [{ value: '', name: 'no' }, ...classes.map((name) => ({ value: name, name }))],
       '',
     );
@@ -35,13 +35,13 @@ export async function reviewFindings(
     for await (const finding of findingsOf(data.imports, id, chosen, signal)) {
       say([`  … ${printable(finding.before)}»${printable(finding.found)}«${printable(finding.after)} …`]);
       const decision = await prompter.select(
-        `${chosen}: what happens with it?`,
+        `${chosen}: what should happen to this identifier?`,
         [
-          { value: 'class', name: 'as its class' },
-          { value: 'mask', name: 'mask' },
-          { value: 'keep', name: 'keep: it identifies nobody (reason and a second steward)' },
-          { value: 'drop', name: 'leave out this row' },
-          { value: 'enough', name: 'stop looking' },
+          { value: 'class', name: 'use the decision for its category' },
+          { value: 'mask', name: 'redact' },
+          { value: 'keep', name: 'keep: it identifies nobody (requires a reason and a second data steward)' },
+          { value: 'drop', name: 'exclude this row' },
+          { value: 'enough', name: 'stop reviewing' },
         ],
         singly[finding.id] ?? 'class',
       );
@@ -81,7 +81,7 @@ export async function readSample(
   const before = view.answers.identifiers?.sample ?? null;
   const known = before?.of === sample.of ? before : { of: sample.of, read: 0, left: [] };
   const isWanted = await prompter.confirm(
-    `Read a random sample of ${state.wanted} masked texts? No miss in 60 means that fewer than 5 in 100 texts have one.`,
+    `Review a random sample of ${state.wanted} redacted texts? If 60 texts have no missed identifier, fewer than 5% of all texts are likely to have one.`,
     state.read < state.wanted,
   );
   if (!isWanted) return known;
@@ -91,11 +91,13 @@ export async function readSample(
   for (const [index, text] of texts.entries()) {
     say(['', `Text ${text.number + 1}`, printable(text.text)]);
     for (;;) {
-      const answer = (await prompter.input('Left in it, as it is written; Enter: nothing; stop: enough', '')).trim();
+      const answer = (
+        await prompter.input('Type a missed identifier exactly as shown (Enter if there is none, “stop” to finish)', '')
+      ).trim();
       if (answer === 'stop') return { of: sample.of, read, left };
       if (answer === '') break;
       const id = missedIdentifierId(text, answer);
-      if (id === null) say(['That is not in this text. Type it as it is written.']);
+      if (id === null) say(['The text does not contain what you typed. Type the identifier exactly as shown.']);
       else left.push(id);
     }
     // A row may have two texts, and counts as read only after the last one.

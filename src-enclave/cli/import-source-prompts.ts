@@ -20,14 +20,14 @@ export async function checkSource(begun: ImportView, session: ImportSession, pro
     const { source } = view.facts;
     const hasText = source !== null && source.encoding !== null;
     const answer = await prompter.select(
-      'Are the letters and columns right?',
+      'Do the characters and columns look correct?',
       [
         { value: 'yes', name: 'yes' },
-        ...(hasText ? [{ value: 'encoding', name: 'no, the letters are wrong: choose another encoding' }] : []),
+        ...(hasText ? [{ value: 'encoding', name: 'no, some characters are garbled: choose another encoding' }] : []),
         ...(source?.kind === 'csv'
-          ? [{ value: 'delimiter', name: 'no, the columns are wrong: choose what separates them' }]
+          ? [{ value: 'delimiter', name: 'no, the columns are wrong: choose another delimiter' }]
           : []),
-        ...(source?.kind === 'workbook' ? [{ value: 'sheet', name: 'no, it is another sheet' }] : []),
+        ...(source?.kind === 'workbook' ? [{ value: 'sheet', name: 'no, choose another sheet' }] : []),
       ],
       'yes',
     );
@@ -49,7 +49,11 @@ async function askHiddenSheets(view: ImportView, session: ImportSession, prompte
   const hidden = notes.find(({ code }) => code === 'hidden-sheets');
   if (hidden === undefined || view.answers.source?.sheet !== null) return view;
   const choices = sheets.map((name) => ({ value: name, name }));
-  const sheet = await prompter.select(`Which sheet is read? Hidden: ${hidden.args['sheets']}`, choices, sheets[0]);
+  const sheet = await prompter.select(
+    `Which sheet should be imported? Hidden sheets: ${hidden.args['sheets']}`,
+    choices,
+    sheets[0],
+  );
   if (sheet === sheets[0]) return view;
   return await session.data.imports.answer(view.id, 'source', { ...view.answers.source, sheet }, session.signal);
 }
@@ -58,10 +62,10 @@ async function askHiddenSheets(view: ImportView, session: ImportSession, prompte
 export async function askHiddenRows(view: ImportView, session: ImportSession, prompter: Prompter): Promise<ImportView> {
   if (!hasHiddenRows(view.facts) || view.answers.source?.hiddenRows !== undefined) return view;
   const hiddenRows = await prompter.select(
-    'Rows of the sheet are hidden, by a filter or by hand. What happens with them?',
+    'Some rows of the sheet are hidden or filtered out. Should they be imported?',
     [
-      { value: 'leave-out', name: 'leave them out, as the sheet shows it' },
-      { value: 'read', name: 'read them too' },
+      { value: 'leave-out', name: 'no, import only the visible rows' },
+      { value: 'read', name: 'yes, import the hidden rows too' },
     ],
     'leave-out',
   );
@@ -70,16 +74,16 @@ export async function askHiddenRows(view: ImportView, session: ImportSession, pr
 
 async function askForm(what: string, encoding: string | undefined, prompter: Prompter): Promise<object> {
   if (what === 'sheet')
-    return { sheet: await prompter.input('Name of the sheet, or all for those with the same columns') };
+    return { sheet: await prompter.input('Sheet name, or “all” for all sheets with the same columns') };
   if (what === 'encoding') {
     const choices = encodings.map((value) => ({ value, name: encodingNames[value] }));
     return { encoding: await prompter.select('Encoding', choices, encoding) };
   }
-  const delimiter = await prompter.select('Columns are separated by', [
+  const delimiter = await prompter.select('Column delimiter', [
     { value: ',', name: 'commas' },
     { value: ';', name: 'semicolons' },
     { value: '\t', name: 'tabs' },
-    { value: '|', name: 'vertical lines' },
+    { value: '|', name: 'vertical bars' },
   ]);
   return { delimiter };
 }

@@ -8,15 +8,16 @@ import { wordsFor } from '../protocol/words/sentence.ts';
 
 /** Hints that the terminal adds to a problem, explaining how to fix it from the command line. */
 const hints: Partial<Record<ImportProblem['code'], string>> = {
-  'no-answer': 'Where there is none, name labels to give in the app: --labels yes,no.',
-  'too-many-answers': 'That is the task generation.',
-  'answer-lists': 'That is the task multi-label.',
-  'answers-alike': 'With "ignoreCase": true under minimise they are one.',
+  'no-answer': 'If the data has no labels, pass the labels to assign in the app, such as --labels yes,no.',
+  'too-many-answers': 'For free-text responses, choose the task “generation”.',
+  'answer-lists': 'For several labels per row, choose the task “multi-label”.',
+  'answers-alike': 'To merge these labels, set "ignoreCase": true under "minimise" in the answers file.',
   'sample-unread':
-    'cloister import on a terminal shows them. No miss in 60 means that fewer than 5 in 100 texts have one.',
-  'sample-left': 'Read more texts, or add patterns.',
-  'permission-later': 'Add one with cloister consent add.',
-  'duplicates-across': 'That is "duplicates": "one-side" under split in the answers; or take them out at the source.',
+    'To review the sample, run cloister import interactively. If 60 texts have no missed identifier, fewer than 5% of all texts are likely to have one.',
+  'sample-left': 'Review more texts, or add patterns for the missed identifiers.',
+  'permission-later': 'Add a consent record with cloister consent add.',
+  'duplicates-across':
+    'Set "duplicates": "one-side" under "split" in the answers file, or remove the duplicates from the source.',
 };
 
 export function describeProblem({ code, args }: ImportProblem): string {
@@ -30,7 +31,7 @@ const delimiterNames = new Map([
   [',', 'commas'],
   [';', 'semicolons'],
   ['\t', 'tabs'],
-  ['|', 'vertical lines'],
+  ['|', 'vertical bars'],
 ]);
 
 export function describeSource({ facts }: ImportView): readonly string[] {
@@ -44,7 +45,7 @@ export function describeSource({ facts }: ImportView): readonly string[] {
       .slice(0, 40)
       .map(
         ({ name, type, filled, distinct, averageCharacters }) =>
-          `  ${name}: ${type}, ${filled} of ${source.rowsSampled} filled, ${distinct} different, ${Math.round(averageCharacters)} characters`,
+          `  ${name}: ${type}, ${filled} of ${source.rowsSampled} filled, ${distinct} distinct, ${Math.round(averageCharacters)} characters on average`,
       ),
     ...source.notes.map(({ message }) => `note: ${message}`),
   ];
@@ -53,7 +54,7 @@ export function describeSource({ facts }: ImportView): readonly string[] {
 /** Lists the cells of the first rows one below the other, because texts are too long for a table. */
 export function describeFirstRows({ columns, rows }: FirstRows): readonly string[] {
   return [
-    'The first rows, identifiers masked:',
+    'First rows, with detected identifiers redacted:',
     ...rows.flatMap((cells, index) => [
       `  row ${index + 1}`,
       ...columns.slice(0, 40).map((name, column) => `    ${name}: ${cells[column] ?? ''}`),
@@ -66,10 +67,10 @@ export function describeReading({ facts }: ImportView): readonly string[] {
   if (reading === null) return [];
   const found = reading.identifiers.filter((entry) => entry.findings > 0);
   return [
-    `Read ${formatCount(reading.rows)} usable rows${reading.people === null ? '' : ` of ${formatCount(reading.people)} people`}. Left out: ${formatCount(reading.withoutText)} without text, ${formatCount(reading.withoutLabel)} without answer, ${formatCount(reading.outsideWindow)} outside the window, ${formatCount(reading.rowErrors)} not readable.`,
+    `Read ${formatCount(reading.rows)} usable rows${reading.people === null ? '' : ` from ${formatCount(reading.people)} patients`}. Excluded: ${formatCount(reading.withoutText)} without text, ${formatCount(reading.withoutLabel)} without a label or response, ${formatCount(reading.outsideWindow)} outside the chosen limits, ${formatCount(reading.rowErrors)} unreadable.`,
     ...reading.firstRowErrors.slice(0, 20).map(({ file, line, message }) => `  ${file}, line ${line}: ${message}`),
     ...reading.notes.map(({ message }) => `note: ${message}`),
-    `Identifiers check: ${formatCount(found.reduce((sum, entry) => sum + entry.findings, 0))} findings in ${formatCount(reading.textsWithFindings)} of ${formatCount(reading.rows)} texts. It does not find everything: docs/identifiers.md has the recall by class.`,
+    `Detected ${formatCount(found.reduce((sum, entry) => sum + entry.findings, 0))} identifiers in ${formatCount(reading.textsWithFindings)} of ${formatCount(reading.rows)} texts. Detection can miss identifiers; see docs/identifiers.md for its recall by category.`,
     ...found.map(
       ({ class: name, letter, findings, texts }) =>
         `  ${name} (${letter}): ${formatCount(findings)} in ${formatCount(texts)} texts`,
@@ -81,7 +82,9 @@ function describeFindingDecisions(singly: SplitFacts['singly']): readonly string
   const decided = Object.entries(singly).filter(([, count]) => count > 0);
   return decided.length === 0
     ? []
-    : [`Findings decided one by one: ${decided.map(([name, count]) => `${formatCount(count)} ${name}`).join(', ')}.`];
+    : [
+        `Identifiers reviewed individually: ${decided.map(([name, count]) => `${formatCount(count)} ${name === 'mask' ? 'redact' : name}`).join(', ')}.`,
+      ];
 }
 
 export function describeTraining({ facts }: ImportView): readonly string[] {
@@ -91,11 +94,11 @@ export function describeTraining({ facts }: ImportView): readonly string[] {
   const { steps, model, adapter, maxTokens, cutShare } = training;
   const length =
     cutShare === 0
-      ? 'each is read whole'
-      : `${formatWholePercent(cutShare)} of them are longer than ${formatCount(maxTokens)} tokens and are cut`;
+      ? 'no text is truncated'
+      : `${formatWholePercent(cutShare)} of the texts are truncated to ${formatCount(maxTokens)} tokens`;
   return [
-    `Training once over the ${formatCount(split.rows.train)} training rows takes about ${formatDuration(cost.seconds)} on this computer, with ${formatBytes(cost.memoryBytes)} of memory. In a study, ${formatBytes(cost.bytesOut)} leave this hospital in each round.`,
-    `Measured with ${steps} trial steps of ${model} (${adapter}) on these texts; ${length}. Other models take more or less.`,
+    `One epoch over the ${formatCount(split.rows.train)} training rows takes about ${formatDuration(cost.seconds)} and ${formatBytes(cost.memoryBytes)} of memory on this computer. In a study, this hospital sends ${formatBytes(cost.bytesOut)} per round.`,
+    `This estimate is based on ${steps} training steps of ${model} (${adapter}) on these texts; ${length}. Other models will differ.`,
   ];
 }
 
@@ -104,16 +107,16 @@ export function describeSplit({ facts }: ImportView): readonly string[] {
   if (split === null) return [];
   const { train, validation, test } = split.rows;
   return [
-    `Train ${formatCount(train)}, validation ${formatCount(validation)}, test ${formatCount(test)} rows, split ${split.isByPerson ? 'by person' : 'by row'}; about ${formatBytes(split.contentBytes)} stored.`,
+    `${formatCount(train)} training, ${formatCount(validation)} validation and ${formatCount(test)} test rows, split ${split.isByPerson ? 'by patient' : 'by row'}; about ${formatBytes(split.contentBytes)} of storage.`,
     ...describeFindingDecisions(split.singly),
-    `Left out: ${formatCount(split.repeated)} that said the same as another row, ${formatCount(split.dropped)} for their identifiers.`,
+    `Excluded rows: ${formatCount(split.repeated)} duplicates, ${formatCount(split.dropped)} with identifiers.`,
     ...(split.groupsKeptTogether > 0
-      ? [`${formatCount(split.groupsKeptTogether)} groups of near-alike rows were put on one side.`]
+      ? [`${formatCount(split.groupsKeptTogether)} groups of near-duplicate rows were each kept within one set.`]
       : []),
     ...(reading === null
       ? []
       : [
-          `Characters: half of the texts ${formatCount(reading.lengths.median)} or fewer, 95 % at most ${formatCount(reading.lengths.p95)}, the longest ${formatCount(reading.lengths.longest)}.`,
+          `Text length in characters: median ${formatCount(reading.lengths.median)}, 95th percentile ${formatCount(reading.lengths.p95)}, maximum ${formatCount(reading.lengths.longest)}.`,
         ]),
   ];
 }

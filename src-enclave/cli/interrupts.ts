@@ -17,7 +17,7 @@ export function watchInterrupts(
       context.exitNow(exitCodes.cancelled);
       return;
     }
-    controller.abort(new Failure('cancelled', 'Stopped before the end.'));
+    controller.abort(new Failure('cancelled', 'Interrupted.'));
     onFirst();
   };
   context.interrupts.on('SIGINT', listener);

@@ -34,6 +34,7 @@ import { parseTrainOptions } from './parse-options.ts';
 import { withDatasets, type WithDatasets } from './run-datasets.ts';
 import { sayCountStatus } from '../protocol/words/count-words.ts';
 import { countLines } from '../report/describe-counts.ts';
+import { localDate, localTime, withLocalTimes } from './local-time.ts';
 
 const placeFlags = [
   'threads',
@@ -61,7 +62,7 @@ async function engineNamed({ engine, storeRoot }: TrainOptions): Promise<Hospita
 function reattestMs(given: GivenFlags): number {
   const minutes = Number(given['reattest'] ?? defaultReattestMinutes);
   if (minutes > 0 && minutes <= 1440) return minutes * 60_000;
-  throw new Failure('option-invalid', '--reattest must be 0.1 to 1440 minutes.');
+  throw new Failure('option-invalid', '--reattest must be above 0 and at most 1440 minutes.');
 }
 
 /** @throws Failure not-approved unless the user agrees to exactly these terms. */
@@ -73,22 +74,26 @@ async function approve(checked: CheckedInvitation, folder: string, asked: Invoca
   if (approved !== null)
     throw new Failure(
       'not-approved',
-      `--approve names other terms than this invitation has. Read them again; their hash is ${termsHash}. Nothing was read or sent.`,
+      `The hash passed to --approve does not match this invitation’s terms. Review the terms again; their hash is ${termsHash}. No data was read or sent.`,
     );
   say([
     ...describeTerms(invitation.terms, invitation),
-    `You       ${invitation.hospital}, at ${invitation.server}; the invitation ends ${invitation.expiresAt.slice(0, 10)}`,
+    `You       ${invitation.hospital}, connecting to ${invitation.server}; the invitation expires on ${localDate(invitation.expiresAt)}`,
     ...(await describeSoftware(folder, checked)),
     `Signed by ${officeKey}`,
     `Hash      ${termsHash}`,
   ]);
-  const isTyped = await confirmByHash(termsHash, 'Compare the key with what the office told you.', asked);
+  const isTyped = await confirmByHash(
+    termsHash,
+    'Check that the signing key matches the one that the study office gave you.',
+    asked,
+  );
   if (isTyped === true) return termsHash;
   throw new Failure(
     'not-approved',
     isTyped === null
-      ? `Nothing was read or sent. To agree to these terms, run the command again with --approve ${termsHash}`
-      : 'The terms were not approved. Nothing was read or sent.',
+      ? `No data was read or sent. To approve these terms, run the command again with --approve ${termsHash}`
+      : 'The terms were not approved. No data was read or sent.',
   );
 }
 
@@ -116,58 +121,64 @@ export function describeHospitalEvent(event: HospitalEvent, isSplit = false): st
         ? `The server passed attestation${event.isAgain ? ' again' : ''}: ${event.proof.kind} (${event.proof.class}).`
         : `The server meets the policy, but no enclave is attested: ${event.proof.kind} (${event.proof.class}).`;
     case 'offline':
-      return `Offline: ${event.message} Trying again in ${Math.round(event.retryInMs / 1000)} s; nothing is lost.`;
+      return `Offline: ${event.message} Retrying in ${Math.round(event.retryInMs / 1000)} s; no progress is lost.`;
     case 'announced':
-      return `Round ${event.round} of ${event.rounds} has begun${event.deadline === null ? '' : `; it closes at ${event.deadline}`}.`;
+      return `Round ${event.round} of ${event.rounds} started${event.deadline === null ? '' : `; its deadline is ${localTime(event.deadline)}`}.`;
     case 'step':
       return event.step === event.steps
-        ? `Round ${event.round}: trained here, ${plural(event.steps, 'step', 'steps')}.`
+        ? `Round ${event.round}: trained locally for ${plural(event.steps, 'step', 'steps')}.`
         : null;
     case 'states':
       if (event.done < event.parts) return null;
       return event.doing === 'compute'
-        ? `Computed the front layers here, in ${plural(event.parts, 'part', 'parts')}.`
-        : `Sent: ${formatBytes(event.totalBytes)} of hidden states, sealed. Training begins when all hospitals have sent theirs, or at the deadline.`;
+        ? `Computed this hospital’s layers locally, in ${plural(event.parts, 'part', 'parts')}.`
+        : `Sent ${formatBytes(event.totalBytes)} of encrypted hidden states. Training starts when all hospitals have sent theirs, or at the deadline.`;
     case 'server-step':
       return event.step === event.steps
-        ? `Round ${event.round}: trained in the server, ${plural(event.steps, 'step', 'steps')} on what all hospitals sent.`
+        ? `Round ${event.round}: the server trained for ${plural(event.steps, 'step', 'steps')} on the hospitals’ hidden states.`
         : null;
     case 'evaluation':
-      return `${event.isShared ? 'Shared model' : 'Own model'} after round ${event.round}, on ${event.split} rows: ${describeMetrics(event.metrics)}`;
+      return `${event.isShared ? 'Shared model' : 'Local model'} after round ${event.round}, ${event.split} set: ${describeMetrics(event.metrics)}`;
     case 'contributed': {
       const examples = plural(event.examples, 'example', 'examples');
       return isSplit
-        ? `Round ${event.round}: the server learned from ${examples} of this hospital.`
-        : `Round ${event.round}: sent what was learned from ${examples}.`;
+        ? `Round ${event.round}: the server trained on ${examples} from this hospital.`
+        : `Round ${event.round}: sent a model update trained on ${examples}.`;
     }
     case 'published':
-      return `Round ${event.round} is combined from ${plural(event.hospitals, 'hospital', 'hospitals')}.`;
+      return `Round ${event.round} is complete, with contributions from ${plural(event.hospitals, 'hospital', 'hospitals')}.`;
     case 'count':
       return sayCountStatus(event.count, 'en');
     case 'counts-sent':
-      return event.isMasked ? 'Sent counts, under masks.' : 'Sent the counts of this hospital, by its name.';
+      return event.isMasked
+        ? 'Sent counts with secure aggregation.'
+        : 'Sent this hospital’s counts under its name, without secure aggregation.';
     case 'refused':
       // The error that ends the command gives the reason.
       return null;
     case 'warning':
       return `warning: ${event.message}`;
     case 'status':
-      return event.message;
-    case 'waiting':
-      return describeWaitNote(event);
+      return withLocalTimes(event.message);
+    case 'waiting': {
+      const note = describeWaitNote(event);
+      return note === null ? null : withLocalTimes(note);
+    }
     case 'alone-step':
-      return event.step === event.steps ? `Trained alone here, ${plural(event.steps, 'step', 'steps')}.` : null;
+      return event.step === event.steps
+        ? `Trained the local-only model for ${plural(event.steps, 'step', 'steps')}.`
+        : null;
     case 'compared':
       return describeCompared(event);
     case 'left':
-      return 'The server has taken this hospital out of the study. No round waits for it or learns from its records any more.';
+      return 'This hospital has left the study. Future rounds will not wait for it or train on its data.';
     case 'finished':
-      return `${allRoundsAreComplete(event.rounds)}. ${event.folder === null ? 'The server keeps the model: cloister ask puts questions to it.' : `The adapter is in ${event.folder}.`}`;
+      return `${allRoundsAreComplete(event.rounds)}. ${event.folder === null ? 'The model stays on the server; query it with cloister ask.' : `The adapter is in ${event.folder}.`}`;
   }
 }
 
 const describePasses = (passes: number): string =>
-  `${Number(passes.toFixed(1))} ${passes.toFixed(1) === '1.0' ? 'pass' : 'passes'} over its rows`;
+  `${Number(passes.toFixed(1))} ${passes.toFixed(1) === '1.0' ? 'epoch' : 'epochs'}`;
 
 /** Returns the folder in which a hospital keeps its state for a study. A different study with the same title gets its own folder. */
 function stateFolder(
@@ -206,7 +217,7 @@ function labelMap(given: GivenFlags, labels: readonly string[]): Record<string, 
       if (from !== '' && labels.includes(to)) return [from, to];
       throw new Failure(
         'option-invalid',
-        `--map must be YOURS=THEIRS with commas between them; the study has the labels ${labels.join(', ')}.`,
+        `--map must be a comma-separated list of YOUR_LABEL=STUDY_LABEL. The study’s labels are ${labels.join(', ')}.`,
       );
     }),
   );
@@ -217,7 +228,7 @@ function labelMap(given: GivenFlags, labels: readonly string[]): Record<string, 
  * @throws Failure invitation-invalid, option-invalid.
  */
 export function joinedStudy(file: string, given: GivenFlags, context: Pick<CliContext, 'dataRoot'>) {
-  const unreadable = `${file} cannot be read. Give the invitation file that you were sent.`;
+  const unreadable = `Cannot read ${file}. Pass the invitation file from the study office.`;
   const text = readOr(file, unreadable, 'invitation-invalid');
   const officeKey = optionalText(given, 'officeKey');
   const checked = readInvitation(text, officeKey);
@@ -253,30 +264,27 @@ async function join(file: string, { flags: given, open, store }: WithDatasets, a
   );
   const hasData = ownFlags['data'] !== undefined;
   const dataset = optionalText(given, 'dataset');
-  if (dataset !== null && hasData) throw new Failure('option-invalid', 'Give --data or --dataset, not both.');
+  if (dataset !== null && hasData) throw new Failure('option-invalid', '--data cannot be combined with --dataset.');
   if (dataset === null && given['sign'] !== undefined)
-    throw new Failure('option-invalid', '--sign goes with --dataset.');
+    throw new Failure('option-invalid', '--sign requires --dataset.');
   const described = { task, ...(labels.length > 0 ? { labels: labels.join(',') } : {}) };
   const options = parseTrainOptions({ ...ownFlags, ...(hasData ? described : {}) }, context);
   expectRegistered(terms, dataset);
   if (!hasData && dataset === null && !terms.isSimulated && task !== samples.pairs.task)
-    throw new Failure(
-      'option-invalid',
-      'This study is not simulated, and the sample is made up. Give --data or --dataset.',
-    );
+    throw new Failure('option-invalid', 'A real study cannot use the synthetic sample data. Pass --data or --dataset.');
   const { shielding: masks, threads } = options;
   if (masks !== null && terms.recipe.split !== undefined)
     throw new Failure(
       'option-invalid',
-      'The server of this study trains, and this hospital computes its layers once. Leave --shielded out.',
+      '--shielded is not available in a split study, where the server does the training. Remove --shielded.',
     );
   if (terms.recipe.sparse !== undefined && options.weights !== 'stored')
     throw new Failure(
       'option-invalid',
-      'This study trains rows of the model itself, which every hospital must have alike. Leave --shielded and --weights out.',
+      'This study trains rows of the base model’s weights, which must be identical at every hospital. Remove --shielded and --weights.',
     );
   if (given['showOwn'] === true && terms.counts?.results !== 'by-hospital')
-    throw new Failure('option-invalid', 'The terms of this study have no figures by hospital. Leave --show-own out.');
+    throw new Failure('option-invalid', 'This study’s terms do not include per-hospital results. Remove --show-own.');
   const isComparing = given['alone'] === true;
   const part = { folder: link.folder, terms, hospital, termsHash, isCompared: isComparing };
   const studyOf = async (name: string): Promise<string> =>
@@ -316,13 +324,14 @@ async function join(file: string, { flags: given, open, store }: WithDatasets, a
   const heard: HospitalEvent[] = [];
   const startedMs = context.nowMs();
   const describe = (event: HospitalEvent): string | null => {
-    if (event.kind === 'evaluation' && validates) return `On all rows here: ${describeMetrics(event.metrics)}`;
-    if (event.kind === 'finished' && validates) return `Validated. The adapter is in ${event.folder}.`;
+    if (event.kind === 'evaluation' && validates)
+      return `Results on all of this hospital’s rows: ${describeMetrics(event.metrics)}`;
+    if (event.kind === 'finished' && validates) return `Validation complete. The adapter is in ${event.folder}.`;
     if (event.kind !== 'contributed' || terms.steps === undefined)
       return describeHospitalEvent(event, split !== undefined);
-    if (isLinearRound(terms, event.round)) return `Round ${event.round}: took part in the sums of the linear stage.`;
+    if (isLinearRound(terms, event.round)) return `Round ${event.round}: contributed to the linear stage.`;
     const passes = passesIn(heard, event.round);
-    return `Round ${event.round}: sent gradients${passes === null ? '' : `, in ${describePasses(passes)}`}.`;
+    return `Round ${event.round}: sent gradients${passes === null ? '' : ` (${describePasses(passes)})`}.`;
   };
   const show = (event: HospitalEvent, atMs: number): void => {
     heard.push(event);
@@ -355,17 +364,17 @@ async function join(file: string, { flags: given, open, store }: WithDatasets, a
   const finished = last as Extract<HospitalEvent, { kind: 'finished' }> | null;
   if (finished === null) throw new TypeError('the enclave process ended without a result');
   const used = rowsUsed(terms, heard, terms.recipe.privacy !== undefined || options.epsilon !== null);
-  const passes = used.passes === null ? '' : `, in ${describePasses(used.passes)}`;
+  const passes = used.passes === null ? '' : ` (${describePasses(used.passes)})`;
   const took =
     split === undefined && !validates
-      ? `This hospital's rows took part in ${used.rounds.length} of ${finished.rounds} rounds${passes}. `
+      ? `This hospital's data was used in ${used.rounds.length} of ${finished.rounds} rounds${passes}. `
       : '';
   const sealed =
     terms.flower === undefined
-      ? 'all sealed'
+      ? 'all encrypted'
       : terms.steps === undefined
-        ? 'readable for whoever runs the SuperLink'
-        : 'all gradients under masks';
+        ? 'readable by the SuperLink’s operator'
+        : 'with secure aggregation for all gradients';
   print(
     {
       study: terms.id,
@@ -384,6 +393,6 @@ async function join(file: string, { flags: given, open, store }: WithDatasets, a
       bytesUp: up,
       bytesDown: down,
     },
-    `${took}${terms.isSimulated ? 'SIMULATED. ' : ''}Left this computer: ${describeEgress(up, sealed, split !== undefined)}`,
+    `${took}${terms.isSimulated ? 'SIMULATED. ' : ''}Sent from this computer: ${describeEgress(up, sealed, split !== undefined)}`,
   );
 }

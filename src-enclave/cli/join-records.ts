@@ -33,7 +33,7 @@ export async function studyToJoin(
   if (id === undefined)
     throw new Failure(
       'not-permitted',
-      `No study among the records is called “${invited.terms.title}”. Say with --study which one this is (cloister record list), or add it with its approval and consent (cloister record add).`,
+      `No study record has the title “${invited.terms.title}”. Select one with --study (see cloister record list), or add the study, its approval and a consent with cloister record add.`,
     );
   const names = [optionalText(given, 'sign'), optionalText(given, 'secondSign')].filter((name) => name !== null);
   const question = { dataset: card.dataset, version: card.version, study: id, atMs };
@@ -45,14 +45,14 @@ export async function studyToJoin(
   if (consentsForTerms(joining, study).some(({ withdrawnAtMs }) => withdrawnAtMs !== null))
     throw new Failure(
       'not-permitted',
-      `The consent for these terms was withdrawn, and --sign does not renew it. A data steward can add a new one: cloister record add, with the termsHash ${invited.termsHash}.`,
+      `The consent for these terms was withdrawn, and --sign cannot renew it. A data steward can add a new consent with cloister record add, using the termsHash ${invited.termsHash}.`,
     );
   if (needsTwoSignatures(joining, study) && names.length < 2)
-    throw new Failure('not-permitted', `${card.dataset} needs two signatures. Give --sign and --second-sign.`);
+    throw new Failure('not-permitted', `${card.dataset} requires two signatures. Pass --sign and --second-sign.`);
   const earlier = earlierConsent(joining, study);
   if (earlier === null) throw new TypeError('a dataset that is permitted has a consent');
   for (const record of recordsToJoin(joining, { ...earlier, study, uses: study.uses, approval, names }))
     await addRecord(data, record, atMs);
-  say(`Signed for these terms, under ${approval.number} in the study ${study.title}.`);
+  say(`Signed a consent for these terms under ethics approval ${approval.number} of the study ${study.title}.`);
   return id;
 }

@@ -30,11 +30,11 @@ export async function agreeToSoftware(folder: string, checked: CheckedInvitation
   const hasBegun = existsSync(join(folder, 'study.json'));
   if (isApproved) return hasBegun ? undefined : await approveSoftware(folder, checked, digest);
   if (optionalText(asked.given, 'approveSoftware') !== digest) {
-    const accepted = `The study office now accepts other software on the server. ${saySoftware(software, 'en')}`;
-    if (!(await confirmByHash(digest, `${accepted}\nIts hash is ${digest}.`, asked)))
+    const accepted = `The study office has changed which server software it accepts. ${saySoftware(software, 'en')}`;
+    if (!(await confirmByHash(digest, `${accepted}\nThe hash to approve is ${digest}.`, asked)))
       throw new Failure(
         'software-not-approved',
-        `${accepted} Nothing was sent to it. To agree, run the command again with --approve-software ${digest}`,
+        `${accepted} No data was sent to the new software. To approve it, run the command again with --approve-software ${digest}`,
       );
   }
   await openAuditLog(dataFolders(asked.context.dataRoot).ledger, asked.context.nowMs).append({

@@ -15,10 +15,14 @@ import { watchInterrupts } from './interrupts.ts';
 
 /** Returns the command that created a run folder. @throws Failure run-missing if the folder is not a run. */
 function commandOf(folder: string): 'simulate' | 'train' {
-  return orFail('run-missing', `${folder} is not the folder of a run. Give one that train or simulate left.`, () => {
-    const text = readFileSync(join(folder, 'plan.json'), 'utf8');
-    return z.object({ command: z.enum(['simulate', 'train']) }).parse(JSON.parse(text)).command;
-  });
+  return orFail(
+    'run-missing',
+    `${folder} is not a run folder. Pass a folder created by cloister train or simulate.`,
+    () => {
+      const text = readFileSync(join(folder, 'plan.json'), 'utf8');
+      return z.object({ command: z.enum(['simulate', 'train']) }).parse(JSON.parse(text)).command;
+    },
+  );
 }
 
 /** @throws Failure. */
@@ -42,21 +46,21 @@ export async function runMembershipCommand(folder: string, asked: Invocation): P
 const asPercent = (share: number): string => String(Math.round(100 * share));
 
 function describeAttack({ right, error, found }: AttackResult): string {
-  return `right ${asPercent(right)} times in 100 (± ${asPercent(2 * error)}; a coin: 50); finds ${asPercent(found)} in 100 with one false alarm in 100`;
+  return `accuracy ${asPercent(right)}% ± ${asPercent(2 * error)} (chance: 50%); detects ${asPercent(found)}% of training texts at 1% false positives`;
 }
 
 function describeTest({ attacks, learned, others, allowed }: MembershipTest): readonly string[] {
   const best = attacks.loss.right > attacks.ratio.right ? attacks.loss : attacks.ratio;
   const isFound = best.right - 2 * best.error > 0.5;
   return [
-    `Tried on ${plural(learned, 'text', 'texts')} that this model learned from and ${others} that it did not: can somebody who has the model and a text tell which it is?`,
-    `By how sure it is               ${describeAttack(attacks.loss)}`,
-    `Beside a model that did not     ${describeAttack(attacks.ratio)}`,
+    `Membership inference tests whether someone with the model can tell if it was trained on a given text. Tested on ${plural(learned, 'training text', 'training texts')} and ${others} held-out texts:`,
+    `Loss attack             ${describeAttack(attacks.loss)}`,
+    `Reference-model attack  ${describeAttack(attacks.ratio)}`,
     isFound
-      ? 'It tells who was in its data. Share it only with those who may know that, or train it and any adapter that it started from again with --epsilon.'
-      : 'These two attacks do no better than guessing. Others may; only noise (--epsilon) bounds them all.',
+      ? 'The model leaks which texts it was trained on. Share it only with people who may know this, or retrain it, and any adapter that it started from, with --epsilon.'
+      : 'Neither attack does clearly better than chance. Other attacks might; only differential privacy (--epsilon) limits all of them.',
     ...(allowed === null
       ? []
-      : [`The noise of this run allows nobody to be right more than ${asPercent(allowed)} times in 100.`]),
+      : [`This run’s differential privacy limits the accuracy of any such attack to ${asPercent(allowed)}%.`]),
   ];
 }

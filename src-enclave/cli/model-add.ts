@@ -40,7 +40,7 @@ const MAX_TOKEN_FILE_BYTES = 10_000;
  */
 export async function addModel(model: string, { given, isJson, context, print }: Invocation): Promise<ExitCode> {
   const presenter = createTransferPresenter(context, isJson);
-  const watch = watchInterrupts(context, () => presenter.note('Stopping. Press Ctrl-C again to quit at once.'));
+  const watch = watchInterrupts(context, () => presenter.note('Stopping. Press Ctrl-C again to quit immediately.'));
   const work = { context, presenter, signal: watch.signal };
   const isHub = isHubId(model) || (isHubName(model) && !existsSync(model));
   try {
@@ -54,7 +54,9 @@ export async function addModel(model: string, { given, isJson, context, print }:
   } catch (error) {
     presenter.close();
     const isCancelled = error instanceof Failure && error.code === 'cancelled';
-    const hint = isHub ? `What was downloaded is kept. Go on with: ${commandOf(model, given)}` : 'Nothing was added.';
+    const hint = isHub
+      ? `The partial download is kept. To resume, run: ${commandOf(model, given)}`
+      : 'The model was not added.';
     return reportError(error, context, isJson, 'running cloister model add', isCancelled ? hint : null);
   } finally {
     watch.stop();
@@ -71,7 +73,7 @@ async function addFromPath(
   if (stray !== undefined)
     throw new Failure(
       'option-invalid',
-      `--${stray === 'tokenFile' ? 'token-file' : stray} is for models of the hub only. Leave it out, or give the model as org/name.`,
+      `--${stray === 'tokenFile' ? 'token-file' : stray} applies only to models from the hub. Remove it, or specify the model as org/name.`,
     );
   const models = await context.commands.openModels(context.storeRoot);
   return models.add(path, { ...(name === null ? {} : { name }), ...copying(basename(path), presenter), signal });
@@ -90,9 +92,7 @@ async function addFromHub(
   const cached = await withoutDownload(context.environment, id);
   if (cached !== null) {
     const { path, origin } = cached;
-    presenter.note(
-      `${id.repo} is in this computer's hub cache (${origin.revision.slice(0, 12)}) and is taken from there.`,
-    );
+    presenter.note(`Using ${id.repo} (${origin.revision.slice(0, 12)}) from the local hub cache.`);
     return await models.add(path, { name: chosenName, origin, ...copying(id.repo, presenter), signal });
   }
   const folder = join(dataFolders(context.dataRoot).downloads, id.folderName);
@@ -107,8 +107,8 @@ async function addFromHub(
       silenceMs: hubSilenceMs(context.environment),
       patience: {
         onWait: ({ seconds, status }) => {
-          const why = status === null ? 'The connection broke off' : `The hub is busy (status ${status})`;
-          presenter.note(`${why}. Going on in ${plural(seconds, 'second', 'seconds')}.`);
+          const why = status === null ? 'The connection was interrupted' : `The hub is busy (status ${status})`;
+          presenter.note(`${why}. Retrying in ${plural(seconds, 'second', 'seconds')}.`);
         },
       },
       signal,
@@ -145,11 +145,11 @@ async function readToken(file: string | null, environment: CliContext['environme
   if (found?.isFile() !== true || found.size > MAX_TOKEN_FILE_BYTES)
     throw new Failure(
       'option-invalid',
-      `${basename(file)} cannot be read as a token. Give a file that holds the access token and nothing else.`,
+      `Cannot read an access token from ${basename(file)}. Pass a file that contains only the token.`,
     );
   const token = (await readFile(file, 'utf8')).trim();
   if (token === '')
-    throw new Failure('option-invalid', `${basename(file)} is empty. Give a file that holds the access token.`);
+    throw new Failure('option-invalid', `${basename(file)} is empty. Pass a file that contains the access token.`);
   return token;
 }
 

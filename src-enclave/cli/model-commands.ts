@@ -57,10 +57,11 @@ function describeModels(models: readonly ModelSummary[]): readonly string[] {
     formatBytes(model.sizeBytes),
     model.isEmbedded ? 'built in' : 'added',
   ]);
-  return alignColumns([['name', 'family', 'parameters', 'weights', 'size', 'origin'], ...rows]);
+  return alignColumns([['name', 'architecture', 'parameters', 'weights', 'size', 'origin'], ...rows]);
 }
 
-const MORE_MODELS = 'For languages other than English, and for written answers: cloister model suggest';
+const MORE_MODELS =
+  'To find generative models, or models for languages other than English, run: cloister model suggest';
 
 function describeSuggestions(): readonly string[] {
   const rows = suggestedModels.map((model) => [
@@ -74,7 +75,7 @@ function describeSuggestions(): readonly string[] {
   const titles = ['model', 'for --task', 'languages', 'download', 'memory', '1,000 texts'];
   return [
     ...alignColumns([titles, ...rows]),
-    'Memory of a training, and the time that one processor core takes to read 1,000 texts of 64 tokens once.',
+    'memory: needed for training. 1,000 texts: time for one CPU core to process 1,000 texts of 64 tokens once.',
     `Add one with: cloister model add ${suggestedModels[0]?.repo ?? ''}`,
   ];
 }
@@ -84,19 +85,19 @@ function describeWriting(models: ReturnType<typeof generativeModelsFor>, totalBy
     repo,
     formatBytes(memoryBytes),
     weights === null ? 'no' : weights === 'stored' ? 'yes' : `with --weights ${weights}`,
-    isTried ? 'yes' : 'its family only',
-    isGated ? 'accept it on the hub first' : 'open',
+    isTried ? 'yes' : 'architecture only',
+    isGated ? 'accept on the hub first' : 'open',
   ]);
   return [
-    `Models that write, on this computer with its ${formatBytes(totalBytes)} of memory:`,
-    ...alignColumns([['model', 'memory', 'fits', 'tried', 'licence'], ...rows]),
-    'Memory of a training on the longest texts, estimated. The time grows with the size: billions of parameters take days on a CPU.',
-    'Its family only: miniatures of that family give the numbers of transformers, and this model itself was not run.',
+    `Generative models (this computer has ${formatBytes(totalBytes)} of memory):`,
+    ...alignColumns([['model', 'memory', 'fits', 'tested', 'licence'], ...rows]),
+    'memory: estimated for training on the longest texts. Models with billions of parameters take days to train on a CPU.',
+    'architecture only: tiny models of this architecture match the output of transformers, but this model itself was not tested.',
   ];
 }
 
 function describePart({ repo, sizeBytes }: PartialDownload): string {
-  return `Of ${repo}, ${formatBytes(sizeBytes)} are downloaded. Go on with: cloister model add ${repo}, or: cloister model remove ${repo}`;
+  return `${repo} is partly downloaded (${formatBytes(sizeBytes)}). Resume with cloister model add ${repo}, or delete it with cloister model remove ${repo}`;
 }
 
 function describeOrigin({ isEmbedded, origin, hub }: ModelSummary): string {
@@ -107,13 +108,13 @@ function describeOrigin({ isEmbedded, origin, hub }: ModelSummary): string {
 function describeModel(model: ModelSummary): readonly string[] {
   const lines = [
     ['Name', model.name],
-    ['Family', model.modelType],
+    ['Architecture', model.modelType],
     ['Parameters', formatCount(model.parameters)],
     ['Weights', model.weights],
     ['Size', formatBytes(model.sizeBytes)],
     ['SHA-256', model.sha256],
     ['Origin', describeOrigin(model)],
-    ['Place', model.path],
+    ['Path', model.path],
   ] as const;
-  return lines.map(([title, value]) => `${title.padEnd(12)}${value}`);
+  return lines.map(([title, value]) => `${title.padEnd(14)}${value}`);
 }

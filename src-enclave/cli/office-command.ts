@@ -11,6 +11,7 @@ import { runHospital } from './take-part.ts';
 import { pendingCount } from '../protocol/study/counts.ts';
 import type { StudyTerms } from '../protocol/study/study.ts';
 import { countLines } from '../report/describe-counts.ts';
+import { withLocalTimes } from './local-time.ts';
 
 /** @throws Failure option-invalid. */
 function orderOf(action: OfficeAction, given: GivenFlags, nowMs: number): OfficeOrder | null {
@@ -29,7 +30,7 @@ function orderOf(action: OfficeAction, given: GivenFlags, nowMs: number): Office
     case 'wait': {
       const minutes = Number(requiredText(given, 'minutes'));
       if (!(minutes >= 0 && minutes <= 525_600))
-        throw new Failure('option-invalid', '--minutes must be from 0 to 525600, counted from now.');
+        throw new Failure('option-invalid', '--minutes must be a number from 0 to 525600.');
       return { kind: 'wait', until: new Date(nowMs + minutes * 60_000).toISOString() };
     }
     case 'policy':
@@ -38,14 +39,15 @@ function orderOf(action: OfficeAction, given: GivenFlags, nowMs: number): Office
 }
 
 const done: Readonly<Record<OfficeOrder['kind'], string>> = {
-  without: 'Nobody waits for it until it is there again. The terms stay: a round still needs as many as they say.',
-  wait: 'The open round waits until then. Later rounds wait as the terms say.',
-  pause: 'What is under way is finished; nothing new begins. The terms stay as they are.',
-  resume: 'The study goes on.',
-  end: 'The study has ended. Its result is the adapter of the last complete round: fewer rounds than the terms say, nothing else changes.',
-  free: 'The place is free. Invitations that were made before are void: make a new one with cloister invite.',
+  without:
+    'The study will not wait for this hospital until it returns. Each round still needs the minimum number of hospitals set in the terms.',
+  wait: 'Changed the current round’s deadline. Later rounds use the deadline set in the terms.',
+  pause: 'The study is paused. Work in progress will finish, and no new work will start. The terms are unchanged.',
+  resume: 'The study has resumed.',
+  end: 'The study has ended early. Its result is the adapter from the last completed round.',
+  free: 'The hospital’s place is free, and its earlier invitations are revoked. Create a new one with cloister invite.',
   policy:
-    'Hospitals get the new policy from the server. Nobody has to be invited again; other software needs the approval of each.',
+    'The server will send the new policy to the hospitals, so no new invitations are needed. If it accepts different software, each hospital must approve that.',
 };
 
 /** @throws Failure. */
@@ -61,7 +63,7 @@ export async function runOfficeCommand(action: OfficeAction, folder: string, ask
     switch (news.kind) {
       case 'view':
         known.view = news.view;
-        if (action === 'follow') say(heard.since(news.view, context.nowMs(), known.terms));
+        if (action === 'follow') say(heard.since(news.view, context.nowMs(), known.terms).map(withLocalTimes));
         return;
       case 'study':
         known.terms = news.study.terms;
@@ -71,12 +73,10 @@ export async function runOfficeCommand(action: OfficeAction, folder: string, ask
         return;
       case 'saved':
         saved.push(news.folder);
-        say(`The adapter of round ${news.round} is in ${news.folder}.`);
+        say(`Saved the adapter from round ${news.round} to ${news.folder}.`);
         return;
       case 'offline':
-        return isEchoed
-          ? undefined
-          : tell(news, `${news.message} Trying again in ${Math.round(news.retryInMs / 1000)} s.`);
+        return isEchoed ? undefined : tell(news, `${news.message} Retrying in ${Math.round(news.retryInMs / 1000)} s.`);
       case 'refused':
         return isEchoed ? undefined : tell(news, news.reason);
       case 'carried-out':
@@ -98,7 +98,7 @@ export async function runOfficeCommand(action: OfficeAction, folder: string, ask
       onOffice: take,
     },
     context,
-    'Stopped. The study goes on without this command.',
+    'Stopped this command. The study keeps running on the server.',
   );
   const { view, terms, report } = known;
   if (view === undefined || terms === undefined) throw new TypeError('the office process ended without a result');
@@ -106,9 +106,9 @@ export async function runOfficeCommand(action: OfficeAction, folder: string, ask
   const counts =
     order === null ? (view.counts ?? []).filter(({ topic }) => action !== 'follow' || topic !== 'feasibility') : [];
   print({ view, saved, ...(report !== undefined && { report }) }, [
-    ...closingLines(action, order, view, saved),
+    ...closingLines(action, order, view, saved).map(withLocalTimes),
     ...counts.flatMap((count) => countLines(count, terms)),
-    ...(report === undefined ? [] : [`The report for the paper: ${report}`]),
+    ...(report === undefined ? [] : [`Report for publication: ${report}`]),
   ]);
 }
 

@@ -2,29 +2,24 @@
 
 import { output, type Flag, type FlagGroup } from './flags.ts';
 
-const asks = (...flag: Flag): readonly FlagGroup[] => [['What:', flag], output];
-const hospital = asks('--hospital <name>', 'which one');
-const minutes = asks('--minutes <n>', 'from now; 0 ends the wait, if enough hospitals are there');
-const policy = asks('--policy <file>', 'the newer policy; its version must be higher');
-const out = asks('--out <dir>', 'where adapters go', 'results, in the folder of the study');
+const asks = (...flag: Flag): readonly FlagGroup[] => [['Options:', flag], output];
+const hospital = asks('--hospital <name>', 'name of the hospital');
+const minutes = asks('--minutes <n>', 'minutes from now; 0 stops waiting if enough hospitals are present');
+const policy = asks('--policy <file>', 'new policy file, with a higher version than the current one');
+const out = asks('--out <dir>', 'folder to save adapters in', 'results in the study folder');
 
-const aStudy = { '<folder>': 'the folder that cloister study made' };
+const aStudy = { '<folder>': 'study folder created by cloister study' };
 
 export const officeCommands = [
-  ['show', 'say who takes part, whom the study waits for, and what came of it', [output], aStudy],
-  ['follow', 'stay until the study has ended, and keep the adapter of each round', out, aStudy],
-  [
-    'result',
-    'get the adapter of each complete round, with its card; at the end the figures and the report',
-    out,
-    aStudy,
-  ],
-  ['without', 'go on without a hospital until it is there again', hospital, aStudy],
-  ['wait', 'change how long the open round waits', minutes, aStudy],
-  ['pause', 'let nothing new begin', [output], aStudy],
-  ['resume', 'go on after a pause; after the feasibility, begin the training', [output], aStudy],
-  ['end', 'end the study: the last complete round is its result; after the feasibility, call it off', [output], aStudy],
-  ['free', 'free a place, and void its earlier invitations', hospital, aStudy],
-  ['policy', 'renew the attestation policy without inviting anybody again', policy, aStudy],
+  ['show', 'show the study’s hospitals, progress and results', [output], aStudy],
+  ['follow', 'follow the study until it ends, saving each round’s adapter', out, aStudy],
+  ['result', 'download each completed round’s adapter and model card, and the final metrics and report', out, aStudy],
+  ['without', 'continue without a hospital until it returns', hospital, aStudy],
+  ['wait', 'change the current round’s deadline', minutes, aStudy],
+  ['pause', 'pause the study after the work in progress', [output], aStudy],
+  ['resume', 'resume a paused study, or start training after the feasibility check', [output], aStudy],
+  ['end', 'end the study at the last completed round, or cancel it after the feasibility check', [output], aStudy],
+  ['free', 'free a hospital’s place and revoke its earlier invitations', hospital, aStudy],
+  ['policy', 'renew the attestation policy without sending new invitations', policy, aStudy],
 ] as const;
 export type OfficeAction = (typeof officeCommands)[number][0];

@@ -74,7 +74,7 @@ async function serve({ folder, storeRoot }: Work<'serve'>): Promise<Serving> {
   if (server === null || policy === null) throw new Failure('study-invalid', 'This study has no server yet.');
   const address = listeningAddress(server, true);
   if (!(await canListen(server)))
-    throw new Failure('server-unreachable', `Port ${address.port} is taken. Close the program that has it.`);
+    throw new Failure('server-unreachable', `Port ${address.port} is in use. Close the program that is using it.`);
   return await serveStudy({
     files: readStudyFiles(folder),
     policyBytes: Buffer.from(policy),

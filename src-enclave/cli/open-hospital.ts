@@ -52,7 +52,7 @@ export async function openStored(asked: Invocation, options: OpenOptions): Promi
   if (options.mayCreate !== true)
     throw new Failure(
       'dataset-missing',
-      'Nothing is stored on this computer yet. Begin with cloister import FILE, or cloister record add --from FILE.',
+      'No data is stored on this computer yet. Start with cloister import FILE or cloister record add --from FILE.',
     );
   const passphrase = (await passphraseOf(asked))?.passphrase ?? null;
   if (passphrase === null && isKeystoreAvailable) return await createVault(dataRoot, { passphrase: null, keystore });
@@ -60,8 +60,8 @@ export async function openStored(asked: Invocation, options: OpenOptions): Promi
   if (chosen === null)
     throw new Failure(
       'vault-locked',
-      'This computer has no keystore, so the stored data needs a passphrase. Write one of at least ' +
-        `${minPassphraseLength} characters into a file that only you can read, and give --passphrase-file FILE.`,
+      'This computer has no keystore, so the stored data needs a passphrase. Save one of at least ' +
+        `${minPassphraseLength} characters in a file that only you can read, and pass --passphrase-file FILE.`,
     );
   return await createVault(dataRoot, { passphrase: chosen, keystore });
 }
@@ -78,21 +78,21 @@ export async function unlockOf(
   if (passphrase === null)
     throw new Failure(
       'vault-locked',
-      'The stored data is locked. Give its passphrase in a file: --passphrase-file FILE, or CLOISTER_PASSPHRASE_FILE in the environment.',
+      'The stored data is locked. Save its passphrase in a file, and pass --passphrase-file FILE or set CLOISTER_PASSPHRASE_FILE.',
     );
   return { ...passphrase, keystore };
 }
 
 /** Prompts for a passphrase. Returns null if the session is not interactive. */
 export async function askPassphrase(prompter: Prompter | null, of: string): Promise<Passphrase | null> {
-  return prompter === null ? null : { passphrase: await prompter.secret(`Passphrase of the ${of}`) };
+  return prompter === null ? null : { passphrase: await prompter.secret(`Passphrase for the ${of}`) };
 }
 
 async function choosePassphrase(prompter: Prompter, { context }: Invocation): Promise<string> {
   context.stdout.write(
-    'This computer has no keystore, so the stored data needs a passphrase. Without it nobody can read the data again.\n',
+    'This computer has no keystore, so the stored data needs a passphrase. If you lose the passphrase, the data cannot be recovered.\n',
   );
-  return await newPassphrase(prompter, 'Start again.');
+  return await newPassphrase(prompter, 'Run the command again.');
 }
 
 /**
@@ -101,9 +101,9 @@ async function choosePassphrase(prompter: Prompter, { context }: Invocation): Pr
  * @throws Failure option-invalid.
  */
 export async function newPassphrase(prompter: Prompter, next: string): Promise<string> {
-  const first = await prompter.secret(`New passphrase, at least ${minPassphraseLength} characters`);
+  const first = await prompter.secret(`New passphrase (at least ${minPassphraseLength} characters)`);
   const second = await prompter.secret('Repeat the passphrase');
-  if (first !== second) throw new Failure('option-invalid', `The two passphrases are not the same. ${next}`);
+  if (first !== second) throw new Failure('option-invalid', `The passphrases do not match. ${next}`);
   return first;
 }
 

@@ -9,6 +9,7 @@ import { makeNewFolder } from '../base/new-folder.ts';
 import { burnPadBook, createPadBook, inspectPadBook, readPadBookStatus } from '../channel/pad-book.ts';
 import { formatBytes } from '../report/format.ts';
 import type { Invocation } from './asked.ts';
+import { localTime } from './local-time.ts';
 
 export type PadRequest = {
   readonly action: 'create' | 'split' | 'inspect' | 'status' | 'burn';
@@ -35,22 +36,30 @@ async function split(folder: string, to: string): Promise<string> {
   const target = join(to, `${basename(folder)}-b`);
   const { id } = await inspectPadBook(from);
   if ((await inspectPadBook(join(folder, 'a'))).id !== id)
-    throw new Failure('run-invalid', 'The two sides in this folder are of different books. Split each book by itself.');
+    throw new Failure(
+      'run-invalid',
+      'Sides a and b in this folder belong to different pad books. Keep each pad book in its own folder.',
+    );
   try {
     const isFolder = await stat(to).then(
       (found) => found.isDirectory(),
       () => false,
     );
-    if (!isFolder) throw new Failure('option-invalid', `${to} is not there. Put the drive in, or give another folder.`);
+    if (!isFolder)
+      throw new Failure(
+        'option-invalid',
+        `The folder ${to} does not exist. Connect the drive, or choose another folder.`,
+      );
     await mkdir(target, { mode: 0o700 });
     await cp(from, target, { recursive: true });
     const [original, copy] = await Promise.all(
       [from, target].map(async (side) => await sha256OfFile(join(side, 'pad.bin'))),
     );
-    if (original !== copy) throw new Failure('run-invalid', 'The copy is not the same. Use another drive.');
+    if (original !== copy)
+      throw new Failure('run-invalid', 'The copy of the pad book does not match the original. Use another drive.');
   } catch (error) {
     if (hasCode(error, 'EEXIST'))
-      throw new Failure('run-exists', `${target} is there already. Give another folder.`, { cause: error });
+      throw new Failure('run-exists', `${target} already exists. Choose another folder.`, { cause: error });
     throw asFailure(error, 'copying the pad book', 'try again');
   }
   await burnPadBook(from);
@@ -70,24 +79,24 @@ export async function runPadCommand(
       await createPadBook(folders, halfBytes, new Date());
       const { id, source } = await inspectPadBook(folders.a);
       print({ id, halfBytes, source, folders }, [
-        `Made pad book ${id.slice(0, 8)}: ${formatBytes(halfBytes)} in each direction.`,
-        `Random bytes: ${source}.`,
-        `Keep ${folders.a} here and carry ${folders.b} to the other machine: cloister pad split ${folder} DRIVE`,
-        'Never back up either.',
+        `Created pad book ${id.slice(0, 8)} with ${formatBytes(halfBytes)} for each direction.`,
+        `Source of randomness: ${source}.`,
+        `Keep ${folders.a} on this machine. To move ${folders.b} to a drive for the other machine, run: cloister pad split ${folder} DRIVE`,
+        'Do not back up either side: a one-time pad must never be reused.',
       ]);
       break;
     }
     case 'split': {
       const target = await split(folder, to);
-      print({ folder: target }, `Moved side b to ${target} and overwrote it here.`);
+      print({ folder: target }, `Moved side b to ${target} and overwrote the original.`);
       break;
     }
     case 'inspect': {
       const book = await inspectPadBook(folder);
       print(book, [
-        `Book ${book.id.slice(0, 8)}, side ${book.side}`,
-        `Made      ${book.createdAt}`,
-        `Random    ${book.source}`,
+        `Pad book ${book.id.slice(0, 8)}, side ${book.side}`,
+        `Created   ${localTime(book.createdAt)}`,
+        `Source    ${book.source}`,
         `Size      ${formatBytes(book.halfBytes)} in each direction`,
       ]);
       break;
@@ -96,7 +105,7 @@ export async function runPadCommand(
       const { book, left } = await readPadBookStatus(folder);
       const { id, side, halfBytes } = book;
       print({ id, side, halfBytes, left }, [
-        `Book ${id.slice(0, 8)}, side ${side}`,
+        `Pad book ${id.slice(0, 8)}, side ${side}`,
         `Left to send     ${formatBytes(left.send)} of ${formatBytes(halfBytes)}`,
         `Left to receive  ${formatBytes(left.receive)} of ${formatBytes(halfBytes)}`,
       ]);
@@ -104,7 +113,7 @@ export async function runPadCommand(
     }
     case 'burn':
       await burnPadBook(folder);
-      print({}, 'Overwritten and removed.');
+      print({}, 'Overwrote and deleted this side of the pad book.');
       break;
   }
 }

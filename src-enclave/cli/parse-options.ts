@@ -66,7 +66,7 @@ function describe(issue: z.core.$ZodIssue, given: GivenFlags): string {
   const option = String(issue.path[0] ?? '');
   const value = given[option];
   const shown = typeof value === 'string' && issue.message.startsWith('must be') ? `, not ${quote(value)}` : '';
-  const message = value === undefined && issue.code !== 'custom' ? 'is needed' : issue.message;
+  const message = value === undefined && issue.code !== 'custom' ? 'is required' : issue.message;
   return `${flagOf(option)} ${message}${shown}.`;
 }
 

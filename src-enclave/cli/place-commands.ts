@@ -4,6 +4,7 @@
 import { freePlace, listPlaces, type Place } from '../server/places.ts';
 import type { Invocation } from './asked.ts';
 import { requiredText } from './given-flags.ts';
+import { localTime } from './local-time.ts';
 
 /** Each command takes the server's state folder. @throws Failure run-missing, data-folder-in-use, option-invalid. */
 export const placeCommands = {
@@ -15,12 +16,12 @@ export const placeCommands = {
     const hospital = requiredText(given, 'hospital').trim();
     print(
       { places: await freePlace(state, hospital, new Date(context.nowMs())) },
-      `The place of ${hospital} is free. Invitations that were made before are void: make a new one with cloister invite.`,
+      `Freed the place of ${hospital} and revoked its earlier invitations. Create a new one with cloister invite.`,
     );
   },
 };
 
 function describePlace({ hospital, isTaken, hasLeft, freedAt }: Place): string {
-  const state = hasLeft ? 'has left the study' : isTaken ? 'taken by a computer' : 'not taken yet';
-  return `${hospital}: ${state}${freedAt === null ? '' : `; freed ${freedAt}`}`;
+  const state = hasLeft ? 'has left the study' : isTaken ? 'joined' : 'not joined yet';
+  return `${hospital}: ${state}${freedAt === null ? '' : `; place freed on ${localTime(freedAt)}`}`;
 }

@@ -16,6 +16,7 @@ import { defaultTpm } from '../server/evidence/provider.ts';
 import { tpmKeyOf } from '../server/evidence/tpm.ts';
 import type { Invocation, GivenFlags } from './asked.ts';
 import { requiredText, optionalText, readGiven, textList, wholeNumber } from './given-flags.ts';
+import { localDate } from './local-time.ts';
 
 const dayMs = 86_400_000;
 
@@ -34,42 +35,39 @@ export function measure(image: Image, snp: SnpMachine | null): Measured {
 export const describeImage = ({ release, pcrs, snp }: Measured): readonly string[] => [
   `Release   ${release.version}, ${release.digest}`,
   ...imagePcrs.map((index) => `PCR ${index}     ${pcrs[index]}`),
-  `SEV-SNP   ${snp ?? 'depends on the machine: give --snp-firmware, --vcpus and --vcpu-type'}`,
+  `SEV-SNP   ${snp ?? 'depends on the machine; pass --snp-firmware, --vcpus and --vcpu-type'}`,
 ];
 
 function tpmKeys(given: GivenFlags, name: string): readonly string[] {
   const keys = textList(given, name).map((key) => key.trim().toLowerCase());
   if (keys.every((key) => /^[0-9a-f]{64}$/.test(key))) return keys;
-  throw new Failure(
-    'option-invalid',
-    `${flagOf(name)} must be 64 hexadecimal digits, as cloister tpm-key prints them.`,
-  );
+  throw new Failure('option-invalid', `${flagOf(name)} must be 64 hexadecimal digits, as printed by cloister tpm-key.`);
 }
 
 async function readRules(path: string | null): Promise<PolicyBody['accept']> {
   if (path === null) return {};
   const bytes = await readGiven(path);
   const { data, error } = acceptSchema.safeParse(
-    orFail('option-invalid', `${path} is not JSON.`, () => parseJsonBytes(bytes)),
+    orFail('option-invalid', `${path} is not valid JSON.`, () => parseJsonBytes(bytes)),
   );
   if (data === undefined) {
     const faults = error.issues.map((issue) => [...issue.path, issue.message].join(' '));
     throw new Failure(
       'option-invalid',
-      `${path}: ${faults.join('; ')}. docs/attestation.md says what a policy can ask.`,
+      `${path}: ${faults.join('; ')}. See docs/attestation.md for the supported rules.`,
     );
   }
   if ([data.measurement, data.akPublicSha256, ...imagePcrs.map((index) => data.pcrs?.[index])].some(Boolean))
     throw new Failure(
       'option-invalid',
-      `${path} names a measurement or a TPM key. Leave those to the image and the flags.`,
+      `${path} must not contain measurements or TPM keys, which come from the image and the flags. Remove them from the file.`,
     );
   return data;
 }
 
 async function readSigner(path: string): Promise<KeyObject> {
   const pem = await readGiven(path, 'key');
-  const sentence = `${path} is no Ed25519 private key without a passphrase. Make one: openssl genpkey -algorithm ed25519 -out FILE`;
+  const sentence = `${path} is not an unencrypted Ed25519 private key. To create one, run: openssl genpkey -algorithm ed25519 -out FILE`;
   const key = orFail('option-invalid', sentence, () => createPrivateKey(pem));
   if (key.asymmetricKeyType === 'ed25519') return key;
   throw new Failure('option-invalid', sentence);
@@ -78,11 +76,14 @@ async function readSigner(path: string): Promise<KeyObject> {
 /** @throws Failure option-invalid, run-exists. */
 export async function makePolicy(paths: readonly string[], { given, context, print }: Invocation): Promise<void> {
   const out = optionalText(given, 'out') ?? 'policy.json';
-  if (existsSync(out)) throw new Failure('run-exists', `${out} is there already. Give another name with --out.`);
+  if (existsSync(out)) throw new Failure('run-exists', `${out} already exists. Choose another name with --out.`);
   const [serverKeys, hospitalKeys] = [tpmKeys(given, 'tpmKey'), tpmKeys(given, 'hospitalTpmKey')];
   const snp = await snpMachineOf(given);
   if (serverKeys.length === 0 && snp === null)
-    throw new Failure('option-invalid', 'No machine could be the server. Give --tpm-key, or --snp-firmware.');
+    throw new Failure(
+      'option-invalid',
+      'The policy must allow at least one machine to run the server. Pass --tpm-key or --snp-firmware.',
+    );
   const more = await readRules(optionalText(given, 'rules'));
   const signers = await Promise.all(textList(given, 'sign').map(readSigner));
   const images: Measured[] = [];
@@ -99,14 +100,15 @@ export async function makePolicy(paths: readonly string[], { given, context, pri
     validUntil: at(wholeNumber(given, 'days', 3660) ?? 90),
     ...acceptImages(images, { serverKeys, hospitalKeys, more }),
   };
-  const tooMuch = 'A policy holds a name of 200 characters, 100 images, 1,000 keys and 32 signatures at most.';
+  const tooMuch =
+    'The policy is too large. The limits are 200 characters for the name, 100 images, 1,000 keys and 32 signatures.';
   await writeFileAtomically(
     out,
     orFail('option-invalid', tooMuch, () => signedPolicy(policy, signers)),
   );
   print({ file: out, policy, images, signers: signers.length }, [
     ...images.flatMap(describeImage),
-    `Made ${out}, version ${policy.version}, until ${policy.validUntil.slice(0, 10)}, ${signers.length === 0 ? 'not signed' : 'signed'}.`,
+    `Created ${out}: version ${policy.version}, valid until ${localDate(policy.validUntil)}, ${signers.length === 0 ? 'not signed' : 'signed'}.`,
     `Next: cloister study … --server ADDRESS --policy ${out}`,
   ]);
 }

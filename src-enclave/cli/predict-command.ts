@@ -25,21 +25,27 @@ const real = (path: string): string =>
 /** @throws Failure option-invalid if the output path is the input data or lies inside it. */
 function expectOutputOutsideData(data: string, out: string): void {
   if (`${real(resolve(out))}${sep}`.startsWith(`${real(resolve(data))}${sep}`))
-    throw new Failure('option-invalid', '--out is the data itself, or is inside its folder. Name a file elsewhere.');
+    throw new Failure(
+      'option-invalid',
+      '--out must not be the input file or be inside the input folder. Choose another path.',
+    );
 }
 
 const nothingAnswered = (summary: PredictionSummary): Failure =>
-  new Failure('data-invalid', ['No row could be answered.', ...sayPredicted(summary, 'en').cautions].join(' '));
+  new Failure(
+    'data-invalid',
+    ['No prediction could be made for any row.', ...sayPredicted(summary, 'en').cautions].join(' '),
+  );
 
 function summaryLines(summary: PredictionSummary, out: string): readonly string[] {
   const { done, cautions, remarks } = sayPredicted(summary, 'en');
   const width = Math.max(0, ...summary.labels.map(({ label }) => label.length));
   const labels = summary.labels.map(({ label, predicted, truly, right }) => {
-    const found = truly === 0 ? '' : `  (found ${formatCount(right)} of ${formatCount(truly)})`;
+    const found = truly === 0 ? '' : `  (true positives: ${formatCount(right)} of ${formatCount(truly)})`;
     return `  ${label.padEnd(width)}  ${formatCount(predicted).padStart(9)}${found}`;
   });
   const notes = summary.notes.map(({ message }) => `note: ${message}`);
-  return [done, ...labels, ...remarks, ...notes, ...cautions.map((line) => `warning: ${line}`), `Saved as ${out}.`];
+  return [done, ...labels, ...remarks, ...notes, ...cautions.map((line) => `warning: ${line}`), `Saved to ${out}.`];
 }
 
 /** @throws Failure option-invalid, run-exists before anything starts. */
@@ -54,7 +60,7 @@ export async function runPredict({ given, isJson, context, print }: Invocation):
   const model = await openPredictor({ ...options, engine: 'auto', hasPair: pair !== null });
   const reading = createReadingLine(context, isJson, data);
   const presenter = createTransferPresenter(context, isJson);
-  const watch = watchInterrupts(context, () => presenter.note('Stopping. Press Ctrl-C again to quit at once.'));
+  const watch = watchInterrupts(context, () => presenter.note('Stopping. Press Ctrl-C again to quit immediately.'));
   const { signal } = watch;
   let written = 0;
   try {
@@ -75,7 +81,7 @@ export async function runPredict({ given, isJson, context, print }: Invocation):
     print({ out, ...summary }, summaryLines(summary, out));
     return exitCodes.ok;
   } catch (error) {
-    const kept = `${formatCount(written)} rows are kept in ${unfinishedFolder(out)}: go on with the same command and --resume.`;
+    const kept = `${formatCount(written)} finished rows are saved in ${unfinishedFolder(out)}. To continue, run the same command with --resume.`;
     const cause: unknown = isAbort(error, signal) ? signal.reason : error;
     return reportError(cause, context, isJson, 'running cloister predict', written === 0 ? null : kept);
   } finally {

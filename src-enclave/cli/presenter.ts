@@ -3,7 +3,7 @@
 import { formatWholePercent } from '../report/format.ts';
 import type { CliContext, OutputStream } from './cli-context.ts';
 import { closingTable } from './closing-table.ts';
-import { describeEvent, settingTitle } from './describe-event.ts';
+import { createEventDescriber, settingTitle } from './describe-event.ts';
 import { describeLeft, describeRate, formatPercentDone } from './describe-progress.ts';
 import { createRunProgress } from './run-progress.ts';
 import { createTerminalPresenter, type Presenter } from './terminal-presenter.ts';
@@ -30,13 +30,14 @@ const stepLineIntervalMs = 5000;
 /** Writes plain lines for logs and pipes. Important events appear immediately, and progress at most once every few seconds. */
 function createPlainPresenter(context: Pick<CliContext, 'stdout' | 'nowMs'>): Presenter {
   const progress = createRunProgress(context.nowMs);
+  const describe = createEventDescriber();
   let lastStepLineMs = context.nowMs();
   const write = (line: string): void => {
     context.stdout.write(`${line}\n`);
   };
   return {
     show(event) {
-      const line = describeEvent(event);
+      const line = describe(event);
       if (line !== null) write(line);
       if (event.kind === 'result') write(closingTable(event));
       const state = progress.observe(event);

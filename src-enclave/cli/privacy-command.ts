@@ -13,7 +13,7 @@ import { withHospital } from './open-hospital.ts';
 function numberFlag(given: GivenFlags, name: string, otherwise: number, most: number): number {
   const value = given[name] === undefined ? otherwise : Number(given[name]);
   if (value > 0 && value <= most) return value;
-  throw new Failure('option-invalid', `--${name} must be a number above 0, at most ${most}.`);
+  throw new Failure('option-invalid', `--${name} must be a number above 0 and at most ${most}.`);
 }
 
 /** @throws Failure dataset-missing, vault-locked, passphrase-wrong, option-invalid, disk-full. */
@@ -34,16 +34,18 @@ function describeAccount(account: PrivacyAccount, isByPerson: boolean): readonly
   return [
     ...(sharedWith === undefined
       ? []
-      : [`Shared    with ${sharedWith.join(', ')}: the same people, so one account and the smallest budget`]),
-    `Budget    ${budget === null ? 'none: any run may learn from it (set one with --budget)' : `ε ${formatEpsilon(budget)} (δ ${delta}); a run stops before it would exceed that`}`,
-    `Spent     ε ${formatEpsilon(epsilon)} by ${plural(runs.length, 'run', 'runs')} with noise. Whoever sees all their models can tell whether a given ${isByPerson ? 'person' : 'row'} is in the data about ${attackAccuracyPercent(account)} times in 100; a coin is right 50 times`,
+      : [
+          `Shared    with ${sharedWith.join(', ')}: these datasets have patients in common, so their spending adds up and the smallest budget applies`,
+        ]),
+    `Budget    ${budget === null ? 'none, so runs are not limited (set one with --budget)' : `ε ${formatEpsilon(budget)} (δ ${delta}); a run stops before it would exceed the budget`}`,
+    `Spent     ε ${formatEpsilon(epsilon)} by ${plural(runs.length, 'run', 'runs')} with differential privacy. From these models, an attacker can guess whether a given ${isByPerson ? 'patient' : 'row'} is in the data with at most ${attackAccuracyPercent(account)}% accuracy (chance: 50%)`,
     ...runs.map(
       ({ run, steps, epsilon: own }) => `          ${run}: ε ${formatEpsilon(own)}, ${plural(steps, 'step', 'steps')}`,
     ),
     ...(withoutNoise === 0
       ? []
       : [
-          `Caution   ${plural(withoutNoise, 'run', 'runs')} learned from it without noise: nothing bounds what their models tell`,
+          `Warning   ${plural(withoutNoise, 'run', 'runs')} used this dataset without differential privacy, so there is no limit on what those models may reveal`,
         ]),
   ];
 }

@@ -76,7 +76,7 @@ export function addCommands(
     if (commands !== undefined)
       // Flags after a subcommand's name belong to that subcommand.
       addCommands(
-        command.helpCommand('help [command]', 'print help of a command').enablePositionalOptions(),
+        command.helpCommand('help [command]', 'print help for a command').enablePositionalOptions(),
         commands,
         context,
         onExit,

@@ -74,10 +74,10 @@ export async function runProgram(argv: readonly string[], context: CliContext): 
 /** Builds the commander program. A command reports its exit code to `onExit`, and a usage error throws a CommanderError. */
 export function createProgram(context: CliContext, onExit: OnExit): Command {
   const program = new Command('cloister')
-    .description('Fine-tune a medical language model across hospitals; no record leaves its hospital.')
+    .description('Fine-tune a medical language model across hospitals without sharing patient records.')
     .version(context.version, '--version', 'print the version')
     .helpOption('-h, --help', 'print help')
-    .helpCommand('help [command]', 'print help of a command')
+    .helpCommand('help [command]', 'print help for a command')
     .addHelpText('after', programNotes)
     .enablePositionalOptions()
     .exitOverride()
@@ -96,36 +96,36 @@ const model =
   (action: ModelAction): NonNullable<CommandText['run']> =>
   async (asked, name = '') =>
     await (await import('./model-commands.ts')).runModelCommand(action, name, asked);
-const named = { '<name>': 'model of the store' };
+const named = { '<name>': 'model name, as shown by cloister model list' };
 
 const modelCommands: readonly CommandText[] = [
   {
     name: 'add',
-    arguments: { '<model>': 'model folder, GGUF file, or org/name for one of the model hub' },
-    summary: 'copy or download a model into the store',
-    description: 'Copies a model folder or a GGUF file into the store, or downloads a model of the hub.',
+    arguments: { '<model>': 'model folder, GGUF file, or org/name on the model hub' },
+    summary: 'add a model from a local path or the model hub',
+    description: 'Copies a model folder or GGUF file into the model store, or downloads a model from the hub.',
     flags: modelAddFlags,
     run: async (asked, path = '') => await (await import('./model-add.ts')).addModel(path, asked),
   },
   {
     name: 'list',
-    summary: 'list the models',
-    description: 'Lists the models.',
+    summary: 'list installed models',
+    description: 'Lists the built-in and added models, and any partial downloads.',
     flags: [output],
     run: model('list'),
   },
   {
     name: 'suggest',
-    summary: 'name models of the hub for a task and a language',
-    description: 'Names models of the hub to begin with, by task and language, with what they take.',
+    summary: 'suggest models by task and language',
+    description: 'Suggests models from the hub by task and language, with their download size, memory use and speed.',
     flags: [output],
     run: model('suggest'),
   },
   {
     name: 'info',
     arguments: named,
-    summary: 'describe a model',
-    description: 'Describes a model.',
+    summary: 'show a model’s details',
+    description: 'Shows a model’s architecture, size, hash and origin.',
     flags: [output],
     run: model('info'),
   },
@@ -133,7 +133,7 @@ const modelCommands: readonly CommandText[] = [
     name: 'remove',
     arguments: named,
     summary: 'remove a model',
-    description: 'Removes a model from the store.',
+    description: 'Removes a model from the model store.',
     flags: [output],
     run: model('remove'),
   },
@@ -142,29 +142,29 @@ const modelCommands: readonly CommandText[] = [
 const pad = async (request: PadRequest, asked: Invocation): Promise<void> =>
   await (await import('./pad-commands.ts')).runPadCommand(request, asked);
 
-const aSide = { '<side>': 'folder of a side' };
+const aSide = { '<side>': 'folder with one side of a pad book' };
 const padCommands: readonly CommandText[] = [
   {
     name: 'create',
-    arguments: { '<folder>': 'a folder that does not exist yet' },
-    summary: 'make a book',
-    description: 'Makes both sides of a book.',
+    arguments: { '<folder>': 'folder to create' },
+    summary: 'create a pad book',
+    description: 'Creates both sides (a and b) of a pad book.',
     flags: padCreateFlags,
     run: async (asked, folder = '') => await pad({ action: 'create', folder }, asked),
   },
   {
     name: 'split',
-    arguments: { '<folder>': 'folder of a new book', '<to>': 'an existing folder' },
-    summary: 'move side b to another place',
-    description: 'Moves side b, checks the copy and overwrites the original.',
+    arguments: { '<folder>': 'folder created by cloister pad create', '<to>': 'existing destination folder' },
+    summary: 'move side b to another folder or drive',
+    description: 'Copies side b of a pad book, verifies the copy and overwrites the original.',
     flags: [output],
     run: async (asked, folder = '', to = '') => await pad({ action: 'split', folder, to }, asked),
   },
   ...actions(
     [
-      ['inspect', 'describe a side of a book', [output], aSide],
-      ['status', 'say how much of a side is left', [output], aSide],
-      ['burn', 'overwrite and remove a side', [output], aSide],
+      ['inspect', 'show the details of one side of a pad book', [output], aSide],
+      ['status', 'show how much of a pad book is unused', [output], aSide],
+      ['burn', 'overwrite and delete one side of a pad book', [output], aSide],
     ],
     async (action, asked, folder) => await pad({ action, folder }, asked),
   ),
@@ -173,19 +173,20 @@ const padCommands: readonly CommandText[] = [
 const auditCommands: readonly CommandText[] = [
   {
     name: 'privacy',
-    arguments: { '<run>': 'folder that train or simulate left' },
-    summary: 'try whether a model tells who was in its data',
-    description: 'Tries on your own model, before it is shared, whether it tells which texts it learned from.',
+    arguments: { '<run>': 'run folder created by cloister train or simulate' },
+    summary: 'test a model with membership inference attacks',
+    description:
+      'Runs membership inference attacks on your model, to test whether it reveals which texts it was trained on.',
     flags: auditPrivacyFlags,
     run: async (asked, run = '') => await (await import('./membership-command.ts')).runMembershipCommand(run, asked),
   },
   ...actions(
     [
-      ['verify', 'say whether the log is intact', auditVerifyFlags],
-      ['show', 'list entries', auditShowFlags],
-      ['head', 'sign a head, to be kept elsewhere', auditHeadFlags],
-      ['export', 'write the entries for another system', auditExportFlags],
-      ['retain', 'remove entries that are older than you keep', auditRetainFlags],
+      ['verify', 'verify that the audit log is intact', auditVerifyFlags],
+      ['show', 'show audit log entries', auditShowFlags],
+      ['head', 'sign the log’s latest hash (its head), to store elsewhere', auditHeadFlags],
+      ['export', 'export the audit log as JSON or FHIR', auditExportFlags],
+      ['retain', 'remove entries older than the retention period', auditRetainFlags],
     ],
     async (action, asked) => await (await import('./audit-commands.ts')).runAuditCommand(action, asked),
   ),
@@ -195,82 +196,83 @@ const auditCommands: readonly CommandText[] = [
 export const commands: readonly CommandText[] = [
   {
     name: 'simulate',
-    summary: 'train across virtual hospitals on this machine',
+    summary: 'simulate federated training with virtual hospitals',
     description:
-      'Fine-tunes an adapter across virtual hospitals on this machine and shows what federation gained over each hospital alone.',
+      'Fine-tunes an adapter across virtual hospitals on this machine, and compares federated with local-only training.',
     flags: simulateFlags,
     examples: simulateExamples,
     run: async (asked) => await (await import('./run-commands.ts')).runCommands.simulate(asked),
   },
   {
     name: 'train',
-    summary: 'train an adapter on one set of data',
-    description: 'Fine-tunes an adapter on one set of data and tests it on the held-out rows.',
+    summary: 'train an adapter on one dataset',
+    description: 'Fine-tunes an adapter on one dataset and evaluates it on the test set.',
     flags: trainFlags,
     examples: trainExamples,
     run: async (asked) => await (await import('./run-commands.ts')).runCommands.train(asked),
   },
   {
     name: 'evaluate',
-    summary: 'test an adapter',
-    description: 'Tests an adapter on held-out rows.',
+    summary: 'evaluate an adapter',
+    description: 'Evaluates an adapter on held-out data.',
     flags: evaluateFlags,
     examples: evaluateExamples,
     run: async (asked) => await (await import('./run-commands.ts')).runCommands.evaluate(asked),
   },
   {
     name: 'predict',
-    summary: 'label a file of new texts with an adapter',
+    summary: 'make predictions for a file of new texts',
     description:
-      'Writes a table with the label, the probabilities and the deciding passage of each row, or its written answer.',
+      'Writes a table with each row’s predicted label, probabilities and most influential passage, or its generated text.',
     flags: predictFlags,
     examples: predictExamples,
     run: async (asked) => await (await import('./predict-command.ts')).runPredict(asked),
   },
   {
     name: 'answer',
-    summary: 'keep an adapter loaded for a program',
-    description: 'Reads a JSON list of texts on each line of standard input, and writes a line of predictions for it.',
+    summary: 'serve predictions over standard input and output',
+    description:
+      'Reads one JSON array of texts per line from standard input, and prints one line of predictions for each.',
     flags: answerFlags,
     run: async (asked) => await (await import('./answer-command.ts')).runAnswer(asked),
   },
   {
     name: 'threshold',
-    summary: 'show or move the threshold of a finding',
-    description: 'Shows or moves the probability from which an adapter of two labels gives its finding.',
+    summary: 'show or change a binary classifier’s decision threshold',
+    description: 'Shows or changes the probability at which a binary classifier predicts the positive label.',
     flags: thresholdFlags,
     examples: thresholdExamples,
     run: async (asked) => await (await import('./threshold-command.ts')).runThreshold(asked),
   },
   {
     name: 'generate',
-    arguments: { '<question>': 'in quotes' },
-    summary: 'let an adapter answer',
-    description: 'Writes the answer of an adapter that was trained with --task generation.',
+    arguments: { '<question>': 'the prompt, in quotes' },
+    summary: 'generate text with an adapter',
+    description: 'Generates a response with an adapter that was trained with --task generation.',
     flags: generateFlags,
     examples: generateExamples,
     run: async (asked, question = '') => await (await import('./generate-command.ts')).runGenerate(question, asked),
   },
   {
     name: 'export',
-    arguments: { '[adapter]': 'folder of a run, of a study or of an adapter' },
-    summary: 'write a model for llama.cpp, Ollama, transformers or ONNX Runtime',
+    arguments: { '[adapter]': 'run, study or adapter folder' },
+    summary: 'export a model for llama.cpp, Ollama, transformers or ONNX Runtime',
     flags: exportFlags,
     examples: exportExamples,
     run: async (asked, adapter) => await (await import('./export-command.ts')).runExport(adapter ?? null, asked),
   },
   {
     name: 'model',
-    summary: 'add, list, describe and remove models',
-    description: 'The models of this machine: the built-in one and those you added.',
+    summary: 'add, list, inspect and remove base models',
+    description: 'Manages the base models on this machine: the built-in model and any that you add.',
     examples: modelExamples,
     commands: modelCommands,
   },
   {
     name: 'verify',
-    arguments: { '<evidence>': 'quote, report, attestation document, token, or entry of the Rekor log' },
-    summary: 'check attestation evidence',
-    description: 'Checks evidence of attested hardware, without a network, and says what it proves.',
+    arguments: { '<evidence>': 'quote, report, attestation document, token or Rekor log entry' },
+    summary: 'verify attestation evidence',
+    description: 'Verifies hardware attestation evidence offline, and shows the result of each check.',
     flags: verifyFlags,
     examples: verifyExamples,
     run: async (asked, file = '') => await (await import('./verify-command.ts')).verifyEvidence(file, asked),
@@ -278,8 +280,8 @@ export const commands: readonly CommandText[] = [
   ...imageCommands,
   {
     name: 'pad',
-    summary: 'make, split, describe and burn pad books',
-    description: 'Pad books: random bytes that two machines share, carried from one to the other by hand.',
+    summary: 'manage one-time pad books',
+    description: 'Manages pad books: supplies of one-time pads that two machines share, delivered by hand on a drive.',
     examples: padExamples,
     commands: padCommands,
   },
@@ -287,37 +289,39 @@ export const commands: readonly CommandText[] = [
   {
     name: 'audit',
     summary: 'verify, show and export the audit log',
-    description: 'The audit log of this computer: who did what. It holds ids, counts and hashes, never text.',
+    description:
+      'Works with this computer’s audit log, which records who did what. It contains IDs, counts and hashes, but no patient text.',
     examples: auditExamples,
     commands: auditCommands,
   },
   {
     name: 'doctor',
-    summary: 'check this computer and the way to a server',
-    description: 'Checks this computer, and the way to a server; changes nothing, and says what to ask a help desk.',
+    summary: 'diagnose this computer and its connection to a server',
+    description:
+      'Checks this computer and its connection to a server without changing anything, and suggests fixes for your IT help desk.',
     flags: doctorFlags,
     examples: doctorExamples,
     run: async (asked) => await (await import('./doctor-command.ts')).runDoctor(asked),
   },
   {
     name: 'bench',
-    summary: 'measure training here, beside PyTorch + PEFT',
+    summary: 'benchmark training against PyTorch + PEFT',
     description:
-      'Takes training steps in turn with PyTorch + PEFT, where a Python has them, and prints time and memory.',
+      'Measures the time and memory of a training step, and compares them with PyTorch + PEFT if those are installed.',
     flags: benchFlags,
     run: async (asked) => await (await import('./step-bench-command.ts')).benchSteps(asked),
     commands: [
       {
         name: 'shielded',
-        summary: 'one training step, plain and shielded',
-        description: 'Takes the same training step plain and shielded, in turn, and prints what each cost.',
+        summary: 'benchmark the overhead of shielded training',
+        description: 'Runs the same training step with and without shielding, and prints the cost of each.',
         flags: benchShieldedFlags,
         run: async (asked) => await (await import('./bench-command.ts')).benchShielded(asked),
       },
       {
         name: 'writing',
-        summary: 'tokens a second, beside llama.cpp',
-        description: 'Writes answers in turn with llama.cpp, where that is installed, and prints the time of a token.',
+        summary: 'benchmark text generation against llama.cpp',
+        description: 'Measures the time per generated token, and compares it with llama.cpp if that is installed.',
         flags: benchWritingFlags,
         run: async (asked) => await (await import('./writing-bench-command.ts')).benchWriting(asked),
       },
@@ -325,9 +329,9 @@ export const commands: readonly CommandText[] = [
   },
   {
     name: 'accelerator',
-    summary: 'compute for shielded runs of other computers',
+    summary: 'run an accelerator for shielded training on other computers',
     description:
-      'Multiplies for shielded runs elsewhere. It sees public weights and one-time-masked numbers; nobody needs to trust it.',
+      'Multiplies matrices for shielded training on other computers. The accelerator sees only public weights and values hidden by one-time pads, so it need not be trusted.',
     flags: acceleratorFlags,
     examples: acceleratorExamples,
     run: async (asked) => await (await import('./accelerator-command.ts')).runAccelerator(asked),
@@ -354,7 +358,8 @@ function namedCommand(program: Command, argv: readonly string[]): string {
 
 function asBadUsage(error: unknown, command: string): unknown {
   if (!(error instanceof CommanderError)) return error;
-  if (error.code === 'commander.help') return new Failure('option-invalid', 'A command is needed; see the help.');
+  if (error.code === 'commander.help')
+    return new Failure('option-invalid', 'No command was given. See cloister --help.');
   const sentence = error.message.replace(/^error: /, '').replaceAll('\n', ' ');
   return new Failure('option-invalid', `${sentence}${/[.?)]$/.test(sentence) ? '' : '.'} See ${command} --help.`);
 }

@@ -29,7 +29,7 @@ export async function runRecordCommand(action: RecordAction, id: string, asked: 
         print({ record, warnings }, [
           `Added ${record.kind} ${record.id}.`,
           ...warnings.map(
-            ({ approval, study }) => `note: The approval ends before the study does (${approval}, ${study}).`,
+            ({ approval, study }) => `note: Approval ${approval} expires before the study ${study} ends.`,
           ),
         ]);
         break;
@@ -38,7 +38,7 @@ export async function runRecordCommand(action: RecordAction, id: string, asked: 
         const found = kinds.flatMap((kind): readonly GovernanceRecord[] => data.records.list(kind));
         print(
           { records: found },
-          found.length === 0 ? 'No records yet: cloister record add --from FILE.' : found.map(describe),
+          found.length === 0 ? 'No records yet. To add one, run: cloister record add --from FILE' : found.map(describe),
         );
         break;
       }
@@ -58,14 +58,15 @@ export async function runRecordCommand(action: RecordAction, id: string, asked: 
 
 function expectRecord({ records }: HospitalData, id: string): GovernanceRecord {
   const record = records.find(id);
-  if (record === null) throw new Failure('record-missing', `There is no record ${id} on this computer.`);
+  if (record === null)
+    throw new Failure('record-missing', `There is no record ${id} on this computer. See cloister record list.`);
   return record;
 }
 
 function exported({ records, datasets }: HospitalData, record: GovernanceRecord, given: GivenFlags): object {
   if (given['fhir'] === true) return toFhirR5(record);
   if (given['iso27560'] !== true) return record;
-  if (record.kind !== 'consent') throw new Failure('option-invalid', '--iso27560 is for a consent.');
+  if (record.kind !== 'consent') throw new Failure('option-invalid', '--iso27560 applies only to consent records.');
   return toIso27560({
     consent: record,
     study: records.get(record.study, 'study'),
@@ -102,7 +103,7 @@ export async function readJson(path: string): Promise<unknown> {
 /** Checks that an output file does not exist yet. Call it before an action that cannot be undone. @throws Failure run-exists. */
 export function expectNewFile(path: string | null): void {
   if (path !== null && existsSync(path))
-    throw new Failure('run-exists', `${path} is there already. Give another name.`);
+    throw new Failure('run-exists', `${path} already exists. Choose another file name.`);
 }
 
 /** Writes text to a new file, or to standard output if `path` is null. */
@@ -116,7 +117,7 @@ export async function writeOut(
     return;
   }
   await writeFile(path, text, { flag: 'wx', mode: 0o600 }).catch((error: unknown) => {
-    if (hasCode(error, 'EEXIST')) throw new Failure('run-exists', `${path} is there already. Give another name.`);
+    if (hasCode(error, 'EEXIST')) throw new Failure('run-exists', `${path} already exists. Choose another file name.`);
     throw asFailure(error, `writing ${path}`, 'try again');
   });
 }

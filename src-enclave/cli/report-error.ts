@@ -43,8 +43,8 @@ function exitCodeOf(error: unknown): ExitCode {
 function bugMessage(error: unknown): string {
   const kind = error instanceof Error ? error.name : typeof error;
   return (
-    `Something broke inside Cloister (${kind}); this is our mistake, not yours. Please report it with the command ` +
-    'you ran and what the same command prints with CLOISTER_DEBUG=1 in the environment (read it first: it may quote your files).'
+    `Internal error (${kind}). This is a bug in Cloister. Please report it with the command that you ran and ` +
+    'its output with CLOISTER_DEBUG=1 set. Check that output first, because it may quote your files.'
   );
 }
 

@@ -75,12 +75,12 @@ export async function runRetrainCommand(id: string, asked: Invocation): Promise<
       ({ run, buildsOn }) => buildsOn !== undefined && data.datasets.placeOf(run) === null,
     );
     print({ certificate: signed }, [
-      `Certificate ${id} now says so: cloister consent certificate ${id} --out FILE writes it.`,
+      `Updated certificate ${id}. To export it, run: cloister consent certificate ${id} --out FILE`,
       ...beyondReach.map(
         ({ run, buildsOn }) =>
-          `Not trained again: ${run} builds on ${buildsOn}, but is not a run on a registered dataset. Start it again from the retrained adapter.`,
+          `${run} was not retrained: it builds on ${buildsOn} but does not use a registered dataset. Run it again from the retrained adapter.`,
       ),
-      'The adapters of the earlier runs still hold what they learned. Delete them, and tell those who have copies.',
+      'The original adapters still contain what they learned from the withdrawn rows. Delete them, and notify anyone who has a copy.',
     ]);
     return exitCodes.ok;
   });

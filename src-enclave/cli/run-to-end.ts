@@ -24,7 +24,7 @@ export async function runToEnd(run: Run, context: CliContext): Promise<ExitCode>
   const presenter = createPresenter(context, run.isJson);
   const reading = createReadingLine(context, run.isJson, run.data);
   const watch = watchInterrupts(context, () =>
-    presenter.note('Stopping after this step. Press Ctrl-C again to quit at once.'),
+    presenter.note('Stopping after this step. Press Ctrl-C again to quit immediately.'),
   );
   let hasStarted = false;
   let hasResult = false;
@@ -63,6 +63,6 @@ export function shellWord(text: string): string {
 function resumeHint(run: Run, hasStarted: boolean): string | null {
   if (run.resumeCommand === null) return null;
   return hasStarted
-    ? `Continue to the same result with: ${run.resumeCommand}`
-    : 'Training had not begun: run the same command again.';
+    ? `To resume, run: ${run.resumeCommand}`
+    : 'Training had not started yet. Run the same command again.';
 }

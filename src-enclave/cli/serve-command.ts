@@ -14,6 +14,7 @@ import { providerOptionsOf } from './evidence-flags.ts';
 import { requiredAddress, requiredText, optionalText } from './given-flags.ts';
 import { watchInterrupts } from './interrupts.ts';
 import { keepAwake } from './keep-awake.ts';
+import { withLocalTimes } from './local-time.ts';
 
 function addressOf(given: GivenFlags, { server, terms }: StudyFiles): HostPort {
   if (optionalText(given, 'listen') !== null || server === null) return requiredAddress(given, 'listen');
@@ -29,11 +30,12 @@ export async function serve(file: string | null, { given, context, tell, print }
   const study = file ?? requiredText(given, 'study');
   const files = readStudyFiles(study);
   const policy = optionalText(given, 'policy');
-  const policyBytes = policy === null ? files.policyBytes : readNamedFile(policy, 'the policy file of the study');
-  if (policyBytes === null) throw new Failure('option-invalid', '--policy is needed.');
+  const policyBytes =
+    policy === null ? files.policyBytes : readNamedFile(policy, 'the study’s attestation policy file');
+  if (policyBytes === null) throw new Failure('option-invalid', '--policy is required.');
   const [cert, key] = [optionalText(given, 'tlsCert'), optionalText(given, 'tlsKey')];
   if ((cert === null) !== (key === null))
-    throw new Failure('option-invalid', '--tls-cert and --tls-key belong together. Give both or neither.');
+    throw new Failure('option-invalid', '--tls-cert and --tls-key must be used together.');
   const logger = pino({ base: { product: 'cloister' }, timestamp: pino.stdTimeFunctions.isoTime }, context.stderr);
   await keepAwake();
   const serving = await serveStudy({
@@ -61,7 +63,7 @@ export async function serve(file: string | null, { given, context, tell, print }
       simulated: terms.isSimulated,
       metricsPort: serving.metricsAddress?.port ?? null,
     },
-    `${terms.isSimulated ? 'SIMULATED. ' : ''}Serving ${terms.title} at ${formatHostPort(address)}. Ctrl-C stops it; nothing is lost.`,
+    `${terms.isSimulated ? 'SIMULATED. ' : ''}Serving ${terms.title} at ${formatHostPort(address)}. Press Ctrl-C to stop; progress is saved.`,
   );
   const watch = watchInterrupts(context, () => logger.info('stopping'));
   await new Promise<void>((resolve) => {
@@ -72,8 +74,10 @@ export async function serve(file: string | null, { given, context, tell, print }
     else if (process.send !== undefined) resolve();
   });
   const sentence = serving.server.status();
-  const next = serving.server.isFinished ? '' : ' Start it again with the same state folder to go on.';
+  const next = serving.server.isFinished
+    ? ''
+    : ' To resume the study, start the server again with the same state folder.';
   await serving.close();
   watch.stop();
-  print({ status: sentence }, `Stopped. ${sentence}${next}`);
+  print({ status: sentence }, `Stopped. ${withLocalTimes(sentence)}${next}`);
 }

@@ -9,16 +9,21 @@ import { isFolderTaken } from '../base/folder-lock.ts';
 import { statusFileName, statusFileSchema } from '../protocol/contracts/status-file.ts';
 import { plural } from '../report/format.ts';
 import type { Invocation } from './asked.ts';
+import { withLocalTimes } from './local-time.ts';
 
 type Status = z.infer<typeof statusFileSchema>;
 
 /** @throws Failure run-missing, run-invalid. */
 function readStatus(state: string): Status {
-  const text = orFail('run-missing', `Nothing has run in ${state} yet. Give the state folder of serve or join.`, () =>
-    readFileSync(join(state, statusFileName), 'utf8'),
+  const text = orFail(
+    'run-missing',
+    `No status found in ${state}. Pass the state folder of cloister serve or join.`,
+    () => readFileSync(join(state, statusFileName), 'utf8'),
   );
-  return orFail('run-invalid', `The status in ${state} cannot be read. Start the program there again.`, () =>
-    statusFileSchema.parse(JSON.parse(text)),
+  return orFail(
+    'run-invalid',
+    `Cannot read the status file in ${state}. Restart cloister serve or join with this state folder.`,
+    () => statusFileSchema.parse(JSON.parse(text)),
   );
 }
 
@@ -31,16 +36,16 @@ export async function showStatus(state: string, { print }: Pick<Invocation, 'pri
   const sentence =
     running || status.isFinished
       ? status.sentence
-      : `Not running: it ended after ${status.at}, and goes on when ${command} is started again. Then: ${status.sentence}`;
+      : `Not running. Start ${command} again to resume. Last status (${status.at}): ${status.sentence}`;
   const hospitals = running ? (status.hospitals ?? []) : [];
-  print({ ...status, running, sentence }, [sentence, ...hospitals.map(describeHospital)]);
+  print({ ...status, running, sentence }, [sentence, ...hospitals.map(describeHospital)].map(withLocalTimes));
 }
 
 function describeHospital(one: NonNullable<Status['hospitals']>[number]): string {
   const { hospital, isConnected, lastHeard, progress, rows } = one;
-  if (one.hasLeft === true) return `  ${hospital}: has left the study, last heard ${lastHeard ?? 'long ago'}`;
+  if (one.hasLeft === true) return `  ${hospital}: has left the study, last seen ${lastHeard ?? 'at an unknown time'}`;
   const where = progress === null ? '' : `, round ${progress.round}, step ${progress.step} of ${progress.steps}`;
-  const heard = lastHeard === null ? 'not heard of yet' : `last heard ${lastHeard}${where}`;
+  const heard = lastHeard === null ? 'not seen yet' : `last seen ${lastHeard}${where}`;
   const size = rows === undefined ? '' : `, ${plural(rows, 'row', 'rows')}`;
   return `  ${hospital}: ${isConnected ? 'connected' : 'not connected'}, ${heard}${size}`;
 }

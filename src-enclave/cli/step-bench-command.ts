@@ -33,7 +33,7 @@ export async function benchSteps({ given, context, print }: Invocation): Promise
   if (!parsed.success)
     throw new Failure(
       'option-invalid',
-      '--runs and --threads must be whole numbers from 1 on, --memory low or speed, and --arithmetic float32, int16 or int8. See cloister bench --help.',
+      '--runs and --threads must be positive whole numbers, --memory must be low or speed, and --arithmetic must be float32, int16 or int8. See cloister bench --help.',
     );
   const { model, python, runs, threads = Math.min(context.cores, 2), memory, gpu, accuracy, case: only } = parsed.data;
   const report = await runBench(
@@ -58,7 +58,7 @@ export async function benchSteps({ given, context, print }: Invocation): Promise
 function describe({ machine, gemmGflops, runs, results, accuracy }: BenchReport): readonly string[] {
   const fixed = (value: number | null, digits: number): string => (value === null ? '–' : value.toFixed(digits));
   const gigabytes = (bytes: number | null): string => fixed(bytes === null ? null : bytes / 1e9, 2);
-  const heads = ['One step', 'computed in', 'seconds', 'ratio', 'best', 'wanted', 'tokens/s', 'GB', 'of peak'];
+  const heads = ['Case', 'mode', 'seconds', 'ratio', 'best', 'target', 'tokens/s', 'GB', 'of peak'];
   const row = (name: string, way: string, result: ComputeModeResult, ...rest: readonly string[]): string[] => [
     name,
     way,
@@ -93,7 +93,7 @@ function describe({ machine, gemmGflops, runs, results, accuracy }: BenchReport)
     '',
     ...alignColumns([heads, ...rows]),
     '',
-    `Medians of ${plural(runs, 'step', 'steps')} of each, taken in turn. ratio: our time to the fastest peer's. GB: the most memory of a step.`,
-    ...(trained.length === 0 ? [] : [`Accuracy on the embedded sample: ${trained.join(', ')}.`]),
+    `Median of ${plural(runs, 'interleaved step', 'interleaved steps')} each. ratio: Cloister's time divided by that of the fastest other implementation. GB: peak memory.`,
+    ...(trained.length === 0 ? [] : [`Accuracy on the built-in sample: ${trained.join(', ')}.`]),
   ];
 }

@@ -42,7 +42,7 @@ function minimumOf({ minimum, simulated }: Chosen, aggregation: Aggregation, hos
   if (least > 1 || hospitals === 1 || simulated) return least;
   throw new Failure(
     'option-invalid',
-    'With --minimum 1 a round could end with one hospital, and all others would get what it alone learned, as it is. Text can be worked out from that. Give 2 or more; only simulated studies may do with 1.',
+    '--minimum 1 is allowed only in simulated studies. A round with one hospital would send that hospital’s own update to all others, and text can be reconstructed from an update. Use 2 or more.',
   );
 }
 
@@ -87,7 +87,7 @@ async function earlierRun(folder: string, context: Machine): Promise<EarlierRun>
   if (!existsSync(join(folder, 'plan.json')))
     throw new Failure(
       'run-missing',
-      `There is no run in ${folder}. Give --like the folder that cloister simulate or train wrote.`,
+      `No run found in ${folder}. --like must be a folder created by cloister simulate or train.`,
     );
   const plan = await readRunPlan(folder);
   const given = (plan.command === 'simulate' ? parseSimulateOptions : parseTrainOptions)({ resume: folder }, context);

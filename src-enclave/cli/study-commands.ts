@@ -34,6 +34,7 @@ import type { Proposal } from '../training/federated/choose-together.ts';
 import { differencesFrom } from '../studies/like-run.ts';
 import { likeSentence } from '../protocol/study/like-topics.ts';
 import { inWords } from '../protocol/words/sentence.ts';
+import { localDate } from './local-time.ts';
 
 type Place = Pick<InvitationBody, 'server' | 'policy' | 'authority'> & { readonly days: number };
 
@@ -49,7 +50,10 @@ function placeFlags(
   if (flower !== undefined) return { ...superLinkFlags(given, server), days };
   const named = optionalText(given, 'policy');
   if (named === null && !isSimulated)
-    throw new Failure('option-invalid', '--policy is needed with --server: what evidence of the server is accepted.');
+    throw new Failure(
+      'option-invalid',
+      '--server requires --policy, which defines the attestation evidence that hospitals accept from the server.',
+    );
   const policy = named === null ? testPolicy(new Date()) : readPolicy(named);
   expectUsable(terms, server, policy);
   return { server, policy, days };
@@ -91,9 +95,9 @@ export async function makeStudy(path: string, asked: Invocation): Promise<void> 
       ...warnings.map((warning) => `warning: ${warning}`),
       '',
       `Hash of the terms   ${termsHash(terms)}`,
-      `Key of the office   ${officeKey}`,
-      `Made ${path}. It stays at the office: ${studyFiles.officeKey} and ${studyFiles.secret} in it are secrets.`,
-      ...(files === null ? ['Next: cloister invite, for each hospital.'] : nextSteps(path, terms, files)),
+      `Study office key    ${officeKey}`,
+      `Created ${path}. Do not share this folder: ${studyFiles.officeKey} and ${studyFiles.secret} are secret.`,
+      ...(files === null ? ['Next, run cloister invite for each hospital.'] : nextSteps(path, terms, files)),
     ],
   );
 }
@@ -108,10 +112,10 @@ function secureAggregationHint({
   counts,
 }: StudyTerms): readonly string[] {
   if (isSecure(aggregation) || counts?.given !== undefined || recipe.split !== undefined) return [];
-  const seen = `${flower ? 'Whoever runs the SuperLink' : 'The server'} sees each hospital’s ${steps ? 'gradients' : 'adapter'}`;
+  const seen = `${flower ? 'The SuperLink’s operator' : 'The server'} sees each hospital’s ${steps ? 'gradients' : 'adapter'}`;
   const flags = `${steps ? '--together steps ' : ''}--secure-aggregation`;
-  const when = hospitals.length < minHospitalsInSum ? `with ${minHospitalsInSum} hospitals or more, ` : '';
-  return ['', `${seen}; ${when}${flags} lets it see only their sum.`];
+  const when = hospitals.length < minHospitalsInSum ? ` (requires at least ${minHospitalsInSum} hospitals)` : '';
+  return ['', `${seen}. To reveal only the total of all hospitals, use ${flags}${when}.`];
 }
 
 async function proposalOf(
@@ -129,18 +133,20 @@ const nextSteps = (
   { forOperator, invitations }: SentFiles,
 ): readonly string[] => [
   '',
-  'Send each party its file, so that nobody else gets it, and give the hospitals the office’s key separately (by phone, for example):',
-  ...(forOperator === null ? [] : [`  ${forOperator}   whoever runs the server: cloister serve FILE`]),
+  'Send each party its file privately, and give the hospitals the study office key separately (by phone, for example):',
+  ...(forOperator === null ? [] : [`  ${forOperator}   the server’s operator runs: cloister serve FILE`]),
   ...invitations.map(
     (file) =>
-      `  ${file}   this hospital: cloister join FILE ${isSimulated ? '--data …' : '--dataset NAME --sign "STEWARD"'}`,
+      `  ${file}   the hospital runs: cloister join FILE ${isSimulated ? '--data …' : '--dataset NAME --sign "STEWARD"'}`,
   ),
   ...(isSimulated
     ? []
     : [
-        'Each hospital first imports its rows for a study of this title, with its ethics approval: cloister import FILE',
+        'Before joining, each hospital imports its data, with an ethics approval for a study of the same title: cloister import FILE',
       ]),
-  ...(forOperator === null ? [] : [`Then follow the study, and get its result: cloister office follow ${path}`]),
+  ...(forOperator === null
+    ? []
+    : [`To follow the study and download its results, run: cloister office follow ${path}`]),
 ];
 
 /** Returns the server's address and policy for an invitation. Without flags, the values last stored with the study are used. */
@@ -149,7 +155,7 @@ function invitedPlace(given: GivenFlags, { terms, server: known, policy: kept }:
   const days = wholeNumber(given, 'days') ?? 14;
   if (terms.flower !== undefined) return { ...superLinkFlags(given, server), days };
   const named = optionalText(given, 'policy');
-  if (named === null && kept === null) throw new Failure('option-invalid', '--policy is needed.');
+  if (named === null && kept === null) throw new Failure('option-invalid', '--policy is required.');
   const policy = named === null ? (kept ?? '') : readPolicy(named);
   expectUsable(terms, server, policy);
   return { server, policy, days };
@@ -165,7 +171,7 @@ export async function invite({ given, print }: Invocation): Promise<void> {
   expectInvitable(terms, hospital, validates);
   const place = invitedPlace(given, folder);
   const out = optionalText(given, 'out') ?? `${terms.id}-${hospital}.cloister-study`;
-  if (existsSync(out)) throw new Failure('run-exists', `${out} is there already. Give another name with --out.`);
+  if (existsSync(out)) throw new Failure('run-exists', `${out} already exists. Choose another name with --out.`);
   const { text, expiresAt } = invitationOf(folder, { ...place, hospital, ...(validates && { validates }) });
   const { officeKey } = readInvitation(Buffer.from(text));
   await writeFileAtomically(out, text, 0o600);
@@ -174,9 +180,13 @@ export async function invite({ given, print }: Invocation): Promise<void> {
   if (terms.flower === undefined && (server !== folder.server || policy !== folder.policy))
     await writeForOperator(folder, server, policy);
   print({ file: out, hospital, expiresAt, officeKey }, [
-    `Made ${out} for ${hospital}; it must be used before ${expiresAt.slice(0, 10)}.`,
-    ...(isNamed ? [] : [`${hospital} is new: the terms let the office add hospitals, so nobody has to agree again.`]),
-    'It holds a secret: send it so that only that hospital gets it.',
-    `Give them the office’s key separately (by phone, for example): ${officeKey}`,
+    `Created ${out} for ${hospital}. The invitation expires on ${localDate(expiresAt)} if it is not used.`,
+    ...(isNamed
+      ? []
+      : [
+          `${hospital} is not named in the terms. They allow the study office to add hospitals, so the other hospitals need not approve again.`,
+        ]),
+    'The invitation contains a secret. Send it privately, to that hospital only.',
+    `Give the hospital the study office key separately (by phone, for example): ${officeKey}`,
   ]);
 }

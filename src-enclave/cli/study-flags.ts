@@ -22,76 +22,92 @@ import {
   writingOptions,
 } from '../protocol/options/table.ts';
 
-const studyFlag: Flag = ['--study <dir>', 'the folder of the study, or its study.json'];
-const policyFlag: Flag = ['--policy <file>', 'attestation policy that hospitals go by'];
+const studyFlag: Flag = ['--study <dir>', 'study folder, or its study.json'];
+const policyFlag: Flag = ['--policy <file>', 'attestation policy against which hospitals verify the server'];
 
-const collateralFlag: Flag = ['--collateral <file...>', 'what the maker says of this machine, sent with its evidence'];
+const collateralFlag: Flag = [
+  '--collateral <file...>',
+  'the manufacturer’s certificates and endorsements, sent with this machine’s evidence',
+];
 
 export const inviteFlags: readonly FlagGroup[] = [
   [
-    'The invitation:',
+    'Invitation:',
     studyFlag,
     policyFlag,
-    ['--server <url>', 'where the server is, such as wss://study.example.org:7443'],
-    ['--authority <pem>', 'who signed the certificate of a SuperLink', 'known ones'],
-    ['--hospital <name>', 'whom it is for'],
-    ['--validates', 'it trains nothing, and tests the result on all its rows; also once the study has ended'],
-    ['--days <n>', 'how long it can be used for the first time', '14'],
-    ['--out <file>', 'the file', 'STUDY-HOSPITAL.cloister-study'],
+    ['--server <url>', 'server address, such as wss://study.example.org:7443'],
+    ['--authority <pem>', 'CA certificate for the Flower SuperLink’s TLS certificate', 'the standard trusted CAs'],
+    ['--hospital <name>', 'name of the hospital to invite'],
+    [
+      '--validates',
+      'invite the hospital only to evaluate the final model on all its rows; also works after the study has ended',
+    ],
+    ['--days <n>', 'number of days until an unused invitation expires', '14'],
+    ['--out <file>', 'file to write', 'STUDY-HOSPITAL.cloister-study'],
   ],
   output,
 ];
 
 export const serveFlags: readonly FlagGroup[] = [
   [
-    'The server:',
+    'Server:',
     studyFlag,
     policyFlag,
-    ['--listen <host:port>', 'where hospitals connect; or the path of a Unix socket'],
-    ['--state <dir>', 'what must survive a restart; made if it is not there'],
-    ['--evidence <provider>', 'tsm (SEV-SNP, TDX), tpm, nsm (AWS Nitro) or simulated'],
+    ['--listen <host:port>', 'address to listen on, or the path of a Unix socket'],
+    ['--state <dir>', 'folder for state that persists across restarts; created if missing'],
+    ['--evidence <provider>', 'source of attestation evidence: tsm (SEV-SNP, TDX), tpm, nsm (AWS Nitro) or simulated'],
     collateralFlag,
     tpmFlag,
-    ['--nsm-helper <file>', 'the program that speaks to /dev/nsm'],
-    ['--pads <dir>', 'folder with one side of a pad book for each hospital, by its name'],
-    ['--tls-cert <file>', 'TLS certificate', 'no TLS: a proxy in front may have it'],
-    ['--tls-key <file>', 'its key'],
-    ['--metrics <host:port>', 'Prometheus metrics at /metrics', 'none'],
+    ['--nsm-helper <file>', 'helper program that accesses /dev/nsm'],
+    ['--pads <dir>', 'folder with the server’s side of each hospital’s pad book, named after the hospital'],
+    ['--tls-cert <file>', 'TLS certificate', 'no TLS, as behind a reverse proxy'],
+    ['--tls-key <file>', 'TLS private key'],
+    ['--metrics <host:port>', 'serve Prometheus metrics on this address at /metrics', 'none'],
   ],
   output,
 ];
 
-const serverFlag: Flag = ['--server <url>', 'where the server is now, if it has moved', 'as the invitation says'];
+const serverFlag: Flag = [
+  '--server <url>',
+  'new server address, if the server has moved',
+  'the address in the invitation',
+];
 
 const { task: _task, labels: _labels, sample: _sample, ...ownRows } = dataOptions;
 
 export const joinFlags: readonly FlagGroup[] = [
   [
-    'The agreement:',
-    ['--approve <hash>', 'agree to the terms with this hash', 'asked'],
-    ['--approve-software <hash>', 'agree to other software on the server than before', 'asked'],
+    'Approval:',
+    ['--approve <hash>', 'approve the terms that have this hash', 'ask interactively'],
+    ['--approve-software <hash>', 'approve a change of the server’s software', 'ask interactively'],
     officeKeyFlag,
-    ['--show-own', 'the office may have this hospital’s own figures, where the terms say by-hospital'],
+    [
+      '--show-own',
+      'share this hospital’s own results with the study office, if the terms include per-hospital results',
+    ],
   ],
   [
     dataHeading,
     ...flagsOf(ownRows),
-    ['--map <a=b,…>', 'labels that your rows have otherwise than the study, such as ja=true,nein=false'],
+    ['--map <a=b,…>', 'map your labels to the study’s labels, such as ja=true,nein=false'],
   ],
   [
     registeredHeading,
-    ...flagsOf({ ...registeredOptions, study: { ...registeredOptions.study, otherwise: 'the one with its title' } }),
-    ['--sign <name>', 'a data steward extends the dataset’s consent in that study to the terms of this invitation'],
-    ['--second-sign <name>', 'the second steward, where the consent needs two'],
+    ...flagsOf({
+      ...registeredOptions,
+      study: { ...registeredOptions.study, otherwise: 'the study record with the invitation’s title' },
+    }),
+    ['--sign <name>', 'sign as data steward, extending the dataset’s consent to this invitation’s terms'],
+    ['--second-sign <name>', 'name of the second data steward, if the consent requires two signatures'],
     passphraseFlag,
-    ['--without-withdrawn', 'go on after a withdrawal that stopped it, without those rows'],
+    ['--without-withdrawn', 'resume after a withdrawal, without the withdrawn rows'],
   ],
   [
     'This computer:',
-    ['--state <dir>', 'what must survive a restart', 'studies in CLOISTER_HOME'],
+    ['--state <dir>', 'folder for state that persists across restarts', 'studies in CLOISTER_HOME'],
     padFlag,
     serverFlag,
-    ['--reattest <minutes>', 'how often the server must prove itself again', '30'],
+    ['--reattest <minutes>', 'interval for repeating the server’s attestation; above 0, at most 1440', '30'],
     threadsFlag,
     ...flagsOf({
       weights: computeOptions.weights,
@@ -101,29 +117,29 @@ export const joinFlags: readonly FlagGroup[] = [
     }),
   ],
   [
-    'Where the terms ask hospitals for evidence:',
-    ['--evidence <provider>', 'tpm, or tsm (SEV-SNP, TDX)'],
+    'Hospital attestation (if the terms require it):',
+    ['--evidence <provider>', 'source of attestation evidence: tpm or tsm (SEV-SNP, TDX)'],
     collateralFlag,
     tpmFlag,
   ],
   [
-    'Once the study is over:',
-    ['--alone', 'only find out what joining brought: trains on these rows alone, and compares on the same test rows'],
+    'After the study:',
+    ['--alone', 'train a local-only model and compare it with the study’s model on the same test set'],
   ],
-  ['People in the data (the terms may ask for it; here you can ask for more):', ...flagsOf(privacyOptions)],
+  ['Differential privacy (you can request more than the terms require):', ...flagsOf(privacyOptions)],
   output,
 ];
 
 export const leaveFlags: readonly FlagGroup[] = [['This computer:', ...joinedFlags, serverFlag], output];
 
 export const placeFreeFlags: readonly FlagGroup[] = [
-  ['The place:', ['--hospital <name>', 'whose place is freed']],
+  ['Options:', ['--hospital <name>', 'hospital whose place to free']],
   output,
 ];
 
 export const askFlags: readonly FlagGroup[] = [
-  ['The question:', ['--pair <text>', 'the second text, where the study compares two']],
-  ['How:', ...flagsOf(writingOptions)],
+  ['Input:', ['--pair <text>', 'second text, for a study on text pairs']],
+  ['Generation:', ...flagsOf(writingOptions)],
   ['This computer:', ...joinedFlags, threadsFlag],
   output,
 ];

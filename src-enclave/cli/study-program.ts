@@ -17,15 +17,15 @@ import {
 } from './help-texts.ts';
 import { actions, type CommandText } from './program-parts.ts';
 
-const aServer = { '<state>': 'state folder of serve' };
-const joined = { '<invitation>': 'the file that this hospital joined with' };
+const aServer = { '<state>': 'state folder of cloister serve' };
+const joined = { '<invitation>': 'invitation file that this hospital joined with' };
 
 export const studyCommands: readonly CommandText[] = [
   {
     name: 'study',
-    arguments: { '<folder>': 'a folder that does not exist yet' },
-    summary: 'make a study',
-    description: 'Makes a study: its terms, and the adapter that it starts from.',
+    arguments: { '<folder>': 'folder to create' },
+    summary: 'create a study',
+    description: 'Creates a study with its terms and its initial adapter.',
     flags: studyFlags,
     examples: studyExamples,
     run: async (asked, folder = '') => await (await import('./study-commands.ts')).makeStudy(folder, asked),
@@ -33,16 +33,17 @@ export const studyCommands: readonly CommandText[] = [
   {
     name: 'invite',
     summary: 'invite a hospital to a study',
-    description: 'Makes the invitation of one hospital, signed by the study office.',
+    description: 'Creates an invitation for one hospital, signed by the study office.',
     flags: inviteFlags,
     examples: inviteExamples,
     run: async (asked) => await (await import('./study-commands.ts')).invite(asked),
   },
   {
     name: 'serve',
-    arguments: { '[file]': 'what the study office made for the operator; has everything but a place for the state' },
-    summary: 'run the server of a study',
-    description: 'Runs the server of a study: it proves itself, and combines adapters.',
+    arguments: { '[file]': 'server file from the study office, with all settings except the state folder' },
+    summary: 'run a study’s server',
+    description:
+      'Runs a study’s server, which provides attestation evidence to the hospitals and aggregates their model updates.',
     flags: serveFlags,
     examples: serveExamples,
     run: async (asked, file) => await (await import('./serve-command.ts')).serve(file ?? null, asked),
@@ -50,11 +51,12 @@ export const studyCommands: readonly CommandText[] = [
   {
     name: 'flower-steps',
     arguments: {
-      '<study>': 'the folder flower of a study in steps',
-      '<out>': 'for the adapter of each round, and the state',
+      '<study>': 'the “flower” folder of a study with synchronous training',
+      '<out>': 'output folder for each round’s adapter and the state',
     },
-    summary: 'coordinate masked steps for a Flower app',
-    description: 'Coordinates the steps of a study on Flower. Its app starts this, and speaks to it in lines of JSON.',
+    summary: 'coordinate synchronous training with secure aggregation for a Flower app',
+    description:
+      'Coordinates synchronous training for a study on Flower. The Flower app starts this command and exchanges JSON lines with it.',
     flags: [output],
     examples: flowerStepsExamples,
     run: async (asked, study = '', out = '') =>
@@ -62,18 +64,19 @@ export const studyCommands: readonly CommandText[] = [
   },
   {
     name: 'join',
-    arguments: { '<invitation>': 'the file you were sent' },
-    summary: 'take part in a study',
-    description: 'Shows the terms of a study, checks its server, and trains on the records of this hospital.',
+    arguments: { '<invitation>': 'invitation file from the study office' },
+    summary: 'join a study as a hospital',
+    description:
+      'Shows a study’s terms for approval, checks the server against the attestation policy, and trains on this hospital’s data.',
     flags: joinFlags,
     examples: joinExamples,
     run: async (asked, file = '') => await (await import('./join-command.ts')).joinStudy(file, asked),
   },
   {
     name: 'ask',
-    arguments: { ...joined, '<question>': 'in quotes' },
-    summary: 'ask the model that a server keeps',
-    description: 'Asks the model of a study whose server keeps it.',
+    arguments: { ...joined, '<question>': 'the input text, in quotes' },
+    summary: 'query a model that stays on a study’s server',
+    description: 'Queries the model of a split study that was created with --keep-model.',
     flags: askFlags,
     examples: askExamples,
     run: async (asked, file = '', question = '') =>
@@ -83,29 +86,30 @@ export const studyCommands: readonly CommandText[] = [
     name: 'leave',
     arguments: joined,
     summary: 'leave a study',
-    description: 'Takes this hospital out of a study, and tells the server.',
+    description: 'Removes this hospital from a study and notifies the server.',
     flags: leaveFlags,
     examples: leaveExamples,
     run: async (asked, file = '') => await (await import('./leave-command.ts')).leaveStudy(file, asked),
   },
   {
     name: 'place',
-    summary: 'list and free the places of a study',
-    description: 'The places of a study, in the state folder of its server; the server must be stopped.',
+    summary: 'list and free hospitals’ places in a study',
+    description:
+      'Manages the hospitals’ places in a study. A place is bound to the computer that joins with it. Stop the server first.',
     examples: placeExamples,
     commands: actions(
       [
-        ['list', 'say who has which place', [output], aServer],
-        ['free', 'free a place, and void its earlier invitations', placeFreeFlags, aServer],
+        ['list', 'show which hospitals have joined', [output], aServer],
+        ['free', 'free a hospital’s place and revoke its earlier invitations', placeFreeFlags, aServer],
       ],
       async (action, asked, state) => await (await import('./place-commands.ts')).placeCommands[action](state, asked),
     ),
   },
   {
     name: 'office',
-    summary: 'follow and steer a study, and get its result',
+    summary: 'monitor and manage a running study, and download its results',
     description:
-      'For the study office: asks the running server of a study, and proves itself with the key in its folder.',
+      'Sends the study office’s requests to a running server, authenticated with the key in the study folder.',
     examples: officeExamples,
     commands: actions(
       officeCommands,
@@ -115,9 +119,9 @@ export const studyCommands: readonly CommandText[] = [
   },
   {
     name: 'status',
-    arguments: { '<state>': 'state folder of serve or join' },
-    summary: 'say in one sentence where things stand',
-    description: 'Says whom a server or a hospital waits for, since when, and what happens at the deadline.',
+    arguments: { '<state>': 'state folder of cloister serve or join' },
+    summary: 'show the status of a server or hospital',
+    description: 'Shows what a server or hospital is waiting for, since when, and what will happen at the deadline.',
     flags: [output],
     examples: statusExamples,
     run: async (asked, state = '') => await (await import('./status-command.ts')).showStatus(state, asked),

@@ -46,7 +46,7 @@ async function flagsFor(path: string, given: GivenFlags): Promise<string> {
   });
   if (!flags.every(({ name }) => isTellable(name))) return columnsThere;
   const words = flags.map(({ flag, name }) => `--${flag} ${quoted(name)}`);
-  return `${facts.fileName} looks like: --task ${task?.task ?? 'classification'} ${words.join(' ')}`;
+  return `Suggested flags for ${facts.fileName}: --task ${task?.task ?? 'classification'} ${words.join(' ')}`;
 }
 
 /** Quotes a column name, with double quotes where possible so that Windows shells accept it too. */

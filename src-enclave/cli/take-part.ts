@@ -83,7 +83,7 @@ export async function takePart(
   };
   const hospital = permit === null ? startHospital(optionsFor(false)) : new PermittedHospital({ permit, optionsFor });
   const watch = watchInterrupts(context, () => {
-    context.stderr.write('Stopping after this step. The same command goes on from there.\n');
+    context.stderr.write('Stopping after this step. Run the same command to resume.\n');
     hospital.stop();
   });
   try {
@@ -96,7 +96,7 @@ export async function takePart(
     for (const { written } of counts) await written();
   }
   if (watch.signal.aborted)
-    throw new Failure('cancelled', 'Stopped. Run the same command again to go on; nothing is lost.');
+    throw new Failure('cancelled', 'Stopped. Progress is saved; run the same command to resume.');
 }
 
 type Egress = {

@@ -4,7 +4,7 @@
 import { MultiBar, type SingleBar } from 'cli-progress';
 import type { CliContext } from './cli-context.ts';
 import { closingTable } from './closing-table.ts';
-import { describeEvent, settingTitle } from './describe-event.ts';
+import { createEventDescriber, settingTitle } from './describe-event.ts';
 import { describeLeft, describeRate } from './describe-progress.ts';
 import { createRunProgress } from './run-progress.ts';
 import type { RunEvent } from '../protocol/results/run-events.ts';
@@ -34,6 +34,7 @@ export const barLook = {
 
 export function createTerminalPresenter(context: Pick<CliContext, 'stdout' | 'nowMs'>): Presenter {
   const progress = createRunProgress(context.nowMs);
+  const describe = createEventDescriber();
   const bars = new Map<string, SingleBar>();
   let multiBar: MultiBar | null = null;
 
@@ -71,7 +72,7 @@ export function createTerminalPresenter(context: Pick<CliContext, 'stdout' | 'no
 
   return {
     show(event) {
-      const line = describeEvent(event);
+      const line = describe(event);
       if (line !== null) writeLine(line);
       const state = progress.observe(event);
       if (state !== null) draw(settingTitle(state.setting), state, describeRate(state));

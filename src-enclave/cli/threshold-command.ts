@@ -17,19 +17,19 @@ import { alignColumns } from './closing-table.ts';
 function findOf(given: unknown): number {
   const { data } = targetSensitivitySchema.safeParse(Number(given));
   if (data !== undefined) return data;
-  throw new Failure('option-invalid', `--find is a whole number from ${minTargetSensitivity} to 100, such as 95.`);
+  throw new Failure('option-invalid', `--find must be a whole number from ${minTargetSensitivity} to 100, such as 95.`);
 }
 
 function describeNow({ decision: { finding }, test }: Moved): readonly string[] {
   const { threshold, movedToFind, points, cases } = finding;
-  const why = movedToFind === undefined ? 'as training chose it' : `to find ${movedToFind} of 100 cases`;
+  const why = movedToFind === undefined ? 'chosen during training' : `set for a sensitivity of ${movedToFind}%`;
   const point = movedToFind === undefined ? undefined : pointAtSensitivity(points, cases, movedToFind);
   return [
-    `The finding is given at a probability of ${formatPercent(threshold)} or more, ${why}.`,
+    `The model predicts the positive label at a probability of ${formatPercent(threshold)} or more (${why}).`,
     ...(point === undefined
       ? []
-      : [`On the held-out rows, which it is chosen on: ${sayCases({ ...point, cases }, 'en')}.`]),
-    ...(test?.finding === undefined ? [] : [`On the test rows: ${sayCases(test.finding, 'en')}.`]),
+      : [`On the held-out rows used to choose the threshold: ${sayCases({ ...point, cases }, 'en')}.`]),
+    ...(test?.finding === undefined ? [] : [`On the test set: ${sayCases(test.finding, 'en')}.`]),
   ];
 }
 
@@ -39,16 +39,17 @@ function describeChoices({ rows, finding: { points, cases } }: Moved['decision']
     if (point === undefined) return [];
     return [[`--find ${find}`, formatPercent(point.threshold), `${point.found} of ${cases}`, `${point.falseAlarms}`]];
   });
-  const table = alignColumns([['', 'threshold', 'cases found', 'false alarms'], ...choices]);
-  return ['', `On its ${rows} held-out rows:`, ...table.map((line) => `  ${line}`)];
+  const table = alignColumns([['', 'threshold', 'true positives', 'false positives'], ...choices]);
+  return ['', `Available thresholds, measured on ${rows} held-out rows:`, ...table.map((line) => `  ${line}`)];
 }
 
 /** @throws Failure option-invalid, adapter-invalid, or any failure from saving. */
 export async function runThreshold({ given, print }: Invocation): Promise<void> {
   const { adapter: path, find, reset } = given;
   if (typeof path !== 'string')
-    throw new Failure('option-invalid', 'Name the folder of a run or of an adapter with --adapter.');
-  if (find !== undefined && reset === true) throw new Failure('option-invalid', 'Give --find or --reset, not both.');
+    throw new Failure('option-invalid', '--adapter is required. Pass a run folder or an adapter folder.');
+  if (find !== undefined && reset === true)
+    throw new Failure('option-invalid', '--find cannot be combined with --reset.');
   const adapter = adapterFolder(path);
   const isMoved = find !== undefined || reset === true;
   const now = isMoved

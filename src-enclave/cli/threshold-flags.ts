@@ -4,10 +4,10 @@ import { output, type FlagGroup } from './flags.ts';
 
 export const thresholdFlags: readonly FlagGroup[] = [
   [
-    'The threshold:',
-    ['--adapter <folder>', 'folder of a run or of an adapter'],
-    ['--find <n>', 'move it to find n of 100 cases, 50 to 100'],
-    ['--reset', 'back to the one that training chose'],
+    'Threshold:',
+    ['--adapter <folder>', 'run folder or adapter folder'],
+    ['--find <n>', 'set the threshold for a sensitivity of n% (50 to 100)'],
+    ['--reset', 'restore the threshold chosen during training'],
   ],
   output,
 ];
@@ -15,7 +15,7 @@ export const thresholdFlags: readonly FlagGroup[] = [
 export const thresholdExamples = `
 Examples:
   $ cloister threshold --adapter runs/delirium
-      where it is, and what others give on the held-out rows
+      show the current threshold, and how other thresholds perform on held-out rows
   $ cloister threshold --adapter runs/delirium --find 95
-      miss fewer cases, for more false alarms; saved with the model
+      aim for 95% sensitivity, at the cost of more false positives; saved with the model
 `;

@@ -33,12 +33,12 @@ const titles = {
   downloading: 'Downloading',
   checking: 'Checking',
   copying: 'Copying',
-  inspecting: 'Looking at',
+  inspecting: 'Inspecting',
   reading: 'Reading',
-  encoding: 'Preparing the texts of',
-  comparing: 'Comparing the rows of',
+  encoding: 'Tokenising',
+  comparing: 'Comparing rows in',
   writing: 'Writing',
-  answering: 'Answering',
+  answering: 'Predicting',
 } as const;
 
 export function createTransferPresenter(

@@ -8,7 +8,7 @@ export async function confirmByHash(hash: string, before: string, { isJson }: In
   if (isJson || !process.stdin.isTTY) return null;
   const ask = createInterface({ input: process.stdin, output: process.stdout });
   try {
-    const answer = await ask.question(`${before} Type the first 8 digits of the hash to agree: `);
+    const answer = await ask.question(`${before} To approve, type the first 8 characters of the hash: `);
     return answer.trim().toLowerCase() === hash.slice(0, 8);
   } finally {
     ask.close();

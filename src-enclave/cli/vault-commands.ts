@@ -22,28 +22,25 @@ export async function runBackupCommand(action: 'backup' | 'restore', folder: str
   const path = optionalText(given, 'backupPassphraseFile');
   const passphrase = path === null ? await askPassphrase(prompter, 'backup') : await readPassphrase(path);
   if (passphrase === null)
-    throw new Failure(
-      'option-invalid',
-      'A backup has a passphrase of its own. Give it with --backup-passphrase-file FILE.',
-    );
+    throw new Failure('option-invalid', 'A backup has its own passphrase. Pass it with --backup-passphrase-file FILE.');
   const { dataRoot, nowMs } = context;
   if (action === 'restore') {
     await restoreBackup(dataRoot, resolve(folder), passphrase, nowMs);
     print({ folder }, [
-      'The stored data is restored. It opens with the passphrase of the backup.',
-      'What another computer spent of a privacy budget after the backup was made is not known here: compare cloister dataset privacy NAME with your records.',
+      'Restored the stored data. Unlock it with the backup’s passphrase.',
+      'Privacy budget spent on another computer after the backup was made is not included. Compare cloister dataset privacy NAME with your records.',
     ]);
     return;
   }
   const keystore = systemKeystore();
   const { state, protection } = await vaultStatus(dataRoot, keystore);
   if (state === 'absent')
-    throw new Failure('dataset-missing', 'Nothing is stored yet, so there is nothing to back up.');
+    throw new Failure('dataset-missing', 'No data is stored yet, so there is nothing to back up.');
   const unlock = await unlockOf(protection, keystore, asked, prompter);
   await makeBackup(dataRoot, { unlock, to: resolve(folder), passphrase: passphrase.passphrase }, nowMs);
   print(
     { folder },
-    `The stored data is copied to ${folder}. Only its passphrase opens it. Privacy accounts are in it; pad books and the rest of the audit log are not.`,
+    `Backed up the stored data to ${folder}. Only the backup’s passphrase can unlock it. It includes privacy budgets and their spending, but not pad books or the rest of the audit log.`,
   );
 }
 
@@ -51,10 +48,10 @@ export async function showVaultStatus({ context, print }: Invocation): Promise<v
   const status = await vaultStatus(context.dataRoot, systemKeystore());
   const sentence =
     status.state === 'absent'
-      ? 'Nothing is stored yet.'
+      ? 'No data is stored yet.'
       : status.protection === 'keystore'
-        ? 'The stored data is encrypted; its key is in the keystore of this computer.'
-        : 'The stored data is encrypted behind a passphrase.';
+        ? 'The stored data is encrypted with a key held in the system keystore.'
+        : 'The stored data is encrypted and protected by a passphrase.';
   const keystore = status.isKeystoreAvailable ? 'This computer has a keystore.' : 'This computer has no keystore.';
   print(status, `${sentence} ${keystore}`);
 }
@@ -62,11 +59,12 @@ export async function showVaultStatus({ context, print }: Invocation): Promise<v
 /** @throws Failure vault-locked, passphrase-wrong, option-invalid. */
 export async function changePassphrase(asked: Invocation): Promise<void> {
   const prompter = terminalPrompter(asked);
-  if (prompter === null) throw new Failure('option-invalid', 'A new passphrase is asked for on a terminal.');
+  if (prompter === null)
+    throw new Failure('option-invalid', 'Changing the passphrase requires an interactive terminal.');
   const vault = await openStored(asked, { prompter });
   try {
     await vault.protect({
-      passphrase: await newPassphrase(prompter, 'Nothing was changed.'),
+      passphrase: await newPassphrase(prompter, 'The passphrase was not changed.'),
       keystore: noKeystore,
     });
   } finally {

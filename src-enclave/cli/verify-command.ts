@@ -11,6 +11,7 @@ import { isLogEntry, verifyEndorsementFiles } from '../attestation/rekor/endorse
 import { asFailure, Failure } from '../base/failure.ts';
 import type { Invocation, GivenFlags } from './asked.ts';
 import { type ExitCode, exitCodes } from './exit-codes.ts';
+import { localTime } from './local-time.ts';
 
 const flagsSchema = z.object({
   collateral: z.array(z.string()).default([]),
@@ -20,7 +21,7 @@ const flagsSchema = z.object({
     .optional(),
   nonce: z.string().max(512, '--nonce must be at most 512 characters').optional(),
   audience: z.string().max(2048, '--audience must be at most 2048 characters').optional(),
-  at: z.iso.datetime({ offset: true, error: '--at must be a time as 2026-11-27T12:00:00Z' }).optional(),
+  at: z.iso.datetime({ offset: true, error: '--at must be an ISO 8601 time, such as 2026-11-27T12:00:00Z' }).optional(),
   policy: z.string().optional(),
   policyKeys: z.string().optional(),
 });
@@ -36,9 +37,12 @@ async function read(path: string): Promise<Uint8Array> {
     const failure = asFailure(error, `reading ${path}`, 'try again');
     throw failure instanceof Failure
       ? failure
-      : new Failure('option-invalid', `${path} cannot be read. Give the path of a file.`, { cause: error });
+      : new Failure('option-invalid', `Cannot read ${path}. Check that the path is a file.`, { cause: error });
   }
-  throw new Failure('option-invalid', `${path} is far too large to be evidence or to go with it.`);
+  throw new Failure(
+    'option-invalid',
+    `${path} is larger than 8 MB, which is too large for evidence, collateral or a policy.`,
+  );
 }
 
 function parseFlags(given: GivenFlags): Flags {
@@ -50,7 +54,7 @@ function parseFlags(given: GivenFlags): Flags {
 async function policyOf({ policy, policyKeys }: Flags, atMs: number): Promise<AcceptedPolicy | null> {
   if (policy === undefined) {
     if (policyKeys === undefined) return null;
-    throw new Failure('option-invalid', '--policy-keys needs --policy: it says who must have signed it.');
+    throw new Failure('option-invalid', '--policy-keys requires --policy.');
   }
   try {
     const trust = policyKeys === undefined ? null : readPolicyTrust(await read(policyKeys));
@@ -71,7 +75,7 @@ export async function verifyEvidence(path: string, { given, print }: Invocation)
   if (kind === null)
     throw new Failure(
       'option-invalid',
-      `${path} is no evidence that Cloister knows: an Intel quote, an AMD report, an AWS Nitro document, an Azure or TPM container, a Google token, or an entry of the Rekor log.`,
+      `${path} is not in a supported evidence format. Expected an Intel quote, an AMD report, an AWS Nitro document, an Azure or TPM container, a Google token or a Rekor log entry.`,
     );
   const collateral = await Promise.all(flags.collateral.map(read));
   const { reportData, nonce, audience } = flags;
@@ -99,7 +103,7 @@ export async function verifyEvidence(path: string, { given, print }: Invocation)
     const isPolicy = error instanceof PolicyError;
     const { code, message, checks } = error;
     print({ verdict: isPolicy ? 'policy-refused' : 'evidence-bad', code, message, evidence: { ...about, checks } }, [
-      `Refused: ${message} (${code})`,
+      `Rejected: ${message} (${code})`,
       ...describeChecks(checks),
     ]);
     return isPolicy ? exitCodes.policyRefuses : exitCodes.evidenceBad;
@@ -107,19 +111,19 @@ export async function verifyEvidence(path: string, { given, print }: Invocation)
 }
 
 const checkNames: Readonly<Record<CheckId, string>> = {
-  root: "Maker's root key",
+  root: "Manufacturer's root key",
   certificate: 'Certificates, revocation',
   report: 'Report',
   settings: 'Settings',
   firmware: 'Firmware',
   software: 'Software',
-  connection: 'This connection',
-  machine: 'This machine',
+  connection: 'Connection binding',
+  machine: 'Machine identity',
 };
 const verdictWords: Readonly<Record<Check['verdict'], string>> = {
-  proved: 'proved',
+  proved: 'verified',
   failed: 'FAILED',
-  'not-checked': 'not checked: nothing to compare with was given',
+  'not-checked': 'not checked (no expected value was given)',
 };
 
 function describeChecks(checks: readonly Check[]): readonly string[] {
@@ -139,6 +143,6 @@ function describeProved(
     ...describeChecks(checks),
     'Facts:',
     ...Object.entries(facts).map(([name, fact]) => `  ${name.padEnd(26)}${describeFact(fact)}`),
-    ...(validUntil === null ? [] : [`Valid until ${validUntil}.`]),
+    ...(validUntil === null ? [] : [`Valid until ${localTime(validUntil)}.`]),
   ];
 }

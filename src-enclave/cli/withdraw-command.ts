@@ -30,7 +30,7 @@ export async function runWithdrawal(asked: Invocation): Promise<ExitCode> {
   const isSure = given['yes'] === true;
   const prompter = isSure ? null : terminalPrompter(asked);
   if (!isSure && prompter === null)
-    throw new Failure('option-invalid', 'A withdrawal cannot be taken back. Give --yes to do it.');
+    throw new Failure('option-invalid', 'A withdrawal cannot be undone. Pass --yes to confirm.');
   // Only the network is closed off, because the run folders that must be cleared can be anywhere.
   await context.confine?.({ named: null, own: ['/'] });
   return await withHospital(asked, {}, async (data) => {
@@ -38,12 +38,12 @@ export async function runWithdrawal(asked: Invocation): Promise<ExitCode> {
     const isStrict = given['requireMatch'] === true;
     const before = isStrict || prompter !== null ? await effectOf(request, data) : null;
     if (before !== null && isStrict && before.unmatched.length > 0) {
-      const refusal = 'Nothing was withdrawn: --require-match wants somebody for every key.';
+      const refusal = 'Nothing was withdrawn, because --require-match requires every ID to match a patient.';
       print({ ...keysIn(before), certificate: null, out: null }, [...describeKeys(before), refusal]);
       return exitCodes.badInput;
     }
     if (before !== null) say(describeKeys(before));
-    if (prompter !== null && !(await prompter.confirm('A withdrawal cannot be taken back. Go on?', false)))
+    if (prompter !== null && !(await prompter.confirm('A withdrawal cannot be undone. Continue?', false)))
       throw new Failure('cancelled', 'Nothing was withdrawn.');
     const hospital = optionalText(given, 'name') ?? data.records.list('consent').at(-1)?.hospital ?? 'this hospital';
     const { signed: first, ...found } = await data.log.use(
@@ -96,7 +96,7 @@ async function requestsOf(given: GivenFlags): Promise<Requests> {
   if (!isHospital && dataset !== null) return [{ scope: 'dataset', dataset }];
   throw new Failure(
     'option-invalid',
-    'Give --keys FILE, --dataset NAME or --hospital; with --keys, --dataset may stand too.',
+    'Pass one of --keys FILE, --dataset NAME or --hospital. Only --keys and --dataset can be combined.',
   );
 }
 

@@ -11,20 +11,21 @@ const quoted = (key: string): string => `"${key.length > 80 ? `${key.slice(0, 80
 
 function listed(lines: readonly string[]): readonly string[] {
   const more = lines.length - maxListed;
-  return [...lines.slice(0, maxListed), ...(more > 0 ? [`and ${formatCount(more)} more; --json has all.`] : [])].map(
-    (line) => `  ${line}`,
-  );
+  return [
+    ...lines.slice(0, maxListed),
+    ...(more > 0 ? [`and ${formatCount(more)} more (use --json for the full list).`] : []),
+  ].map((line) => `  ${line}`);
 }
 
 const notSearched = (datasets: readonly string[]): readonly string[] =>
   datasets.map(
     (name) =>
-      `Not searched: ${name} was imported without a column of people. If they are in it, withdraw the dataset and import it without them.`,
+      `${name} was not searched, because it was imported without a patient ID column. If it contains these patients, withdraw the dataset and import it again without them.`,
   );
 
 export function describeKeys({ unmatched, foundAs, withoutKeys }: KeysFound): readonly string[] {
   return [
-    ...(unmatched.length === 0 ? [] : [`${plural(unmatched.length, 'key matches', 'keys match')} nobody:`]),
+    ...(unmatched.length === 0 ? [] : [`${plural(unmatched.length, 'ID matches', 'IDs match')} no patient:`]),
     ...listed(
       unmatched.map(
         ({ key, place, near }) =>
@@ -32,7 +33,9 @@ export function describeKeys({ unmatched, foundAs, withoutKeys }: KeysFound): re
       ),
     ),
     ...notSearched(withoutKeys),
-    ...(foundAs.length === 0 ? [] : [`${plural(foundAs.length, 'key is', 'keys are')} stored in another writing:`]),
+    ...(foundAs.length === 0
+      ? []
+      : [`${plural(foundAs.length, 'ID was', 'IDs were')} found with a different spelling:`]),
     ...listed(foundAs.map(({ key, as }) => `${quoted(key)} as ${quoted(as)}`)),
   ];
 }
@@ -40,11 +43,11 @@ export function describeKeys({ unmatched, foundAs, withoutKeys }: KeysFound): re
 /** Lists the keys that matched nobody and the datasets that could not be searched, as recorded in a certificate. */
 export function describeMisses({ unmatched, notSearched: datasets = [] }: Certificate): readonly string[] {
   return [
-    ...(unmatched === undefined ? [] : [`${plural(unmatched.keys, 'key', 'keys')} of the list matched nobody:`]),
+    ...(unmatched === undefined ? [] : [`${plural(unmatched.keys, 'ID', 'IDs')} in the list matched no patient:`]),
     ...listed(
       (unmatched?.first ?? []).map(
         ({ place, nearKeys }) =>
-          `line ${place}${nearKeys === 0 ? '' : `, with ${plural(nearKeys, 'near key', 'near keys')}`}`,
+          `line ${place}${nearKeys === 0 ? '' : ` (${plural(nearKeys, 'similar ID', 'similar IDs')} found)`}`,
       ),
     ),
     ...notSearched(datasets),
@@ -55,15 +58,18 @@ export function describeMisses({ unmatched, notSearched: datasets = [] }: Certif
 export function describeUnconfirmed(certificate: Certificate): readonly string[] {
   const { atWork, atServer } = unconfirmedOf(certificate);
   const lines = [
-    ...atWork.map((run) => `Not confirmed yet: that ${run} has stopped.`),
+    ...atWork.map((run) => `It is not yet confirmed that ${run} has stopped.`),
     ...atServer.map(
       (run) =>
-        `Not confirmed yet: that the server of ${run} has deleted its hidden states. It can learn from them until it is told: have cloister join, or the app, running for that study.`,
+        `The server of ${run} has not yet confirmed that it deleted the hidden states, and can train on them until it is notified. Keep cloister join or the app running for that study.`,
     ),
   ];
   return lines.length === 0
     ? []
-    : [...lines, `Once it is, cloister consent certificate ${certificate.id} writes a certificate that says so.`];
+    : [
+        ...lines,
+        `After confirmation, export an updated certificate with: cloister consent certificate ${certificate.id}`,
+      ];
 }
 
 export function describeWithdrawal(certificate: Certificate, out: string | null): readonly string[] {
@@ -74,26 +80,32 @@ export function describeWithdrawal(certificate: Certificate, out: string | null)
   );
   return [
     describeLeftOut(certificate),
-    ...(fromNowOn.runsStopped.length > 0 ? [`Stopped: ${fromNowOn.runsStopped.join(', ')}.`] : []),
+    ...(fromNowOn.runsStopped.length > 0 ? [`Stopped runs: ${fromNowOn.runsStopped.join(', ')}.`] : []),
     ...(fromNowOn.hiddenStates ?? []).flatMap(({ run, isDeleted }) =>
-      isDeleted ? [`The hidden states of ${run} are deleted, here and on its server.`] : [],
+      isDeleted ? [`The hidden states of ${run} were deleted from this computer and from the server.`] : [],
     ),
     ...describeUnconfirmed(certificate),
     ...(unmatched === undefined
       ? []
       : [
-          `In no dataset of this computer: ${plural(unmatched.keys, 'key', 'keys')}, kept on the list for datasets to come.`,
+          `${plural(unmatched.keys, 'ID was', 'IDs were')} not found in any dataset on this computer, and will be excluded from future imports.`,
         ]),
-    ...(runs.length > 0 ? [`Not undone: ${runs.join('; ')}. What those models have learned stays learned.`] : []),
-    ...(runs.length === 0 && certificate.people !== 0 ? ['No run had used them.'] : []),
-    `Certificate ${id}${out === null ? `: cloister consent certificate ${id} --out FILE writes it` : ` is in ${out}`}.`,
+    ...(runs.length > 0
+      ? [
+          `Already trained on the withdrawn data: ${runs.join('; ')}. The withdrawal does not remove what these models have learned.`,
+        ]
+      : []),
+    ...(runs.length === 0 && certificate.people !== 0 ? ['No run had used the withdrawn data.'] : []),
+    `Certificate ${id}${out === null ? ` was issued. Export it with cloister consent certificate ${id} --out FILE` : ` was saved to ${out}`}.`,
   ];
 }
 
 function describeLeftOut({ people, rows, unmatched, notSearched: datasets, fromNowOn }: Certificate): string {
   if (people === 0)
-    return unmatched === undefined ? 'Nothing changes: they were withdrawn before.' : 'Nobody was taken out.';
+    return unmatched === undefined
+      ? 'Nothing changed: these patients were already withdrawn.'
+      : 'No patient was withdrawn.';
   const isWhole = unmatched === undefined && datasets === undefined;
-  const whose = people === null ? '' : ` of ${plural(people, 'person', 'people')}`;
-  return `${isWhole ? 'Done.' : 'Only in part.'} Left out of every load from now on: ${plural(rows, 'row', 'rows')}${whose}.${fromNowOn.contentErased ? ' The stored rows are erased.' : ''}`;
+  const whose = people === null ? '' : ` from ${plural(people, 'patient', 'patients')}`;
+  return `${isWhole ? 'Done.' : 'Only partly done.'} Excluded from all future use: ${plural(rows, 'row', 'rows')}${whose}.${fromNowOn.contentErased ? ' The stored rows were erased.' : ''}`;
 }

@@ -22,7 +22,7 @@ export async function benchWriting({ given, context, print }: Invocation): Promi
   if (!parsed.success)
     throw new Failure(
       'option-invalid',
-      '--model must name a model that writes, and --runs and --threads be whole numbers from 1 on. See cloister bench writing --help.',
+      '--model must be a generative model, and --runs and --threads must be positive whole numbers. See cloister bench writing --help.',
     );
   const { model, threads = Math.min(context.cores, 2), ...options } = parsed.data;
   const { storeRoot } = context;
@@ -50,12 +50,12 @@ function describe(report: GenerationBenchReport): readonly string[] {
     `${model.name} (${model.weights}), ${machine.processor}, ${plural(machine.threads, 'thread', 'threads')}`,
     '',
     ...alignColumns([
-      ['One token', 'computed in', 'ms', 'tokens/s', 'ratio'],
-      row('one answer', arithmetic, seconds, ratio),
+      ['Per token', 'mode', 'ms', 'tokens/s', 'ratio'],
+      row('single response', arithmetic, seconds, ratio),
       ...(peerSeconds === null ? [] : [row('', 'llama.cpp', peerSeconds)]),
-      row(`${together.answers} answers together`, arithmetic, together.seconds),
+      row(`batch of ${together.answers} responses`, arithmetic, together.seconds),
     ]),
     '',
-    `Medians of ${plural(runs, 'answer', 'answers')} of ${tokens} tokens each, taken in turn. ratio: our time to llama.cpp's.`,
+    `Median of ${plural(runs, 'interleaved response', 'interleaved responses')} of ${tokens} tokens each. ratio: Cloister's time divided by llama.cpp's.`,
   ];
 }
