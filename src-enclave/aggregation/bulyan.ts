@@ -13,7 +13,7 @@ import { medianOfSorted } from './median.ts';
 export function bulyan(contributions: readonly Contribution[], hostile: number): NamedTensors {
   const ordered = inOrderOfIds(contributions);
   if (ordered.length < 4 * hostile + 3)
-    throw new RangeError(`Bulyan needs ${4 * hostile + 3} contributions to bear ${hostile} hostile ones`);
+    throw new RangeError(`Bulyan needs at least ${4 * hostile + 3} contributions to tolerate ${hostile} malicious participants`);
   const distances = squaredDistances(ordered);
   const chosen: number[] = [];
   let rest = [...ordered.keys()];

@@ -31,12 +31,12 @@ export class AggregationError extends Error {
  */
 export function inOrderOfIds(contributions: readonly Contribution[]): readonly Contribution[] {
   const ordered = [...contributions].sort((left, right) => (left.participant < right.participant ? -1 : 1));
-  if (ordered.length === 0) throw new RangeError('there is no contribution to average');
+  if (ordered.length === 0) throw new RangeError('there are no contributions to aggregate');
   for (const [index, { participant, examples }] of ordered.entries()) {
     if (participant === ordered[index - 1]?.participant)
-      throw new AggregationError(participant, `two contributions of ${participant}`);
+      throw new AggregationError(participant, `${participant} sent two contributions`);
     if (!Number.isSafeInteger(examples) || examples < 1)
-      throw new AggregationError(participant, `${participant} says it has ${examples} examples`);
+      throw new AggregationError(participant, `${participant} reported an invalid number of examples: ${examples}`);
   }
   return ordered;
 }
@@ -49,12 +49,12 @@ export function expectTensorsAs(
   const refuse = (message: string): AggregationError => new AggregationError(participant, message);
   for (const [name, { shape, values }] of tensors)
     if (elementCount(shape) !== values.length)
-      throw refuse(`${name} of ${participant} has ${values.length} values, not ${shape.join(' x ')}`);
-  if (tensors.size !== first.size) throw refuse(`the tensor names of ${participant} differ from those of the others`);
+      throw refuse(`tensor ${name} from ${participant} has ${values.length} values, but its shape is ${shape.join(' x ')}`);
+  if (tensors.size !== first.size) throw refuse(`the tensor names from ${participant} differ from those of the other participants`);
   for (const [name, { shape }] of first) {
     const own = tensors.get(name);
-    if (own === undefined) throw refuse(`the tensor names of ${participant} differ from those of the others`);
+    if (own === undefined) throw refuse(`the tensor names from ${participant} differ from those of the other participants`);
     if (own.shape.length !== shape.length || own.shape.some((size, axis) => size !== shape[axis]))
-      throw refuse(`the sizes of ${name} of ${participant} differ from those of the others`);
+      throw refuse(`tensor ${name} from ${participant} has a different shape than in the other contributions`);
   }
 }

@@ -15,7 +15,7 @@ export class Bytes {
   }
 
   take(length: number): Uint8Array {
-    if (!(length >= 0 && length <= this.left)) throw new RangeError('the bytes end too early');
+    if (!(length >= 0 && length <= this.left)) throw new RangeError('unexpected end of data');
     const part = this.#bytes.subarray(this.#at, this.#at + length);
     this.#at += length;
     return part;
@@ -49,7 +49,7 @@ export const toHex = (bytes: Uint8Array): string => Buffer.from(bytes).toString(
 
 /** Decodes hexadecimal text. Throws unless it consists of an even number of hexadecimal digits. */
 export function fromHex(text: string): Uint8Array {
-  if (!/^([0-9a-f]{2})*$/i.test(text)) throw new TypeError('not hexadecimal');
+  if (!/^([0-9a-f]{2})*$/i.test(text)) throw new TypeError('the text is not valid hexadecimal');
   return new Uint8Array(Buffer.from(text, 'hex'));
 }
 

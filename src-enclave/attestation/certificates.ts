@@ -49,7 +49,7 @@ export function sameBytes(a: Uint8Array, b: Uint8Array): boolean {
 
 /** Parses a DER certificate. Throws an ordinary error if it is malformed; callers choose the error code. */
 export function readCertificate(der: Uint8Array): Certificate {
-  if (der.length > maxCertificateBytes) throw new TypeError('a certificate is far smaller');
+  if (der.length > maxCertificateBytes) throw new TypeError('the certificate is too large');
   const [tbs, algorithm, signature] = derChildren(readDer(der, derTag.sequence));
   const fields = derChildren(expectTag(tbs, derTag.sequence));
   // Skip the optional version field (tag [0]). Every certificate with extensions is version 3.
@@ -57,7 +57,7 @@ export function readCertificate(der: Uint8Array): Certificate {
   const [serial, innerAlgorithm, issuer, validity, subject, spki, ...optional] = rest;
   const [notBefore, notAfter] = derChildren(expectTag(validity, derTag.sequence));
   if (!sameBytes(expectTag(algorithm, derTag.sequence).bytes, expectTag(innerAlgorithm, derTag.sequence).bytes))
-    throw new TypeError('the certificate names two algorithms');
+    throw new TypeError('the certificate names two different signature algorithms');
   const extensions = extensionsOf(optional.find(({ tag }) => tag === 0xa3));
   const constraints = extensions.get(basicConstraints);
   const [isCa, pathLength] = constraints === undefined ? [] : derChildren(readDer(constraints, derTag.sequence));
@@ -88,7 +88,7 @@ function extensionsOf(field: Der | undefined): ReadonlyMap<string, Uint8Array> {
   for (const extension of derChildren(readDer(field.value, derTag.sequence))) {
     const parts = derChildren(expectTag(extension, derTag.sequence));
     const id = oidOf(parts[0]);
-    if (extensions.has(id)) throw new TypeError('an extension comes twice');
+    if (extensions.has(id)) throw new TypeError('the certificate has a duplicate extension');
     extensions.set(id, expectTag(parts.at(-1), derTag.octetString).value);
   }
   return extensions;
@@ -101,7 +101,7 @@ export function pemBlocks(text: string, label = 'CERTIFICATE'): readonly Uint8Ar
     const encoded = body.replaceAll(/[ \t\r\n]/g, '');
     const der = Buffer.from(encoded, 'base64');
     // Accept only the canonical encoding, because Node's decoder silently skips invalid characters.
-    if (der.toString('base64') !== encoded) throw new TypeError('a block is not base64');
+    if (der.toString('base64') !== encoded) throw new TypeError('a PEM block is not valid base64');
     return new Uint8Array(der);
   });
 }
@@ -112,9 +112,9 @@ export function pemBlocks(text: string, label = 'CERTIFICATE'): readonly Uint8Ar
  */
 export function readCertificates(input: Uint8Array): readonly Certificate[] {
   return parsing(() => {
-    if (input.length > maxCertificateBytes * maxChainLength) throw new TypeError('too many certificates');
+    if (input.length > maxCertificateBytes * maxChainLength) throw new TypeError('the certificate chain is too large');
     const blocks = input[0] === derTag.sequence ? [input] : pemBlocks(Buffer.from(input).toString('latin1'));
-    if (blocks.length > maxChainLength) throw new TypeError('too many certificates');
+    if (blocks.length > maxChainLength) throw new TypeError('the chain has too many certificates');
     return blocks.map(readCertificate);
   }, 'certificate-chain-invalid');
 }
@@ -159,14 +159,14 @@ function isIssuedBy(child: Certificate, parent: Certificate, casBelow: number): 
 
 /** Parses a revocation list in DER or PEM. Throws an ordinary error if it is malformed. */
 function readRevocationList(bytes: Uint8Array): RevocationList {
-  if (bytes.length > maxCrlBytes) throw new TypeError('the list is too large');
+  if (bytes.length > maxCrlBytes) throw new TypeError('the revocation list is too large');
   const der = bytes[0] === derTag.sequence ? bytes : pemBlocks(Buffer.from(bytes).toString('latin1'), 'X509 CRL')[0];
   const [tbs, algorithm, signature] = derChildren(readDer(der ?? new Uint8Array(), derTag.sequence));
   const fields = derChildren(expectTag(tbs, derTag.sequence));
   const [innerAlgorithm, issuer, thisUpdate, nextUpdate, revoked] =
     fields[0]?.tag === derTag.integer ? fields.slice(1) : fields;
   if (!sameBytes(expectTag(algorithm, derTag.sequence).bytes, expectTag(innerAlgorithm, derTag.sequence).bytes))
-    throw new TypeError('the list names two algorithms');
+    throw new TypeError('the revocation list names two different signature algorithms');
   const entries = revoked?.tag === derTag.sequence ? derChildren(revoked) : [];
   return {
     tbs: expectTag(tbs, derTag.sequence).bytes,

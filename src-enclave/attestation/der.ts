@@ -27,28 +27,28 @@ class DerError extends Error {
 function readAt(bytes: Uint8Array, offset: number): { readonly der: Der; readonly end: number } {
   const tag = bytes[offset];
   const first = bytes[offset + 1];
-  if (tag === undefined || first === undefined) throw new DerError('the element is cut short');
-  if ((tag & 0x1f) === 0x1f) throw new DerError('tags of several bytes are not read');
+  if (tag === undefined || first === undefined) throw new DerError('the DER element is truncated');
+  if ((tag & 0x1f) === 0x1f) throw new DerError('multi-byte DER tags are not supported');
   let start = offset + 2;
   let length = first;
   if (first >= 0x80) {
     const count = first & 0x7f;
-    if (count === 0 || count > 4) throw new DerError('the length is indefinite or too large');
+    if (count === 0 || count > 4) throw new DerError('the DER length is indefinite or too large');
     length = 0;
     for (let index = 0; index < count; index++) length = length * 256 + (bytes[start + index] ?? Number.NaN);
     if (!(length >= 0x80) || (count > 1 && length < 256 ** (count - 1)))
-      throw new DerError('the length is not minimal');
+      throw new DerError('the DER length is not minimally encoded');
     start += count;
   }
   const end = start + length;
-  if (!(end <= bytes.length)) throw new DerError('the element is longer than its bytes');
+  if (!(end <= bytes.length)) throw new DerError('the DER element extends past the end of the data');
   return { der: { tag, value: bytes.subarray(start, end), bytes: bytes.subarray(offset, end) }, end };
 }
 
 /** Reads exactly one element. Throws if any bytes follow it. */
 export function readDer(bytes: Uint8Array, tag?: number): Der {
   const { der, end } = readAt(bytes, 0);
-  if (end !== bytes.length) throw new DerError('something follows the element');
+  if (end !== bytes.length) throw new DerError('unexpected data after the DER element');
   return tag === undefined ? der : expectTag(der, tag);
 }
 
@@ -63,7 +63,7 @@ export function derChildren({ value }: Pick<Der, 'value'>): readonly Der[] {
 }
 
 export function expectTag(der: Der | undefined, tag: number): Der {
-  if (der?.tag !== tag) throw new DerError(`tag ${tag} was expected`);
+  if (der?.tag !== tag) throw new DerError(`expected DER tag ${tag}`);
   return der;
 }
 
@@ -80,7 +80,7 @@ export function oidOf(der: Der | undefined): string {
     else parts.push(part);
     part = 0;
   }
-  if (value.length === 0 || (value.at(-1) ?? 0) >= 0x80) throw new DerError('the object identifier is cut short');
+  if (value.length === 0 || (value.at(-1) ?? 0) >= 0x80) throw new DerError('the object identifier is truncated');
   return parts.join('.');
 }
 
@@ -88,14 +88,14 @@ export function oidOf(der: Der | undefined): string {
 export function integerOf(der: Der | undefined): number {
   const { value } = expectTag(der, derTag.integer);
   if (value.length === 0 || value.length > 6 || (value[0] ?? 0) >= 0x80)
-    throw new DerError('the number is out of range');
+    throw new DerError('the DER integer is out of range');
   return value.reduce((number, byte) => number * 256 + byte, 0);
 }
 
 /** Returns the content of a bit string. Throws if it has unused bits. */
 export function bitsOf(der: Der | undefined): Uint8Array {
   const { value } = expectTag(der, derTag.bitString);
-  if (value[0] !== 0) throw new DerError('the bit string is not whole bytes');
+  if (value[0] !== 0) throw new DerError('the DER bit string has unused bits');
   return value.subarray(1);
 }
 
@@ -107,11 +107,11 @@ export function timeOf(der: Der | undefined): number {
   const text = Buffer.from(der?.value ?? []).toString('latin1');
   const isShort = der?.tag === derTag.utcTime && /^\d{12}Z$/.test(text);
   if (!isShort && !(der?.tag === derTag.generalizedTime && /^\d{14}Z$/.test(text)))
-    throw new DerError('the time is not in the form of a certificate');
+    throw new DerError('the time is not a valid UTCTime or GeneralizedTime');
   const full = isShort ? `${Number(text.slice(0, 2)) < 50 ? '20' : '19'}${text}` : text;
   const [, year, month, day, hour, minute, second] = /^(\d{4})(\d\d)(\d\d)(\d\d)(\d\d)(\d\d)Z$/.exec(full) ?? [];
   const iso = `${year}-${month}-${day}T${hour}:${minute}:${second}.000Z`;
   const time = Date.parse(iso);
-  if (Number.isNaN(time) || new Date(time).toISOString() !== iso) throw new DerError('there is no such time');
+  if (Number.isNaN(time) || new Date(time).toISOString() !== iso) throw new DerError('the date or time is invalid');
   return time;
 }

@@ -39,7 +39,7 @@ type RootVendor = keyof typeof files;
 const read = ({ name }: PinnedFile): Uint8Array => new Uint8Array(readFileSync(assetPath('attestation', name)));
 
 function expectKey(spki: Uint8Array, { name, key }: PinnedFile): void {
-  if (sha256Hex(spki) !== key) throw new TypeError(`${name} is not the one that Cloister came with`);
+  if (sha256Hex(spki) !== key) throw new TypeError(`${name} differs from the file that was shipped with Cloister`);
 }
 
 /**

@@ -14,7 +14,7 @@ const hex = z
   .max(256);
 const hexList = z.array(hex).max(1000);
 const registers = (index: RegExp) =>
-  z.record(z.string().regex(index), hexList).refine((lists) => Object.keys(lists).length > 0, 'must name a register');
+  z.record(z.string().regex(index), hexList).refine((lists) => Object.keys(lists).length > 0, 'must name at least one register');
 const svn = z.int().min(0).max(255);
 
 export const acceptSchema = z.strictObject({
@@ -98,11 +98,11 @@ type PolicyFileCode =
 
 const errorMessages: Readonly<Record<PolicyFileCode, string>> = {
   'policy-malformed':
-    'This is not an attestation policy, or one of another version of Cloister. Ask for the file again.',
-  'policy-not-signed': 'Too few of the trusted keys have signed this policy. It was not used. Ask for the signed file.',
-  'policy-not-yet-valid': 'This policy is not valid yet. Check the clock of this computer.',
-  'policy-expired': 'This policy has expired. Ask whoever made it for a new one.',
-  'policy-older': 'A newer version of this policy was used here before. It was not used. Ask for the newest file.',
+    'This file is not an attestation policy, or it is for a different version of Cloister. Ask for the file again.',
+  'policy-not-signed': 'The attestation policy was rejected because too few trusted keys have signed it. Ask for the signed file.',
+  'policy-not-yet-valid': 'The attestation policy is not valid yet. Check this computer’s clock.',
+  'policy-expired': 'The attestation policy has expired. Ask its author for a new policy.',
+  'policy-older': 'The attestation policy was rejected because this computer has already used a newer version. Ask for the latest file.',
 };
 
 export class PolicyFileError extends Error {
@@ -165,7 +165,7 @@ export function signedPolicy(policy: PolicyBody, signers: readonly KeyObject[]):
  */
 export function readPolicyFile(bytes: Uint8Array): z.infer<typeof fileSchema> {
   try {
-    if (bytes.length > maxFileBytes) throw new RangeError('a policy is far smaller');
+    if (bytes.length > maxFileBytes) throw new RangeError('the policy file is too large');
     return fileSchema.parse(parseJsonBytes(bytes));
   } catch (error) {
     throw new PolicyFileError('policy-malformed', { cause: error });
@@ -261,7 +261,7 @@ export function readPolicyTrust(bytes: Uint8Array): NonNullable<PolicyTrust> {
     const read = keys.map((pem) => createPublicKey(pem));
     const different = new Map(read.map((key) => [keyIdOf(key), key]));
     if (read.some((key) => key.asymmetricKeyType !== 'ed25519') || threshold > different.size)
-      throw new TypeError('the keys are of another kind, or fewer than are needed');
+      throw new TypeError('the trusted keys are not all Ed25519 keys, or there are fewer than the threshold');
     return { threshold, keys: [...different.values()] };
   } catch (error) {
     throw new PolicyFileError('policy-malformed', { cause: error });

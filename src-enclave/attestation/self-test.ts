@@ -30,5 +30,5 @@ export function verifyTestDocument(): string {
     if (error instanceof VerificationError && error.code === 'root-not-pinned') return day;
     throw error;
   }
-  throw new TypeError('a made-up document passed for a genuine one');
+  throw new TypeError('a test document was wrongly accepted as genuine attestation evidence');
 }

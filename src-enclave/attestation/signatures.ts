@@ -34,14 +34,14 @@ export function signatureAlgorithmOf(der: Der | undefined): SignatureAlgorithm {
   const oid = oidOf(id);
   if (oid === rsaPss) return pssOf(parameters);
   const algorithm = plain[oid];
-  if (algorithm === undefined) throw new TypeError('the signature algorithm is not known');
+  if (algorithm === undefined) throw new TypeError('unsupported signature algorithm');
   return algorithm;
 }
 
 function hashOf(der: Der | undefined): Hash {
   // The parameters are ignored: both NULL and absent parameters occur in practice.
   const hash = hashes[oidOf(derChildren(expectTag(der, derTag.sequence))[0])];
-  if (hash === undefined) throw new TypeError('the hash is not known');
+  if (hash === undefined) throw new TypeError('unsupported hash algorithm');
   return hash;
 }
 
@@ -54,9 +54,9 @@ function pssOf(parameters: Der | undefined): SignatureAlgorithm {
   };
   const hash = hashOf(inner(0xa0));
   const [generator, generatorHash] = derChildren(expectTag(inner(0xa1), derTag.sequence));
-  if (oidOf(generator) !== mgf1 || hashOf(generatorHash) !== hash) throw new TypeError('the mask is not known');
+  if (oidOf(generator) !== mgf1 || hashOf(generatorHash) !== hash) throw new TypeError('unsupported RSA-PSS mask generation function');
   const trailer = inner(0xa3);
-  if (trailer !== undefined && integerOf(trailer) !== 1) throw new TypeError('the trailer is not known');
+  if (trailer !== undefined && integerOf(trailer) !== 1) throw new TypeError('unsupported RSA-PSS trailer field');
   return { kind: 'rsa-pss', hash, saltLength: integerOf(inner(0xa2)) };
 }
 

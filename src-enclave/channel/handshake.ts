@@ -223,7 +223,7 @@ export class ClientHandshake<Peer> extends Handshake<Peer> {
   }
 
   start(): Uint8Array {
-    if (this.#hello !== null) throw new TypeError('a handshake is started once');
+    if (this.#hello !== null) throw new TypeError('the handshake has already started');
     const { policyId } = this.options;
     this.#hello = helloOf(type.clientHello, this.#suite, randomBytes(nonceBytes), this.#share.bytes, policyId);
     return Uint8Array.from(this.#hello);

@@ -113,16 +113,16 @@ export type CheckedInvitation = {
  */
 export function readInvitation(bytes: Uint8Array, officeKey: string | null = null): CheckedInvitation {
   const refused = (what: string, error?: unknown): Failure =>
-    new Failure('invitation-invalid', `${what} It was not opened. Ask the study office to send it again.`, {
+    new Failure('invitation-invalid', `${what} Ask the study office to send the invitation again.`, {
       cause: error,
     });
   // Recognise a safetensors file, which starts with the length of its header followed by JSON.
   if (Buffer.from(bytes.subarray(8, 100_000)).includes('{"cloister":'))
     throw new Failure(
       'invitation-invalid',
-      'This file is for whoever runs the server. Ask the study office for this hospital’s invitation: its name ends in .cloister-study.',
+      'This file is for the server’s operator. Ask the study office for this hospital’s invitation, whose name ends in .cloister-study.',
     );
-  if (bytes.length > maxFileBytes) throw refused('This file is too large for an invitation.');
+  if (bytes.length > maxFileBytes) throw refused('This file is too large to be a study invitation.');
   let json: unknown;
   try {
     json = parseJsonBytes(bytes);
@@ -133,10 +133,10 @@ export function readInvitation(bytes: Uint8Array, officeKey: string | null = nul
   if (parsed.error?.issues.every(({ code }) => code === 'unrecognized_keys'))
     throw new Failure(
       'invitation-invalid',
-      'This invitation has terms that this version of Cloister does not know. Update Cloister and open it again.',
+      'This invitation contains terms that this version of Cloister does not support. Update Cloister and open the invitation again.',
       { cause: parsed.error },
     );
-  if (!parsed.success) throw refused('This file is not a study invitation of this version of Cloister.', parsed.error);
+  if (!parsed.success) throw refused('This file is not a valid study invitation for this version of Cloister.', parsed.error);
   const { invitation, signature } = parsed.data;
   const key = Buffer.from(signature.key, 'base64');
   const isSigned = verify(
@@ -145,11 +145,11 @@ export function readInvitation(bytes: Uint8Array, officeKey: string | null = nul
     ed25519PublicKey(key),
     Buffer.from(signature.value, 'base64'),
   );
-  if (!isSigned) throw refused(`This invitation was not signed by ${invitation.terms.office}, or was changed.`);
+  if (!isSigned) throw refused(`This invitation was not signed by ${invitation.terms.office}, or was changed after signing.`);
   if (officeKey !== null && officeKey.toLowerCase() !== key.toString('hex'))
-    throw refused('This invitation was signed by an office other than the one you named.');
+    throw refused('This invitation was not signed with the study office key that you specified.');
   if (!everyoneIn(invitation.terms).includes(invitation.hospital) && invitation.terms.mayAddHospitals !== true)
-    throw refused('This invitation is for a hospital that is not part of its study.');
+    throw refused('This invitation is for a hospital that is not part of the study.');
   return { invitation, officeKey: key.toString('hex'), termsHash: termsHash(invitation.terms) };
 }
 
@@ -160,7 +160,7 @@ export function readInvitation(bytes: Uint8Array, officeKey: string | null = nul
 export function readTerms(bytes: Uint8Array): StudyTerms {
   return orFail(
     'study-invalid',
-    'This file does not describe a study of this version of Cloister. Make it with cloister study.',
+    'This file is not a valid study file for this version of Cloister. Create the file with cloister study.',
     () => termsSchema.parse(parseJsonBytes(bytes)),
   );
 }

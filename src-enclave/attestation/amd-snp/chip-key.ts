@@ -32,7 +32,7 @@ export function readChipKey({ extensions }: Certificate): ChipKey {
   // Product names look like `Milan-B0` or `Genoa`. Siena and Bergamo use Genoa's keys.
   const name = text('2') ?? '';
   const product = products.find((one) => name.startsWith(one));
-  if (product === undefined) throw new TypeError('the product is not known');
+  if (product === undefined) throw new TypeError('the certificate names an unknown AMD product');
   const shared = { bl: svn('1'), tee: svn('2'), snp: svn('3'), ucode: svn('8') };
   return {
     product,

@@ -34,13 +34,13 @@ function readSignatureNumber(field: Uint8Array): Uint8Array | null {
 
 /** Parses a report. Throws an ordinary error if the bytes are not a supported report. */
 export function readSnpReport(bytes: Uint8Array): SnpReport {
-  if (bytes.length !== snpReportBytes) throw new RangeError('a report has 1184 bytes');
+  if (bytes.length !== snpReportBytes) throw new RangeError('an SEV-SNP report must have 1184 bytes');
   const at = (start: number, length: number): Uint8Array => bytes.subarray(start, start + length);
   const u32 = (start: number): number => new Bytes(at(start, 4)).u32();
   const version = u32(0);
   const keyNumber = (u32(0x48) >> 2) & 7;
   if (version < 2 || version > 5 || u32(0x34) !== 1 || keyNumber > 1)
-    throw new TypeError('the report is none that is known');
+    throw new TypeError('the SEV-SNP report has an unsupported version, signature algorithm or signing key');
   const r = readSignatureNumber(at(signedBytes, signatureField));
   const s = readSignatureNumber(at(signedBytes + signatureField, signatureField));
   return {

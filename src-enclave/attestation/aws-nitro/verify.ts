@@ -45,7 +45,7 @@ function decodeStrictCbor(data: Uint8Array): unknown {
 }
 
 function readDocument(data: Uint8Array) {
-  if (data.length > maxDocumentBytes) throw new RangeError('a document is far smaller');
+  if (data.length > maxDocumentBytes) throw new RangeError('the attestation document is too large');
   const [protectedBytes, , payload, signature] = signSchema.parse(decodeStrictCbor(data));
   const header = headerSchema.parse(decodeStrictCbor(protectedBytes));
   const algorithm = header.get(1);
@@ -55,7 +55,7 @@ function readDocument(data: Uint8Array) {
 function readPayload(payload: Uint8Array) {
   const map = z.map(z.string(), z.unknown()).parse(decodeStrictCbor(payload));
   const document = documentSchema.parse(Object.fromEntries(map));
-  if (!(document.timestamp > 0 && document.timestamp < 8.64e15)) throw new RangeError('the time is out of range');
+  if (!(document.timestamp > 0 && document.timestamp < 8.64e15)) throw new RangeError('the timestamp of the attestation document is out of range');
   return document;
 }
 

@@ -38,14 +38,14 @@ type HclReport = {
 
 function readHclReport(bytes: Uint8Array): HclReport {
   const reader = new Bytes(bytes);
-  if (Buffer.from(reader.take(4)).toString('latin1') !== signature) throw new TypeError('this is no report of Azure');
+  if (Buffer.from(reader.take(4)).toString('latin1') !== signature) throw new TypeError('the data is not an Azure HCL report');
   reader.take(headerBytes - 4);
   const hardware = reader.take(snpReportBytes);
   reader.take(8);
   const type = reader.u32();
   const hash = reader.u32();
   if ((type !== snpType && type !== tdxType) || hash !== sha256Type)
-    throw new TypeError('the report type is not known');
+    throw new TypeError('the Azure HCL report has an unsupported report type or hash type');
   return { type: type === snpType ? 'snp' : 'tdx', hardware, runtimeJson: reader.take(reader.u32()) };
 }
 

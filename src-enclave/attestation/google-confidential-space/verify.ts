@@ -60,12 +60,12 @@ export function readPinnedKeys(json: Uint8Array): PinnedKeys {
 }
 
 function partsOf(token: Uint8Array): readonly [string, string, string] {
-  if (token.length > maxTokenBytes) throw new RangeError('a token is far smaller');
+  if (token.length > maxTokenBytes) throw new RangeError('the token is too large');
   const parts = Buffer.from(token).toString('latin1').trim().split('.');
   const [header, claims, signature] = parts;
   if (parts.length !== 3 || header === undefined || claims === undefined || signature === undefined)
-    throw new TypeError('a token has three parts');
-  if (!parts.every((part) => /^[A-Za-z0-9_-]*$/.test(part))) throw new TypeError('a part is not base64url');
+    throw new TypeError('the token must have three parts');
+  if (!parts.every((part) => /^[A-Za-z0-9_-]*$/.test(part))) throw new TypeError('a part of the token is not valid base64url');
   return [header, claims, signature];
 }
 

@@ -21,11 +21,11 @@ export type PckFacts = {
 /** Reads the SGX extension. Throws an ordinary error if it is missing or malformed. */
 export function readPck({ extensions }: Certificate): PckFacts {
   const bytes = extensions.get(sgxExtension);
-  if (bytes === undefined) throw new TypeError('this is no certificate of a platform key');
+  if (bytes === undefined) throw new TypeError('the certificate has no SGX extension, so it is not a PCK certificate');
   const fields = byId(derChildren(readDer(bytes, derTag.sequence)));
   const field = (number: string): Der => {
     const der = fields.get(`${sgxExtension}.${number}`);
-    if (der === undefined) throw new TypeError('a field is missing');
+    if (der === undefined) throw new TypeError('a field of the SGX extension is missing');
     return der;
   };
   const octets = (number: string): string => toHex(expectTag(field(number), derTag.octetString).value);
@@ -44,7 +44,7 @@ function byId(fields: readonly Der[]): ReadonlyMap<string, Der> {
   return new Map(
     fields.map((field) => {
       const [id, value] = derChildren(expectTag(field, derTag.sequence));
-      if (value === undefined) throw new TypeError('a field has no value');
+      if (value === undefined) throw new TypeError('a field of the SGX extension has no value');
       return [oidOf(id), value];
     }),
   );

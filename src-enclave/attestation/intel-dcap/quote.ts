@@ -65,7 +65,7 @@ export type Quote = {
 
 function readSgxReport(bytes: Uint8Array): SgxReport {
   const at = (start: number, end: number): Uint8Array => bytes.subarray(start, end);
-  if (bytes.length !== 384) throw new RangeError('an SGX report has 384 bytes');
+  if (bytes.length !== 384) throw new RangeError('an SGX report must have 384 bytes');
   const tail = new Bytes(at(256, 260));
   return {
     bytes,
@@ -98,7 +98,7 @@ type Tee = 'sgx' | 'tdx';
 
 function readBody(reader: Bytes, version: number, teeType: number): QuoteBody {
   const tee: Tee | undefined = teeType === 0 ? 'sgx' : teeType === 0x81 ? 'tdx' : undefined;
-  if (tee === undefined || (version === 3 && tee !== 'sgx')) throw new TypeError('the TEE type is not known');
+  if (tee === undefined || (version === 3 && tee !== 'sgx')) throw new TypeError('the quote has an unsupported TEE type');
   if (version < 5)
     return tee === 'sgx'
       ? { tee, report: readSgxReport(reader.take(384)) }
@@ -107,13 +107,13 @@ function readBody(reader: Bytes, version: number, teeType: number): QuoteBody {
   const bodyBytes = reader.u32();
   // Body type 2 is TDX 1.0, and type 3 is TDX 1.5.
   if (tee !== 'tdx' || !((bodyType === 2 && bodyBytes === 584) || (bodyType === 3 && bodyBytes === 648)))
-    throw new TypeError('the body is none of a TDX guest');
+    throw new TypeError('the quote’s body is not a TDX report');
   return { tee, report: readTdReport(reader.take(bodyBytes)) };
 }
 
 /** Parses a quote, ignoring bytes after its declared length. Throws an ordinary error if the bytes are not a supported quote. */
 export function readQuote(bytes: Uint8Array): Quote {
-  if (bytes.length > maxQuoteBytes) throw new RangeError('a quote is far smaller');
+  if (bytes.length > maxQuoteBytes) throw new RangeError('the quote is too large');
   const reader = new Bytes(bytes);
   const version = reader.u16();
   const keyType = reader.u16();
@@ -122,7 +122,7 @@ export function readQuote(bytes: Uint8Array): Quote {
   const vendor = toHex(reader.take(16));
   reader.take(20);
   if (![3, 4, 5].includes(version) || keyType !== ecdsaP256 || vendor !== intelQeVendor)
-    throw new TypeError('the header is none that is known');
+    throw new TypeError('the quote has an unsupported version, key type or vendor');
   // Version 3 has reserved bytes in place of the TEE type.
   const body = readBody(reader, version, version === 3 ? 0 : teeType);
   const signedBytes = bytes.length - reader.left;
@@ -149,6 +149,6 @@ export function readQuote(bytes: Uint8Array): Quote {
 }
 
 function insideOf(data: Bytes, type: number): Bytes {
-  if (data.u16() !== type) throw new TypeError('the certification data is none that is known');
+  if (data.u16() !== type) throw new TypeError('the quote has an unsupported type of certification data');
   return new Bytes(data.take(data.u32()));
 }

@@ -73,17 +73,17 @@ const sha256 = (...parts: readonly Uint8Array[]): Buffer => {
 };
 
 function readEntry(bytes: Uint8Array): Entry {
-  if (bytes.length > maxEntryBytes) throw new RangeError('an entry is far smaller');
+  if (bytes.length > maxEntryBytes) throw new RangeError('the transparency log entry is too large');
   const entries = Object.values(
     z.record(z.string(), z.unknown()).parse(JSON.parse(Buffer.from(bytes).toString('utf8'))),
   );
-  if (entries.length !== 1) throw new TypeError('one entry was expected');
+  if (entries.length !== 1) throw new TypeError('expected exactly one transparency log entry');
   return entrySchema.parse(entries[0]);
 }
 
 function spkiOf(pem: Uint8Array): Uint8Array {
   const [spki] = pemBlocks(Buffer.from(pem).toString('latin1'), 'PUBLIC KEY');
-  if (spki === undefined) throw new TypeError('this is no public key');
+  if (spki === undefined) throw new TypeError('the file is not a PEM public key');
   return spki;
 }
 

@@ -53,7 +53,7 @@ export function verifySimulated(
 ): VerifiedEvidence {
   return checking((checks) => {
     const { measurement, reportData, signature } = parsing(() => {
-      if (bytes.length > maxEvidenceBytes) throw new RangeError('simulated evidence is far smaller');
+      if (bytes.length > maxEvidenceBytes) throw new RangeError('the simulated evidence is too large');
       return evidenceSchema.parse(parseJsonBytes(bytes));
     });
     checks.begin('report');

@@ -32,20 +32,20 @@ type Attest = {
 };
 
 function readAttest(message: Uint8Array): Attest {
-  if (message.length > maxMessageBytes) throw new RangeError('a quote is far smaller');
+  if (message.length > maxMessageBytes) throw new RangeError('the TPM quote is too large');
   const reader = new Bytes(message);
   const sized = (): Uint8Array => reader.take(reader.u16be());
   // Only structures that the TPM generated itself start with this magic number. The check rules out external data that the key was asked to
   // sign.
-  if (reader.u32be() !== generated || reader.u16be() !== attestQuote) throw new TypeError('this is no quote of a TPM');
+  if (reader.u32be() !== generated || reader.u16be() !== attestQuote) throw new TypeError('the data is not a TPM quote');
   sized();
   const extraData = sized();
   reader.take(17 + 8);
   const banks = reader.u32be();
-  if (banks !== 1 || reader.u16be() !== sha256) throw new TypeError('another bank than SHA-256 was quoted');
+  if (banks !== 1 || reader.u16be() !== sha256) throw new TypeError('the TPM quote must cover only the SHA-256 PCR bank');
   const map = reader.take(reader.u8());
   const pcrDigest = sized();
-  if (reader.left !== 0) throw new TypeError('something follows the quote');
+  if (reader.left !== 0) throw new TypeError('unexpected data after the TPM quote');
   const selection = [...map].flatMap((byte, index) =>
     [0, 1, 2, 3, 4, 5, 6, 7].filter((bit) => (byte & (1 << bit)) !== 0).map((bit) => index * 8 + bit),
   );
@@ -58,9 +58,9 @@ function bareSignature(signature: Uint8Array): Uint8Array {
   if (!isTagged || signature.length === 256) return signature;
   const reader = new Bytes(signature);
   reader.take(2);
-  if (reader.u16be() !== sha256) throw new TypeError('another hash than SHA-256 was signed');
+  if (reader.u16be() !== sha256) throw new TypeError('the TPM signature does not use SHA-256');
   const bare = reader.take(reader.u16be());
-  if (reader.left !== 0) throw new TypeError('something follows the signature');
+  if (reader.left !== 0) throw new TypeError('unexpected data after the TPM signature');
   return bare;
 }
 
