@@ -13,7 +13,9 @@ import { medianOfSorted } from './median.ts';
 export function bulyan(contributions: readonly Contribution[], hostile: number): NamedTensors {
   const ordered = inOrderOfIds(contributions);
   if (ordered.length < 4 * hostile + 3)
-    throw new RangeError(`Bulyan needs at least ${4 * hostile + 3} contributions to tolerate ${hostile} malicious participants`);
+    throw new RangeError(
+      `Bulyan needs at least ${4 * hostile + 3} contributions to tolerate ${hostile} malicious participants`,
+    );
   const distances = squaredDistances(ordered);
   const chosen: number[] = [];
   let rest = [...ordered.keys()];

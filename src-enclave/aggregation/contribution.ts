@@ -49,11 +49,15 @@ export function expectTensorsAs(
   const refuse = (message: string): AggregationError => new AggregationError(participant, message);
   for (const [name, { shape, values }] of tensors)
     if (elementCount(shape) !== values.length)
-      throw refuse(`tensor ${name} from ${participant} has ${values.length} values, but its shape is ${shape.join(' x ')}`);
-  if (tensors.size !== first.size) throw refuse(`the tensor names from ${participant} differ from those of the other participants`);
+      throw refuse(
+        `tensor ${name} from ${participant} has ${values.length} values, but its shape is ${shape.join(' x ')}`,
+      );
+  if (tensors.size !== first.size)
+    throw refuse(`the tensor names from ${participant} differ from those of the other participants`);
   for (const [name, { shape }] of first) {
     const own = tensors.get(name);
-    if (own === undefined) throw refuse(`the tensor names from ${participant} differ from those of the other participants`);
+    if (own === undefined)
+      throw refuse(`the tensor names from ${participant} differ from those of the other participants`);
     if (own.shape.length !== shape.length || own.shape.some((size, axis) => size !== shape[axis]))
       throw refuse(`tensor ${name} from ${participant} has a different shape than in the other contributions`);
   }

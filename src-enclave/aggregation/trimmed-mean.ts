@@ -8,7 +8,8 @@ import { combineCoordinates } from './coordinates.ts';
 /** Drops `cut` values at each end. @throws RangeError if no values would remain. Otherwise it throws as `federatedAverage` does. */
 export function trimmedMean(contributions: readonly Contribution[], cut: number): NamedTensors {
   const ordered = inOrderOfIds(contributions);
-  if (ordered.length <= 2 * cut) throw new RangeError(`trimming ${cut} values at each end leaves none of the ${ordered.length} contributions`);
+  if (ordered.length <= 2 * cut)
+    throw new RangeError(`trimming ${cut} values at each end leaves none of the ${ordered.length} contributions`);
   return combineCoordinates(ordered, (column) => {
     column.sort();
     let sum = 0;

@@ -14,7 +14,9 @@ const hex = z
   .max(256);
 const hexList = z.array(hex).max(1000);
 const registers = (index: RegExp) =>
-  z.record(z.string().regex(index), hexList).refine((lists) => Object.keys(lists).length > 0, 'must name at least one register');
+  z
+    .record(z.string().regex(index), hexList)
+    .refine((lists) => Object.keys(lists).length > 0, 'must name at least one register');
 const svn = z.int().min(0).max(255);
 
 export const acceptSchema = z.strictObject({
@@ -99,10 +101,12 @@ type PolicyFileCode =
 const errorMessages: Readonly<Record<PolicyFileCode, string>> = {
   'policy-malformed':
     'This file is not an attestation policy, or it is for a different version of Cloister. Ask for the file again.',
-  'policy-not-signed': 'The attestation policy was rejected because too few trusted keys have signed it. Ask for the signed file.',
+  'policy-not-signed':
+    'The attestation policy was rejected because too few trusted keys have signed it. Ask for the signed file.',
   'policy-not-yet-valid': 'The attestation policy is not valid yet. Check this computer’s clock.',
   'policy-expired': 'The attestation policy has expired. Ask its author for a new policy.',
-  'policy-older': 'The attestation policy was rejected because this computer has already used a newer version. Ask for the latest file.',
+  'policy-older':
+    'The attestation policy was rejected because this computer has already used a newer version. Ask for the latest file.',
 };
 
 export class PolicyFileError extends Error {

@@ -54,7 +54,8 @@ function pssOf(parameters: Der | undefined): SignatureAlgorithm {
   };
   const hash = hashOf(inner(0xa0));
   const [generator, generatorHash] = derChildren(expectTag(inner(0xa1), derTag.sequence));
-  if (oidOf(generator) !== mgf1 || hashOf(generatorHash) !== hash) throw new TypeError('unsupported RSA-PSS mask generation function');
+  if (oidOf(generator) !== mgf1 || hashOf(generatorHash) !== hash)
+    throw new TypeError('unsupported RSA-PSS mask generation function');
   const trailer = inner(0xa3);
   if (trailer !== undefined && integerOf(trailer) !== 1) throw new TypeError('unsupported RSA-PSS trailer field');
   return { kind: 'rsa-pss', hash, saltLength: integerOf(inner(0xa2)) };

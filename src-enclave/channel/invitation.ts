@@ -136,7 +136,8 @@ export function readInvitation(bytes: Uint8Array, officeKey: string | null = nul
       'This invitation contains terms that this version of Cloister does not support. Update Cloister and open the invitation again.',
       { cause: parsed.error },
     );
-  if (!parsed.success) throw refused('This file is not a valid study invitation for this version of Cloister.', parsed.error);
+  if (!parsed.success)
+    throw refused('This file is not a valid study invitation for this version of Cloister.', parsed.error);
   const { invitation, signature } = parsed.data;
   const key = Buffer.from(signature.key, 'base64');
   const isSigned = verify(
@@ -145,7 +146,8 @@ export function readInvitation(bytes: Uint8Array, officeKey: string | null = nul
     ed25519PublicKey(key),
     Buffer.from(signature.value, 'base64'),
   );
-  if (!isSigned) throw refused(`This invitation was not signed by ${invitation.terms.office}, or was changed after signing.`);
+  if (!isSigned)
+    throw refused(`This invitation was not signed by ${invitation.terms.office}, or was changed after signing.`);
   if (officeKey !== null && officeKey.toLowerCase() !== key.toString('hex'))
     throw refused('This invitation was not signed with the study office key that you specified.');
   if (!everyoneIn(invitation.terms).includes(invitation.hospital) && invitation.terms.mayAddHospitals !== true)

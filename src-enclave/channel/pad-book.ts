@@ -38,7 +38,10 @@ export type Book = z.infer<typeof bookSchema>;
 export type Side = Book['side'];
 
 function damaged(): Failure {
-  return new Failure('run-invalid', 'This pad book is damaged or incomplete. Burn both halves and make a new one.');
+  return new Failure(
+    'run-invalid',
+    'This pad book is damaged or incomplete. Destroy (burn) both halves and create a new pad book.',
+  );
 }
 
 /**
@@ -52,7 +55,7 @@ export async function createPadBook(
   createdAt: Date,
 ): Promise<void> {
   if (!Number.isSafeInteger(halfBytes) || halfBytes < 1 || halfBytes > maxHalfBytes)
-    throw new RangeError(`a half has 1 to ${maxHalfBytes} bytes`);
+    throw new RangeError(`each half of a pad book must have 1 to ${maxHalfBytes} bytes`);
   const id = randomBytes(16).toString('hex');
   const made: string[] = [];
   try {
@@ -69,10 +72,10 @@ export async function createPadBook(
   } catch (error) {
     for (const folder of made) await rm(folder, { recursive: true, force: true });
     if (hasCode(error, 'EEXIST'))
-      throw new Failure('run-exists', 'There is something under this name already. Choose a new folder.', {
+      throw new Failure('run-exists', 'A file or folder with this name already exists. Choose a new folder.', {
         cause: error,
       });
-    throw asFailure(error, 'making the pad book', 'try again');
+    throw asFailure(error, 'creating the pad book', 'try again');
   }
 }
 
@@ -103,7 +106,7 @@ export async function readBook(folder: string): Promise<Book> {
   try {
     text = await readFile(join(folder, bookFile), 'utf8');
   } catch (error) {
-    throw new Failure('run-missing', 'There is no pad book in this folder. Choose the folder of a book.', {
+    throw new Failure('run-missing', 'This folder contains no pad book. Choose a pad book’s folder.', {
       cause: error,
     });
   }
@@ -211,7 +214,7 @@ export class PadBook {
     sizes: Omit<PadSizes, 'half'> = { block: 1 << 16, window: 1 << 22 },
   ): Promise<PadBook> {
     const book = await inspectPadBook(folder);
-    const lock = await takeFolder(folder, 'Another program uses this pad book. Close it first.');
+    const lock = await takeFolder(folder, 'Another program is using this pad book. Close that program first.');
     try {
       const marks = await PadMarks.open(await journalledMarks(folder), { half: book.halfBytes, ...sizes });
       const file = await open(join(folder, padFile), 'r+');
@@ -271,7 +274,7 @@ export class PadBook {
  */
 export async function burnPadBook(folder: string): Promise<void> {
   const { halfBytes } = await inspectPadBook(folder);
-  const lock = await takeFolder(folder, 'Another program uses this pad book. Close it first.');
+  const lock = await takeFolder(folder, 'Another program is using this pad book. Close that program first.');
   try {
     const file = await open(join(folder, padFile), 'r+');
     try {
@@ -284,7 +287,7 @@ export async function burnPadBook(folder: string): Promise<void> {
     }
     await rm(folder, { recursive: true, force: true });
   } catch (error) {
-    throw asFailure(error, 'burning the pad book', 'try again');
+    throw asFailure(error, 'destroying the pad book', 'try again');
   } finally {
     lock.release();
   }

@@ -57,7 +57,8 @@ export class RecordWriter {
    * @throws RangeError if the payload is too large.
    */
   seal(payload: Uint8Array): Uint8Array {
-    if (payload.length > maxPayloadBytes) throw new RangeError(`a record holds at most ${maxPayloadBytes} bytes`);
+    if (payload.length > maxPayloadBytes)
+      throw new RangeError(`a record’s payload must not exceed ${maxPayloadBytes} bytes`);
     const header = headerOf(this.#role, this.#epoch, this.#sequence);
     const key = recordKey(this.#base, this.#epoch, this.#sequence);
     this.#sequence += 1n;

@@ -96,7 +96,7 @@ export const knownAnswers: readonly KnownAnswer[] = [
   },
   {
     name: 'ML-KEM-768',
-    source: 'FIPS 203, with zeros for all that is random',
+    source: 'FIPS 203, with all random inputs set to zero',
     compute: () => {
       const { publicKey, secretKey } = mlKem.keygen(new Uint8Array(64));
       const { cipherText, sharedSecret } = mlKem.encapsulate(publicKey, new Uint8Array(32));
@@ -132,5 +132,8 @@ function answerOf({ compute }: KnownAnswer): string | null {
 export function expectPrimitives(): void {
   const broken = failedPrimitives();
   if (broken.length > 0)
-    throw new Failure('engine-failed', `This program computes ${broken.join(', ')} wrongly. Install Cloister again.`);
+    throw new Failure(
+      'engine-failed',
+      `The cryptographic self-test failed for ${broken.join(', ')}. Reinstall Cloister.`,
+    );
 }

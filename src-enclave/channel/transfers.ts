@@ -174,7 +174,7 @@ export class TransferTransport implements Transport {
 
   /** Sends a progress note of at most 1024 bytes. It may be lost if the connection drops. */
   async note(bytes: Uint8Array): Promise<void> {
-    if (bytes.length > maxNoteBytes) throw new RangeError(`a note has at most ${maxNoteBytes} bytes`);
+    if (bytes.length > maxNoteBytes) throw new RangeError(`a progress note must not exceed ${maxNoteBytes} bytes`);
     this.#expectOpen();
     await this.#messages.send(Buffer.concat([Buffer.from([type.note]), bytes]), 'counts');
   }
@@ -204,7 +204,7 @@ export class TransferTransport implements Transport {
   }
 
   async #sendLarge(frame: Uint8Array, use: SealedClass): Promise<void> {
-    if (frame.length > maxTransferBytes) throw new RangeError(`a message has at most ${maxTransferBytes} bytes`);
+    if (frame.length > maxTransferBytes) throw new RangeError(`a message must not exceed ${maxTransferBytes} bytes`);
     const release = await this.#options.outgoing.take();
     try {
       this.#expectOpen();

@@ -109,6 +109,6 @@ function plus({ frames, bytes }: TrafficCount, frame: Uint8Array): TrafficCount 
 function closed(): Failure {
   return new Failure(
     'transport-closed',
-    'The connection between hospital and coordinator is closed. Run the same command with --resume to go on.',
+    'The connection between the hospital and the coordinator is closed. To continue, run the same command with --resume.',
   );
 }

@@ -10,7 +10,7 @@ const [address, threads, elsewhere = ''] = process.argv.slice(2);
 const port = openParentPort();
 port?.onClose(() => process.exit(0));
 try {
-  if (address === undefined) throw new TypeError('an address is needed');
+  if (address === undefined) throw new TypeError('the accelerator process needs an address to listen on');
   const remote = parseHostPort(elsewhere);
   if (remote === null) await listenAsAccelerator(address, Math.max(1, Number(threads) || 1));
   else await relayAccelerator(address, remote);

@@ -5,8 +5,9 @@ import { asFailure, Failure } from '../base/failure.ts';
 import type { DescribeError } from '../protocol/contracts/contract.ts';
 import type { FailureRecord } from '../protocol/results/run-record.ts';
 
-const bugSentence = 'Something broke inside the client enclave; this is our mistake. Nothing was sent anywhere.';
-const emptySentence = 'It could not be done.';
+const bugSentence =
+  'An internal error occurred in Cloister’s data process (the enclave). This is a bug in Cloister. No data was sent anywhere.';
+const emptySentence = 'The operation failed.';
 
 /** Matches a sentence that mentions a flag or a `cloister` command. */
 const commandLine = /(^|\s|`)--[a-z]|\bcloister [a-z]+/;

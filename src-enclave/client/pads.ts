@@ -57,7 +57,7 @@ export function openPads(root: string): Pads {
     } catch (error) {
       if (hasCode(error, 'ENOENT')) return [];
       throw unusable(
-        'The list of pad books, pads.json in the data folder, cannot be read. Move it away and add the books again.',
+        'The list of pad books (pads.json in the data folder) cannot be read. Move that file elsewhere and add the pad books again.',
         error,
       );
     }
@@ -82,7 +82,7 @@ export function openPads(root: string): Pads {
 
   const find = async (id: string): Promise<Place> => {
     const [place] = await deduplicateBooks((await places()).filter(({ record }) => record.id === id));
-    if (place === undefined) throw unusable('This pad book is not in the list any more. Check again.');
+    if (place === undefined) throw unusable('This pad book is no longer in the list. Check the list again.');
     return place;
   };
 
@@ -97,12 +97,14 @@ export function openPads(root: string): Pads {
         for (const other of await places())
           if (other.record.id === id && other.record.state !== 'missing' && (await realOf(other.path)) !== real)
             throw unusable(
-              `This is the same pad book as ${other.record.name}, which is in the list. Use one folder of a book on a computer and never a copy; burn the other.`,
+              `This pad book is a copy of ${other.record.name}, which is already in the list. A copy could reuse one-time pads, so keep one folder and destroy (burn) the other.`,
             );
         if (dirname(real) === (await realOf(shelf))) return { id };
         const others = (await readRegister()).filter((known) => known.id !== id);
         if (others.length >= maxBooks)
-          throw unusable(`The list holds ${maxBooks} pad books, which is the most. Forget one that is used up.`);
+          throw unusable(
+            `The list is limited to ${maxBooks} pad books. Remove a used-up pad book from the list first.`,
+          );
         await writeRegister([...others, { id, side, createdAt, source, halfBytes, path }]);
         return { id };
       }),
@@ -117,7 +119,7 @@ export function openPads(root: string): Pads {
         }
         await find(id);
         throw unusable(
-          'This pad book is in the pads folder of the data folder, and is listed as long as it does. Move its folder elsewhere.',
+          'This pad book is listed automatically because it is in the data folder’s pads folder. To remove it from the list, move its folder elsewhere.',
         );
       }),
 
@@ -138,10 +140,11 @@ const reasons: Readonly<Record<PadBookRecord['state'], string | null>> = {
   ready: null,
   low: null,
   'in-use': null,
-  empty: 'This pad book is used up. Ask the study office for the next one.',
-  missing: 'The folder of this pad book is not there. Put its drive in and check again.',
-  damaged: 'This pad book is damaged or incomplete. Burn both halves and make a new one.',
-  cloned: 'This pad book is in two folders, and a copy could use bytes twice. Burn one of them and check again.',
+  empty: 'This pad book is used up. Ask the study office for a new pad book.',
+  missing: 'The folder of this pad book was not found. Connect its drive and check again.',
+  damaged: 'This pad book is damaged or incomplete. Destroy (burn) both halves and create a new pad book.',
+  cloned:
+    'This pad book exists in two folders, so its one-time pads could be used twice. Destroy (burn) one copy and check again.',
 };
 
 function unusable(message: string, cause?: unknown): Failure {
@@ -154,10 +157,7 @@ async function expectBook(path: string): Promise<Book> {
   } catch (error) {
     throw error instanceof Failure && error.code === 'run-invalid'
       ? unusable(error.message, error)
-      : unusable(
-          'There is no pad book in this folder. Choose the folder of one side, with book.json and pad.bin in it.',
-          error,
-        );
+      : unusable('This folder contains no pad book. Choose the folder that contains book.json and pad.bin.', error);
   }
 }
 

@@ -73,7 +73,10 @@ export function createShielding(dataRoot: string, emit: Emit<EnclaveContract>, i
       },
       measure: async () => {
         if (isAtWork())
-          throw new Failure('run-busy', 'A run is under way, and both would be slower. Measure when it has ended.');
+          throw new Failure(
+            'run-busy',
+            'A run is in progress, and measuring now would slow down both. Measure after the run ends.',
+          );
         measuring ??= measure().finally(() => {
           measuring = null;
         });

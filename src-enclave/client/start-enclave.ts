@@ -71,7 +71,8 @@ type EnclaveOptions = {
 /** How long to wait for an exiting process to release the data folder. */
 const lockTimeoutMs = 3000;
 
-const inUse = 'Another Cloister is using the same data folder. Close it, or start this one with another data folder.';
+const inUse =
+  'Another instance of Cloister is using this data folder. Close that instance, or start Cloister with a different data folder.';
 
 /** Resolves once the enclave is ready. Calls that arrive earlier wait until then. */
 export async function startEnclave(options: EnclaveOptions): Promise<void> {

@@ -51,7 +51,7 @@ export const landlockVersion = ({ call }: Libc): number => call('landlock_create
  */
 export async function closeFiles(libc: Libc, places: Places, version = landlockVersion(libc)): Promise<void> {
   // Landlock version 1 forbids moving a file to another folder, even between the process's own folders.
-  if (version < 2) throw new RangeError('Landlock is too old');
+  if (version < 2) throw new RangeError('the kernel’s Landlock version is too old');
   const known = (version < 3 ? right.truncate : 2 * right.truncate) - 1;
   const attributes = fixedMemory(12);
   attributes.writeUInt32LE(known);
@@ -73,7 +73,8 @@ export async function closeFiles(libc: Libc, places: Places, version = landlockV
       }
     if (version < 8)
       await onEveryPoolThread(libc, async () => {
-        if ((await libc.callInPool('landlock_restrict_self', rules)) < 0) throw new RangeError('a thread refused');
+        if ((await libc.callInPool('landlock_restrict_self', rules)) < 0)
+          throw new RangeError('Landlock could not be applied to a thread');
       });
     libc.call('landlock_restrict_self', rules, version < 8 ? 0 : onAllThreads);
   } finally {

@@ -51,5 +51,6 @@ export function closeNetwork({ call, numberOf, addressOf }: Libc, families: read
     memory.writeUInt32LE(value, at + 4);
   }
   call('prctl', setNoNewPrivileges, 1);
-  if (call('seccomp', setFilter, onAllThreads, memory) !== 0) throw new RangeError('a thread refused the filter');
+  if (call('seccomp', setFilter, onAllThreads, memory) !== 0)
+    throw new RangeError('the seccomp filter could not be applied to a thread');
 }

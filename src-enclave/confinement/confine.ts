@@ -85,6 +85,6 @@ export function expectConfined({ isRequired, obstacle, isNetworkClosed, firewall
   if (!isRequired || firewall === 'set' || (obstacle === null && isNetworkClosed)) return;
   throw new Failure(
     'not-confined',
-    'This computer is set to train only in a process that the operating system confines, and that did not work. Run the check-up (cloister doctor) and send it to your help desk.',
+    'This computer is set to train only inside an operating system sandbox, and the sandbox could not be set up. Run the check-up (cloister doctor) and send the result to your help desk.',
   );
 }

@@ -41,7 +41,11 @@ export const hasLibc = process.platform === 'linux' && (process.arch === 'x64' |
 export const fixedMemory = (bytes: number): Buffer => Buffer.from(new ArrayBuffer(bytes));
 
 export const systemError = (number: number, syscall: string): Error =>
-  Object.assign(new Error(`${syscall} was refused`), { code: getSystemErrorName(-number), errno: -number, syscall });
+  Object.assign(new Error(`the system call ${syscall} failed`), {
+    code: getSystemErrorName(-number),
+    errno: -number,
+    syscall,
+  });
 
 let opened: Promise<Libc> | undefined;
 

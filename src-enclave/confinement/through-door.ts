@@ -103,7 +103,7 @@ export async function readThroughDoor(door: string): Promise<void> {
     if (handed.errno !== notChosen) throw systemError(handed.errno, 'open');
     throw new Failure(
       'no-permission',
-      `Only files that were chosen in the app are read. Choose ${basename(path)} again.`,
+      `Cloister can read only files that you have chosen in the app. Choose ${basename(path)} again.`,
     );
   };
   const using = <T>(path: string, use: (descriptor: number) => T): T => {

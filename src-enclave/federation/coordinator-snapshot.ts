@@ -238,5 +238,5 @@ export type SavedCoordinator = Omit<CoordinatorSnapshot, 'contributions'> &
 export const damagedSnapshot = (): Failure =>
   new Failure(
     'run-invalid',
-    'The saved state of the coordinator is damaged. Restore the run folder from a backup, or start a new run.',
+    'The coordinator’s saved state is damaged. Restore the run folder from a backup, or start a new run.',
   );

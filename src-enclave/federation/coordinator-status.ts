@@ -31,10 +31,10 @@ type StatusParts = {
  */
 function describe(state: CoordinatorState, nowMs: number, open: (words: StatusParts) => string): string {
   const { round, rounds, quorum, waitingSinceMs } = state;
-  if (round > rounds) return `${allRoundsAreComplete(rounds)}; the coordinator waits for nobody.`;
+  if (round > rounds) return `${allRoundsAreComplete(rounds)}; training has finished.`;
   const remaining = remainingOf(state).length;
   if (remaining < quorum)
-    return `Only ${remaining} ${remaining === 1 ? 'hospital is' : 'hospitals are'} left and the study needs ${quorum}: round ${round} of ${rounds} is cancelled, and nothing more is combined.`;
+    return `Only ${remaining} ${remaining === 1 ? 'hospital remains' : 'hospitals remain'} and the study needs ${quorum}, so round ${round} of ${rounds} is cancelled and training has stopped.`;
   const shortage = shortageOf(state);
   if (shortage !== null) return `Round ${round} of ${rounds}: ${describeShortage(shortage)}`;
   const deadlineMs = deadlineOf(state);
@@ -42,13 +42,13 @@ function describe(state: CoordinatorState, nowMs: number, open: (words: StatusPa
     deadlineMs === null
       ? 'there is no deadline'
       : nowMs < deadlineMs
-        ? `at ${isoTime(deadlineMs)} it goes on without those who are missing, if at least ${quorum} are there`
-        : `the deadline has passed, and at least ${quorum} hospitals must be there to go on`;
+        ? `at ${isoTime(deadlineMs)} the study will continue without the missing hospitals if at least ${quorum} are present`
+        : `the deadline has passed, but the study needs at least ${quorum} hospitals to continue`;
   return open({ place: `Round ${round} of ${rounds}`, since: isoTime(waitingSinceMs), patience, remaining });
 }
 
 const nobodyYet = (rounds: number, names: string, since: string): string =>
-  `Nobody has joined yet: round 1 of ${rounds} starts when the first of ${names} does; waiting since ${since}.`;
+  `No hospital has joined yet. Round 1 of ${rounds} starts when the first hospital joins; waiting for ${names} since ${since}.`;
 
 const namesOf = (missing: readonly string[]): string => (missing.length === 0 ? 'more hospitals' : listOf(missing));
 
@@ -58,19 +58,19 @@ type Deadline = {
   readonly counted: string;
   readonly lacking: number;
 };
-const inRounds = { next: 'the round ends', it: 'the round', come: 'arrive' };
+const inRounds = { next: 'the round ends', done: 'contributed' };
 
 /** Describes what happens at the deadline. The second argument supplies the wording for whatever is being waited for. */
 export function describeDeadline(
   { deadlineMs, nowMs, counted, lacking }: Deadline,
-  { next, it, come }: typeof inRounds,
+  { next, done }: typeof inRounds,
 ): string {
   const deadline = isoTime(deadlineMs);
   if (nowMs >= deadlineMs)
-    return `the deadline ${deadline} has passed, ${counted}, so ${next} ${lacking > 0 ? `when ${lacking} more ${come}` : 'now'}.`;
+    return `the deadline (${deadline}) has passed; ${counted}, so ${next} ${lacking > 0 ? `after ${lacking} more ${lacking === 1 ? 'hospital has' : 'hospitals have'} ${done}` : 'now'}.`;
   return lacking > 0
-    ? `${counted}, and if that is not reached by ${deadline}, ${it} waits on.`
-    : `${counted}, so at ${deadline} ${next} without those who are missing.`;
+    ? `${counted}; if there are still too few at ${deadline}, the server will keep waiting.`
+    : `${counted}, so at ${deadline} ${next} without the missing hospitals.`;
 }
 
 /** Returns the status of training in rounds without secure aggregation. */
@@ -81,12 +81,14 @@ export function describeRounds(state: CoordinatorState, nowMs: number): string {
     const missing = namesOf(awaitedIn(state).filter((participant) => !contributed.has(participant)));
     if (!state.isStarted) return nobodyYet(rounds, missing, since);
     if (steering.isPaused)
-      return `${place}: paused by the study office; ${receipts.length} of ${remaining} have contributed, and the round ends once it goes on.`;
-    if (receipts.length === remaining) return `${place}: all ${remaining} have contributed, so the round ends now.`;
+      return `${place}: paused by the study office; ${receipts.length} of ${remaining} hospitals have contributed, and the round can end only after the study resumes.`;
+    if (receipts.length === remaining)
+      return `${place}: all ${remaining} hospitals have contributed, so the round ends now.`;
     const waiting = `${place}: waiting for ${missing} since ${since}`;
     const deadlineMs = deadlineOf(state);
-    if (deadlineMs === null) return `${waiting}; there is no deadline, the round ends when all have contributed.`;
-    const counted = `${receipts.length} of ${remaining} have contributed, at least ${quorum} are needed`;
+    if (deadlineMs === null)
+      return `${waiting}; there is no deadline, so the round ends when all hospitals have contributed.`;
+    const counted = `${receipts.length} of ${remaining} hospitals have contributed (minimum ${quorum})`;
     const end = describeDeadline({ deadlineMs, nowMs, counted, lacking: quorum - receipts.length }, inRounds);
     return `${waiting}; ${end}`;
   });
@@ -103,13 +105,15 @@ export function describeSums(
   nowMs: number,
 ): string {
   return describe(state, nowMs, ({ place, since, patience, remaining }) => {
-    if (state.steering.isPaused) return `${place}: paused by the study office; it goes on when the office says so.`;
+    if (state.steering.isPaused) return `${place}: paused until the study office resumes the study.`;
     if (adding?.stage === 'agree' || adding?.stage === 'open')
-      return `${place}: the masked sum is here; waiting since ${since} for enough hospitals to take the masks off, ${listOf(adding.awaited)} among them.`;
+      return `${place}: secure aggregation has received the masked updates; waiting since ${since} for enough hospitals to help unmask the total, including ${listOf(adding.awaited)}.`;
     const names = namesOf(adding?.awaited ?? awaitedIn(state).filter((id) => !ready.has(id)));
     if (!state.isStarted) return nobodyYet(state.rounds, names, since);
     const what =
-      adding === null ? `${ready.size} of ${remaining} have trained` : 'hospitals add up what they have trained';
+      adding === null
+        ? `${ready.size} of ${remaining} hospitals have finished local training`
+        : 'combining the hospitals’ updates with secure aggregation';
     return `${place}: ${what}; waiting for ${names} since ${since}; ${patience}.`;
   });
 }
@@ -122,25 +126,25 @@ export function describeSteps(state: CoordinatorState, hasAnswered: (id: string)
     const members = stepping === undefined ? [] : membersOf(stepping);
     const unanswered = asked.filter((id) => !hasAnswered(id) && !state.left.includes(id));
     if (steering.isPaused)
-      return `${place}: paused by the study office${steps === 0 ? '' : ` at step ${step} of ${steps}`}; it goes on when the office says so.`;
+      return `${place}${steps === 0 ? '' : `, step ${step} of ${steps}`}: paused until the study office resumes the study.`;
     if (steps === 0) {
       const unknown = awaitedIn(state).filter((id) => !members.some(({ participant }) => participant === id));
       const missing = asked.length > 0 ? unanswered : unknown;
       const whom = `${namesOf(missing)} ${missing.length === 1 ? 'has' : 'have'}`;
-      if (!isStarted) return `Nobody has joined yet: training together begins when ${whom}; waiting since ${since}.`;
-      return `Training together begins when ${whom} joined; waiting since ${since}; ${patience}.`;
+      if (!isStarted) return `No hospital has joined yet. Training begins when ${whom} joined; waiting since ${since}.`;
+      return `Training begins when ${whom} joined; waiting since ${since}; ${patience}.`;
     }
     const isRestarted = restarts > 0 && stepping !== undefined && tuningRounds(stepping, state).round === 1;
     const away = new Set(members.flatMap(({ participant, isAway }) => (isAway ? [participant] : [])));
     const absent = remainingOf(state).filter((id) => away.has(id));
     return [
-      `${place}: training together, step ${step} of ${steps}`,
+      `${place}: synchronous training, step ${step} of ${steps}`,
       ...(isRestarted
-        ? [`restarted with lower learning rates after step ${begunAfter}, because nothing was learned`]
+        ? [`restarted with lower learning rates after step ${begunAfter}, because the model was not learning`]
         : []),
-      ...(linear?.stage === 'abandoned' ? ['the linear stage was abandoned, so the model counts no words'] : []),
+      ...(linear?.stage === 'abandoned' ? ['the linear stage was abandoned, so the model has no word features'] : []),
       ...(unanswered.length > 0 ? [`waiting for ${listOf(unanswered)} since ${since}`, patience] : []),
-      ...(absent.length > 0 ? [`${listOf(absent)} ${absent.length === 1 ? 'is' : 'are'} away, and can come back`] : []),
+      ...(absent.length > 0 ? [`${listOf(absent)} ${absent.length === 1 ? 'is' : 'are'} absent and can rejoin`] : []),
     ]
       .join('; ')
       .concat('.');
@@ -155,11 +159,11 @@ export function describeLinearSums(
   nowMs: number,
 ): string {
   return describe(state, nowMs, ({ place, since, patience }) => {
-    if (state.steering.isPaused) return `${place}: paused by the study office; it goes on when the office says so.`;
+    if (state.steering.isPaused) return `${place}: paused until the study office resumes the study.`;
     const isFitting = state.stepping?.linear?.stage === 'fitting';
     const what = isFitting ? 'fitting the linear models' : 'comparing the models on the validation sets';
     const waiting = missing.length === 0 ? '' : `; waiting for ${listOf(missing)} since ${since}; ${patience}`;
-    return `${place}: ${what}, sum ${completed + 1}${waiting}.`;
+    return `${place}: ${what} (secure aggregation, sum ${completed + 1})${waiting}.`;
   });
 }
 
@@ -169,7 +173,7 @@ export function describeWait({ hospitals, others, sinceMs, deadlineMs }: WaitNot
   const then =
     deadlineMs === null
       ? 'there is no deadline'
-      : `from ${isoTime(deadlineMs)} the study goes on without anyone missing, if enough hospitals are there`;
+      : `from ${isoTime(deadlineMs)} the study will continue without the missing hospitals if enough others are present`;
   return `for ${names} since ${isoTime(sinceMs)}; ${then}.`;
 }
 

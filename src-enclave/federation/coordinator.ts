@@ -192,7 +192,7 @@ export class Coordinator extends CommonCoordinator {
     }));
     const { adapter, state, standouts } = this.#combine(contributions);
     if (!hasShapes(adapter, this.#shapes) || !hasOnlyFiniteValues(adapter))
-      throw new TypeError('the aggregation gave other tensors than the adapter has, or values that are not finite');
+      throw new TypeError('aggregation produced tensors that do not match the adapter, or non-finite values');
     const examples = receipts.reduce((sum, receipt) => sum + receipt.examples, 0);
     const loss = receipts.reduce((sum, receipt) => sum + receipt.loss * (receipt.examples / examples), 0);
     this.#memory = state === null ? new Map() : memoryOf(state);

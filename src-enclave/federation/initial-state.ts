@@ -12,7 +12,7 @@ export function initialState(options: Omit<CoordinatorOptions, 'aggregation' | '
   const { planHash, initialAdapter, deadlineMs, clock, quorum } = options;
   const participants = [...new Set(options.participants)].sort();
   if (participants.length === 0 || participants.length !== options.participants.length)
-    throw new RangeError('participants must be at least one id, each once');
+    throw new RangeError('participants must contain at least one id and no duplicates');
   if (expectPositiveInteger(quorum, 'quorum') > participants.length)
     throw new RangeError('quorum is larger than the number of participants');
   if (deadlineMs !== null && !(deadlineMs > 0 && deadlineMs < Infinity))

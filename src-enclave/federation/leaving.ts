@@ -12,12 +12,15 @@ import type { Conversation, ParticipantOptions } from './participant.ts';
 export function leaving(hospital: Pick<ParticipantOptions<never>, 'id' | 'termsHash'>): Conversation<never, void> {
   return async function* leave(transport, signal) {
     await transport.send(encodeFrame({ kind: 'leave', ...senderOf(hospital) }, null));
-    yield { kind: 'waiting', message: `${hospital.id} waits for the coordinator to take it out.` };
+    yield { kind: 'waiting', message: `${hospital.id} is waiting for the coordinator to remove it from the study.` };
     for (;;) {
       const { message } = decodeFrame(await transport.receive(signal));
       if (message.kind === 'left') return;
       if (message.kind === 'refuse')
-        throw new Failure('contribution-refused', `${message.reason} Tell the study office that this hospital leaves.`);
+        throw new Failure(
+          'contribution-refused',
+          `${message.reason} Tell the study office that this hospital is leaving the study.`,
+        );
     }
   };
 }

@@ -54,7 +54,7 @@ export async function* runFederation<TrainingEvent>({
   try {
     while (connections.some(({ isOver }) => !isOver)) {
       const next = connections.find(canMove);
-      if (next === undefined) throw new TypeError(`the federation stands still. ${coordinator.status()}`);
+      if (next === undefined) throw new TypeError(`the federation is deadlocked. ${coordinator.status()}`);
       yield* takeTurn(next, connections, coordinator, signal);
     }
     return coordinator.snapshot().adapter;

@@ -100,7 +100,7 @@ export const layoutOfSum = (shapes: ExpectedShapes): ParameterLayout =>
 export const unsafeRequest = (what: string): Failure =>
   new Failure(
     'contribution-refused',
-    `The server ${what}: it could find out what this hospital sent. Nothing more was sent. Tell the study office.`,
+    `The server ${what}. Responding could reveal this hospital’s individual contribution, so nothing more was sent. Tell the study office.`,
   );
 
 /**
@@ -110,11 +110,11 @@ export const unsafeRequest = (what: string): Failure =>
 export function checkedRows(masks: StepMasks, members: StepSum['members'], rule: SumRule): readonly number[] {
   const ids = members.map(({ id }) => id);
   if (members.some(({ id }, place) => place > 0 && id <= (members[place - 1]?.id ?? '')))
-    throw unsafeRequest('named hospitals twice or out of order');
-  if (members.length < rule.fewest) throw unsafeRequest('asked for a sum of fewer hospitals than the terms say');
-  if (!allowsMembers(rule, ids)) throw unsafeRequest('named a hospital that the terms do not name');
+    throw unsafeRequest('listed hospitals twice or out of order');
+  if (members.length < rule.fewest) throw unsafeRequest('asked for a sum over fewer hospitals than the terms require');
+  if (!allowsMembers(rule, ids)) throw unsafeRequest('listed a hospital that is not in the terms');
   const rows = masks.rowsOf(members);
-  if (rows === null) throw unsafeRequest('named a key that is not its hospital’s');
+  if (rows === null) throw unsafeRequest('listed a hospital with a key that does not belong to that hospital');
   return rows;
 }
 
@@ -147,9 +147,9 @@ export class MaskedPart {
    * @throws Failure contribution-refused for a request that could reveal this hospital's contribution.
    */
   taskOf({ sum, ...step }: MessageOf<'step'>, values: NamedTensors): Task | null {
-    if (sum === undefined) throw unsafeRequest('asked for a gradient without masks');
+    if (sum === undefined) throw unsafeRequest('asked for a gradient without secure aggregation');
     if (step.labelOffsets && (step.labelWeights || !this.#own.hasLinearStage))
-      throw unsafeRequest('sent label offsets that this study does not have');
+      throw unsafeRequest('sent label offsets that this study does not use');
     const question = { ...step, sum };
     const { part, batch, labelWeights = null, labelOffsets, isHeadOnly = false } = question;
     const { members, isCount = false } = sum;
@@ -191,7 +191,10 @@ export class MaskedPart {
   #applyMasks(words: Uint32Array, members: StepSum['members'], context: string): void {
     const digest = sha256Hex(new Uint8Array(words.buffer));
     if ((this.#maskedDigests.get(context) ?? digest) !== digest)
-      throw new Failure('transport-closed', 'A step that was asked again came out otherwise here, and was not sent.');
+      throw new Failure(
+        'transport-closed',
+        'The server repeated a training step, and this hospital computed a different result. The result was not sent, because secure aggregation needs new keys first.',
+      );
     this.#maskedDigests.set(context, digest);
     this.#masks.hide(words, members, context);
   }
@@ -226,8 +229,8 @@ export class MaskedPart {
   }
 
   #dpSgdWork({ part, isHeadOnly, sum }: Question, name: string, noise: DistributedDpSgd): Work {
-    if (sum.isCount || isHeadOnly) throw unsafeRequest('asked for something that differential privacy does not cover');
-    if (part >= noise.steps) throw unsafeRequest('asked for more steps than the noise was planned for');
+    if (sum.isCount || isHeadOnly) throw unsafeRequest('asked for data that differential privacy does not cover');
+    if (part >= noise.steps) throw unsafeRequest('asked for more training steps than the privacy budget covers');
     const own = `${this.#sender.participant} ${name}`;
     const ids = sum.members.map(({ id }) => id);
     const share = noiseShare(this.#options, this.#sender.participant, ids);

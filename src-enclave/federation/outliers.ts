@@ -20,16 +20,16 @@ export function describeOutliers({ standouts, round }: Pick<CoordinatorState, 's
 
 /** Describes an outlier in one sentence. */
 export function describeOutlier({ participant, round, what, times }: Outlier): string {
-  const far = `moved the adapter ${times < 10 ? times.toFixed(1) : Math.round(times)} times as far as is usual for its rows`;
+  const far = `was an outlier (${times < 10 ? times.toFixed(1) : Math.round(times)} times the typical size)`;
   switch (what) {
     case 'large':
-      return `In round ${round}, ${participant} ${far}: it was cut back.`;
+      return `In round ${round}, the update from ${participant} ${far}, so it was scaled down.`;
     case 'huge':
-      return `In round ${round}, ${participant} ${far}: it did not count.`;
+      return `In round ${round}, the update from ${participant} ${far}. Such a large update is ignored, or only scaled down if the study uses a robust aggregation rule.`;
     case 'unchanged':
-      return `In round ${round}, ${participant} changed nothing: it did not count.`;
+      return `In round ${round}, the update from ${participant} changed nothing. Such an update is ignored unless the study uses a robust aggregation rule.`;
     case 'not-finite':
-      return `In round ${round}, ${participant} sent values that are not numbers: they did not count.`;
+      return `In round ${round}, the update from ${participant} contained NaN or infinite values, so it was ignored.`;
     default:
       return assertNever(what);
   }

@@ -10,13 +10,13 @@ export const linearStageAbandoned: Warning = {
   kind: 'warning',
   code: 'linear-stage-abandoned',
   message:
-    'A hospital dropped out of the linear stage, changed its rows or sent invalid numbers. Repeating the sums would reveal its part, so the study continues without word models, and its result may be less accurate.',
+    'A hospital dropped out, changed its data or sent invalid numbers while the linear models were being fitted. Fitting them again could reveal that hospital’s contribution, so the study continues without word features, and its model may be less accurate.',
 };
 
 export function planMismatch(id: string): Failure {
   return new Failure(
     'plan-mismatch',
-    `The coordinator runs another plan than the one approved at ${id}. Nothing was trained. Review and approve its plan first.`,
+    `The coordinator’s training plan differs from the plan that ${id} approved. Nothing was trained with the unapproved plan. Review and approve the coordinator’s plan first.`,
   );
 }
 
@@ -25,18 +25,26 @@ export function warningOf({ code, reason, round }: MessageOf<'refuse'>, id: stri
   switch (code) {
     case 'late':
     case 'duplicate':
-      return { kind: 'warning', code, message: `The contribution to round ${round} was not counted. ${reason}`, round };
+      return {
+        kind: 'warning',
+        code,
+        message: `This hospital’s update for round ${round} was not used. ${reason}`,
+        round,
+      };
     case 'wrong-plan':
       throw planMismatch(id);
     case 'left':
-      throw new Failure('not-approved', `${reason} Ask the study office to free the place, and join again.`);
+      throw new Failure(
+        'not-approved',
+        `${reason} Ask the study office to free this hospital’s place in the study, then join again.`,
+      );
     case 'unknown-participant':
     case 'wrong-round':
     case 'malformed':
     case 'not-finite':
       throw new Failure(
         'contribution-refused',
-        `The coordinator refused a message of ${id}. ${reason} Ask whoever runs the coordinator.`,
+        `The coordinator rejected a message from ${id}. ${reason} Contact the server’s operator.`,
       );
     default:
       return assertNever(code);
@@ -46,13 +54,13 @@ export function warningOf({ code, reason, round }: MessageOf<'refuse'>, id: stri
 export function describeNotice({ what, until }: MessageOf<'notice'>): string {
   switch (what) {
     case 'paused':
-      return 'The study office has paused the study. What is under way here is finished; then this hospital waits.';
+      return 'The study office has paused the study. This hospital will finish its current work and then wait.';
     case 'resumed':
-      return 'The study office lets the study go on.';
+      return 'The study office has resumed the study.';
     case 'deadline':
-      return `The study office has changed how long the open round waits: until ${until ?? 'all are there'}.`;
+      return `The study office has changed the deadline: the current round now waits until ${until ?? 'all hospitals have contributed'}.`;
     case 'ended':
-      return 'The study office has ended the study. Its result is the adapter of the last complete round.';
+      return 'The study office has ended the study. The result is the adapter from the last completed round.';
     default:
       return assertNever(what);
   }
@@ -61,7 +69,7 @@ export function describeNotice({ what, until }: MessageOf<'notice'>): string {
 export function invalid(what: string, options?: ErrorOptions): Failure {
   return new Failure(
     'message-invalid',
-    `A message of the coordinator is not valid: ${what}. Check that both sides run the same version.`,
+    `The coordinator sent an invalid message: ${what}. Check that this computer and the server run the same version of Cloister.`,
     options,
   );
 }

@@ -128,12 +128,12 @@ export class Participant<TrainingEvent> {
     const { id, transport } = this.#options;
     const joining = { ...this.#stepPart?.joining, ...(this.#linearPart && { linear: this.#linearPart.member }) };
     await transport.send(encodeFrame({ kind: 'join', ...this.#sender, ...joining }, null));
-    let waitingFor = 'the coordinator to announce a round';
+    let waitingFor = 'the coordinator to start a round';
     let begunRound = 0;
     let begunAfter = 0;
     let isOver = false;
     for (;;) {
-      yield { kind: 'waiting', message: `${id} waits for ${waitingFor}.` };
+      yield { kind: 'waiting', message: `${id} is waiting for ${waitingFor}.` };
       const frame = await this.#next(isOver, signal);
       if (frame === null) return this.#result();
       const { message, tensors } = this.#read(frame);
@@ -154,7 +154,7 @@ export class Participant<TrainingEvent> {
           begunRound = round;
           if (message.kind === 'linear-question') {
             yield* this.#addToSum(message, tensors, signal);
-            waitingFor = 'the next sum';
+            waitingFor = 'the next secure aggregation request';
             break;
           }
           if (this.#linearPart && message.isHeadOnly && message.step === 1) yield linearStageAbandoned;
@@ -163,11 +163,11 @@ export class Participant<TrainingEvent> {
             yield { kind: 'warning', code: 'begun-again', message: `${learnedNothing(begunAfter)} ${beginsAgain}` };
           }
           yield* this.#answer(message, tensors, signal);
-          waitingFor = 'the next step';
+          waitingFor = 'the next training step';
           break;
         }
         case 'sum-question': {
-          if (this.#sumPart === null) throw invalid('a sum was asked for that the plan does not have');
+          if (this.#sumPart === null) throw invalid('it requested secure aggregation, which the plan does not use');
           const { frame: answer, sent } = await this.#sumPart.answer(message);
           await transport.send(answer, sent === null ? undefined : 'adapters');
           if (sent !== null)
@@ -195,7 +195,7 @@ export class Participant<TrainingEvent> {
           if (this.#options.hasFarewell !== true || isOver) return this.#result();
           isOver = true;
           await transport.send(encodeFrame({ kind: 'farewell', ...this.#sender }, null));
-          waitingFor = 'the coordinator to say goodbye';
+          waitingFor = 'the coordinator to confirm the end of the study';
           break;
         case 'farewell':
           return this.#result();
@@ -205,7 +205,7 @@ export class Participant<TrainingEvent> {
         case 'too-few':
           throw new Failure(
             'study-too-small',
-            `Other hospitals have left: ${message.remaining} remain and the study needs ${message.quorum}. Round ${message.round} is cancelled; nothing was combined. The adapter of the last complete round stays here.`,
+            `Other hospitals have left: ${message.remaining} remain and the study needs ${message.quorum}. Round ${message.round} is cancelled, and its updates were not aggregated. This hospital keeps the adapter from the last completed round.`,
           );
         case 'join':
         case 'contribute':
@@ -216,7 +216,7 @@ export class Participant<TrainingEvent> {
         case 'linear-answer':
         case 'leave':
         case 'left':
-          throw invalid(`a coordinator does not send ${message.kind} messages`);
+          throw invalid(`unexpected message type ${message.kind}`);
         default:
           return assertNever(message);
       }
@@ -234,7 +234,7 @@ export class Participant<TrainingEvent> {
   }
 
   #result(): NamedTensors {
-    if (this.#adapter === null) throw invalid('the run is finished, but its adapter was not sent');
+    if (this.#adapter === null) throw invalid('the run finished, but the final adapter was not sent');
     return this.#adapter;
   }
 
@@ -244,7 +244,8 @@ export class Participant<TrainingEvent> {
     signal: AbortSignal | undefined,
   ): AsyncGenerator<ParticipantEvent<TrainingEvent>, void, void> {
     const { transport, train } = this.#options;
-    if (typeof train !== 'function') throw invalid('a round was announced where hospitals train step by step');
+    if (typeof train !== 'function')
+      throw invalid('it requested a round of local training, but the study uses synchronous training');
     const outcome: { result: TrainingResult | null } = { result: null };
     for await (const event of capturing(train(round, rounds, adapter, signal, allLabels), outcome))
       yield { kind: 'training', round, event };
@@ -268,7 +269,7 @@ export class Participant<TrainingEvent> {
   ): AsyncGenerator<ParticipantEvent<TrainingEvent>, void, void> {
     const { transport, train } = this.#options;
     if (typeof train === 'function' || this.#stepPart === null)
-      throw invalid('a gradient was asked for where hospitals train round by round');
+      throw invalid('it requested a gradient, but the study trains in rounds');
     if (message.planHash !== this.#sender.planHash) throw planMismatch(this.#options.id);
     const task = this.#stepPart.taskOf(message, this.#fitting(tensors));
     if (task === null) return;
@@ -289,7 +290,8 @@ export class Participant<TrainingEvent> {
     tensors: NamedTensors | null,
     signal: AbortSignal | undefined,
   ): AsyncGenerator<ParticipantEvent<TrainingEvent>, void, void> {
-    if (this.#linearPart === null) throw invalid('a sum was asked for that the plan does not have');
+    if (this.#linearPart === null)
+      throw invalid('it requested a sum for a linear stage, which the plan does not include');
     if (message.planHash !== this.#sender.planHash) throw planMismatch(this.#options.id);
     const outcome: { result: Uint8Array | null } = { result: null };
     for await (const event of capturing(this.#linearPart.answer(message, tensors, signal), outcome))
@@ -308,11 +310,11 @@ export class Participant<TrainingEvent> {
   /** Checks the shapes and finiteness of a result that was computed locally. */
   #expectNumbers(tensors: NamedTensors, loss: number, round: number): void {
     if (!hasShapes(tensors, this.#options.expectedShapes))
-      throw new TypeError('training gave other tensors than the adapter has');
+      throw new TypeError('training produced tensors that do not match the adapter');
     if (!Number.isFinite(loss) || !hasOnlyFiniteValues(tensors))
       throw new Failure(
         'engine-failed',
-        `The training of ${this.#options.id} in round ${round} gave numbers that are not finite. Lower the learning rate and start again.`,
+        `Training at ${this.#options.id} produced NaN or infinite values in round ${round}. Lower the learning rate and start again.`,
       );
   }
 
@@ -332,7 +334,7 @@ export class Participant<TrainingEvent> {
 
   #verified(hash: string, tensors: NamedTensors | null): NamedTensors {
     const adapter = this.#fitting(tensors);
-    if (adapterHash(adapter) !== hash) throw invalid('the adapter is not the one that its hash names');
+    if (adapterHash(adapter) !== hash) throw invalid('the adapter does not match its hash');
     return adapter;
   }
 
@@ -342,7 +344,7 @@ export class Participant<TrainingEvent> {
     if (!hasShapes(adapter, this.#options.expectedShapes) || !hasOnlyFiniteValues(tensors))
       throw new Failure(
         'adapter-mismatch',
-        'The coordinator sent an adapter with other tensors than the approved plan has. Check that both use the same plan.',
+        'The coordinator sent an adapter whose tensors do not match the approved plan. Check that this hospital and the coordinator use the same plan.',
       );
     return tensors;
   }

@@ -78,7 +78,7 @@ export function steered<State extends CoordinatorState>(state: State, order: Ste
     ...state,
     steering: { ...steering, ...change },
   });
-  if (round > rounds && order.kind !== 'free') throw refused('The study has ended: there is nothing to change.');
+  if (round > rounds && order.kind !== 'free') throw refused('The study has ended and can no longer be changed.');
   switch (order.kind) {
     case 'pause':
       return withSteering({ isPaused: true });
@@ -95,7 +95,7 @@ export function steered<State extends CoordinatorState>(state: State, order: Ste
       return { ...state, participants: [...new Set([...participants, order.hospital])].toSorted() };
     case 'end':
       if (state.previous === null)
-        throw refused('No round is complete yet, so there would be no result. Stop the server instead.');
+        throw refused('No round is complete yet, so ending the study would give no result. Stop the server instead.');
       return { ...state, rounds: round - 1, receipts: [], steering: unsteered };
   }
 }

@@ -48,7 +48,8 @@ export class StepOptimiser {
     for (const name of parts) {
       const { values } = expectDefined(memory.get(name), name);
       const own = this.#partOf(name);
-      if (values.length !== own.length) throw new RangeError(`${name} has ${values.length} values, not ${own.length}`);
+      if (values.length !== own.length)
+        throw new RangeError(`${name} has ${values.length} values, expected ${own.length}`);
       own.set(values);
     }
     this.#adam.step = steps;

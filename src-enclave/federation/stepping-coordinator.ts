@@ -202,7 +202,7 @@ export abstract class SteppingCoordinator extends LinearCoordinator {
   #learnHead(mean: NamedTensors): number {
     const { stepping } = this.state;
     const { step, headSteps } = stepping;
-    const head = expectDefined(this.plan.head, 'steps of the head');
+    const head = expectDefined(this.plan.head, 'plan for the head-only steps');
     const gradient = withPenalty(mean, this.values, head, rowsOf(stepping));
     const rateOf = (name: string): number => (head.tensors.includes(name) ? head.rate : 0);
     const gradientNorm = this.#optimiser.take(gradient, this.#rate(), 0, rateOf);

@@ -254,7 +254,7 @@ export class SumCoordinator extends CommonCoordinator<State> {
     };
     const totals = readTotals(this.adapter, words, hospitals, rounding);
     const adapter = this.#combine(totals);
-    if (!hasOnlyFiniteValues(adapter)) throw new TypeError('the sum gave values that are not finite');
+    if (!hasOnlyFiniteValues(adapter)) throw new TypeError('secure aggregation produced non-finite values');
     const { examples, loss, usual } = totals;
     for (const participant of sum.hospitals) {
       const { bytesUp, bytesDown } = this.outbox.exchangeOf(participant);

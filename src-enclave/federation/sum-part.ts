@@ -98,7 +98,8 @@ export class SumPart {
       digest: trained.digest,
       start: trained.startHash,
       summand: ({ parties, mostRows, usual }: SumParameters) => {
-        if (mostRows > maxRows) throw new UnsafeQuestion('lets a hospital count for more rows than the terms allow');
+        if (mostRows > maxRows)
+          throw new UnsafeQuestion('allowed a hospital to be weighted by more rows than the terms permit');
         const limit = clip === undefined || usual === null ? Infinity : clip * usual * Math.sqrt(trained.examples);
         return summandOf(trained.start, trained, limit, { hospitals: parties, mostRows });
       },
@@ -112,7 +113,7 @@ export class SumPart {
       if (!(error instanceof UnsafeQuestion)) throw error;
       throw new Failure(
         'contribution-refused',
-        `The server ${error.message}: it could find out what this hospital sent. Nothing more was sent. Tell the study office.`,
+        `The server ${error.message}. Responding could reveal this hospital’s individual contribution, so nothing more was sent. Tell the study office.`,
         { cause: error },
       );
     }

@@ -83,7 +83,7 @@ function expectSameTime(signedMs: number, serverMs: number): void {
   if (!(ahead >= maxSecondsAhead || -ahead >= maxSecondsBehind)) return;
   throw new Failure(
     'enrolment-refused',
-    `This computer’s clock is about ${Math.abs(ahead)} seconds ${ahead > 0 ? 'ahead of' : 'behind'} the SuperLink’s, which allows ${maxSecondsAhead} seconds ahead and ${maxSecondsBehind} behind. Set the clock that is wrong, and join again.`,
+    `This computer’s clock is about ${Math.abs(ahead)} seconds ${ahead > 0 ? 'ahead of' : 'behind'} the SuperLink’s. The SuperLink allows at most ${maxSecondsAhead} seconds ahead or ${maxSecondsBehind} seconds behind. Correct the clock that is wrong, and join again.`,
   );
 }
 
@@ -120,7 +120,7 @@ export class FleetClient {
     const { status, body, date } = await this.#post(`/v1/fleet/${path}`, headers, encodeFleet(asked, request), use);
     if (status === 200) return decodeFleet(answered, schema, body);
     if (status === 502 || status === 503 || status === 504)
-      throw new Failure('server-unreachable', `The SuperLink is not ready (${status}).`);
+      throw new Failure('server-unreachable', `The SuperLink is not ready (HTTP ${status}).`);
     if (status === 401) expectSameTime(Date.parse(time), Date.parse(date ?? ''));
     throw new FleetRefusal(status, errorDetail(body));
   }

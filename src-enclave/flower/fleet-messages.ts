@@ -109,7 +109,7 @@ export function encodeFleet(type: FleetType, value: Readonly<Record<string, unkn
 /** Decodes and validates a message. @throws Failure message-invalid if the bytes are not a valid message of this type. */
 export function decodeFleet<T>(type: FleetType, schema: z.ZodType<T>, bytes: Uint8Array): T {
   const definition = root.lookupType(type);
-  return orFail('message-invalid', `The SuperLink sent a ${type} that is not valid. Tell whoever runs it.`, () => {
+  return orFail('message-invalid', `The SuperLink sent an invalid ${type}. Tell its operator.`, () => {
     const value = definition.toObject(definition.decode(bytes), { longs: String, defaults: true, arrays: true });
     return schema.parse(value);
   });

@@ -56,7 +56,7 @@ export class FlowerNode {
       if (!(error instanceof FleetRefusal)) throw error;
       throw new Failure(
         'enrolment-refused',
-        `The SuperLink does not take this hospital’s node: ${error.message}. If it registers nodes by hand, send its operator the file flower-node.pub of this study’s folder.`,
+        `The SuperLink rejected this hospital’s node: ${error.message}. If nodes are registered manually, send the SuperLink’s operator the file flower-node.pub from this study’s folder.`,
         { cause: error },
       );
     }
@@ -98,7 +98,7 @@ export class FlowerNode {
       }
       if (tries === 0)
         onRefused(
-          'The SuperLink still counts on the process of this hospital that was killed. It lets go within a minute.',
+          'The SuperLink still lists this hospital’s previous process as connected. That connection will expire within a minute.',
         );
       await pause(pullEveryMs, undefined, { signal });
     }
@@ -125,7 +125,7 @@ export class FlowerNode {
       } catch (error) {
         if (error instanceof FleetRefusal) {
           // The message's run has ended or was stopped, so nobody is waiting for the reply.
-          this.#options.onRefused(`A message cannot be answered: ${error.message}`);
+          this.#options.onRefused(`This node could not reply to a message: ${error.message}`);
           await this.#options.taken.clear();
           continue;
         }
@@ -162,11 +162,11 @@ export class FlowerNode {
     const { run: told } = await fleet.call(fleetCalls.getRun, { node: this.#node, run_id: run });
     const refusal = (what: string): Refusal => ({
       code: refusalCodes.otherApp,
-      reason: `This hospital approved the app ${app.slice(0, 12)}…; ${what}. Nothing was read or trained.`,
+      reason: `This hospital approved the Flower app ${app.slice(0, 12)}…, but ${what}. The message was not read, and nothing was trained.`,
     });
-    if (told.fab_hash !== app) return refusal(`run ${run} has the app ${told.fab_hash.slice(0, 12)}…`);
+    if (told.fab_hash !== app) return refusal(`run ${run} uses the app ${told.fab_hash.slice(0, 12)}…`);
     const { fab } = await fleet.call(fleetCalls.getFab, { node: this.#node, hash_str: app, run_id: run });
-    if (sha256Hex(fab.content) !== app) return refusal(`the bundle of run ${run} is another one`);
+    if (sha256Hex(fab.content) !== app) return refusal(`the app bundle of run ${run} has a different hash`);
     this.#approvedRuns.add(run);
     return null;
   }
@@ -177,7 +177,8 @@ export class FlowerNode {
     for (const id of idsOf(tree)) {
       const content = await this.#object(metadata.run_id, id, signal);
       size += content.length;
-      if (size > this.#options.mostBytes) throw new TypeError('it is larger than an adapter of this study can be');
+      if (size > this.#options.mostBytes)
+        throw new TypeError('the message exceeds the maximum size of this study’s adapter');
       contents.set(id, content);
     }
     return readRequestContent(contents, tree.object_id);
@@ -194,7 +195,7 @@ export class FlowerNode {
       if (found.object_available) return found.object_content;
       await pause(Math.min(objectRetryMs, 20 * (tries + 1)), undefined, { signal });
     }
-    throw new TypeError('a part of it never arrived at the SuperLink');
+    throw new TypeError('part of the message never arrived at the SuperLink');
   }
 
   async refuse(taken: TakenMessage, refusal: Refusal): Promise<void> {
@@ -242,13 +243,13 @@ export class FlowerNode {
     try {
       for (let tries = 0, isWhole = false; !isWhole; tries++) {
         if (tries === maxSessions)
-          throw new Failure('server-unreachable', 'The SuperLink lets go of an answer again and again.');
+          throw new Failure('server-unreachable', 'The SuperLink repeatedly failed to store this hospital’s reply.');
         const { objects_to_push: wanted, session_id: session } = await fleet.call(fleetCalls.pushMessages, request);
         isWhole = true;
         for (const id of wanted) {
           const object = objects.get(id);
           if (object === undefined)
-            throw new Failure('message-invalid', 'The SuperLink asks for what it was not told.');
+            throw new Failure('message-invalid', 'The SuperLink requested an object that this node did not offer.');
           const { stored } = await fleet.call(fleetCalls.pushObject, {
             node: this.#node,
             run_id: asked.run_id,
@@ -267,7 +268,7 @@ export class FlowerNode {
       });
     } catch (error) {
       if (!(error instanceof FleetRefusal)) throw error;
-      this.#options.onRefused(`The SuperLink did not take an answer: ${error.message}`);
+      this.#options.onRefused(`The SuperLink rejected this hospital’s reply: ${error.message}`);
     }
     await this.#options.taken.clear();
   }

@@ -99,7 +99,7 @@ export class FlowerTransport implements Transport {
     const problem = this.#problemOf(asked);
     const round = integerAtLeast(config.get('server-round'), 1);
     if (problem !== null || arrays === null || round === null) {
-      const reason = problem ?? 'The message names no round or has no adapter.';
+      const reason = problem ?? 'The message has no round number or no adapter.';
       await this.#node.refuse(taken, { code: refusalCodes.failedPrecondition, reason });
       return null;
     }
@@ -127,14 +127,14 @@ export class FlowerTransport implements Transport {
   #problemOf({ type, config, arrays }: FlowerMessage): string | null {
     const { termsHash, rounds, initialAdapter } = this.#study;
     if (type !== 'train' && type !== 'evaluate')
-      return `This node answers train, evaluate and query, not ${type.slice(0, 40)}.`;
+      return `This node accepts only train, evaluate and query messages, not ${type.slice(0, 40)}.`;
     if (config.get('cloister-terms') !== termsHash)
-      return 'The message is of other terms than this hospital approved. Start the app with the folder of this study.';
+      return 'The message refers to terms that this hospital has not approved. Start the Flower app with this study’s folder.';
     const round = integerAtLeast(config.get('server-round'), 1);
-    if (round !== null && round > rounds) return `The terms are for ${rounds} rounds; round ${round} was not approved.`;
+    if (round !== null && round > rounds) return `The terms allow ${rounds} rounds, so round ${round} is not approved.`;
     if (type === 'train' && round === 1 && arrays !== null && adapterHash(arrays) !== initialAdapter)
-      return 'Round 1 starts from another adapter than the terms name. Start the app with the folder of this study.';
-    return arrays !== null && !hasOnlyFiniteValues(arrays) ? 'The adapter has values that are not finite.' : null;
+      return 'The initial adapter of round 1 differs from the adapter in the terms. Start the Flower app with this study’s folder.';
+    return arrays !== null && !hasOnlyFiniteValues(arrays) ? 'The adapter contains NaN or infinite values.' : null;
   }
 
   #expectOpen(): void {

@@ -67,13 +67,14 @@ export class FramesTransport implements Transport {
     const { arrays, taken } = await this.#node.next(signal);
     const frames = framesOf(arrays);
     if (frames === null) {
-      const reason = 'This study trains in steps under masks. Start the app with the folder of this study.';
+      const reason =
+        'This study uses synchronous training with secure aggregation. Start the Flower app with this study’s folder.';
       return await this.#node.refuse(taken, { code: refusalCodes.failedPrecondition, reason });
     }
     this.#run ??= taken.metadata.run_id;
     // The coordinator of a new run does not know this connection. The message stays on disk for the next connection.
     if (taken.metadata.run_id !== this.#run)
-      throw new Failure('transport-closed', 'The app of this study was started again.');
+      throw new Failure('transport-closed', 'The study’s Flower app was restarted.');
     [this.#taken, this.#arrived] = [taken, frames];
   }
 

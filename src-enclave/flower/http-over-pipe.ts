@@ -113,7 +113,8 @@ export function httpOverPipe({ server, open, authorities }: HttpOptions): {
           let size = 0;
           response.on('data', (part: Buffer) => {
             size += part.length;
-            if (size > maxResponseBytes) call.destroy(new Failure('message-invalid', 'The SuperLink sent too much.'));
+            if (size > maxResponseBytes)
+              call.destroy(new Failure('message-invalid', 'The SuperLink’s response is too large.'));
             else parts.push(part);
           });
           response.on('end', () =>
@@ -126,7 +127,7 @@ export function httpOverPipe({ server, open, authorities }: HttpOptions): {
           response.on('error', fail);
         },
       );
-      const silence = setTimeout(() => call.destroy(new Error('it says nothing')), responseTimeoutMs);
+      const silence = setTimeout(() => call.destroy(new Error('the request timed out')), responseTimeoutMs);
       call.on('error', fail);
       call.on('close', () => clearTimeout(silence));
       call.end(body);

@@ -26,19 +26,20 @@ const headerPattern = /^\{'descr': '<f([248])', 'fortran_order': (True|False), '
 /** Reads an array as float32. @throws TypeError if the bytes are not a valid array of floats. */
 export function readNpy(bytes: Uint8Array): NamedTensor {
   const file = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength);
-  if (file.length < 12 || !file.subarray(0, 6).equals(magic)) throw new TypeError('an array is not saved by numpy');
+  if (file.length < 12 || !file.subarray(0, 6).equals(magic))
+    throw new TypeError('an array is not in NumPy’s .npy format');
   const isFirst = file[6] === 1;
   const start = isFirst ? 10 : 12;
   const end = start + (isFirst ? file.readUInt16LE(8) : file.readUInt32LE(8));
   const header = headerPattern.exec(file.subarray(start, end).toString('latin1'));
-  if (header === null) throw new TypeError('an array holds other things than floats');
+  if (header === null) throw new TypeError('an array has an unsupported header (only float arrays are accepted)');
   const [, size = '4', order, sizes = ''] = header;
   const shape = sizes.split(',').flatMap((text) => (text.trim() === '' ? [] : [Number(text)]));
   const count = elementCount(shape);
   const width = Number(size);
   // The bytes are copied because their offset may not be aligned for a typed array.
   const data = new Uint8Array(file.subarray(end));
-  if (data.length !== count * width) throw new TypeError('an array has another length than its shape');
+  if (data.length !== count * width) throw new TypeError('an array’s length does not match its shape');
   const values =
     width === 4
       ? new Float32Array(data.buffer)

@@ -46,13 +46,13 @@ export function readObject(
   kind: ObjectClass,
 ): { readonly children: readonly string[]; readonly body: Uint8Array } {
   const content = contents.get(id);
-  if (content === undefined) throw new TypeError('an object is missing');
-  if (idOf(content) !== id) throw new TypeError('an object is not what its id names');
+  if (content === undefined) throw new TypeError('a Flower object is missing');
+  if (idOf(content) !== id) throw new TypeError('a Flower object does not match its id (hash)');
   const end = content.indexOf(0);
   const head = headPattern.exec(Buffer.from(content.subarray(0, Math.max(end, 0))).toString('latin1'));
   const body = content.subarray(end + 1);
-  if (head === null || Number(head[3]) !== body.length) throw new TypeError('an object has a damaged head');
-  if (head[1] !== kind) throw new TypeError(`an object is a ${head[1]} where a ${kind} is expected`);
+  if (head === null || Number(head[3]) !== body.length) throw new TypeError('a Flower object has a damaged header');
+  if (head[1] !== kind) throw new TypeError(`expected a Flower object of class ${kind}, got ${head[1]}`);
   return { children: head[2] === '' || head[2] === undefined ? [] : head[2].split(','), body };
 }
 
@@ -64,11 +64,11 @@ export function readNames(
 ): ReadonlyMap<string, string> {
   const { children, body } = readObject(contents, id, kind);
   const names: unknown = JSON.parse(Buffer.from(body).toString('utf8'));
-  if (typeof names !== 'object' || names === null) throw new TypeError(`a ${kind} names nothing`);
+  if (typeof names !== 'object' || names === null) throw new TypeError(`the body of a ${kind} is not a JSON object`);
   return new Map(
     Object.entries(names).map(([name, child]: [string, unknown]) => {
       if (typeof child !== 'string' || !children.includes(child))
-        throw new TypeError(`a ${kind} names an object that it does not have`);
+        throw new TypeError(`a ${kind} refers to an object that is not one of its children`);
       return [name, child];
     }),
   );

@@ -24,13 +24,13 @@ function layoutOf(program: Buffer): Layout {
   const header = program.readUInt32LE(0x3c);
   const optional = header + 24;
   if (program.readUInt32LE(header) !== 0x4550 || program.readUInt16LE(optional) !== 0x20b)
-    throw new RangeError('no 64-bit EFI program');
+    throw new RangeError('the file is not a 64-bit EFI program');
   const table = optional + program.readUInt16LE(header + 20);
   const sections = Array.from({ length: program.readUInt16LE(header + 6) }, (_, index) => {
     const at = table + index * sectionHeaderBytes;
     const start = program.readUInt32LE(at + 20);
     const end = start + program.readUInt32LE(at + 16);
-    if (end > program.length) throw new RangeError('a section lies outside of the file');
+    if (end > program.length) throw new RangeError('a section extends past the end of the file');
     const name = program.toString('latin1', at, at + 8).replaceAll('\0', '');
     return { name, size: program.readUInt32LE(at + 8), start, end };
   });
@@ -43,7 +43,7 @@ function layoutOf(program: Buffer): Layout {
  */
 export function sectionOf(program: Buffer, name: string): Buffer {
   const [found, another] = layoutOf(program).sections.filter((section) => section.name === name);
-  if (found === undefined || another !== undefined) throw new RangeError(`not one section ${name}`);
+  if (found === undefined || another !== undefined) throw new RangeError(`expected exactly one section named ${name}`);
   return program.subarray(found.start, Math.min(found.end, found.start + found.size));
 }
 
@@ -62,7 +62,7 @@ export function authenticodeHash(program: Buffer): Buffer {
   ];
   const covered = parts.reduce((sum, { length }) => sum + length, 4 + 8);
   const end = program.length - program.readUInt32LE(signatures + 4);
-  if (end < covered) throw new RangeError('signatures lie within the sections');
+  if (end < covered) throw new RangeError('the signatures overlap the sections');
   parts.push(program.subarray(covered, end));
   return parts.reduce((hash, part) => hash.update(part), createHash('sha256')).digest();
 }
@@ -81,7 +81,8 @@ export function withSections(program: Buffer, added: Readonly<Record<string, Buf
   let [count, start, address] = [sections.length, head.length, read('imageSize')];
   for (const [name, content] of Object.entries(added)) {
     const at = table + count++ * sectionHeaderBytes;
-    if (at + sectionHeaderBytes > read('headersSize')) throw new RangeError('no room for another section');
+    if (at + sectionHeaderBytes > read('headersSize'))
+      throw new RangeError('the header has no room for another section');
     const padded = Buffer.concat([content], roundUp(content.length, read('fileAlignment')));
     address = roundUp(address, 4096);
     head.fill(0, at, at + sectionHeaderBytes).write(name, at, 'latin1');

@@ -48,7 +48,7 @@ function readFirmware(firmware: Buffer) {
     firmware.length % pageBytes !== 0 ||
     firmware.indexOf(guid('96b582de-1fb2-45f7-baea-a366c55a082d'), -48) !== footer + 2
   )
-    throw new RangeError('no table');
+    throw new RangeError('the firmware has no OVMF footer table');
   const table = firmware.subarray(footer + 18 - firmware.readUInt16LE(footer), footer);
   const entry = (name: string): number => {
     const end = table.indexOf(guid(name)) + 16;
@@ -56,11 +56,12 @@ function readFirmware(firmware: Buffer) {
   };
   const metadata = firmware.subarray(-entry('dc886566-984a-4798-a75e-5585a7bf67cc'));
   if (metadata.toString('latin1', 0, 4) !== 'ASEV' || metadata.readUInt32LE(8) !== 1)
-    throw new RangeError('no metadata');
+    throw new RangeError('the firmware has no SEV metadata');
   const sections: Section[] = [];
   for (let at = 16; sections.length < metadata.readUInt32LE(12); at += 12) {
     const [size, type] = [metadata.readUInt32LE(at + 4), sectionPages.get(metadata.readUInt32LE(at + 8))];
-    if (type === undefined || size > maxSectionBytes) throw new RangeError('an unknown section');
+    if (type === undefined || size > maxSectionBytes)
+      throw new RangeError('the firmware’s SEV metadata has an unknown or oversized section');
     sections.push({ address: metadata.readUInt32LE(at), size, type });
   }
   return {
@@ -119,13 +120,13 @@ export function snpLaunchDigest(image: ImageParts, { firmware, vcpus, vcpuType }
     throw new Failure('option-invalid', `--vcpu-type must be one of ${[...cpuSignatures.keys()].join(', ')}.`);
   const { sections, hashesAddress, otherCpusStart } = orFail(
     'option-invalid',
-    '--snp-firmware is no OVMF for SEV-SNP. Give the file that the machine is started with.',
+    'The --snp-firmware file is not OVMF firmware for SEV-SNP. Pass the firmware file that the machine boots with.',
     () => readFirmware(firmware),
   );
   if (hashesAddress === 0 || !sections.some(({ type }) => type === pageType.normal))
     throw new Failure(
       'option-invalid',
-      'This firmware does not check the kernel that it starts, so its digest would hold for any software. Give OVMF’s AmdSev build (OVMF.amdsev.fd).',
+      'This firmware does not verify the kernel that it boots, so its launch digest would be the same for any software. Use OVMF’s AmdSev build (OVMF.amdsev.fd).',
     );
   let digest = Buffer.alloc(48);
   const add = (type: number, address: number, content: Buffer | null): void => {

@@ -57,12 +57,12 @@ export function makeImage(stub: Buffer, { release, kernel, commandLine, initrd }
  * @throws Failure option-invalid.
  */
 export function readImage(file: Buffer, name: string): Image {
-  const sentence = `${name} is no image of Cloister, or it is cut off. Give the cloister.efi that npm run image made.`;
+  const sentence = `${name} is not a Cloister image, or it is truncated. Use the cloister.efi built by npm run image.`;
   const { stub, ...image } = orFail('option-invalid', sentence, () => {
     const text = (section: string): string => sectionOf(file, section).toString('latin1');
     const [, version, digest] =
       /^ID=cloister\n.*\nVERSION_ID=([\w.+-]{1,64})\nBUILD_ID=([0-9a-f]{64})\n/.exec(text('.osrel')) ?? [];
-    if (version === undefined || digest === undefined) throw new RangeError('it names no release');
+    if (version === undefined || digest === undefined) throw new RangeError('the image has no release information');
     const parts = {
       release: { version, digest },
       kernel: sectionOf(file, '.linux'),
@@ -74,6 +74,6 @@ export function readImage(file: Buffer, name: string): Image {
   if (stub === stubVersion) return image;
   throw new Failure(
     'option-invalid',
-    `What ${name} measures as is not known: its stub is not of systemd ${stubVersion}. Build it from the packages of Debian 12.`,
+    `The measurements of ${name} cannot be computed, because its EFI stub is not from systemd ${stubVersion}. Build the image from Debian 12 packages.`,
   );
 }

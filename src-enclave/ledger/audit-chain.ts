@@ -96,7 +96,7 @@ export async function openAuditChain(folder: string, options: AuditChainOptions)
     await mkdir(folder, { recursive: true, mode: 0o700 });
     lock = await takeFolder(
       folder,
-      'Another program of Cloister on this computer is writing the audit log. Close it, then try again.',
+      'Another Cloister process on this computer is writing to the audit log. Close that process, then try again.',
       options.patienceMs,
     );
     const { end, tail, firstSegment } = await findEnd(folder);
@@ -104,7 +104,7 @@ export async function openAuditChain(folder: string, options: AuditChainOptions)
     if (end !== null && end.key !== key.publicKey)
       throw new Failure(
         'run-invalid',
-        'The device key of the audit log is not the one it was begun with. Restore it from a backup, or move the log away to begin a new one.',
+        'The device key does not match the key that the audit log was created with. Restore the key from a backup, or move the log elsewhere to start a new log.',
       );
     const chain = end?.chain ?? randomBytes(16).toString('hex');
     const setting = { folder, chain, key, signEvery, segmentBytes, openFile };
@@ -117,7 +117,7 @@ export async function openAuditChain(folder: string, options: AuditChainOptions)
   } catch (error) {
     lock?.release();
     if (hasCode(error, 'EEXIST', 'ENOTDIR'))
-      throw new Failure('option-invalid', `${folder} is not a folder. Give another one.`, { cause: error });
+      throw new Failure('option-invalid', `${folder} is not a folder. Choose a different path.`, { cause: error });
     throw asLogFailure(error);
   }
 }
@@ -163,7 +163,9 @@ function chainOver({ folder, chain, key, nowMs, writer, lock }: Parts): AuditCha
       const { data, error } = auditEventSchema.safeParse(event);
       // The message quotes neither values nor unknown keys, because they may be the very text that must not be logged.
       if (data === undefined)
-        throw new TypeError(`no audit event: ${String(error.issues[0]?.path[0] ?? '')} ${error.issues[0]?.code ?? ''}`);
+        throw new TypeError(
+          `invalid audit event: ${String(error.issues[0]?.path[0] ?? '')} ${error.issues[0]?.code ?? ''}`,
+        );
       return entryOf(await write({ at: now(), event: () => ({ kind: 'event', ...data }) }));
     },
 

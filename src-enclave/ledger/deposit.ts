@@ -18,12 +18,12 @@ export async function makeDeposit(folder: string, nowMs: () => number): Promise<
   try {
     const key = await openDeviceKey(folder, false);
     if (key.publicKey !== verdict.key)
-      throw new Failure('run-invalid', 'The device key in this folder is not the one of this audit log.');
+      throw new Failure('run-invalid', 'The device key in this folder does not belong to this audit log.');
     await syncNewest(folder);
     const { chain, last: index, lastHash: hash } = verdict;
     return { kind: 'head', head: signHead(key, { chain, index, hash, at: momentOf(nowMs()) }) };
   } catch (error) {
-    throw asFailure(error, 'reading the device key of the audit log', 'try again');
+    throw asFailure(error, 'reading the audit log’s device key', 'try again');
   }
 }
 

@@ -36,7 +36,7 @@ export async function openDeviceKey(folder: string, mayCreate: boolean): Promise
   if (!mayCreate)
     throw new Failure(
       'run-invalid',
-      'The device key of the audit log is missing. Restore it from a backup, or move the log away to begin a new one.',
+      'The audit log’s device key is missing. Restore the key from a backup, or move the log elsewhere to start a new log.',
     );
   const { privateKey } = generateKeyPairSync('ed25519');
   await writeFileAtomically(path, privateKey.export({ type: 'pkcs8', format: 'pem' }), 0o600);
@@ -46,12 +46,12 @@ export async function openDeviceKey(folder: string, mayCreate: boolean): Promise
 function readKey(text: string): DeviceKey {
   try {
     const privateKey = createPrivateKey(text);
-    if (privateKey.asymmetricKeyType !== 'ed25519') throw new TypeError('another kind of key');
+    if (privateKey.asymmetricKeyType !== 'ed25519') throw new TypeError('the key is not an Ed25519 key');
     return keyOf(privateKey);
   } catch (error) {
     throw new Failure(
       'run-invalid',
-      'The device key of the audit log is damaged. Restore it from a backup, or move the log away to begin a new one.',
+      'The audit log’s device key is damaged. Restore the key from a backup, or move the log elsewhere to start a new log.',
       { cause: error },
     );
   }

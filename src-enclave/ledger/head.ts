@@ -79,9 +79,12 @@ export function parseHead(bytes: Uint8Array): Head {
   const { data } = headSchema.safeParse(json);
   if (data !== undefined && isSigned(data)) return data;
   if (z.looseObject({ format: z.int().min(chainFormat + 1) }).safeParse(json).success)
-    throw new Failure('state-newer', 'This head was written by a newer version of Cloister. Use that version.');
+    throw new Failure(
+      'state-newer',
+      'This signed audit log head was written by a newer version of Cloister. Use that version.',
+    );
   throw new Failure(
     'option-invalid',
-    'This is no signed head of an audit log, or it was changed. Give a file that cloister audit head wrote.',
+    'This file is not a signed audit log head, or it was changed. Use a file written by cloister audit head.',
   );
 }

@@ -32,7 +32,7 @@ export function newerChain(): Failure {
 export function noChain(folder: string): Failure {
   return new Failure(
     'run-missing',
-    `There is no audit log in ${folder}. The first entry is written when it is set up.`,
+    `There is no audit log in ${folder}. Cloister creates the log when it records the first action.`,
   );
 }
 
@@ -40,8 +40,8 @@ export function noChain(folder: string): Failure {
 export function brokenChain(index: number): Failure {
   return new Failure(
     'run-invalid',
-    `Entry ${index.toLocaleString('en')} of the audit log was changed or removed. Find out with cloister audit verify, and ` +
-      'restore the log from a backup, or move it away to begin a new one.',
+    `Entry ${index.toLocaleString('en')} of the audit log was changed or removed. Run cloister audit verify ` +
+      'for details, then restore the log from a backup or move it elsewhere to start a new log.',
   );
 }
 
@@ -125,7 +125,7 @@ export async function readLastIndex(folder: string): Promise<number> {
 export function asReadFailure(error: unknown): unknown {
   // Retention removed a segment after it was listed and before it was read.
   if (hasCode(error, 'ENOENT'))
-    return new Failure('run-busy', 'The audit log was changing while it was read. Try again.', {
+    return new Failure('run-busy', 'The audit log changed while it was being read. Try again.', {
       cause: error,
     });
   return asFailure(error, 'reading the audit log', 'try again');

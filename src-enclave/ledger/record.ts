@@ -24,7 +24,8 @@ export const momentSchema = z.string().regex(/^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\
  */
 export function momentOf(ms: number): string {
   const text = new Date(ms).toISOString();
-  if (!momentSchema.safeParse(text).success) throw new RangeError(`no time that a record can have: ${ms}`);
+  if (!momentSchema.safeParse(text).success)
+    throw new RangeError(`the time is out of range for an audit record: ${ms}`);
   return text;
 }
 const position = z.int().positive();

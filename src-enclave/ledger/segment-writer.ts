@@ -245,8 +245,12 @@ export class SegmentWriter {
 /** Converts a full disk to a failure specific to the log. Other file system errors are converted as usual. */
 export function asLogFailure(error: unknown): unknown {
   if (hasCode(error, 'ENOSPC', 'EDQUOT'))
-    return new Failure('disk-full', 'The log cannot be written, so nothing that must be logged can be done.', {
-      cause: error,
-    });
+    return new Failure(
+      'disk-full',
+      'The disk is full, so the audit log cannot be written and actions that must be logged are blocked. Free some space.',
+      {
+        cause: error,
+      },
+    );
   return asFailure(error, 'writing the audit log', 'try again');
 }

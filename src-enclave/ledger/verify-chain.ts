@@ -93,7 +93,8 @@ class ChainWalk {
 
   async walk(): Promise<ChainVerdict> {
     const { deposited, onProgress, signal } = this.#options;
-    if (deposited !== undefined && !isSigned(deposited)) throw new TypeError('deposited is no signed head');
+    if (deposited !== undefined && !isSigned(deposited))
+      throw new TypeError('the deposited head has no valid signature');
     const segments = await listSegments(this.#folder);
     let unfinishedBytes = 0;
     for (const [position, segment] of segments.entries()) {

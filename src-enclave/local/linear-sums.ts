@@ -69,7 +69,7 @@ export function linearSums<Event>(
         const train = rowsToUse(rows, encoder.width);
         const share = train.length < rows.texts.length ? ` of the ${rows.texts.length}` : '';
         if (question.query.kind === 'counts')
-          yield* status(`Reading ${train.length}${share} training texts for the linear stage.`);
+          yield* status(`Reading ${train.length}${share} training texts to fit the linear models.`);
         const termKey = Buffer.from(membership.shared, 'base64');
         site = new LinearSite({ ...labelSpace, train, validation, encoder, termKey });
       }

@@ -118,7 +118,7 @@ export function roundTrainer<Event>(site: Site, layout: ParameterLayout, runRoun
     if (noise !== null && round > rounds)
       throw new Failure(
         'not-permitted',
-        `The server asks for round ${round}, and ε was planned for ${rounds}. Nothing was sent. Tell the study office.`,
+        `The server requested round ${round}, but the privacy budget (ε) covers only ${rounds}. No update was sent. Tell the study office.`,
       );
     const start = flatParameters(layout, adapter);
     const options = {

@@ -20,7 +20,8 @@ function swapBits({ real, imaginary }: Complex): void {
 
 /** Returns the transform for one length. It precomputes the twiddle factors, so reuse it for several inputs. */
 export function fourierOf(length: number): (values: Complex) => void {
-  if (length === 0 || (length & (length - 1)) !== 0) throw new RangeError(`${length} is no power of two`);
+  if (length === 0 || (length & (length - 1)) !== 0)
+    throw new RangeError(`the length must be a power of two, got ${length}`);
   const [cosines, sines] = [new Float64Array(length / 2), new Float64Array(length / 2)];
   for (let i = 0; i < length / 2; i++) {
     cosines[i] = Math.cos((2 * Math.PI * i) / length);

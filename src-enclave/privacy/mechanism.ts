@@ -15,7 +15,8 @@ export function expectNoisySteps({ noiseMultiplier, sampleRate, steps }: NoisySt
   if (!(noiseMultiplier > 0 && noiseMultiplier < Infinity))
     throw new RangeError(`noiseMultiplier must be positive and finite, got ${noiseMultiplier}`);
   if (!(sampleRate > 0 && sampleRate <= 1)) throw new RangeError(`sampleRate must be in (0, 1], got ${sampleRate}`);
-  if (!Number.isSafeInteger(steps) || steps < 0) throw new RangeError(`steps must be a count, got ${steps}`);
+  if (!Number.isSafeInteger(steps) || steps < 0)
+    throw new RangeError(`steps must be a non-negative integer, got ${steps}`);
 }
 
 export function expectDelta(delta: number): void {

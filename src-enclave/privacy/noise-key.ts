@@ -23,7 +23,10 @@ export async function noiseKeyIn(folder: string): Promise<Uint8Array> {
     await writeFileAtomically(path, key, 0o600);
     return key;
   }
-  throw new Failure('run-invalid', `The noise key in ${folder} is damaged, so this run cannot go on. Start a new one.`);
+  throw new Failure(
+    'run-invalid',
+    `The differential privacy noise key in ${folder} is damaged, so this run cannot resume. Start a new run.`,
+  );
 }
 
 /** Deletes the key. Call this when training has ended, because anyone with the key could regenerate the noise and subtract it. */

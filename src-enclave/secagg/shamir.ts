@@ -98,4 +98,5 @@ function withoutPadding(padded: Uint8Array): Uint8Array {
   return padded.slice(0, -missing);
 }
 
-const notOfOneSecret = (): RangeError => new RangeError('these are no shares of one secret, or too few');
+const notOfOneSecret = (): RangeError =>
+  new RangeError('there are too few shares, or they do not belong to the same secret');

@@ -107,7 +107,7 @@ export function respond(
   const asked = question.kind === 'open' ? { ...question, agreed: [], proof: noProof } : question;
   const before = memory.answered.find(({ kind }) => kind === question.kind);
   if (before !== undefined && attempt === memory.attempt && canonicalJson(before) !== canonicalJson(asked))
-    throw new UnsafeQuestion('asks for the same sum in two ways');
+    throw new UnsafeQuestion('sent two conflicting requests for the same sum');
   const hasAnswered = (kind: SumQuestion['kind']): boolean => memory.answered.some((one) => one.kind === kind);
   const needed = { keys: null, shares: 'keys', masked: 'shares', agree: 'masked', open: 'masked' } as const;
   const earlier = needed[question.kind];
@@ -151,14 +151,14 @@ function answerOf(
       const shares = questionOf(memory, 'shares');
       // Two sums that were scaled or clipped differently could differ in only one hospital's input, which would reveal it.
       if (memory.numbers !== undefined && memory.numbers !== numbersOf(question))
-        throw new UnsafeQuestion('wants a second sum with other numbers than the first');
+        throw new UnsafeQuestion('asked for a second sum with different scaling or clipping from the first');
       const proof = statementMac(hospital.peersSecret, hospital.id, viewOf(hospital, shares, question, context));
       return { answer: { kind: 'masked', proof }, part: partOf(hospital, question, shares, secrets, context) };
     }
     case 'agree': {
       const { view, sum } = expectSafeSum(hospital, question.counted, memory, context);
       if (!verifyAggregateMac(hospital.peersSecret, question.counted, view, question.proof))
-        throw new UnsafeQuestion('counts hospitals that have sent nothing, or were told something else');
+        throw new UnsafeQuestion('included hospitals that sent nothing or that received a different request');
       return { answer: { kind: 'agree', proof: statementMac(hospital.peersSecret, hospital.id, sum) } };
     }
     case 'open': {
@@ -166,7 +166,7 @@ function answerOf(
       const { sum } = expectSafeSum(hospital, counted, memory, context);
       const isMajority = agreed.length >= thresholdOf(questionOf(memory, 'shares').ring.length);
       if (!isMajority || !isAmong(agreed, counted) || !verifyAggregateMac(hospital.peersSecret, agreed, sum, proof))
-        throw new UnsafeQuestion('wants to open a sum that hospitals have not agreed on');
+        throw new UnsafeQuestion('asked to unmask a sum that the hospitals have not confirmed');
       return { answer: { kind: 'open', shares: sharesFor(hospital, counted, memory, secrets, context) } };
     }
   }
@@ -189,17 +189,17 @@ function boxesFor(
   const { ring, neighbours } = question;
   const own = neighbours.find((neighbour) => neighbour.id === id);
   if (own === undefined || canonicalJson(own.keys) !== canonicalJson(publicKeysOf(secrets, { ...hospital, context })))
-    throw new UnsafeQuestion('names other keys than this hospital has');
+    throw new UnsafeQuestion('listed the wrong keys for this hospital');
   if (!neighbours.every((neighbour) => areGenuine(neighbour.keys, { ...hospital, id: neighbour.id, context })))
-    throw new UnsafeQuestion('names keys that no hospital of this study has made');
+    throw new UnsafeQuestion('listed keys that do not belong to any hospital in this study');
   const keys = neighbours.flatMap(({ keys: { seal, mask } }) => [seal, mask]);
   if (new Set(ring).size < ring.length || new Set(keys).size < keys.length)
-    throw new UnsafeQuestion('names a hospital twice');
+    throw new UnsafeQuestion('listed a hospital twice');
   if (ring.length < fewest) throw tooFew(fewest);
-  if (!allowsMembers(hospital, ring)) throw new UnsafeQuestion('names a hospital that the terms do not name');
+  if (!allowsMembers(hospital, ring)) throw new UnsafeQuestion('listed a hospital that is not in the terms');
   const due = [ringOf(ring, context), holdersOf(ring, ring.indexOf(id))];
   if (canonicalJson(due) !== canonicalJson([ring, neighbours.map((neighbour) => neighbour.id)]))
-    throw new UnsafeQuestion('chooses the neighbours of this hospital itself');
+    throw new UnsafeQuestion('assigned this hospital different partners than the secure aggregation protocol requires');
   const sharing = { threshold: thresholdOf(neighbours.length), shares: neighbours.length };
   const way = { from: id, context: boxContextOf(question, context) };
   const sealKey = privateKeyOf(secrets.seal);
@@ -220,7 +220,7 @@ function sharesOf(secrets: SumSecrets, which: 'own' | 'mask', sharing: Omit<Shar
 }
 
 const tooFew = (fewest: number): UnsafeQuestion =>
-  new UnsafeQuestion(`wants the sum of fewer than ${fewest} hospitals`);
+  new UnsafeQuestion(`asked for a sum over fewer than ${fewest} hospitals`);
 
 /** Returns true if `ids` has no duplicates and is a subset of `all`. */
 function isAmong(ids: readonly string[], all: readonly string[]): boolean {
@@ -239,7 +239,7 @@ function partOf(
   const known = new Map(neighbours.map(({ id, keys }) => [id, keys.mask]));
   const due = [...known.keys()].filter((id) => id !== hospital.id && !absent.includes(id));
   if (!isAmong(absent, ring) || absent.includes(hospital.id) || partners.length < due.length || !isAmong(partners, due))
-    throw new UnsafeQuestion('is not clear about who is in the sum');
+    throw new UnsafeQuestion('sent an inconsistent list of the hospitals in the sum');
   const parties = ring.length - absent.length;
   if (parties < hospital.fewest || partners.length + 1 < thresholdOf(neighbours.length)) throw tooFew(hospital.fewest);
   const maskKey = privateKeyOf(secrets.mask);
@@ -266,11 +266,11 @@ function expectSafeSum(
 ): { readonly view: string; readonly sum: string } {
   const [shares, masked] = [questionOf(memory, 'shares'), questionOf(memory, 'masked')];
   if (!counted.includes(hospital.id) || !isAmong([...counted, ...masked.absent], shares.ring))
-    throw new UnsafeQuestion('is not clear about who is in the sum');
+    throw new UnsafeQuestion('sent an inconsistent list of the hospitals in the sum');
   if (counted.length < hospital.fewest || !isConnected(shares.ring, new Set(counted))) throw tooFew(hospital.fewest);
   const others = memory.opened.filter((before) => before.length !== counted.length || !isAmong(before, counted));
   if (others.length > 1 || others.some((before) => isolatesBySubtraction(before, counted, hospital.fewest)))
-    throw new UnsafeQuestion(`wants sums that differ by fewer than ${hospital.fewest} hospitals`);
+    throw new UnsafeQuestion(`asked for sums that differ by fewer than ${hospital.fewest} hospitals`);
   const view = viewOf(hospital, shares, masked, context);
   return { view, sum: statementOf(view, counted) };
 }

@@ -226,7 +226,7 @@ export class SecureSum {
   /** Moves to the next stage with the hospitals that responded in this one. */
   goOn(): void {
     if (this.#stage === 'open' || !this.canGoOn())
-      throw new TypeError('there is no next question, or too few have answered');
+      throw new TypeError('secure aggregation is at its last stage, or too few hospitals have responded');
     const answered = this.#asked.filter((id) => this.#answered.has(id));
     if (this.#stage === 'agree') [this.#agreed, this.#agreement] = [answered, aggregate(this.#proofs)];
     else [this.#asked, this.#sent] = [answered, aggregate(this.#proofs)];

@@ -58,7 +58,7 @@ export class Admission {
     if ('isOffice' in claim) {
       if (claim.study !== terms.id || deviceKey !== officeKey)
         throw refused(
-          'This is not the key of the study office. Start the server with the file that cloister study made.',
+          'The key does not belong to this study’s office. Start the server with the file created by cloister study.',
         );
       const enrolmentSecret = officeSecretOf(studySecret, claim.study);
       return { hospital: null, deviceKey, enrolmentSecret, process: null };
@@ -69,15 +69,15 @@ export class Admission {
     const enrolled = this.#devices.get(claim.hospital);
     if (enrolled !== undefined && enrolled !== deviceKey)
       throw refused(
-        `The place of ${claim.hospital} is taken by another computer. Use that one, or ask the study office to free it.`,
+        `Another computer has already joined as ${claim.hospital}. Use that computer, or ask the study office to free the hospital’s place.`,
       );
     const closedAt = this.#closed.get(claim.hospital);
     if (enrolled === undefined && closedAt !== undefined && claim.issuedAt <= closedAt)
-      throw refused('The study office has withdrawn this invitation. Ask it for a new one.');
+      throw refused('The study office has revoked this invitation. Ask the study office for a new invitation.');
     if (enrolled === undefined && clock.now() > Date.parse(claim.expiresAt))
       throw new Failure(
         'invitation-expired',
-        'The invitation expired before it was used. Ask the study office for a new one.',
+        'The invitation expired before it was used. Ask the study office for a new invitation.',
       );
     if (terms.attestsHospitals) expectAttestedHospital(claim.machine, reportData, policyBytes, clock.now());
     const enrolmentSecret = enrolmentSecretOf(studySecret, claim);
@@ -95,7 +95,7 @@ export class Admission {
     const taken = this.#devices.get(hospital);
     if (taken === deviceKey) return;
     // If two computers with the same invitation have both passed `check`, the first to enrol keeps the place.
-    if (taken !== undefined) throw refused(`The place of ${hospital} was just taken by another computer.`);
+    if (taken !== undefined) throw refused(`Another computer has just joined as ${hospital}.`);
     this.#options.database.enrol(hospital, deviceKey, new Date(this.#options.clock.now()));
     this.#devices.set(hospital, deviceKey);
   }

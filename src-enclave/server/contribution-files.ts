@@ -33,7 +33,7 @@ export class ContributionFiles implements ContributionStore {
       }
       for (const name of found) rmSync(join(folder, name), { force: true });
     } catch (error) {
-      throw asFailure(error, 'opening the contributions', 'start again');
+      throw asFailure(error, 'opening the contributions folder', 'restart the server');
     }
   }
 
@@ -67,7 +67,7 @@ export class ContributionFiles implements ContributionStore {
       }
       if (process.platform !== 'win32') syncFolderNow(this.#folder);
     } catch (error) {
-      throw asFailure(error, 'writing a contribution', 'start again');
+      throw asFailure(error, 'writing a contribution', 'restart the server');
     }
     this.#names.set(participant, name);
   }
@@ -107,6 +107,6 @@ function syncFolderNow(folder: string): void {
 function damaged(): Failure {
   return new Failure(
     'run-invalid',
-    'A contribution that was counted is missing or damaged. Restore the state folder from a backup.',
+    'The file of an accepted contribution is missing or damaged. Restore the state folder from a backup.',
   );
 }

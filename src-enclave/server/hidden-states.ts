@@ -121,7 +121,7 @@ export class HiddenStates {
     }
     const read = async (text: EncodedText): Promise<Float32Array> => {
       const place = places.get(text);
-      if (place === undefined) throw new RangeError('a text of another cache');
+      if (place === undefined) throw new RangeError('the text is not in this cache of hidden states');
       const { records, index, width, format } = place;
       return decodeStates(await records.read(index), width, format);
     };

@@ -18,7 +18,7 @@ export function expectAttestedHospital(
   atMs: number,
 ): void {
   const refused = (cause?: Error): Failure =>
-    new Failure('machine-refused', 'The machine of this hospital has not proved that it runs accepted software.', {
+    new Failure('machine-refused', 'This hospital’s machine did not pass attestation.', {
       cause,
     });
   const policy = hospitalRules(policyBytes);

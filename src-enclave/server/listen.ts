@@ -42,8 +42,8 @@ async function listening(server: Server, { host, port }: Address, flag: string):
     server.once('error', (error: NodeJS.ErrnoException) => {
       const sentence =
         error.code === 'EADDRINUSE'
-          ? `Another program listens on ${host}:${port}. Stop it, or give another port with ${flag}.`
-          : `Cannot listen on ${host}:${port}. Give an address of this computer with ${flag}.`;
+          ? `Another program is listening on ${host}:${port}. Stop that program, or choose another port with ${flag}.`
+          : `Cannot listen on ${host}:${port}. Choose one of this computer’s addresses with ${flag}.`;
       reject(new Failure('option-invalid', sentence, { cause: error }));
     });
     server.listen(isLocalSocket(host) ? { path: host } : { host, port }, resolve);

@@ -23,7 +23,7 @@ export function createMetrics(server: () => StudyServer): ServerMetrics {
   const registers = [registry];
   const bytes = new Counter({
     name: 'cloister_bytes_total',
-    help: 'Sealed bytes on the wire.',
+    help: 'Encrypted bytes sent and received.',
     labelNames: ['direction'],
     registers,
   });
@@ -56,22 +56,26 @@ export function createMetrics(server: () => StudyServer): ServerMetrics {
     });
     registry.registerMetric(counter);
   };
-  count('cloister_contributions_total', 'Contributions that were counted', ({ counted }) => counted);
-  count(
-    'cloister_contributions_standing_out_total',
-    'Contributions that were cut back or did not count',
-    ({ standouts }) => standouts,
+  count('cloister_contributions_total', 'Contributions accepted', ({ counted }) => counted);
+  count('cloister_contributions_standing_out_total', 'Contributions flagged as outliers', ({ standouts }) => standouts);
+  gauge('cloister_round', 'The number of the current round, starting at 1.', ({ round }) => round);
+  gauge('cloister_rounds', 'The total number of rounds in the study.', ({ rounds }) => rounds);
+  gauge(
+    'cloister_round_contributions',
+    'Contributions received in the current round.',
+    ({ contributed }) => contributed,
   );
-  gauge('cloister_round', 'The open round, from 1.', ({ round }) => round);
-  gauge('cloister_rounds', 'Rounds of the study.', ({ rounds }) => rounds);
-  gauge('cloister_round_contributions', 'Contributions to the open round.', ({ contributed }) => contributed);
-  gauge('cloister_hospitals_connected', 'Hospitals that are connected now.', ({ connected }) => connected);
+  gauge('cloister_hospitals_connected', 'Hospitals currently connected.', ({ connected }) => connected);
   gauge(
     'cloister_waiting_since_timestamp_seconds',
-    'Since when the open round, or step, waits; 0 when it waits for nobody.',
+    'When the current round or step began waiting for hospitals; 0 if it is not waiting.',
     ({ awaited, waitingSinceMs }) => (awaited.length === 0 ? 0 : waitingSinceMs / 1000),
   );
-  gauge('cloister_can_save', '1 while the state can be saved; 0 on a full disk.', ({ canSave }) => (canSave ? 1 : 0));
+  gauge(
+    'cloister_can_save',
+    '1 if the server can save its state; 0 if not, for example because the disk is full.',
+    ({ canSave }) => (canSave ? 1 : 0),
+  );
   gauge(
     'cloister_policy_expiry_timestamp_seconds',
     'When the attestation policy expires.',
@@ -79,7 +83,7 @@ export function createMetrics(server: () => StudyServer): ServerMetrics {
   );
   const awaited = new Gauge({
     name: 'cloister_hospital_awaited',
-    help: '1 for each hospital that the open round, or step, waits for.',
+    help: '1 for each hospital that the current round or step is waiting for.',
     labelNames: ['hospital'],
     registers: [],
     collect() {

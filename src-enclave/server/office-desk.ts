@@ -53,19 +53,24 @@ function answerTo(
   try {
     const parsed = officeQuestionSchema.safeParse(decodeTensorFrame(frame).message);
     if (!parsed.success)
-      return refused('This server does not know what was asked. Use the same version on both sides.');
+      return refused(
+        'The server does not recognise this request. Use the same version of Cloister at the study office and on the server.',
+      );
     const asked = parsed.data;
     if (asked.kind === 'adapter') {
       const adapter = adapterOf(asked.round);
-      if (adapter === null) return refused(`The server has no adapter of round ${asked.round}.`);
+      if (adapter === null) return refused(`The server has no adapter for round ${asked.round}.`);
       return [asked, adapter];
     }
     if (asked.kind === 'order') carryOut(asked.order);
     return [{ kind: 'view', view: view() }, null];
   } catch (thrown) {
-    const error = asFailure(thrown, 'writing the state of the study', 'try again');
+    const error = asFailure(thrown, 'saving the study’s state', 'try again');
     if (error instanceof Failure) return refused(error.message, error.code);
-    if (error instanceof FrameError) return refused('The message cannot be read. Use the same version on both sides.');
+    if (error instanceof FrameError)
+      return refused(
+        'The server cannot read this request. Use the same version of Cloister at the study office and on the server.',
+      );
     throw error;
   }
 }

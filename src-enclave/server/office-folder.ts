@@ -44,8 +44,10 @@ function readText(path: string): string | null {
 }
 
 function readBeside(folder: string, name: string): Buffer {
-  return orFail('study-invalid', `${name} is not beside study.json. Restore the folder of the study.`, () =>
-    readFileSync(join(folder, name)),
+  return orFail(
+    'study-invalid',
+    `${name} is missing from the folder that contains study.json. Restore the study folder from a backup.`,
+    () => readFileSync(join(folder, name)),
   );
 }
 
@@ -53,7 +55,7 @@ function readBeside(folder: string, name: string): Buffer {
 export function readOfficeFolder(named: string): OfficeFolder {
   const path = existsSync(join(named, studyFiles.terms)) ? named : dirname(named);
   if (!existsSync(join(path, studyFiles.terms)))
-    throw new Failure('study-invalid', `There is no study in ${named}. Give the folder that cloister study made.`);
+    throw new Failure('study-invalid', `There is no study in ${named}. Use the folder created by cloister study.`);
   const office = createPrivateKey(readBeside(path, studyFiles.officeKey));
   return {
     path,
@@ -94,17 +96,17 @@ export function expectUsable(
   if (validUntilMs < Date.now())
     throw new Failure(
       'policy-refused',
-      'This policy has expired, so every hospital would refuse it. Give a newer one.',
+      'This attestation policy has expired, so every hospital would reject it. Use a newer policy.',
     );
   if (attestsHospitals && !approvesSoftware(hospitalRules(Buffer.from(policy)) ?? {}))
     throw new Failure(
       'policy-refused',
-      'This policy lists no software that hospitals may run, so the server would admit none. Make it with cloister policy --hospital-tpm-key.',
+      'This attestation policy lists no approved software for hospitals, so the server would reject every hospital. Create the policy with cloister policy --hospital-tpm-key.',
     );
   if (isSimulated || approvesSoftware(accepted)) return;
   throw new Failure(
     'policy-refused',
-    'This policy lists no software that the server may run, so every hospital would refuse it. docs/attestation.md says what to list.',
+    'This attestation policy lists no approved software for the server, so every hospital would reject the server. See docs/attestation.md for what to list.',
   );
 }
 
@@ -115,17 +117,20 @@ export function expectInvitable(terms: StudyTerms, hospital: string, validates =
   if (validates && counts?.results === undefined)
     throw new Failure(
       'option-invalid',
-      'The terms of this study give its model to no validator. Make a study that validates its result: cloister study --validate ADAPTER.',
+      'This study’s terms do not allow validating hospitals. To validate its result, create a separate study with cloister study --validate ADAPTER.',
     );
   if (validates && terms.hospitals.includes(hospital) && counts?.given === undefined)
-    throw new Failure('option-invalid', `${hospital} trains in this study, so it cannot validate it.`);
+    throw new Failure(
+      'option-invalid',
+      `${hospital} provides training data for this study, so it cannot also be a validating hospital.`,
+    );
   if (hospitals.includes(hospital) || (mayAddHospitals === true && nameInStudySchema.safeParse(hospital).success))
     return;
   throw new Failure(
     'option-invalid',
     mayAddHospitals === true
-      ? `${hospital} cannot be a name in a study: lower-case letters, digits and hyphens alone, such as st-anna.`
-      : `${hospital} must be one of the study's hospitals: ${hospitals.join(', ')}. The others have agreed to a study that is closed to more; another hospital needs a new study.`,
+      ? `${hospital} is not a valid hospital name. Use only lower-case letters, digits and hyphens, as in st-anna.`
+      : `${hospital} is not one of the study’s hospitals (${hospitals.join(', ')}), and the agreed terms do not allow adding hospitals. Create a new study to include it.`,
   );
 }
 

@@ -32,10 +32,13 @@ export function openStudyCoordinator(
   if (saved !== null && saved.termsHash !== hash)
     throw new Failure(
       'plan-mismatch',
-      'The state folder belongs to a study with other terms. Give that study, or a new state folder.',
+      'The state folder belongs to a study with different terms. Start the server with that study, or use a new state folder.',
     );
   if (saved !== null && saved.policyVersion > policyVersion)
-    throw new Failure('policy-refused', 'A newer version of this policy was used here before. Give the newest file.');
+    throw new Failure(
+      'policy-refused',
+      'This server has already used a newer version of this attestation policy. Use the latest policy file.',
+    );
   const contributed = saved?.state.receipts.map(({ participant }) => participant) ?? [];
   const contributions = new ContributionFiles(join(folder, 'contributions'), saved?.state.round ?? 1, contributed);
   const isSplit = terms.recipe.split !== undefined;

@@ -19,10 +19,13 @@ export type Place = {
 async function withDatabase<T>(stateFolder: string, work: (database: StudyDatabase) => T): Promise<T> {
   const file = join(stateFolder, studyDatabaseFile);
   if (!existsSync(file))
-    throw new Failure('run-missing', `No server has run in ${stateFolder} yet. Give the state folder of serve.`);
+    throw new Failure(
+      'run-missing',
+      `No server has run in ${stateFolder} yet. Use the same state folder as for cloister serve.`,
+    );
   const lock = await takeFolder(
     stateFolder,
-    'The server of this study is running. Stop it first; hospitals connect again by themselves.',
+    'The study’s server is running. Stop it first; hospitals will reconnect automatically when it restarts.',
   );
   try {
     const database = StudyDatabase.open(file);
@@ -58,7 +61,7 @@ export async function freePlace(stateFolder: string, hospital: string, now: Date
     const saved = database.load();
     const known = database.hospitals().map((place) => place.hospital);
     if (saved === null || !known.includes(hospital))
-      throw new Failure('option-invalid', `--hospital must be one of the study's: ${known.join(', ')}.`);
+      throw new Failure('option-invalid', `--hospital must be one of the study’s hospitals: ${known.join(', ')}.`);
     const left = saved.state.left.filter((name) => name !== hospital);
     database.freePlace(hospital, now);
     database.save({ ...saved, state: { ...saved.state, left } });

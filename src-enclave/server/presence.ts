@@ -65,7 +65,7 @@ export class Presence {
     if (known?.replaced.has(process) === true && this.#connected.has(hospital))
       throw new Failure(
         'folder-copied',
-        `Another computer takes part with the key of ${hospital}: a copy of its folder. Stop one of the two.`,
+        `Another computer is connected with the key of ${hospital}, from a copy of its study folder. Stop Cloister on one of the two computers.`,
       );
     if (known?.current === process) return;
     const replaced = known === undefined ? [] : [...known.replaced, known.current];

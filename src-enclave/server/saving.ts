@@ -41,8 +41,8 @@ export class Saving {
     const since = new Date(sinceMs).toISOString();
     const sentence =
       code === 'disk-full'
-        ? `The disk of the state folder has been full since ${since}: free at least ${describeBytes(neededBytes)}. Hospitals wait, nothing is lost, and it goes on by itself.`
-        : `The state of the study could not be saved since ${since} (${code}). Hospitals wait, and nothing is lost.`;
+        ? `The disk that holds the state folder has been full since ${since}. Free at least ${describeBytes(neededBytes)}, and the study will resume automatically. Hospitals are waiting, and no progress is lost.`
+        : `The server has been unable to save the study’s state since ${since} (${code}). Hospitals are waiting, and no progress is lost.`;
     this.#trouble = { code, sinceMs, sentence };
     log('state-not-saved', { code, sentence });
   }
@@ -67,7 +67,7 @@ export class Saving {
         throw new Failure('disk-full', this.#trouble.sentence);
       writeProbe(join(folder, 'trial'));
     } catch (error) {
-      throw asFailure(error, 'writing the state of the study', 'wait');
+      throw asFailure(error, 'saving the study’s state', 'wait');
     }
     this.#trouble = null;
     log('state-saved-again', { afterSeconds: Math.round((clock.now() - sinceMs) / 1000) });

@@ -68,20 +68,20 @@ export async function serveStudy(options: ServeOptions): Promise<Serving> {
     throw new Failure(
       'option-invalid',
       terms.isSimulated
-        ? 'This study is simulated: start its server with --evidence simulated.'
-        : 'This study needs evidence of real hardware: --evidence simulated is refused.',
+        ? 'This study uses simulated attestation. Start its server with --evidence simulated.'
+        : 'This study requires hardware attestation, so --evidence simulated is not allowed.',
     );
   const tls = options.tls && {
     cert: readNamedFile(options.tls.cert, 'a TLS certificate'),
-    key: readNamedFile(options.tls.key, 'the key of the TLS certificate'),
+    key: readNamedFile(options.tls.key, 'the TLS certificate’s private key'),
   };
   const provider = await openProvider(options.evidence, options.provider);
   try {
     mkdirSync(state, { recursive: true, mode: 0o700 });
   } catch (error) {
-    throw asFailure(error, `making ${state}`, 'start again');
+    throw asFailure(error, `creating ${state}`, 'restart the server');
   }
-  const lock = await takeFolder(state, 'Another server uses this state folder. Stop it first.', 15_000);
+  const lock = await takeFolder(state, 'Another server is using this state folder. Stop that server first.', 15_000);
   let serverLayers: OpenServerLayers | null = null;
   try {
     serverLayers = terms.recipe.split === undefined ? null : await options.openServerLayers(terms, state);

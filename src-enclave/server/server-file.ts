@@ -38,7 +38,7 @@ export function readServerFile(path: string): ServerFile {
       throw unreadable(path, error);
     throw new Failure(
       'study-invalid',
-      `${path} is no server file of this version of Cloister, or it is damaged. Ask the study office for it again.`,
+      `${path} is not a server file for this version of Cloister, or it is damaged. Ask the study office to send the file again.`,
       { cause: error },
     );
   }
@@ -47,10 +47,10 @@ export function readServerFile(path: string): ServerFile {
 /** Builds the failure for a file that exists but that the server's user may not read. */
 export function unreadable(path: string, error: unknown): Failure {
   const user = process.getuid?.();
-  const who = user === undefined ? 'the user of this server' : `user ${user}, whom this server runs as`;
+  const who = user === undefined ? 'the current user' : `user ${user}`;
   return new Failure(
     'no-permission',
-    `No permission to read ${path} for ${who}. Give it to that user: chown ${user ?? 'USER'} ${path}`,
+    `The server runs as ${who}, who has no permission to read ${path}. Change the file’s owner: chown ${user ?? 'USER'} ${path}`,
     { cause: error },
   );
 }

@@ -180,7 +180,7 @@ export class ServerLayers {
   async #receiveOffer(hospital: string, message: Extract<SplitMessage, { kind: 'offer' }>): Promise<void> {
     const { cache, termsHash, send } = this.#options;
     if (message.planHash !== termsHash)
-      throw new Failure('plan-mismatch', 'The hospital approved other terms than this study has.');
+      throw new Failure('plan-mismatch', 'The terms that the hospital approved differ from this study’s terms.');
     const offer = { key: new Uint8Array(Buffer.from(message.key, 'base64')), parts: message.parts };
     // A changed offer means that the hospital has removed rows, so training on the old ones must stop.
     const trained = this.#taken?.get(hospital);
@@ -217,8 +217,8 @@ export class ServerLayers {
     if (split.keepsModel === true && this.#isFinished && !this.#withdrawn.has(hospital))
       return (this.#model ??= work.model(rounds().adapter));
     const reason = this.#withdrawn.has(hospital)
-      ? 'This hospital has left the study. To ask its model, join again.'
-      : 'This server keeps no model that could answer: the study is under way, or its adapter goes to hospitals.';
+      ? 'This hospital has left the study. Join again to query the study’s model.'
+      : 'The server has no model to query. Either training is still in progress, or this study sends its adapter to the hospitals.';
     send(hospital, encodeSplitMessage({ kind: 'failed', reason }));
     return null;
   }
@@ -312,7 +312,7 @@ export class ServerLayers {
 
   #failed(error: unknown): void {
     this.#stopTraining();
-    this.#notifyFailure(error instanceof Failure ? error.message : 'Its log has the reason.');
+    this.#notifyFailure(error instanceof Failure ? error.message : 'See the server’s log for the cause.');
     // Training starts again once the hospitals have sent new offers.
     this.#offers.clear();
     this.#sinceMs = null;

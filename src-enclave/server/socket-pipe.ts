@@ -13,7 +13,7 @@ export function socketPipe(socket: WebSocket, onBytes: (up: number, down: number
   const arrivals = new Arrivals<Uint8Array>();
   let isClosed = false;
   const closed = (): Failure =>
-    new Failure('transport-closed', 'The connection between hospital and server is closed.');
+    new Failure('transport-closed', 'The connection between the hospital and the server is closed.');
   socket.binaryType = 'nodebuffer';
   socket.on('message', (data, isBinary) => {
     if (!isBinary || !Buffer.isBuffer(data)) return socket.terminate();

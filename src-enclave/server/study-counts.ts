@@ -117,7 +117,8 @@ export class StudyCounts {
     else if (this.#kept.training === 'held' && (order.kind === 'resume' || order.kind === 'end')) {
       for (const sum of open) sum.close(null);
       this.#keep({ training: order.kind === 'end' ? 'called-off' : 'begun' });
-    } else throw new Failure('option-invalid', 'Nothing is being trained now, so there is nothing to change.');
+    } else
+      throw new Failure('option-invalid', 'The study is not training at the moment, so this command does not apply.');
     this.#tick();
     return order.kind !== 'without' || this.#model !== null || this.validates(order.hospital);
   }
@@ -163,7 +164,10 @@ export class StudyCounts {
   #waitUntil(open: readonly CountSum[], untilMs: number): void {
     const able = open.filter((sum) => !sum.isOpen || sum.hasEnough || untilMs > this.#options.clock.now());
     if (able.length === 0)
-      throw new Failure('option-invalid', 'Too few hospitals have counted for a sum that hides each. Wait for more.');
+      throw new Failure(
+        'option-invalid',
+        'Too few hospitals have sent counts for secure aggregation to hide each hospital’s numbers. Wait for more hospitals.',
+      );
     for (const sum of able) sum.change({ untilMs });
   }
 

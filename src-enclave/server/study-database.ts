@@ -53,11 +53,11 @@ const versionRow = z.object({ user_version: z.number() });
 const storedStateSchema = coordinatorStateSchema.omit({ receipts: true });
 
 const guarded = databaseGuard({
-  full: 'The disk of the state folder is full. Free some space and start again.',
-  locked: 'The state folder cannot be written. Choose another with --state, or change its permissions.',
-  damaged: 'The state of this study is damaged. Restore the state folder from a backup.',
-  doing: 'writing the state of the study',
-  again: 'start again',
+  full: 'The disk that holds the state folder is full. Free some space and restart the server.',
+  locked: 'The state folder is not writable. Change its permissions, or choose another folder with --state.',
+  damaged: 'The study’s saved state is damaged. Restore the state folder from a backup.',
+  doing: 'saving the study’s state',
+  again: 'restart the server',
 });
 
 type SavedStudy = {
@@ -95,7 +95,7 @@ export class StudyDatabase {
       if (found > version)
         throw new Failure(
           'state-newer',
-          'The state folder was written by a newer version of Cloister. Use that version, or restore a backup of before.',
+          'The state folder was written by a newer version of Cloister. Use that version, or restore a backup from before the update.',
         );
       if (found < version)
         database.exec(

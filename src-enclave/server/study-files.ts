@@ -29,7 +29,7 @@ export function readNamedFile(path: string, what: string): Buffer {
     return readFileSync(path);
   } catch (error) {
     if (hasCode(error, 'EACCES', 'EPERM')) throw unreadable(path, error);
-    throw new Failure('option-invalid', `${path} cannot be read: it should be ${what}.`, { cause: error });
+    throw new Failure('option-invalid', `Cannot read ${path}, which should be ${what}.`, { cause: error });
   }
 }
 
@@ -55,9 +55,11 @@ export function readStudyFiles(named: string): StudyFiles {
   const terms = isFolder(named) ? join(named, studyFiles.terms) : named;
   const beside = (name: string): string => join(dirname(terms), name);
   return {
-    terms: readTerms(readNamedFile(terms, 'the server file or the folder of a study')),
+    terms: readTerms(readNamedFile(terms, 'a server file or a study folder')),
     initialAdapter: initialAdapterOf(beside(studyFiles.initialAdapter)),
-    studySecret: parseStudySecret(readNamedFile(beside(studyFiles.secret), 'the secret beside study.json')),
+    studySecret: parseStudySecret(
+      readNamedFile(beside(studyFiles.secret), 'the study’s secret, in the same folder as study.json'),
+    ),
     officeKey: officeKeyOf(beside(studyFiles.officeKey)),
     policyBytes: existsSync(beside(studyFiles.policy)) ? readNamedFile(beside(studyFiles.policy), 'a policy') : null,
     server: null,
@@ -69,13 +71,9 @@ function readable(path: string): void {
     statSync(path);
   } catch (error) {
     if (hasCode(error, 'EACCES', 'EPERM')) throw unreadable(path, error);
-    throw new Failure(
-      'option-invalid',
-      `There is no ${path}. Give the file that the study office made for the server.`,
-      {
-        cause: error,
-      },
-    );
+    throw new Failure('option-invalid', `${path} does not exist. Use the server file that the study office created.`, {
+      cause: error,
+    });
   }
 }
 
@@ -89,7 +87,7 @@ function isFolder(path: string): boolean {
 }
 
 function initialAdapterOf(path: string): NamedTensors {
-  return orFail('study-invalid', `${path} cannot be read. Make the study again with cloister study.`, () =>
+  return orFail('study-invalid', `Cannot read ${path}. Create the study again with cloister study.`, () =>
     floatTensors(readSafetensorsFile(path)),
   );
 }

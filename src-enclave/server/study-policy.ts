@@ -63,7 +63,7 @@ export class StudyPolicy {
     if (!this.#take(renewal))
       throw new Failure(
         'policy-refused',
-        `The policy was not taken: it must have a higher version than the present one (${this.version}), and the signature of the office.`,
+        `The attestation policy was rejected. It must be signed by the study office and have a higher version than the current policy (${this.version}).`,
       );
     history.keepPolicy(this.version, renewal);
   }

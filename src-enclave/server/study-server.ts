@@ -93,7 +93,7 @@ export class StudyServer {
     if (adapterHash(options.initialAdapter) !== options.terms.initialAdapter)
       throw new Failure(
         'study-invalid',
-        'The initial adapter beside the study is not the one that its terms name. Make the study again.',
+        'The study’s initial adapter does not match the hash in its terms. Create the study again.',
       );
     const database = StudyDatabase.open(join(options.folder, studyDatabaseFile));
     try {
@@ -252,7 +252,7 @@ export class StudyServer {
     const { terms, serverLayers: work, initialAdapter, folder, clock, log } = this.#options;
     const { split } = terms.recipe;
     if (split === undefined) return null;
-    if (work === null) throw new TypeError('a split study needs someone who trains the later layers');
+    if (work === null) throw new TypeError('a split study needs a trainer for the server’s layers');
     return new ServerLayers(
       {
         terms,
@@ -282,7 +282,7 @@ export class StudyServer {
     const { terms, padsFolder } = this.#options;
     if (terms.channel !== 'pad') return null;
     if (padsFolder === null)
-      throw new Failure('pad-unusable', 'This study needs pad books. Give their folder with --pads.');
+      throw new Failure('pad-unusable', 'This study needs pad books. Pass their folder with --pads.');
     return await PadBook.open(join(padsFolder, hospital));
   }
 
@@ -301,7 +301,7 @@ export class StudyServer {
   /** @throws Failure option-invalid if the order cannot be carried out. */
   #carryOut(order: OfficeOrder): void {
     if ('hospital' in order && !this.#places().some(({ hospital }) => hospital === order.hospital))
-      throw new Failure('option-invalid', `${order.hospital} is no hospital of this study.`);
+      throw new Failure('option-invalid', `${order.hospital} is not a hospital in this study.`);
     if (order.kind === 'policy') this.#policy.renew(order.renewal);
     else if (!this.#counts.carryOut(order)) {
       const steering = order.kind === 'wait' ? { kind: order.kind, untilMs: Date.parse(order.until) } : order;

@@ -86,5 +86,9 @@ function keyOfRaw(raw: Uint8Array): KeyObject {
 }
 
 function invalid(cause?: unknown): Failure {
-  return new Failure('message-invalid', 'The key of the data was not handed over. Start again.', { cause });
+  return new Failure(
+    'message-invalid',
+    'The data’s encryption key could not be passed between Cloister’s processes. Try again.',
+    { cause },
+  );
 }

@@ -49,7 +49,7 @@ function unseal(key: Uint8Array, index: number, sealed: Uint8Array): Buffer {
 function damaged(options?: ErrorOptions): Failure {
   return new Failure(
     'dataset-damaged',
-    'Sealed records do not match their checksum, or belong to another key. They were not used.',
+    'The encrypted records were not used, because they are damaged or were encrypted with a different key.',
     options,
   );
 }

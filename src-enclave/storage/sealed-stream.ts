@@ -39,7 +39,7 @@ export async function createSealed(path: string, key: Uint8Array): Promise<Seale
   const salt = randomBytes(saltBytes);
   const fileKey = fileKeyOf(key, salt);
   const file = await open(path, 'wx', 0o600).catch((error: unknown) => {
-    if (hasCode(error, 'EEXIST')) throw new Failure('run-exists', 'A file of this name is there already.');
+    if (hasCode(error, 'EEXIST')) throw new Failure('run-exists', 'A file with this name already exists.');
     throw asFailure(error, 'writing stored data', 'try again');
   });
   const hash = createHash('sha256');
@@ -169,7 +169,7 @@ async function openToRead(path: string): Promise<FileHandle> {
     if (hasCode(error, 'ENOENT', 'ENOTDIR'))
       throw new Failure(
         'dataset-missing',
-        'The stored copy of this data is not there. Import it again, or restore a backup.',
+        'The stored copy of this data is missing. Import the data again, or restore a backup.',
       );
     throw asFailure(error, 'reading stored data', 'try again');
   });
@@ -196,7 +196,7 @@ function nonceOf(chunk: number, isLast: boolean): Buffer {
 function damaged(cause?: unknown): Failure {
   return new Failure(
     'dataset-damaged',
-    'The stored copy does not match its checksum. It was not used. Import it again, or restore a backup.',
+    'The stored copy of this data failed its integrity check and was not used. Import the data again, or restore a backup.',
     { cause },
   );
 }

@@ -30,7 +30,7 @@ export async function copyVault(
   try {
     const dataKey = await openDataKey(from.key, unlock);
     await mkdir(to, { mode: 0o700 }).catch((error: unknown) => {
-      if (hasCode(error, 'EEXIST')) throw new Failure('run-exists', `${to} is there already. Give another name.`);
+      if (hasCode(error, 'EEXIST')) throw new Failure('run-exists', `${to} already exists. Choose a different name.`);
       throw error;
     });
     try {
@@ -75,10 +75,13 @@ export async function restoreVault(
   if ((await protectionOf(pathsIn(folder).key)) !== null)
     throw new Failure(
       'run-exists',
-      'This computer has stored data, and a backup never replaces it. If it is damaged, move its folder "vault" away first.',
+      'This computer already has stored data, and restoring a backup never overwrites it. If the stored data is damaged, move the "vault" folder elsewhere first.',
     );
   if ((await protectionOf(pathsIn(from).key)) === null)
-    throw new Failure('option-invalid', `${from} is no backup of stored data. Give the folder that vault backup made.`);
+    throw new Failure(
+      'option-invalid',
+      `${from} is not a backup of Cloister’s stored data. Use a folder created by the vault backup command.`,
+    );
   const staged = `${folder}.restoring`;
   const paths = pathsIn(staged);
   try {

@@ -92,7 +92,7 @@ export function openVaultDatabase(
             database.exec('rollback');
           }
         }
-        throw new Failure('run-busy', 'A run is writing into the stored data. Try again in a moment.');
+        throw new Failure('run-busy', 'A run is writing to the stored data. Try again in a moment.');
       }),
     close: () => {
       try {
@@ -112,7 +112,7 @@ function migrate(database: Database.Database, steps: readonly Migration[]): void
   if (found > newest)
     throw new Failure(
       'state-newer',
-      'The stored data was written by a newer version of Cloister. Use that version, or restore a backup of before.',
+      'The stored data was written by a newer version of Cloister. Use that version, or restore a backup from before the update.',
     );
   database.pragma('journal_mode = WAL');
   database.pragma('synchronous = FULL');
@@ -131,8 +131,8 @@ function migrate(database: Database.Database, steps: readonly Migration[]): void
 }
 
 const words = {
-  full: 'The disk of the data folder is full. Free some space and try again.',
-  locked: 'The data folder cannot be written. Change its permissions, or choose another.',
+  full: 'The disk that holds the data folder is full. Free some space and try again.',
+  locked: 'The data folder is not writable. Change its permissions, or choose another folder.',
   damaged: 'The stored data is damaged. Restore it from a backup.',
   doing: 'writing the stored data',
   again: 'try again',

@@ -97,11 +97,11 @@ export async function openDataKey(path: string, { passphrase, otherReadings = []
     if (wrapping === null)
       throw new Failure(
         'vault-locked',
-        'The keystore of this computer does not give the key of the stored data. Sign in as the person who made it, or restore a backup.',
+        'This computer’s keystore did not provide the key for the stored data. Sign in as the user who set up the stored data, or restore a backup.',
       );
     return unsealed(protection.key, wrapping) ?? damagedVault();
   }
-  if (passphrase === null) throw new Failure('vault-locked', 'The stored data is locked. Give its passphrase.');
+  if (passphrase === null) throw new Failure('vault-locked', 'The stored data is locked. Enter its passphrase.');
   const { N, r, p, salt } = protection.scrypt;
   for (const reading of [passphrase, ...otherReadings]) {
     const dataKey = unsealed(protection.key, await derive(reading, Buffer.from(salt, 'base64'), { N, r, p }));
@@ -144,7 +144,7 @@ async function openByCode({ recovery }: VaultFile, typed: string): Promise<Buffe
 
 async function byKeystore(dataKey: Uint8Array, keystore: Keystore): Promise<VaultFile['protection']> {
   if (!(await keystore.isAvailable()))
-    throw new Failure('vault-locked', 'This computer has no keystore that keeps a key. Choose a passphrase instead.');
+    throw new Failure('vault-locked', 'This computer has no working system keystore. Choose a passphrase instead.');
   const wrapping = randomBytes(32);
   const name = `vault-${randomBytes(8).toString('hex')}`;
   await keystore.write(name, wrapping);
@@ -155,7 +155,7 @@ async function byPassphrase(dataKey: Uint8Array, passphrase: string): Promise<Va
   if (passphrase.length < minPassphraseLength || passphrase.length > maxPassphraseLength)
     throw new Failure(
       'option-invalid',
-      `A passphrase has ${minPassphraseLength} to ${maxPassphraseLength} characters.`,
+      `The passphrase must have ${minPassphraseLength} to ${maxPassphraseLength} characters.`,
     );
   return { kind: 'passphrase', ...(await wrappedBy(passphrase, dataKey)) };
 }

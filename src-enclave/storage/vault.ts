@@ -46,7 +46,7 @@ export type Vault = {
 
 /** How long to wait for the lock, because another command may be about to finish. */
 const lockTimeoutMs = 2000;
-export const inUse = 'Another Cloister has the stored data open. Close it, then try again.';
+export const inUse = 'Another instance of Cloister has the stored data open. Close that instance, then try again.';
 
 export const vaultFolder = (dataRoot: string): string => dataFolders(dataRoot).vault;
 

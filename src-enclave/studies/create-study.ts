@@ -54,7 +54,7 @@ export async function resolveStudyRecipe(asked: Omit<RecipeOptions, 'reading'>):
   const { task, classes, federation } = asked;
   if (federation?.split) expectSupport(task, 'split');
   if (!writes(task) && classes.length < (specOf(task).target.kind === 'class' ? 2 : 1))
-    throw new Failure('option-invalid', '--labels is needed: the answers of the study, in order, separated by commas.');
+    throw new Failure('option-invalid', '--labels is required. List the study’s labels in order, separated by commas.');
   const checkpoint = await openNamedModel(asked.storeRoot, asked.model);
   try {
     expectAskedLayers(asked, checkpoint.config.layers);
@@ -116,7 +116,7 @@ export async function createStudy(
     if (!checked.success)
       throw new Failure(
         'option-invalid',
-        `The study cannot be made so: ${checked.error.issues.map(({ path, message }) => `${path.join('.')} ${message}`).join('; ')}.`,
+        `The study’s settings are invalid: ${checked.error.issues.map(({ path, message }) => `${path.join('.')} ${message}`).join('; ')}.`,
         { cause: checked.error },
       );
     if (folder === null) return terms;
@@ -137,7 +137,7 @@ export function expectSendable({ layout }: Pick<ModelDefinition, 'layout'>): voi
   if (bytes + largestHeaderBytes <= largestFrameBytes) return;
   throw new Failure(
     'option-invalid',
-    `This adapter has ${Math.round(bytes / 1e6)} MB; a study can send 512 MiB. Choose a smaller --rank or fewer --targets.`,
+    `This adapter is ${Math.round(bytes / 1e6)} MB, but a study can send at most 512 MiB. Choose a smaller --rank or fewer --targets.`,
   );
 }
 

@@ -32,7 +32,7 @@ export async function withGivenFlags<Given extends Flags>(given: Given, storeRoo
   const model = typeof named === 'string' ? named : null;
   const { sidecar } = await factsOf(validate, model, storeRoot);
   if (sidecar === null && given['task'] === undefined)
-    throw new Failure('option-invalid', 'This adapter does not say what it has learned. Give --task and --labels.');
+    throw new Failure('option-invalid', 'This adapter does not record its task or labels. Pass --task and --labels.');
   const labels = sidecar !== null && sidecar.labels.length > 0 && { labels: sidecar.labels.join(',') };
   const own = sidecar && { task: sidecar.task, ...labels };
   return { ...given, ...own, model: model ?? namedBaseModel(adapterFolder(validate)), together: 'rounds' };
@@ -53,7 +53,7 @@ export async function givenTerms(
   const path = counts.given.name;
   const { sidecar, classes } = await factsOf(path, model, storeRoot);
   if (sidecar === null && classes !== recipe.labels.length)
-    throw new Failure('option-invalid', `This adapter has ${classes} labels. Name them in order with --labels.`);
+    throw new Failure('option-invalid', `This adapter has ${classes} labels. List them in order with --labels.`);
   const reading: Reading = readingOf(sidecar ?? plainReading);
   return {
     counts: { ...counts, given: { name: basename(resolve(path)), ...(sidecar?.masking && { isMasked: true }) } },

@@ -88,7 +88,7 @@ export async function likeRun(run: EarlierRun, explicit: Flags, storeRoot: strin
   if (plan.adapter.classifier === 'published')
     throw new Failure(
       'option-invalid',
-      'This run continued from the classifier that came with its model, and a study always trains a new one. Give --like a simulation, or a run with --new-head.',
+      'This run fine-tuned the classifier that came with its model, but a study always trains a new classifier. Use --like with a simulation, or with a run that used --new-head.',
     );
   const model = typeof explicit['model'] === 'string' ? explicit['model'] : options.model;
   const checkpoint = await openNamedModel(storeRoot, model);
@@ -97,7 +97,7 @@ export async function likeRun(run: EarlierRun, explicit: Flags, storeRoot: strin
     if (!isSameModel && explicit['model'] === undefined)
       throw new Failure(
         'option-invalid',
-        `The model ${model} on this computer is not the one that the run was trained on. Restore that model, or choose one with --model.`,
+        `The model ${model} on this computer differs from the model that the run used. Restore that model, or choose a model with --model.`,
       );
     const chosen: Flags = {
       ...modelFlags(run),

@@ -30,7 +30,7 @@ export async function releaseToStudy(
   if (options === undefined)
     throw new Failure(
       'not-permitted',
-      'A study that passes on an earlier adapter has to be logged as an export. Make it with cloister study.',
+      'A study that shares an existing adapter must be recorded as an export in the audit log. Create the study with cloister study.',
     );
   const { records, warn } = options;
   const isContinued = terms.counts?.given === undefined;

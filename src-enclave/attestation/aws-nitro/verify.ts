@@ -55,7 +55,8 @@ function readDocument(data: Uint8Array) {
 function readPayload(payload: Uint8Array) {
   const map = z.map(z.string(), z.unknown()).parse(decodeStrictCbor(payload));
   const document = documentSchema.parse(Object.fromEntries(map));
-  if (!(document.timestamp > 0 && document.timestamp < 8.64e15)) throw new RangeError('the timestamp of the attestation document is out of range');
+  if (!(document.timestamp > 0 && document.timestamp < 8.64e15))
+    throw new RangeError('the timestamp of the attestation document is out of range');
   return document;
 }
 

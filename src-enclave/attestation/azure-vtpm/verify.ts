@@ -38,7 +38,8 @@ type HclReport = {
 
 function readHclReport(bytes: Uint8Array): HclReport {
   const reader = new Bytes(bytes);
-  if (Buffer.from(reader.take(4)).toString('latin1') !== signature) throw new TypeError('the data is not an Azure HCL report');
+  if (Buffer.from(reader.take(4)).toString('latin1') !== signature)
+    throw new TypeError('the data is not an Azure HCL report');
   reader.take(headerBytes - 4);
   const hardware = reader.take(snpReportBytes);
   reader.take(8);

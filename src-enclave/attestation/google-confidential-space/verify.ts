@@ -65,7 +65,8 @@ function partsOf(token: Uint8Array): readonly [string, string, string] {
   const [header, claims, signature] = parts;
   if (parts.length !== 3 || header === undefined || claims === undefined || signature === undefined)
     throw new TypeError('the token must have three parts');
-  if (!parts.every((part) => /^[A-Za-z0-9_-]*$/.test(part))) throw new TypeError('a part of the token is not valid base64url');
+  if (!parts.every((part) => /^[A-Za-z0-9_-]*$/.test(part)))
+    throw new TypeError('a part of the token is not valid base64url');
   return [header, claims, signature];
 }
 

@@ -98,7 +98,8 @@ type Tee = 'sgx' | 'tdx';
 
 function readBody(reader: Bytes, version: number, teeType: number): QuoteBody {
   const tee: Tee | undefined = teeType === 0 ? 'sgx' : teeType === 0x81 ? 'tdx' : undefined;
-  if (tee === undefined || (version === 3 && tee !== 'sgx')) throw new TypeError('the quote has an unsupported TEE type');
+  if (tee === undefined || (version === 3 && tee !== 'sgx'))
+    throw new TypeError('the quote has an unsupported TEE type');
   if (version < 5)
     return tee === 'sgx'
       ? { tee, report: readSgxReport(reader.take(384)) }

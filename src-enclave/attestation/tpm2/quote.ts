@@ -37,12 +37,14 @@ function readAttest(message: Uint8Array): Attest {
   const sized = (): Uint8Array => reader.take(reader.u16be());
   // Only structures that the TPM generated itself start with this magic number. The check rules out external data that the key was asked to
   // sign.
-  if (reader.u32be() !== generated || reader.u16be() !== attestQuote) throw new TypeError('the data is not a TPM quote');
+  if (reader.u32be() !== generated || reader.u16be() !== attestQuote)
+    throw new TypeError('the data is not a TPM quote');
   sized();
   const extraData = sized();
   reader.take(17 + 8);
   const banks = reader.u32be();
-  if (banks !== 1 || reader.u16be() !== sha256) throw new TypeError('the TPM quote must cover only the SHA-256 PCR bank');
+  if (banks !== 1 || reader.u16be() !== sha256)
+    throw new TypeError('the TPM quote must cover only the SHA-256 PCR bank');
   const map = reader.take(reader.u8());
   const pcrDigest = sized();
   if (reader.left !== 0) throw new TypeError('unexpected data after the TPM quote');

@@ -62,7 +62,7 @@ export async function exportAudit(folder: string, target: string, isFhir: boolea
   if (found.kind === 'broken')
     throw new Failure(
       'run-invalid',
-      `Entry ${found.index} of the audit log was changed or removed. It was not exported.`,
+      `The audit log was not exported because entry ${found.index} was changed or removed.`,
     );
   return await underFreeName(
     target,

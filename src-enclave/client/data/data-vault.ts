@@ -33,7 +33,7 @@ export class DataVault {
   /** @throws Failure vault-locked. */
   expectOpen(): HospitalData {
     if (this.#data === null)
-      throw new Failure('vault-locked', 'The stored data is locked. Unlock it under Data, then try again.');
+      throw new Failure('vault-locked', 'The stored data is locked. Unlock it on the Data page, then try again.');
     return this.#data;
   }
 

@@ -63,7 +63,10 @@ export class ImportWork {
   async answer(id: string, answers: ImportAnswers): Promise<ImportView> {
     // The renderer must not supply file paths, because the user picks every file in a dialog.
     if (answers.fields?.labelTable !== undefined)
-      throw new Failure('option-invalid', 'A second table of labels is joined on the terminal, by cloister import.');
+      throw new Failure(
+        'option-invalid',
+        'The app cannot join a separate table of labels. Use cloister import on the command line.',
+      );
     return await this.#inTurn(async () => {
       await this.#end(id);
       const imports = this.#options.imports();

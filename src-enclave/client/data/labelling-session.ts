@@ -115,7 +115,7 @@ export class LabellingSession {
     const labels = state === 'skipped' ? [] : [...new Set(ticked)].toSorted((a, b) => a - b);
     const isOne = state !== 'given' || hasLabelSets(card.task) || labels.length === 1;
     if (!isOne || labels.some((label) => label >= card.toLabel.labels.length))
-      throw new Failure('option-invalid', `That is none of the labels of ${card.title}. Open the page again.`);
+      throw new Failure('option-invalid', `The selected labels are not valid for ${card.title}. Reopen the page.`);
     const pooled = this.#rows.get(row);
     if (pooled === undefined) return;
     const known = this.#shown?.row === row ? this.#shown : this.#labels.get(row);

@@ -124,7 +124,7 @@ export function trialHandlers(options: TrialsOptions): Handlers<EnclaveContract>
     import: async ({ id }) => {
       const { trial } = runs().expectIdle(id);
       if (trial === undefined || 'dataset' in trial)
-        throw new Failure('option-invalid', 'This run is not a trial on a file. Import its file under Data.');
+        throw new Failure('option-invalid', 'This run is not a test run on a file. Import its file on the Data page.');
       const path = trialSource(runFolder(id), trial);
       const given = { answers: answersOf(trial, await sourceFacts(path, readAs(trial.choice.reading))), trial: id };
       if (trial.path !== null) return await beginImport(path, { ...given, isOwned: false });

@@ -184,21 +184,25 @@ export async function compareWithLocalOnly(
   await whileOpen(asked, keepers, {
     expect: async ({ terms, validates }, folder) => {
       if (validates)
-        throw new Failure('option-invalid', 'This hospital only validates, so there is nothing to compare.');
+        throw new Failure(
+          'option-invalid',
+          'This hospital only validates the model, so it has no local-only model to compare.',
+        );
       if (terms.recipe.split?.keepsModel === true)
         throw new Failure(
           'option-invalid',
-          'The server keeps the model of this study, so there is nothing to compare.',
+          'The model of this study stays on the server, so it cannot be compared with a local-only model.',
         );
       const isOver = (await folder.earlierEvents()).some(({ event }) => event.kind === 'finished');
-      if (!isOver) throw new Failure('option-invalid', 'The study has not ended yet. Compare when it has.');
+      if (!isOver)
+        throw new Failure('option-invalid', 'The study has not ended yet. Compare the models after it ends.');
     },
     work: async (opened) => {
       const { invitation, folder, model, job } = opened;
       const { terms } = invitation;
       const { test, labels } = model;
       if (test.length === 0)
-        throw new Failure('data-empty', 'This hospital has no test rows, so nothing can be compared.');
+        throw new Failure('data-empty', 'This hospital has no test set, so the models cannot be compared.');
       const adapter = adapterFolderIn(folder.path, terms.isSimulated);
       const alone = await evaluateLocalOnly(opened, { emit, signal });
       // Release the first engine, because two at once would need twice the memory.

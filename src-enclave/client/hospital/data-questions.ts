@@ -48,7 +48,7 @@ export class DataPort implements DataQuestions {
   openData = async (): Promise<TaskDataset> => {
     const request = openGrantRequest();
     const answer = await this.#ask({ kind: 'data-wanted', publicKey: request.publicKey });
-    if (answer.kind !== 'data-granted') throw new TypeError('another answer than the one that was asked for');
+    if (answer.kind !== 'data-granted') throw new TypeError('expected a data-granted response from the parent process');
     return await loadGranted(datasetGrantSchema.parse(parseJsonBytes(request.open(answer.sealed))));
   };
 

@@ -35,7 +35,7 @@ export type GateOptions = Discloser & {
 const undeclared = (what: string): Failure =>
   new Failure(
     'contribution-refused',
-    `The approved terms do not allow this hospital to send ${what}, so it was not sent. Tell the study office.`,
+    `The approved terms do not allow this hospital to send ${what}, so the message was blocked. Tell the study office.`,
   );
 
 export class DisclosureGate {

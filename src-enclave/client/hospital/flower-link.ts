@@ -110,7 +110,7 @@ export class FlowerLink {
     } catch (error) {
       if (!(error instanceof FleetRefusal)) throw error;
       // The SuperLink has lost its state or is shutting down. Reporting a network failure makes the node reconnect and enrol again.
-      throw new Failure('server-unreachable', `The SuperLink refuses this hospital’s node: ${error.message}`, {
+      throw new Failure('server-unreachable', `The SuperLink rejected this hospital’s node: ${error.message}`, {
         cause: error,
       });
     } finally {

@@ -81,7 +81,7 @@ function keptSplit({ split }: StudyRecipe): NonNullable<StudyRecipe['split']> {
   if (split?.keepsModel === true) return split;
   throw new Failure(
     'option-invalid',
-    'The server of this study keeps no model: its adapter goes to the hospitals. Use that with cloister generate or cloister evaluate.',
+    'The server of this study does not host a model, because the hospitals receive the adapter. Use your copy of the adapter with cloister generate or cloister evaluate.',
   );
 }
 
@@ -126,8 +126,8 @@ async function* answersOf(
     throw new Failure(
       'option-invalid',
       isPair
-        ? 'This model compares two texts: give the second with --pair.'
-        : 'This model takes one text. Leave --pair out.',
+        ? 'This model compares two texts. Pass the second text with --pair.'
+        : 'This model takes only one text. Remove --pair.',
     );
   const example = { row: 0, first: question, second: pair, label: 0, answer: null };
   const { texts, truncated } = encodeExamples([example], tokenizer, checkpoint.config, recipe);

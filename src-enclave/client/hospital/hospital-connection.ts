@@ -182,7 +182,10 @@ export class HospitalConnection<Event, Result = NamedTensors> {
       } catch (error) {
         if (isAbort(error, signal)) throw error;
         if (isPolicyFailure(error) && (await this.#renewPolicy(signal))) {
-          yield { kind: 'notice', message: 'The study office has renewed the policy that the server is judged by.' };
+          yield {
+            kind: 'notice',
+            message: 'The study office has renewed the attestation policy that the server must satisfy.',
+          };
           continue;
         }
         if (error instanceof ServerRefused) yield { kind: 'refused', code: error.reason, checks: error.checks };
@@ -245,13 +248,13 @@ export class HospitalConnection<Event, Result = NamedTensors> {
           kind: 'pad-burned',
           code: 'pad-restored',
           message:
-            'This pad book was restored from a backup or copied: the server had used bytes beyond its mark. Those bytes were skipped, never used again.',
+            'This pad book was copied or restored from a backup: the server has already used one-time pads that this copy lists as unused. Those pads were skipped and will not be reused.',
         };
       else if (pad?.wasAbandoned === true)
         yield {
           kind: 'pad-burned',
           code: 'pad-skipped',
-          message: 'A part of the pad book was skipped after a crash, so that no byte can be used twice.',
+          message: 'Part of the pad book was skipped after a crash, so that no one-time pad is used twice.',
         };
       const transport = new TransferTransport(connection, {
         key: transferKeyOf(enrolmentSecret),
@@ -291,7 +294,7 @@ export class HospitalConnection<Event, Result = NamedTensors> {
       if (error instanceof ChannelError && error.code === 'version-talked-down') this.#suite = 2;
       if (this.#suite === 1 || !(error instanceof Failure && error.code === 'channel-refused')) throw error;
       this.#suite = 1;
-      throw new Failure(error.code, 'The server speaks an earlier version of the protocol: going on in that one.', {
+      throw new Failure(error.code, 'The server uses an older protocol version. Reconnecting with that version.', {
         cause: error,
       });
     }

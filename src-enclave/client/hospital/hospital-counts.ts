@@ -90,8 +90,8 @@ export class HospitalCounts {
     const wantsOwn = job.showsOwn === true && !isAlone;
     const obstacle =
       model.test.length < minOwnRows
-        ? `They need ${minOwnRows} test rows.`
-        : rare.size > 0 && `One of its labels has fewer than ${minShownCount} test cases.`;
+        ? `Per-hospital results need at least ${minOwnRows} test rows.`
+        : rare.size > 0 && `One of the labels has fewer than ${minShownCount} rows in the test set.`;
     const partOf = async () => await this.#partOf(this.#topic, counts, modelHash, wantsOwn && !obstacle);
     return async function* (transport: Transport, signal: AbortSignal): CountEvents {
       if (wantsOwn && obstacle) yield notByName(obstacle);
@@ -112,7 +112,7 @@ export class HospitalCounts {
       journal: await openJournal(folder.path, `counts-${topic}`),
       objection: async () =>
         model.test.length < needed
-          ? `It has fewer than ${needed} test rows.`
+          ? `The test set has fewer than ${needed} rows.`
           : await this.#refusal(countContent(topic, isAlone)),
     };
   }

@@ -182,12 +182,12 @@ class HospitalRun {
   async #reportRows(): Promise<void> {
     if (!this.#job.evaluatesShared) return;
     const { train, validation, test, notes } = this.#model;
-    const held = `${validation.length} to watch by, ${test.length} to test with`;
+    const held = `${validation.length} for validation, ${test.length} for testing`;
     const few = fewCasesIn(this.#model, this.#model.labels);
-    const cases = few && `Too few cases of “${few.label}” to say how well it is found: ${few.count} in the test rows.`;
+    const cases = few && `The test set has too few “${few.label}” rows (${few.count}) to measure sensitivity reliably.`;
     const { terms, validates } = this.#invitation;
     const hidden = validates ? null : effectivePrivacy(terms, this.#job);
-    const rows = validates ? `${test.length} to test with` : `${train.length} to train on, ${held}`;
+    const rows = validates ? `${test.length} for testing` : `${train.length} for training, ${held}`;
     const noise = hidden && describeHospitalPrivacy(hidden, isByPerson(train));
     for (const message of [`Rows: ${rows}.`, ...notes, cases, noise])
       if (message !== null) await this.#emit({ kind: 'status', message });

@@ -97,7 +97,7 @@ export class HospitalFolder {
       // A process that was just killed may take a moment to be gone.
       lock = await takeFolder(
         path,
-        'Another program takes part in this study from this folder. Close it first.',
+        'Another program is already using this folder to take part in the study. Close that program first.',
         15_000,
       );
       const approvedAt = now.toISOString();
@@ -107,12 +107,12 @@ export class HospitalFolder {
       if (record.termsHash !== termsHash || record.hospital !== hospital)
         throw new Failure(
           'not-approved',
-          'This folder belongs to another study, or the terms have changed since they were approved here. Use a new folder for the new terms.',
+          'This folder belongs to another study, or the terms have changed since this hospital approved them. Use a new folder for the new terms.',
         );
       if (record.officeKey !== undefined && record.officeKey !== officeKey)
         throw new Failure(
           'not-approved',
-          'This invitation is signed by a key other than the one that this hospital joined with. Ask the study office by phone whether the key is its own; if it is, use a new folder.',
+          'This invitation is signed with a different key from the one that this hospital joined with. Phone the study office to confirm that the new key is theirs. If it is, use a new folder.',
         );
       const device = await deviceKey(path);
       const training = await openJournal(path, 'training');
@@ -193,7 +193,7 @@ export class HospitalFolder {
 
   async append(event: HospitalEvent, atMs: number): Promise<void> {
     const line = `${JSON.stringify({ atMs, ...event })}\n`;
-    await whileDoing('writing the events of the study', this.#events.appendFile(line), 'join again');
+    await whileDoing('writing the study’s event log', this.#events.appendFile(line), 'join again');
   }
 
   /** Stores the server's latest attestation evidence, whether accepted or not. If it was accepted, also records the policy's version. */
@@ -284,7 +284,7 @@ async function deviceKey(path: string): Promise<DeviceKey> {
   }
   return orFail(
     'run-invalid',
-    'The device key in this folder is damaged. Restore it from a backup, or ask the study office to free the place.',
+    'The device key in this folder is damaged. Restore it from a backup, or ask the study office to free this hospital’s place in the study.',
     () => {
       const privateKey = createPrivateKey(text);
       return { privateKey, publicKey: createPublicKey(privateKey) };

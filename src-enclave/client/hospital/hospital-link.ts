@@ -28,7 +28,10 @@ export function hospitalLink(
 ): Omit<HospitalConnectionOptions<never, never>, 'takePart' | 'gate' | 'connected'> & OverFlower {
   const isPadded = invitation.terms.channel === 'pad';
   if (isPadded && padFolder === null)
-    throw new Failure('pad-unusable', 'This study sends under a pad book. Give the folder of your side with --pad.');
+    throw new Failure(
+      'pad-unusable',
+      'This study encrypts its traffic with one-time pads from a pad book. Pass the folder of this hospital’s pad book with --pad.',
+    );
   return {
     invitation: {
       ...invitation,
@@ -58,7 +61,7 @@ export async function padBookLasts(terms: StudyTerms, padFolder: string | null):
   const { left } = await readPadBookStatus(padFolder);
   const { bytes, each } = padUseOf(terms);
   const count = Math.floor(Math.min(left.send, left.receive) / bytes);
-  const message = `The pad book lasts for about ${formatCount(count)} ${each}${count === 1 ? '' : 's'} of ${formatBytes(bytes)} each way; every new connection burns about 1 MB more.`;
+  const message = `The pad book has enough one-time pads for about ${formatCount(count)} ${each}${count === 1 ? '' : 's'} at ${formatBytes(bytes)} in each direction. Each new connection uses about 1 MB more.`;
   return [{ kind: 'status', message }];
 }
 

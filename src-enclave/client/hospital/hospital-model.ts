@@ -72,7 +72,10 @@ async function rowsOf(
   }
   const dataset = await openData();
   if (dataset.task !== task)
-    throw new Failure('option-invalid', `${dataset.name} is for the task ${dataset.task}; the study is for ${task}.`);
+    throw new Failure(
+      'option-invalid',
+      `The dataset ${dataset.name} is for the task ${dataset.task}, but the study’s task is ${task}.`,
+    );
   return withLabels(dataset, labels.length > 0 ? labels : undefined, labelOf);
 }
 
@@ -118,7 +121,7 @@ export async function openStudyModel(
     if (checkpoint.sha256() !== model.sha256)
       throw new Failure(
         'model-corrupt',
-        `The model ${model.name} on this computer is not the one that the study names. Add that one with cloister model add.`,
+        `The model ${model.name} on this computer differs from the model in the study’s terms. Add the study’s model with cloister model add.`,
       );
     const definition = defineModel(checkpoint, recipe, { ...recipe, classes: recipe.labels.length });
     expectRoom(definition, recipe);
@@ -210,7 +213,10 @@ async function rowsFor(
   const dataset = await rowsOf(job, kept, recipe, data);
   await kept?.save();
   if (dataset.labels.join('\n') !== asked.join('\n'))
-    throw new Failure('label-unknown', `The study has the answers ${asked.join(', ')}. Check the label column.`);
+    throw new Failure(
+      'label-unknown',
+      `The data’s labels do not match the study’s labels (${asked.join(', ')}). Check the label column.`,
+    );
   const encode = (examples: (typeof dataset.examples)['train']): readonly EncodedText[] =>
     encodeExamples(examples, checkpoint.tokenizer(), checkpoint.config, recipe).texts;
   const { examples: parts } = dataset;
@@ -221,10 +227,10 @@ async function rowsFor(
   const isFollowed = job.evaluatesShared || (job.ownRows > 0 && steps === undefined);
   const { texts: train, truncated } = encodeExamples(own, checkpoint.tokenizer(), checkpoint.config, recipe);
   if (train.length === 0 && !job.validates)
-    throw new Failure('data-empty', 'There is nothing to train on. Check the data file and its split.');
+    throw new Failure('data-empty', 'The training set is empty. Check the data file and its split.');
   const inputsSha256 = await textsSha256(train);
   if (job.data.inputsSha256 !== undefined && job.data.inputsSha256 !== inputsSha256)
-    throw new Failure('run-invalid', 'The data file changed since this run began. Start a new run.');
+    throw new Failure('run-invalid', 'The data file has changed since this run began. Start a new run.');
   // A virtual hospital uses its run's engine, and the run has already checked the memory.
   const isOwnEngine = job.lender === undefined && !job.validates;
   if (isOwnEngine)
@@ -252,7 +258,7 @@ async function rowsFor(
       ...(truncated === 0
         ? []
         : [
-            `${truncatedTextsMessage(truncated, train.length, recipe.maxTokens)} The terms of the study fix this length.`,
+            `${truncatedTextsMessage(truncated, train.length, recipe.maxTokens)} This limit is set by the study’s terms.`,
           ]),
       ...(hours === null ? [] : [hours]),
       ...(recipe.from !== undefined && recipe.privacy !== undefined ? [earlierAdapterPrivacyWarning] : []),

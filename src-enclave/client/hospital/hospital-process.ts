@@ -94,7 +94,7 @@ async function takeTurn(hasTurns: boolean): Promise<() => void> {
 
 /** One message serves every failed write, because repeating the command always resumes from there. */
 const diskFull =
-  'The disk is full. Free some space and run the same command again: it goes on from the last step, and nothing is lost.';
+  'The disk is full. Free some space and run the same command again. Training will resume from the last step, with no progress lost.';
 
 async function begin(given: unknown): Promise<void> {
   try {

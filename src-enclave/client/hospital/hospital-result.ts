@@ -185,7 +185,7 @@ export class HospitalResult {
       await mkdir(this.folder, { recursive: true, mode: 0o700 });
       for (const [name, bytes] of unpackFiles(files)) await writeFileAtomically(join(this.folder, name), bytes, 0o600);
     };
-    await whileDoing('keeping the adapter', write(), 'join again');
+    await whileDoing('saving the adapter', write(), 'join again');
     const saved = { adapter: this.folder, model: invitation.terms.model.name, test: model };
     const judged = await evaluateSavedAdapter(job, saved, this.#surroundings.signal, (decision) => decision);
     const { metrics, confusion } = judged;
@@ -194,4 +194,7 @@ export class HospitalResult {
 }
 
 const adapterMismatch = (): Failure =>
-  new Failure('adapter-mismatch', 'The server sent another adapter than the terms name. Tell the study office.');
+  new Failure(
+    'adapter-mismatch',
+    'The adapter that the server sent differs from the adapter in the study’s terms. Tell the study office.',
+  );

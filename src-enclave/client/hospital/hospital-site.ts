@@ -35,17 +35,17 @@ export function effectivePrivacy(
   if (recipe.split !== undefined && !isDeepStrictEqual(wanted, recipe.privacy ?? null))
     throw new Failure(
       'option-invalid',
-      'In a split study the server adds the noise, as the terms say, and no hospital can ask for more. Ask its office for other terms, or leave --epsilon out.',
+      'In split training, the server applies differential privacy as set in the terms, so a hospital cannot choose a stricter ε. Ask the study office for different terms, or remove --epsilon.',
     );
   if (steps !== undefined && !isDeepStrictEqual(wanted, recipe.privacy ?? null))
     throw new Failure(
       'option-invalid',
-      'In steps all hospitals share one noise, and these terms have less than is asked for here, or none. Ask their office for a study with this --epsilon, or leave --epsilon out.',
+      'In synchronous training, all hospitals share one differential privacy setting. This study’s terms have a weaker setting than you requested, or none. Ask the study office for a study with this --epsilon, or remove --epsilon.',
     );
   if (wanted !== null && aggregation !== 'fedavg' && aggregation.adjustsLosses === true && privacy !== undefined)
     throw new Failure(
       'option-invalid',
-      'In this study hospitals report how many rows have each label, which differential privacy does not cover. Ask its office for one without --aggregate adjusted, or leave --epsilon out.',
+      'In this study, hospitals report how many rows have each label, and differential privacy does not cover these counts. Ask the study office for a study without --aggregate adjusted, or remove --epsilon.',
     );
   return wanted;
 }

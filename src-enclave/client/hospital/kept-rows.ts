@@ -30,7 +30,7 @@ async function readKept(path: string): Promise<Kept | null> {
   if (bytes === null) return null;
   return orFail(
     'run-invalid',
-    `${fileName} in this folder is damaged: it says which rows may be tested with. Restore it from a backup, or use a new folder.`,
+    `${fileName} in this folder is damaged. The file records which rows are in the training, validation and test sets. Restore it from a backup, or use a new folder.`,
     () => fileSchema.parse(JSON.parse(bytes.toString('utf8'))),
   );
 }
@@ -109,7 +109,7 @@ export class KeptRows {
     this.#change =
       fresh + gone.length === 0
         ? null
-        : `The file, or how it is read, has changed since this hospital joined: ${counted(fresh)} new, ${counted(gone.length)} gone. Rows that were trained on are never tested with: each keeps its part.`;
+        : `The data file or its read settings have changed since this hospital joined: ${counted(fresh)} new and ${counted(gone.length)} missing. Existing rows stay in their sets, so no training row moves to the test set.`;
     const now = namesOf(divided);
     // Rows that are gone stay on record, because they may come back with the next export.
     const keep = (part: Part): string[] => [...now[part], ...gone.filter((name) => known.get(name) === part)];
@@ -121,7 +121,7 @@ export class KeptRows {
   async save(): Promise<void> {
     if (this.#next === null) return;
     const text = `${JSON.stringify(this.#next)}\n`;
-    await whileDoing('writing which rows train', writeFileAtomically(this.#path, text, 0o600), 'join again');
+    await whileDoing('saving the data split', writeFileAtomically(this.#path, text, 0o600), 'join again');
   }
 }
 

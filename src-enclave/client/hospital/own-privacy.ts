@@ -45,13 +45,15 @@ export async function ownPrivacyIn(
     );
   const hadNoise = kept === undefined && (hasNoiseKey(folder.path) || (await hasHiddenLoss()));
   if (hadNoise && given === undefined && ofTerms === undefined)
-    throw refusal('This hospital began the study with noise of its own. Give the same --epsilon again.');
+    throw refusal(
+      'This hospital started the study with its own differential privacy setting. Pass the same --epsilon again.',
+    );
   const hasBegun = async (): Promise<boolean> =>
     (await folder.earlierEvents()).some(({ event }) => event.kind === 'step');
   if (given !== undefined && !hadNoise && (await hasBegun())) {
     const before = (kept ?? ofTerms)?.epsilon;
     throw refusal(
-      `This hospital began the study ${before === undefined ? 'without noise' : `with ε ${before}`}, and another ε would not hold for what has left. Leave --epsilon out to go on as before.`,
+      `This hospital started the study ${before === undefined ? 'without differential privacy' : `with ε = ${before}`}, and a new ε would not apply to the updates that were already sent. Remove --epsilon to continue as before.`,
     );
   }
   await writeFileAtomically(file, `${JSON.stringify(given ?? null)}\n`, 0o600);

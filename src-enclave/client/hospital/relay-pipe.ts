@@ -25,46 +25,46 @@ type EnclaveEnd = {
 const refusals: Readonly<Record<string, readonly [FailureCode, string]>> = {
   'policy-mismatch': [
     'policy-refused',
-    'The server says that it follows a different attestation policy than this invitation. Ask the study office for a new invitation.',
+    'The server reports that its attestation policy differs from the policy in this invitation. Ask the study office for a new invitation.',
   ],
   'version-unsupported': [
     'channel-refused',
-    'The server says that it speaks another version of the protocol. Use the same version of Cloister on both sides.',
+    'The server reports that it uses a different protocol version. Use the same version of Cloister on this computer and the server.',
   ],
   'invitation-expired': [
     'invitation-expired',
-    'The server says that the invitation expired before it was used. Ask the study office for a new one.',
+    'The server reports that the invitation expired before it was used. Ask the study office for a new invitation.',
   ],
   'enrolment-refused': [
     'enrolment-refused',
-    'The server says that this place is taken by another computer, or is none of this study. Ask the study office.',
+    'The server reports that another computer has already joined as this hospital, or that this invitation is not valid for the study. Contact the study office.',
   ],
   'machine-refused': [
     'machine-refused',
-    'The server says that this machine has not proved to run accepted software. It must run the image that the policy names, and the office must have enrolled it.',
+    'The server reports that this machine failed attestation. The machine must run the image named in the attestation policy, and must be enrolled by the study office.',
   ],
   'no-evidence': [
     'machine-refused',
-    'This study admits only hospitals whose machine proves what it runs, and this one gave no evidence. Use the measured image, or ask the study office to free this place.',
+    'This study admits only hospitals that pass attestation, and this machine sent no attestation evidence. Use the measured image, or ask the study office to free this hospital’s place.',
   ],
   'finished-invalid': [
     'enrolment-refused',
-    'The server says that the secret of this invitation is not the one it expects: it runs another study, perhaps one of the same title. Ask the study office for a new invitation.',
+    'The server reports that this invitation’s secret is wrong. The server is running a different study, possibly with the same title. Ask the study office for a new invitation.',
   ],
   'folder-copied': [
     'folder-copied',
-    'The server says that another computer takes part with this hospital’s key: a copy of its folder, such as a backup that was put back. Stop one of the two.',
+    'The server reports that another computer is connected with this hospital’s key, from a copy of the study folder such as a restored backup. Stop Cloister on one of the two computers.',
   ],
   'disk-full': [
     'transport-closed',
-    'The server cannot save just now, because its disk is full. Its operator sees it, and this hospital waits.',
+    'The server cannot save because its disk is full. Its operator can see the problem, and this hospital will wait until it is fixed.',
   ],
   'pad-unusable': [
     'pad-unusable',
-    'The server says that it has no usable pad book for this hospital. Ask the study office.',
+    'The server reports that it has no usable pad book for this hospital. Contact the study office.',
   ],
-  'pad-empty': ['pad-unusable', 'The pad book of the server is used up. Ask the study office for the next one.'],
-  'pad-other-book': ['pad-unusable', 'The server has another pad book. Use the two halves of one book.'],
+  'pad-empty': ['pad-unusable', 'The server’s pad book is used up. Ask the study office for a new pad book.'],
+  'pad-other-book': ['pad-unusable', 'The server has a different pad book. Use the two halves of the same pad book.'],
 };
 
 function failureOf(code: string, message: string): Failure {

@@ -37,7 +37,7 @@ function wasAnswered(
   if (found.round === round && found.base === base) return true;
   throw new Failure(
     'not-permitted',
-    `The server asks for round ${round} a second time. Another answer would tell more of people than ε allows, so none was sent. Tell the study office, and join again when the study is past round ${found.round}.`,
+    `The server requested round ${round} a second time. No update was sent, because a second update would exceed the privacy budget (ε). Tell the study office, and join again when the study is past round ${found.round}.`,
   );
 }
 

@@ -19,7 +19,7 @@ const minutes = (milliseconds: number): string => {
 /** Returns a hint about clock skew if it is large enough to explain a rejected date, and otherwise an empty string. */
 function clockNote(clockSkewMs: number | null): string {
   if (clockSkewMs === null || Math.abs(clockSkewMs) <= clockToleranceMs) return '';
-  return ` The clock of this computer is ${minutes(clockSkewMs)} the server's: correct it first.`;
+  return ` This computer’s clock is ${minutes(clockSkewMs)} the server’s. Correct the clock first.`;
 }
 
 const datesInCode = /expired|not-yet-valid/;
@@ -61,7 +61,7 @@ type ServerCheck = (
   clockSkewMs: number | null,
 ) => Promise<VerifiedEvidence>;
 
-const nothing = 'Nothing of this hospital was sent.';
+const nothing = 'This hospital sends no data to a server that does not pass attestation.';
 
 /**
  * Enforces the minimum that a real study requires of evidence, even if its policy omits it. A policy that lists the software for one kind
@@ -104,7 +104,7 @@ export function serverCheck(
     const note = clockNote(clockSkewMs);
     const refused = (code: FailureCode, error: PolicyFileError | VerificationError | PolicyError): ServerRefused => {
       const isOfDates = note !== '' && datesInCode.test(error.code);
-      const sentence = `The server was refused (${error.code}): ${error.message} ${nothing}${isOfDates ? note : ''}`;
+      const sentence = `The server did not pass attestation (${error.code}): ${error.message} ${nothing}${isOfDates ? note : ''}`;
       return new ServerRefused(isOfDates ? 'clock-wrong' : code, sentence, error, { cause: error });
     };
     try {

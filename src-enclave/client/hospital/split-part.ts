@@ -96,9 +96,9 @@ export async function* takeSplitPart(
         break;
       }
       case 'failed':
-        throw new Failure('server-failed', `The server could not train. ${message.reason}`);
+        throw new Failure('server-failed', `The server reported an error. ${message.reason}`);
       default:
-        throw invalid(`a server does not send ${message.kind} messages here`);
+        throw invalid(`unexpected message type ${message.kind}`);
     }
   }
 }
@@ -129,7 +129,7 @@ export async function* takeBack(
     const { round, hospitals, loss, adapterHash: hash } = last;
     yield { kind: 'round-completed', round, hospitals: hospitals.length, loss, adapter: null, adapterHash: hash };
   }
-  yield { kind: 'notice', message: 'The server has deleted the hidden states of this hospital.' };
+  yield { kind: 'notice', message: 'The server has deleted this hospital’s hidden states.' };
 }
 
 /**
@@ -141,7 +141,7 @@ export async function* leaveSplit(
   signal?: AbortSignal,
 ): AsyncGenerator<ParticipantEvent<never>, void, void> {
   await transport.send(encodeSplitMessage({ kind: 'withdraw' }));
-  yield { kind: 'waiting', message: 'Waiting for the server to delete what this hospital sent.' };
+  yield { kind: 'waiting', message: 'Waiting for the server to delete this hospital’s hidden states.' };
   // Skip the step and result messages that are still in flight.
   while (readSplitMessage(await transport.receive(signal)).message.kind !== 'withdrawn');
 }
@@ -164,16 +164,16 @@ function checked(
   if (tensors === null || !hasShapes(tensors, expectedShapes) || !hasOnlyFiniteValues(tensors))
     throw new Failure(
       'adapter-mismatch',
-      'The server sent an adapter with other tensors than the approved terms have. Check that both run the same version.',
+      'The server sent an adapter whose tensors do not match the approved terms. Check that this computer and the server run the same version of Cloister.',
     );
-  if (adapterHash(tensors) !== message.adapterHash) throw invalid('the adapter is not the one that its hash names');
+  if (adapterHash(tensors) !== message.adapterHash) throw invalid('the adapter does not match its hash');
   return tensors;
 }
 
 function invalid(what: string, options?: ErrorOptions): Failure {
   return new Failure(
     'message-invalid',
-    `A message of the server is not valid: ${what}. Check that both sides run the same version.`,
+    `The server sent an invalid message: ${what}. Check that this computer and the server run the same version of Cloister.`,
     options,
   );
 }

@@ -91,7 +91,7 @@ export async function whileOpen(
   if (job.approved !== hash)
     throw new Failure(
       'not-approved',
-      `The terms of this study were not approved here. Read them and approve their hash: ${hash}. Nothing was read or sent.`,
+      `This hospital has not approved the study’s terms. Read the terms and approve their hash: ${hash}. No data was read or sent.`,
     );
   expectRegistered(terms, job.data.dataset);
   const folder = await HospitalFolder.open(job.folder, checked, new Date());

@@ -54,7 +54,7 @@ function worseOffOf({ points, summary }: RunRecord): readonly string[] {
   });
 }
 
-const sampleName = { en: 'The sample', de: 'Das Beispiel' } as const;
+const sampleName = { en: 'Sample dataset', de: 'Beispieldatensatz' } as const;
 const sampleWords: Readonly<Record<ResultLanguage, Readonly<Record<string, string>>>> = {
   en: { true: 'yes', false: 'no' },
   de: { true: 'ja', false: 'nein', yes: 'ja', no: 'nein' },
@@ -69,7 +69,7 @@ export function pageOfRun(
 ): string {
   const { summary, plan, confusion } = record;
   if (plan === null)
-    throw new Failure('run-nothing-to-export', 'This run has not begun yet, so there is nothing to report.');
+    throw new Failure('run-nothing-to-export', 'This run has not started yet, so there is nothing to report.');
   const { data } = plan;
   const { labels } = data;
   const kind = summary.trial !== null ? 'trial' : data.fields['dataset'] === undefined ? 'sample' : 'own';
@@ -156,7 +156,7 @@ export function pageOfStudy(
   nowMs: number,
 ): string {
   const { terms, agreement } = study;
-  if (agreement === null) throw new Failure('not-approved', 'The terms of this study are not agreed to.');
+  if (agreement === null) throw new Failure('not-approved', 'This hospital has not agreed to the study’s terms.');
   const { recipe, model } = terms;
   const { rounds, ...history } = historyOf(events);
   const sent = egress.find((one) => one.study === terms.id);

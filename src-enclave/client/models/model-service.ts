@@ -101,16 +101,20 @@ export function createModelService(options: ModelServiceOptions): ModelService {
     cancelAdd: (jobId) => running.get(jobId)?.abort(new Failure('cancelled', 'Adding the model was cancelled.')),
     async remove(name) {
       if (modelInUse() === name)
-        throw new Failure('model-in-use', `The run under way uses ${name}. Wait until it ends, or stop it.`);
+        throw new Failure(
+          'model-in-use',
+          `The current run is using the model ${name}. Wait until the run ends, or stop it.`,
+        );
       await models.remove(name);
     },
     async expectKnown(name) {
       const known = (await models.list()).find((model) => model.name === name);
       if (known !== undefined) return recordOf(known);
-      throw new Failure('model-missing', `There is no model ${JSON.stringify(name)} on this computer. Add it first.`);
+      throw new Failure('model-missing', `The model ${JSON.stringify(name)} is not on this computer. Add it first.`);
     },
     async end() {
-      for (const abort of running.values()) abort.abort(new Failure('cancelled', 'The enclave is ending.'));
+      for (const abort of running.values())
+        abort.abort(new Failure('cancelled', 'The enclave process is shutting down.'));
       await Promise.allSettled(ends);
     },
   };

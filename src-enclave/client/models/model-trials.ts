@@ -37,7 +37,8 @@ export function createModelTrials({ openDataset, studyRows, log, emit, ...option
   let isPredicting = false;
   /** Refuses other calls while a file is being predicted instead of queueing them, because a file may take hours. */
   const use: typeof models.use = async (tried, work) => {
-    if (isPredicting) throw new Failure('run-busy', 'A file is being answered. Wait until it is done, or stop it.');
+    if (isPredicting)
+      throw new Failure('run-busy', 'The model is making predictions for a file. Wait until it finishes, or stop it.');
     return await models.use(tried, work);
   };
   const onProgress = (progress: PredictionProgress): void => emit('models.predicting', progress);
@@ -56,7 +57,11 @@ export function createModelTrials({ openDataset, studyRows, log, emit, ...option
         }),
       moveThreshold: async ({ id, from, find }) => {
         const { files, runs, studyAdapter } = options;
-        if (isPredicting) throw new Failure('run-busy', 'A file is being answered. Wait until it ends, or stop it.');
+        if (isPredicting)
+          throw new Failure(
+            'run-busy',
+            'The model is making predictions for a file. Wait until it finishes, or stop it.',
+          );
         if (from === 'run') runs().expectIdle(id);
         const adapter = from === 'run' ? join(files.folder(id), 'adapter') : (await studyAdapter(id)).folder;
         const { decision } = await moveThreshold(adapter, find);

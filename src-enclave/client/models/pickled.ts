@@ -54,6 +54,6 @@ export function expectNoPickle(path: string): void {
 function pickled(name: string): Failure {
   return new Failure(
     'model-pickled',
-    `${name} is not a safetensors or GGUF model. Pickled formats can run code and are not opened; of a pytorch_model.bin, choose the folder that has it and its config.json.`,
+    `${name} is not a safetensors or GGUF model. Cloister does not open pickle files, because they can run code. To add a pytorch_model.bin, choose the folder that contains it and its config.json.`,
   );
 }

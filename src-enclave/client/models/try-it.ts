@@ -20,11 +20,12 @@ import type { OpenedModel } from './opened-models.ts';
 async function predicted(model: Predictor, given: Case): Promise<Extract<Prediction, { read: unknown }>> {
   expectTexts(model, given.pair !== null, 'the second text');
   const prediction = expectDefined((await predictTexts(model, [given]))[0], 'prediction');
-  if (prediction.kind === 'empty') throw new Failure('option-invalid', 'There is no text to try. Type one.');
+  if (prediction.kind === 'empty')
+    throw new Failure('option-invalid', 'The text is empty. Type a text to get a prediction.');
   if (prediction.kind === 'too-long')
     throw new Failure(
       'data-invalid',
-      `This is more than the ${formatCount(model.maxTokens)} tokens that the model can read. Shorten it.`,
+      `The text exceeds the model’s limit of ${formatCount(model.maxTokens)} tokens. Shorten it.`,
     );
   return prediction;
 }

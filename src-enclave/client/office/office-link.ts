@@ -86,7 +86,10 @@ export async function openOfficeLink(
     const viewAfter = async (question: OfficeQuestion): Promise<OfficeView> => {
       const { answer } = await ask(question);
       if (answer.kind === 'view') return answer.view;
-      throw new Failure('message-invalid', 'The server answered something else. Use the same version on both sides.');
+      throw new Failure(
+        'message-invalid',
+        'The server sent an unexpected response. Use the same version of Cloister on this computer and the server.',
+      );
     };
     return {
       view: async () => await viewAfter({ kind: 'view' }),
@@ -94,7 +97,10 @@ export async function openOfficeLink(
       adapterOf: async (round) => {
         const { tensors } = await ask({ kind: 'adapter', round });
         if (tensors !== null) return tensors;
-        throw new Failure('message-invalid', 'The server sent no adapter. Use the same version on both sides.');
+        throw new Failure(
+          'message-invalid',
+          'The server did not send the adapter. Use the same version of Cloister on this computer and the server.',
+        );
       },
       close: () => {
         transport.close();

@@ -45,7 +45,7 @@ export class OfficeResults {
   ): Promise<OfficeResults> {
     const folder = results ?? join(study.path, 'results');
     const made = mkdir(folder, { recursive: true, mode: 0o700 });
-    await whileDoing(`making ${folder}`, made, 'run the same command again');
+    await whileDoing(`creating ${folder}`, made, 'run the same command again');
     return new OfficeResults(study, folder, { storeRoot, threads });
   }
 
@@ -59,7 +59,10 @@ export class OfficeResults {
     if (!round.hasAdapter || existsSync(folder)) return null;
     const adapter = await adapterOf();
     if (adapterHash(adapter) !== round.adapterHash)
-      throw new Failure('message-invalid', `The server sent another adapter than that of round ${round.round}.`);
+      throw new Failure(
+        'message-invalid',
+        `The adapter that the server sent does not match the hash recorded for round ${round.round}.`,
+      );
     const model = (this.#model ??= await openStudyModel(terms, { ...this.#place, weights: 'stored' }));
     const { definition } = model;
     const { isSimulated } = terms;
@@ -78,7 +81,7 @@ export class OfficeResults {
       // Renaming makes the folder appear either complete or not at all.
       await rename(part, folder);
     } catch (error) {
-      throw asFailure(error, 'saving the result of the study', 'run the same command again');
+      throw asFailure(error, 'saving the study’s results', 'run the same command again');
     }
     return folder;
   }

@@ -48,12 +48,12 @@ export async function runOffice(job: OfficeJob, surroundings: OfficeSurroundings
   if (terms.flower !== undefined)
     throw new Failure(
       'option-invalid',
-      'This study runs on a Flower SuperLink: ask that how it stands, with flwr list and flwr log.',
+      'This study runs on a Flower SuperLink. Check its status with flwr list and flwr log.',
     );
   if (server === null || policy === null)
     throw new Failure(
       'option-invalid',
-      'Nobody has said where the server of this study is. Invite its hospitals first: cloister invite.',
+      'This study has no server address yet. Invite its hospitals first with cloister invite.',
     );
   const { order } = job;
   if (order?.kind === 'invite') {

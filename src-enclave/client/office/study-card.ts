@@ -11,7 +11,7 @@ import { escaped } from '../../runs/release/privacy-statements.ts';
 
 /** Names every hospital whose rows are in this adapter, which builds on all earlier rounds. */
 function whoTookPart(last: OfficeRound, view: OfficeView): CardSection {
-  const title = 'Who took part';
+  const title = 'Participating hospitals';
   const rounds = [...view.completed.filter(({ round }) => round < last.round), last];
   const parts = rounds.flatMap(({ round, contributions }) => contributions.map((one) => ({ ...one, round })));
   if (parts.length === 0) {
@@ -19,21 +19,23 @@ function whoTookPart(last: OfficeRound, view: OfficeView): CardSection {
     return {
       title,
       lines: [
-        `${last.hospitals} hospitals contributed to this round. The adapter may have learned from the rows of: ${members.join(', ')}.`,
+        `${last.hospitals} hospitals contributed to this round. The adapter may have been trained on data from: ${members.join(', ')}.`,
       ],
       fromRows:
         last.examples === 0
           ? []
-          : [`They had ${last.examples} examples in all. The server does not know how many each of them had.`],
+          : [
+              `The hospitals had ${last.examples} training examples in total. The server does not know the number for each hospital.`,
+            ],
     };
   }
   const names = [...new Set(parts.map(({ hospital }) => hospital))].toSorted();
   return {
     title,
-    lines: [`The adapter has learned from the rows of: ${names.map(escaped).join(', ')}.`],
+    lines: [`The adapter was trained on data from: ${names.map(escaped).join(', ')}.`],
     fromRows: [
       '',
-      '| hospital | examples | mean training loss | rounds |',
+      '| hospital | training examples | mean training loss | rounds |',
       '| --- | ---: | ---: | --- |',
       ...names.map((name) => {
         const own = parts.filter(({ hospital }) => hospital === name);
@@ -50,10 +52,11 @@ function whoTookPart(last: OfficeRound, view: OfficeView): CardSection {
 
 function whatWasSent({ recipe, steps, aggregation, counts }: StudyTerms): string {
   if (counts?.given !== undefined)
-    return `The study trained nothing. It validated the adapter ${escaped(counts.given.name)}.`;
-  if (recipe.split !== undefined) return 'Hospitals sent hidden states of their texts, on which the server trained.';
+    return `The study did not train a model. It validated the adapter ${escaped(counts.given.name)}.`;
+  if (recipe.split !== undefined)
+    return 'Hospitals sent the hidden states of their texts, and the server trained on them (split training).';
   const sent = steps === undefined ? 'their adapters after each round' : 'a gradient in each step';
-  const sums = steps?.linear ? 'Hospitals fitted the linear models on sums under secure aggregation. ' : '';
+  const sums = steps?.linear ? 'Hospitals fitted the linear models jointly, using secure aggregation. ' : '';
   if (steps?.linear?.isFinal) return sums.trimEnd();
   return `${sums}Hospitals sent ${sent}${isSecure(aggregation) ? ' with secure aggregation: the server saw only their total' : ', which the server could read'}.`;
 }
@@ -66,7 +69,7 @@ function fromTerms(terms: StudyTerms, moreParts: readonly string[]): CardContent
     // The recipe does not describe an adapter that is only validated.
     ...(terms.counts?.given ? [] : [`Adapter: ${adapterName({ ...recipe, kind: recipe.adapter })}`]),
     `Task: ${recipe.task}${labels}`,
-    `Hash of the terms: \`${termsHash(terms)}\``,
+    `Terms hash: \`${termsHash(terms)}\``,
   ];
   return {
     title: `${escaped(title)}${isSimulated ? ', SIMULATED study' : ''}`,
@@ -77,13 +80,13 @@ function fromTerms(terms: StudyTerms, moreParts: readonly string[]): CardContent
       whatWasSent(terms),
       ...(isSimulated ? ['The server was not attested.'] : []),
     ],
-    sections: [{ title: 'What it is made of', lines: bullets([...parts, ...moreParts]) }],
+    sections: [{ title: 'Model details', lines: bullets([...parts, ...moreParts]) }],
   };
 }
 
 /** Returns the card content for the copy that a hospital exports. */
 export const hospitalCardContent = (terms: StudyTerms, hospital: string): CardContent =>
-  fromTerms(terms, [`Copy of the hospital ${escaped(hospital)}, from the last round that it received`]);
+  fromTerms(terms, [`This copy belongs to ${escaped(hospital)} and is from the last round that the hospital received`]);
 
 /** Returns the card content for the study office's copy of a round. */
 export function officeCardContent(terms: StudyTerms, round: OfficeRound, view: OfficeView): CardContent {
@@ -98,13 +101,13 @@ export function officeCardContent(terms: StudyTerms, round: OfficeRound, view: O
       ...content.introduction,
       isLast
         ? `This is the study’s result, after the last of ${view.rounds} rounds.`
-        : `This is the adapter after round ${round.round}. The study’s result is that of its last round.`,
-      'The hospitals evaluate the adapter; the office has no data to do so.',
+        : `This is the adapter after round ${round.round}. The study’s result is the adapter from the final round.`,
+      'The hospitals evaluate the adapter, because the study office has no data.',
     ],
     // Refusals count as derived from rows (`fromRows`), because their reason can quote a number that a hospital sent.
     sections: [
       whoTookPart(round, view),
-      { title: 'What was refused', fromRows: bullets(refused) },
+      { title: 'Rejected messages', fromRows: bullets(refused) },
       ...content.sections,
     ],
   };

@@ -28,11 +28,9 @@ export function runCardContent({ summary, plan, round, metrics }: RunFacts): Car
     tags: [...(federation === null ? [] : ['federated-learning', 'simulated']), 'peft'],
     introduction: [
       federation === null
-        ? 'It was trained on one computer.'
-        : `It was trained by ${federation.hospitals.length} virtual hospitals on one computer, with simulated attestation. No real hospital took part.`,
-      ...(isFinished
-        ? []
-        : [`The run was not finished: this is the adapter after round ${round} of ${summary.rounds}.`]),
+        ? 'This adapter was trained on one computer.'
+        : `This adapter was trained by ${federation.hospitals.length} virtual hospitals on one computer, with simulated attestation. No real hospital took part.`,
+      ...(isFinished ? [] : [`The run did not finish. This is the adapter after round ${round} of ${summary.rounds}.`]),
     ],
     sections: [
       {
@@ -40,19 +38,19 @@ export function runCardContent({ summary, plan, round, metrics }: RunFacts): Car
         fromRows: [
           ...(test === null ? [] : describeFinding(findingOf({ test }))),
           metrics === null
-            ? 'Not measured again for the export: its sample no longer comes with Cloister.'
-            : 'Measured again for the export, from these files.',
+            ? 'The exported files were not re-evaluated, because the run’s sample dataset is no longer included with Cloister.'
+            : 'These results were measured on the exported files.',
         ],
       },
       {
-        title: 'What it is made of',
+        title: 'Model details',
         lines: bullets([
           `Run: ${summary.id}, seed ${seed}`,
           `Base model: ${model.name}, SHA-256 of its weights \`${model.sha256}\``,
           `Adapter: ${adapterWithTargets(plan.adapter)}; ${plan.adapter.trainableParameters} trained parameters`,
           ...(federation === null ? [] : [`Rounds: ${round}, data partition ${federation.partition}`]),
           ...(combined === null ? [] : [`Aggregation: ${combined}`]),
-          `Length of texts: at most ${data.maxTokens} tokens${data.window === undefined ? '' : `, in windows of at most ${data.window} whose logits are pooled`}`,
+          `Text length: at most ${data.maxTokens} tokens${data.window === undefined ? '' : `, in windows of at most ${data.window} tokens whose logits are pooled`}`,
         ]),
         fromRows: bullets([
           `Data: ${data.name}, SHA-256 \`${data.sha256}\`; ${data.train} training, ${data.validation} validation and ${data.test} test rows`,

@@ -79,7 +79,7 @@ export function createRunExports({ files, surroundings, runs, openDataset, recor
       const file = join(files.folder(id), 'metrics.jsonl');
       const events = existsSync(file) ? await readEvents(file) : [];
       if (events.length === 0)
-        throw new Failure('run-nothing-to-export', 'This run has not begun yet, so there is nothing to report.');
+        throw new Failure('run-nothing-to-export', 'This run has not started yet, so there is nothing to report.');
       return renderReport(events, language);
     },
     async adapter(id, folder, as) {

@@ -134,11 +134,11 @@ export function openRunFiles(root: string): RunFiles {
           return id;
         }
       } catch (error) {
-        throw asFailure(error, 'making the folder of a run', 'try again');
+        throw asFailure(error, 'creating the run folder', 'try again');
       }
     },
     async takeSource(id, path) {
-      await whileDoing('keeping the file', moveInto(join(folder(id), appFiles.source), path), 'try again');
+      await whileDoing('saving the data file', moveInto(join(folder(id), appFiles.source), path), 'try again');
     },
     async clear(id) {
       const kept = new Set<string>(Object.values(appFiles));

@@ -120,7 +120,7 @@ export class RunManager {
   expectIdle(id: string): RunChoice {
     const { stored } = this.#expect(id);
     if (this.#active?.id === id && this.isAtWork)
-      throw new Failure('run-busy', 'This run is under way. Pause it or wait until it ends.');
+      throw new Failure('run-busy', 'This run is in progress. Pause it or wait until it ends.');
     return stored.choice;
   }
 
@@ -229,16 +229,16 @@ export class RunManager {
   #expect(id: string): ManagedRun {
     const run = this.#runs.get(id);
     if (run === undefined)
-      throw new Failure('run-missing', 'This run is not on this computer any more. Choose another one in the list.');
+      throw new Failure('run-missing', 'This run is no longer on this computer. Choose another run from the list.');
     return run;
   }
 
   /** Makes room for another run by ending a paused one. @throws Failure run-busy, cancelled. */
   async #makePlace(): Promise<void> {
-    if (this.#isEnding) throw new Failure('cancelled', 'Cloister is closing. Open it again and try once more.');
+    if (this.#isEnding) throw new Failure('cancelled', 'Cloister is closing. Reopen it and try again.');
     if (this.#active === null) return;
     if (this.isAtWork)
-      throw new Failure('run-busy', 'Another run is under way. Wait until it ends, or pause or stop it.');
+      throw new Failure('run-busy', 'Another run is in progress. Wait until it ends, or pause or stop it.');
     await this.#endActive();
   }
 

@@ -82,7 +82,7 @@ export class StudyFolder {
   async invitationBytes(): Promise<Uint8Array> {
     const bytes = await this.#read(files.invitation);
     if (bytes !== null) return bytes;
-    throw new Failure('study-invalid', 'This study is not on this computer any more. Open its invitation again.');
+    throw new Failure('study-invalid', 'This study is no longer on this computer. Open its invitation again.');
   }
 
   async keepInvitation(bytes: Uint8Array): Promise<void> {
@@ -134,7 +134,7 @@ export class StudyFolder {
   async #parse<T>(name: string, schema: z.ZodType<T>): Promise<T | null> {
     const bytes = await this.#read(name);
     if (bytes === null) return null;
-    return orFail('study-invalid', `The file ${name} of this study is damaged. Restore it from a backup.`, () =>
+    return orFail('study-invalid', `The study’s file ${name} is damaged. Restore it from a backup.`, () =>
       schema.parse(parseJsonBytes(bytes)),
     );
   }
@@ -165,7 +165,7 @@ export async function jobOfStudy(start: StudyStart): Promise<HospitalJob | Leavi
   const { invitation, officeKey } = readInvitation(bytes);
   const agreement = await folder.agreement();
   if (agreement === null)
-    throw new Failure('not-approved', 'The terms of this study are not agreed to. Nothing was read or sent.');
+    throw new Failure('not-approved', 'This hospital has not agreed to the study’s terms. No data was read or sent.');
   const link = {
     invitation: Buffer.from(bytes).toString('utf8'),
     officeKey,

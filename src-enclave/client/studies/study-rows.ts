@@ -42,7 +42,7 @@ export async function readStudyRows(
   if (train.length === 0)
     throw new Failure(
       'data-empty',
-      'There is nothing to train on in these rows. Choose others, or check their columns.',
+      'The selected data has no rows to train on. Choose different data, or check its columns.',
     );
   return {
     // Pin the dataset's current version, so that later imports do not change the study's data.
@@ -62,7 +62,7 @@ export async function studyTestRows(dataRoot: string, id: string, open: OpenData
   const folder = new StudyFolder(dataRoot, id);
   const { recipe } = (await folder.invitation()).invitation.terms;
   const agreement = await folder.agreement();
-  if (agreement === null) throw new Failure('not-approved', 'The terms of this study are not agreed to.');
+  if (agreement === null) throw new Failure('not-approved', 'This hospital has not agreed to the study’s terms.');
   const { data, labelMap } = agreement;
   const study = data !== null && 'dataset' in data ? data.study : null;
   // The file may have changed since, so the stored split is applied to keep training rows out of the test set.

@@ -76,7 +76,7 @@ export function createStudyService(options: StudyServiceOptions): StudyService {
   const agreed = async (id: string): Promise<{ folder: StudyFolder; agreement: Agreement }> => {
     const folder = new StudyFolder(dataRoot, id);
     const agreement = await folder.agreement();
-    if (agreement === null) throw new Failure('not-approved', 'The terms of this study are not agreed to.');
+    if (agreement === null) throw new Failure('not-approved', 'This hospital has not agreed to the study’s terms.');
     return { folder, agreement };
   };
 
@@ -87,16 +87,16 @@ export function createStudyService(options: StudyServiceOptions): StudyService {
     if (existsSync(folder)) return { folder, isMasked: agreement !== null && agreement.registered !== null };
     const isKept = terms.recipe.split?.keepsModel === true;
     const why = isKept
-      ? 'The terms of this study keep its model at the server'
-      : 'No round of this study is combined yet';
-    throw new Failure('run-nothing-to-export', `${why}, so there is no adapter.`);
+      ? 'Under this study’s terms the model stays on the server'
+      : 'This study has not completed a round yet';
+    throw new Failure('run-nothing-to-export', `${why}, so this computer has no adapter.`);
   };
 
   const uses = studyDataHandlers(openDataset, async (id) => {
     const { agreement, folder } = await agreed(id);
     const { hospital, terms } = await recordOf(id);
     if (agreement.data === null || !('dataset' in agreement.data))
-      throw new TypeError('this study learns from no registered dataset');
+      throw new TypeError('this study does not use a registered dataset');
     return { ...agreement.data, termsHash: agreement.termsHash, folder: folder.path, terms, hospital };
   });
 
@@ -129,7 +129,10 @@ export function createStudyService(options: StudyServiceOptions): StudyService {
       const checked = readInvitation(bytes);
       const { terms, hospital } = checked.invitation;
       if (terms.attestsHospitals)
-        throw new Failure('machine-refused', 'This study admits only hospitals that run the measured image.');
+        throw new Failure(
+          'machine-refused',
+          'This study admits only hospitals that pass attestation by running Cloister’s measured system image.',
+        );
       const id = `${terms.id}-${hospital}-${checked.termsHash.slice(0, 8)}`;
       const folder = new StudyFolder(dataRoot, id);
       try {
@@ -142,7 +145,7 @@ export function createStudyService(options: StudyServiceOptions): StudyService {
         // A study that has been agreed to keeps the invitation with which its place was taken.
         if (!isWhole || (await folder.agreement()) === null) await folder.keepInvitation(bytes);
       } catch (error) {
-        throw asFailure(error, 'keeping the invitation', 'open it again');
+        throw asFailure(error, 'saving the invitation', 'open it again');
       }
       return await recordOf(id);
     },
@@ -162,17 +165,23 @@ export function createStudyService(options: StudyServiceOptions): StudyService {
       const { invitation, termsHash: offered } = await folder.invitation();
       const { terms } = invitation;
       if (termsHash !== offered)
-        throw new Failure('not-approved', 'These are not the terms that were read. Read them again.');
+        throw new Failure('not-approved', 'The study’s terms differ from those that you reviewed. Review them again.');
       if ((await folder.leftAtMs()) !== null)
-        throw new Failure('not-approved', 'This hospital has left the study. Ask the office for a new invitation.');
+        throw new Failure(
+          'not-approved',
+          'This hospital has left the study. Ask the study office for a new invitation.',
+        );
       const before = await folder.agreement();
       if (before === null && Date.parse(invitation.expiresAt) < nowMs())
         throw new Failure(
           'invitation-expired',
-          `The invitation ended ${invitation.expiresAt}. Ask the study office for a new one.`,
+          `The invitation expired at ${invitation.expiresAt}. Ask the study office for a new invitation.`,
         );
       if (terms.channel === 'pad' && padBook === null)
-        throw new Failure('pad-unusable', 'This study sends under a pad book. Choose the pad book of this hospital.');
+        throw new Failure(
+          'pad-unusable',
+          'This study encrypts its traffic with one-time pads from a pad book. Choose this hospital’s pad book.',
+        );
       // This throws if the study cannot honour the hospital's own ε.
       effectivePrivacy(terms, ownPrivacy({ epsilon }));
       const pad = padBook === null ? null : { book: padBook, folder: await padFolder(padBook) };
@@ -204,7 +213,7 @@ export function createStudyService(options: StudyServiceOptions): StudyService {
           isPaused: false,
         });
       } catch (error) {
-        throw asFailure(error, 'keeping the agreement', 'agree again');
+        throw asFailure(error, 'saving the agreement', 'agree again');
       }
       return await recordOf(id);
     },
@@ -247,7 +256,7 @@ export function createStudyService(options: StudyServiceOptions): StudyService {
     async remove({ id }) {
       const folder = new StudyFolder(dataRoot, id);
       if ((await folder.agreement()) !== null && (await folder.leftAtMs()) === null)
-        throw new Failure('run-busy', 'This hospital takes part in the study. Leave it first.');
+        throw new Failure('run-busy', 'This hospital is still taking part in the study. Leave the study first.');
       await rm(folder.path, { recursive: true, force: true });
     },
 
@@ -264,7 +273,7 @@ export function createStudyService(options: StudyServiceOptions): StudyService {
       const source = join(studyFolder(dataRoot, id), evidenceFolder);
       const names = await readdir(source).catch(() => []);
       if (names.length === 0)
-        throw new Failure('run-nothing-to-export', 'The server of this study has not shown any evidence yet.');
+        throw new Failure('run-nothing-to-export', 'The study’s server has not sent any attestation evidence yet.');
       return await inNewFolder(target, `server-evidence-${id}`, async (path) => {
         for (const name of names) await saveEvidenceFiles(await readFile(join(source, name)), join(path, name));
       });
@@ -303,7 +312,7 @@ const recordSchema = z.looseObject({ message: z.string(), policy: z.string() });
 function evidenceOfRecord(record: Buffer) {
   return orFail(
     'study-invalid',
-    'What was kept of the server’s evidence is damaged. It is saved again when the study connects again.',
+    'The saved copy of the server’s attestation evidence is damaged. A new copy will be saved at the next connection to the server.',
     () => {
       const { message, policy } = recordSchema.parse(JSON.parse(record.toString('utf8')));
       return { ...decodeEvidence(Buffer.from(message, 'base64')), policy };

@@ -30,12 +30,12 @@ const countEvent = (event: CountEvent): CountPartEvent => ({ kind: 'training', r
 const withheld = (why: string): CountPartEvent => ({
   kind: 'warning',
   code: 'counts-withheld',
-  message: `This hospital adds no counts. ${why}`,
+  message: `This hospital is not contributing to the study’s pooled counts. ${why}`,
 });
 export const notByName = (why: string): CountPartEvent => ({
   kind: 'warning',
   code: 'counts-withheld',
-  message: `This hospital sends no figures by its name. ${why}`,
+  message: `This hospital is not sending results under its own name. ${why}`,
 });
 const tensorsOf = (words: Uint32Array): NamedTensors => new Map([[sumTensor, tensorOf(words)]]);
 
@@ -96,10 +96,15 @@ export async function* takeCountPart(
     if (message.kind !== 'state' && message.kind !== 'question') continue;
     const isMasked = message.kind === 'question';
     const doesLeave = !isMasked || message.question.kind === 'masked';
-    if (!isMasked && !isNamed) yield* withhold('The server asked for its own figures, which it has not allowed.');
+    if (!isMasked && !isNamed)
+      yield* withhold(
+        'The server asked for this hospital’s individual results, which the hospital has not agreed to share.',
+      );
     if (!isMasked && counts !== null && !(await mayLeaveByName(part))) {
       counts = null;
-      yield notByName('The figures of hospitals that have not allowed it could follow from them.');
+      yield notByName(
+        'These results could be used to work out the results of hospitals that have not agreed to share theirs.',
+      );
     }
     if (counts !== null && doesLeave) yield* withhold(await part.objection());
     try {
@@ -112,7 +117,7 @@ export async function* takeCountPart(
       if (frame !== null) await transport.send(frame, 'counts');
     } catch (error) {
       if (!(error instanceof UnsafeQuestion)) throw error;
-      yield* withhold(`The server ${error.message}, which could show what one hospital sent.`);
+      yield* withhold(`The server ${error.message}. Responding could reveal an individual hospital’s counts.`);
     }
     if (counts === null) await offer();
   }
@@ -138,7 +143,7 @@ export async function* modelToValidate(
 
 export function expectNotCalledOff({ training }: CountView): void {
   if (training === 'called-off')
-    throw new Failure('study-too-small', 'The study office has called the study off. Nothing was trained.');
+    throw new Failure('study-too-small', 'The study office has cancelled the study. No model was trained.');
 }
 
 /** Removes a validating hospital from the study. It returns once the server has recorded this on disk. */
@@ -147,6 +152,6 @@ export async function* leaveValidation(
   signal: AbortSignal,
 ): AsyncGenerator<ParticipantEvent<never>, void, void> {
   await transport.send(encodeCountFrame({ kind: 'leave' }));
-  yield { kind: 'waiting', message: 'Waiting for the server to take this hospital out.' };
+  yield { kind: 'waiting', message: 'Waiting for the server to remove this hospital from the study.' };
   while ((await nextOf(transport, signal)).message.kind !== 'leave');
 }

@@ -56,12 +56,13 @@ export async function answerSumQuestion(
 ): Promise<{ readonly answer: SumAnswer; readonly words: Uint32Array | null }> {
   const { invitation, topic, model, allowsOwn, journal } = summand;
   const { terms, hospital, peersSecret } = invitation;
-  if (peersSecret === undefined) throw new UnsafeQuestion('asks for counts, and the invitation has no secret for them');
+  if (peersSecret === undefined)
+    throw new UnsafeQuestion('asked for counts, but the invitation has no secret for aggregating them securely');
   const known = await readMemory(summand);
   if (named?.includes(hospital) && !allowsOwn)
-    throw new UnsafeQuestion('says that this hospital allows figures by its name');
+    throw new UnsafeQuestion('wrongly claimed that this hospital agreed to share results under its own name');
   if (known?.named && sha256OfJson(known.named) !== sha256OfJson(named ?? []))
-    throw new UnsafeQuestion('has changed the list of hospitals that allow figures by name');
+    throw new UnsafeQuestion('changed the list of hospitals that agreed to share results under their own names');
   const summing = {
     ...sumRule(terms, topic),
     id: hospital,

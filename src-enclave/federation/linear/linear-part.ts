@@ -86,7 +86,7 @@ export class LinearPart<Event> {
     const takes = isExact ? undefined : Array.from({ length: validationRows }, () => random.integer(2) === 0);
 
     const words = yield* contribute({ query, tensors }, takes, signal);
-    if (words.byteLength > terms.maxBytes) throw unsafeRequest('asked for a larger sum than the terms allow');
+    if (words.byteLength > terms.maxBytes) throw unsafeRequest('asked for more data in one sum than the terms allow');
     // The masks depend on the whole request, so the sum is random if the server sent different requests to different hospitals.
     const digests = [...tensors].map(([name, tensor]) => `${name} ${this.#digestOf(tensor)}`).toSorted();
     this.#masks.hide(words, members, `linear ${sha256OfJson([sum, query, digests, members])}`);
@@ -94,7 +94,8 @@ export class LinearPart<Event> {
   }
 
   #complete(sent: NamedTensors, repeated: readonly string[]): NamedTensors {
-    if (!hasOnlyFiniteValues(sent)) throw new Failure('message-invalid', 'The server sent values that are not finite.');
+    if (!hasOnlyFiniteValues(sent))
+      throw new Failure('message-invalid', 'The server sent non-finite values (NaN or infinity).');
     const earlier = repeated.map((name) => {
       const tensor = this.#tensors.get(name);
       if (tensor === undefined) throw new Failure('transport-closed', 'An earlier message from the server was lost.');

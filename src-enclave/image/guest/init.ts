@@ -50,7 +50,10 @@ async function readStudyDisk(): Promise<Machine> {
     }
     await pause(1000);
   }
-  throw new Failure('option-invalid', `No disk is a tar archive with ${machineFileName}. Attach the study disk.`);
+  throw new Failure(
+    'option-invalid',
+    `No attached disk is a tar archive that contains ${machineFileName}. Attach the study disk.`,
+  );
 }
 
 function chownToNobody(folder: string): void {
@@ -62,15 +65,17 @@ function chownToNobody(folder: string): void {
 
 async function openState(machine: Machine): Promise<void> {
   const name = studyFileOf(machine);
-  const studyFile = orFail('option-invalid', `The study disk has no ${name}.`, () =>
+  const studyFile = orFail('option-invalid', `The study disk does not contain ${name}.`, () =>
     readFileSync(join('/study', name)),
   );
   if (machine.stateDisk === undefined) {
     mount('tmpfs', '/state', 'tmpfs', forData, 'mode=700');
-    say('The state lives in memory: it ends with this machine.');
+    say('The study’s state is kept in memory only and will be lost when this machine stops.');
   } else {
     mount(await openStateDisk(machine.stateDisk, studyFile), '/state', 'ext4', forData);
-    say(`The state is on ${machine.stateDisk}, encrypted under a key that is sealed to this image.`);
+    say(
+      `The study’s state is stored on ${machine.stateDisk}, encrypted with a key that the TPM releases only to this image.`,
+    );
   }
   chownToNobody('/state');
 }
@@ -96,7 +101,7 @@ async function cloister(args: readonly string[], home: string): Promise<number |
  */
 async function joinStudy(machine: Extract<Machine, { join: string }>): Promise<void> {
   const { homeDisk, nameserver } = machine;
-  orFail('option-invalid', `The home disk ${homeDisk} is not there, or has no ext4 file system.`, () =>
+  orFail('option-invalid', `The home disk ${homeDisk} is missing or has no ext4 file system.`, () =>
     mount(`/dev/${homeDisk}`, '/home', 'ext4', forData),
   );
   chownToNobody('/home');
@@ -104,7 +109,7 @@ async function joinStudy(machine: Extract<Machine, { join: string }>): Promise<v
   if ((await cloister(commandOf(machine, state), '/home')) === 0) {
     const exported = join('exports', parse(machine.join).name);
     cpSync(join(state, 'adapter'), join('/home', exported), { recursive: true });
-    say(`The adapter is in ${exported} on the home disk.`);
+    say(`The adapter was saved to ${exported} on the home disk.`);
   }
   unmount('/home');
 }
@@ -114,7 +119,7 @@ async function run(): Promise<void> {
   say(`Cloister ${version}, release ${digest}`);
   prepareSystem();
   mount('rootfs', '/', '', mountFlags.again | mountFlags.readOnly | mountFlags.noSetuid);
-  if (existsSync(defaultTpm)) say(`Key of this TPM: ${await tpmKeyOf(defaultTpm)}`);
+  if (existsSync(defaultTpm)) say(`TPM attestation key: ${await tpmKeyOf(defaultTpm)}`);
   const machine = await readStudyDisk();
   await openState(machine);
   if (!existsSync('/sys/class/net/eth0'))
@@ -129,5 +134,5 @@ async function run(): Promise<void> {
 }
 
 await run().catch((error: unknown) => say(`error: ${asError(error).message}`));
-say('Switching off.');
+say('Shutting down.');
 powerOff();

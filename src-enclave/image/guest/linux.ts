@@ -19,7 +19,7 @@ function call(name: string, ...values: readonly (number | string | Buffer)[]): n
   const result = Number(libc.func(name, 'int', types)(...values));
   if (result >= 0) return result;
   const cause = getSystemErrorName(-koffi.errno());
-  throw new Failure('server-failed', `The kernel refused ${name} with ${cause}.`, { cause });
+  throw new Failure('server-failed', `The system call ${name} failed with ${cause}.`, { cause });
 }
 
 /** The mount flags, from <linux/mount.h>. */

@@ -50,17 +50,20 @@ export type Machine = z.infer<typeof serverSchema> | z.infer<typeof hospitalSche
 
 /** @throws Failure option-invalid. */
 export function readMachineFile(bytes: Uint8Array): Machine {
-  const json = orFail('option-invalid', `${machineFileName} is not JSON.`, () => parseJsonBytes(bytes));
+  const json = orFail('option-invalid', `${machineFileName} is not valid JSON.`, () => parseJsonBytes(bytes));
   const isHospital = typeof json === 'object' && json !== null && 'join' in json;
   const { data: machine, error } = (isHospital ? hospitalSchema : serverSchema).safeParse(json);
   if (machine === undefined) {
     const faults = error.issues.map(({ path, message }) => [...path, message].join(' '));
-    throw new Failure('option-invalid', `${machineFileName}: ${faults.join('; ')}. docs/server.md says what it holds.`);
+    throw new Failure(
+      'option-invalid',
+      `${machineFileName}: ${faults.join('; ')}. See docs/server.md for the file’s format.`,
+    );
   }
   if (machine.evidence === 'tsm' && machine.stateDisk !== undefined)
     throw new Failure(
       'option-invalid',
-      'A confidential guest keeps its state in memory: a TPM beside it is the host’s, who could read the key. Leave stateDisk out.',
+      'A confidential VM must keep its state in memory, because its TPM belongs to the host, which could read the disk key. Remove stateDisk.',
     );
   return machine;
 }

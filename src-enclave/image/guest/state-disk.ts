@@ -22,7 +22,10 @@ const minDiskBytes = 1 << 26;
 export function diskBytes(name: string): number {
   const size = `/sys/block/${name}/size`;
   if (existsSync(size)) return Number(readFileSync(size, 'utf8')) * sectorBytes;
-  throw new Failure('option-invalid', `This machine has no disk ${name}. Attach one, or name another.`);
+  throw new Failure(
+    'option-invalid',
+    `This machine has no disk named ${name}. Attach the disk, or specify a different name.`,
+  );
 }
 
 /**
@@ -32,7 +35,7 @@ export function diskBytes(name: string): number {
  */
 export async function openStateDisk(name: string, studyFile: Uint8Array): Promise<string> {
   const [disk, bytes] = [`/dev/${name}`, diskBytes(name)];
-  if (bytes < minDiskBytes) throw new Failure('option-invalid', `The state disk ${name} must have 64 MiB at least.`);
+  if (bytes < minDiskBytes) throw new Failure('option-invalid', `The state disk ${name} must be at least 64 MiB.`);
   const { salt, check } = claimDisk(disk);
   const secret = await sealedKey(defaultTpm, imagePcrs, createHash('sha256').update(studyFile).digest());
   const derived = (use: string, length: number): Buffer => Buffer.from(hkdfSync('sha256', secret, salt, use, length));
@@ -40,7 +43,7 @@ export async function openStateDisk(name: string, studyFile: Uint8Array): Promis
   if (check !== null && !check.equals(ownCheck))
     throw new Failure(
       'option-invalid',
-      `The state on ${name} is sealed to another image, TPM or study file, and was left as it is. Start it with those, or attach a blank disk.`,
+      `The state disk ${name} was encrypted for a different image, TPM or study file, and was not changed. Start the machine with the original image, TPM and study file, or attach a blank disk.`,
     );
   const key = derived('cloister/1 state key', 64).toString('hex');
   const sectors = Math.floor(bytes / sectorBytes) - headerSectors;

@@ -25,7 +25,10 @@ export function writeHeader(disk: string, salt: Buffer, check: Buffer = Buffer.a
 export function claimDisk(disk: string): { readonly salt: Buffer; readonly check: Buffer | null } {
   if (isZero(readAt(disk, 0, blankBytes))) writeHeader(disk, randomBytes(32));
   if (!readAt(disk, 0, mark.length).equals(mark))
-    throw new Failure('option-invalid', `${disk} holds something else, and was left as it is. Attach a blank disk.`);
+    throw new Failure(
+      'option-invalid',
+      `${disk} is neither blank nor a Cloister state disk, and was not changed. Attach a blank disk.`,
+    );
   const check = readAt(disk, mark.length + 32, 32);
   return { salt: readAt(disk, mark.length, 32), check: isZero(check) ? null : check };
 }

@@ -23,7 +23,7 @@ const checksumOf = (header: Buffer): number =>
   header.reduce((sum, byte, at) => sum + (at >= 148 && at < 156 ? 32 : byte), 0);
 
 const damaged = (what: string): Failure =>
-  new Failure('option-invalid', `The study disk ${what}. Make it again with tar --format=ustar, of plain files.`);
+  new Failure('option-invalid', `The study disk ${what}. Recreate it from regular files with tar --format=ustar.`);
 
 type Entry = { readonly name: string; readonly start: number; readonly size: number };
 
@@ -40,11 +40,12 @@ export function listArchive(disk: string): readonly Entry[] {
     if (at === 0 && !text(257, 6).startsWith('ustar')) return [];
     if (header.length === blockBytes && header.every((byte) => byte === 0)) return entries;
     const size = Number.parseInt(text(124, 12), 8);
-    if (!(size >= 0) || Number.parseInt(text(148, 8), 8) !== checksumOf(header)) throw damaged('is damaged or cut off');
+    if (!(size >= 0) || Number.parseInt(text(148, 8), 8) !== checksumOf(header))
+      throw damaged('is damaged or truncated');
     const parts = `${text(345, 155)}/${text(0, 100)}`.split('/').filter((part) => part !== '' && part !== '.');
     const type = text(156, 1);
     if (parts.includes('..') || !['', '0', '5'].includes(type))
-      throw damaged('has a link, or a name that is not taken');
+      throw damaged('contains a link, a special file or a path with “..”');
     if (type !== '5') entries.push({ name: parts.join('/'), start: at + blockBytes, size });
     at += blockBytes + roundUp(size, blockBytes);
   }

@@ -44,10 +44,10 @@ export function readCertificateTable(table: Uint8Array, report?: Uint8Array): re
     const guid = bytes.subarray(at, at + guidBytes).toString('hex');
     if (/^0+$/.test(guid)) break;
     const [offset, length] = [bytes.readUInt32LE(at + guidBytes), bytes.readUInt32LE(at + guidBytes + 4)];
-    if (offset + length > bytes.length) throw new RangeError('an entry lies outside of the table');
+    if (offset + length > bytes.length) throw new RangeError('an entry extends past the end of the certificate table');
     const name = names.get(guid) ?? names.get(swapFields(guid));
     if (name === undefined || length === 0) continue;
-    if (found.has(name)) throw new RangeError('two entries of one name');
+    if (found.has(name)) throw new RangeError('the certificate table has a duplicate entry');
     found.set(name, new Uint8Array(bytes.subarray(offset, offset + length)));
   }
   const unwanted = report === undefined ? null : otherLeaf(report);

@@ -10,14 +10,13 @@ const maxFiles = 11;
 
 async function readOne(file: string): Promise<Uint8Array> {
   const refused = (why: string, options?: ErrorOptions): Failure =>
-    new Failure('option-invalid', `${file} ${why}. Give the maker’s files with --collateral.`, options);
+    new Failure('option-invalid', `${file} ${why}. Pass the hardware vendor’s files with --collateral.`, options);
   let bytes: Uint8Array;
   try {
     // Only regular files are read, because a pipe could block for ever and a device might never end.
     const found = await stat(file);
     if (!found.isFile()) throw new TypeError('not a file');
-    if (found.size > maxFileBytes)
-      throw refused(`is larger than ${maxFileBytes} bytes: no file of a maker is so large`);
+    if (found.size > maxFileBytes) throw refused(`exceeds the limit of ${maxFileBytes} bytes for a collateral file`);
     bytes = new Uint8Array(await readFile(file));
   } catch (error) {
     if (error instanceof Failure) throw error;
@@ -30,6 +29,9 @@ async function readOne(file: string): Promise<Uint8Array> {
 /** @throws Failure option-invalid if a file is missing, empty or too large, or if there are too many files. */
 export async function readCollateral(files: readonly string[]): Promise<readonly Uint8Array[]> {
   if (files.length > maxFiles)
-    throw new Failure('option-invalid', `--collateral takes at most ${maxFiles} files. Put certificates into one.`);
+    throw new Failure(
+      'option-invalid',
+      `--collateral accepts at most ${maxFiles} files. Combine the certificates into one file.`,
+    );
   return await Promise.all(files.map(readOne));
 }

@@ -19,9 +19,13 @@ async function run(helper: string, args: readonly string[], timeoutMs: number): 
     execFile(helper, [...args], { ...limits, encoding: 'buffer', env: {}, shell: false }, (error, output) => {
       if (error === null && output.length > 0) return resolve(new Uint8Array(output));
       reject(
-        new Failure('server-failed', 'The helper for /dev/nsm gave no document. Run it by hand to see why.', {
-          cause: error,
-        }),
+        new Failure(
+          'server-failed',
+          'The helper program for /dev/nsm did not return an attestation document. Run the helper manually to see why.',
+          {
+            cause: error,
+          },
+        ),
       );
     });
   });
@@ -35,7 +39,7 @@ export async function nsmProvider(
   const missing = (error?: unknown): Failure =>
     new Failure(
       'option-invalid',
-      'The provider nsm needs a helper program that speaks to /dev/nsm. Give it with --nsm-helper; docs/evidence-providers.md says what it does.',
+      'The nsm evidence provider needs a helper program that accesses /dev/nsm. Pass the program with --nsm-helper (see docs/evidence-providers.md).',
       { cause: error },
     );
   if (nsmHelper === null) throw missing();
@@ -57,7 +61,7 @@ export async function nsmProvider(
       if (kindOfEvidence(evidence) !== 'aws-nitro')
         throw new Failure(
           'server-failed',
-          'The helper for /dev/nsm wrote something that is not an attestation document. It must write the bytes of the document, and nothing else.',
+          'The output of the helper program for /dev/nsm is not an attestation document. The helper must write only the document’s raw bytes.',
         );
       return { kind: 'aws-nitro', evidence, collateral: [] };
     },

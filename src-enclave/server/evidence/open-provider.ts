@@ -20,7 +20,10 @@ export function bounded({ name, make }: EvidenceProvider): EvidenceProvider {
     name,
     make: async (reportData, peerNonce) => {
       if (waiting >= maxPending)
-        throw new Failure('server-failed', 'Too many ask the server to prove itself at once. Try again in a moment.');
+        throw new Failure(
+          'server-failed',
+          'The server has too many pending attestation requests. Try again in a moment.',
+        );
       waiting++;
       try {
         return await make(reportData, peerNonce);

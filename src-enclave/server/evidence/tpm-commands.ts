@@ -83,12 +83,12 @@ async function openLine(path: string): Promise<Line> {
     const found = await stat(path);
     if (found.isSocket()) return socketLine(path);
     // Refuse a regular file, because commands would be written into it.
-    if (!found.isCharacterDevice()) throw new TypeError('neither a device nor a socket');
+    if (!found.isCharacterDevice()) throw new TypeError('the TPM path is neither a device nor a socket');
     return await deviceLine(path);
   } catch (error) {
     const sentence = hasCode(error, 'EACCES', 'EPERM')
-      ? `This user may not open ${path}. Add it to the group of that device, usually tss.`
-      : `There is no TPM at ${path}. Give the machine a TPM 2.0, or name its device with --tpm.`;
+      ? `This user has no permission to open ${path}. Add the user to the device’s group, usually tss.`
+      : `There is no TPM at ${path}. Add a TPM 2.0 to the machine, or specify its device with --tpm.`;
     throw new Failure('option-invalid', sentence, { cause: error });
   }
 }
@@ -114,14 +114,14 @@ export async function withTpm<Result>(path: string, work: (tpm: Tpm) => Promise<
         if (!busy.has(code) || attempt === attempts)
           throw new Failure(
             'server-failed',
-            `The TPM refused ${name} with code 0x${code.toString(16)}. It must be a TPM 2.0 whose hierarchies have no password.`,
+            `The TPM rejected the command ${name} with code 0x${code.toString(16)}. Cloister needs a TPM 2.0 whose hierarchies have no password.`,
           );
         await pause(100);
       }
     });
   } catch (error) {
     if (error instanceof Failure) throw error;
-    throw new Failure('server-failed', `${path} does not answer as a TPM 2.0 does.`, { cause: error });
+    throw new Failure('server-failed', `${path} did not return a valid TPM 2.0 response.`, { cause: error });
   } finally {
     await line.close();
   }

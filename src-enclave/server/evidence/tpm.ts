@@ -87,7 +87,10 @@ async function readPcrs(tpm: Tpm): Promise<readonly string[]> {
     const answer = await tpm('PCR_Read', { parameters: [selection(asked)] });
     answer.u32be();
     if (!selection(asked).equals(answer.take(selection(asked).length)))
-      throw new Failure('option-invalid', 'This TPM keeps no SHA-256 registers. Switch that bank on in the firmware.');
+      throw new Failure(
+        'option-invalid',
+        'This TPM has no active SHA-256 PCR bank. Enable the bank in the firmware settings.',
+      );
     answer.u32be();
     for (const index of asked) pcrs[index] = toHex(takeSized(answer));
   }

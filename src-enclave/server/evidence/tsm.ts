@@ -47,7 +47,7 @@ async function withEntry<T>(folder: string, entries: ReportEntries, work: (entry
 
 async function bounded(path: string): Promise<Uint8Array> {
   const bytes = await readFile(path);
-  if (bytes.length > maxBlobBytes) throw new RangeError('a report is far smaller');
+  if (bytes.length > maxBlobBytes) throw new RangeError('the attestation report is too large');
   return new Uint8Array(bytes);
 }
 
@@ -94,7 +94,10 @@ async function readBlobs(entry: string, reportData: Uint8Array): Promise<Blobs> 
     // reports.
     if ((await generationOf(entry)) - before <= 1n) return { provider, evidence, table };
   }
-  throw new Failure('server-failed', 'Another program keeps asking for reports. Stop it and try again.');
+  throw new Failure(
+    'server-failed',
+    'Another program keeps requesting attestation reports at the same time. Stop that program and try again.',
+  );
 }
 
 function collateralOf({ provider, evidence, table }: Blobs): Pick<EvidenceMessage, 'kind' | 'collateral'> {
@@ -104,7 +107,10 @@ function collateralOf({ provider, evidence, table }: Blobs): Pick<EvidenceMessag
     case 'tdx_guest':
       return { kind: 'intel-dcap', collateral: [] };
     default:
-      throw new Failure('server-failed', `The kernel's report provider ${provider.slice(0, 40)} is not known here.`);
+      throw new Failure(
+        'server-failed',
+        `The kernel’s attestation report provider ${provider.slice(0, 40)} is not supported.`,
+      );
   }
 }
 
@@ -118,7 +124,7 @@ async function expectUsable(tsmFolder: string, entries: ReportEntries): Promise<
   } catch (error) {
     throw new Failure(
       'option-invalid',
-      `${tsmFolder} is not there: this is not a confidential guest, its kernel is older than 6.7, or configfs is not mounted. Mount configfs, or choose another provider with --evidence.`,
+      `${tsmFolder} does not exist. Either this machine is not a confidential VM, its kernel is older than 6.7, or configfs is not mounted. Mount configfs, or choose another provider with --evidence.`,
       { cause: error },
     );
   }
@@ -128,7 +134,7 @@ async function expectUsable(tsmFolder: string, entries: ReportEntries): Promise<
   } catch (error) {
     throw new Failure(
       'option-invalid',
-      `No report can be asked for in ${tsmFolder}: this is not a confidential guest, or the server's user has not the right to. docs/evidence-providers.md says which right it needs.`,
+      `Cannot request an attestation report in ${tsmFolder}. Either this machine is not a confidential VM, or the server’s user lacks permission. See docs/evidence-providers.md for the required permission.`,
       { cause: error },
     );
   }
@@ -153,9 +159,13 @@ export async function tsmProvider(
       return { kind, evidence: blobs.evidence, collateral: [...collateral, ...files] };
     } catch (error) {
       if (error instanceof Failure) throw error;
-      throw new Failure('server-failed', 'The kernel gave no report. Look at the kernel log of this machine.', {
-        cause: error,
-      });
+      throw new Failure(
+        'server-failed',
+        'The kernel did not return an attestation report. Check this machine’s kernel log.',
+        {
+          cause: error,
+        },
+      );
     }
   };
   return { name: 'tsm', make: async (reportData) => await inTurn(async () => await ask(reportData)) };
