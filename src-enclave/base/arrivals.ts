@@ -26,7 +26,7 @@ export class Arrivals<T extends object> {
    * @throws The signal's reason, the reason passed to `end`, or a TypeError if another receiver is already waiting.
    */
   async next(signal?: AbortSignal): Promise<T> {
-    if (this.#wake !== null) throw new TypeError('someone else is receiving here');
+    if (this.#wake !== null) throw new TypeError('another receiver is already waiting on this queue');
     for (;;) {
       signal?.throwIfAborted();
       const item = this.#waiting.shift();

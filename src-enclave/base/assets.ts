@@ -12,7 +12,7 @@ function findUpwards(relative: string): string {
     const path = join(folder, relative);
     if (existsSync(path)) return path;
     const parent = dirname(folder);
-    if (parent === folder) throw new TypeError(`${relative} is missing: the installation is not whole`);
+    if (parent === folder) throw new TypeError(`${relative} is missing: the installation is incomplete`);
     folder = parent;
   }
 }
@@ -25,13 +25,13 @@ export function assetPath(...parts: readonly string[]): string {
 function readPackageJson(): object {
   const found: unknown = JSON.parse(readFileSync(findUpwards('package.json'), 'utf8'));
   if (typeof found === 'object' && found !== null) return found;
-  throw new TypeError('package.json is no object');
+  throw new TypeError('package.json is not a JSON object');
 }
 
 export function productVersion(): string {
   const found = readPackageJson();
   if ('version' in found) return String(found.version);
-  throw new TypeError('package.json names no version');
+  throw new TypeError('package.json has no version');
 }
 
 /** Returns the version of a dependency as pinned in package.json, or an empty string if it is not a dependency. */

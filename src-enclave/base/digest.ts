@@ -35,7 +35,7 @@ export function canonicalJson(value: unknown): string {
       .map(([key, member]) => `${JSON.stringify(key)}:${canonicalJson(member)}`);
     return `{${members.join(',')}}`;
   }
-  throw new TypeError(`a ${typeof value} that JSON cannot represent`);
+  throw new TypeError(`JSON cannot represent this ${typeof value}`);
 }
 
 // Only plain objects are accepted, because a Map, a Date or a typed array would silently lose its contents.

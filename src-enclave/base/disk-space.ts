@@ -41,8 +41,8 @@ export async function expectRoom(
   if (wanted <= free) return;
   throw new Failure(
     'disk-full',
-    `${what} needs ${describeBytes(neededBytes)} and the disk has ${describeBytes(free)} free. ` +
-      `Free at least ${describeBytes(wanted - free)} and try again.`,
+    `${what} needs ${describeBytes(neededBytes)}, but the disk has only ${describeBytes(free)} free. Free at ` +
+`least ${describeBytes(wanted - free)} and try again.`,
   );
 }
 

@@ -113,7 +113,7 @@ export function asFailure(error: unknown, doing: string, next = 'run the same co
   switch (error.code) {
     case 'ENOSPC':
     case 'EDQUOT':
-      return new Failure('disk-full', `The disk is full while ${doing}. Free some space and ${next}.`, {
+      return new Failure('disk-full', `The disk ran out of space while ${doing}. Free some space and ${next}.`, {
         cause: error,
       });
     case 'EACCES':
@@ -121,11 +121,11 @@ export function asFailure(error: unknown, doing: string, next = 'run the same co
     case 'EROFS':
       return new Failure(
         'no-permission',
-        `No permission while ${doing}. Choose a folder you may write to, or change its permissions.`,
+        `Permission was denied while ${doing}. Choose a folder that you have access to, or change the folder's permissions.`,
         { cause: error },
       );
     case 'EBUSY':
-      return new Failure('no-permission', `Another program held a file while ${doing}. Close it and ${next}.`, {
+      return new Failure('no-permission', `A file was locked by another program while ${doing}. Close that program and ${next}.`, {
         cause: error,
       });
     case 'ERR_DLOPEN_FAILED':
@@ -142,9 +142,9 @@ export function asFailure(error: unknown, doing: string, next = 'run the same co
  * Runtime all need the same one, the Visual C++ runtime.
  */
 export function libraryRemedy(platform: string = process.platform): string {
-  const again = 'Cloister again, and check whether a security program holds back its files.';
+  const again = 'Cloister again, and check whether security software is blocking its files.';
   return platform === 'win32'
-    ? `Install Microsoft's Visual C++ runtime (vc_redist.x64.exe, 14.44 or newer). If that is there, install ${again}`
+    ? `Install Microsoft's Visual C++ runtime (vc_redist.x64.exe, 14.44 or newer). If it is already installed, install ${again}`
     : `Install ${again}`;
 }
 
@@ -168,7 +168,7 @@ export async function whileDoing<T>(doing: string, work: Promise<T>, next?: stri
 
 /** Converts a thrown value to an Error. An abort signal's reason, for example, need not be one. */
 export function asError(thrown: unknown): Error {
-  return thrown instanceof Error ? thrown : new TypeError('something that is no error was thrown', { cause: thrown });
+  return thrown instanceof Error ? thrown : new TypeError('a value that is not an Error was thrown', { cause: thrown });
 }
 
 /** True if the error has one of these operating system or Node error codes, such as `ENOENT` or `EEXIST`. */

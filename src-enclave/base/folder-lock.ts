@@ -163,6 +163,6 @@ export async function takeFolder(folder: string, inUse: string, patienceMs = 0):
     }
   } catch (error) {
     release();
-    throw asFailure(error, `taking the folder ${basename(folder)}`, 'try again');
+    throw asFailure(error, `locking the folder ${basename(folder)}`, 'try again');
   }
 }

@@ -55,7 +55,7 @@ export async function openJournal(
   const damaged = (): Failure =>
     new Failure(
       'run-invalid',
-      `The journal ${name} in ${folder} is damaged. Restore the folder from a backup, or start again in a new one.`,
+      `The journal ${name} in ${folder} is damaged. Restore the folder from a backup, or start again in a new folder.`,
     );
 
   const settle = async (): Promise<{ newest: Slot | null; sequence: number }> => {
@@ -85,7 +85,7 @@ export async function openJournal(
   };
 
   const write = async (parts: readonly Uint8Array[]): Promise<number> => {
-    if (isWriting) throw new TypeError(`journal ${name}: the previous write has not ended`);
+    if (isWriting) throw new TypeError(`journal ${name}: the previous write has not finished`);
     isWriting = true;
     try {
       const target = expectDefined(

@@ -11,7 +11,7 @@ export async function makeNewFolder(folder: string): Promise<void> {
     await mkdir(folder, { mode: 0o700 });
   } catch (error) {
     if (hasCode(error, 'EEXIST'))
-      throw new Failure('run-exists', `${folder} is there already. Give a new name.`, { cause: error });
-    throw asFailure(error, `making ${folder}`, 'try again');
+      throw new Failure('run-exists', `${folder} already exists. Choose another name.`, { cause: error });
+    throw asFailure(error, `creating ${folder}`, 'try again');
   }
 }

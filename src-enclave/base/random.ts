@@ -44,7 +44,7 @@ export function createRandom(seed: number, ...labels: readonly (string | number)
 /** Restores a stream from the result of `state()`. Throws a RangeError if the numbers are not a valid state. */
 export function restoreRandom(state: readonly number[]): Random {
   if (state.length !== 4 || state.some((word) => word !== (word | 0)) || state.every((word) => word === 0))
-    throw new RangeError('a random state is four 32-bit integers, not all zero');
+    throw new RangeError('a random state must be four 32-bit integers, not all zero');
   const generator = xoroshiro128plusFromState(state);
 
   const uniform = (): number => uniformFloat64(generator);

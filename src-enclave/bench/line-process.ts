@@ -24,7 +24,7 @@ export class LineProcess {
       for (const { reject } of this.#waiting.splice(0)) reject(new Error(`${command} ${reason}. ${this.#stderrTail}`));
     };
     this.#child.on('error', (error) => stop(error.message));
-    this.#child.on('close', (code) => stop(`ended with ${code ?? 'a signal'}`));
+    this.#child.on('close', (code) => stop(`exited with ${code ?? 'a signal'}`));
     this.#child.stdin.on('error', () => {});
   }
 

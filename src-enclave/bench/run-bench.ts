@@ -103,7 +103,7 @@ async function measure(
     }));
   const expectSame = (what: string, own: number, peer: PeerName, other: number, tolerance: number): void => {
     if (!(Math.abs(own - other) <= tolerance))
-      throw new Failure('engine-failed', `${name}: ${what} is ${own} here and ${other} in ${peer}.`);
+      throw new Failure('engine-failed', `${name}: ${what} is ${own} in Cloister but ${other} in ${peer}.`);
   };
   try {
     const load = { op: 'load', model, threads };
@@ -117,7 +117,7 @@ async function measure(
     const { operations, trainable } = expectDefined(first, 'answer');
     for (const [index, { peer }] of peers.entries())
       expectSame(
-        'the count of trained numbers',
+        'the number of trainable parameters',
         trainable,
         peer,
         others[engines.length - 1 + index]?.trainable ?? NaN,
@@ -136,7 +136,7 @@ async function measure(
       for (const { peer, process, seconds } of peers) {
         const their = await process.ask(stepAnswer, { op: 'step', passages });
         await pause(peerSleepsAfterMs);
-        const what = isReading ? 'the mean length of the vectors' : 'the first loss';
+        const what = isReading ? 'the mean norm of the embeddings' : 'the loss of the first step';
         for (const [way, loss] of isKnown ? losses : [])
           expectSame(`${what} (${way})`, loss, peer, their.loss, tolerances[way]);
         if (lap >= warmUps) seconds.push(their.seconds);
@@ -190,13 +190,13 @@ async function measure(
 export async function runBench(options: BenchOptions, say: (text: string) => void): Promise<BenchReport> {
   const load = loadavg()[0] ?? 0;
   if (load > 0.3 * cpus().length)
-    say(`Other work runs here (load ${load.toFixed(1)}): the times are not reliable. Repeat when it is quiet.`);
+    say(`This computer is busy (load ${load.toFixed(1)}), so the timings are unreliable. Run the benchmark again when it is idle.`);
   const peers = installedPeers(options);
   if (peers.length === 0)
     say(
-      `${options.python} has no torch, transformers and peft: only our own steps are measured. Name one with --python.`,
+      `${options.python} lacks torch, transformers or peft, so only Cloister is measured. Choose another Python with --python.`,
     );
-  if (options.languageModel === null) say('Only the built-in encoder is measured. Name a Llama model with --model.');
+  if (options.languageModel === null) say('Only the built-in encoder is measured. To add a Llama model, pass --model.');
   const gemmEngine = startEngine();
   const { gflops: gemmGflops } = await gemmEngine.ask(gemmAnswer, { op: 'gemm', threads: options.threads });
   gemmEngine.stop();
@@ -206,13 +206,13 @@ export async function runBench(options: BenchOptions, say: (text: string) => voi
     if (model === null || !benchCase.name.includes(options.only)) continue;
     say(`${benchCase.name} …`);
     if (benchCase.isReading && peers.length > 0 && !peers.includes('ONNX Runtime'))
-      say(`${options.python} has no onnx and onnxruntime, which may read faster than PyTorch.`);
+      say(`${options.python} lacks onnx or onnxruntime, so ONNX Runtime is not measured. Its inference may be faster than PyTorch's.`);
     results.push(await measure(benchCase, model, options, peers));
   }
   const accuracy: [string, number][] = [];
   if (options.accuracy !== null)
     for (const way of computeModesOf(options)) {
-      say(`The embedded sample (${way}) …`);
+      say(`Measuring accuracy on the built-in sample (${way}) …`);
       accuracy.push([way, await options.accuracy(way)]);
     }
   const machine = {

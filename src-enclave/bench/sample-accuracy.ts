@@ -21,7 +21,7 @@ export async function sampleAccuracy(
     const options = resolveRunOptions('train', choices, { cores: threads, storeRoot, given: [] });
     for await (const event of train(options, new AbortController().signal))
       if (event.kind === 'result') return expectDefined(event.test?.accuracy, 'accuracy');
-    throw new TypeError('a training ends with its result');
+    throw new TypeError('training ended without a result');
   } finally {
     await rm(folder, { recursive: true, force: true });
   }

@@ -89,6 +89,6 @@ export function partitionByHash(
   }
   throw new Failure(
     'too-many-hospitals',
-    `With --epsilon each person is in one hospital, and ${people} people could not be divided among ${hospitals}. Take fewer hospitals, or more data.`,
+    `With --epsilon, each person belongs to one hospital, and ${people} people could not be divided among ${hospitals} hospitals. Use fewer hospitals or more data.`,
   );
 }

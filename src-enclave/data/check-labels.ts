@@ -35,8 +35,9 @@ async function unknownLabelsFailure(
   const first = foreign.find(isTellable) ?? 'YOURS';
   return new Failure(
     'label-unknown',
-    `${path} has labels that this study does not have: ${tellable(foreign)}. The study has: ${tellable(labels)}. ` +
-      `Say which is which with --map, such as --map "${first}=${labels[0] ?? ''}", or name the right column with --label.`,
+    `${path} has labels that this study does not use: ${tellable(foreign)}. The study's labels are: ` +
+`${tellable(labels)}. Map your labels to the study's with --map, such as --map ` +
+`"${first}=${labels[0] ?? ''}", or choose the correct column with --label.`,
   );
 }
 
@@ -48,27 +49,28 @@ export async function checkLabels(
   areGiven: boolean,
 ): Promise<void> {
   if (new Set(labels).size !== labels.length)
-    throw new Failure('option-invalid', 'The list of labels names one twice. Name each label once.');
+    throw new Failure('option-invalid', 'The list of labels contains a duplicate. List each label once.');
   const rows = Object.values(parts).flat();
   const { target } = specOf(task);
   const found = distinctLabels(rows, target);
   if (!areGiven && target.kind === 'class' && areLists(found))
     throw new Failure(
       'data-invalid',
-      `The label column of ${path} holds lists of labels, and each list would become a class of its own. ` +
-        'Learn the labels one by one with --task multi-label. If each cell is one class after all, name the classes with --labels.',
+      `The label column of ${path} contains lists of labels, and each list would become a separate class. For ` +
+'multi-label classification, use --task multi-label. If each cell really is one class, list the classes ' +
+'with --labels.',
     );
   if (labels.length > maximumLabels)
     throw new Failure(
       'data-invalid',
-      `${path} has more than ${maximumLabels} different labels. Is --label the column you mean?${hasLabelSets(task) ? ' Name those to learn with --labels, or shorten codes to their groups.' : ''}`,
+      `${path} has more than ${maximumLabels} different labels. Check that --label names the correct column.${hasLabelSets(task) ? ' List the labels to train on with --labels, or shorten the codes to their categories.' : ''}`,
     );
   const answers = areGiven ? 0 : found.length;
   if (answers > maxUniqueLabels && 2 * answers > rows.flatMap(({ outcome }) => target.labelsIn(outcome)).length)
     throw new Failure(
       'data-invalid',
-      `The label column of ${path} has ${answers} different answers in ${rows.length} rows, so no answer could be learned. ` +
-        'Name the column that holds the answer, with few different ones, with --label.',
+      `The label column of ${path} has ${answers} different labels in ${rows.length} rows, which leaves too ` +
+'few examples of each. Use --label to choose a column with only a few different values.',
     );
   const known = new Set(labels);
   const unknownOf = ({ outcome }: Outcome) => target.labelsIn(outcome).find((label) => !known.has(label));
@@ -83,18 +85,19 @@ export async function checkLabels(
     if (isForEvaluation)
       throw new Failure(
         'label-unknown',
-        `Row ${unknown.row} of ${path}, counted from 0, has ${label} that the adapter does not know${all}. ` +
-          'Correct the row, or name the right column with --label.',
+        `Row ${unknown.row} of ${path} (counted from 0) has ${label} that is not among the adapter's ` +
+`labels${all}. Correct the row, or choose the correct column with --label.`,
       );
     throw new Failure(
       'label-unknown',
-      `Row ${unknown.row} of ${path}, counted from 0, is in ${part} with ${label} that is not among the ${labels.length} ` +
-        `known ones${all}. Give every label with --labels, correct the row, or put rows of each label into train.`,
+      `Row ${unknown.row} of ${path} (counted from 0, in the ${part} set) has ${label} that is not among the ` +
+`${labels.length} known labels${all}. List every label with --labels, correct the row, or include every ` +
+'label in the training set.',
     );
   }
   if (!isForEvaluation && study === undefined && new Set(parts.train.map(({ outcome }) => outcome)).size < 2)
     throw new Failure(
       'data-single-class',
-      `All training rows of ${path} have the same label, so there is nothing to learn. Add rows of other labels.`,
+      `All training rows of ${path} have the same label, so there is nothing to learn. Add rows with other labels.`,
     );
 }

@@ -45,7 +45,7 @@ async function resolveColumns(path: string, names: readonly string[], asked: str
   const { tellable } = await import('./readers/tellable.ts');
   throw new Failure(
     'option-invalid',
-    `${basename(path)} has no column "${asked}". The columns there are: ${tellable(names)}.`,
+    `${basename(path)} has no column "${asked}". Its columns are: ${tellable(names)}.`,
   );
 }
 
@@ -93,7 +93,7 @@ async function labelReader(
       if (yes.test(cell)) return [labelOf(column)];
       throw new Failure(
         'data-invalid',
-        `Line ${line} of ${file} has neither yes nor no in "${column}". Write 1 where the label applies, and 0 or nothing where it does not.`,
+        `Line ${line} of ${file} has a value other than yes or no in the column "${column}". Enter 1 if the label applies, and 0 or nothing if it does not.`,
       );
     });
 }
@@ -157,8 +157,8 @@ export async function* readLabelSets(
     throw new Failure(
       'data-empty',
       table && unjoined.size === byId?.size
-        ? `No "${theirs}" of ${file} is a "${ours}" of ${basename(path)}. Name the column that both have with --join.`
-        : `No row of ${file} has a label in "${columns.join(', ')}". Name the column of the labels.`,
+        ? `No value of "${theirs}" in ${file} matches a value of "${ours}" in ${basename(path)}. Use --join to choose the ID column that both files share.`
+        : `No row of ${file} has a label in "${columns.join(', ')}". Choose the column that contains the labels.`,
     );
   if (count > 0) notes.push(noteOf('labels-none', { count }));
   if (unjoined.size > 0) notes.push(noteOf('labels-unjoined', { count: unjoined.size, file }));

@@ -54,8 +54,8 @@ export function partitionDirichlet(
   }
   throw new Failure(
     'too-many-hospitals',
-    `With dirichlet:${alpha}, ${labels.length} examples could not be divided so that each of ${hospitals} hospitals has ` +
-      `${minimum}. Take fewer hospitals, a larger ALPHA or more data.`,
+    `With dirichlet:${alpha}, ${labels.length} examples could not be divided so that each of ${hospitals} ` +
+`hospitals has at least ${minimum}. Use fewer hospitals, a larger ALPHA or more data.`,
   );
 }
 
@@ -82,7 +82,7 @@ function expectEnough(examples: number, hospitals: number, minimum: number): voi
   if (hospitals * minimum <= examples) return;
   throw new Failure(
     'too-many-hospitals',
-    `${examples} training examples are too few for ${hospitals} hospitals. Take at most ${Math.floor(examples / minimum)} hospitals, or more data.`,
+    `${examples} training examples are too few for ${hospitals} hospitals. Use at most ${Math.floor(examples / minimum)} hospitals, or more data.`,
   );
 }
 

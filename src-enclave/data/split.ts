@@ -50,7 +50,7 @@ function parseRatio(text: string): Ratio {
   if (shares.length > 3 || shares.some((share) => !(share >= 0)) || !(train > 0) || !Number.isFinite(total))
     throw new Failure(
       'option-invalid',
-      `The split "${text}" is not a ratio. Write 80/10/10 (train, validation, test), 80/20 or 0.8, or name a split file.`,
+      `The split "${text}" is not a ratio. Use 80/10/10 (training, validation, test), 80/20 or 0.8, or give the path of a split file.`,
     );
   return { kind: 'ratio', train: train / total, validation: third === null ? 0 : second / total };
 }
@@ -59,12 +59,12 @@ async function readSplitFile(path: string): Promise<FixedSplit> {
   const invalid = (wrong: string): Failure => new Failure('data-invalid', `The split file ${path} ${wrong}`);
   const content = await readBounded(path).catch((error: unknown) => {
     if (hasCode(error, 'ENOENT', 'ENOTDIR'))
-      throw new Failure('data-missing', `There is no split file ${path}. Name one, or give a ratio such as 80/10/10.`, {
+      throw new Failure('data-missing', `The split file ${path} does not exist. Check the path, or give a ratio such as 80/10/10.`, {
         cause: error,
       });
     throw asFailure(error, `reading ${path}`);
   });
-  if (content === null) throw invalid('is no file of at most 256 MiB. Name the JSON file itself.');
+  if (content === null) throw invalid('is not a regular file, or is larger than 256 MiB. Give the path of the JSON file itself.');
   let value: unknown;
   try {
     value = JSON.parse(content);
@@ -75,13 +75,13 @@ async function readSplitFile(path: string): Promise<FixedSplit> {
   if (!parsed.success) {
     const where = parsed.error.issues[0]?.path.join('.') ?? '';
     throw invalid(
-      `is wrong at "${where}". It must be {"train":[…],"val":[…],"test":[…]} with row numbers from 0 and rows in train.`,
+      `is invalid at "${where}". It must be {"train":[…],"val":[…],"test":[…]} with row numbers from 0 and at least one row in "train".`,
     );
   }
   const { train, val, test, labels, hospitals } = parsed.data;
   const rows = [train, val, test].flat();
   if (new Set(rows).size !== rows.length)
-    throw invalid('names a row twice. Each row may be in one part only, and once.');
+    throw invalid('lists a row twice. Each row may appear only once, in one set.');
   checkHospitals(train, hospitals, invalid);
   return {
     kind: 'fixed',
@@ -107,11 +107,11 @@ function checkHospitals(
   for (const [name, parts] of Object.entries(hospitals)) {
     const rows = parts.flat();
     if (new Set(rows).size !== rows.length)
-      throw invalid(`gives a row to two hospitals under "${name}". Give each row to one.`);
+      throw invalid(`assigns a row to two hospitals under "${name}". Assign each row to one hospital.`);
     if (rows.some((row) => !known.has(row)))
-      throw invalid(`gives a hospital under "${name}" a row that is not in train. Use training rows only.`);
+      throw invalid(`assigns a row that is not in "train" to a hospital under "${name}". Use training rows only.`);
     if (parts.some((part) => part.length === 0))
-      throw invalid(`leaves a hospital under "${name}" without rows. Give it some, or take it out.`);
+      throw invalid(`has a hospital without rows under "${name}". Assign rows to that hospital, or remove it.`);
   }
 }
 

@@ -142,13 +142,13 @@ export async function loadDataset(options: DatasetOptions, controls: Watching = 
   if (isOfOne && isMeasured && options.study === undefined && options.isForEvaluation !== true)
     throw new Failure(
       'option-invalid',
-      `All rows of ${options.path} are of one person, as --person says, so nobody is left to test on. Name the column that tells people apart, or leave out --person.`,
+      `According to the --person column, all rows of ${options.path} belong to one person, so no rows are left for the test set. Choose the column that identifies each person, or omit --person.`,
     );
   const parts = options.study?.divide(drawn) ?? drawn;
   if (parts.train.length === 0)
     throw new Failure(
       'data-empty',
-      `${options.path} has no usable row to train on. Check the file, columns and split.`,
+      `${options.path} has no usable training rows. Check the file, the columns and the split.`,
     );
   const labels =
     given ?? distinctLabels(options.splitsByHash === true || target.kind !== 'class' ? raws : parts.train, target);
@@ -191,7 +191,7 @@ async function singleLabelNote(labels: readonly string[]): Promise<DataNote> {
 function textIsLabelNotes(raws: readonly Raw[]): readonly DataNote[] {
   const same = raws.filter(({ first, outcome }) => first !== '' && first.trim() === outcome.trim()).length;
   if (2 * same <= raws.length) return [];
-  return [noteOf('text-is-answer', { same, rows: raws.length }, 'Name another column with --text.')];
+  return [noteOf('text-is-answer', { same, rows: raws.length }, 'Choose another column with --text.')];
 }
 
 /** Renames this file's labels to the study's names for them. */
@@ -213,13 +213,13 @@ function chooseColumns({ task, text, pair, label, answer, person }: DatasetOptio
     if (column !== undefined) return column;
     throw new Failure(
       'option-invalid',
-      `The task ${task} needs a column for --${option}. Name it: --${option} COLUMN.`,
+      `The task ${task} needs a column for --${option}. Add --${option} COLUMN.`,
     );
   };
   if (!hasPair(task) && pair !== undefined)
     throw new Failure(
       'option-invalid',
-      `The task ${task} has no second text. Leave out --pair, or choose --task pair.`,
+      `The task ${task} does not use a second text. Omit --pair, or choose --task pair.`,
     );
   return {
     first: text,
@@ -247,7 +247,7 @@ function unifyLabelSpelling(
   const others = labels - distinctLabels(spelt, target).length;
   if (others === 0 && known === null) return { raws, notes };
   if (known !== null || ignoresCase) return { raws: spelt, notes };
-  const alike = noteOf('answers-alike', { others, answers: labels }, 'With --ignore-case they are one.');
+  const alike = noteOf('answers-alike', { others, answers: labels }, 'To merge these labels, pass --ignore-case.');
   return { raws, notes: [...notes, alike] };
 }
 
@@ -272,7 +272,7 @@ function partitionsByIndex(split: FixedSplit, train: readonly Example[]): TaskDa
     if (found.length > 0) return found;
     throw new Failure(
       'data-empty',
-      'A hospital of the split file has no usable row. Give it rows with text and label.',
+      'A hospital in the split file has no usable rows. Assign it rows that have both a text and a label.',
     );
   };
   return new Map([...split.hospitals].map(([name, parts]) => [name, parts.map(toIndices)]));

@@ -112,7 +112,7 @@ export async function readRows(
   if (wanted !== null && [...wanted].some((number) => number > last))
     throw new Failure(
       'data-invalid',
-      `The split names rows beyond the last of ${path}, which is row ${last} counted from 0. Use the split of this file.`,
+      `The split file lists rows after the last row of ${path} (row ${last}, counted from 0). Use a split file that was made for this data.`,
     );
   const { withoutText, withoutLabel } = dropped;
   if (withoutText + withoutLabel > 0 && draw.seen === 0) {
@@ -122,7 +122,7 @@ export async function readRows(
         : `${withoutLabel > 0 ? `"${columns.outcome}"` : `"${columns.first}"${hasAnswers ? ` or "${columns.outcome}"` : ''}`} is empty in all rows`;
     throw new Failure(
       'data-empty',
-      [`${path} has no usable row: ${why}.`, ...notes.map(({ message }) => message)].join(' '),
+      [`${path} has no usable rows: ${why}.`, ...notes.map(({ message }) => message)].join(' '),
     );
   }
   if (withoutText + withoutLabel > 0)
@@ -226,13 +226,13 @@ export class ColumnFinder {
     if (names.every((name) => /^column \d+$/.test(name)))
       throw new Failure(
         'option-invalid',
-        `The first line of ${this.#source} looks like data, not names, so there is no column "${missing}". ` +
-          `Put a line with the names above it, or name the columns by their number: column 1 to column ${names.length}.`,
+        `The first line of ${this.#source} looks like data rather than a header, so there is no column ` +
+`"${missing}". Add a header row, or refer to the columns by number: column 1 to column ${names.length}.`,
       );
     const { tellable } = await import('./readers/tellable.ts');
     throw new Failure(
       'option-invalid',
-      `${this.#source} has no column "${missing}". The columns there are: ${tellable(names)}.`,
+      `${this.#source} has no column "${missing}". Its columns are: ${tellable(names)}.`,
     );
   }
 }

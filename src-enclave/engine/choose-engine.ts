@@ -70,7 +70,7 @@ export async function resolveComputing(
   if (arithmetic !== 'auto' && arithmetic !== 'float32')
     throw new Failure(
       'option-invalid',
-      `--arithmetic ${arithmetic} does not go with ${engine}, which computes here. Leave it out.`,
+      `--arithmetic ${arithmetic} cannot be combined with the engine in use (${engine}). Omit --arithmetic.`,
     );
   return { engine, arithmetic: 'float32' };
 }
@@ -106,7 +106,7 @@ export async function chooseGpu(test: typeof probe = probe): Promise<GpuProvider
   for (const kind of gpuProviderSchema.options) if (known.has(kind) && (await test(kind)).isRight) return kind;
   throw new Failure(
     'engine-failed',
-    'No graphics processor of this computer can be used, or computes right. Leave --engine out to compute on the processor.',
+    'This computer has no supported GPU that passes the self-test. Omit --engine to use the CPU.',
   );
 }
 
@@ -124,7 +124,7 @@ export async function chooseEngine(test: typeof probe = probe): Promise<EngineKi
   if (hasCode(error, 'ERR_DLOPEN_FAILED')) throw asFailure(error, 'loading the engine');
   throw new Failure(
     'engine-failed',
-    'No engine computes right on this computer. Run cloister doctor, and install Cloister again with its optional packages.',
+    'No compute engine passes the self-test on this computer. Run cloister doctor, and reinstall Cloister with its optional packages.',
     { cause: error },
   );
 }

@@ -17,7 +17,7 @@ const LARGEST = 127;
  */
 export function quantiseRows(matrix: Float32Array, rows: number): Int8Rows {
   const columns = rows === 0 ? 0 : matrix.length / rows;
-  if (!Number.isInteger(columns)) throw new RangeError(`${matrix.length} values are not ${rows} rows`);
+  if (!Number.isInteger(columns)) throw new RangeError(`${matrix.length} values cannot be divided into ${rows} rows`);
   const values = new Int8Array(new SharedArrayBuffer(matrix.length));
   const scales = new Float32Array(new SharedArrayBuffer(rows * 4));
   for (let row = 0; row < rows; row++) {

@@ -32,7 +32,7 @@ function selfTest(): { readonly program: Program; readonly inputs: RunInputs } {
     ['second', [width, classes]],
   ]);
   const [first, gamma, beta, second] = layout.entries.map(({ name, shape }) => graph.parameter(name, shape));
-  if (!first || !gamma || !beta || !second) throw new TypeError('the self-test has four parameters');
+  if (!first || !gamma || !beta || !second) throw new TypeError('the self-test needs four parameters');
   const x = graph.input('x', [rows, width]);
   const labels = graph.input('labels', [rows], 'int32');
   const hidden = op.gelu(op.layerNorm(op.matmul(x, first), gamma, beta, 1e-5), 'none');

@@ -84,7 +84,7 @@ export async function planContent(options: PlanOptions): Promise<ContentPlan> {
 
 async function fixedSplit(path: string) {
   const split = await readSplit(path);
-  if (split.kind !== 'fixed') throw new TypeError('a split file gives rows');
+  if (split.kind !== 'fixed') throw new TypeError('expected a split file with row numbers');
   return split;
 }
 

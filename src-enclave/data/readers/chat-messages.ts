@@ -52,7 +52,7 @@ export function chatOf(row: object, { options, log }: Pick<ReadContext, 'options
   const chat = read(row, options.isToAnswer ?? false);
   if (typeof chat === 'string')
     return typeof member(row, 'messages') === 'object' || asked.some((name) => madeColumns.has(name)) ? chat : null;
-  if (chat?.isFlattened && asked.includes('prompt')) log.note('conversations-flattened', 1, 'It is --task chat.');
+  if (chat?.isFlattened && asked.includes('prompt')) log.note('conversations-flattened', 1, 'To train on whole conversations, use --task chat.');
   return chat;
 }
 
@@ -67,8 +67,8 @@ function read(row: object, isToAnswer: boolean): Chat | string | null {
   const entries = from.length > 0 ? from.flatMap((name) => entriesOf(row, name)) : alpacaEntries(row);
   if (entries === null) return null;
   if (from.length === 1 && (entries.length === 0 || !Array.isArray(listAt(row, from[0] ?? ''))))
-    return 'its messages are no list with something in it.';
-  if (entries.length > maximumMessages) return `it has more than ${maximumMessages} messages. Cut the conversation.`;
+    return 'the messages must be a non-empty list.';
+  if (entries.length > maximumMessages) return `the conversation has more than ${maximumMessages} messages. Shorten or split it.`;
   const messages: Message[] = [];
   for (const entry of entries) {
     const message = messageOf(entry);
@@ -78,7 +78,7 @@ function read(row: object, isToAnswer: boolean): Chat | string | null {
   const ofRow = textAt(row, 'system');
   if (ofRow !== '' && messages[0]?.role !== 'system') messages.unshift({ role: 'system', content: ofRow });
   if (messages.some(({ content }) => holdsRoleLine(content)))
-    return 'a message has a line such as ⟦user⟧, with which Cloister itself tells turns apart. Reword it.';
+    return 'a message contains a line such as ⟦user⟧, which Cloister reserves for separating turns. Change that line.';
   const isOpen = isToAnswer && messages.at(-1)?.role === 'user';
   const last = isOpen ? -1 : messages.findLastIndex(({ role, isContext }) => role === 'assistant' && !isContext);
   const asked = last === -1 ? messages : messages.slice(0, last);
@@ -135,11 +135,11 @@ function messageOf(entry: unknown): Message | string {
   const speaker = (textAt(entry, 'role') || textAt(entry, 'from')).toLowerCase();
   const calls = [member(entry, 'tool_calls'), member(entry, 'function_call')].flatMap(listOf);
   if (toolRoles.has(speaker) || calls.length > 0)
-    return 'it has a tool call or the result of one, and Cloister does not train on tools. Leave such conversations out.';
+    return 'the conversation contains a tool call or a tool result, which Cloister cannot train on. Remove such conversations.';
   const role = roles.get(speaker);
-  if (role === undefined) return 'a message has no role among system, user (human) and assistant (gpt).';
+  if (role === undefined) return 'the role of a message is not system, user (human) or assistant (gpt).';
   const content = contentOf(member(entry, 'content') ?? member(entry, 'value'));
-  if (content === null) return 'a message has content that is not text. Images and sounds are not read.';
+  if (content === null) return 'a message has content that is not text. Images and audio are not supported.';
   return { role, content, ...(role === 'assistant' && member(entry, 'weight') === 0 && { isContext: true }) };
 }
 

@@ -37,7 +37,7 @@ export const renamedNote = (renamed: number): SourceNote =>
   noteOf(
     'columns-renamed',
     { count: renamed },
-    'They are called column 1, column 2 …, or have a number behind the name.',
+    'Unnamed columns become column 1, column 2 and so on, and a number is added to duplicate names.',
   );
 
 /**

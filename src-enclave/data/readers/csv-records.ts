@@ -17,7 +17,7 @@ export type CsvForm = {
 
 const pieceLength = 65_536;
 
-const recordTooLong = `the row is longer than ${formatBytes(maximumLineBytes)}. A quote that is never closed may be the reason. The file was closed.`;
+const recordTooLong = `the row is longer than ${formatBytes(maximumLineBytes)}, so reading was stopped. Check for an unclosed quotation mark.`;
 
 /**
  * Yields the records of `chunks` in batches, skipping empty lines. `name` is the file name for messages.
@@ -82,10 +82,10 @@ export async function* parseRecords(
 function describe({ code }: CsvError, name: string, line: number): Error {
   switch (code) {
     case 'CSV_QUOTE_NOT_CLOSED':
-      return lineFailure(name, line, 'a quote is opened and never closed. Close it, or take it out.');
+      return lineFailure(name, line, 'a quotation mark is never closed. Close or remove it.');
     case 'CSV_MAX_RECORD_SIZE':
       return lineFailure(name, line, recordTooLong);
     default:
-      return lineFailure(name, line, `not valid CSV (${code}).`);
+      return lineFailure(name, line, `the row is not valid CSV (${code}).`);
   }
 }

@@ -16,9 +16,9 @@ import { TableRows } from './table-rows.ts';
 export type DelimitedForm = TableForm & { readonly encoding: Encoding };
 
 const quoteOpen =
-  'a quote is opened and never closed, or closed in the middle of another field. Close it, double it, or take it out.';
-const quoteOverRows = 'a quote is opened and takes in the lines after it, which are rows. Close it, or take it out.';
-const cutShort = 'the file ends in the middle of this row. Was it exported and copied as a whole?';
+  'a quotation mark is never closed, or is closed in the middle of another field. Close it, escape it by doubling it, or remove it.';
+const quoteOverRows = 'a quoted field extends over the following lines, which look like separate rows. Close or remove the quotation mark.';
+const cutShort = 'the file ends in the middle of this row. Check that the file was exported and copied completely.';
 const wrongWith = { open: quoteOpen, rows: quoteOverRows, cut: cutShort } as const;
 
 /**
@@ -90,9 +90,9 @@ async function* guardQuotes(
 }
 
 function noteCut(log: RowLog, name: string): void {
-  log.note('cut-short', 1, `It is ${name}.`);
+  log.note('cut-short', 1, `The affected file is ${name}.`);
 }
 
 function noteLines(log: RowLog, line: number): void {
-  log.note('quotes-over-lines', 1, `The first begins in line ${formatCount(line)}.`);
+  log.note('quotes-over-lines', 1, `The first such text begins on line ${formatCount(line)}.`);
 }

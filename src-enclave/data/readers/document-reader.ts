@@ -77,13 +77,13 @@ export class DocumentReader {
     const { name, bytes } = request;
     if (bytes.length > maximumDocumentBytes)
       return {
-        wrong: `${name} is ${formatBytes(bytes.length)} large; the limit for a letter is ${formatBytes(maximumDocumentBytes)}.`,
+        wrong: `${name} is too large (${formatBytes(bytes.length)}). The limit for a document is ${formatBytes(maximumDocumentBytes)}.`,
       };
     const answer = await this.#ask(request);
     // Something else in this process may have caused the memory growth, so the document is tried once more.
     const last = answer === 'memory' ? await this.#ask(request) : answer;
     return typeof last === 'string'
-      ? { wrong: `${name} takes more time or memory than any letter. It was closed. Open it and save it again.` }
+      ? { wrong: `${name} takes too much time or memory to read. Open the document, save it again and retry.` }
       : last;
   }
 

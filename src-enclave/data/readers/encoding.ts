@@ -144,13 +144,13 @@ async function* decodeCodePage(
 
 const cutLetter = (name: string, encoding: Encoding): Error =>
   invalid(
-    `${name} ends in the middle of a letter (${encodingNames[encoding]}). Was it copied as a whole? Copy or export it again.`,
+    `${name} ends in the middle of a character (${encodingNames[encoding]}) and may be incomplete. Copy or export it again.`,
   );
 
 function notUtf8(name: string, line: number, bytes: Buffer): Error {
   const likely = encodingNames[guessCodePage([bytes])];
   return invalid(
-    `Row ${formatCount(line)} of ${name} is not valid UTF-8. It looks like ${likely}. Read it as that, or save it as UTF-8 and choose it again.`,
+    `Row ${formatCount(line)} of ${name} is not valid UTF-8. The encoding looks like ${likely}. Select that encoding, or save the file as UTF-8 and choose it again.`,
   );
 }
 

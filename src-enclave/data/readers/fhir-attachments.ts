@@ -101,12 +101,12 @@ async function readAttachedFile(
     if (file.sizeBytes > maximumLineBytes)
       return {
         kind: 'wrong',
-        message: `the file it refers to is longer than ${formatBytes(maximumLineBytes)}. Cut it.`,
+        message: `the attached file is larger than ${formatBytes(maximumLineBytes)}. Shorten or split it.`,
       };
     return await toText(await readRange(file, 0, file.sizeBytes), type, documents);
   } catch (error) {
     if (hasCode(error, 'ENOENT', 'ENOTDIR', 'ENAMETOOLONG', 'ELOOP'))
-      return { kind: 'wrong', message: 'the file it refers to is not in the folder. Copy the attachments into it.' };
+      return { kind: 'wrong', message: 'the attached file is missing. Copy the attachments into the folder of the export.' };
     throw asSourceFailure(error, 'an attachment');
   }
 }

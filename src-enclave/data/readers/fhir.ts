@@ -35,7 +35,7 @@ export const isFhirFile = (path: string): boolean => /\.(ndjson|jsonl)(\.gz)?$/i
 
 export const bundleRefused = (name: string): Failure =>
   invalid(
-    `${name} holds a FHIR Bundle without resources, or one among other lines. Save each Bundle as a file of its own, or export with $export: NDJSON files with one resource on each line.`,
+    `${name} contains a FHIR Bundle that is empty or is mixed with other lines. Save each Bundle as a separate file, or use $export to create NDJSON files with one resource per line.`,
   );
 
 /** Yields a file's resources, unwrapping the entries if the file is a Bundle. */
@@ -82,7 +82,7 @@ async function* readWords(
       if (deletedBy(value) !== null) continue;
       if (typeOf(value) === 'Bundle') throw bundleRefused(file.name);
       if (typeOf(value) === '') {
-        log.reject(file.name, line, 'not-an-object', 'it is no FHIR resource: it has no resourceType.');
+        log.reject(file.name, line, 'not-an-object', 'the entry is not a FHIR resource, because it has no resourceType.');
         continue;
       }
       counts.set(type, (counts.get(type) ?? 0) + 1);
@@ -98,7 +98,7 @@ async function* readWords(
         noteWithoutText(log, type);
         continue;
       }
-      if (textAt(value, 'status') === 'superseded') log.note('superseded', 1, 'Some servers mark every older note so.');
+      if (textAt(value, 'status') === 'superseded') log.note('superseded', 1, 'Some FHIR servers mark every older note as superseded.');
       found++;
       yield { file: file.name, line, fields: fieldsOf(value, text, index, log) };
     }
@@ -179,7 +179,7 @@ async function wordsOf(
   }
   if (form === '' && others > 0) log.note('attachments-left-out', others);
   if (form === '' && outside > 0)
-    log.note('outside-references', outside, 'Files in the folder of the export are read too.');
+    log.note('outside-references', outside, 'You can also put the attachment files in the folder of the export.');
   const own = texts.map((text) => (typeof text === 'string' ? (shownOfMarkup(text) ?? { text, remarks: [] }) : text));
   for (const remark of new Set([...own, ...forms].flatMap(({ remarks }) => [...remarks]))) log.note(remark);
   // Skips text that the attachment already contains, such as a report's conclusion.
@@ -215,13 +215,13 @@ function noteWithoutText(log: RowLog, type: string): void {
 function withoutWords(counts: ReadonlyMap<string, number>): Failure {
   const most = [...counts].sort(([, left], [, right]) => right - left).slice(0, 4);
   if (most.length === 0)
-    return new Failure('data-empty', 'The FHIR export holds no resources. Was the export finished? Export it again.');
+    return new Failure('data-empty', 'The FHIR export contains no resources and may be incomplete. Export the data again.');
   const held = most.map(([type, count]) => `${formatCount(count)} ${type}`).join(', ');
   const missing = counts.has('DocumentReference')
-    ? 'No DocumentReference with text found'
-    : 'No DocumentReference found';
+    ? 'No DocumentReference with text was found'
+    : 'No DocumentReference was found';
   return new Failure(
     'data-empty',
-    `${missing}: ${held}. Text is needed. Include DocumentReference or DiagnosticReport in the export.`,
+    `${missing}. The export contains: ${held}. Cloister needs text, so include DocumentReference or DiagnosticReport resources in the export.`,
   );
 }

@@ -57,7 +57,7 @@ export class FileTable {
     for (const fields of rows) {
       const file = plain(fields.get(column) ?? '');
       if (!known.has(file)) continue;
-      if (byFile.has(file)) throw invalid(`${name} names a file twice. Leave one row for each file.`);
+      if (byFile.has(file)) throw invalid(`${name} lists the same file twice. Keep one row for each file.`);
       const others = [...fields].filter(([other]) => other !== column);
       byFile.set(file, new Map(others.map(([other, value]) => [own.has(other) ? `${other} (2)` : other, value])));
     }

@@ -5,15 +5,15 @@ import type { SourceFile } from './source-file.ts';
 import { ZipPackage } from './zip-package.ts';
 
 const packed = (kind: string): string =>
-  `is a ${kind} archive, which is not opened. Unpack it and choose what comes out.`;
+  `is a ${kind} archive, which Cloister cannot open. Extract it and choose the extracted file or folder.`;
 
-const oneLetter = 'is one document, not a table. Choose the folder that holds the letters.';
+const oneLetter = 'is a single document, not a table. Choose the folder that contains the documents.';
 
 const database = (kind: string): string => `is ${kind}. Export the table as CSV (UTF-8) and choose that file.`;
 const statistics = (kind: string): string =>
-  `is a file of ${kind}. Export it from there as CSV, with the names of its codes (value labels), and choose that file.`;
+  `is a data file from ${kind}. Export it as CSV with value labels instead of codes, and choose that file.`;
 export const mails =
-  'holds mails, which are not read. Save them as text, each in a file of its own, and choose their folder.';
+  'contains emails, which Cloister cannot read. Save each email as a text file, and choose the folder that contains them.';
 
 const signatures: readonly (readonly [string, string])[] = [
   ['%PDF-', oneLetter],
@@ -39,17 +39,17 @@ const signatures: readonly (readonly [string, string])[] = [
   ['\x28\xB5\x2F\xFD', packed('Zstandard')],
   ['7z\xBC\xAF\x27\x1C', packed('7-Zip')],
   ['Rar!\x1A', packed('RAR')],
-  ['\x89PNG\r\n', 'is an image. Images are not read; choose the reports as text.'],
-  ['\xFF\xD8\xFF', 'is an image. Images are not read; choose the reports as text.'],
-  ['GIF8', 'is an image. Images are not read; choose the reports as text.'],
-  ['II*\0', 'is an image. Images are not read; choose the reports as text.'],
-  ['ARROW1\0\0', 'is a Feather file. Write it as Parquet or CSV and choose that file.'],
-  ['Obj\x01', 'is an Avro file. Write it as Parquet or CSV and choose that file.'],
-  ['\x89HDF', 'is an HDF5 file. Write the table as Parquet or CSV and choose that file.'],
+  ['\x89PNG\r\n', 'is an image, which Cloister cannot read. Choose a file that contains the reports as text.'],
+  ['\xFF\xD8\xFF', 'is an image, which Cloister cannot read. Choose a file that contains the reports as text.'],
+  ['GIF8', 'is an image, which Cloister cannot read. Choose a file that contains the reports as text.'],
+  ['II*\0', 'is an image, which Cloister cannot read. Choose a file that contains the reports as text.'],
+  ['ARROW1\0\0', 'is a Feather file. Convert it to Parquet or CSV and choose that file.'],
+  ['Obj\x01', 'is an Avro file. Convert it to Parquet or CSV and choose that file.'],
+  ['\x89HDF', 'is an HDF5 file. Export the table as Parquet or CSV and choose that file.'],
   ['\x7FELF', 'is a program, not data. Choose the data file.'],
   ['MZ\x90\0', 'is a program, not data. Choose the data file.'],
   ['{"cells"', 'is a notebook. Export its table as CSV and choose that file.'],
-  ['\x1F\x8B', packed('doubly packed gzip')],
+  ['\x1F\x8B', packed('nested gzip')],
 ];
 
 /** Formats that need a pattern rather than a fixed prefix. */
@@ -61,11 +61,11 @@ const patterns: readonly (readonly [RegExp, string])[] = [
   ],
   [
     /^[\v\s]*(?:(?:FHS|BHS)\|[^\r\n]*[\r\n]+)*MSH\|/,
-    'holds HL7 version 2 messages, which are not read. Export the reports as CSV, or as FHIR, and choose that.',
+    'contains HL7 version 2 messages, which Cloister cannot read. Export the reports as CSV or FHIR, and choose that export.',
   ],
   [
     /^\s*(?:(?:--\s+)?--.*dump|(?:CREATE|DROP) (?:TABLE|DATABASE)\b|INSERT INTO\b|PRAGMA foreign_keys)/i,
-    'holds commands for a database (SQL), not a table. Export the table as CSV (UTF-8) and choose that file.',
+    'contains SQL statements, not a table. Export the table as CSV (UTF-8) and choose that file.',
   ],
 ];
 
@@ -76,25 +76,25 @@ const patterns: readonly (readonly [RegExp, string])[] = [
 export async function refuseForeign(file: SourceFile, head: Buffer): Promise<void> {
   const start = head.subarray(0, 512).toString('latin1');
   if (/^(?:~\$|\.~lock)/.test(file.name))
-    throw invalid(`${file.name} is what Office keeps beside a document while it is open. Choose the document itself.`);
+    throw invalid(`${file.name} is a temporary lock file that Office creates for an open document. Choose the document itself.`);
   if (isZip(start)) throw invalid(await describeZip(file));
   if (start.startsWith('\xD0\xCF\x11\xE0')) throw invalid(`${file.name} ${describeOld(file.name)}`);
   const known =
     signatures.find(([mark]) => start.startsWith(mark)) ?? patterns.find(([pattern]) => pattern.test(start));
   if (known !== undefined) throw invalid(`${file.name} ${known[1]}`);
   if (start.length >= 132 && start.slice(128, 132) === 'DICM')
-    throw invalid(`${file.name} is a DICOM image. Images are not read; choose the reports as text.`);
+    throw invalid(`${file.name} is a DICOM image, which Cloister cannot read. Choose a file that contains the reports as text.`);
   if (isDbase(file.name, head)) throw invalid(`${file.name} ${database('a dBase table')}`);
   const isMarkup = /^(?:\xEF\xBB\xBF)?\s*<(?:\?xml|!doctype|html|[A-Z][A-Za-z]+ xmlns|table)/i.test(start);
   if (isMarkup && /\.xls[xm]?$/i.test(file.name))
     throw invalid(
-      `${file.name} is a web page or XML under the name of a workbook. Open it in Excel or LibreOffice, save it as .xlsx, and choose that file.`,
+      `${file.name} has an Excel extension but contains HTML or XML. Open it in Excel or LibreOffice, save it as .xlsx, and choose that file.`,
     );
   if (isMarkup)
-    throw invalid(`${file.name} is XML or HTML. Export as CSV, JSON Lines or FHIR NDJSON and choose that file.`);
+    throw invalid(`${file.name} is XML or HTML. Export the data as CSV, JSON Lines or FHIR NDJSON and choose that file.`);
   if (isBinary(head))
     throw invalid(
-      `${file.name} is not text: it holds many NUL bytes. Choose a text export (CSV, JSON Lines, NDJSON) or Parquet.`,
+      `${file.name} is not a text file: it contains many NUL bytes. Choose a CSV, JSON Lines, NDJSON or Parquet file.`,
     );
 }
 
@@ -103,10 +103,10 @@ const isZip = (start: string): boolean => start.startsWith('PK\x03\x04') || star
 /** Describes a file in the Office format from before 2007, which later versions also use for password-protected files. */
 function describeOld(name: string): string {
   if (/\.doc$/i.test(name))
-    return 'is a Word document of the old kind. Save it as .docx into the folder of the letters.';
-  if (/\.xls$/i.test(name)) return 'is an Excel file of the old kind. Save it as .xlsx and choose that file.';
+    return 'is in the old Word format (.doc). Save it as .docx in the folder with the other documents.';
+  if (/\.xls$/i.test(name)) return 'is in the old Excel format (.xls). Save it as .xlsx and choose that file.';
   if (/\.msg$/i.test(name)) return mails;
-  return 'is protected by a password, or of an old kind. Save it as .xlsx or .docx without a password.';
+  return 'is password-protected or in an old Office format. Save it as .xlsx or .docx without a password.';
 }
 
 /**
@@ -132,7 +132,7 @@ async function describeZip(file: SourceFile): Promise<string> {
   const type = await zip.smallText('mimetype').finally(() => zip.close());
   if (type.includes('opendocument.base')) return `${file.name} ${database('a LibreOffice Base database')}`;
   if (zip.parts.some((part) => part.startsWith('Index/')))
-    return `${file.name} is a document of Apple's Numbers or Pages. Export it from there as Excel or Word, and choose that file.`;
+    return `${file.name} is an Apple Numbers or Pages document. Export it in Excel or Word format and choose that file.`;
   if (zip.parts.some((part) => part.startsWith('xl/')))
     return `${file.name} is a binary workbook. Save it as .xlsx and choose that file.`;
   if (zip.parts.some((part) => part.startsWith('word/') || part === 'content.xml')) return `${file.name} ${oneLetter}`;

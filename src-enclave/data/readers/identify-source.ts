@@ -109,14 +109,14 @@ async function identifyFolder(root: string, options: ReadOptions): Promise<Ident
       if (listed.files.length > listing.files.length)
         throw onlyOtherXml(name, listed.files.length - listing.files.length);
       throw listing.files.length === 0
-        ? new Failure('data-empty', `The folder ${name} is empty. Choose the folder that holds the export.`)
+        ? new Failure('data-empty', `The folder ${name} is empty. Choose the folder that contains the export.`)
         : listing.files.some((path) => /\.(?:eml|emlx|mbox|msg|pst)$/i.test(path))
           ? invalid(`The folder ${name} ${mails}`)
           : invalid(
-              `The folder ${name} holds no tables, no letters (text, Word, RTF, PDF), and no FHIR or OMOP export. Choose the data file itself, or another folder.`,
+              `The folder ${name} contains no tables, documents (text, Word, RTF, PDF), FHIR export or OMOP export. Choose the data file itself, or another folder.`,
             );
     default:
-      throw invalid(`${name} is a folder where a file is needed. Choose the data file itself.`);
+      throw invalid(`${name} is a folder, but a file is needed. Choose the data file itself.`);
   }
 }
 
@@ -179,14 +179,14 @@ async function openFhir({ root, files }: FolderListing, options: ReadOptions, no
     else isOther = true;
     if (isOther && options.kind !== undefined)
       throw invalid(
-        `${file.name} is not FHIR NDJSON: its first line has no resourceType. Choose the file itself if it is another kind of data.`,
+        `${file.name} is not FHIR NDJSON: its first line has no resourceType. If it contains another kind of data, choose the file instead of its folder.`,
       );
   }
   if (opened.length === 0 && isOther) return await openTables({ root, files, linksLeftOut: 0 }, options, notes);
   if (opened.length === 0)
     throw new Failure(
       'data-empty',
-      `The folder ${basename(root)} holds no FHIR NDJSON file with something in it. Was the export finished?`,
+      `The folder ${basename(root)} contains no FHIR NDJSON file with data. Check that the export has finished.`,
     );
   return ofFhir({ files: opened, root });
 }
@@ -213,7 +213,7 @@ async function openLetters({ root, files }: FolderListing, options: ReadOptions,
     const context = { options: {}, log: new RowLog('skip'), progress, sampleBytes: Number.POSITIVE_INFINITY };
     table = await FileTable.read(readProbed(probed, context), letters, probed.file.name);
     if (table === null) continue;
-    const named = `It names ${formatCount(table.matches)} of the ${formatCount(letters.length)}.`;
+    const named = `The table lists ${formatCount(table.matches)} of the ${formatCount(letters.length)} documents.`;
     notes.push(noteOf('file-table', { file: probed.file.name, count: table.matches }, named));
     break;
   }

@@ -26,7 +26,7 @@ export class JoinIndex {
   add(id: string, fact: string): void {
     if (++this.#rows > maximumJoinRows)
       throw invalid(
-        `There are more than ${formatCount(maximumJoinRows)} rows of ${this.#what}. Divide the export into several folders.`,
+        `The export has more than ${formatCount(maximumJoinRows)} rows of ${this.#what}. Split it into several folders.`,
       );
     const number = this.#numbers.get(fact) ?? this.#facts.push(fact) - 1;
     this.#numbers.set(fact, number);

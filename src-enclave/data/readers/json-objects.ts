@@ -17,12 +17,12 @@ import { splitLines } from './text-lines.ts';
 type JsonLine = { readonly line: number; readonly value: object };
 
 const badJson: Readonly<Record<'not-json' | 'too-deep' | 'not-an-object', string>> = {
-  'not-json': 'not valid JSON. Each line, or each entry of a list, must be one whole object.',
-  'too-deep': 'it is nested more than 64 deep. Export the rows flat.',
-  'not-an-object': 'not an object. Each line, or each entry of a list, must be one object.',
+  'not-json': 'the row is not valid JSON. Each line or list entry must be one complete object.',
+  'too-deep': 'the row is nested more than 64 levels deep. Export the rows as flat objects.',
+  'not-an-object': 'the row is not a JSON object. Each line or list entry must be one object.',
 };
 
-const tornJson = 'the file, or the line, ends in the middle of an object. Was it exported and copied as a whole?';
+const tornJson = 'the file or line ends in the middle of an object. Check that the file was exported and copied completely.';
 
 export type JsonForm = {
   readonly encoding: Encoding;
@@ -80,7 +80,7 @@ export function fieldsOfObject(value: object, context: ReadContext): Map<string,
       if (fields.size > maximumColumns)
         return {
           kind: 'too-many-columns',
-          message: `it has more than ${formatCount(maximumColumns)} members. Keep only those that are needed.`,
+          message: `the row has more than ${formatCount(maximumColumns)} fields. Keep only the fields that you need.`,
         };
     }
     return null;

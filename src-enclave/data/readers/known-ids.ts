@@ -21,4 +21,4 @@ export class KnownIds {
   }
 }
 
-export const repeatedId = 'its identifier was there before. Export the data once, without overlap.';
+export const repeatedId = 'an earlier row has the same ID. Export the data again without duplicates.';

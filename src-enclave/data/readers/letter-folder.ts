@@ -38,8 +38,10 @@ export async function withoutOtherXml(root: string, files: readonly string[]): P
 
 export const onlyOtherXml = (folder: string, count: number): Failure =>
   invalid(
-    `The folder ${folder} holds ${count === 1 ? '1 XML file that is' : `${formatCount(count)} XML files that are`} no HL7 CDA, and no other letters. ` +
-      'Which part of such XML is the text is not known. Export the texts as a table, or each as a text file.',
+    `The folder ${folder} contains ` +
+`${count === 1 ? '1 XML file that is' : `${formatCount(count)} XML files that are`} not HL7 CDA, and no ` +
+'other documents. Cloister cannot tell which part of such XML is the text. Export the texts as a table ' +
+'or as separate text files.',
   );
 
 /**
@@ -82,7 +84,7 @@ export async function* readLetterFolder(
       // Files are often named after the patient, so messages use a number if the name is not safe to show.
       const name = isTellable(basename(path))
         ? basename(path)
-        : `the letter number ${formatCount(index + 1)} of the folder`;
+        : `document number ${formatCount(index + 1)} in the folder`;
       const letter = await readLetter({ ...file, name }, context.options, reader);
       const spans = standoffs.has(standoffOf(path))
         ? await readSpans(join(root, standoffOf(path)), context, reader)
@@ -97,7 +99,7 @@ export async function* readLetterFolder(
           standoffOf(name),
           spans,
           'annotation',
-          'it is no annotation of BRAT, such as "T1 Disease 12 18 asthma".',
+          'the line is not a BRAT annotation such as "T1 Disease 12 18 asthma".',
         );
       else if (letter.text.trim() === '') noteEmpty(context, file);
       else
@@ -136,7 +138,7 @@ async function readLetter(
   if (sizeBytes > maximumDocumentBytes)
     return {
       kind: 'too-long',
-      wrong: `the letter is ${formatBytes(sizeBytes)} long; the limit is ${formatBytes(maximumDocumentBytes)}. Cut it.`,
+      wrong: `the document is too large (${formatBytes(sizeBytes)}; the limit is ${formatBytes(maximumDocumentBytes)}). Shorten or split it.`,
     };
   const bytes = await readRange(file, 0, sizeBytes);
   await checkUnchanged(file);

@@ -62,7 +62,7 @@ export async function linesIn(
         noteOf(
           'lines-apart',
           { column: found },
-          `They are numbered in ${line}; to have them joined, export them without ${found}.`,
+          `The parts are numbered in the column ${line}. To join them, export the table without the column ${found}.`,
         ),
       );
       return null;
@@ -70,7 +70,7 @@ export async function linesIn(
     if ([...(options.named ?? []), ...(options.columns ?? [])].some((name) => findColumn(columns, name) === line))
       throw new Failure(
         'option-invalid',
-        `The column ${line} numbers the pieces of each text, which are joined: there is nothing to learn from it. Choose another.`,
+        `The column ${line} only numbers the parts of each text, which Cloister joins, so it cannot be used for training. Choose another column.`,
       );
     return found;
   }
@@ -201,13 +201,13 @@ function joined(
   );
   const differing = isTwice ? lines.text : lines.others.find((column) => given.length > 1 && differsIn(given, column));
   if (isTooLong)
-    log.reject(first.file, first.line, 'too-long', 'its numbered pieces are longer together than a row may be.');
+    log.reject(first.file, first.line, 'too-long', 'the numbered parts of this text together exceed the size limit for a row.');
   else if (differing !== undefined)
     log.reject(
       first.file,
       first.line,
       'repeated-id',
-      `its numbered pieces contradict each other in ${differing}. Export each piece once.`,
+      `the numbered parts of this text have conflicting values in the column ${differing}. Export each part only once.`,
     );
   if (isTooLong || differing !== undefined) return [];
   const fields = new Map(first.fields);
@@ -221,7 +221,7 @@ function joined(
       lines.text,
       texts.map((text, at) => (at === 0 ? text : seam(texts[at - 1] ?? '', text, lines) + text)).join(''),
     );
-    log.note('lines-joined', 1, `Their numbers are in ${lines.line}.`);
+    log.note('lines-joined', 1, `The parts are numbered in the column ${lines.line}.`);
   }
   if (byNumber.some(([number], at) => number !== lines.firstLine + at) && !Number.isFinite(sampleBytes))
     log.note('lines-missing');

@@ -173,7 +173,7 @@ class TableReader implements XmlHandler {
       if (cells.length > 0) this.#repeated += this.#rowRepeats - 1;
       if (this.#repeated > maxRepeats)
         throw invalid(
-          `${this.#file} holds the same row more than ${formatCount(maxRepeats)} times, as no table of people does.`,
+          `${this.#file} was not read, because it repeats rows more than ${formatCount(maxRepeats)} times.`,
         );
       if (cells.length > 0)
         for (let repeat = 1; repeat <= this.#rowRepeats; repeat++)

@@ -132,7 +132,7 @@ function requireColumns(
   const missing = names.find((name) => !fields.has(name));
   if (missing !== undefined)
     throw invalid(
-      `${file} has no column ${missing}, which ${table} of OMOP CDM 5.4 has. Export the table with all its columns.`,
+      `${file} lacks the column ${missing} of the OMOP CDM 5.4 table ${table}. Export the table with all its columns.`,
     );
 }
 
@@ -143,6 +143,6 @@ export function withoutNotes(name: string, tables: readonly string[]): Failure {
     .join(', ');
   return new Failure(
     'data-missing',
-    `The folder ${name} holds OMOP tables (${held}) but no NOTE. Text is needed: export NOTE as CSV or Parquet into the same folder.`,
+    `The folder ${name} contains OMOP tables (${held}) but no NOTE table. Cloister needs text, so export NOTE as CSV or Parquet to the same folder.`,
   );
 }

@@ -39,7 +39,7 @@ export async function* readByPages(
   const columns = names.map((name) => {
     const leaf = root.children.find(({ element }) => element.name === name);
     const column = group.columns.find(({ meta_data: data }) => data?.path_in_schema[0] === name)?.meta_data;
-    if (leaf === undefined || column === undefined) throw new RangeError('a column without its data');
+    if (leaf === undefined || column === undefined) throw new RangeError('a column has no data');
     return new PagedColumn(file, column, [root, leaf], limits);
   });
   const rows = Number(group.num_rows);
@@ -47,7 +47,7 @@ export async function* readByPages(
   while (row < rows) {
     for (const column of columns) await column.advance(row);
     const end = Math.min(rows, ...columns.map((column) => column.end));
-    if (end <= row) throw new RangeError('a column that ends before its rows');
+    if (end <= row) throw new RangeError('a column has fewer values than its row group has rows');
     const batch: object[] = [];
     for (; row < end; row++)
       batch.push(Object.fromEntries(columns.map((column, index) => [names[index] ?? '', column.at(row)])));
@@ -73,7 +73,7 @@ class PagedColumn {
     this.#offset = Number(dictionary === undefined || dictionary === 0n ? data : dictionary);
     this.#end = this.#offset + Number(size);
     const element = schemaPath.at(-1)?.element;
-    if (element === undefined) throw new RangeError('a column without a type');
+    if (element === undefined) throw new RangeError('a column has no type');
     this.#decoder = {
       pathInSchema: column.path_in_schema,
       type: column.type,
@@ -96,7 +96,7 @@ class PagedColumn {
   /** Decodes pages until `row` is available. */
   async advance(row: number): Promise<void> {
     while (this.end <= row) {
-      if (this.#offset >= this.#end) throw new RangeError('a column that ends before its rows');
+      if (this.#offset >= this.#end) throw new RangeError('a column has fewer values than its row group has rows');
       const head = {
         view: viewOf(await readRange(this.#file, this.#offset, Math.min(this.#end, this.#offset + headerBytes))),
         offset: 0,
@@ -105,7 +105,7 @@ class PagedColumn {
       this.#limits.check(page);
       const start = this.#offset + head.offset;
       this.#offset = start + page.compressed_page_size;
-      if (this.#offset > this.#end) throw new RangeError('a page beyond its column');
+      if (this.#offset > this.#end) throw new RangeError('a page extends past the end of its column');
       const reader = { view: viewOf(await readRange(this.#file, start, this.#offset)), offset: 0 };
       const { data } = readPage(reader, page, this.#decoder, this.#dictionary, undefined, 0);
       if (data === undefined) continue;

@@ -24,7 +24,7 @@ const batchRows = 20_000;
 const maximumGroupValues = 20_000_000;
 
 const bounded = (unpack: (input: Uint8Array, length: number) => Uint8Array) => (input: Uint8Array, length: number) => {
-  if (!(length >= 0 && length <= maximumRowGroupBytes)) throw new RangeError('page beyond the bound');
+  if (!(length >= 0 && length <= maximumRowGroupBytes)) throw new RangeError('a page exceeds the size limit');
   return unpack(input, length);
 };
 const compressors: Compressors = {
@@ -61,7 +61,7 @@ export async function openParquet(file: SourceFile): Promise<ParquetTable> {
   if (file.sizeBytes >= 12 && mark === 'PARE')
     throw invalid(`${file.name} is encrypted. Export it without encryption to a folder that only you can read.`);
   if (file.sizeBytes < 12 || mark !== 'PAR1')
-    throw invalid(`${file.name} ends before its table of contents. Was it copied as a whole? Copy or export it again.`);
+    throw invalid(`${file.name} has no Parquet footer and may be incomplete. Copy or export it again.`);
   const footerBytes = tail.readUInt32LE(0);
   if (footerBytes > maximumParquetFooterBytes || footerBytes + 12 > file.sizeBytes) throw damaged(file);
   const metadata = await parquetMetadataAsync(bufferOf(file)).catch((error: unknown) => {
@@ -71,7 +71,7 @@ export async function openParquet(file: SourceFile): Promise<ParquetTable> {
     const columns = parquetSchema(metadata).children.map(({ element }) => element.name);
     if (columns.length > maximumColumns || metadata.schema.length > maximumColumns * 4)
       throw invalid(
-        `${file.name} has more than ${formatCount(maximumColumns)} columns. Keep only those that are needed.`,
+        `${file.name} has more than ${formatCount(maximumColumns)} columns. Keep only the columns that you need.`,
       );
     if (new Set(columns).size !== columns.length)
       throw invalid(`Two columns of ${file.name} have the same name. Rename one.`);
@@ -103,7 +103,7 @@ export async function* readParquet(table: ParquetTable, context: ReadContext): R
     wanted.some((name) => name === column || name.startsWith(`${column}.`));
   const columns = table.columns.filter(isWanted);
   if (columns.length === 0)
-    throw invalid(`${file.name} has none of the columns that were chosen. Choose among its own.`);
+    throw invalid(`${file.name} has none of the selected columns. Choose columns that exist in the file.`);
   const chosen = new Set(columns);
   const isSample = Number.isFinite(context.sampleBytes);
   let start = 0;
@@ -167,7 +167,7 @@ async function* byPages(
   const flat = flatColumns(metadata, columns);
   if (flat.length === 0 || columns.some((name) => listsOfMessages.includes(name) && !flat.includes(name)))
     throw invalid(
-      `${file.name} holds lists in row groups of more than ${formatBytes(maximumRowGroupBytes)}. Write it with smaller ones (10,000 rows, say).`,
+      `${file.name} has list columns in row groups larger than ${formatBytes(maximumRowGroupBytes)}. Export it with smaller row groups, such as 10,000 rows.`,
     );
   const nested = columns.length - flat.length;
   const check = (page: PageHeader): void => {
@@ -272,12 +272,12 @@ function copyOf(bytes: Buffer): ArrayBuffer {
 
 function checkGroups(file: SourceFile, { row_groups: groups }: FileMetaData): void {
   if (groups.length > maximumRowGroups)
-    throw invalid(`${file.name} has more than ${formatCount(maximumRowGroups)} row groups. Write it with larger ones.`);
+    throw invalid(`${file.name} has more than ${formatCount(maximumRowGroups)} row groups. Export it with larger row groups.`);
   for (const { num_rows: rows, columns } of groups) {
     if (rows < 0n || columns.length === 0) throw damaged(file);
     for (const { meta_data: column, file_path: elsewhere } of columns) {
       if (elsewhere !== undefined && elsewhere !== '')
-        throw invalid(`${file.name} keeps its columns in other files, which are not opened. Write it as one file.`);
+        throw invalid(`${file.name} stores its columns in other files, which is not supported. Export it as a single file.`);
       if (column === undefined) throw damaged(file);
       const start = startOf(column);
       const size = Number(column.total_compressed_size);
@@ -287,7 +287,7 @@ function checkGroups(file: SourceFile, { row_groups: groups }: FileMetaData): vo
       if (!(values >= Number(rows) && values <= maximumGroupValues)) throw damaged(file);
       if (!readableCodecs.has(column.codec))
         throw invalid(
-          `${file.name} is compressed with ${column.codec}, which is not read. Write it with Snappy, gzip, Zstandard or Brotli.`,
+          `${file.name} is compressed with ${column.codec}, which is not supported. Export it with Snappy, gzip, Zstandard or Brotli.`,
         );
     }
   }
@@ -301,7 +301,7 @@ function isTooLarge(group: RowGroup, chosen: ReadonlySet<string>): boolean {
 }
 
 const damaged = (file: SourceFile): Failure =>
-  invalid(`${file.name} is a damaged Parquet file: what it says of itself does not fit. Copy or export it again.`);
+  invalid(`${file.name} is a damaged Parquet file: its metadata does not match its content. Copy or export it again.`);
 
 // The library's errors are not passed on, because their messages can contain bytes of the file.
 function asDamaged(error: unknown, file: SourceFile): Failure {

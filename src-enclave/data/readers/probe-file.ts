@@ -54,18 +54,18 @@ export async function probeFile(path: string, options: ReadOptions): Promise<Pro
   const head = await headOf(file);
   const extension = file.name.toLowerCase().replace(/\.gz$/, '');
   if (head.subarray(0, 4).toString('latin1') === 'PAR1') {
-    if (file.isGzip) throw invalid(`${file.name} is a Parquet file inside gzip. Unpack it and choose what comes out.`);
+    if (file.isGzip) throw invalid(`${file.name} is a gzip-compressed Parquet file. Extract it and choose the extracted file.`);
     return { file, form: { kind: 'parquet' }, ...compareName(file, 'parquet', extension.endsWith('.parquet')) };
   }
   if (options.kind === 'parquet' || extension.endsWith('.parquet'))
-    throw invalid(`${file.name} is not a Parquet file. Was it copied as a whole? Copy or export it again.`);
+    throw invalid(`${file.name} is not a valid Parquet file and may be incomplete. Copy or export it again.`);
   if (await isWorkbook(file, head)) {
     const { form, notes } = await findWorkbookForm(file, options);
     const compared = compareName(file, 'workbook', workbookNames.test(extension));
     return { file, form: { kind: 'workbook', ...form }, ...compared, notes: [...notes, ...compared.notes] };
   }
   if (isStandoff(extension))
-    throw invalid(`${file.name} holds BRAT's annotations of one text. Choose the folder with the .txt and .ann files.`);
+    throw invalid(`${file.name} contains the BRAT annotations of a single text. Choose the folder with the .txt and .ann files.`);
   await refuseForeign(file, head);
   const guess = guessEncoding(head, await otherPieces(file));
   const encoding = options.encoding ?? guess.encoding;
@@ -87,7 +87,7 @@ export async function probeFile(path: string, options: ReadOptions): Promise<Pro
     if (found === 'json-lines' && lists.length > 1) {
       const { tellable } = await import('./tellable.ts');
       throw invalid(
-        `${file.name} holds several lists: ${tellable(lists)}. Export the one with the texts into a file of its own.`,
+        `${file.name} contains several lists: ${tellable(lists)}. Export the list that contains the texts to a separate file.`,
       );
     }
     const isList = under !== null || isJsonList(text);
@@ -101,14 +101,14 @@ export async function probeFile(path: string, options: ReadOptions): Promise<Pro
       confidence: lower(compared.confidence, notes),
     };
   }
-  if (found !== 'csv') throw invalid(`${file.name} is a file where a folder is needed. Choose the folder.`);
+  if (found !== 'csv') throw invalid(`${file.name} is a file, but a folder is needed. Choose the folder.`);
   // If the file is longer than the sample, the sample's last line is incomplete and is dropped.
   const whole = head.length < headBytes ? text : text.slice(0, Math.max(text.lastIndexOf('\n'), 0) + 1) || text;
   const table = await findTableForm(whole, file.name, options);
   if (workbookNames.test(extension) && table.form.columns.length < 2) throw damagedDocument(file.name);
   if (isRuled(whole) || (table.form.columns.length === 1 && isAligned(whole)))
     throw invalid(
-      `The columns of ${file.name} are told by blanks only. Export it with a separator, or open it in Excel as text of fixed width, save it as .xlsx, and choose that file.`,
+      `The columns of ${file.name} are separated only by spaces. Export it with a delimiter, or open it in Excel as fixed-width text, save it as .xlsx and choose that file.`,
     );
   notes.push(...table.notes);
   const compared = compareName(file, 'csv', tableNames.test(extension));
@@ -148,16 +148,16 @@ function kindOfText(file: SourceFile, text: string, extension: string): 'csv' | 
   if (isJsonList(text)) return /^\[\s*\{\s*"resourceType"/.test(start) ? 'fhir-ndjson' : 'json-lines';
   if (/^\[\s*\[/.test(start))
     throw invalid(
-      `${file.name} holds lists within a list, so its columns have no names. Export a list of objects, or a table as CSV.`,
+      `${file.name} contains a list of lists, so its columns have no names. Export the data as a list of objects or as CSV.`,
     );
   const firstJson = text.split('\n', 20).findIndex((line) => /^\s*[{[]/.test(line));
   if (jsonNames.test(extension) && firstJson > 0)
     throw invalid(
-      `${file.name} holds JSON from line ${firstJson + 1} on, and something else above it. Take out what stands above and choose it again.`,
+      `${file.name} has other text before the JSON, which starts on line ${firstJson + 1}. Remove that text and choose the file again.`,
     );
   if (jsonNames.test(extension))
     throw invalid(
-      `${file.name} does not hold JSON, though its name says so. If it is a table, rename it to .csv and choose it again.`,
+      `${file.name} has a JSON extension but does not contain JSON. If it is a table, rename it to .csv and choose it again.`,
     );
   return 'csv';
 }
@@ -179,7 +179,7 @@ function refuseOneObject(file: SourceFile, text: string): void {
   if (parsed?.kind !== 'value' || member(parsed.value, 'messages') !== undefined) return;
   if (!Object.values(Object(parsed.value)).some((value) => typeof value !== 'object'))
     throw invalid(
-      `${file.name} is one JSON object, not a list of rows. Export a list of objects, or one object on each line.`,
+      `${file.name} is a single JSON object, not a list of rows. Export a list of objects, or one object per line.`,
     );
 }
 
@@ -196,7 +196,7 @@ function isAligned(text: string): boolean {
 }
 
 const empty = (file: SourceFile): Failure =>
-  new Failure('data-empty', `${file.name} is empty. Was the export finished? Export it again and choose it then.`);
+  new Failure('data-empty', `${file.name} is empty. Check that the export has finished, or export the data again.`);
 
 function compareName(
   { name }: SourceFile,

@@ -43,10 +43,10 @@ export async function* readText(
 }
 
 function noteWrongLetters(log: RowLog, count: number, line: number): void {
-  log.note('wrong-letters', count, `The first is in line ${formatCount(line)}.`);
+  log.note('wrong-letters', count, `The first such character is on line ${formatCount(line)}.`);
 }
 
-export const nulRow = 'it holds a NUL byte, which no text has. Export the table again as text.';
+export const nulRow = 'the row contains a NUL byte, so it is not valid text. Export the table again as text.';
 
 export function holdsNul(fields: ReadonlyMap<string, string>): boolean {
   for (const value of fields.values()) if (value.includes('\0')) return true;

@@ -86,7 +86,7 @@ export class RowLog {
     const notes = [...this.#counts].map(([code, { count, more }]) => noteOf(code, { count }, more));
     notes.push(...this.#sourceWideNotes);
     if (this.#formulaCells > 0) notes.push(noteOf('formula-cells', { count: this.#formulaCells }));
-    if (this.#bad > 0) notes.push(noteOf('row-errors', { count: this.#bad }, `Where: ${this.#places()}.`));
+    if (this.#bad > 0) notes.push(noteOf('row-errors', { count: this.#bad }, `See ${this.#places()}.`));
     return {
       rows: this.rows,
       rowErrors: this.#bad,
@@ -103,8 +103,8 @@ export class RowLog {
     const seen = this.rows + this.#joined + this.#bad;
     if (first === undefined || this.#bad <= seen * this.#maximumShare) return;
     throw invalid(
-      `${formatCount(this.#bad)} of ${formatCount(seen)} rows cannot be read, more than 1 %: ${this.#places()}. ` +
-        `The first, line ${formatCount(first.line)} of ${first.file}: ${first.message}`,
+      `${formatCount(this.#bad)} of ${formatCount(seen)} rows (more than 1 %) cannot be read: ` +
+`${this.#places()}. The first error is on line ${formatCount(first.line)} of ${first.file}: ${first.message}`,
     );
   }
 

@@ -27,22 +27,22 @@ export function checkColumnCount(name: string, line: number, count: number): voi
     throw lineFailure(
       name,
       line,
-      `more than ${formatCount(maximumColumns)} columns. Keep only the columns that are needed.`,
+      `the row has more than ${formatCount(maximumColumns)} columns. Keep only the columns that you need.`,
     );
 }
 
 export const changedWhileRead = (): Failure =>
-  invalid('The file changed while it was read. Start again when the export is finished.');
+  invalid('The file changed while it was being read. Try again when the export has finished.');
 
 export const outsideFolder = (line: number): Failure =>
   invalid(
-    `A reference points outside the folder you chose (row ${formatCount(line)}). The file was closed. ` +
-      'Export again with attachments inside the folder.',
+    `Row ${formatCount(line)} refers to a file outside the folder you chose, so reading was stopped. Export ` +
+'the data again with the attachments inside the folder.',
   );
 
 export const lineTooLong = (line: number, bytes: number, limit: number): Failure =>
   invalid(
-    `Line ${formatCount(line)} is ${formatBytes(bytes)} long; the limit is ${formatBytes(limit)}. The file was closed.`,
+    `Line ${formatCount(line)} is too long (${formatBytes(bytes)}; the limit is ${formatBytes(limit)}), so reading was stopped.`,
   );
 
 /** Converts an operating system error about `name` to a Failure. Other errors are returned unchanged. */
@@ -50,20 +50,20 @@ export function asSourceFailure(error: unknown, name: string): unknown {
   if (hasCode(error, 'ENOENT', 'ENOTDIR'))
     return new Failure(
       'data-missing',
-      `There is no ${name} at the path that was given. Check it, or choose the file again.`,
+      `${name} was not found. Check the path, or choose the file again.`,
     );
   if (hasCode(error, 'EACCES', 'EPERM'))
     return new Failure(
       'no-permission',
-      `You may not read ${name}. Ask whoever made the file for the right to read it, or copy it to a folder of yours.`,
+      `You do not have permission to read ${name}. Ask the file's owner for access, or for a copy in one of your folders.`,
     );
   if (hasCode(error, 'ELOOP'))
-    return invalid(`${name} is a link that leads to itself. Choose the file or folder that it should lead to.`);
+    return invalid(`${name} is a link that points to itself. Choose the actual file or folder.`);
   if (hasCode(error, 'ENAMETOOLONG'))
-    return invalid('The path is too long for this system. Move the file to a folder nearer to the top.');
+    return invalid('The path is too long for this system. Move the file to a folder with a shorter path.');
   if (hasCode(error, 'EIO', 'ESTALE', 'ENXIO', 'EBUSY'))
     return invalid(
-      `${name} cannot be read: the disk or the network drive gave an error. Copy it to this computer first.`,
+      `${name} cannot be read, because the disk or network drive reported an error. Copy the file to this computer first.`,
     );
   return error;
 }
@@ -76,6 +76,6 @@ export function withoutRows(name: string, notes: readonly SourceNote[]): Failure
   const why = notes.map(({ message }) => message).join(' ');
   return new Failure(
     'data-empty',
-    `${name} has no rows. ${why === '' ? 'Choose a file with data below the header, or export again.' : why}`,
+    `${name} has no rows. ${why === '' ? 'Choose a file with data below the header, or export the data again.' : why}`,
   );
 }

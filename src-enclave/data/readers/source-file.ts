@@ -51,7 +51,7 @@ export async function openSourceFile(path: string): Promise<SourceFile> {
     if (!found.isFile()) throw invalid(`${name} is not a file. Choose the data file itself.`);
     if (found.size > maximumFileBytes)
       throw invalid(
-        `${name} is ${formatBytes(found.size)} large; the limit is ${formatBytes(maximumFileBytes)}. Cut it into smaller files.`,
+        `${name} is too large (${formatBytes(found.size)}; the limit is ${formatBytes(maximumFileBytes)}). Split it into smaller files.`,
       );
     const magic = Buffer.alloc(2);
     const { bytesRead } = await handle.read(magic, 0, 2, 0);
@@ -111,7 +111,7 @@ async function withHandle<T>(path: string, use: (handle: FileHandle) => Promise<
   const before = await stat(path).catch((error: unknown) => {
     throw asSourceFailure(error, name);
   });
-  if (before.isDirectory()) throw invalid(`${name} is a folder where a file is needed. Choose the data file itself.`);
+  if (before.isDirectory()) throw invalid(`${name} is a folder, but a file is needed. Choose the data file itself.`);
   const flags = [constants.O_NOFOLLOW, constants.O_NONBLOCK].reduce(
     (all: number, flag: number | undefined) => all | (flag ?? 0),
     constants.O_RDONLY,
@@ -182,7 +182,7 @@ async function* unpack(
   } catch (error) {
     if (isSample && unpacked > 0 && hasCode(error, 'Z_BUF_ERROR')) return;
     if (hasCode(error, 'Z_BUF_ERROR'))
-      throw invalid(`${file.name} ends in the middle of the archive. Was it copied as a whole? Copy it again.`);
+      throw invalid(`${file.name} is an incomplete gzip archive. Copy it again.`);
     if (hasCode(error, 'Z_DATA_ERROR', 'Z_NEED_DICT', 'Z_STREAM_ERROR'))
       throw invalid(`${file.name} is a damaged gzip archive. Copy or export it again.`);
     throw error;
@@ -195,11 +195,11 @@ async function* unpack(
 function checkUnpacked(file: SourceFile, unpacked: number, packed: number): void {
   if (unpacked > maximumFileBytes)
     throw invalid(
-      `${file.name} unpacks to more than ${formatBytes(maximumFileBytes)}, which is the limit. The file was closed. Cut the export into smaller files.`,
+      `${file.name} exceeds the limit of ${formatBytes(maximumFileBytes)} when decompressed, so reading was stopped. Split the export into smaller files.`,
     );
   if (unpacked > gzipFreeBytes && unpacked > packed * maximumGzipRatio)
     throw invalid(
-      `${file.name} unpacks to more than ${maximumGzipRatio} times its size, as no text does. The file was closed. ` +
-        'If you trust it, unpack it yourself and choose what comes out.',
+      `${file.name} decompresses to more than ${maximumGzipRatio} times its size, which is suspicious for ` +
+'text, so reading was stopped. If you trust the file, extract it yourself and choose the extracted file.',
     );
 }

@@ -28,7 +28,7 @@ export async function listFolder(root: string): Promise<FolderListing> {
   const walk = async (folder: string, depth: number): Promise<void> => {
     if (depth > maximumFolderDepth)
       throw invalid(
-        `${basename(root)} holds folders more than ${maximumFolderDepth} deep. Choose the folder that holds the files.`,
+        `${basename(root)} has subfolders nested more than ${maximumFolderDepth} levels deep. Choose the folder that contains the files.`,
       );
     const found = await readdir(folder, { withFileTypes: true }).catch((error: unknown) => {
       throw asSourceFailure(error, basename(folder));
@@ -36,7 +36,7 @@ export async function listFolder(root: string): Promise<FolderListing> {
     entries += found.length;
     if (entries > maximumFolderEntries)
       throw invalid(
-        `${basename(root)} holds more than ${formatCount(maximumFolderEntries)} files. Divide it into several folders.`,
+        `${basename(root)} contains more than ${formatCount(maximumFolderEntries)} files. Split it into several folders.`,
       );
     for (const entry of found) {
       // Skips hidden files, and the helper files of office programs and operating systems.
@@ -60,11 +60,11 @@ async function checkLink(root: string, path: string): Promise<void> {
     if (hasCode(error, 'ENOENT', 'ENOTDIR')) return;
     if (hasCode(error, 'ELOOP'))
       throw invalid(
-        `The folder ${basename(root)} holds a link that leads to itself. Remove the link, then choose the folder again.`,
+        `The folder ${basename(root)} contains a link that points to itself. Remove the link, then choose the folder again.`,
       );
     throw asSourceFailure(error, basename(path));
   }
   throw invalid(
-    `The folder ${basename(root)} holds a link that points outside it. Copy the file into the folder instead of linking to it.`,
+    `The folder ${basename(root)} contains a link that points outside it. Copy the file into the folder instead of linking to it.`,
   );
 }

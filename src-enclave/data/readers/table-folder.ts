@@ -34,7 +34,7 @@ export async function openParts(
 ): Promise<{ readonly parts: readonly Part[]; readonly notes: readonly SourceNote[] }> {
   if (files.some((path) => path.startsWith('_delta_log/')))
     throw invalid(
-      `${basename(root)} is a Delta Lake table, whose files also hold rows that were changed or deleted. Export it as Parquet or CSV.`,
+      `${basename(root)} is a Delta Lake table, whose files also contain outdated and deleted rows. Export it as Parquet or CSV.`,
     );
   const parts: Part[] = [];
   let [empty, unnamed, columns] = [0, 0, ''];
@@ -59,7 +59,7 @@ export async function openParts(
     parts.push({ ...one, divided: dividedBy(path) });
   }
   if (parts.length === 0)
-    throw new Failure('data-empty', `All tables of the folder ${basename(root)} are empty. Was the export finished?`);
+    throw new Failure('data-empty', `All tables in the folder ${basename(root)} are empty. Check that the export has finished.`);
   const counted = [noteOf('empty-parts', { count: empty }), noteOf('parts-without-names', { count: unnamed })].filter(
     ({ args }) => args['count'] !== 0,
   );
@@ -81,7 +81,7 @@ function continuing(first: ProbedFile, found: ProbedFile, asRows: ProbedFile): P
       return { ...asRows, form: { ...asRows.form, columns: form.columns } };
   }
   throw invalid(
-    `The tables of the folder have different columns: ${found.file.name} has others than ${first.file.name}. Choose one file, or put tables of one kind into a folder of their own.`,
+    `${found.file.name} and ${first.file.name} have different columns. Choose a single file, or a folder in which all tables have the same columns.`,
   );
 }
 

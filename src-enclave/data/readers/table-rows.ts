@@ -13,8 +13,8 @@ import type { TableLayout } from './table-layout.ts';
 const maxBufferedLines = 1000;
 
 const tooMany =
-  'it has more fields than there are columns. Look for a delimiter in a text or number without quotes, or a quote that is not closed.';
-const tooFew = 'it has fewer fields than there are columns. Look for a line break in a text without quotes.';
+  'the row has more fields than the table has columns. Check for a delimiter in an unquoted text or number, or for an unclosed quotation mark.';
+const tooFew = 'the row has fewer fields than the table has columns. Check for a line break in an unquoted text.';
 
 const totalWord = /^(?:grand )?(?:total(?:es|e|s)?|totaux|sum|summe|gesamt|insgesamt|somme|suma)(?!\p{L})/iu;
 /** True for a row of totals, as spreadsheets put below a table. */
@@ -28,7 +28,7 @@ type BadRow = { readonly line: number; readonly kind: RowErrorKind; readonly wro
 type BetweenRows = { readonly line: number; readonly kind: 'header-again' | 'page-rows' | 'hidden-rows' };
 type Item = SourceRecord | BadRow | BetweenRows;
 
-const toReadHidden = 'To read them: --hidden-rows read, or "hiddenRows": "read" under source.';
+const toReadHidden = 'To include hidden rows, pass --hidden-rows read, or set "hiddenRows": "read" under "source".';
 
 export class TableRows {
   readonly #file: string;

@@ -132,7 +132,7 @@ class EncryptedFile {
     try {
       await this.#handle.appendFile(this.#cipher.update(bytes));
     } catch (error) {
-      throw asFailure(error, 'writing a temporary file', 'free some space and try again');
+      throw asFailure(error, 'writing a temporary file', 'try again');
     }
     this.#size += bytes.length;
   }
@@ -153,7 +153,7 @@ class EncryptedFile {
     const bytes = Buffer.alloc(Math.min(this.#size, Math.max(end, from + (isNext ? readTogether : readApart))) - from);
     for (let filled = 0; filled < bytes.length;) {
       const { bytesRead } = await this.#handle.read(bytes, filled, bytes.length - filled, from + filled);
-      if (bytesRead === 0) throw new TypeError('a temporary file is shorter than it was written');
+      if (bytesRead === 0) throw new TypeError('a temporary file is shorter than the data written to it');
       filled += bytesRead;
     }
     const decipher = createDecipheriv(algorithm, this.#key, counterAt(from / blockBytes));

@@ -69,7 +69,7 @@ export async function findWorkbookForm(
       return { form: { ...layout, sheet: sheets.indexOf(sheet), skipped }, notes };
     };
     const records = await firstRecords(chosen);
-    if (records.length === 0) throw invalid(`The sheet of ${file.name} is empty. Choose another with its name.`);
+    if (records.length === 0) throw invalid(`The selected sheet of ${file.name} is empty. Choose another sheet by name.`);
     const { form, notes } = layOut(records, chosen);
     const alike: Sheet[] = [];
     const more: SheetForm[] = [];
@@ -91,7 +91,7 @@ export async function findWorkbookForm(
         noteOf(
           'hidden-sheets',
           { sheets: listed(hidden), count: hidden.length },
-          'To read one, choose the sheet by its name.',
+          'To read a hidden sheet, choose it by name.',
         ),
       );
     return {
@@ -111,8 +111,8 @@ function sheetNote(sheets: readonly Sheet[], read: readonly Sheet[], alike: read
   const hint =
     alike.length === 0
       ? ''
-      : ` The same columns as in "${names(read)}" are in: ${names(alike)}. To read them all, choose the sheet "${allSheets}".`;
-  return noteOf('sheet', { sheet: names(read), count: sheets.length }, `The others are: ${names(others)}.${hint}`);
+      : ` These sheets have the same columns as "${names(read)}": ${names(alike)}. To read them all, choose the sheet "${allSheets}".`;
+  return noteOf('sheet', { sheet: names(read), count: sheets.length }, `The other sheets are: ${names(others)}.${hint}`);
 }
 
 export async function* readWorkbook(file: SourceFile, form: WorkbookForm, context: ReadContext): Records {
@@ -123,7 +123,7 @@ export async function* readWorkbook(file: SourceFile, form: WorkbookForm, contex
     const opened = await openSheets(zip, texts);
     const parts = [form, ...form.more].map((part) => {
       const sheet = opened[part.sheet];
-      if (sheet === undefined) throw invalid(`${file.name} changed while it was read. Start again.`);
+      if (sheet === undefined) throw invalid(`${file.name} changed while it was being read. Try again.`);
       return { form: part, sheet };
     });
     // Progress is the share of the sheets that has been read, scaled to the file's size.
@@ -186,7 +186,7 @@ async function chooseSheet(
   if (asked !== undefined) {
     const found = sheets.find(({ name }) => isCalled(name, asked));
     if (found !== undefined) return found;
-    throw invalid(`${file.name} has no sheet of that name. Its sheets are: ${listed(sheets.map(({ name }) => name))}.`);
+    throw invalid(`${file.name} has no sheet with that name. Its sheets are: ${listed(sheets.map(({ name }) => name))}.`);
   }
   const shown = sheets.filter(({ isHidden }) => !isHidden);
   const tables: Sheet[] = [];
@@ -200,9 +200,9 @@ async function chooseSheet(
   if (first !== undefined) return first;
   if (sheets.length > 0)
     throw invalid(
-      `All sheets of ${file.name} are hidden. Choose one by its name: ${listed(sheets.map(({ name }) => name))}.`,
+      `All sheets of ${file.name} are hidden. Choose a sheet by name: ${listed(sheets.map(({ name }) => name))}.`,
     );
-  throw invalid(`${file.name} holds no sheet with rows. Choose the workbook that holds the table.`);
+  throw invalid(`${file.name} has no sheet with data. Choose the workbook that contains the table.`);
 }
 
 const isCalled = (name: string, asked: string): boolean => name.trim().toLowerCase() === asked.trim().toLowerCase();

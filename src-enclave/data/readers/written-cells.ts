@@ -68,7 +68,7 @@ export class WrittenCells {
     this.#log.note(
       reading.code,
       1,
-      reading.code === 'blobs-left-out' ? 'Save such files into a folder, and import that.' : '',
+      reading.code === 'blobs-left-out' ? 'To use these files, save them in a folder and import the folder.' : '',
     );
     return reading.text;
   }

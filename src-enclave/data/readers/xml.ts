@@ -31,7 +31,7 @@ export class XmlReader {
       this.#waiting = 0;
       if (++this.#depth > maximumDepth)
         throw invalid(
-          `${file} is nested more than ${maximumDepth} deep, as no document of an office program is. It was closed.`,
+          `${file} was not read, because its XML is nested more than ${maximumDepth} levels deep.`,
         );
       open(local(name), () => decoded(attributes()));
     });
@@ -43,14 +43,14 @@ export class XmlReader {
     this.#parser.on('text', (value) => text(decodeEntities(value)));
     this.#parser.on('cdata', text);
     this.#parser.on('attention', () => {
-      throw invalid(`${file} declares a document type, as no office program does. It was closed.`);
+      throw invalid(`${file} was not read, because it contains an XML document type declaration, which office documents do not use.`);
     });
   }
 
   write(chunk: string): void {
     this.#waiting += chunk.length;
     if (this.#waiting > 4 * maximumLineBytes)
-      throw invalid(`${this.#file} holds a text that is longer than any letter. It was closed.`);
+      throw invalid(`${this.#file} was not read, because it contains a text that exceeds the size limit.`);
     this.#try(() => this.#parser.write(chunk));
   }
 
@@ -72,7 +72,7 @@ export class XmlReader {
 }
 
 export const damagedDocument = (file: string): Failure =>
-  invalid(`${file} is damaged: what it holds is not a complete document. Copy it again, or open it and save it again.`);
+  invalid(`${file} is damaged or incomplete. Copy it again, or open it and save it again.`);
 
 const local = (name: string): string => name.slice(name.indexOf(':') + 1);
 

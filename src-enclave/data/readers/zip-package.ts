@@ -53,7 +53,7 @@ export class ZipPackage {
         if (unpacked > maximumFileBytes || (unpacked > gzipFreeBytes && unpacked > packed * maximumGzipRatio))
           throw bomb(name);
         if (entry.isEncrypted())
-          throw invalid(`${name} is protected by a password. Save it without one, and choose it again.`);
+          throw invalid(`${name} is password-protected. Save it without a password and choose it again.`);
         entries.set(fileName, entry);
       }
       return new ZipPackage(name, source, zip, entries);
@@ -130,5 +130,5 @@ export class ZipPackage {
 
 const bomb = (name: string): Failure =>
   invalid(
-    `${name} unpacks to far more than any document holds. It was closed. If you trust it, open it and save it again.`,
+    `${name} was not read, because it is suspiciously large when decompressed. If you trust the file, open it and save it again.`,
   );

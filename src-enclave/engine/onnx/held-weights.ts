@@ -155,7 +155,7 @@ export class QuantisedWeights {
   /** Gathers rows from a quantised matrix and dequantises only those rows. */
   gather(table: Tensor, ids: Tensor, output: string): void {
     const { add, sizes, name } = this.#writer;
-    const form = expectDefined(this.#forms.get(table), 'held form');
+    const form = expectDefined(this.#forms.get(table), 'quantised format');
     const [rows, scales] = [`${output}_rows`, `${output}_scales`];
     add('Gather', [this.#integers(table), name(ids)], [rows], { axis: { int: 0 } });
     add('Gather', [`${name(table)}_scales`, name(ids)], [scales], { axis: { int: 0 } });

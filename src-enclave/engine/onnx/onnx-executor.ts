@@ -150,7 +150,7 @@ export class OnnxExecutor implements Executor {
 
   async #findMaxQuantisedValue(): Promise<MaxQuantisedValue> {
     const answer = await this.#thread.ask({ kind: 'largest-step' });
-    if (answer.kind !== 'largest-step') throw new TypeError(`unexpected answer ${answer.kind}`);
+    if (answer.kind !== 'largest-step') throw new TypeError(`unexpected response ${answer.kind}`);
     return answer.step;
   }
 
@@ -229,7 +229,7 @@ export class OnnxExecutor implements Executor {
       run: async (values: RunInputs, signal?: AbortSignal): Promise<RunOutputs> => {
         expectInputs(values.inputs, inputs);
         const answer = await this.#thread.ask({ kind: 'run', program: id, ...values }, signal);
-        if (answer.kind !== 'ran') throw new TypeError(`unexpected answer ${answer.kind}`);
+        if (answer.kind !== 'ran') throw new TypeError(`unexpected response ${answer.kind}`);
         return answer;
       },
       dispose: async () => {

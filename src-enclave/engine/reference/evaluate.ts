@@ -18,7 +18,7 @@ function strides(shape: Shape): readonly number[] {
 
 function at(values: ArrayLike<number>, index: number): number {
   const value = values[index];
-  if (value === undefined) throw new RangeError(`index ${index} of ${values.length}`);
+  if (value === undefined) throw new RangeError(`index ${index} is out of range for length ${values.length}`);
   return value;
 }
 

@@ -22,7 +22,7 @@ export class RemoteExecutor implements Executor {
     kind: Kind,
   ): Promise<Extract<EngineAnswer, { kind: Kind }>> {
     const answer = engineAnswerSchema.parse(await this.#askLender(request));
-    if (!isOf(answer, kind)) throw new TypeError(`unexpected answer ${answer.kind}`);
+    if (!isOf(answer, kind)) throw new TypeError(`unexpected response ${answer.kind}`);
     return answer;
   }
 

@@ -43,7 +43,7 @@ async function* framesOf(socket: Socket, isRequest: (head: FrameHead) => boolean
   let head: FrameHead | null = null;
   let [target, filled] = [headBytes, 0];
   for await (const piece of socket) {
-    if (!(piece instanceof Uint8Array)) throw new TypeError('a socket gives bytes');
+    if (!(piece instanceof Uint8Array)) throw new TypeError('expected bytes from the socket');
     for (let at = 0; at < piece.length;) {
       const count = Math.min(piece.length - at, target.length - filled);
       target.set(piece.subarray(at, at + count), filled);
@@ -83,7 +83,7 @@ async function serve(socket: Socket, threads: number): Promise<void> {
   try {
     await send('hello', Buffer.from(JSON.stringify({ protocol: 1, name: ring.name })));
     for await (const { head, bytes } of framesOf(socket, isRequest)) {
-      if (bytes === null) return await send('refused', Buffer.from('That is no request of this protocol.'));
+      if (bytes === null) return await send('refused', Buffer.from('The request is not valid in this protocol.'));
       if (head.kind === 'load') {
         const { inner, outer } = head;
         ring.load(head.matrix, { values: new Int8Array(bytes.buffer, bytes.byteOffset, bytes.length), inner, outer });

@@ -21,10 +21,10 @@ const helloSchema = z.object({ protocol: z.literal(1), name: z.string().max(200)
 const lost = (): Failure =>
   new Failure(
     'accelerator-failed',
-    'The accelerator is gone. Start it again, then go on with what it computed for: nothing is lost.',
+    'The connection to the accelerator was lost. Restart the accelerator, then resume. No saved progress is lost.',
   );
 const wrong = (): Failure =>
-  new Failure('accelerator-wrong', 'The accelerator sent something that was not asked for. Use another one.');
+  new Failure('accelerator-wrong', 'The accelerator sent an unexpected message. Use another accelerator.');
 
 export class Accelerator implements Multiplier {
   #name = '';

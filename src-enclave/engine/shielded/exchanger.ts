@@ -63,7 +63,7 @@ export class Exchanger {
   #refuse({ names }: ShieldedMatrix, cause?: unknown): Promise<Failure> {
     const failure = new Failure(
       'accelerator-wrong',
-      `The accelerator gave a wrong answer for ${names.join(', ')}. Nothing was computed with it. Use another accelerator.`,
+      `The accelerator returned a wrong result for ${names.join(', ')}. The result was not used. Use another accelerator.`,
       { cause },
     );
     this.#refusal ??= this.#onMisbehaviour(names).then(
@@ -151,7 +151,7 @@ export class Exchanger {
     if (failedRow !== null)
       throw new Failure(
         'engine-failed',
-        `The training diverged: an input of ${matrix.names.join(', ')} is not a number. Choose a smaller --learning-rate.`,
+        `Training diverged: an input of ${matrix.names.join(', ')} is not a finite number. Choose a smaller --learning-rate.`,
       );
     this.costs.maskingMs += performance.now() - startedMs;
 

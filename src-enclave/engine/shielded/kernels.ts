@@ -79,7 +79,7 @@ export class Kernels {
     } catch (error) {
       throw new Failure(
         'engine-failed',
-        'A shielded step of this size needs more than 4 GB. Choose a smaller --batch or fewer --max-tokens.',
+        'A shielded training step of this size needs more than 4 GB of memory. Reduce --batch or --max-tokens.',
         { cause: error },
       );
     }

@@ -40,7 +40,7 @@ export class PadQueue {
   take(): PadPage {
     if (this.#pages.length === 0) this.fill(1);
     const page = this.#pages.shift();
-    if (page === undefined) throw new RangeError('more exchanges than pages');
+    if (page === undefined) throw new RangeError('no one-time pads are left for this exchange');
     return page;
   }
 

@@ -45,7 +45,7 @@ export async function fastestExact<Candidate extends RingCandidate>(
   if (best !== null) return best.candidate;
   throw new Failure(
     'engine-failed',
-    'The engine does not multiply integers exactly on this computer, so it cannot serve as an accelerator. Use another one.',
+    'This computer cannot serve as an accelerator, because its engine does not multiply integers exactly. Use another computer.',
   );
 }
 

@@ -32,7 +32,7 @@ export class RingThread implements Multiplier {
       const pending = expectDefined(this.#pending.shift(), 'request');
       if (this.#pending.length === 0) worker.unref();
       if (error === null) pending.resolve();
-      else pending.reject(new Failure('engine-failed', `The engine could not prepare masks: ${error}`));
+      else pending.reject(new Failure('engine-failed', `The engine could not prepare the one-time pads: ${error}`));
     });
     const fail = (error: unknown): void => {
       this.#fault ??= asError(error);
@@ -40,7 +40,7 @@ export class RingThread implements Multiplier {
     };
     worker.on('error', fail);
     worker.on('messageerror', fail);
-    worker.on('exit', () => fail(new Failure('engine-failed', 'The thread that prepares masks stopped.')));
+    worker.on('exit', () => fail(new Failure('engine-failed', 'The thread that prepares the one-time pads stopped unexpectedly.')));
     worker.unref();
   }
 

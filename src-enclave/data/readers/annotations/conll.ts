@@ -65,7 +65,7 @@ export async function* readConll(file: SourceFile, encoding: Encoding, context: 
         file.name,
         wrong,
         'annotation',
-        'it is no token with a tag such as O, B-Disease or I-Disease behind it.',
+        'the line is not a token followed by a tag such as O, B-Disease or I-Disease.',
       );
     else if (tokens.length > 0)
       yield { file: file.name, line: first, fields: new Map([...fieldsOf(tokens), ...document]) };

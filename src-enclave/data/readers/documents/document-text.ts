@@ -56,12 +56,12 @@ export async function textOfDocument(
   if (bytes.length > maximumLineBytes)
     return {
       kind: 'too-long',
-      wrong: `the letter is ${formatBytes(bytes.length)} long; the limit is ${formatBytes(maximumLineBytes)}. Cut it.`,
+      wrong: `the document is too large (${formatBytes(bytes.length)}; the limit is ${formatBytes(maximumLineBytes)}). Shorten or split it.`,
     };
   const text = decoded(document);
   if (typeof text !== 'string') return text;
   if (text.includes('\0'))
-    return { kind: 'nul', wrong: 'it holds NUL bytes, which no text has. Save it as text again.' };
+    return { kind: 'nul', wrong: 'it contains NUL bytes, so it is not valid text. Save it again as plain text.' };
   if (document.isVerbatim === true && /^\.(?:txt|text|ann)$/.test(type)) return { text, remarks: new Set() };
   if (isCda(text) && text.trimStart().startsWith('<')) {
     const found = textOfCda(text);
@@ -93,7 +93,7 @@ function decoded({ bytes, type, encoding }: Document): string | Unread {
     label !== '' && !hasMark && (!isUtf8(bytes) || /^iso-2022/i.test(label) || told?.startsWith('utf-16') === true);
   const said = isSaid ? decodedAs(bytes, label) : undefined;
   if (said === null && told !== undefined)
-    return { kind: 'encoding', wrong: 'it is not in the encoding that it says.' };
+    return { kind: 'encoding', wrong: 'it does not use the character encoding that it declares.' };
   if (typeof said === 'string') return said;
   const guessed = encoding ?? guessEncoding(bytes).encoding;
   return (

@@ -40,7 +40,7 @@ export async function textOfPdf(name: string, bytes: Buffer): Promise<ExtractedT
     return page.shown();
   } catch (error) {
     if (error instanceof Error && error.name === 'PasswordException')
-      throw invalid(`${name} is protected by a password. Save it without one, and choose it again.`);
+      throw invalid(`${name} is password-protected. Save it without a password and choose it again.`);
     throw damagedDocument(name);
   } finally {
     await pdf?.loadingTask.destroy();

@@ -50,7 +50,7 @@ export class XmlParts {
     const size = this.#file.sizeOf(part);
     this.#allowance.bytes -= size;
     if (this.#allowance.bytes < 0)
-      throw invalid(`${this.#file.name} unpacks to more than a letter holds. It was closed.`);
+      throw invalid(`${this.#file.name} was not read, because it exceeds the size limit for a document when decompressed.`);
     return size;
   }
 }
