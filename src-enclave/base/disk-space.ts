@@ -42,7 +42,7 @@ export async function expectRoom(
   throw new Failure(
     'disk-full',
     `${what} needs ${describeBytes(neededBytes)}, but the disk has only ${describeBytes(free)} free. Free at ` +
-`least ${describeBytes(wanted - free)} and try again.`,
+      `least ${describeBytes(wanted - free)} and try again.`,
   );
 }
 

@@ -125,9 +125,13 @@ export function asFailure(error: unknown, doing: string, next = 'run the same co
         { cause: error },
       );
     case 'EBUSY':
-      return new Failure('no-permission', `A file was locked by another program while ${doing}. Close that program and ${next}.`, {
-        cause: error,
-      });
+      return new Failure(
+        'no-permission',
+        `A file was locked by another program while ${doing}. Close that program and ${next}.`,
+        {
+          cause: error,
+        },
+      );
     case 'ERR_DLOPEN_FAILED':
       return new Failure('library-missing', `A library that Cloister needs cannot be loaded. ${libraryRemedy()}`, {
         cause: error,

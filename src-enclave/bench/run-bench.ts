@@ -190,7 +190,9 @@ async function measure(
 export async function runBench(options: BenchOptions, say: (text: string) => void): Promise<BenchReport> {
   const load = loadavg()[0] ?? 0;
   if (load > 0.3 * cpus().length)
-    say(`This computer is busy (load ${load.toFixed(1)}), so the timings are unreliable. Run the benchmark again when it is idle.`);
+    say(
+      `This computer is busy (load ${load.toFixed(1)}), so the timings are unreliable. Run the benchmark again when it is idle.`,
+    );
   const peers = installedPeers(options);
   if (peers.length === 0)
     say(
@@ -206,7 +208,9 @@ export async function runBench(options: BenchOptions, say: (text: string) => voi
     if (model === null || !benchCase.name.includes(options.only)) continue;
     say(`${benchCase.name} …`);
     if (benchCase.isReading && peers.length > 0 && !peers.includes('ONNX Runtime'))
-      say(`${options.python} lacks onnx or onnxruntime, so ONNX Runtime is not measured. Its inference may be faster than PyTorch's.`);
+      say(
+        `${options.python} lacks onnx or onnxruntime, so ONNX Runtime is not measured. Its inference may be faster than PyTorch's.`,
+      );
     results.push(await measure(benchCase, model, options, peers));
   }
   const accuracy: [string, number][] = [];

@@ -56,9 +56,13 @@ async function peerSeconds(
     return 1 / peerAnswer.parse(JSON.parse(stdout))[0].avg_ts;
   } catch (error) {
     if (error instanceof Error && 'code' in error && error.code === 'ENOENT') return null;
-    throw new Failure('engine-failed', `${llamaBench} could not measure this model. Run it directly to see the error.`, {
-      cause: error,
-    });
+    throw new Failure(
+      'engine-failed',
+      `${llamaBench} could not measure this model. Run it directly to see the error.`,
+      {
+        cause: error,
+      },
+    );
   }
 }
 
@@ -73,7 +77,11 @@ export async function runGenerationBench(
 ): Promise<GenerationBenchReport> {
   const { config, kind, path, name, weightFormat } = checkpoint;
   const { runs, threads, llamaBench } = options;
-  if (isEncoder(config)) throw new Failure('model-unsupported', `${name} is an encoder and cannot generate text. Choose a generative model.`);
+  if (isEncoder(config))
+    throw new Failure(
+      'model-unsupported',
+      `${name} is an encoder and cannot generate text. Choose a generative model.`,
+    );
   const tokens = Math.min(128, config.maxPositions - 2);
   const definition = new ModelDefinition(config, untrained, { kind: 'languageModel' });
   const arithmetic = await chooseArithmetic(checkpoint, options, ['int16']);
@@ -97,8 +105,12 @@ export async function runGenerationBench(
       if (other !== null) theirs.push(other);
     }
     const isAlone = theirs.length === 0;
-    if (kind !== 'gguf') say('llama.cpp is not measured, because it reads only GGUF files. Create one with cloister export --format gguf.');
-    else if (isAlone) say(`${llamaBench} was not found, so only Cloister is measured. Give its path with --llama-bench.`);
+    if (kind !== 'gguf')
+      say(
+        'llama.cpp is not measured, because it reads only GGUF files. Create one with cloister export --format gguf.',
+      );
+    else if (isAlone)
+      say(`${llamaBench} was not found, so only Cloister is measured. Give its path with --llama-bench.`);
     return {
       machine: { processor: cpus()[0]?.model ?? 'unknown', threads },
       model: { name, weights: weightFormat },

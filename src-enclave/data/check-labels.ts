@@ -36,8 +36,8 @@ async function unknownLabelsFailure(
   return new Failure(
     'label-unknown',
     `${path} has labels that this study does not use: ${tellable(foreign)}. The study's labels are: ` +
-`${tellable(labels)}. Map your labels to the study's with --map, such as --map ` +
-`"${first}=${labels[0] ?? ''}", or choose the correct column with --label.`,
+      `${tellable(labels)}. Map your labels to the study's with --map, such as --map ` +
+      `"${first}=${labels[0] ?? ''}", or choose the correct column with --label.`,
   );
 }
 
@@ -57,8 +57,8 @@ export async function checkLabels(
     throw new Failure(
       'data-invalid',
       `The label column of ${path} contains lists of labels, and each list would become a separate class. For ` +
-'multi-label classification, use --task multi-label. If each cell really is one class, list the classes ' +
-'with --labels.',
+        'multi-label classification, use --task multi-label. If each cell really is one class, list the classes ' +
+        'with --labels.',
     );
   if (labels.length > maximumLabels)
     throw new Failure(
@@ -70,7 +70,7 @@ export async function checkLabels(
     throw new Failure(
       'data-invalid',
       `The label column of ${path} has ${answers} different labels in ${rows.length} rows, which leaves too ` +
-'few examples of each. Use --label to choose a column with only a few different values.',
+        'few examples of each. Use --label to choose a column with only a few different values.',
     );
   const known = new Set(labels);
   const unknownOf = ({ outcome }: Outcome) => target.labelsIn(outcome).find((label) => !known.has(label));
@@ -86,13 +86,13 @@ export async function checkLabels(
       throw new Failure(
         'label-unknown',
         `Row ${unknown.row} of ${path} (counted from 0) has ${label} that is not among the adapter's ` +
-`labels${all}. Correct the row, or choose the correct column with --label.`,
+          `labels${all}. Correct the row, or choose the correct column with --label.`,
       );
     throw new Failure(
       'label-unknown',
       `Row ${unknown.row} of ${path} (counted from 0, in the ${part} set) has ${label} that is not among the ` +
-`${labels.length} known labels${all}. List every label with --labels, correct the row, or include every ` +
-'label in the training set.',
+        `${labels.length} known labels${all}. List every label with --labels, correct the row, or include every ` +
+        'label in the training set.',
     );
   }
   if (!isForEvaluation && study === undefined && new Set(parts.train.map(({ outcome }) => outcome)).size < 2)

@@ -55,7 +55,7 @@ export function partitionDirichlet(
   throw new Failure(
     'too-many-hospitals',
     `With dirichlet:${alpha}, ${labels.length} examples could not be divided so that each of ${hospitals} ` +
-`hospitals has at least ${minimum}. Use fewer hospitals, a larger ALPHA or more data.`,
+      `hospitals has at least ${minimum}. Use fewer hospitals, a larger ALPHA or more data.`,
   );
 }
 

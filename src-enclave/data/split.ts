@@ -59,12 +59,17 @@ async function readSplitFile(path: string): Promise<FixedSplit> {
   const invalid = (wrong: string): Failure => new Failure('data-invalid', `The split file ${path} ${wrong}`);
   const content = await readBounded(path).catch((error: unknown) => {
     if (hasCode(error, 'ENOENT', 'ENOTDIR'))
-      throw new Failure('data-missing', `The split file ${path} does not exist. Check the path, or give a ratio such as 80/10/10.`, {
-        cause: error,
-      });
+      throw new Failure(
+        'data-missing',
+        `The split file ${path} does not exist. Check the path, or give a ratio such as 80/10/10.`,
+        {
+          cause: error,
+        },
+      );
     throw asFailure(error, `reading ${path}`);
   });
-  if (content === null) throw invalid('is not a regular file, or is larger than 256 MiB. Give the path of the JSON file itself.');
+  if (content === null)
+    throw invalid('is not a regular file, or is larger than 256 MiB. Give the path of the JSON file itself.');
   let value: unknown;
   try {
     value = JSON.parse(content);

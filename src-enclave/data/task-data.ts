@@ -211,10 +211,7 @@ const relabelled = (raws: readonly Raw[], target: TargetSpec, rename: (label: st
 function chooseColumns({ task, text, pair, label, answer, person }: DatasetOptions): Columns {
   const needs = (column: string | undefined, option: string): string => {
     if (column !== undefined) return column;
-    throw new Failure(
-      'option-invalid',
-      `The task ${task} needs a column for --${option}. Add --${option} COLUMN.`,
-    );
+    throw new Failure('option-invalid', `The task ${task} needs a column for --${option}. Add --${option} COLUMN.`);
   };
   if (!hasPair(task) && pair !== undefined)
     throw new Failure(

@@ -227,7 +227,7 @@ export class ColumnFinder {
       throw new Failure(
         'option-invalid',
         `The first line of ${this.#source} looks like data rather than a header, so there is no column ` +
-`"${missing}". Add a header row, or refer to the columns by number: column 1 to column ${names.length}.`,
+          `"${missing}". Add a header row, or refer to the columns by number: column 1 to column ${names.length}.`,
       );
     const { tellable } = await import('./readers/tellable.ts');
     throw new Failure(

@@ -32,7 +32,9 @@ export class EngineThread<Request, Answer> {
     worker.on('error', (error) => this.#fail(error));
     worker.on('messageerror', (error) => this.#fail(error));
     worker.on('exit', () =>
-      this.#fail(new Failure('engine-failed', 'The engine stopped unexpectedly. Run the same command again with --resume.')),
+      this.#fail(
+        new Failure('engine-failed', 'The engine stopped unexpectedly. Run the same command again with --resume.'),
+      ),
     );
     worker.unref();
   }

@@ -54,7 +54,7 @@ type Running = {
 
 const silenceSteps = 2;
 
-export const stopped = (): RemoteFailure => new RemoteFailure('enclave-stopped', 'The isolated process has ended.');
+export const stopped = (): RemoteFailure => new RemoteFailure('enclave-stopped', 'The isolated process has stopped.');
 
 export class EnclaveHost {
   readonly config: EnclaveHostConfig;
@@ -97,7 +97,7 @@ export class EnclaveHost {
    * RemoteFailure has the enclave's code (data-folder-in-use).
    */
   async start(): Promise<void> {
-    if (this.#running !== null) throw new TypeError('an enclave process is running');
+    if (this.#running !== null) throw new TypeError('an enclave process is already running');
     const process = this.#fork();
     const running: Running = {
       process,
@@ -238,5 +238,5 @@ async function waitAtMost(timeoutMs: number, work: Promise<void>): Promise<void>
 export function describeCallError(error: unknown): { readonly code: string; readonly detail: string } {
   if (error instanceof RemoteFailure) return { code: error.code, detail: error.message };
   if (error instanceof Failure) return { code: error.code, detail: error.message };
-  return { code: 'internal', detail: 'Something broke inside Cloister. This is a mistake of ours.' };
+  return { code: 'internal', detail: 'An internal error occurred. This is a bug in Cloister.' };
 }

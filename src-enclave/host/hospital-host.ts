@@ -118,10 +118,10 @@ export type HospitalProcess = {
 /** The error for a process that exited without reporting a failure. */
 export class HospitalKilled extends Failure {
   constructor({ code, isOutOfMemory }: ProcessExit) {
-    const how = isOutOfMemory ? 'out of memory' : code === null ? 'killed' : `code ${code}`;
+    const how = isOutOfMemory ? 'out of memory' : code === null ? 'killed' : `exit code ${code}`;
     super(
       'engine-failed',
-      `The hospital’s enclave process ended (${how}). Run the same command again: it goes on from the last step.`,
+      `The hospital’s enclave process stopped unexpectedly (${how}). Run the same command again to resume from the last saved step.`,
     );
   }
 }
@@ -165,7 +165,8 @@ export function startHospital(options: HospitalProcessOptions): HospitalProcess 
   const connect = async (link: number, server: string): Promise<void> => {
     const proxy = isShut ? '' : ((await proxyOf?.(server).catch(() => '')) ?? proxyOfEnvironment(server));
     if (isGone) return;
-    if (isShut) return post({ kind: 'closed', link, code: 'transport-closed', message: 'The gate is closed.' });
+    if (isShut)
+      return post({ kind: 'closed', link, code: 'transport-closed', message: 'The network connection is turned off.' });
     options.onConnect?.();
     const listener = {
       onOpen: (clockSkewMs: number | null) => post({ kind: 'opened', link, clockSkewMs }),
@@ -192,14 +193,14 @@ export function startHospital(options: HospitalProcessOptions): HospitalProcess 
       post(await answer());
     } catch (error) {
       const isKnown = error instanceof Failure || error instanceof RemoteFailure;
-      const message = isKnown ? error.message : 'The data of this hospital cannot be opened. Start again.';
+      const message = isKnown ? error.message : 'This hospital’s data cannot be opened. Try again.';
       post({ kind: 'data-refused', code: isKnown ? error.code : 'engine-failed', message });
     }
   };
 
   const computed = async (call: number, request: unknown): Promise<void> => {
     try {
-      if (options.compute === undefined) throw new TypeError('no engine is lent here');
+      if (options.compute === undefined) throw new TypeError('no shared engine is available to this process');
       post({ kind: 'engine-answered', call, answer: await options.compute(request) });
     } catch (error) {
       post({ kind: 'engine-failed', call, message: asError(error).message });
@@ -278,7 +279,7 @@ export function startHospital(options: HospitalProcessOptions): HospitalProcess 
       endTurn?.();
       if (failure !== null) return reject(failure);
       if (exit.code === 0) return resolve();
-      if (isStopping) return reject(new Failure('cancelled', 'Stopped. It goes on from the last step.'));
+      if (isStopping) return reject(new Failure('cancelled', 'Stopped. You can resume from the last saved step.'));
       reject(new HospitalKilled(exit));
     });
   });
@@ -290,7 +291,7 @@ export function startHospital(options: HospitalProcessOptions): HospitalProcess 
     post({ kind: 'begin', job: { ...job, accelerators: [...addresses] } });
   };
   begin().catch((error: unknown) => {
-    const words = 'The accelerator did not start. Try again, or train without one.';
+    const words = 'The accelerator did not start. Try again, or train without an accelerator.';
     failure = error instanceof Failure ? error : new Failure('accelerator-failed', words, { cause: error });
     child.kill();
   });

@@ -32,7 +32,7 @@ export async function markInConfinedProcess(rows: SealedRows): Promise<Uint8Arra
   const { data: answer } = answerSchema.safeParse(await answered);
   child.kill();
   if (answer === undefined)
-    throw new Failure('engine-failed', 'The process that counts the rows of a dataset ended early. Try again.');
+    throw new Failure('engine-failed', 'The process that counts the dataset’s rows stopped unexpectedly. Try again.');
   if ('code' in answer) throw new Failure(answer.code, answer.message);
   return answer.marks;
 }

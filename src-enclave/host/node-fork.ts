@@ -82,5 +82,5 @@ function startNode(options: ForkOptions, program: string | null): EnclaveProcess
 
 function toSendable(message: unknown): object {
   if (typeof message === 'object' && message !== null) return message;
-  throw new TypeError('a message is an object');
+  throw new TypeError('a message must be an object');
 }

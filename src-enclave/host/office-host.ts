@@ -35,7 +35,9 @@ export function startOfficeWork(work: OfficeWork, fork: Fork, onOutput: (line: s
       const { code, detail } = data.failure;
       reject(new Failure(failureCodes.find((known) => known === code) ?? 'engine-failed', detail));
     });
-    child.onExit(() => reject(new Failure('engine-failed', 'The process of the study office ended. Try again.')));
+    child.onExit(() =>
+      reject(new Failure('engine-failed', 'The study office’s process stopped unexpectedly. Try again.')),
+    );
   });
   child.send(work);
   const stop = async (): Promise<void> => {

@@ -171,14 +171,17 @@ export class PermittedHospital implements HospitalProcess {
     if (this.#isDone) return 'go-on';
     if (why.refusal !== undefined) throw why.refusal;
     if (why.isStale === undefined) return 'go-on';
-    options.onEvent?.({ kind: 'status', message: 'People were withdrawn. It goes on without their rows.' }, Date.now());
+    options.onEvent?.(
+      { kind: 'status', message: 'Patients were withdrawn from the dataset. Training resumes without their rows.' },
+      Date.now(),
+    );
     return 'read-again';
   }
 
   /** Tells the server to delete this hospital's hidden states. It retries until the server confirms or the user stops it. */
   async #requestStateDeletion({ message: reason }: Error): Promise<void> {
     const options = this.#options.optionsFor(true);
-    const message = `${reason} The server is told to delete the hidden states of this hospital; until it has, it can learn from them.`;
+    const message = `${reason} Cloister is asking the server to delete this hospital’s hidden states (the model’s intermediate outputs for its texts). Until the server has deleted them, it can still train on them.`;
     options.onEvent?.({ kind: 'status', message }, Date.now());
     await this.#start(options).ended;
   }

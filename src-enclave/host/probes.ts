@@ -29,7 +29,7 @@ async function runProbe(
     modulePath,
     args,
     environment: { ...scrubbedEnvironment(process.env), ...driverSettings(process.env) },
-    name: 'Cloister trial',
+    name: 'Cloister hardware probe',
     onOutput: () => {},
   });
   const answer = await new Promise<unknown>((resolve) => {

@@ -98,7 +98,7 @@ export function openRelay(
     if (silence !== null) clearTimeout(silence);
     const told = reason.toString('utf8');
     const code = fault?.code ?? (/^[a-z][a-z-]{0,40}$/.test(told) ? told : 'transport-closed');
-    listener.onClose(code, fault?.message ?? 'The connection to the server was cut.');
+    listener.onClose(code, fault?.message ?? 'The connection to the server was lost.');
   });
   return {
     send: async (bytes) => {

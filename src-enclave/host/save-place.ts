@@ -35,7 +35,7 @@ export async function underFreeName(
 
 export function savingFailure(error: unknown): unknown {
   if (hasCode(error, 'ENOENT', 'ENOTDIR'))
-    return new Failure('option-invalid', 'The folder to save to is not there any more. Choose another one.', {
+    return new Failure('option-invalid', 'The destination folder no longer exists. Choose another folder.', {
       cause: error,
     });
   return asFailure(error, 'saving', 'try again');

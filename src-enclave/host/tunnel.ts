@@ -18,7 +18,7 @@ class ProxyLoginRequired extends Error {
   readonly schemes: readonly string[];
 
   constructor(schemes: readonly string[]) {
-    super('the proxy wants a login');
+    super('the proxy requires authentication');
     this.schemes = schemes;
   }
 }
@@ -43,9 +43,11 @@ async function throughProxy(proxy: UsableProxy, target: string): Promise<Socket>
       if (statusCode === 200) return resolve(socket);
       socket.destroy();
       const schemes = schemesOf(headersDistinct['proxy-authenticate'] ?? []);
-      reject(statusCode === 407 ? new ProxyLoginRequired(schemes) : new Error(`the proxy answered ${statusCode}`));
+      reject(
+        statusCode === 407 ? new ProxyLoginRequired(schemes) : new Error(`the proxy returned status ${statusCode}`),
+      );
     });
-    call.on('timeout', () => call.destroy(new Error('the proxy did not answer')));
+    call.on('timeout', () => call.destroy(new Error('the proxy did not respond')));
     call.on('error', reject);
     call.end();
   });
@@ -84,7 +86,7 @@ export function openTunnel(server: string, listener: RelayListener, proxy: strin
     socket = opened;
     opened.on('data', (bytes) => listener.onMessage(bytes));
     opened.on('error', () => undefined);
-    opened.on('close', () => end('transport-closed', 'The connection to the SuperLink was cut.'));
+    opened.on('close', () => end('transport-closed', 'The connection to the SuperLink was lost.'));
     listener.onOpen(null);
   };
   open().catch((error: unknown) => {

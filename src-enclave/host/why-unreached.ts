@@ -10,12 +10,12 @@ export function explainHttpStatus(status: number, server: string): WhyUnreached 
   const { host } = new URL(server);
   return {
     code: 'server-unreachable',
-    message: `Something on the way to ${host} answered ${status} instead of opening a WebSocket: a proxy or load balancer that does not pass it on (Upgrade), or another program at this address. cloister doctor --server ${server} has a text for the help desk.`,
+    message: `The request to ${host} returned HTTP status ${status} instead of opening a WebSocket. A proxy or load balancer may be blocking WebSocket upgrades, or another program may be running at this address. Run cloister doctor --server ${server} to get a report for the help desk.`,
   };
 }
 
 const whereLoginsGo =
-  'In the installed app it goes into Settings › Proxy, for the command line into HTTPS_PROXY as http://NAME:PASSWORD@HOST:PORT';
+  'In the installed app, enter the credentials in Settings › Proxy. On the command line, set HTTPS_PROXY to http://NAME:PASSWORD@HOST:PORT';
 
 /**
  * Explains a 407 response from the proxy.
@@ -33,15 +33,15 @@ export function explainLogin(
   return {
     code: 'proxy-login',
     message: isKnown
-      ? `${found}. Ask the help desk for a login, or to let this computer through without. ${whereLoginsGo}.`
-      : `${found}, by ${schemes.join(' or ')}, which Cloister cannot do. Ask the help desk to let this computer through without, or by Basic.`,
+      ? `${found}. Ask the help desk for proxy credentials, or to exempt this computer from authentication. ${whereLoginsGo}.`
+      : `${found}. The proxy uses ${schemes.join(' or ')} authentication, which Cloister does not support. Ask the help desk to allow Basic authentication, or to exempt this computer.`,
   };
 }
 
 export const unusableProxy: WhyUnreached = {
   code: 'server-unreachable',
   message:
-    'The address of the proxy that is set cannot be used. It looks like http://proxy.hospital.example:3128; in a name or password in it, write % as %25, @ as %40 and : as %3A. cloister doctor says which variable it is.',
+    'The configured proxy address is not valid. Use the form http://proxy.hospital.example:3128. In a user name or password, write % as %25, @ as %40 and : as %3A. Run cloister doctor to see which variable sets the address.',
 };
 
 const certificateCodes = new Set([
@@ -54,27 +54,27 @@ const certificateCodes = new Set([
 export function explainUnreachable(error: Error, server: string, hasProxy: boolean): WhyUnreached {
   const cause = 'code' in error && typeof error.code === 'string' ? error.code : '';
   const { host } = new URL(server);
-  const by = hasProxy ? ' through the proxy that is set' : '';
+  const by = hasProxy ? ' through the configured proxy' : '';
   if (certificateCodes.has(cause))
     return {
       code: 'server-unreachable',
-      message: `The TLS certificate of ${host} is not signed by an authority that this computer knows; a proxy may open TLS. Put the hospital's root certificate into this computer's certificate store, or, for the command line, set NODE_EXTRA_CA_CERTS to its path. What Cloister sends is sealed inside either way.`,
+      message: `The TLS certificate of ${host} is not signed by an authority that this computer trusts. A proxy may be inspecting TLS traffic. Add the hospital's root certificate to this computer's certificate store or, for the command line, set NODE_EXTRA_CA_CERTS to its path. Cloister encrypts its messages separately, so TLS inspection does not reveal their content.`,
     };
   if (cause === 'CERT_HAS_EXPIRED')
     return {
       code: 'server-unreachable',
-      message: `The TLS certificate of ${host} has expired, or the clock of this computer is wrong. Check the clock, then tell the study office.`,
+      message: `The TLS certificate of ${host} has expired, or this computer's clock is wrong. If the clock is correct, tell the study office.`,
     };
   const what: Readonly<Record<string, string>> = {
-    ECONNREFUSED: `Nothing listens at ${host}`,
-    ENOTFOUND: `The name ${host} is not known`,
-    EAI_AGAIN: `The name ${host} cannot be looked up`,
-    ETIMEDOUT: `${host} did not answer`,
-    EHOSTUNREACH: `There is no way to ${host}`,
-    ENETUNREACH: 'This computer has no network',
+    ECONNREFUSED: `The connection to ${host} was refused`,
+    ENOTFOUND: `The host name ${host} was not found`,
+    EAI_AGAIN: `The host name ${host} could not be resolved`,
+    ETIMEDOUT: `${host} did not respond`,
+    EHOSTUNREACH: `There is no network route to ${host}`,
+    ENETUNREACH: 'The network is unreachable',
   };
   return {
     code: 'server-unreachable',
-    message: `${what[cause] ?? `${host} cannot be reached`}${by}. Check the network, the proxy and that the server runs; cloister doctor looks at each. If the study office has moved the server, give the new address with --server.`,
+    message: `${what[cause] ?? `${host} cannot be reached`}${by}. Run cloister doctor to check the network, the proxy and the server. If the study office has moved the server, pass the new address with --server.`,
   };
 }

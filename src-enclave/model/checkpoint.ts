@@ -52,14 +52,11 @@ export type Checkpoint = {
  */
 export function openCheckpoint(path: string): Checkpoint {
   if (!existsSync(path))
-    throw new Failure('model-missing', `There is no model at ${path}. Give a model folder or a .gguf file.`);
+    throw new Failure('model-missing', `There is no model at ${path}. Choose a model folder or a .gguf file.`);
   const absolute = resolve(path);
   if (statSync(absolute).isDirectory()) return openFolder(absolute);
   if (extname(absolute).toLowerCase() === '.gguf') return openGgufCheckpoint(absolute);
-  throw new Failure(
-    'model-missing',
-    `${basename(path)} is neither a model folder nor a .gguf file. Give one of these.`,
-  );
+  throw new Failure('model-missing', `${basename(path)} is not a model. Choose a model folder or a .gguf file.`);
 }
 
 /** Returns the model with every matrix as int8 rows. Matrices that are not already stored that way are quantised when read. */
@@ -106,7 +103,7 @@ function expectSpecialTokens(tokenizer: TextTokenizer, config: ModelConfig, name
   if (tokenizer.encode('', { addSpecialTokens: true }).ids.length >= 2) return tokenizer;
   throw new Failure(
     'tokenizer-invalid',
-    `The tokenizer in ${name} puts no marks around a text, as [CLS] and [SEP] are, so it does not belong to a model of the type ${config.modelType}. Use the tokenizer that came with the model.`,
+    `The tokenizer in ${name} adds no special tokens such as [CLS] and [SEP], so it does not belong to a ${config.modelType} model. Use the tokenizer that came with the model.`,
   );
 }
 
@@ -156,8 +153,8 @@ function expectFamilyTensors(weights: CanonicalStore, config: ModelConfig, model
     } else if (found.shape.length !== shape.length || found.shape.some((size, i) => size !== shape[i])) {
       throw new Failure(
         'model-corrupt',
-        `The model ${modelName} contradicts itself: ${name} is [${found.shape.join(', ')}] and its configuration says ` +
-          `[${shape.join(', ')}]. Get the complete model again.`,
+        `The model ${modelName} is inconsistent: ${name} has the shape [${found.shape.join(', ')}], but the ` +
+          `configuration requires [${shape.join(', ')}]. Download or copy the complete model again.`,
       );
     }
   }
@@ -169,7 +166,10 @@ function expectReadableOrMissing(weights: CanonicalStore, name: string, modelNam
   } catch (error) {
     if (error instanceof Failure && error.code === 'model-unsupported') throw error;
   }
-  throw new Failure('model-corrupt', `The model ${modelName} lacks the tensor ${name}. Get the complete model again.`);
+  throw new Failure(
+    'model-corrupt',
+    `The model ${modelName} lacks the tensor ${name}. Download or copy the complete model again.`,
+  );
 }
 
 function readConfig(folder: string): ModelConfig {
@@ -178,16 +178,21 @@ function readConfig(folder: string): ModelConfig {
   if (!existsSync(path))
     throw new Failure(
       'model-missing',
-      `${basename(folder)} has no config.json, so it is not a model. Give a folder with config.json, ` +
+      `${basename(folder)} has no config.json, so it is not a model. Choose a folder with config.json, ` +
         'model.safetensors and tokenizer.json.',
     );
   if (statSync(path).size > MAX_CONFIG_BYTES)
-    throw new Failure('model-corrupt', `${shownName} is far too large for a configuration. Get the model again.`);
+    throw new Failure(
+      'model-corrupt',
+      `${shownName} is too large for a configuration file. Download or copy the model again.`,
+    );
   return parseModelConfig(parseJson(readFileSync(path, 'utf8'), shownName), shownName);
 }
 
 function parseJson(text: string, shownName: string): unknown {
-  return orFail('model-corrupt', `${shownName} is not JSON. Get the model again.`, () => JSON.parse(text));
+  return orFail('model-corrupt', `${shownName} is not valid JSON. Download or copy the model again.`, () =>
+    JSON.parse(text),
+  );
 }
 
 function mostUsedFormat(weights: WeightStore): string {

@@ -114,7 +114,7 @@ export class ModelDefinition {
     if (adapterConfig.kind === 'head' && head.kind !== 'classification') {
       throw new Failure(
         'adapter-invalid',
-        'Training the head alone needs a classification task. Choose --adapter lora or prefix for generation.',
+        'Head-only training needs a classification task. For text generation, choose --adapter lora or prefix.',
       );
     }
     this.#adapter = this.#makeAdapter();
@@ -204,7 +204,7 @@ export class ModelDefinition {
     if (!Number.isSafeInteger(cut) || cut < 0 || cut > this.config.layers)
       throw new RangeError(`a model of ${this.config.layers} layers cannot be cut after layer ${cut}`);
     if (cut > 0 && this.adapterConfig.kind === 'prompt')
-      throw new RangeError('a prompt is trained in front of the first layer, where nothing can be cut');
+      throw new RangeError('prompt tuning trains the input of the first layer, so the model cannot be cut');
   }
 
   #options(graph: Graph, training: boolean): ForwardOptions {

@@ -51,13 +51,13 @@ export const supportedModelTypes: readonly string[] = [...families.keys()];
  */
 export function parseModelConfig(json: unknown, fileName: string): ModelConfig {
   const type = z.object({ model_type: z.string() }).safeParse(json);
-  if (!type.success) throw invalid(fileName, 'it does not say its model_type');
+  if (!type.success) throw invalid(fileName, 'model_type is missing');
   const { model_type: modelType } = type.data;
   const family = families.get(modelType);
   if (family === undefined)
     throw unsupported(
       fileName,
-      `is of the type ${JSON.stringify(modelType.slice(0, 60))}; supported are: ${supportedModelTypes.join(', ')}`,
+      `has the unsupported type ${JSON.stringify(modelType.slice(0, 60))}. The supported types are: ${supportedModelTypes.join(', ')}`,
     );
   return family.readConfig(json, fileName);
 }

@@ -62,7 +62,7 @@ export async function restoreBackup(
       if (forgotten.length > 0)
         throw new Failure(
           'not-permitted',
-          `People were withdrawn after this backup was made (${forgotten.slice(0, 5).join(', ')}), and it would bring their rows back. Restore a newer backup, or import the data again.`,
+          `Patients were withdrawn after this backup was made (${forgotten.slice(0, 5).join(', ')}), and restoring it would bring back their rows. Restore a newer backup, or import the data again.`,
         );
       // Do this before the rows are restored, so that they never exist without their privacy account.
       await carryAccounts(database, chain);

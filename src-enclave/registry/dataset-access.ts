@@ -214,7 +214,7 @@ async function openDataset(
         await withdrawSecrets({ run: name }, datasets);
         throw new Failure(
           'run-invalid',
-          `People were taken out of ${dataset} since this run began, so it cannot end with the same numbers. Start a new run; it leaves their rows out.`,
+          `This run cannot be resumed, because patients were withdrawn from ${dataset} after it began. Start a new run, which will exclude their rows.`,
         );
       }
       await log.append(audit(isResumed ? 'run.resumed' : 'run.started', 'done', name));
@@ -289,14 +289,18 @@ async function unusedName(wanted: string, { datasets, log }: Registry): Promise<
 function expectNotStopped({ datasets }: Registry, run: string, { dataset, kind }: AccessRequest): void {
   const certificate = datasets.stoppedBy(run);
   if (certificate === null) return;
-  const why = `people were taken out of ${dataset} (${certificate})`;
+  const why = `patients were withdrawn from ${dataset} (${certificate})`;
   if (kind !== 'join')
-    throw new Failure('not-permitted', `This ended here: ${why}. Start a new one; it leaves their rows out.`, {
-      withdrawal: certificate,
-    });
+    throw new Failure(
+      'not-permitted',
+      `This run was stopped, because ${why}. Start a new run, which will exclude their rows.`,
+      {
+        withdrawal: certificate,
+      },
+    );
   throw new Failure(
     'people-withdrawn',
-    `This hospital stopped here: ${why}, and the study says that this stops it. It can go on without their rows: give the same command with --without-withdrawn.`,
+    `This hospital stopped training, as the study requires, because ${why}. To resume without their rows, run the same command with --without-withdrawn.`,
   );
 }
 
@@ -307,6 +311,6 @@ function expectSameTerms(data: Registry, question: Parameters<typeof permissionF
   requirePermission({ ...question, termsHash: undefined }, data);
   throw new Failure(
     'not-permitted',
-    `The consent for ${question.dataset} in the study ${question.study} is not for the terms of this invitation. A data steward signs one that is: join with --sign "YOUR NAME".`,
+    `The consent for ${question.dataset} in the study ${question.study} does not cover the terms of this invitation. A data steward can sign a consent for these terms by joining with --sign "YOUR NAME".`,
   );
 }

@@ -86,7 +86,10 @@ export class DatasetRegistry {
   /** @throws Failure dataset-exists. */
   register(card: DatasetCard, state: 'ready' | 'awaiting-signature'): void {
     if (card.version !== this.nextVersion(card.dataset))
-      throw new Failure('dataset-exists', `${card.dataset} has a version ${card.version} already. Import it again.`);
+      throw new Failure(
+        'dataset-exists',
+        `Version ${card.version} of ${card.dataset} already exists. Start the import again.`,
+      );
     this.#vault.database.run('insert into dataset_version values (?, ?, ?, ?)', [
       card.dataset,
       card.version,
@@ -111,7 +114,7 @@ export class DatasetRegistry {
     if (found === null)
       throw new Failure(
         'dataset-missing',
-        `There is no dataset ${dataset}${version === null ? '' : ` version ${version}`} on this computer. cloister dataset list shows those that are.`,
+        `There is no dataset ${dataset}${version === null ? '' : ` version ${version}`} on this computer. Run cloister dataset list to see the available datasets.`,
       );
     return found;
   }

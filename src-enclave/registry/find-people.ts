@@ -44,7 +44,10 @@ export class PeopleSearch {
   /** @throws Failure option-invalid if there are no keys or too many. */
   constructor(vault: Pick<Vault, 'subkey'>, keys: readonly string[]) {
     if (keys.length > maxKeys)
-      throw new Failure('option-invalid', 'More than 1,000,000 keys. Withdraw the dataset instead.');
+      throw new Failure(
+        'option-invalid',
+        'The list has more than 1,000,000 patient IDs. Withdraw the whole dataset instead.',
+      );
     this.#secret = createSecretKey(vault.subkey('person-key'));
     const asked = new Map<string, RequestedKey>();
     for (const [index, key] of keys.entries()) {
@@ -54,7 +57,7 @@ export class PeopleSearch {
       const hashes = writings.map((writing) => this.#hash(writing));
       asked.set(plain, { key: key.trim(), place: index + 1, plain, hashes, isKnown: false, foundAs: null });
     }
-    if (asked.size === 0) throw new Failure('option-invalid', 'No key of a person is given: one a line.');
+    if (asked.size === 0) throw new Failure('option-invalid', 'No patient IDs were given. Enter one ID per line.');
     this.#requested = [...asked.values()];
   }
 

@@ -75,6 +75,6 @@ export function expectLabelsKept(vault: Pick<Vault, 'database'>, newest: Dataset
   if (newest === undefined || !hasNewLabels(vault, newest)) return;
   throw new Failure(
     'option-invalid',
-    `${newest.dataset} has labels that are in no version yet. Finish its labelling first, or give this import another name.`,
+    `${newest.dataset} has labels that have not been saved to a dataset version yet. Finish labelling first, or choose another name for this import.`,
   );
 }

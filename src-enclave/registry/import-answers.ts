@@ -16,7 +16,7 @@ export function expectKnownClasses(answer: ImportAnswer<'identifiers'> | undefin
   if (unknown !== undefined)
     throw new Failure(
       'option-invalid',
-      `The answer identifiers names the class "${unknown.slice(0, 60)}", which there is not. The classes are: ${identifierClasses.join(', ')}.`,
+      `The import step "identifiers" refers to the unknown class "${unknown.slice(0, 60)}". The classes are: ${identifierClasses.join(', ')}.`,
     );
 }
 

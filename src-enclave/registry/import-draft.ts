@@ -67,7 +67,7 @@ export class ImportDrafts {
       await moveInto(dirname(this.sourcePath(id, path)), path);
     } catch (error) {
       await this.remove(id);
-      throw asFailure(error, 'keeping the file', 'try again');
+      throw asFailure(error, 'storing the file', 'try again');
     }
   }
 
@@ -77,7 +77,7 @@ export class ImportDrafts {
 
   async write(draft: Draft): Promise<void> {
     const folder = join(this.#folder, draft.id);
-    await whileDoing('keeping the import', mkdir(folder, { recursive: true, mode: 0o700 }), 'try again');
+    await whileDoing('saving the import', mkdir(folder, { recursive: true, mode: 0o700 }), 'try again');
     await writeSealedFile(join(folder, 'draft'), this.#key, Buffer.from(JSON.stringify(draft), 'utf8'));
   }
 
@@ -123,7 +123,7 @@ export class ImportDrafts {
 }
 
 function missing(): Failure {
-  return new Failure('import-missing', 'This import is not on this computer any more. Start it again from the file.');
+  return new Failure('import-missing', 'This import no longer exists on this computer. Import the file again.');
 }
 
 /** Returns a hash of all answers that determine the staged rows. */

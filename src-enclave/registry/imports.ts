@@ -105,7 +105,7 @@ export class Imports {
       const where = [step, ...(issue?.path ?? [])].join('.');
       throw new Failure(
         'option-invalid',
-        `The answer ${where} is wrong: ${issue?.message ?? 'another shape is needed'}.`,
+        `The import setting ${where} is invalid: ${issue?.message ?? 'wrong format'}.`,
       );
     }
     const answers: ImportAnswers = { ...draft.answers, [step]: parsed.data };
@@ -216,7 +216,8 @@ export class Imports {
   }
 
   #staged(draft: Draft): Staged {
-    if (draft.stagedBy === null) throw new Failure('option-invalid', 'Nothing is read yet. Answer the steps before.');
+    if (draft.stagedBy === null)
+      throw new Failure('option-invalid', 'The data has not been read yet. Complete the earlier steps.');
     return { path: this.#drafts.stagingPath(draft.id), key: this.#drafts.key };
   }
 
@@ -333,7 +334,10 @@ export class Imports {
     let draft = await this.#drafts.read(id);
     const open = importProblems(draft).find(({ isBlocking }) => isBlocking);
     if (open !== undefined)
-      throw new Failure('option-invalid', `The step ${open.step} is open (${open.code}). Answer it, then sign.`);
+      throw new Failure(
+        'option-invalid',
+        `The import step ${open.step} is incomplete (${open.code}). Complete it, then sign.`,
+      );
     const last = this.#planned?.id === id && this.#planned.splitBy === draft.splitBy ? this.#planned : null;
     const arrangement = last?.arrangement ?? (await this.#plan(draft, controls));
     draft = await this.#drafts.read(id);

@@ -29,8 +29,12 @@ export function cardToLabel({ datasets, records }: Registry, dataset: string, at
   const { card, state } = datasets.version(dataset, newest.labelled?.of ?? newest.version);
   const { toLabel } = card;
   if (toLabel === undefined)
-    throw new Failure('option-invalid', `${card.title} came with its answers. Import it without them to label it.`);
-  if (state !== 'ready') throw new Failure('not-permitted', `${card.title} cannot be labelled: it is ${state}.`);
+    throw new Failure(
+      'option-invalid',
+      `${card.title} was imported with labels. To label it yourself, import it without a label column.`,
+    );
+  if (state !== 'ready')
+    throw new Failure('not-permitted', `${card.title} cannot be labelled, because its status is "${state}".`);
   // A consent may name a labelled version and also covers later ones, so the newest version is the one to check.
   requireLocalUse(newest, { records }, atMs);
   return { ...card, toLabel };
@@ -85,10 +89,7 @@ export async function keepLabels(
     return label?.state === 'given' ? [{ ...row, ...label }] : [];
   });
   if (!hasEnoughLabels(given))
-    throw new Failure(
-      'data-empty',
-      `${source.title} has too few labels: two different ones at least. Label more rows.`,
-    );
+    throw new Failure('data-empty', `${source.title} needs at least two different labels. Label more rows.`);
   const writer = await ContentWriter.create(vault.content, source.task, toLabel.labels);
   const rows = { train: 0, validation: 0, test: 0 };
   const { sealed, labels, statistics } = await writer.whole(async () => {

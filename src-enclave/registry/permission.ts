@@ -154,7 +154,7 @@ export function requirePermission(
 }
 
 const notUsable = (dataset: string, refusal: Refused): Failure =>
-  new Failure('not-permitted', `${dataset} is not usable: ${describeRefusal(refusal)}`);
+  new Failure('not-permitted', `${dataset} cannot be used: ${describeRefusal(refusal)}`);
 
 /**
  * Requires a registered dataset, which has an approval and a consent, for a real study. Plain files are allowed only in simulated studies.
@@ -164,7 +164,7 @@ export function expectRegistered({ isSimulated }: { readonly isSimulated: boolea
   if (isSimulated || dataset !== null) return;
   throw new Failure(
     'not-permitted',
-    'This study learns from registered datasets only. Import the file with its approval and consent (cloister import), then join with --dataset and --sign. Nothing was read or sent.',
+    'This study accepts only registered datasets. Import the file with its approval and consent (cloister import), then join with --dataset and --sign. No data was read or sent.',
   );
 }
 
@@ -181,31 +181,31 @@ export function describeRefusal({ reason, record, untilMs }: Refused): string {
     case 'dataset-damaged':
       return 'the stored copy does not match its checksum. Import it again, or restore a backup.';
     case 'dataset-unsigned':
-      return 'a second steward has not signed it yet.';
+      return 'a second data steward has not signed it yet.';
     case 'dataset-unlabelled':
       return 'its rows have no labels yet. Label them in the app, under Data.';
     case 'study-unknown':
-      return `there is no study ${record ?? ''} among the records. Add it with cloister record add.`;
+      return `the study ${record ?? ''} is not registered. Add it with cloister record add.`;
     case 'study-ended':
       return `the study ${record ?? ''} ended${on}.`;
     case 'consent-missing':
       return `this version has no consent for the study ${record ?? ''}. A data steward can add one.`;
     case 'consent-unsigned':
-      return `consent ${record ?? ''} waits for a second steward.`;
+      return `consent ${record ?? ''} needs the signature of a second data steward.`;
     case 'consent-withdrawn':
-      return `consent ${record ?? ''} was withdrawn. Nothing is used under it any more.`;
+      return `consent ${record ?? ''} was withdrawn and no longer permits any use.`;
     case 'consent-expired':
-      return `consent ${record ?? ''} is not in force: it ends or ended${on}. A data steward can add a new one.`;
+      return `consent ${record ?? ''} has not started yet or has expired (its validity ends${on}). A data steward can add a new consent.`;
     case 'approval-missing':
-      return `approval ${record ?? ''} is not among the records. Add it.`;
+      return `approval ${record ?? ''} is not registered. Add it with cloister record add.`;
     case 'approval-not-yet-valid':
-      return `approval ${record ?? ''} begins on ${untilMs === null ? 'a later day' : longDay(untilMs)}.`;
+      return `approval ${record ?? ''} only becomes valid on ${untilMs === null ? 'a later date' : longDay(untilMs)}.`;
     case 'approval-expired':
-      return `approval ${record ?? ''} expired${on}. Add the new approval, and a consent under it.`;
+      return `approval ${record ?? ''} expired${on}. Add the new approval and a consent that refers to it.`;
     case 'agreement-expired':
-      return `the data-use agreement ${record ?? ''} expired${on}. Add the new one, and a consent under it.`;
+      return `the data-use agreement ${record ?? ''} ${untilMs === null ? 'is not registered' : `expired${on}`}. Add a valid agreement and a consent that refers to it.`;
     case 'use-conflict':
-      return `the purpose of the study is not permitted (${record ?? ''}). It cannot be added.`;
+      return `the study's purpose conflicts with the dataset's permitted uses (${record ?? ''}).`;
     default:
       return assertNever(reason);
   }

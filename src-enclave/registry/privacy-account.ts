@@ -255,7 +255,7 @@ function take(spending: Spending, { dataset, run }: Learner, learning: PrivacySp
   if (budget !== null && spending.epsilon > budget.epsilon + rounding)
     throw new Failure(
       'not-permitted',
-      `The privacy budget of ${named(dataset, spending)} does not last for this: ε ${formatEpsilon(spent)} of ${formatEpsilon(budget.epsilon)} is spent, and it would become ${formatEpsilon(spending.epsilon)}. Nothing more is learned from it. Train with more noise (a smaller --epsilon), or leave the dataset as it is.`,
+      `This training would exceed the privacy budget of ${named(dataset, spending)}: ε ${formatEpsilon(spent)} of ${formatEpsilon(budget.epsilon)} is spent, and the total would rise to ${formatEpsilon(spending.epsilon)}. The training was not allowed to proceed. Use a smaller --epsilon (more noise), or stop training on this dataset.`,
     );
   return added;
 }
@@ -263,12 +263,12 @@ function take(spending: Spending, { dataset, run }: Learner, learning: PrivacySp
 type Learner = { readonly dataset: string; readonly run: string; readonly related?: Related };
 
 const named = (dataset: string, { sharedWith }: Spending): string =>
-  sharedWith.length === 0 ? dataset : `${dataset} (with the same people as ${sharedWith.join(', ')})`;
+  sharedWith.length === 0 ? dataset : `${dataset} (which has patients in common with ${sharedWith.join(', ')})`;
 
 function dpRequiredFailure(dataset: string, { epsilon }: WantedPrivacy): Failure {
   return new Failure(
     'not-permitted',
-    `${dataset} has a privacy budget (ε ${formatEpsilon(epsilon)}), and without noise nothing keeps within one. Train with --epsilon, or in a study that asks for it.`,
+    `${dataset} has a privacy budget (ε ${formatEpsilon(epsilon)}), so training on it requires differential privacy. Train with --epsilon, or in a study that uses differential privacy.`,
   );
 }
 

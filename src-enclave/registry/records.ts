@@ -55,10 +55,11 @@ export class Records {
     const parsed = recordSchema.safeParse(given);
     if (!parsed.success) {
       const [issue] = parsed.error.issues;
-      throw invalid(`${issue?.path.join('.') || 'kind'}: ${issue?.message ?? 'is wrong'}`);
+      throw invalid(`${issue?.path.join('.') || 'kind'}: ${issue?.message ?? 'is invalid'}`);
     }
     const record = parsed.data;
-    if (this.find(record.id) !== null) throw invalid(`there is a record ${record.id} already; choose another id`);
+    if (this.find(record.id) !== null)
+      throw invalid(`a record with the ID ${record.id} already exists; choose another ID`);
     return { record, warnings: this.#crossCheck(record) };
   }
 
@@ -67,7 +68,7 @@ export class Records {
       case 'study':
         inOrder(record.startsOn, record.endsOn, 'the study ends before it starts');
         if (record.uses.research.includes('disease') && record.uses.disease === null)
-          throw invalid('uses.disease: name the disease of a study on one disease');
+          throw invalid('uses.disease is required for a disease-specific study');
         return [];
       case 'approval': {
         inOrder(record.validFrom, record.validUntil, 'the approval ends before it starts');
@@ -87,16 +88,16 @@ export class Records {
     const study = this.get(consent.study, 'study');
     const approval = this.get(consent.approval, 'approval');
     if (!approval.studies.includes(study.id))
-      throw invalid(`the approval ${approval.number} is not for the study ${study.id}`);
+      throw invalid(`the approval ${approval.number} does not cover the study ${study.id}`);
     if (consent.validUntil > approval.validUntil)
       throw invalid(
-        `a consent cannot last longer than its approval: ${approval.number} ends ${approval.validUntil}; choose that day or an earlier one`,
+        `a consent cannot last longer than its approval: ${approval.number} ends on ${approval.validUntil}; choose that date or an earlier one`,
       );
     if (consent.agreement !== null && !this.get(consent.agreement, 'agreement').studies.includes(study.id))
-      throw invalid(`the agreement ${consent.agreement} is not for the study ${study.id}`);
+      throw invalid(`the agreement ${consent.agreement} does not cover the study ${study.id}`);
     const [first, second] = consent.signatures;
     if (first !== undefined && second !== undefined && plain(first.name) === plain(second.name))
-      throw invalid('two signatures are by two people');
+      throw invalid('the two signatures must be from different people');
     return endsBefore(approval, study);
   }
 
@@ -111,7 +112,7 @@ export class Records {
     if (found === null || !isOfKind(found, kind))
       throw new Failure(
         'record-missing',
-        `There is no ${kind} ${id} on this computer. Add it first: cloister record add.`,
+        `There is no ${kind} ${id} on this computer. Add it first with cloister record add.`,
       );
     return found;
   }
@@ -134,8 +135,9 @@ export class Records {
   signSecond(id: string, name: string, atMs: number): Consent {
     const consent = this.get(id, 'consent');
     const [first] = consent.signatures;
-    if (consent.signatures.length > 1) throw invalid('it has two signatures already');
-    if (first !== undefined && plain(first.name) === plain(name)) throw invalid('two signatures are by two people');
+    if (consent.signatures.length > 1) throw invalid('the consent already has two signatures');
+    if (first !== undefined && plain(first.name) === plain(name))
+      throw invalid('the two signatures must be from different people');
     return this.#replace({ ...consent, signatures: [...consent.signatures, { name, role: 'second-steward', atMs }] });
   }
 
@@ -174,5 +176,5 @@ function endsBefore(approval: Approval, study: StudyEntry): readonly RecordWarni
 }
 
 function invalid(wrong: string): Failure {
-  return new Failure('record-invalid', `The record cannot be kept: ${wrong}.`);
+  return new Failure('record-invalid', `The record cannot be saved: ${wrong}.`);
 }

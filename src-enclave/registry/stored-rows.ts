@@ -45,7 +45,7 @@ export async function* rowsOfContent(
   if (hash.digest('hex') !== card.contentSha256)
     throw new Failure(
       'dataset-damaged',
-      'The stored copy does not match its checksum. It was not used. Import it again, or restore a backup.',
+      'The stored dataset does not match its checksum, so it was not used. Import it again, or restore a backup.',
     );
 }
 
@@ -82,7 +82,7 @@ export async function taskDatasetOf(
     });
   }
   if (examples.train.length === 0)
-    throw new Failure('data-empty', `${card.title} has no row left to train on. Import a version with more rows.`);
+    throw new Failure('data-empty', `${card.title} has no training rows left. Import a version with more rows.`);
   return {
     name: `${card.dataset} version ${card.version}`,
     sha256: card.contentSha256,
@@ -101,5 +101,5 @@ export async function taskDatasetOf(
 }
 
 function unknownLabel(): never {
-  throw new TypeError('a stored row has a label that its card does not name');
+  throw new TypeError('a stored row has a label that is not on its dataset card');
 }

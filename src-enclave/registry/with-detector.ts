@@ -20,7 +20,10 @@ export async function withDetector<T>(
 ): Promise<T> {
   if (model === null) return await work(null);
   if (open === undefined)
-    throw new Failure('option-invalid', 'No language model can be used here. Leave identifiers.model out.');
+    throw new Failure(
+      'option-invalid',
+      'This import cannot use a language model to detect identifiers. Omit identifiers.model.',
+    );
   const detector = await open(model);
   try {
     return await work(detector);

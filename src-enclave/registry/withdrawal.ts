@@ -156,7 +156,7 @@ export function runsToRetrain(
   if (found.length === 0)
     throw new Failure(
       'run-missing',
-      `${id} names no such run that this computer can train again. A study between hospitals is trained again by its office.`,
+      `The certificate ${id} lists no matching run that this computer can retrain. A federated study must be retrained by its study office.`,
     );
   return found;
 }
@@ -191,7 +191,7 @@ type CertificateVerdict = {
  * @throws Failure record-invalid if the file is not a certificate.
  */
 export function verifyCertificate(bytes: Uint8Array, key: string | null): CertificateVerdict {
-  const signed = orFail('record-invalid', 'This file is no certificate of a withdrawal.', () =>
+  const signed = orFail('record-invalid', 'This file is not a withdrawal certificate.', () =>
     signedCertificateSchema.parse(parseJsonBytes(bytes)),
   );
   const { certificate, signature } = signed;

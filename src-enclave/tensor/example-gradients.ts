@@ -18,8 +18,7 @@ type TextRows = {
   readonly picked: Tensor | null;
 };
 
-const noPerExampleRule = (kind: string): TypeError =>
-  new TypeError(`${kind}: no rule for the gradients of single texts`);
+const noPerExampleRule = (kind: string): TypeError => new TypeError(`${kind}: no rule for per-example gradients`);
 
 /** The operations that may be applied to trainable tensors before they are combined with per-text data. */
 const rearrangingKinds: ReadonlySet<string> = new Set(['parameter', 'reshape', 'transpose', 'slice', 'sub']);

@@ -60,7 +60,7 @@ export function compositeGradients(
       return [graph.apply({ kind: 'geluGradient', approximation: operation.approximation }, input(0), dy)];
     case 'geluGradient':
     case 'attentionGradient':
-      throw new TypeError('the gradient of a gradient is not needed');
+      throw new TypeError('second-order gradients are not supported');
     case 'swiglu': {
       const [gate, up] = [input(0), input(1)];
       const sigmoid = op.sigmoid(gate);

@@ -108,5 +108,5 @@ export function rateAfterRestarts(rate: number, restarts: number): number {
 
 /** This sentence and `beginsAgain` are shown when training restarts, locally or on a server. */
 export const learnedNothing = (steps: number): string =>
-  `After ${steps} steps the model knows no more than how common each answer is.`;
-export const beginsAgain = 'It begins again with a third of the learning rate.';
+  `After ${steps} steps, the model has learned only how common each label is.`;
+export const beginsAgain = 'Training restarts with a third of the learning rate.';

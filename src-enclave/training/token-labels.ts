@@ -46,7 +46,7 @@ export function tokenLabels(checkpoint: Checkpoint): readonly string[] {
   )
     throw new Failure(
       'model-unsupported',
-      `The model ${checkpoint.name} does not label words. Choose one for token classification, such as dslim/bert-base-NER.`,
+      `${checkpoint.name} is not a token classification model. Choose a model such as dslim/bert-base-NER.`,
     );
   return Array.from({ length: count }, (_, id) => config.data.id2label[String(id)] ?? 'O');
 }

@@ -76,8 +76,8 @@ export class Diverged extends Failure {
     super(
       'engine-failed',
       step === 1
-        ? 'The model gives no numbers, before anything was learned: its weights are damaged. Get the model again.'
-        : `The loss is no longer a number at step ${step}. Lower the learning rate and start again.`,
+        ? "The model's output is NaN or infinite before any training, so its weights are damaged. Download or copy the model again."
+        : `Training diverged at step ${step}: the loss is NaN or infinite. Lower the learning rate and start again.`,
     );
     this.step = step;
   }

@@ -41,7 +41,7 @@ export function readTrainingPosition(bytes: Uint8Array): TrainingPosition {
   } catch (error) {
     throw new Failure(
       'run-invalid',
-      'The training journal cannot be read by this version. Start again in a new folder.',
+      'This version of Cloister cannot read the training journal. Start again in a new folder.',
       { cause: error },
     );
   }

@@ -27,8 +27,8 @@ export function compileSitePattern(source: SitePatternSource): SitePattern {
   if (source.pattern.length === 0 || source.pattern.length > maxPatternLength)
     throw refused(`must have 1 to ${maxPatternLength} characters.`);
   const compiled = compile(source.pattern, refused);
-  if (compiled.programSize() > maxProgramSize) throw refused('is too large: lower its repetitions.');
-  if (compiled.matcher('').find()) throw refused('matches the empty text, and so everything. Require one character.');
+  if (compiled.programSize() > maxProgramSize) throw refused('is too complex. Reduce its repetition counts.');
+  if (compiled.matcher('').find()) throw refused('matches empty text. Make it require at least one character.');
   const find = (text: string): readonly Finding[] => {
     const findings: Finding[] = [];
     const matcher = compiled.matcher(text);
@@ -46,6 +46,6 @@ function compile(pattern: string, refused: (reason: string, cause?: unknown) => 
   try {
     return RE2JS.compile(pattern);
   } catch (error) {
-    throw refused('cannot be read. Back-references and look-around are not available (RE2 syntax).', error);
+    throw refused('is not valid RE2 syntax. Back-references and look-around are not supported.', error);
   }
 }

@@ -52,7 +52,8 @@ export function chatOf(row: object, { options, log }: Pick<ReadContext, 'options
   const chat = read(row, options.isToAnswer ?? false);
   if (typeof chat === 'string')
     return typeof member(row, 'messages') === 'object' || asked.some((name) => madeColumns.has(name)) ? chat : null;
-  if (chat?.isFlattened && asked.includes('prompt')) log.note('conversations-flattened', 1, 'To train on whole conversations, use --task chat.');
+  if (chat?.isFlattened && asked.includes('prompt'))
+    log.note('conversations-flattened', 1, 'To train on whole conversations, use --task chat.');
   return chat;
 }
 
@@ -68,7 +69,8 @@ function read(row: object, isToAnswer: boolean): Chat | string | null {
   if (entries === null) return null;
   if (from.length === 1 && (entries.length === 0 || !Array.isArray(listAt(row, from[0] ?? ''))))
     return 'the messages must be a non-empty list.';
-  if (entries.length > maximumMessages) return `the conversation has more than ${maximumMessages} messages. Shorten or split it.`;
+  if (entries.length > maximumMessages)
+    return `the conversation has more than ${maximumMessages} messages. Shorten or split it.`;
   const messages: Message[] = [];
   for (const entry of entries) {
     const message = messageOf(entry);

@@ -17,7 +17,8 @@ export type DelimitedForm = TableForm & { readonly encoding: Encoding };
 
 const quoteOpen =
   'a quotation mark is never closed, or is closed in the middle of another field. Close it, escape it by doubling it, or remove it.';
-const quoteOverRows = 'a quoted field extends over the following lines, which look like separate rows. Close or remove the quotation mark.';
+const quoteOverRows =
+  'a quoted field extends over the following lines, which look like separate rows. Close or remove the quotation mark.';
 const cutShort = 'the file ends in the middle of this row. Check that the file was exported and copied completely.';
 const wrongWith = { open: quoteOpen, rows: quoteOverRows, cut: cutShort } as const;
 

@@ -106,7 +106,10 @@ async function readAttachedFile(
     return await toText(await readRange(file, 0, file.sizeBytes), type, documents);
   } catch (error) {
     if (hasCode(error, 'ENOENT', 'ENOTDIR', 'ENAMETOOLONG', 'ELOOP'))
-      return { kind: 'wrong', message: 'the attached file is missing. Copy the attachments into the folder of the export.' };
+      return {
+        kind: 'wrong',
+        message: 'the attached file is missing. Copy the attachments into the folder of the export.',
+      };
     throw asSourceFailure(error, 'an attachment');
   }
 }

@@ -82,7 +82,12 @@ async function* readWords(
       if (deletedBy(value) !== null) continue;
       if (typeOf(value) === 'Bundle') throw bundleRefused(file.name);
       if (typeOf(value) === '') {
-        log.reject(file.name, line, 'not-an-object', 'the entry is not a FHIR resource, because it has no resourceType.');
+        log.reject(
+          file.name,
+          line,
+          'not-an-object',
+          'the entry is not a FHIR resource, because it has no resourceType.',
+        );
         continue;
       }
       counts.set(type, (counts.get(type) ?? 0) + 1);
@@ -98,7 +103,8 @@ async function* readWords(
         noteWithoutText(log, type);
         continue;
       }
-      if (textAt(value, 'status') === 'superseded') log.note('superseded', 1, 'Some FHIR servers mark every older note as superseded.');
+      if (textAt(value, 'status') === 'superseded')
+        log.note('superseded', 1, 'Some FHIR servers mark every older note as superseded.');
       found++;
       yield { file: file.name, line, fields: fieldsOf(value, text, index, log) };
     }
@@ -215,7 +221,10 @@ function noteWithoutText(log: RowLog, type: string): void {
 function withoutWords(counts: ReadonlyMap<string, number>): Failure {
   const most = [...counts].sort(([, left], [, right]) => right - left).slice(0, 4);
   if (most.length === 0)
-    return new Failure('data-empty', 'The FHIR export contains no resources and may be incomplete. Export the data again.');
+    return new Failure(
+      'data-empty',
+      'The FHIR export contains no resources and may be incomplete. Export the data again.',
+    );
   const held = most.map(([type, count]) => `${formatCount(count)} ${type}`).join(', ');
   const missing = counts.has('DocumentReference')
     ? 'No DocumentReference with text was found'

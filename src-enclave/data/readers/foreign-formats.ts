@@ -76,14 +76,18 @@ const patterns: readonly (readonly [RegExp, string])[] = [
 export async function refuseForeign(file: SourceFile, head: Buffer): Promise<void> {
   const start = head.subarray(0, 512).toString('latin1');
   if (/^(?:~\$|\.~lock)/.test(file.name))
-    throw invalid(`${file.name} is a temporary lock file that Office creates for an open document. Choose the document itself.`);
+    throw invalid(
+      `${file.name} is a temporary lock file that Office creates for an open document. Choose the document itself.`,
+    );
   if (isZip(start)) throw invalid(await describeZip(file));
   if (start.startsWith('\xD0\xCF\x11\xE0')) throw invalid(`${file.name} ${describeOld(file.name)}`);
   const known =
     signatures.find(([mark]) => start.startsWith(mark)) ?? patterns.find(([pattern]) => pattern.test(start));
   if (known !== undefined) throw invalid(`${file.name} ${known[1]}`);
   if (start.length >= 132 && start.slice(128, 132) === 'DICM')
-    throw invalid(`${file.name} is a DICOM image, which Cloister cannot read. Choose a file that contains the reports as text.`);
+    throw invalid(
+      `${file.name} is a DICOM image, which Cloister cannot read. Choose a file that contains the reports as text.`,
+    );
   if (isDbase(file.name, head)) throw invalid(`${file.name} ${database('a dBase table')}`);
   const isMarkup = /^(?:\xEF\xBB\xBF)?\s*<(?:\?xml|!doctype|html|[A-Z][A-Za-z]+ xmlns|table)/i.test(start);
   if (isMarkup && /\.xls[xm]?$/i.test(file.name))
@@ -91,7 +95,9 @@ export async function refuseForeign(file: SourceFile, head: Buffer): Promise<voi
       `${file.name} has an Excel extension but contains HTML or XML. Open it in Excel or LibreOffice, save it as .xlsx, and choose that file.`,
     );
   if (isMarkup)
-    throw invalid(`${file.name} is XML or HTML. Export the data as CSV, JSON Lines or FHIR NDJSON and choose that file.`);
+    throw invalid(
+      `${file.name} is XML or HTML. Export the data as CSV, JSON Lines or FHIR NDJSON and choose that file.`,
+    );
   if (isBinary(head))
     throw invalid(
       `${file.name} is not a text file: it contains many NUL bytes. Choose a CSV, JSON Lines, NDJSON or Parquet file.`,

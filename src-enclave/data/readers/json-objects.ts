@@ -22,7 +22,8 @@ const badJson: Readonly<Record<'not-json' | 'too-deep' | 'not-an-object', string
   'not-an-object': 'the row is not a JSON object. Each line or list entry must be one object.',
 };
 
-const tornJson = 'the file or line ends in the middle of an object. Check that the file was exported and copied completely.';
+const tornJson =
+  'the file or line ends in the middle of an object. Check that the file was exported and copied completely.';
 
 export type JsonForm = {
   readonly encoding: Encoding;

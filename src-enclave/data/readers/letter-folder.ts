@@ -39,9 +39,9 @@ export async function withoutOtherXml(root: string, files: readonly string[]): P
 export const onlyOtherXml = (folder: string, count: number): Failure =>
   invalid(
     `The folder ${folder} contains ` +
-`${count === 1 ? '1 XML file that is' : `${formatCount(count)} XML files that are`} not HL7 CDA, and no ` +
-'other documents. Cloister cannot tell which part of such XML is the text. Export the texts as a table ' +
-'or as separate text files.',
+      `${count === 1 ? '1 XML file that is' : `${formatCount(count)} XML files that are`} not HL7 CDA, and no ` +
+      'other documents. Cloister cannot tell which part of such XML is the text. Export the texts as a table ' +
+      'or as separate text files.',
   );
 
 /**

@@ -201,7 +201,12 @@ function joined(
   );
   const differing = isTwice ? lines.text : lines.others.find((column) => given.length > 1 && differsIn(given, column));
   if (isTooLong)
-    log.reject(first.file, first.line, 'too-long', 'the numbered parts of this text together exceed the size limit for a row.');
+    log.reject(
+      first.file,
+      first.line,
+      'too-long',
+      'the numbered parts of this text together exceed the size limit for a row.',
+    );
   else if (differing !== undefined)
     log.reject(
       first.file,

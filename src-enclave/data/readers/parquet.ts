@@ -272,12 +272,16 @@ function copyOf(bytes: Buffer): ArrayBuffer {
 
 function checkGroups(file: SourceFile, { row_groups: groups }: FileMetaData): void {
   if (groups.length > maximumRowGroups)
-    throw invalid(`${file.name} has more than ${formatCount(maximumRowGroups)} row groups. Export it with larger row groups.`);
+    throw invalid(
+      `${file.name} has more than ${formatCount(maximumRowGroups)} row groups. Export it with larger row groups.`,
+    );
   for (const { num_rows: rows, columns } of groups) {
     if (rows < 0n || columns.length === 0) throw damaged(file);
     for (const { meta_data: column, file_path: elsewhere } of columns) {
       if (elsewhere !== undefined && elsewhere !== '')
-        throw invalid(`${file.name} stores its columns in other files, which is not supported. Export it as a single file.`);
+        throw invalid(
+          `${file.name} stores its columns in other files, which is not supported. Export it as a single file.`,
+        );
       if (column === undefined) throw damaged(file);
       const start = startOf(column);
       const size = Number(column.total_compressed_size);

@@ -54,7 +54,8 @@ export async function probeFile(path: string, options: ReadOptions): Promise<Pro
   const head = await headOf(file);
   const extension = file.name.toLowerCase().replace(/\.gz$/, '');
   if (head.subarray(0, 4).toString('latin1') === 'PAR1') {
-    if (file.isGzip) throw invalid(`${file.name} is a gzip-compressed Parquet file. Extract it and choose the extracted file.`);
+    if (file.isGzip)
+      throw invalid(`${file.name} is a gzip-compressed Parquet file. Extract it and choose the extracted file.`);
     return { file, form: { kind: 'parquet' }, ...compareName(file, 'parquet', extension.endsWith('.parquet')) };
   }
   if (options.kind === 'parquet' || extension.endsWith('.parquet'))
@@ -65,7 +66,9 @@ export async function probeFile(path: string, options: ReadOptions): Promise<Pro
     return { file, form: { kind: 'workbook', ...form }, ...compared, notes: [...notes, ...compared.notes] };
   }
   if (isStandoff(extension))
-    throw invalid(`${file.name} contains the BRAT annotations of a single text. Choose the folder with the .txt and .ann files.`);
+    throw invalid(
+      `${file.name} contains the BRAT annotations of a single text. Choose the folder with the .txt and .ann files.`,
+    );
   await refuseForeign(file, head);
   const guess = guessEncoding(head, await otherPieces(file));
   const encoding = options.encoding ?? guess.encoding;

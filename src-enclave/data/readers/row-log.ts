@@ -104,7 +104,7 @@ export class RowLog {
     if (first === undefined || this.#bad <= seen * this.#maximumShare) return;
     throw invalid(
       `${formatCount(this.#bad)} of ${formatCount(seen)} rows (more than 1 %) cannot be read: ` +
-`${this.#places()}. The first error is on line ${formatCount(first.line)} of ${first.file}: ${first.message}`,
+        `${this.#places()}. The first error is on line ${formatCount(first.line)} of ${first.file}: ${first.message}`,
     );
   }
 

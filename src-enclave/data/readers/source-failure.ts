@@ -37,7 +37,7 @@ export const changedWhileRead = (): Failure =>
 export const outsideFolder = (line: number): Failure =>
   invalid(
     `Row ${formatCount(line)} refers to a file outside the folder you chose, so reading was stopped. Export ` +
-'the data again with the attachments inside the folder.',
+      'the data again with the attachments inside the folder.',
   );
 
 export const lineTooLong = (line: number, bytes: number, limit: number): Failure =>
@@ -48,10 +48,7 @@ export const lineTooLong = (line: number, bytes: number, limit: number): Failure
 /** Converts an operating system error about `name` to a Failure. Other errors are returned unchanged. */
 export function asSourceFailure(error: unknown, name: string): unknown {
   if (hasCode(error, 'ENOENT', 'ENOTDIR'))
-    return new Failure(
-      'data-missing',
-      `${name} was not found. Check the path, or choose the file again.`,
-    );
+    return new Failure('data-missing', `${name} was not found. Check the path, or choose the file again.`);
   if (hasCode(error, 'EACCES', 'EPERM'))
     return new Failure(
       'no-permission',

@@ -181,8 +181,7 @@ async function* unpack(
     if (isSample) progress.sample(file.sizeBytes);
   } catch (error) {
     if (isSample && unpacked > 0 && hasCode(error, 'Z_BUF_ERROR')) return;
-    if (hasCode(error, 'Z_BUF_ERROR'))
-      throw invalid(`${file.name} is an incomplete gzip archive. Copy it again.`);
+    if (hasCode(error, 'Z_BUF_ERROR')) throw invalid(`${file.name} is an incomplete gzip archive. Copy it again.`);
     if (hasCode(error, 'Z_DATA_ERROR', 'Z_NEED_DICT', 'Z_STREAM_ERROR'))
       throw invalid(`${file.name} is a damaged gzip archive. Copy or export it again.`);
     throw error;
@@ -200,6 +199,6 @@ function checkUnpacked(file: SourceFile, unpacked: number, packed: number): void
   if (unpacked > gzipFreeBytes && unpacked > packed * maximumGzipRatio)
     throw invalid(
       `${file.name} decompresses to more than ${maximumGzipRatio} times its size, which is suspicious for ` +
-'text, so reading was stopped. If you trust the file, extract it yourself and choose the extracted file.',
+        'text, so reading was stopped. If you trust the file, extract it yourself and choose the extracted file.',
     );
 }

@@ -59,7 +59,10 @@ export async function openParts(
     parts.push({ ...one, divided: dividedBy(path) });
   }
   if (parts.length === 0)
-    throw new Failure('data-empty', `All tables in the folder ${basename(root)} are empty. Check that the export has finished.`);
+    throw new Failure(
+      'data-empty',
+      `All tables in the folder ${basename(root)} are empty. Check that the export has finished.`,
+    );
   const counted = [noteOf('empty-parts', { count: empty }), noteOf('parts-without-names', { count: unnamed })].filter(
     ({ args }) => args['count'] !== 0,
   );

@@ -69,7 +69,8 @@ export async function findWorkbookForm(
       return { form: { ...layout, sheet: sheets.indexOf(sheet), skipped }, notes };
     };
     const records = await firstRecords(chosen);
-    if (records.length === 0) throw invalid(`The selected sheet of ${file.name} is empty. Choose another sheet by name.`);
+    if (records.length === 0)
+      throw invalid(`The selected sheet of ${file.name} is empty. Choose another sheet by name.`);
     const { form, notes } = layOut(records, chosen);
     const alike: Sheet[] = [];
     const more: SheetForm[] = [];
@@ -112,7 +113,11 @@ function sheetNote(sheets: readonly Sheet[], read: readonly Sheet[], alike: read
     alike.length === 0
       ? ''
       : ` These sheets have the same columns as "${names(read)}": ${names(alike)}. To read them all, choose the sheet "${allSheets}".`;
-  return noteOf('sheet', { sheet: names(read), count: sheets.length }, `The other sheets are: ${names(others)}.${hint}`);
+  return noteOf(
+    'sheet',
+    { sheet: names(read), count: sheets.length },
+    `The other sheets are: ${names(others)}.${hint}`,
+  );
 }
 
 export async function* readWorkbook(file: SourceFile, form: WorkbookForm, context: ReadContext): Records {
@@ -186,7 +191,9 @@ async function chooseSheet(
   if (asked !== undefined) {
     const found = sheets.find(({ name }) => isCalled(name, asked));
     if (found !== undefined) return found;
-    throw invalid(`${file.name} has no sheet with that name. Its sheets are: ${listed(sheets.map(({ name }) => name))}.`);
+    throw invalid(
+      `${file.name} has no sheet with that name. Its sheets are: ${listed(sheets.map(({ name }) => name))}.`,
+    );
   }
   const shown = sheets.filter(({ isHidden }) => !isHidden);
   const tables: Sheet[] = [];

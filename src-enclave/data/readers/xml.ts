@@ -30,9 +30,7 @@ export class XmlReader {
     this.#parser.on('openTag', (name, attributes) => {
       this.#waiting = 0;
       if (++this.#depth > maximumDepth)
-        throw invalid(
-          `${file} was not read, because its XML is nested more than ${maximumDepth} levels deep.`,
-        );
+        throw invalid(`${file} was not read, because its XML is nested more than ${maximumDepth} levels deep.`);
       open(local(name), () => decoded(attributes()));
     });
     this.#parser.on('closeTag', (name) => {
@@ -43,7 +41,9 @@ export class XmlReader {
     this.#parser.on('text', (value) => text(decodeEntities(value)));
     this.#parser.on('cdata', text);
     this.#parser.on('attention', () => {
-      throw invalid(`${file} was not read, because it contains an XML document type declaration, which office documents do not use.`);
+      throw invalid(
+        `${file} was not read, because it contains an XML document type declaration, which office documents do not use.`,
+      );
     });
   }
 

@@ -40,7 +40,9 @@ export class RingThread implements Multiplier {
     };
     worker.on('error', fail);
     worker.on('messageerror', fail);
-    worker.on('exit', () => fail(new Failure('engine-failed', 'The thread that prepares the one-time pads stopped unexpectedly.')));
+    worker.on('exit', () =>
+      fail(new Failure('engine-failed', 'The thread that prepares the one-time pads stopped unexpectedly.')),
+    );
     worker.unref();
   }
 

@@ -10,7 +10,7 @@ export type TensorBackend = 'native' | 'wasm';
 export type LoadedLibrary = { readonly tf: TensorLibrary; readonly name: string; readonly backend: TensorBackend };
 
 const howToGetNative =
-  'Install @tensorflow/tfjs-node 4.22.0 with its install scripts on, in any folder, and name that folder in CLOISTER_TFJS_NODE.';
+  'Install @tensorflow/tfjs-node 4.22.0 in any folder with install scripts enabled, and set CLOISTER_TFJS_NODE to that folder.';
 
 type Wanted = { readonly backend: TensorBackend | null; readonly threads: number };
 
@@ -57,7 +57,7 @@ export async function loadLibrary({ backend, threads }: Wanted): Promise<LoadedL
   try {
     return await loadWasm();
   } catch (error) {
-    const message = `TensorFlow.js is not installed. Run npm install with optional packages, or: ${howToGetNative}`;
+    const message = `TensorFlow.js is not installed. Run npm install with optional packages, or use native TensorFlow. ${howToGetNative}`;
     throw new Failure('engine-failed', message, { cause: nativeError ?? error });
   }
 }

@@ -86,8 +86,8 @@ export function networkCheckTexts<const Id extends keyof Catalogue['networkCheck
   };
 }
 
-export const noServerNamed = (before = 'No server was named'): Finding =>
-  notChecked(`${before}: give --server with the address in the invitation.`, { cause: 'no-server', args: {} });
+export const noServerNamed = (before = 'No server was specified'): Finding =>
+  notChecked(`${before}. Pass --server with the address from the invitation.`, { cause: 'no-server', args: {} });
 
 /**
  * Runs one check. If it throws, it is reported as not checked, so that the other checks still run. Only the error's code or name is shown,
@@ -101,7 +101,7 @@ export async function makeCheck<Id extends CheckId>(
     return { ...texts, ...(await look()) };
   } catch (error) {
     const code = codeOf(error);
-    return { ...texts, ...notChecked(`This check could not be made (${code}).`, { cause: 'broken', args: { code } }) };
+    return { ...texts, ...notChecked(`This check could not be run (${code}).`, { cause: 'broken', args: { code } }) };
   }
 }
 

@@ -31,7 +31,9 @@ function describeTunnelFailure(host: string, proxy: Proxy, { code, refusal }: Un
   const hasLogin = proxy.kind === 'used' && basicLogin(proxy.url) !== null;
   return hasLogin && (schemes === '' || /\bbasic\b/i.test(schemes))
     ? finding('failed', 'proxy-password-wrong', args)
-    : finding('failed', 'proxy-password', args, { found: schemes !== '' && `It offers ${schemes}.` });
+    : finding('failed', 'proxy-password', args, {
+        found: schemes !== '' && `The proxy offers these authentication methods: ${schemes}.`,
+      });
 }
 
 export function describeUnreached(server: URL, proxy: Proxy, visit: Unreached): Finding {
@@ -49,7 +51,7 @@ export function describeUnreached(server: URL, proxy: Proxy, visit: Unreached): 
         { host, code },
         {
           found: code in causes && `(${code})`,
-          fix: 'A proxy, if one is needed, goes into HTTPS_PROXY.',
+          fix: 'If a proxy is required, set HTTPS_PROXY to its address.',
         },
       );
     case 'tls':

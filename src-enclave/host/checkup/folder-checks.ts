@@ -13,22 +13,22 @@ import { diskState, lowDiskBytes } from './machine-facts.ts';
 const diskTexts = {
   id: 'disk',
   title: 'Disk',
-  why: 'Runs and rounds are saved step by step. A full disk stops them.',
+  why: 'Training saves its progress to disk regularly, and stops if the disk is full.',
 } as const;
 const folderTexts = {
   id: 'folder',
   title: 'Folder',
-  why: 'What was trained, approved and sent is written here before anything goes on, so that a restart loses nothing.',
+  why: 'Cloister saves training progress, approvals and records of sent data in this folder before it continues, so that a restart loses nothing.',
 } as const;
 const keystoreTexts = {
   id: 'keystore',
   title: 'Key storage',
-  why: 'The device key shows the server that this is the hospital that was invited. Who can read it can pose as this hospital.',
+  why: 'The device key identifies this hospital to the server. Anyone who can read the key can impersonate this hospital.',
 } as const;
 const secondTexts = {
   id: 'second-program',
-  title: 'Second program',
-  why: 'One Cloister at a time works in a folder; a second one is refused, so that neither spoils what the other writes.',
+  title: 'Other instances',
+  why: "Only one instance of Cloister can use a folder at a time, so that instances cannot overwrite each other's files.",
 } as const;
 
 async function nearestExistingPath(folder: string): Promise<{ readonly path: string; readonly isItself: boolean }> {
@@ -45,11 +45,11 @@ async function nearestExistingPath(folder: string): Promise<{ readonly path: str
 
 async function diskFinding(folder: string) {
   const freeBytes = await freeDiskBytes(folder);
-  const found = `${describeBytes(freeBytes)} free where ${folder} is`;
-  const fix = `Please free some space on the disk that has ${folder}, or enlarge it: Cloister needs at least ${describeBytes(lowDiskBytes)} there.`;
+  const found = `${describeBytes(freeBytes)} is free on the disk that contains ${folder}`;
+  const fix = `Please free up space on the disk that contains ${folder}, or enlarge the disk. Cloister needs at least ${describeBytes(lowDiskBytes)}.`;
   switch (diskState(freeBytes)) {
     case 'failed':
-      return failed(`Only ${found}: too little to save a run.`, fix);
+      return failed(`Only ${found}, which is too little to save a run.`, fix);
     case 'caution':
       return caution(`Only ${found}.`, fix);
     default:
@@ -74,29 +74,29 @@ function describeUnwritable(path: string, code: string) {
   switch (code) {
     case 'ENOSPC':
       return failed(
-        `${path} cannot be written to: the disk is full (${code}).`,
-        `Please free at least ${describeBytes(lowDiskBytes)} on the disk that has ${path}.`,
+        `${path} is not writable: the disk is full (${code}).`,
+        `Please free at least ${describeBytes(lowDiskBytes)} on the disk that contains ${path}.`,
       );
     case 'EDQUOT':
       return failed(
-        `${path} cannot be written to: this user's share of the disk is used up (${code}).`,
-        `Please raise the disk quota of the user who runs Cloister, for ${path}.`,
+        `${path} is not writable: this user's disk quota is exceeded (${code}).`,
+        `Please raise the disk quota on ${path} for the user who runs Cloister.`,
       );
     case 'EROFS':
       return failed(
-        `${path} cannot be written to: the disk is mounted for reading only (${code}).`,
-        `Please mount the disk that has ${path} for writing, or give Cloister a folder on another disk (--state, or CLOISTER_HOME).`,
+        `${path} is not writable: the disk is mounted read-only (${code}).`,
+        `Please mount the disk that contains ${path} read-write, or give Cloister a folder on another disk (--state or CLOISTER_HOME).`,
       );
     case 'EACCES':
     case 'EPERM':
       return failed(
-        `${path} cannot be written to: this user may not (${code}).`,
-        `Please let the user who runs Cloister read and write ${path}, or give Cloister another folder (--state, or CLOISTER_HOME).`,
+        `${path} is not writable: permission was denied (${code}).`,
+        `Please give the user who runs Cloister read and write access to ${path}, or give Cloister another folder (--state or CLOISTER_HOME).`,
       );
     default:
       return failed(
-        `${path} cannot be written to (${code}).`,
-        `Please check the disk that has ${path}, or give Cloister a folder on another disk (--state, or CLOISTER_HOME).`,
+        `${path} is not writable (${code}).`,
+        `Please check the disk that contains ${path}, or give Cloister a folder on another disk (--state or CLOISTER_HOME).`,
       );
   }
 }
@@ -112,7 +112,7 @@ async function folderFinding(folder: string, write: (folder: string) => Promise<
   if (!(await stat(path)).isDirectory())
     return failed(
       `${path} is a file, not a folder.`,
-      `Please give Cloister another folder (--state, or CLOISTER_HOME).`,
+      'Please give Cloister another folder (--state or CLOISTER_HOME).',
     );
   try {
     await write(path);
@@ -121,8 +121,8 @@ async function folderFinding(folder: string, write: (folder: string) => Promise<
   }
   return fine(
     isItself
-      ? `${path} can be written to, down to the disk.`
-      : `${folder} does not exist yet, and can be made: ${path} can be written to, down to the disk.`,
+      ? `${path} is writable: a test file was saved to disk.`
+      : `${folder} does not exist yet, but can be created: ${path} is writable.`,
   );
 }
 
@@ -151,19 +151,19 @@ async function keystoreFinding(folder: string) {
   if (first !== undefined)
     return failed(
       `${first}${more.length === 0 ? '' : ` and ${more.length} more`} can be read by other users of this computer.`,
-      `Please take the rights of others away from ${[first, ...more].join(', ')} (chmod 600), and tell the study office that the key may be known to others.`,
+      `Please remove other users' access to ${[first, ...more].join(', ')} (chmod 600), and tell the study office that the key may be compromised.`,
     );
   const how = isWindows
-    ? "only the rights of this user's folder protect them"
-    : 'only file permissions (0600: this user alone) protect them';
+    ? "are protected only by the folder's permissions"
+    : 'are protected only by file permissions (0600, owner only)';
   return caution(
-    `No system keystore is used: keys are kept in files of the state folder, and ${how}. Administrators, and whoever gets the disk or a backup, can read them.`,
-    'Please encrypt the disk of this computer, leave the Cloister folder out of backups that others can read, and keep accounts of administrators on it few.',
+    `No system keystore is used: the keys are stored as files in the state folder and ${how}. Administrators and anyone with access to the disk or a backup can read them.`,
+    "Please encrypt this computer's disk, exclude the Cloister folder from backups that others can read, and limit the number of administrator accounts.",
   );
 }
 
 async function secondInstanceFinding(folder: string) {
-  if (!(await nearestExistingPath(folder)).isItself) return fine(`${folder} does not exist yet, so nothing uses it.`);
+  if (!(await nearestExistingPath(folder)).isItself) return fine(`${folder} does not exist yet, so it is not in use.`);
   for (const each of await studyFolders(folder)) {
     try {
       // The lock is released immediately. A program that starts in the meantime retries for longer than this takes.
@@ -171,14 +171,14 @@ async function secondInstanceFinding(folder: string) {
     } catch (error) {
       if (!(error instanceof Failure)) throw error;
       if (error.code !== 'data-folder-in-use')
-        return notChecked(`${each} cannot be written to, so it could not be asked who uses it.`);
+        return notChecked(`${each} is not writable, so Cloister could not check whether it is in use.`);
       return caution(
-        `A Cloister that is running uses ${each}.`,
-        `If that is not intended: close the Cloister window, or end the cloister process that works in ${each} (cloister status says which it is), before starting another one there.`,
+        `A running instance of Cloister is using ${each}.`,
+        `If this is unintended, close the Cloister window or stop the cloister process that is using ${each} (cloister status shows which) before you start another instance in that folder.`,
       );
     }
   }
-  return fine(`No other Cloister uses ${folder}.`);
+  return fine(`No other instance of Cloister is using ${folder}.`);
 }
 
 /** @param write Creates a probe file in an existing folder and removes it again. */

@@ -12,21 +12,21 @@ export type InstallationTests = {
   readonly hasKeystore: () => Promise<boolean>;
 };
 
-const evidenceTexts = textsOf('evidence', 'Where no proof can be checked, no study can be joined.');
+const evidenceTexts = textsOf('evidence', 'This computer can join a study only if it can verify attestation evidence.');
 const keystoreTexts = {
   id: 'system-keystore',
   title: 'System keystore',
-  why: 'It keeps the key of the stored data, so that nobody has to type a passphrase at every start.',
+  why: 'The keystore holds the encryption key for the stored data, so that you do not have to enter a passphrase at every start.',
 } as const;
 
 const fix =
-  'Please install Cloister again, and check whether a security program holds back or changes files of its folder "assets".';
+  'Please reinstall Cloister, and check whether security software is blocking or changing files in its "assets" folder.';
 
 async function rootsFinding(roots: InstallationTests['roots']) {
   try {
     return fine(machineWords.roots.proved({ keys: await roots() }));
   } catch (error) {
-    return failed(`A key is missing, or was changed (${codeOf(error)}).`, fix);
+    return failed(`A root key for attestation is missing or was changed (${codeOf(error)}).`, fix);
   }
 }
 
@@ -34,15 +34,15 @@ async function evidenceFinding(document: InstallationTests['document']) {
   try {
     return fine(machineWords.evidence.proved({ day: await document() }));
   } catch (error) {
-    return failed(`A test document is judged wrongly (${codeOf(error)}).`, fix);
+    return failed(`The self-test of attestation verification failed (${codeOf(error)}).`, fix);
   }
 }
 
 async function keystoreFinding(hasKeystore: InstallationTests['hasKeystore']) {
-  if (await hasKeystore()) return fine('The keystore of the operating system gives back what it was given.');
+  if (await hasKeystore()) return fine("The operating system's keystore stored and returned a test secret.");
   return caution(
-    'There is none for this user, or it is locked: the stored data is opened with a passphrase.',
-    'On Linux, please install a secret service (GNOME Keyring or KWallet) and unlock it when this user logs in. Without one, Cloister works with a passphrase.',
+    'This user has no system keystore, or it is locked, so a passphrase is needed to unlock the stored data.',
+    'On Linux, please install a secret service (GNOME Keyring or KWallet) and have it unlocked when this user logs in. Otherwise Cloister uses a passphrase.',
   );
 }
 

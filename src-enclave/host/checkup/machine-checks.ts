@@ -9,16 +9,20 @@ import { type MemoryFacts, memoryFacts, type ProcessorFacts, processorFacts } fr
 /** Returns the engine's name and whether its results match the reference. */
 export type EngineTest = () => Promise<{ readonly name: string; readonly agrees: boolean }>;
 
-const processorTexts = { id: 'processor', title: 'Processor', why: 'It decides how long a round takes.' } as const;
+const processorTexts = {
+  id: 'processor',
+  title: 'Processor',
+  why: 'The processor determines how long training takes.',
+} as const;
 const primitivesTexts = {
   id: 'primitives',
   title: 'Cryptography',
-  why: 'The channel rests on these. A library that computes something else must not be trusted with a record.',
+  why: 'The encrypted connection to the server depends on these algorithms. A library that computes them incorrectly must not be trusted with patient data.',
 } as const;
 
 function processorFinding({ state, cores, model, avx2 }: ProcessorFacts) {
   const wide = { yes: ', with AVX2', no: ', without AVX2', unknown: '' }[avx2];
-  const found = `${model === '' ? 'A processor whose name the system does not say' : model}: ${cores} ${cores === 1 ? 'core' : 'cores'}${wide}`;
+  const found = `${model === '' ? 'Unknown processor' : model}: ${cores} ${cores === 1 ? 'core' : 'cores'}${wide}`;
   if (state === 'ok') return fine(`${found}.`);
   return caution(
     `${found}. Training works, but slowly.`,
@@ -31,29 +35,29 @@ function memoryFinding({ state, freeBytes, totalBytes }: MemoryFacts) {
   if (state === 'ok') return fine(machineWords.memory.proved(sizes));
   return caution(
     machineWords.memory.caution(sizes),
-    'Please close programs on this computer that use much memory, or fit more: Cloister should have at least 2 GB free.',
+    'Please close programs that use a lot of memory, or add memory to this computer. Cloister should have at least 2 GB free.',
   );
 }
 
 function primitivesFinding(broken: readonly string[]) {
   if (broken.length === 0)
-    return fine(`${knownAnswers.map(({ name }) => name).join(', ')} give the answers of their standards.`);
+    return fine(`${knownAnswers.map(({ name }) => name).join(', ')} pass their known-answer tests.`);
   return failed(
-    `${broken.join(', ')}: not the answer of the standard, or none. Cloister will not connect.`,
-    `Please install Cloister and Node.js again from their makers' packages. A system-wide OpenSSL configuration (FIPS mode, OPENSSL_CONF) may also switch algorithms off; these are missing: ${broken.join(', ')}.`,
+    `These algorithms are unavailable or failed their known-answer tests: ${broken.join(', ')}. Cloister will not connect to a server.`,
+    `Please reinstall Cloister and Node.js from their official packages. Also check that no system-wide OpenSSL configuration (FIPS mode, OPENSSL_CONF) disables these algorithms: ${broken.join(', ')}.`,
   );
 }
 
 async function engineFinding(test: EngineTest) {
   const fix =
-    'Please install Cloister again, and check whether a security program holds back or changes its native files (onnxruntime); on Windows, whether the Visual C++ runtime is installed.';
+    'Please reinstall Cloister, and check whether security software is blocking or changing its native libraries (onnxruntime). On Windows, also check that the Visual C++ runtime is installed.';
   try {
     const { name, agrees } = await test();
     if (agrees) return fine(machineWords.engine.proved({ engine: name }));
-    return failed(`${name} runs, and its results differ from the reference.`, fix);
+    return failed(`${name} runs, but its results differ from the reference results.`, fix);
   } catch (error) {
     // This covers any reason why the engine cannot run, such as a missing library, a worker that exited or a rejected model.
-    return failed(`The engine does not run (${codeOf(error)}).`, fix);
+    return failed(`The compute engine failed to run (${codeOf(error)}).`, fix);
   }
 }
 

@@ -8,7 +8,7 @@ import { type Check, makeCheck, type Finding, noServerNamed, networkCheckTexts }
 
 const { texts, finding } = networkCheckTexts(
   'proxy',
-  'The command line uses HTTPS_PROXY, HTTP_PROXY, ALL_PROXY and NO_PROXY in its environment; it does not read the settings of the system or a PAC file.',
+  "The command line uses the environment variables HTTPS_PROXY, HTTP_PROXY, ALL_PROXY and NO_PROXY. It does not read the system's proxy settings or a PAC file.",
 );
 
 type Variable = { readonly name: string; readonly value: string };
@@ -67,8 +67,8 @@ const allNames = ['https_proxy', 'http_proxy', 'all_proxy', 'no_proxy'];
 
 function withoutServer() {
   const names = allNames.flatMap((name) => variableOf(name)?.name ?? []);
-  const found = names.length === 0 ? 'No proxy variable is set' : `Set: ${names.join(', ')}`;
-  return noServerNamed(`${found}. Which of them applies depends on the server`);
+  const found = names.length === 0 ? 'No proxy variable is set' : `These proxy variables are set: ${names.join(', ')}`;
+  return noServerNamed(`${found}. Whether a proxy is used depends on the server`);
 }
 
 /** @param ofSystem The operating system's proxy, if it is used instead of the environment variables. */
@@ -120,5 +120,7 @@ function usedProxyFinding(
   const exceptions = variableOf('no_proxy');
   if (exceptions !== null && /\/\d+(?:[,\s]|$)/.test(exceptions.value))
     return finding('caution', 'ranges', { ...args, exceptions: exceptions.name });
-  return finding('ok', 'used', args, { found: url.username !== '' && 'Its name and password are not shown.' });
+  return finding('ok', 'used', args, {
+    found: url.username !== '' && "The proxy's user name and password are not shown.",
+  });
 }

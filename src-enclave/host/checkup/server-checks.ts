@@ -39,7 +39,7 @@ export function readServer(text: string): URL {
 
 function serverFinding(server: URL, proxy: Proxy, visit: Visit): Finding {
   if (visit.kind === 'failed') return describeUnreached(server, proxy, visit);
-  const found = proxy.kind === 'used' && `The way leads through ${proxy.shown}.`;
+  const found = proxy.kind === 'used' && `The connection goes through the proxy ${proxy.shown}.`;
   const finding: typeof ofServer.finding = (state, cause, args) =>
     ofServer.finding(state, cause, { host: server.host, ...args }, { found });
   const { status, webSocket } = visit;
@@ -61,7 +61,7 @@ function clockFinding({ host }: URL, _proxy: Proxy, visit: Visit): Finding {
   const aheadMs = visit.atMs - (toldMs + 500);
   const [offMs, limitMs] = [Math.round(Math.abs(aheadMs)), clockToleranceMs];
   if (offMs < 1500) return finding('ok', 'agrees', { host, limitMs });
-  const fix = `This one shows ${new Date(visit.atMs).toISOString()} in UTC where ${host} says ${new Date(toldMs).toISOString()}.`;
+  const fix = `This computer's clock shows ${new Date(visit.atMs).toISOString()}, and ${host} reports ${new Date(toldMs).toISOString()} (both in UTC).`;
   return finding(
     offMs <= limitMs ? 'ok' : 'failed',
     aheadMs > 0 ? 'ahead' : 'behind',

@@ -24,12 +24,13 @@ function whyUnknown(): 'unknown-authority' | 'authority-unreadable' | 'authority
 
 function refused(host: string, code: string, { signer, isPublic, validUntil }: TlsFacts): Finding {
   const args = { host, signer, code };
-  if (code === 'CERT_HAS_EXPIRED') return finding('failed', 'expired', args, { found: `It ended ${validUntil}.` });
+  if (code === 'CERT_HAS_EXPIRED')
+    return finding('failed', 'expired', args, { found: `The certificate expired on ${validUntil}.` });
   if (code === 'CERT_NOT_YET_VALID') return finding('failed', 'not-yet-valid', args);
   if (nameCodes.has(code)) return finding('failed', 'other-name', args);
   if (isPublic) return finding('failed', 'refused-public', args);
   const fix =
-    'For the command line, give it to me as a PEM file and set NODE_EXTRA_CA_CERTS to its path; TLS inspection may stay on.';
+    'For the command line, please provide the root certificate as a PEM file and set NODE_EXTRA_CA_CERTS to its path. TLS inspection can stay enabled.';
   return finding('failed', whyUnknown(), args, { found: `(${code})`, fix });
 }
 

@@ -60,7 +60,7 @@ function organisationOf(lines: string): string {
   const [, found] = /^O=(.+)$/m.exec(lines) ?? /^CN=(.+)$/m.exec(lines) ?? [];
   // The name is untrusted, so remove control and format characters, which could manipulate a terminal or reverse the text.
   const name = found?.replaceAll(/[\p{Cc}\p{Cf}]+/gu, ' ').slice(0, maxNameLength) ?? '';
-  return name.trim() === '' ? 'an authority without a name' : name;
+  return name.trim() === '' ? 'an unnamed certificate authority' : name;
 }
 
 export function factsOfCertificate(leaf: X509Certificate, refusal: string | null): TlsFacts {

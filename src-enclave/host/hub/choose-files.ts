@@ -63,7 +63,7 @@ export function chooseFiles(files: readonly HubFile[], repo: string, wanted: str
     if (moreGgufs.length > 0)
       throw new Failure(
         'option-invalid',
-        `${repo} holds ${ggufs.length} GGUF files. Name the file to use: ${listed(ggufs)}.`,
+        `${repo} contains ${ggufs.length} GGUF files. Specify which file to use: ${listed(ggufs)}.`,
       );
     return oneGguf(gguf);
   }
@@ -74,7 +74,7 @@ export function chooseFiles(files: readonly HubFile[], repo: string, wanted: str
     if (file === undefined)
       throw new Failure(
         'model-unsupported',
-        `${repo} has no ${name}, without which its weights cannot be used. Choose a model in the format of transformers, or a GGUF file.`,
+        `${repo} has no ${name}, which is needed to use its weights. Choose a model in transformers format, or a GGUF file.`,
       );
     small.push(required(file));
   }
@@ -99,14 +99,14 @@ export function shardFiles(text: string, files: readonly HubFile[], repo: string
   const index = indexSchema.safeParse(jsonOrNull(text));
   const names = index.success ? [...new Set(Object.values(index.data.weight_map))].sort() : [];
   if (names.length === 0 || names.length > MAX_SHARD_COUNT)
-    throw new Failure('model-corrupt', `The list of weight files of ${repo} cannot be read. Choose another model.`);
+    throw new Failure('model-corrupt', `The index of weight files in ${repo} cannot be read. Choose another model.`);
   const byName = new Map(files.map((file) => [file.path, file]));
   return names.map((name) => {
     const file = SHARD.test(name) ? byName.get(name) : undefined;
     if (file === undefined)
       throw new Failure(
         'model-corrupt',
-        `The list of weight files of ${repo} names one that the hub does not have. Choose another model or revision.`,
+        `The index of weight files in ${repo} lists a file that is not on the hub. Choose another model or revision.`,
       );
     return weight(file, name);
   });
@@ -118,17 +118,17 @@ function namedGguf(files: readonly HubFile[], ggufs: readonly HubFile[], repo: s
   if (files.some(({ path }) => path === wanted))
     throw new Failure(
       'option-invalid',
-      'Only GGUF files can be chosen by name. Leave the name out to get the whole model.',
+      'Only GGUF files can be chosen by name. Omit the file name to download the whole model.',
     );
-  const choice = ggufs.length === 0 ? 'It has no GGUF files.' : `There are: ${listed(ggufs)}.`;
-  throw new Failure('hub-missing', `${repo} has no file of that name. ${choice}`);
+  const choice = ggufs.length === 0 ? 'It has no GGUF files.' : `Its GGUF files are: ${listed(ggufs)}.`;
+  throw new Failure('hub-missing', `${repo} has no file with that name. ${choice}`);
 }
 
 function oneGguf(file: HubFile): ChosenFiles {
   if (GGUF_SHARD.test(file.path))
     throw new Failure(
       'model-unsupported',
-      'GGUF models in several parts cannot be opened. Choose one that is a single file.',
+      'GGUF models that are split into several files are not supported. Choose a single-file model.',
     );
   return { kind: 'gguf', small: [], weights: [weight(file, 'model.gguf')], index: null };
 }
@@ -137,11 +137,11 @@ function nothingToOpen(files: readonly HubFile[], repo: string): Failure {
   if (files.some(({ path }) => PICKLED.test(path)))
     return new Failure(
       'model-pickled',
-      `${repo} has its weights in a pickled format only. Of those, Cloister reads the tensors of a pytorch_model.bin and nothing else. Choose a model with that, safetensors or GGUF.`,
+      `${repo} has its weights only in an unsupported pickle format. Choose a model with safetensors, GGUF or pytorch_model.bin (from which Cloister reads only the tensors).`,
     );
   return new Failure(
     'model-unsupported',
-    `${repo} holds neither model.safetensors nor a GGUF file. Choose a model that has one of these.`,
+    `${repo} contains neither model.safetensors nor a GGUF file. Choose a model in one of these formats.`,
   );
 }
 
@@ -160,7 +160,7 @@ function tooLarge({ path, sizeBytes }: HubFile): Failure {
   const name = path.split('/').at(-1) ?? path;
   return new Failure(
     'hub-invalid',
-    `${name} would be ${describeBytes(sizeBytes)}, which such a file never is. Choose another model.`,
+    `${name} is too large for this kind of file (${describeBytes(sizeBytes)}). Choose another model.`,
   );
 }
 

@@ -60,7 +60,7 @@ export async function downloadFile(client: HubClient, download: FileDownload): P
     await rm(part, { force: true });
     throw new Failure(
       'hub-hash-mismatch',
-      `${nameOf(file)} is not what the hub's listing says it is, so it was deleted. Try again; if it happens again, the hub or a proxy in between changes files.`,
+      `${nameOf(file)} does not match the hub's checksum, so it was deleted. Try again. If this happens again, the hub or a proxy is altering files.`,
     );
   }
   await rename(part, path);
@@ -113,7 +113,7 @@ async function transfer(client: HubClient, download: FileDownload, progress: Pro
     if (progress.done < file.sizeBytes && response.headers.has('content-length')) throw notAsListed(file);
     if (progress.done < file.sizeBytes)
       throw new LostConnection(
-        `The connection broke off in the middle of ${nameOf(file)}. Try again; what was downloaded is kept.`,
+        `The connection was lost while downloading ${nameOf(file)}. Try again to resume the download.`,
       );
     await target.sync();
   } finally {
@@ -166,6 +166,6 @@ function nameOf({ path }: HubFile): string {
 function notAsListed(file: HubFile): Failure {
   return new Failure(
     'hub-invalid',
-    `${nameOf(file)} does not have the length that the hub's listing says. Try again; if it happens again, the hub or a proxy in between changes files.`,
+    `${nameOf(file)} does not have the size that the hub lists. Try again. If this happens again, the hub or a proxy is altering files.`,
   );
 }

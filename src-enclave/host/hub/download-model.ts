@@ -157,7 +157,7 @@ export async function downloadModel(
   } catch (error) {
     // Remove the folder if it is still empty.
     await rmdir(folder).catch(() => undefined);
-    throw asFailure(error, `downloading ${id.repo}`, 'try again; what was downloaded is kept');
+    throw asFailure(error, `downloading ${id.repo}`, 'try again to resume the download');
   }
 }
 
@@ -242,5 +242,8 @@ async function presentOf(target: string, files: readonly ChosenFile[]): Promise<
 /** @throws Failure option-invalid, with a message that does not include the token. */
 function checkedToken(token: string | null): string | null {
   if (token === null || /^[\x21-\x7e]{1,4096}$/.test(token)) return token;
-  throw new Failure('option-invalid', 'The token for the model hub has characters that no token has. Copy it again.');
+  throw new Failure(
+    'option-invalid',
+    'The access token for the model hub contains invalid characters. Copy the token again.',
+  );
 }

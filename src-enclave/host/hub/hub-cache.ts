@@ -77,7 +77,7 @@ export async function withoutDownload(environment: Environment, id: ModelAtHub) 
   if (!isOffline) return null;
   throw new Failure(
     'hub-offline',
-    `HF_HUB_OFFLINE is set, and this computer's hub cache does not have ${id.repo} whole. Unset it to download the model.`,
+    `HF_HUB_OFFLINE is set, and this computer's hub cache has no complete copy of ${id.repo}. Unset HF_HUB_OFFLINE to download the model.`,
   );
 }
 

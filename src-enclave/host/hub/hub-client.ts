@@ -107,7 +107,7 @@ export function createHubClient({
       if (!REDIRECTS.has(response.status)) throw statusFailure(response, subject, token !== null);
       url = redirectTarget(response.headers.get('location'), url, mirror);
     }
-    throw new Failure('hub-invalid', `The model hub ${mirror.host} redirects without end. Try again later.`);
+    throw new Failure('hub-invalid', `The model hub ${mirror.host} redirected too many times. Try again later.`);
   };
 
   const get: HubClient['get'] = async (url, subject, headers) => {
@@ -131,13 +131,13 @@ export function createHubClient({
       let size = 0;
       for await (const chunk of response.chunks()) {
         size += chunk.byteLength;
-        if (size > largestBytes) throw invalidResponse(mirror, 'an answer that is far too large');
+        if (size > largestBytes) throw invalidResponse(mirror, 'a response that is too large');
         parts.push(chunk);
       }
       try {
         return { value: JSON.parse(Buffer.concat(parts).toString('utf8')), headers: response.headers };
       } catch {
-        throw invalidResponse(mirror, 'an answer that is not JSON');
+        throw invalidResponse(mirror, 'a response that is not JSON');
       }
     },
   };
@@ -160,12 +160,12 @@ class Busy extends Error {
 
 /**
  * Returns the standard failure for a response that violates the hub's API.
- * @param what A description such as `an answer that is not JSON`.
+ * @param what A description such as `a response that is not JSON`.
  */
 export function invalidResponse(mirror: URL, what: string): Failure {
   return new Failure(
     'hub-invalid',
-    `The model hub ${mirror.host} gave ${what}. Check its address, or whether a proxy answers in its place.`,
+    `The model hub ${mirror.host} returned ${what}. Check the hub's address, and whether a proxy is intercepting the request.`,
   );
 }
 
@@ -174,7 +174,7 @@ function redirectTarget(location: string | null, from: URL, mirror: URL): URL {
   if (url === null || !isAllowedTarget(url, mirror))
     throw new Failure(
       'hub-invalid',
-      `The model hub ${mirror.host} redirects to an address that is not secure. Check its address, or whether a proxy answers in its place.`,
+      `The model hub ${mirror.host} redirected to an insecure address. Check the hub's address, and whether a proxy is intercepting the request.`,
     );
   return url;
 }

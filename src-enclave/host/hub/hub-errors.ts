@@ -25,30 +25,30 @@ export function statusFailure({ status, headers }: Refusal, subject: HubSubject,
   if (status === 407)
     return new Failure(
       'hub-offline',
-      'The proxy wants a name and a password. In the installed app they go into Settings › Proxy, for the command line into its address: HTTPS_PROXY=http://name:password@proxy:port, with %40 for an @ in them.',
+      'The proxy requires a user name and password. In the installed app, enter them in Settings › Proxy. On the command line, set HTTPS_PROXY=http://name:password@proxy:port, and write any @ in the name or password as %40.',
     );
   // The hub's message for this case is "enable access to public gated repositories in your fine-grained token settings".
   if (status === 403 && /fine-grained token/i.test(headers.get('x-error-message') ?? ''))
     return new Failure(
       'hub-forbidden',
-      `The token lacks the right to read ${subject.repo}. Allow it "read access to contents of all public gated repos you can access" in the token's settings on the hub, or give a token of the kind "read".`,
+      `The access token does not have permission to read ${subject.repo}. In the token's settings on the hub, enable "read access to contents of all public gated repos you can access", or use a token of type "read".`,
     );
   if (status === 401 || status === 403) return forbidden(status, code, subject, hasToken);
   if (status === 404 || status === 410) return missing(code, subject);
   if (status === 429 || status >= 500)
     return new Failure(
       'hub-offline',
-      `The model hub cannot answer now (status ${status}). Wait a while and try again; what was downloaded is kept.`,
+      `The model hub is temporarily unavailable (status ${status}). Try again later to resume the download.`,
     );
   return new Failure(
     'hub-invalid',
-    `The model hub refuses the request for ${subject.repo} (status ${status}). Check the address of the hub and the name of the model.`,
+    `The model hub rejected the request for ${subject.repo} (status ${status}). Check the hub's address and the model's name.`,
   );
 }
 
 export function silenceFailure(url: URL, silenceMs: number): Failure {
   return new LostConnection(
-    `${url.host} has sent nothing for ${Math.round(silenceMs / 1000)} seconds. Check the network and try again; what was downloaded is kept.`,
+    `${url.host} has not responded for ${Math.round(silenceMs / 1000)} seconds. Check the network, then try again to resume the download.`,
   );
 }
 
@@ -56,13 +56,13 @@ export function unreachableFailure(url: URL, cause: unknown): Failure {
   if (isCertificateError(cause))
     return new Failure(
       'hub-offline',
-      `The certificate of ${url.host} is not trusted. If your network inspects encrypted traffic, make its certificate ` +
-        'authority known to this computer (for the command line: NODE_EXTRA_CA_CERTS).',
+      `The certificate of ${url.host} is not trusted. If your network inspects encrypted traffic, install its ` +
+        'root certificate on this computer (for the command line, set NODE_EXTRA_CA_CERTS).',
       { cause },
     );
   return new LostConnection(
-    `${url.host} cannot be reached, or the connection broke off. Check the network, the proxy and the address of the ` +
-      'hub, and try again; what was downloaded is kept.',
+    `${url.host} cannot be reached, or the connection was lost. Check the network, the proxy and the hub's ` +
+      'address, then try again to resume the download.',
     { cause },
   );
 }
@@ -70,8 +70,7 @@ export function unreachableFailure(url: URL, cause: unknown): Failure {
 export function licenceFailure({ repo, page }: HubSubject, hasToken: boolean): Failure {
   return new Failure(
     'hub-forbidden',
-    `The hub gives ${repo} only to people who accepted its licence. Accept it on ${page}` +
-      `${hasToken ? ' with the account that the token belongs to' : ' and give a token of your account'}.`,
+    `To download ${repo}, you must accept its licence. Accept the licence at ${page}${hasToken ? ' with the account that owns the access token' : ' and provide an access token for your account'}.`,
   );
 }
 
@@ -82,8 +81,8 @@ function forbidden(status: number, code: string | null, subject: HubSubject, has
   return new Failure(
     'hub-forbidden',
     hasToken
-      ? `The hub does not give ${repo} for this token: it may have expired, the licence may not be accepted, or there is no such model. Check the token and ${page}.`
-      : `The hub does not give ${repo} without a token: it is private, its licence has to be accepted, or there is no such model. Check the name, accept the licence on ${page} and give a token of your account.`,
+      ? `The hub denied access to ${repo}. The access token may have expired, the licence may not have been accepted, or the model may not exist. Check the token and ${page}.`
+      : `The hub denied access to ${repo} without an access token. The model is private, requires you to accept its licence, or does not exist. Check the name, accept the licence at ${page} and provide an access token for your account.`,
   );
 }
 
@@ -91,13 +90,16 @@ function missing(code: string | null, { repo, revision, file }: HubSubject): Fai
   if (code === 'RevisionNotFound')
     return new Failure(
       'hub-missing',
-      `${repo} has no revision ${revision} on the hub. Give a branch, a tag or a commit of it.`,
+      `${repo} has no revision ${revision} on the hub. Specify an existing branch, tag or commit.`,
     );
   if (file !== undefined)
-    return new Failure('hub-missing', `The hub has no file ${file} for ${repo}. Check its name on the model's page.`);
+    return new Failure(
+      'hub-missing',
+      `${repo} has no file ${file} on the hub. Check the file name on the model's page.`,
+    );
   return new Failure(
     'hub-missing',
-    `The hub has no model ${repo}${code === null ? `, or no revision ${revision} of it` : ''}. Check the name on its page.`,
+    `The hub has no model ${repo}${code === null ? `, or the model has no revision ${revision}` : ''}. Check the name on the model's page.`,
   );
 }
 

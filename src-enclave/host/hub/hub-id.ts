@@ -44,7 +44,7 @@ export function checkedRevision(revision: string): string {
   if (REVISION.test(revision) && !/\.\.|\/\/|\/\./.test(revision)) return revision;
   throw new Failure(
     'option-invalid',
-    `${JSON.stringify(revision.slice(0, 100))} cannot be a revision. Give the name of a branch or a tag, or a commit.`,
+    `${JSON.stringify(revision.slice(0, 100))} is not a valid revision. Specify a branch, tag or commit.`,
   );
 }
 
@@ -62,19 +62,22 @@ function parsePage(text: string, mirror: URL): HubId {
   if (url === null || !(PUBLIC_HOSTS.has(url.host) || url.host === mirror.host))
     throw new Failure(
       'option-invalid',
-      `This address is not one of the model hub ${describeMirror(mirror)}. Give the address of a model's page there, or its name as org/name.`,
+      `This address does not belong to the model hub ${describeMirror(mirror)}. Enter the address of a model's page on that hub, or the model's name as org/name.`,
     );
   const base = url.host === mirror.host && url.pathname.startsWith(mirror.pathname) ? mirror.pathname : '/';
   const [owner = '', name = '', page, revision, ...path] = decodedParts(url.pathname.slice(base.length));
   if (owner === 'datasets' || owner === 'spaces')
-    throw new Failure('option-invalid', `This address is that of a ${owner.slice(0, -1)}. Give the page of a model.`);
+    throw new Failure(
+      'option-invalid',
+      `This is the address of a ${owner.slice(0, -1)}. Enter the address of a model's page.`,
+    );
   const repo = checkedRepo([owner, name]);
   const isFile = page === 'blob' || page === 'resolve' || page === 'raw';
   if (page !== undefined && page !== '' && page !== 'tree' && !isFile)
-    throw new Failure('option-invalid', `This address is not the page of a model. Give ${repo} instead.`);
+    throw new Failure('option-invalid', `This address is not a model's page. Enter ${repo} instead.`);
   const file = path.filter((part) => part !== '').join('/');
   if (file !== '' && !isInnerPath(file))
-    throw new Failure('option-invalid', `This address names no file of ${repo}. Give ${repo} instead.`);
+    throw new Failure('option-invalid', `This address does not point to a file in ${repo}. Enter ${repo} instead.`);
   return {
     repo,
     revision: revision === undefined || revision === '' ? null : checkedRevision(revision),
@@ -86,7 +89,7 @@ function decodedParts(path: string): readonly string[] {
   try {
     return path.split('/').map((part) => decodeURIComponent(part));
   } catch {
-    throw new Failure('option-invalid', 'This address cannot be read. Give the name of the model as org/name.');
+    throw new Failure('option-invalid', "This address is not valid. Enter the model's name as org/name.");
   }
 }
 
@@ -96,6 +99,6 @@ function checkedRepo(parts: readonly string[]): string {
   if (isName && !/--|\.\.|\.git$/.test(repo)) return repo;
   throw new Failure(
     'option-invalid',
-    `${JSON.stringify(repo.slice(0, 100))} is not the name of a model on the hub. Give it as org/name, as its page shows it.`,
+    `${JSON.stringify(repo.slice(0, 100))} is not a valid name for a model on the hub. Enter the name as org/name, as shown on the model's page.`,
   );
 }

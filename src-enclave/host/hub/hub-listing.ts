@@ -35,7 +35,7 @@ export async function resolveCommit(client: HubClient, subject: HubSubject): Pro
   const url = apiUrl(client.mirror, subject.repo, 'revision', subject.revision);
   const { value } = await client.getJson(url, subject, MAX_RESPONSE_BYTES);
   const answer = revisionSchema.safeParse(value);
-  if (!answer.success) throw invalidResponse(client.mirror, 'an answer that names no commit');
+  if (!answer.success) throw invalidResponse(client.mirror, 'a response without a commit');
   return answer.data.sha;
 }
 
@@ -49,14 +49,14 @@ export async function listFiles(client: HubClient, subject: HubSubject, commit: 
   const files: HubFile[] = [];
   let url: URL | null = first;
   for (let page = 0; url !== null; page += 1) {
-    if (page === MAX_PAGE_COUNT) throw invalidResponse(client.mirror, 'a listing that does not end');
+    if (page === MAX_PAGE_COUNT) throw invalidResponse(client.mirror, 'a file list with too many pages');
     const { value, headers }: { value: unknown; headers: Headers } = await client.getJson(
       url,
       subject,
       MAX_RESPONSE_BYTES,
     );
     const entries = treeSchema.safeParse(value);
-    if (!entries.success) throw invalidResponse(client.mirror, 'an answer that is no list of files');
+    if (!entries.success) throw invalidResponse(client.mirror, 'a response that is not a file list');
     for (const { type, path, oid, size: sizeBytes, lfs } of entries.data) {
       // Skip paths that are invalid on some platform or that escape the folder. No model needs such a file.
       if (type !== 'file' || !isInnerPath(path)) continue;
@@ -65,7 +65,7 @@ export async function listFiles(client: HubClient, subject: HubSubject, commit: 
       const digest = digestOf(lfs?.oid, oid);
       const bytes = lfs?.size ?? sizeBytes;
       if (digest === null || bytes === null || bytes === undefined)
-        throw invalidResponse(client.mirror, 'a file without size or digest');
+        throw invalidResponse(client.mirror, 'a file entry without a size or checksum');
       files.push({ path, sizeBytes: bytes, digest });
     }
     url = nextPage(headers.get('link'), first);

@@ -16,8 +16,8 @@ export function parseMirror(text: string): URL {
   if (!isPlain || !(url.protocol === 'https:' || (url.protocol === 'http:' && isLoopback(url))))
     throw new Failure(
       'option-invalid',
-      'The address of the model hub cannot be used. Give one that begins with https:// and has no name, password or ' +
-        'query in it; http:// is for this computer (127.0.0.1, localhost) only.',
+      'The address of the model hub is not valid. It must begin with https:// and contain no user name, ' +
+        'password or query. http:// is allowed only for this computer (127.0.0.1, localhost).',
     );
   if (!url.pathname.endsWith('/')) url.pathname += '/';
   return url;

@@ -177,7 +177,7 @@ function readJson(folder: string, file: string): unknown {
   const path = join(folder, file);
   if (!existsSync(path)) return null;
   if (statSync(path).size > maxJsonBytes)
-    throw new Failure('adapter-invalid', `${file} in ${basename(folder)} is far too large. Export the adapter again.`);
+    throw new Failure('adapter-invalid', `${file} in ${basename(folder)} is too large. Export the adapter again.`);
   return orFail('adapter-invalid', `${file} in ${basename(folder)} is not valid JSON. Export the adapter again.`, () =>
     JSON.parse(readFileSync(path, 'utf8')),
   );
@@ -212,11 +212,11 @@ function checkTensors(
   if (missing.length + unknown.length + misshapen.length === 0) return;
   const [first] = misshapen;
   const sizes =
-    first && `${first[0]} is [${found.get(first[0])?.shape.join(', ')}], here [${first[1].shape.join(', ')}]`;
+    first && `${first[0]} is [${found.get(first[0])?.shape.join(', ')}], expected [${first[1].shape.join(', ')}]`;
   const example = sizes ?? missing[0] ?? unknown[0] ?? '';
   throw new Failure(
     'adapter-mismatch',
-    `The adapter does not fit this base model: ${missing.length} tensors are missing, ${unknown.length} are unknown and ${misshapen.length} have another shape (${example}). Use the base model it was trained on.`,
+    `The adapter does not match this base model: ${missing.length} tensors are missing, ${unknown.length} are unknown and ${misshapen.length} have a different shape (${example}). Use the base model that the adapter was trained on.`,
   );
 }
 
@@ -238,14 +238,14 @@ export function loadAdapter(folder: string, config: ModelConfig, weights: Weight
   if (!existsSync(file))
     throw new Failure(
       'adapter-invalid',
-      `There is no adapter_model.safetensors in ${basename(folder)}. Give the folder of an exported adapter.`,
+      `There is no adapter_model.safetensors in ${basename(folder)}. Choose the folder of an exported adapter.`,
     );
   const sidecar = readSidecar(folder);
   const json = readJson(folder, 'adapter_config.json');
   if (json === null && sidecar?.adapter !== 'head') {
     throw new Failure(
       'adapter-invalid',
-      `There is no adapter_config.json in ${basename(folder)}. Give the folder of an exported adapter.`,
+      `There is no adapter_config.json in ${basename(folder)}. Choose the folder of an exported adapter.`,
     );
   }
   const stored = readSafetensorsFile(file);
@@ -271,7 +271,7 @@ export function loadAdapter(folder: string, config: ModelConfig, weights: Weight
     }
   } catch (error) {
     if (error instanceof Failure && error.code === 'adapter-invalid') {
-      throw new Failure('adapter-mismatch', `The adapter does not fit this base model. ${error.message}`, {
+      throw new Failure('adapter-mismatch', `The adapter does not match this base model. ${error.message}`, {
         cause: error,
       });
     }

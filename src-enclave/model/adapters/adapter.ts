@@ -41,7 +41,7 @@ export function vectorNorms(matrix: Float32Array, count: number, of: 'rows' | 'c
 }
 
 function withoutBase(name: string): never {
-  throw new TypeError(`the values of ${name} are needed to begin with`);
+  throw new TypeError(`initialising the adapter needs the base weights ${name}`);
 }
 
 /**

@@ -54,7 +54,7 @@ export function selectLoraTargets(config: LoraConfig, sites: readonly LinearSite
       const names = [...new Set(sites.map((site) => site.path.split('.').at(-1)))].join(', ');
       throw new Failure(
         'adapter-invalid',
-        `The model has no linear layer named ${missing.slice(0, 5).join(', ').slice(0, 200)}. Choose targets among: ${names}.`,
+        `The model has no linear layer named ${missing.slice(0, 5).join(', ').slice(0, 200)}. The available targets are: ${names}.`,
       );
     }
   }
@@ -65,7 +65,10 @@ export function selectLoraTargets(config: LoraConfig, sites: readonly LinearSite
     return isTarget && (layersToTransform === null || (layer !== null && layersToTransform.includes(layer)));
   });
   if (selected.length === 0)
-    throw new Failure('adapter-invalid', 'The adapter selects no layer of this model. Check its targets and layers.');
+    throw new Failure(
+      'adapter-invalid',
+      "The adapter matches no layer of this model. Check the adapter's target modules and layers.",
+    );
   return selected.map((site) => {
     const rank = fromPattern(config.rankPattern, site.path, config.rank);
     const alpha = fromPattern(config.alphaPattern, site.path, config.alpha);
@@ -103,7 +106,7 @@ function magnitudeFactor(graph: Graph, direction: Tensor, lengths: Tensor, isEmb
 function withMagnitudes(graph: Graph, { node }: Tensor, added: Tensor, change: Tensor, lengths: Tensor): Tensor {
   const op = operators(graph);
   const [input, weight, bias] = node.inputs;
-  if (!input || !weight) throw new TypeError(`${node.operation.kind} is no linear whose lengths could be trained`);
+  if (!input || !weight) throw new TypeError(`DoRA needs a linear layer, got ${node.operation.kind}`);
   const factor = magnitudeFactor(graph, op.add(weight, change), lengths);
   const scaled = op.mul(op.add(graph.apply(node.operation, input, weight), added), factor);
   return bias ? op.add(scaled, bias) : scaled;

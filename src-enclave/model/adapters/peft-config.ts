@@ -10,7 +10,7 @@ const maxRank = 4096;
 const patternKey = z
   .string()
   .max(512, { abort: true })
-  .refine((key) => moduleMatcher(key) !== null, 'the expression cannot be read');
+  .refine((key) => moduleMatcher(key) !== null, 'the regular expression is invalid or unsupported');
 const rank = z.int().min(1).max(maxRank);
 const alpha = z.number().min(-1e6).max(1e6);
 const lora = z.looseObject({
@@ -47,7 +47,7 @@ const ia3 = z.looseObject({
 const schema = z.discriminatedUnion('peft_type', [lora, prefix, prompt, ia3]);
 
 const changedInitRemedy =
-  'The adapter was trained from weights that its initialisation had changed. Convert it with PEFT first (save_pretrained with path_initial_model_for_weight_conversion).';
+  "The adapter's initialisation changed the base weights before training. Convert the adapter with PEFT first (save_pretrained with path_initial_model_for_weight_conversion).";
 /** Advice for unsupported fields where saving the adapter without the field would not help. */
 const remedies: Readonly<Record<string, string>> = {
   init_lora_weights: changedInitRemedy,
@@ -101,7 +101,7 @@ export function parsePeftConfig(json: unknown, modules: readonly string[] = []):
   if (odd)
     throw new Failure(
       'adapter-invalid',
-      `The adapter uses ${odd[0]}, which Cloister does not support. ${remedies[odd[0]] ?? 'Save it without.'}`,
+      `The adapter uses ${odd[0]}, which Cloister does not support. ${remedies[odd[0]] ?? 'Save the adapter without this option.'}`,
     );
   const taskType = fields.task_type ?? null;
   if (fields.peft_type === 'PREFIX_TUNING') {

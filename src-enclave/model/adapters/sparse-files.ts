@@ -45,7 +45,7 @@ export function readSparseDeltas(
   if (named === null)
     throw new Failure(
       'adapter-invalid',
-      `${sparseFile} in ${basename(folder)} does not say which rows it changes. Export the adapter again.`,
+      `${sparseFile} in ${basename(folder)} does not list the weight rows that it changes. Export the adapter again.`,
     );
   const rows = new Map<string, readonly number[]>();
   for (const site of definition.linears) {
@@ -56,7 +56,7 @@ export function readSparseDeltas(
   if (rows.size !== Object.keys(named).length)
     throw new Failure(
       'adapter-mismatch',
-      `${sparseFile} changes rows that this base model does not have. Use the base model it was trained on.`,
+      `${sparseFile} changes weight rows that this base model does not have. Use the base model that the adapter was trained on.`,
     );
   return { rows, tensors: floatTensors(file) };
 }

@@ -55,7 +55,7 @@ const rowsOfGroups = (groups: readonly number[], size: number): readonly number[
  * Selects the rows to train by ranking the pretrained weights of each layer. With grouped-query attention, `separate` ranks the key and
  * value heads among themselves, and `joint` selects a key-value head together with all its query heads.
  * @param sites The linear layers of the trained part of the model, in forward order.
- * @throws Failure adapter-invalid if the family fuses query, key and value into one matrix.
+ * @throws Failure adapter-invalid if the family fuses query, key and value into one matrix, or has module names that are not listed above.
  */
 export function selectSparseRows(
   { ratio, ranking }: SparseConfig,
@@ -85,7 +85,7 @@ export function selectSparseRows(
   if (selected.size === 0)
     throw new Failure(
       'adapter-invalid',
-      'SPF cannot rank the attention heads of this model: it keeps query, key and value in one matrix. Leave --spf out.',
+      'SPF does not support this model family. It needs separate query, key and value matrices with module names that Cloister recognises. Omit --spf.',
     );
   return selected;
 }
@@ -116,7 +116,7 @@ export function sparseAdapter(
         const { operation, inputs } = baseOutput.node;
         const [, weight, bias] = inputs;
         if (operation.kind !== 'frozenLinear' || operation.transposed || !weight)
-          throw new TypeError(`${site.path} is no plain linear whose rows could be trained`);
+          throw new TypeError(`SPF needs a plain linear layer, and ${site.path} is not one`);
         const op = operators(graph);
         const indices = graph.constant(`rows of ${site.path}`, [chosen.length], Int32Array.from(chosen));
         const delta = graph.parameter(sparseName(moduleName(site.path)), [chosen.length, site.inputSize]);

@@ -36,14 +36,14 @@ export function headOf(
     if (type === 'SEQ_CLS' || (sidecar && !writes(sidecar.task)))
       throw new Failure(
         'adapter-invalid',
-        'The adapter is for classification but holds no classifier. Export it again with its head.',
+        'The adapter is for classification but has no classification head. Export it again with its head.',
       );
     return { kind: 'languageModel' };
   }
   if (type === 'TOKEN_CLS' && sidecar === null)
     throw new Failure(
       'adapter-invalid',
-      'The adapter classifies tokens, and nothing says what its classes mean. Put the cloister.json of its run beside it.',
+      "The adapter classifies tokens, but its label names are missing. Copy cloister.json from its run into the adapter's folder.",
     );
   const isRead = isEncoder(config);
   const pooling = sidecar?.pooling ?? publishedPooling(config);
@@ -52,13 +52,13 @@ export function headOf(
   if (classes < 1 || classes !== (pooling === 'tokens' ? tagCount(named) : named))
     throw new Failure(
       'adapter-invalid',
-      `The adapter's classifier has ${classes} rows and cloister.json names ${sidecar?.labels.length ?? 0} labels. Export the adapter again.`,
+      `The adapter's classifier has ${classes} outputs, but cloister.json lists ${sidecar?.labels.length ?? 0} labels. Export the adapter again.`,
     );
   const isThere = ['mean', 'first', 'tokens'].includes(pooling) ? isRead : pooling === publishedPooling(config);
   if (!isThere)
     throw new Failure(
       'adapter-mismatch',
-      `The adapter's classifier reads the ${pooling} output, which this base model does not have. Use the base model it was trained on.`,
+      `The adapter's classifier uses "${pooling}" pooling, which this base model does not support. Use the base model that the adapter was trained on.`,
     );
   return {
     kind: 'classification',
@@ -87,7 +87,7 @@ export function withHeadOfBase(
     if (weights?.tensors.has(own)) return [name, { shape, values: weights.read(own) }];
     throw new Failure(
       'adapter-invalid',
-      `The adapter's classifier needs ${own}, which neither the adapter nor its base model has. Train it again with that layer in modules_to_save.`,
+      `The adapter's classifier needs ${own}, which neither the adapter nor its base model contains. Train the adapter again with that layer in modules_to_save.`,
     );
   });
   return new Map([...tensors, ...added]);

@@ -59,6 +59,6 @@ export function readWordHead(folder: string, classes: number): WordHead {
   if (head !== null) return head;
   throw new Failure(
     'adapter-invalid',
-    `${wordFileName} in ${basename(folder)} is missing or damaged, and this adapter counts words. Copy its whole folder, or export it again.`,
+    `This adapter uses word features, but ${wordFileName} in ${basename(folder)} is missing or damaged. Copy the adapter's whole folder, or export it again.`,
   );
 }

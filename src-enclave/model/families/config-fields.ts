@@ -73,15 +73,18 @@ export function geluOf(name: string, fileName: string): 'gelu' | 'gelu_tanh' {
     default:
       throw unsupported(
         fileName,
-        `uses the activation ${JSON.stringify(name.slice(0, 60))}; supported are gelu and gelu_new`,
+        `uses the activation ${JSON.stringify(name.slice(0, 60))}, but only gelu and gelu_new are supported`,
       );
   }
 }
 
 export function invalid(fileName: string, reason: string): Failure {
-  return new Failure('model-corrupt', `The configuration ${fileName} is not usable: ${reason}. Get the model again.`);
+  return new Failure(
+    'model-corrupt',
+    `The configuration ${fileName} is invalid: ${reason}. Download or copy the model again.`,
+  );
 }
 
 export function unsupported(fileName: string, reason: string): Failure {
-  return new Failure('model-unsupported', `The model of ${fileName} ${reason}.`);
+  return new Failure('model-unsupported', `The model described by ${fileName} ${reason}.`);
 }

@@ -40,16 +40,19 @@ function readConfig(json: unknown, fileName: string): ReturnType<Family['readCon
   const fields = parsed(schema, json, fileName);
   const terms = listed(fields.pos_att_type);
   if (!fields.relative_attention || !(terms.has('c2p') || terms.has('p2c')))
-    throw unsupported(fileName, 'is a DeBERTa without relative attention');
+    throw unsupported(fileName, 'is a DeBERTa without relative attention, which is not supported');
   if (!fields.share_att_key)
-    throw unsupported(fileName, 'has linears of its own for distances; supported are shared ones');
+    throw unsupported(
+      fileName,
+      'has separate projections for relative positions, but only shared projections (share_att_key) are supported',
+    );
   if (fields.conv_kernel_size !== null)
-    throw unsupported(fileName, 'has a convolution, as the large models of DeBERTa V2');
+    throw unsupported(fileName, 'has a convolution layer, like the large DeBERTa V2 models, which is not supported');
   if ((fields.embedding_size ?? fields.hidden_size) !== fields.hidden_size)
-    throw unsupported(fileName, 'has embeddings of another size than its layers');
+    throw unsupported(fileName, 'has an embedding size that differs from its hidden size, which is not supported');
   const headSize = fields.hidden_size / fields.num_attention_heads;
   if ((fields.attention_head_size ?? headSize) !== headSize)
-    throw unsupported(fileName, 'has attention heads of an unusual size');
+    throw unsupported(fileName, 'has a non-standard attention_head_size, which is not supported');
   const farthest = fields.max_relative_positions ?? fields.max_position_embeddings;
   const config = readEncoderConfig('deberta-v2', json, fileName, {
     weightPrefix: 'deberta.',

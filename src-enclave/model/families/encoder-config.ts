@@ -74,10 +74,14 @@ export function readEncoderConfig(
   const fields = parsed(schema, { ...defaults, ...z.record(z.string(), z.unknown()).parse(json) }, fileName);
   expectDivides(fields.num_attention_heads, fields.hidden_size, 'num_attention_heads', 'hidden_size', fileName);
   if ((fields.position_embedding_type ?? 'absolute') !== 'absolute')
-    throw unsupported(fileName, 'has relative positions; supported are absolute ones');
-  if (fields.is_decoder === true) throw unsupported(fileName, 'is an encoder turned into a decoder');
+    throw unsupported(
+      fileName,
+      'uses relative position embeddings, but only absolute position embeddings are supported',
+    );
+  if (fields.is_decoder === true)
+    throw unsupported(fileName, 'is an encoder configured as a decoder (is_decoder), which is not supported');
   if (fields.tie_word_embeddings === false)
-    throw unsupported(fileName, 'has a masked-language output apart from its embeddings; supported are tied ones');
+    throw unsupported(fileName, 'has untied input and output embeddings, but only tied embeddings are supported');
   const padding = fields.pad_token_id ?? 0;
   const positionOffset = isCountedFromPadding ? padding + 1 : 0;
   return {

@@ -51,18 +51,19 @@ const defaults = {
 
 function readText(modelType: string, json: unknown, fileName: string): LlamaConfig {
   const fields = parsed(schema, json, fileName);
-  if (fields.final_logit_softcapping || fields.attn_logit_softcapping) throw unsupported(fileName, 'caps its logits');
+  if (fields.final_logit_softcapping || fields.attn_logit_softcapping)
+    throw unsupported(fileName, 'uses logit soft-capping, which is not supported');
   if (fields.use_bidirectional_attention)
-    throw unsupported(fileName, 'reads in both directions, as EmbeddingGemma does');
+    throw unsupported(fileName, 'uses bidirectional attention, like EmbeddingGemma, which is not supported');
   if (geluOf(fields.hidden_activation, fileName) !== 'gelu_tanh')
-    throw unsupported(fileName, 'uses another activation than gelu_pytorch_tanh');
+    throw unsupported(fileName, 'uses an activation other than gelu_pytorch_tanh, which is not supported');
   const { rope_parameters: rope, sliding_window: window, sliding_window_pattern: period } = fields;
   const common = { ...fields, hidden_act: 'silu', rope_parameters: rope?.full_attention };
   const config = readRotaryConfig(modelType, common, fileName, { hasHeadNorms: true, defaults });
   const isSliding =
     fields.layer_types?.map((type) => type === 'sliding_attention') ??
     Array.from({ length: config.layers }, (_, layer) => (layer + 1) % period !== 0);
-  if (isSliding.length !== config.layers) throw invalid(fileName, 'layer_types does not name each layer once');
+  if (isSliding.length !== config.layers) throw invalid(fileName, 'layer_types must have one entry for each layer');
   const ropeTheta = rope?.sliding_attention?.rope_theta ?? fields.rope_local_base_freq;
   return {
     ...config,

@@ -55,9 +55,9 @@ function readConfig(json: unknown, fileName: string): Gpt2Config {
   const fields = parsed(schema, json, fileName);
   expectDivides(fields.n_head, fields.n_embd, 'n_head', 'n_embd', fileName);
   if (!fields.scale_attn_weights || fields.scale_attn_by_inverse_layer_idx)
-    throw unsupported(fileName, 'scales its attention in an unusual way');
+    throw unsupported(fileName, 'uses non-standard attention scaling, which is not supported');
   if (!fields.tie_word_embeddings)
-    throw unsupported(fileName, 'has an output apart from its embeddings; supported are tied ones');
+    throw unsupported(fileName, 'has untied input and output embeddings, but only tied embeddings are supported');
   return {
     architecture: 'gpt2',
     modelType: 'gpt2',

@@ -68,12 +68,13 @@ function readConfig(json: unknown, fileName: string): ModernBertConfig {
   const fields = parsed(schema, json, fileName);
   const { hidden_size: hiddenSize, num_attention_heads: heads, num_hidden_layers: layers } = fields;
   expectDivides(heads, hiddenSize, 'num_attention_heads', 'hidden_size', fileName);
-  if ((hiddenSize / heads) % 2 !== 0) throw unsupported(fileName, 'has attention heads of an odd size');
+  if ((hiddenSize / heads) % 2 !== 0)
+    throw unsupported(fileName, 'has an odd-numbered attention head size, which is not supported');
   if (!fields.tie_word_embeddings)
-    throw unsupported(fileName, 'has a masked-language output apart from its embeddings; supported are tied ones');
+    throw unsupported(fileName, 'has untied input and output embeddings, but only tied embeddings are supported');
   const { full_attention: far, sliding_attention: near } = fields.rope_parameters ?? {};
   const scaled = [far, near].find((rope) => (rope?.rope_type ?? 'default') !== 'default');
-  if (scaled) throw unsupported(fileName, 'scales its positions');
+  if (scaled) throw unsupported(fileName, 'uses RoPE scaling, which is not supported for ModernBERT');
   const global = far?.rope_theta ?? fields.global_rope_theta;
   return {
     architecture: 'modernbert',

@@ -81,11 +81,15 @@ export function readRotaryConfig(
   const givenHeadDim = fields.head_dim ?? null;
   if (givenHeadDim === null) expectDivides(heads, fields.hidden_size, 'num_attention_heads', 'hidden_size', fileName);
   const headDim = givenHeadDim ?? fields.hidden_size / heads;
-  if (fields.hidden_act !== 'silu') throw unsupported(fileName, 'uses another activation than silu');
+  if (fields.hidden_act !== 'silu')
+    throw unsupported(fileName, 'uses an activation other than silu, which is not supported');
   const rope = fields.rope_parameters ?? fields.rope_scaling ?? null;
   const rotaryDim = Math.floor(headDim * (rope?.partial_rotary_factor ?? fields.partial_rotary_factor ?? 1));
   if (rotaryDim % 2 !== 0 || rotaryDim === 0)
-    throw invalid(fileName, `${rotaryDim} values of head_dim ${headDim} are to be rotated, which is odd or nothing`);
+    throw invalid(
+      fileName,
+      `the rotary dimension must be even and positive, but is ${rotaryDim} (head_dim ${headDim})`,
+    );
   const bias = traits.attentionBias ?? 'all';
   const hasBias = fields.attention_bias ?? false;
   // A text that fits in the window gets full attention, so we apply the window only as a limit on text length.
@@ -144,7 +148,7 @@ function longRope(
   if (!['longrope', 'su'].includes(rope.rope_type ?? rope.type ?? '')) return null;
   const positions = fields.original_max_position_embeddings ?? rope.original_max_position_embeddings;
   if (positions == null || positions < 2 || rope.short_factor?.length !== rotaryDim / 2)
-    throw invalid(fileName, 'its longrope rotary scaling lacks a number');
+    throw invalid(fileName, 'a parameter of the longrope RoPE scaling is missing or invalid');
   const stretch = Math.max(1, rope.factor ?? fields.max_position_embeddings / positions);
   const amplitude = rope.attention_factor ?? Math.sqrt(1 + Math.log(stretch) / Math.log(positions));
   return { scaling: { kind: 'factors', factors: rope.short_factor, amplitude }, positions };
@@ -158,11 +162,11 @@ function ropeScaling(rope: z.infer<typeof ropeSchema>, rotaryDim: number, fileNa
   if (kind !== 'llama3')
     throw unsupported(
       fileName,
-      `scales positions by ${JSON.stringify(kind.slice(0, 60))}; supported are llama3, longrope and linear`,
+      `uses the RoPE scaling ${JSON.stringify(kind.slice(0, 60))}, but only llama3, longrope and linear are supported`,
     );
   const { factor, low_freq_factor: low, high_freq_factor: high, original_max_position_embeddings: original } = rope;
   if (factor == null || low == null || high == null || original == null)
-    throw invalid(fileName, 'its llama3 rotary scaling lacks a number');
+    throw invalid(fileName, 'a parameter of the llama3 RoPE scaling is missing');
   if (high <= low) throw invalid(fileName, 'high_freq_factor must be greater than low_freq_factor');
   return {
     kind: 'llama3',

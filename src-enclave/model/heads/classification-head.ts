@@ -36,7 +36,7 @@ export function sentencePoolingOf(
 
 /** Returns the family's own classifier. @throws TypeError if the family's classifier uses a pooler or the last token. */
 export function ownClassifier(config: ModelConfig): OwnClassifier {
-  return expectDefined((isEncoder(config) ? config.classifier : null) ?? undefined, 'a classifier of its own');
+  return expectDefined((isEncoder(config) ? config.classifier : null) ?? undefined, "the family's own classifier");
 }
 
 type HeadTensor = { readonly module: string; readonly part: 'weight' | 'bias'; readonly shape: readonly number[] };
@@ -137,7 +137,7 @@ export function classify(
   const tensors = parameters.map(({ name, shape }) => graph.parameter(name, shape));
   const last = pooling === 'own' || tensors.length > 1 ? tensors.slice(-2) : tensors;
   const [weight, bias] = last;
-  if (!weight) throw new TypeError('a classification head has a weight');
+  if (!weight) throw new TypeError('the classification head has no weight');
   const vectors = pooling === 'own' ? denseLayer(graph, ownClassifier(config), tensors.slice(0, -2), pooled) : pooled;
   const dropped = applyDropout(graph, vectors, training ? dropout : 0, 'classifier');
   return operators(graph).matmul(dropped, weight, { transposeB: true }, bias ?? null);

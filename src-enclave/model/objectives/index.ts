@@ -17,7 +17,7 @@ export const objectives = {
 function textObjectiveOf({ target }: Targeted): TextObjective {
   const objective = objectives[target.kind];
   if ('lossOf' in objective) return objective;
-  throw new TypeError(`a ${target.kind} has no loss of one row of logits`);
+  throw new TypeError(`a ${target.kind} target has no loss for a single row of logits`);
 }
 
 export const textLoss = (logits: Float64Array, text: Targeted): Loss => textObjectiveOf(text).lossOf(logits, text);

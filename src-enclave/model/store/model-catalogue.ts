@@ -75,7 +75,10 @@ export function openModelCatalogue({ root, embedded, now }: CatalogueOptions): M
     },
     remove: async (name) => {
       if (Object.hasOwn(embedded, name))
-        throw new Failure('option-invalid', `${name} is built in and cannot be removed. Name a model that you added.`);
+        throw new Failure(
+          'option-invalid',
+          `${name} is built in and cannot be removed. You can remove only models that you added.`,
+        );
       await store.remove(name);
     },
   };

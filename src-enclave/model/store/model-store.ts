@@ -108,11 +108,12 @@ export function createModelStore(
   };
   const missing = async (name: string): Promise<Failure> => {
     const names = [...Object.keys(embedded), ...(await list()).map((model) => model.name)];
-    const known = names.length === 0 ? 'No model was added yet' : `There are: ${names.join(', ')}`;
+    const known =
+      names.length === 0 ? 'No models have been added yet' : `The available models are: ${names.join(', ')}`;
     const isHubName = /^[\w.-]+\/[\w.-]+$/.test(name);
     const advice = isHubName
-      ? `If it is one of the model hub, add it first: cloister model add ${name}`
-      : 'Give one of these, a model folder or a .gguf file';
+      ? `If the model is on the model hub, add it first: cloister model add ${name}`
+      : 'Specify an available model, a model folder or a .gguf file';
     return new Failure('model-missing', `There is no model ${JSON.stringify(name)}. ${known}. ${advice}.`);
   };
   const info = async (name: string): Promise<StoredModel> => {
@@ -165,13 +166,13 @@ function freeName(root: string, embedded: Readonly<Record<string, string>>, name
   if (!MODEL_NAME.test(name))
     throw new Failure(
       'option-invalid',
-      `${JSON.stringify(name)} cannot be a model's name. Use letters, digits, dots, hyphens and underscores, ` +
+      `${JSON.stringify(name)} is not a valid model name. Use letters, digits, dots, hyphens and underscores, ` +
         'beginning with a letter or digit.',
     );
   if (Object.hasOwn(embedded, name) || existsSync(join(root, name)))
     throw new Failure(
       'model-exists',
-      `There is already a model named ${name}. Remove it first, or add this one under another name.`,
+      `A model named ${name} already exists. Remove it first, or add the new model under another name.`,
     );
   return name;
 }

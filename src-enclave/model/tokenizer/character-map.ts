@@ -41,7 +41,8 @@ class CharacterMap extends Normalizer {
     super(config);
     const table = Buffer.from(config.precompiled_charsmap, 'base64');
     const end = table.length < 8 ? Number.NaN : 4 + table.readUInt32LE(0);
-    if (!(end >= 8 && end <= table.length && end % 4 === 0)) throw new RangeError('its table of characters is damaged');
+    if (!(end >= 8 && end <= table.length && end % 4 === 0))
+      throw new RangeError('its character normalisation table is damaged');
     this.#trie = Uint32Array.from({ length: (end - 4) / 4 }, (_, index) => table.readUInt32LE(4 + 4 * index));
     this.#replacements = table.subarray(end);
     this.#keepsAscii = this.#rewrite(printableAscii) === printableAscii;

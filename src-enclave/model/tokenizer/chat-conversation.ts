@@ -46,7 +46,7 @@ export function renderConversation(
   // Render with placeholders first, because a template's error message may quote its input.
   const marked = orRefused(() => render(() => true), true);
   const lost = messages.find((_, turn) => !marked.includes(placeholderOf(turn)));
-  if (lost !== undefined) throw refused(`it would leave out a ${lost.role} message`);
+  if (lost !== undefined) throw refused(`the template would omit a ${lost.role} message`);
   const text = orRefused(() => render(() => false), false);
   function* answers(): Generator<readonly [number, number], void, void> {
     for (const [turn, { role, isContext }] of messages.entries()) {
@@ -74,7 +74,7 @@ function orRefused(render: () => string, isMarked: boolean): string {
   try {
     return render();
   } catch (error) {
-    if (!isMarked) throw refused('it cannot write the text of a message');
+    if (!isMarked) throw refused('the template cannot render the text of a message');
     throw error instanceof TemplateRefusal ? refused(`"${error.reason}"`) : error;
   }
 }
@@ -82,6 +82,6 @@ function orRefused(render: () => string, isMarked: boolean): string {
 function refused(reason: string): Failure {
   return new Failure(
     'model-unsupported',
-    `The chat template of the model refuses this conversation: ${reason}. Change its turns or its system prompt, or choose another model.`,
+    `The model's chat template rejects this conversation: ${reason}. Change the conversation's turns or system prompt, or choose another model.`,
   );
 }

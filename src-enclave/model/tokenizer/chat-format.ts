@@ -66,7 +66,7 @@ function parted(text: string, mark: string): readonly [string, string] {
   if (parts.length !== 2)
     throw new Failure(
       'model-unsupported',
-      'The chat template of the model does not write a question and its answer once each.',
+      "The model's chat template is not supported: it must render a prompt and its response exactly once each.",
     );
   return [expectDefined(parts[0], 'before'), expectDefined(parts[1], 'after')];
 }

@@ -35,7 +35,7 @@ export function readChatSource(folder: string): ChatSource {
 function parseConfig(text: string, folder: string): z.infer<typeof configSchema> {
   return orFail(
     'tokenizer-invalid',
-    `${basename(folder)}/tokenizer_config.json is damaged. Use the one that came with the model.`,
+    `${basename(folder)}/tokenizer_config.json is damaged. Use the file that came with the model.`,
     () => configSchema.parse(JSON.parse(text)),
   );
 }
@@ -44,6 +44,9 @@ function readSmall(folder: string, name: string): string | null {
   const path = join(folder, name);
   if (!existsSync(path)) return null;
   if (statSync(path).size > MAX_FILE_BYTES)
-    throw new Failure('tokenizer-invalid', `${basename(folder)}/${name} is far too large. Get the model again.`);
+    throw new Failure(
+      'tokenizer-invalid',
+      `${basename(folder)}/${name} is too large. Download or copy the model again.`,
+    );
   return readFileSync(path, 'utf8');
 }

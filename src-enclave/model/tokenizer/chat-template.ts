@@ -23,7 +23,7 @@ type TemplateVariables = {
 export class TemplateRefusal extends Failure {
   readonly reason: string;
   constructor(reason: string) {
-    super('model-unsupported', `The chat template of the model cannot be used: ${reason}.`);
+    super('model-unsupported', `The model's chat template cannot be used: ${reason}.`);
     this.reason = reason;
   }
 }
@@ -36,7 +36,7 @@ const parsed = new Map<string, ReturnType<typeof parse>>();
  * @throws Failure model-unsupported if the template cannot be parsed or rejects the conversation.
  */
 export function renderChat(template: string, variables: TemplateVariables): string {
-  if (template.length > MAX_TEMPLATE) throw unusable('it is far too long');
+  if (template.length > MAX_TEMPLATE) throw unusable('it is too long');
   const environment = new Environment();
   const values = {
     true: true,
@@ -60,17 +60,17 @@ export function renderChat(template: string, variables: TemplateVariables): stri
   } catch (error) {
     if (error instanceof TemplateRefusal) throw error;
     // The library throws plain errors of every kind for what it cannot render.
-    throw unusable(error instanceof Error ? error.message.slice(0, 120) : 'it fails', error);
+    throw unusable(error instanceof Error ? error.message.slice(0, 120) : 'rendering failed', error);
   }
 }
 
 function boundedRange(start: number, stop?: number, step = 1): number[] {
   const [from, to] = stop === undefined ? [0, start] : [start, stop];
   const length = Math.max(0, Math.ceil((to - from) / step));
-  if (!(length <= MAX_RANGE)) throw new RangeError('a range of the template is too long');
+  if (!(length <= MAX_RANGE)) throw new RangeError('a range() in the template is too long');
   return Array.from({ length }, (_, index) => from + index * step);
 }
 
 function unusable(reason: string, cause?: unknown): Failure {
-  return new Failure('model-unsupported', `The chat template of the model cannot be used: ${reason}.`, { cause });
+  return new Failure('model-unsupported', `The model's chat template cannot be used: ${reason}.`, { cause });
 }

@@ -59,7 +59,10 @@ export function ggufTokenizerJson(metadata: ReadonlyMap<string, GgufValue>, file
     Object.fromEntries(members.map(([key, value]) => [key.slice(prefix.length), value])),
   );
   if (!parsed.success)
-    throw new Failure('tokenizer-invalid', `${fileName} has no usable tokenizer inside. Get the model again.`);
+    throw new Failure(
+      'tokenizer-invalid',
+      `${fileName} contains no usable tokenizer. Download or copy the model again.`,
+    );
   switch (parsed.data.model) {
     case 'gpt2':
       return byteLevelJson(parsed.data, fileName);
@@ -68,7 +71,7 @@ export function ggufTokenizerJson(metadata: ReadonlyMap<string, GgufValue>, file
     default:
       throw new Failure(
         'model-unsupported',
-        `${fileName} has a tokenizer of the kind ${JSON.stringify(parsed.data.model.slice(0, 60))}; supported are byte-level BPE (gpt2) and SentencePiece (llama).`,
+        `${fileName} has a tokenizer of type ${JSON.stringify(parsed.data.model.slice(0, 60))}, but only byte-level BPE (gpt2) and SentencePiece (llama) are supported.`,
       );
   }
 }
@@ -216,8 +219,8 @@ function splittingRule(pre: string, fileName: string): SplittingRule {
     default:
       throw new Failure(
         'model-unsupported',
-        `${fileName} splits text by the rule ${JSON.stringify(pre.slice(0, 60))}; supported are default, gpt-2, ` +
-          'llama-bpe, smollm, qwen2, tekken, gpt-4o, dbrx and glm4.',
+        `${fileName} uses the unsupported pre-tokenizer ${JSON.stringify(pre.slice(0, 60))}. The supported ` +
+          'pre-tokenizers are default, gpt-2, llama-bpe, smollm, qwen2, tekken, gpt-4o, dbrx and glm4.',
       );
   }
 }

@@ -17,7 +17,7 @@ const isId = (value: unknown): boolean =>
 /** The vocabulary is checked by hand for speed: it has up to a quarter of a million entries, and every training process reads it. */
 const vocabSchema = z.custom<Readonly<Record<string, number>>>(
   (given) => typeof given === 'object' && given !== null && !Array.isArray(given) && Object.values(given).every(isId),
-  'is no vocabulary',
+  'is not a valid vocabulary',
 );
 const scoredVocabSchema = z.custom<readonly (readonly [string, number])[]>(
   (given) =>
@@ -27,7 +27,7 @@ const scoredVocabSchema = z.custom<readonly (readonly [string, number])[]>(
       (pair: unknown) =>
         Array.isArray(pair) && pair.length === 2 && typeof pair[0] === 'string' && Number.isFinite(pair[1]),
     ),
-  'is no vocabulary',
+  'is not a valid vocabulary',
 );
 
 const tokenizerSchema = z.looseObject({

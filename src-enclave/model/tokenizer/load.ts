@@ -26,14 +26,14 @@ export function loadFolderTokenizer(folder: string, modelVocabSize: number): Tex
   const path = join(folder, 'tokenizer.json');
   const hasFile = existsSync(path);
   const shownName = hasFile ? join(basename(folder), 'tokenizer.json') : `in ${basename(folder)}`;
-  if (hasFile && statSync(path).size > MAX_FILE_BYTES) throw invalid(shownName, 'it is far too large');
+  if (hasFile && statSync(path).size > MAX_FILE_BYTES) throw invalid(shownName, 'it is too large');
   const json = hasFile
     ? parseJson(readFileSync(path, 'utf8'), shownName)
     : withReason(shownName, () => tokenizerJsonOfVocabulary(folder));
   if (json === null)
     throw new Failure(
       'tokenizer-invalid',
-      `There is no tokenizer in ${basename(folder)}. Put the tokenizer.json of the model there, or its vocabulary: vocab.txt, or vocab.json with merges.txt.`,
+      `There is no tokenizer in ${basename(folder)}. Add the model's tokenizer.json, or its vocabulary files (vocab.txt, or vocab.json and merges.txt).`,
     );
   return tokenizerFromJson(withoutImageToken(json, modelVocabSize), shownName, modelVocabSize, readChatSource(folder));
 }
@@ -75,8 +75,8 @@ export function tokenizerFromJson(
   if (largestId >= modelVocabSize)
     throw new Failure(
       'tokenizer-invalid',
-      `The tokenizer ${shownName} does not belong to this model: it has the id ${largestId} and the model has ` +
-        `${modelVocabSize} embeddings. Use the tokenizer that came with the model.`,
+      `The tokenizer ${shownName} does not belong to this model: it has the token ID ${largestId}, but the ` +
+        `model has only ${modelVocabSize} embeddings. Use the tokenizer that came with the model.`,
     );
   return makeTextTokenizer(core, chat);
 }
@@ -100,7 +100,7 @@ function parseJson(text: string, shownName: string): unknown {
   try {
     return JSON.parse(text);
   } catch (error) {
-    throw invalid(shownName, 'it is not JSON', error);
+    throw invalid(shownName, 'it is not valid JSON', error);
   }
 }
 

@@ -60,11 +60,11 @@ export function parseTemplate(postProcessor: unknown): SpecialTemplate {
     case 'Sequence': {
       const inner = sequenceSchema.parse(postProcessor).processors.map((processor) => parseTemplate(processor));
       const [special, ...others] = inner.filter((template) => template !== BARE_TEMPLATE);
-      if (others.length > 0) throw new SyntaxError('two post-processors that both add special tokens');
+      if (others.length > 0) throw new SyntaxError('more than one post-processor adds special tokens');
       return special ?? BARE_TEMPLATE;
     }
     default:
-      throw new SyntaxError(`the post-processor ${type.slice(0, 60)}`);
+      throw new SyntaxError(`the post-processor ${type.slice(0, 60)} is not supported`);
   }
 }
 

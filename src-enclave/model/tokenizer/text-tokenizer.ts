@@ -134,8 +134,8 @@ function remainder(length: number, surplus: number): number {
   if (length > surplus) return length - surplus;
   throw new Failure(
     'data-invalid',
-    'A pair of texts cannot be cut to the maximum length: the text to be cut is too short. ' +
-      'Allow more tokens, or cut the longer text first.',
+    'A text pair cannot be truncated to the maximum length, because the text chosen for truncation is too ' +
+      'short. Allow more tokens, or shorten the longer text first.',
   );
 }
 

@@ -33,7 +33,7 @@ export function tokenizerJsonOfVocabulary(folder: string): unknown {
   const read = (name: string): string | null => {
     const path = join(folder, name);
     if (!existsSync(path)) return null;
-    if (statSync(path).size > maxFileBytes) throw new RangeError(`${name} is far too large`);
+    if (statSync(path).size > maxFileBytes) throw new RangeError(`${name} is too large`);
     return readFileSync(path, 'utf8');
   };
   const config = configSchema.parse(JSON.parse(read('tokenizer_config.json') ?? '{}'));

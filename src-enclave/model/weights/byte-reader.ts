@@ -49,7 +49,7 @@ export class ByteReader {
   count(what: string, leastBytes: number): number {
     const value = this.uint64();
     if (value * BigInt(leastBytes) > BigInt(this.remainingBytes))
-      throw corrupt(this.#source.name, `${what} is larger than the file can hold`);
+      throw corrupt(this.#source.name, `${what} is too large for the size of the file`);
     return Number(value);
   }
 

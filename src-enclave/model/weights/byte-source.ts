@@ -75,7 +75,7 @@ export function filledFromHalves(
 export function corrupt(fileName: string, reason: string): Failure {
   return new Failure(
     'model-corrupt',
-    `${fileName} is damaged or not what its name says: ${reason}. Copy or download the file again.`,
+    `${fileName} is damaged or in the wrong format: ${reason}. Copy or download the file again.`,
   );
 }
 
@@ -84,7 +84,7 @@ function openForReading(path: string, name: string): number {
     return openSync(path, 'r');
   } catch (error) {
     if (hasCode(error, 'ENOENT', 'ENOTDIR'))
-      throw new Failure('model-missing', `There is no file ${path}. Check the path.`, { cause: error });
+      throw new Failure('model-missing', `The file ${path} does not exist. Check the path.`, { cause: error });
     throw asFailure(error, `reading ${name}`);
   }
 }

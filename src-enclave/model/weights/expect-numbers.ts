@@ -22,7 +22,7 @@ export async function expectFiniteWeights(
     if (!areFinite(weights.read(name)))
       throw new Failure(
         'model-corrupt',
-        `The weights of ${model} are damaged: ${name} holds values that are not numbers (NaN or infinite). Get the model again, or another one.`,
+        `The weights of ${model} are damaged: ${name} contains NaN or infinite values. Download the model again, or choose another model.`,
       );
     await setImmediate();
     throwIfCancelled(signal);

@@ -35,11 +35,10 @@ export type GgufHeader = {
 /** @throws Failure model-corrupt, naming the file and the problem. */
 export function readGgufHeader(source: ByteSource): GgufHeader {
   const reader = new ByteReader(source);
-  if (source.sizeBytes < 24 || reader.uint32() !== MAGIC)
-    throw corrupt(source.name, 'it does not begin as a GGUF file does');
+  if (source.sizeBytes < 24 || reader.uint32() !== MAGIC) throw corrupt(source.name, 'it has no GGUF header');
   const version = reader.uint32();
   if (version !== 2 && version !== 3)
-    throw corrupt(source.name, `its GGUF version is ${version}, and this program reads versions 2 and 3`);
+    throw corrupt(source.name, `its GGUF version is ${version}, but Cloister supports only versions 2 and 3`);
   // A tensor needs at least a name length, a rank, one dimension, a type and an offset; a metadata entry a key length, a type and one byte.
   const tensorCount = reader.count('the number of tensors', 32);
   const pairCount = reader.count('the number of metadata entries', 13);
@@ -49,7 +48,7 @@ export function readGgufHeader(source: ByteSource): GgufHeader {
   const dataStart = Math.ceil(reader.position / alignment) * alignment;
   const tensors = new Map<string, GgufTensor>();
   for (const tensor of relative) {
-    if (tensors.has(tensor.name)) throw corrupt(source.name, `tensor ${quote(tensor.name)} is there twice`);
+    if (tensors.has(tensor.name)) throw corrupt(source.name, `tensor ${quote(tensor.name)} appears twice`);
     tensors.set(tensor.name, { ...tensor, offset: dataStart + tensor.offset });
   }
   expectDisjointAndInside(source, [...tensors.values()]);
@@ -61,7 +60,7 @@ function readMetadata(source: ByteSource, reader: ByteReader, count: number): Re
   for (let i = 0; i < count; i += 1) {
     const key = reader.string('a metadata key');
     if (key.length > MAX_KEY_LENGTH) throw corrupt(source.name, 'a metadata key is too long');
-    if (metadata.has(key)) throw corrupt(source.name, `the metadata key ${quote(key)} is there twice`);
+    if (metadata.has(key)) throw corrupt(source.name, `the metadata key ${quote(key)} appears twice`);
     metadata.set(key, readValue(source, reader, reader.uint32(), key, 0));
   }
   return metadata;
@@ -133,7 +132,7 @@ function readTensor(source: ByteSource, reader: ByteReader, alignment: number): 
   if ((sizes[0] ?? 0) % type.blockLength !== 0)
     throw fail(`has rows of ${sizes[0]} values, which are not whole blocks of ${type.name}`);
   const offset = reader.uint64();
-  if (offset > BigInt(source.sizeBytes)) throw fail('lies past the end of the file');
+  if (offset > BigInt(source.sizeBytes)) throw fail('starts past the end of the file');
   if (Number(offset) % alignment !== 0) throw fail(`has an offset that is not a multiple of ${alignment}`);
   const byteLength = (Number(elements) / type.blockLength) * type.blockBytes;
   return { name, type, shape: sizes.toReversed(), offset: Number(offset), byteLength };
@@ -142,8 +141,9 @@ function readTensor(source: ByteSource, reader: ByteReader, alignment: number): 
 function expectDisjointAndInside(source: ByteSource, tensors: readonly GgufTensor[]): void {
   let end = 0;
   for (const tensor of tensors.toSorted((left, right) => left.offset - right.offset)) {
-    if (tensor.offset < end) throw corrupt(source.name, `tensor ${quote(tensor.name)} overlaps another`);
+    if (tensor.offset < end) throw corrupt(source.name, `tensor ${quote(tensor.name)} overlaps another tensor`);
     end = tensor.offset + tensor.byteLength;
-    if (end > source.sizeBytes) throw corrupt(source.name, `tensor ${quote(tensor.name)} passes the end of the file`);
+    if (end > source.sizeBytes)
+      throw corrupt(source.name, `tensor ${quote(tensor.name)} extends past the end of the file`);
   }
 }

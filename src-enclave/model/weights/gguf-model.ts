@@ -133,7 +133,7 @@ export function openGgufModel(file: GgufFile): GgufModel {
   if (architecture === undefined)
     throw new Failure(
       'model-unsupported',
-      `${file.name} holds a model of the architecture ${quote(name)}. GGUF files are supported for: ${[...architectures.keys()].join(', ')}.`,
+      `${file.name} contains a model with the architecture ${quote(name)}. The supported GGUF architectures are: ${[...architectures.keys()].join(', ')}.`,
     );
   if (Number(file.metadata.get(`${name}.expert_count`) ?? 0) > 0)
     throw new Failure('model-unsupported', `${file.name} is a mixture of experts, which is not supported.`);
@@ -146,7 +146,10 @@ function withRotaryFactors(config: ModelConfig, file: GgufFile): ModelConfig {
   if (config.architecture !== 'rotary' || !file.tensors.has('rope_freqs.weight')) return config;
   const factors = [...file.read('rope_freqs.weight')];
   if (factors.length !== config.rotaryDim / 2 || !factors.every((factor) => factor > 0))
-    throw new Failure('model-corrupt', `${file.name} has no usable rotary factors. Get the model again.`);
+    throw new Failure(
+      'model-corrupt',
+      `${file.name} has invalid RoPE scaling factors. Download or copy the model again.`,
+    );
   return factors.every((factor) => factor === 1) ? config : { ...config, ropeScaling: { kind: 'factors', factors } };
 }
 

@@ -63,8 +63,8 @@ function readTensor(source: ByteSource, tensor: GgufTensor, shared: boolean): Fl
   if (format === null)
     throw new Failure(
       'model-unsupported',
-      `${source.name}: tensor ${quote(tensor.name)} is stored as ${tensor.type.name}, which this program does not ` +
-        'read. Use a file in Q4_K_M, Q5_K_M, Q6_K, Q8_0 or F16.',
+      `${source.name}: tensor ${quote(tensor.name)} is stored as ${tensor.type.name}, which Cloister does not ` +
+        'support. Use a file in Q4_K_M, Q5_K_M, Q6_K, Q8_0 or F16.',
     );
   const values = allocateFloats(elementCount(tensor.shape), shared);
   switch (format) {

@@ -36,7 +36,7 @@ export function readPickle(reader: ByteReader, fileName: string): Pickled {
   const refused = (what: string): Failure =>
     new Failure(
       'model-pickled',
-      `${fileName} holds more than tensors (${what}). Pickled objects can run code and are not opened. Choose the model as safetensors.`,
+      `${fileName} contains objects other than tensors (${what}). Cloister does not load them, because pickled objects can run code. Use the safetensors version of the model.`,
     );
   const top = (): Pickled => {
     const value = stack.at(-1);

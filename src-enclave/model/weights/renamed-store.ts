@@ -27,7 +27,7 @@ export function withCanonicalNames(store: WeightStore, config: ModelConfig, isAs
     if (tensors.has(name))
       throw new Failure(
         'model-corrupt',
-        `The model has ${quote(name)} twice, under two spellings. Get the model again.`,
+        `The model contains the tensor ${quote(name)} twice, under different names. Download or copy the model again.`,
       );
     sourceNames.set(name, info.name);
     tensors.set(

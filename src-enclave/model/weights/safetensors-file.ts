@@ -45,7 +45,10 @@ export function floatTensor(file: SafetensorsFile, name: string): NamedTensor {
   const tensor = file.tensors.get(name);
   if (tensor?.dtype === 'F32' || tensor?.dtype === 'F16' || tensor?.dtype === 'BF16')
     return { shape: tensor.shape, values: tensor.values };
-  throw new Failure('model-corrupt', `${file.name} has no float tensor ${quote(name)}. Use the file it belongs to.`);
+  throw new Failure(
+    'model-corrupt',
+    `${file.name} has no float tensor ${quote(name)}. Check that this is the correct file.`,
+  );
 }
 
 /** Returns all tensors of a file that contains only float tensors. @throws Failure model-corrupt. */
@@ -71,7 +74,8 @@ export async function writeSafetensorsFile(
   for (const name of names) {
     const tensor = tensors.get(name);
     if (tensor === undefined) continue;
-    if (elementCount(tensor.shape) !== tensor.values.length) throw new RangeError(`${name}: shape and values differ`);
+    if (elementCount(tensor.shape) !== tensor.values.length)
+      throw new RangeError(`${name}: the number of values does not match the shape`);
     const end = position + tensor.values.byteLength;
     const entry = { dtype: 'F32', shape: tensor.shape, data_offsets: [position, end] };
     members.push(`${JSON.stringify(name)}:${JSON.stringify(entry)}`);
@@ -109,7 +113,7 @@ function readValues(source: ByteSource, entry: SafetensorsEntry): SafetensorsVal
     default:
       throw new Failure(
         'model-unsupported',
-        `${source.name}: tensor ${quote(entry.name)} is stored as ${dtype}, which this program does not read.`,
+        `${source.name}: tensor ${quote(entry.name)} is stored as ${dtype}, which Cloister does not support.`,
       );
   }
 }

@@ -50,7 +50,7 @@ export function readSafetensorsHeader(source: ByteSource): SafetensorsHeader {
   const lengthField = new Uint8Array(8);
   source.readInto(lengthField, 0);
   const headerLength = new DataView(lengthField.buffer).getBigUint64(0, true);
-  if (headerLength > BigInt(MAX_HEADER_BYTES)) throw corrupt(source.name, 'its header claims more than 100 MB');
+  if (headerLength > BigInt(MAX_HEADER_BYTES)) throw corrupt(source.name, 'its declared header size exceeds 100 MB');
   const headerBytes = Number(headerLength);
   if (8 + headerBytes > source.sizeBytes) throw corrupt(source.name, 'its header is longer than the file');
   const bytes = new Uint8Array(headerBytes);
@@ -108,7 +108,7 @@ function parseEntry(fileName: string, name: string, value: StrictJson, dataStart
   if (end < start) throw fail('ends before it starts');
   const elements = elementCount(shape);
   if (!Number.isSafeInteger(elements * 8)) throw fail('has a shape whose product is too large');
-  if ((elements * bits) / 8 !== end - start) throw fail('has a shape that does not fit its number of bytes');
+  if ((elements * bits) / 8 !== end - start) throw fail('has a shape that does not match its size in bytes');
   return { name, dtype, shape, offset: dataStart + start, byteLength: end - start };
 }
 
@@ -130,9 +130,9 @@ function expectFullCover(source: ByteSource, entries: ReadonlyMap<string, Safete
   let position = dataStart;
   for (const entry of inOrder) {
     if (entry.offset !== position)
-      throw corrupt(source.name, `tensor ${quote(entry.name)} overlaps another or leaves a hole before it`);
+      throw corrupt(source.name, `tensor ${quote(entry.name)} overlaps the previous tensor or follows a gap`);
     position += entry.byteLength;
   }
-  if (position > source.sizeBytes) throw corrupt(source.name, 'its tensors pass the end of the file');
-  if (position < source.sizeBytes) throw corrupt(source.name, 'bytes follow the last tensor');
+  if (position > source.sizeBytes) throw corrupt(source.name, 'its tensors extend past the end of the file');
+  if (position < source.sizeBytes) throw corrupt(source.name, 'there are extra bytes after the last tensor');
 }

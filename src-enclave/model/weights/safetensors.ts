@@ -64,20 +64,20 @@ export function weightFilesOf(folder: string): readonly string[] {
   if (names === undefined)
     throw new Failure(
       'model-missing',
-      `${basename(folder)} has neither model.safetensors nor pytorch_model.bin, whole or in shards. ` +
-        'Give a folder that holds one of them, or a .gguf file.',
+      `${basename(folder)} has no model.safetensors or pytorch_model.bin, either as a single file or sharded. ` +
+        'Choose a folder that contains model weights, or a .gguf file.',
     );
   if (existsSync(join(folder, names.whole))) return [join(folder, names.whole)];
   const indexPath = join(folder, names.index);
   const index = indexSchema.safeParse(readSmallJson(indexPath));
-  if (!index.success) throw corrupt(basename(indexPath), 'it has no weight_map of names');
+  if (!index.success) throw corrupt(basename(indexPath), 'it has no valid weight_map');
   const shards = [...new Set(Object.values(index.data.weight_map))].sort();
-  if (shards.length > MAX_SHARD_COUNT) throw corrupt(basename(indexPath), 'it names too many files');
+  if (shards.length > MAX_SHARD_COUNT) throw corrupt(basename(indexPath), 'it lists too many files');
   for (const shard of shards)
     if (shard !== basename(shard) || !shard.endsWith(names.ending))
       throw corrupt(
         basename(indexPath),
-        `it names ${quote(shard)}, which is not a ${names.ending} file of this folder`,
+        `it lists ${quote(shard)}, which is not a ${names.ending} file in this folder`,
       );
   return shards.map((shard) => join(folder, shard));
 }
@@ -138,7 +138,10 @@ function makeStore(stored: ReadonlyMap<string, Stored>, close: () => void): Weig
     read(name, shared = false) {
       const found = stored.get(name);
       if (found === undefined)
-        throw new Failure('model-corrupt', `The model has no tensor ${quote(name)}. Get the complete model.`);
+        throw new Failure(
+          'model-corrupt',
+          `The model has no tensor ${quote(name)}. Download or copy the complete model again.`,
+        );
       return readFloats(found, shared);
     },
     int8Rows(name) {
@@ -177,11 +180,11 @@ function announcesInt8Rows(folder: string): boolean {
 
 function readSmallJson(path: string): unknown {
   const name = basename(path);
-  if (statSync(path).size > MAX_INDEX_BYTES) throw corrupt(name, 'it is far too large');
+  if (statSync(path).size > MAX_INDEX_BYTES) throw corrupt(name, 'it is too large');
   try {
     return JSON.parse(readFileSync(path, 'utf8'));
   } catch (error) {
-    if (error instanceof SyntaxError) throw corrupt(name, 'it is not JSON');
+    if (error instanceof SyntaxError) throw corrupt(name, 'it is not valid JSON');
     throw error;
   }
 }

@@ -23,7 +23,7 @@ class StrictJsonParser {
   parseAll(): StrictJson {
     const value = this.#value(0);
     this.#skipSpace();
-    if (this.#position < this.#text.length) throw this.#error('something follows the end of the JSON');
+    if (this.#position < this.#text.length) throw this.#error('there is extra text after the JSON');
     return value;
   }
 
@@ -50,7 +50,7 @@ class StrictJsonParser {
       this.#skipSpace();
       if (this.#text[this.#position] !== '"') throw this.#error('a key is expected');
       const key = this.#string();
-      if (members.has(key)) throw this.#error(`the key ${quote(key)} is there twice`);
+      if (members.has(key)) throw this.#error(`the key ${quote(key)} appears twice`);
       if (!this.#take(':')) throw this.#error('a colon is expected');
       members.set(key, this.#value(depth + 1));
     } while (this.#take(','));
@@ -78,7 +78,7 @@ class StrictJsonParser {
       if (character === '\\') {
         hasEscape = true;
         end += 1;
-      } else if (this.#text.charCodeAt(end) < 0x20) throw this.#error('a string holds a control character');
+      } else if (this.#text.charCodeAt(end) < 0x20) throw this.#error('a string contains a control character');
     }
     if (end >= this.#text.length) throw this.#error('a string is not closed');
     this.#position = end + 1;

@@ -80,13 +80,13 @@ export function gatherStrided(lying: Float32Array, { shape, strides = [] }: Tens
 }
 
 function describedTensors(state: Pickled, fileName: string): ReadonlyMap<string, Described> {
-  if (!(state instanceof Map)) throw corrupt(fileName, 'it holds no dictionary of tensors');
+  if (!(state instanceof Map)) throw corrupt(fileName, 'it contains no dictionary of tensors');
   return new Map(
     [...state].map(([name, value]) => {
       const { data } = tensorSchema.safeParse(value);
       const [dtype, bytes] = storageTypes.get(data?.type ?? '') ?? [];
       if (typeof name !== 'string' || !data || dtype === undefined || bytes === undefined)
-        throw corrupt(fileName, 'it holds other things than the tensors of one model');
+        throw corrupt(fileName, 'it contains entries other than the tensors of one model');
       return [name, { ...data, dtype, bytes }];
     }),
   );
@@ -99,7 +99,7 @@ function legacyLayout(source: ByteSource): Layout {
   const next = (): Pickled => readPickle(reader, source.name);
   const [magic, , system] = [next(), next(), next()];
   if (magic !== Number(0x1950a86a20f9469cfc6cn) || !(system instanceof Map) || system.get('little_endian') !== true)
-    throw corrupt(source.name, 'it does not begin as a file of PyTorch does');
+    throw corrupt(source.name, 'it has no PyTorch header');
   const tensors = describedTensors(next(), source.name);
   const bytesOf = new Map([...tensors.values()].map(({ key, bytes }) => [key, bytes]));
   const storages = new Map<string, Span>();
@@ -111,7 +111,7 @@ function legacyLayout(source: ByteSource): Layout {
     const [count = 0n] = filled(source, end, new BigUint64Array(1));
     storages.set(key, { offset: end + 8, byteLength: Number(count) * bytes });
     end += 8 + Number(count) * bytes;
-    if (end > source.sizeBytes) throw corrupt(source.name, 'its tensors pass the end of the file');
+    if (end > source.sizeBytes) throw corrupt(source.name, 'its tensors extend past the end of the file');
   }
   return { tensors, storages };
 }
@@ -120,7 +120,7 @@ function zipLayout(source: ByteSource): Layout {
   const files = storedFiles(source);
   const [order, state] = [files.get('byteorder'), files.get('data.pkl')];
   if (state === undefined || (order !== undefined && order.byteLength !== 'little'.length))
-    throw corrupt(source.name, 'it is no archive of PyTorch from a little-endian computer');
+    throw corrupt(source.name, 'it is not a little-endian PyTorch archive');
   return {
     tensors: describedTensors(readPickle(new ByteReader(source, state.offset), source.name), source.name),
     storages: new Map([...files].map(([name, span]) => [name.replace(/^data\//, ''), span])),

@@ -47,7 +47,7 @@ export function toIso27560({ consent, study, approval, card }: ConsentContext): 
             .map(({ value }) => value),
           services: ['Cloister'],
           jurisdiction: study.uses.country,
-          recipient_third_parties: [{ name: study.sponsor, receives: 'adapters and counts; no record' }],
+          recipient_third_parties: [{ name: study.sponsor, receives: 'adapters and counts, but no patient records' }],
           withdrawal_method: 'cloister consent withdraw, or Studies › Withdraw',
           privacy_rights: ['withdrawal at any time'],
           codes_of_conduct: [],

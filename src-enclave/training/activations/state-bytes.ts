@@ -43,7 +43,8 @@ export function encodeStates(states: Float32Array, width: number, format: StateF
 /** Returns states of shape [tokens, width]. @throws RangeError if the bytes are not a whole number of rows. */
 export function decodeStates(bytes: Uint8Array, width: number, format: StateFormat): Float32Array {
   const tokens = bytes.length / bytesPerToken(format, width);
-  if (!Number.isSafeInteger(tokens)) throw new RangeError(`${bytes.length} bytes are no rows of ${width} values`);
+  if (!Number.isSafeInteger(tokens))
+    throw new RangeError(`${bytes.length} bytes are not a whole number of rows of ${width} values`);
   const states = new Float32Array(tokens * width);
   if (format === 'int8') {
     const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);

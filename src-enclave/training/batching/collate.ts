@@ -65,7 +65,7 @@ function packing(lengths: readonly number[], batch: number, tokens: number) {
 export function batchInputs(texts: readonly EncodedText[], shape: BatchShape, divisor: number): BatchInputs {
   const { batchSize, virtualTokens, head } = shape;
   if (texts.length < 1 || texts.length > batchSize)
-    throw new RangeError(`${texts.length} texts do not make a batch of at most ${batchSize}`);
+    throw new RangeError(`a batch must have 1 to ${batchSize} texts, got ${texts.length}`);
   const batch = Math.min(batchSize, roundUp(texts.length, rowStep));
   const tokens = gridLength(Math.max(...texts.map((text) => text.ids.length)));
   const ids = new Int32Array(batch * tokens).fill(shape.padTokenId);

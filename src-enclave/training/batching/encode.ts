@@ -46,7 +46,7 @@ export class TextTooLong extends Failure {
   constructor(row: number, maxTokens: number) {
     super(
       'data-invalid',
-      `The text of row ${row + 1} has more than ${maxTokens.toLocaleString('en')} tokens, the most that is read of one text. Divide it or leave it out, or let --max-tokens cut it.`,
+      `The text in row ${row + 1} exceeds the limit of ${maxTokens.toLocaleString('en')} tokens. Split or remove the text, or truncate it with --max-tokens.`,
     );
   }
 }

@@ -25,7 +25,8 @@ const above = (values: readonly number[], threshold: number): number =>
 export function judgeAttack(learned: readonly number[], others: readonly number[]): AttackResult {
   const [known, knownOthers] = [everySecond(learned, 0), everySecond(others, 0)];
   const [asked, askedOthers] = [everySecond(learned, 1), everySecond(others, 1)];
-  if (asked.length === 0 || askedOthers.length === 0) throw new RangeError('an attack needs two texts of each kind');
+  if (asked.length === 0 || askedOthers.length === 0)
+    throw new RangeError('a membership inference attack needs at least two training texts and two held-out texts');
   let [threshold, best] = [Infinity, 0.5];
   for (const candidate of [...known, ...knownOthers]) {
     const right = (above(known, candidate) + 1 - above(knownOthers, candidate)) / 2;

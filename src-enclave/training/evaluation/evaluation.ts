@@ -95,7 +95,7 @@ export async function judgeModel(
   decision: Decision | null = null,
 ): Promise<Judgement> {
   if (texts.length === 0)
-    throw new Failure('data-empty', 'There are no rows to evaluate on. Give a split with test rows.');
+    throw new Failure('data-empty', 'There are no rows to evaluate on. Use a split that includes a test set.');
   const all: Float32Array[] = texts.map(() => new Float32Array(0));
   let [totalLoss, counted] = [0, 0];
   const { definition } = session;

@@ -65,7 +65,7 @@ export async function* streamAnswer(
   if (prompt.length > room)
     throw new Failure(
       'data-invalid',
-      `The question has ${prompt.length.toLocaleString('en')} tokens; this model reads ${room.toLocaleString('en')} and leaves the rest to its answer. Shorten it, or ask about one part at a time.`,
+      `The prompt has ${prompt.length.toLocaleString('en')} tokens, but this model accepts at most ${room.toLocaleString('en')}, to leave room for the response. Shorten the prompt, or split it into parts.`,
     );
   const written: number[] = [];
   let shown = '';

@@ -155,5 +155,5 @@ export class TextBatch {
 }
 
 function result(outputs: RunOutputs['outputs']): Float32Array {
-  return expectDefined(outputs.get('logits') ?? outputs.get('hidden'), 'what the layers gave');
+  return expectDefined(outputs.get('logits') ?? outputs.get('hidden'), 'logits or hidden states');
 }

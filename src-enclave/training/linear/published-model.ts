@@ -43,7 +43,10 @@ function partOf(tensors: NamedTensors, classes: number): Omit<CompleteModel, 'ad
   const { decision } =
     (bytes && carriedSchema.safeParse(jsonOrNull(Buffer.from(Uint8Array.from(bytes)).toString())).data) ?? {};
   if (decision === undefined || (words === null && tensors.size > 1))
-    throw new Failure('adapter-mismatch', 'The model from the server does not fit this study. Tell the study office.');
+    throw new Failure(
+      'adapter-mismatch',
+      'The model from the server does not match this study. Tell the study office.',
+    );
   return { words, decision };
 }
 

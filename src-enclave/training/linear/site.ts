@@ -61,7 +61,10 @@ const byPerson = (texts: Texts): readonly Texts[] => [...groupBy(texts, (text) =
 const sourceOf = ({ source }: EncodedText): readonly string[] => expectDefined(source, 'source text');
 
 const malformed = (): Failure =>
-  new Failure('message-invalid', 'The server asked for a sum that does not fit this study. Nothing was sent.');
+  new Failure(
+    'message-invalid',
+    'The server requested statistics that do not match this study. Nothing was sent in response.',
+  );
 
 function tensorIn(tensors: NamedTensors, name: string, length?: number): NamedTensor {
   const tensor = tensors.get(name);

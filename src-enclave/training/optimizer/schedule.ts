@@ -16,7 +16,7 @@ export function linearSchedule(totalSteps: number, warmupFraction: number): Sche
 
 /** Returns the factor, from 0 to 1, for a step, which may be fractional. With a warm-up, step 0 has the factor 0. */
 export function scheduleFactor(schedule: Schedule, step: number): number {
-  if (!(step >= 0)) throw new RangeError(`step must be a number from 0, got ${step}`);
+  if (!(step >= 0)) throw new RangeError(`step must be at least 0, got ${step}`);
   if (schedule.kind === 'constant') return 1;
   const { totalSteps, warmupSteps } = schedule;
   if (step < warmupSteps) return step / warmupSteps;

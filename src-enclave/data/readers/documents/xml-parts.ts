@@ -50,7 +50,9 @@ export class XmlParts {
     const size = this.#file.sizeOf(part);
     this.#allowance.bytes -= size;
     if (this.#allowance.bytes < 0)
-      throw invalid(`${this.#file.name} was not read, because it exceeds the size limit for a document when decompressed.`);
+      throw invalid(
+        `${this.#file.name} was not read, because it exceeds the size limit for a document when decompressed.`,
+      );
     return size;
   }
 }

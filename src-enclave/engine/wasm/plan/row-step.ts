@@ -48,7 +48,7 @@ export function rowStep(planning: Planning, made: Value, value: Value, target: T
     const inputs = one.inputs.map(placeOf);
     if (one.kind === 'sum' || one.kind === 'max')
       return { kind: one.kind, width: widthOf(inputOf(one, 0)), isWide: false, inputs };
-    if (one.kind !== 'map') throw new TypeError(`a ${one.kind} is not computed by rows`);
+    if (one.kind !== 'map') throw new TypeError(`a ${one.kind} cannot be computed row by row`);
     return { kind: 'map', formula: one.formula, isWide: inputs.some((input) => terms[input]?.isWide), inputs };
   };
   const placeOf = (one: Value): number => {

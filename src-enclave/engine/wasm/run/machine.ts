@@ -23,7 +23,7 @@ const newMemory = (): WebAssembly.Memory => new WebAssembly.Memory({ initial: 1,
 /** Grows the memory to at least `end` bytes. @throws RangeError if that is more than WebAssembly can address. */
 function growTo(memory: WebAssembly.Memory, end: number): ArrayBufferLike {
   const pages = Math.ceil(end / pageBytes);
-  if (pages > maxPages) throw new RangeError('a step needs more than the 4 GB that int16 has for it');
+  if (pages > maxPages) throw new RangeError('a step needs more than the 4 GB of memory available to the int16 engine');
   const missing = pages - memory.buffer.byteLength / pageBytes;
   if (missing > 0) memory.grow(missing);
   return memory.buffer;
@@ -150,7 +150,7 @@ export class Machine {
     }
     const progress = startProgress(scratches.length);
     this.#order({ kind: 'run', plan: id, progress, addresses, scratches, dropout });
-    if (hasFailed(progress)) throw new RangeError('an id names a row that its table does not have');
+    if (hasFailed(progress)) throw new RangeError('an index is out of range for its lookup table');
     return results.map(
       ({ buffer, offset, length }) => new Float32Array(memory, (addresses[buffer] ?? 0) + offset, length),
     );

@@ -97,7 +97,7 @@ export class Runner {
       case 'kernel': {
         const imports = { memory: this.#memory, bank: this.#banks[order.bank] ?? this.#memory };
         const { run } = new WebAssembly.Instance(order.module, { Runner: imports }).exports;
-        if (!isKernel(run)) throw new TypeError('a kernel exports run');
+        if (!isKernel(run)) throw new TypeError('a kernel must export a function named run');
         this.#kernels.push(run);
         return;
       }
