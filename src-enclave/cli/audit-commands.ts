@@ -22,7 +22,7 @@ import type { Invocation, GivenFlags } from './asked.ts';
 import { type ExitCode, exitCodes } from './exit-codes.ts';
 import { optionalText, readOr, wholeNumber } from './given-flags.ts';
 import { expectNewFile } from './record-commands.ts';
-import { localTime } from './local-time.ts';
+import { localTime } from '../report/local-time.ts';
 
 export type AuditAction = 'verify' | 'show' | 'head' | 'export' | 'retain';
 

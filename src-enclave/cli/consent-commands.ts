@@ -14,7 +14,7 @@ import { withHospital } from './open-hospital.ts';
 import { readJson, writeOut } from './record-commands.ts';
 import { runWithdrawal } from './withdraw-command.ts';
 import { describeMisses, describeUnconfirmed } from './withdrawal-words.ts';
-import { localDate } from './local-time.ts';
+import { localDate } from '../report/local-time.ts';
 
 type ConsentAction = 'check' | 'add' | 'list' | 'withdraw' | 'certificate' | 'verify';
 

@@ -13,7 +13,7 @@ import { formatBytes, formatCount } from '../report/format.ts';
 import type { Invocation } from './asked.ts';
 import { type ExitCode, exitCodes } from './exit-codes.ts';
 import { withHospital } from './open-hospital.ts';
-import { localDate, localTime } from './local-time.ts';
+import { localDate, localTime } from '../report/local-time.ts';
 
 type DatasetAction = 'list' | 'show' | 'verify' | 'remove';
 

@@ -6,7 +6,7 @@ import type { StudyEgress } from '../protocol/datasets/data-view.ts';
 import { formatBytes } from '../report/format.ts';
 import type { Invocation } from './asked.ts';
 import { type ExitCode, exitCodes } from './exit-codes.ts';
-import { localDate } from './local-time.ts';
+import { localDate } from '../report/local-time.ts';
 
 /** @throws Failure run-invalid, state-newer, no-permission. */
 export async function runEgressCommand({ context, print }: Invocation): Promise<ExitCode> {

@@ -34,7 +34,7 @@ import { parseTrainOptions } from './parse-options.ts';
 import { withDatasets, type WithDatasets } from './run-datasets.ts';
 import { sayCountStatus } from '../protocol/words/count-words.ts';
 import { countLines } from '../report/describe-counts.ts';
-import { localDate, localTime, withLocalTimes } from './local-time.ts';
+import { localDate, localTime, withLocalTimes } from '../report/local-time.ts';
 
 const placeFlags = [
   'threads',

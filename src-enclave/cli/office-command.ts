@@ -11,7 +11,7 @@ import { runHospital } from './take-part.ts';
 import { pendingCount } from '../protocol/study/counts.ts';
 import type { StudyTerms } from '../protocol/study/study.ts';
 import { countLines } from '../report/describe-counts.ts';
-import { withLocalTimes } from './local-time.ts';
+import { withLocalTimes } from '../report/local-time.ts';
 
 /** @throws Failure option-invalid. */
 function orderOf(action: OfficeAction, given: GivenFlags, nowMs: number): OfficeOrder | null {

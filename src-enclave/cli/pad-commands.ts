@@ -9,7 +9,7 @@ import { makeNewFolder } from '../base/new-folder.ts';
 import { burnPadBook, createPadBook, inspectPadBook, readPadBookStatus } from '../channel/pad-book.ts';
 import { formatBytes } from '../report/format.ts';
 import type { Invocation } from './asked.ts';
-import { localTime } from './local-time.ts';
+import { localTime } from '../report/local-time.ts';
 
 export type PadRequest = {
   readonly action: 'create' | 'split' | 'inspect' | 'status' | 'burn';

@@ -4,7 +4,7 @@
 import { freePlace, listPlaces, type Place } from '../server/places.ts';
 import type { Invocation } from './asked.ts';
 import { requiredText } from './given-flags.ts';
-import { localTime } from './local-time.ts';
+import { localTime } from '../report/local-time.ts';
 
 /** Each command takes the server's state folder. @throws Failure run-missing, data-folder-in-use, option-invalid. */
 export const placeCommands = {

@@ -16,7 +16,7 @@ import { defaultTpm } from '../server/evidence/provider.ts';
 import { tpmKeyOf } from '../server/evidence/tpm.ts';
 import type { Invocation, GivenFlags } from './asked.ts';
 import { requiredText, optionalText, readGiven, textList, wholeNumber } from './given-flags.ts';
-import { localDate } from './local-time.ts';
+import { localDate } from '../report/local-time.ts';
 
 const dayMs = 86_400_000;
 

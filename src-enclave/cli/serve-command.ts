@@ -14,7 +14,7 @@ import { providerOptionsOf } from './evidence-flags.ts';
 import { requiredAddress, requiredText, optionalText } from './given-flags.ts';
 import { watchInterrupts } from './interrupts.ts';
 import { keepAwake } from './keep-awake.ts';
-import { withLocalTimes } from './local-time.ts';
+import { withLocalTimes } from '../report/local-time.ts';
 
 function addressOf(given: GivenFlags, { server, terms }: StudyFiles): HostPort {
   if (optionalText(given, 'listen') !== null || server === null) return requiredAddress(given, 'listen');

@@ -9,7 +9,7 @@ import { isFolderTaken } from '../base/folder-lock.ts';
 import { statusFileName, statusFileSchema } from '../protocol/contracts/status-file.ts';
 import { plural } from '../report/format.ts';
 import type { Invocation } from './asked.ts';
-import { withLocalTimes } from './local-time.ts';
+import { withLocalTimes } from '../report/local-time.ts';
 
 type Status = z.infer<typeof statusFileSchema>;
 

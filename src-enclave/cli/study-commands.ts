@@ -34,7 +34,7 @@ import type { Proposal } from '../training/federated/choose-together.ts';
 import { differencesFrom } from '../studies/like-run.ts';
 import { likeSentence } from '../protocol/study/like-topics.ts';
 import { inWords } from '../protocol/words/sentence.ts';
-import { localDate } from './local-time.ts';
+import { localDate } from '../report/local-time.ts';
 
 type Place = Pick<InvitationBody, 'server' | 'policy' | 'authority'> & { readonly days: number };
 

@@ -11,7 +11,7 @@ import { isLogEntry, verifyEndorsementFiles } from '../attestation/rekor/endorse
 import { asFailure, Failure } from '../base/failure.ts';
 import type { Invocation, GivenFlags } from './asked.ts';
 import { type ExitCode, exitCodes } from './exit-codes.ts';
-import { localTime } from './local-time.ts';
+import { localTime } from '../report/local-time.ts';
 
 const flagsSchema = z.object({
   collateral: z.array(z.string()).default([]),

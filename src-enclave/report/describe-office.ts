@@ -2,7 +2,8 @@
 
 import type { OfficeHospital, OfficeRound, OfficeView } from '../protocol/study/office.ts';
 import { reportedLoss } from '../protocol/dp/dp-plan.ts';
-import { formatLocalTime, plural } from './format.ts';
+import { plural } from './format.ts';
+import { localTime } from './local-time.ts';
 import type { StudyTerms } from '../protocol/study/study.ts';
 import { countLines } from './describe-counts.ts';
 import { pendingCount } from '../protocol/study/counts.ts';
@@ -23,7 +24,7 @@ function describeHospital({ hospital, state, isAwaited, lastHeard, progress, val
       ? [validates ? 'the study is waiting for this hospital' : 'the round is waiting for this hospital']
       : []),
     ...(progress === null ? [] : [`round ${progress.round}, step ${progress.step} of ${progress.steps}`]),
-    ...(lastHeard === null ? [] : [`last seen ${formatLocalTime(lastHeard)}`]),
+    ...(lastHeard === null ? [] : [`last seen ${localTime(lastHeard)}`]),
   ].join(', ');
 }
 
@@ -31,7 +32,7 @@ function describeRound({ round, hospitals, examples, loss, completedAt, contribu
   const shares = contributions.map((one) => `${one.hospital} ${one.examples}`).join(', ');
   const counted = examples === 0 ? '' : `${plural(examples, 'example', 'examples')} at `;
   const who = `${counted}${plural(hospitals, 'hospital', 'hospitals')}`;
-  return `  Round ${round}, completed ${formatLocalTime(completedAt)}: ${who}${shares === '' ? '' : ` (${shares})`}${reportedLoss(loss) === null ? '' : `, mean loss ${loss.toPrecision(4)}`}`;
+  return `  Round ${round}, completed ${localTime(completedAt)}: ${who}${shares === '' ? '' : ` (${shares})`}${reportedLoss(loss) === null ? '' : `, mean loss ${loss.toPrecision(4)}`}`;
 }
 
 /** Waits shorter than this are normal and are not reported. */
@@ -109,13 +110,9 @@ export function describeView(view: OfficeView): readonly string[] {
           'Refused',
           ...refusals
             .slice(0, 20)
-            .map(
-              ({ at, hospital, reason }) => `  ${formatLocalTime(at)}, ${hospital ?? 'an unknown sender'}: ${reason}`,
-            ),
+            .map(({ at, hospital, reason }) => `  ${localTime(at)}, ${hospital ?? 'an unknown sender'}: ${reason}`),
         ]),
-    ...(policy === null
-      ? []
-      : [`Policy    version ${policy.version}, valid until ${formatLocalTime(policy.validUntil)}`]),
+    ...(policy === null ? [] : [`Policy    version ${policy.version}, valid until ${localTime(policy.validUntil)}`]),
   ];
 }
 

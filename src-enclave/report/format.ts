@@ -51,9 +51,3 @@ export function shorten(text: string, maxCharacters: number): string {
 export function plural(value: number, one: string, many: string): string {
   return `${formatCount(value)} ${value === 1 ? one : many}`;
 }
-
-/** Formats an ISO 8601 time in this computer's time zone, as `14 Jan 2026, 10:30`. Text that is not a date is returned unchanged. */
-export function formatLocalTime(iso: string): string {
-  const milliseconds = Date.parse(iso);
-  return Number.isNaN(milliseconds) ? iso : createFormat('en').dateTime(milliseconds);
-}

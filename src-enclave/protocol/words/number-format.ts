@@ -33,6 +33,11 @@ export type Format = {
   readonly longDateOf: (moment: Date | number) => string;
   /** Formats a date and time, such as 14 Jan 2026, 14:30. */
   readonly dateTime: (moment: Date | number) => string;
+  /**
+   * Replaces each ISO 8601 time in a message with the local date and time. A date without a time is converted only if it is the whole
+   * text, because inside a sentence it may be part of a file name.
+   */
+  readonly withLocalTimes: (text: string) => string;
   /** Abbreviates a hash to its first eight and last four digits: b41c 77e0 … 0d92. */
   readonly hash: (hex: string) => string;
   /** Joins items as "a, b and c". */
@@ -43,6 +48,8 @@ const noBreakSpace = '\u00a0';
 const minus = '\u2212';
 /** The placeholder for a value that is not a finite number, such as a broken metric. */
 const missing = '–';
+const isoTimes = /\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(?:\.\d+)?(?:Z|[+-]\d\d:\d\d)/g;
+const isoDate = /^\d{4}-\d\d-\d\d$/;
 const byteUnits = ['kilobyte', 'megabyte', 'gigabyte', 'terabyte', 'petabyte'] as const;
 
 /** Creates a value lazily on first use, because constructing an Intl formatter takes milliseconds. */
@@ -147,6 +154,14 @@ export function createFormat(tag: string, timeZone?: string): Format {
     dateOf,
     longDateOf: (moment) => longDay().format(moment),
     dateTime: (moment) => `${dateOf(moment)}, ${time(moment, false)}`,
+    withLocalTimes: (text) => {
+      const noonMs = isoDate.test(text) ? Date.parse(`${text}T12:00:00`) : Number.NaN;
+      if (!Number.isNaN(noonMs)) return dateOf(noonMs);
+      return text.replaceAll(isoTimes, (iso) => {
+        const ms = Date.parse(iso);
+        return Number.isNaN(ms) ? iso : `${dateOf(ms)}, ${time(ms)}`;
+      });
+    },
     hash: (hex) => {
       const digits = hex.replaceAll(/\s/g, '');
       if (digits.length <= 12) return digits;

@@ -12,7 +12,6 @@ import { toasts } from '../../components/toast.tsx';
 import { api } from '../../app/api.ts';
 import { attempt } from '../../app/attempt.ts';
 import { describeFailure, knownCode } from '../../app/failures.ts';
-import { withLocalTimes } from '../../app/local-times.ts';
 import { go } from '../../app/places.ts';
 import { useApp } from '../../app/use-app.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
@@ -72,7 +71,7 @@ export function FailurePanel(props: FailurePanelProps): ReactElement {
   ];
   const details = [
     { term: t('app.failure.codeTerm'), value: code, isMono: true },
-    { term: t('common.whatTheProgramSaid'), value: withLocalTimes(detail, format) },
+    { term: t('common.whatTheProgramSaid'), value: format.withLocalTimes(detail) },
     { term: t('common.when'), value: `${format.dateOf(whenMs)}, ${when}` },
     ...(version === null ? [] : [{ term: t('common.version'), value: version }]),
   ];

@@ -17,7 +17,6 @@ import { describeFailure } from '../../app/failures.ts';
 import { go } from '../../app/places.ts';
 import { takeFile } from '../../app/take-file.ts';
 import { useApp } from '../../app/use-app.ts';
-import { withLocalTimes } from '../../app/local-times.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { ConsentsCard } from '../governance/consents-card.tsx';
 import { OfficesCard } from '../office/offices-card.tsx';
@@ -91,7 +90,7 @@ function InvitationPick(): ReactElement {
   const hasDialog = useApp(({ info }) => info?.shell === 'electron');
   const { failure } = useInvitationFailure();
   const words = failure && describeFailure(t, failure);
-  const detail = withLocalTimes(words?.detail ?? '', format);
+  const detail = format.withLocalTimes(words?.detail ?? '');
   // The original message names the cause but is in English only, so other languages show it after the translated generic message.
   const error = words === null ? undefined : language === 'en' ? detail : `${words.title} ${words.todo} (${detail})`;
   return (

@@ -3,7 +3,6 @@
 
 import type { CheckLine } from '../../../src-main/contract/index.ts';
 import type { VerdictKind } from '../../components/verdict-shape.tsx';
-import { withLocalTimes } from '../../app/local-times.ts';
 import type { Format, Say } from '../../i18n/use-texts.ts';
 
 type CheckWords = {
@@ -42,7 +41,7 @@ export function checkWords({ id, verdict, cause, args }: CheckLine, say: Say, fo
 
 function valueWords(name: string, value: string | number, say: Say, format: Format): string {
   if (name === 'avx2' && typeof value === 'string') return say(`trust.checkup.avx2.${value}`);
-  if (typeof value === 'string') return withLocalTimes(value, format);
+  if (typeof value === 'string') return format.withLocalTimes(value);
   if (name.endsWith('Ms')) return format.duration(value);
   return name.endsWith('Bytes') ? format.bytes(value) : format.count(value);
 }

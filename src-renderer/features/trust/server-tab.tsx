@@ -12,7 +12,6 @@ import type { VerdictKind } from '../../components/verdict-shape.tsx';
 import { go } from '../../app/places.ts';
 import { chosenStudy } from '../../app/study-facts.ts';
 import { useApp } from '../../app/use-app.ts';
-import { withLocalTimes } from '../../app/local-times.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { WhoSees } from '../privacy/who-sees.tsx';
 import { checkServer, saveEvidence } from '../studies/study-commands.ts';
@@ -156,7 +155,7 @@ function ServerOf({ study }: { readonly study: StudyView }): ReactElement {
             },
             ...factLines(proof.facts).map(({ term, value }) => ({
               term,
-              value: <Wrapped>{withLocalTimes(value, format)}</Wrapped>,
+              value: <Wrapped>{format.withLocalTimes(value)}</Wrapped>,
               isMono: true,
             })),
           ]}

@@ -2,8 +2,6 @@
 
 import { formatIn } from '../protocol/words/number-format.ts';
 
-const isoTimes = /\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(?:\.\d+)?Z/g;
-
 /** Formats an ISO time, or milliseconds since 1970, as a local date such as 14 Jan 2026. */
 export function localDate(moment: string | number): string {
   const date = new Date(moment);
@@ -17,6 +15,4 @@ export function localTime(moment: string | number): string {
 }
 
 /** Replaces each ISO time in a sentence with the local time, for sentences that are also stored or printed as JSON. */
-export function withLocalTimes(text: string): string {
-  return text.replaceAll(isoTimes, (time) => localTime(time));
-}
+export const { withLocalTimes } = formatIn('en');
