@@ -77,7 +77,7 @@ async function load({
   const checkpoint = openCheckpoint(model);
   const weights = weightSource(checkpoint.weights);
   // The other processes take their turns between our steps, so idle sessions must be kept for longer than usual.
-  const options = { threads, ...(setting && { memory: setting }), restsAfterMs: 60_000 };
+  const options = { threads, ...(setting && { memory: setting }), sleepAfterMs: 60_000 };
   const executor = isOnCpu(way)
     ? cpuExecutor(way, weights, options)
     : new OnnxExecutor(weights, { ...options, provider: way });

@@ -117,7 +117,11 @@ export type Messages = {
   readonly close: (fault?: unknown) => void;
 };
 
-type Outgoing = { readonly id: Uint8Array; readonly onWant: (from: number) => void; readonly onDone: () => void };
+type Outgoing = {
+  readonly id: Uint8Array;
+  readonly onResendRequest: (from: number) => void;
+  readonly onDone: () => void;
+};
 type Incoming = { readonly id: string; readonly partial: PartialTransfer; readonly release: () => void };
 
 function withCount(what: number, count: number, ...parts: readonly Uint8Array[]): Buffer {
@@ -216,18 +220,18 @@ export class TransferTransport implements Transport {
 
   async #offer(frame: Uint8Array, use: SealedClass): Promise<void> {
     const id = this.#idOf(frame);
-    let [onWant, onDone]: [(from: number) => void, () => void] = [() => {}, () => {}];
+    let [onResendRequest, onDone]: [(from: number) => void, () => void] = [() => {}, () => {}];
     const broken = new Promise<never>((_, reject) => {
       this.#onFault = reject;
     });
     broken.catch(() => {});
     const wanted = new Promise<number>((resolve) => {
-      onWant = resolve;
+      onResendRequest = resolve;
     });
     const done = new Promise<void>((resolve) => {
       onDone = resolve;
     });
-    this.#outgoing = { id, onWant: (from) => onWant(from), onDone: () => onDone() };
+    this.#outgoing = { id, onResendRequest: (from) => onResendRequest(from), onDone: () => onDone() };
     try {
       await this.#messages.send(withCount(type.offer, frame.length, id), use);
       const from = await Promise.race([wanted, broken]);
@@ -273,7 +277,7 @@ export class TransferTransport implements Transport {
       case type.want: {
         const { id, count } = readIdAndCount(content);
         expectPeer(this.#outgoing !== null && id.equals(this.#outgoing.id), 'message-unexpected');
-        return this.#outgoing.onWant(count);
+        return this.#outgoing.onResendRequest(count);
       }
       case type.chunk:
         return await this.#takeChunk(content);

@@ -24,7 +24,7 @@ export type CommandPlaces = {
   /** Folders that the command writes in. Missing ones are created, and removed again at exit if they are still empty. */
   readonly own?: readonly string[];
   /** Folders in which the command may create files. */
-  readonly addsTo?: readonly string[];
+  readonly writableFolders?: readonly string[];
   readonly accelerators?: readonly string[];
 };
 

@@ -77,7 +77,7 @@ export async function confineCommand(dataRoot: string, places: CommandPlaces): P
     await confine({
       reads: [...named, ...passphrase, ...beside, ...pathsNamedIn(described), ...(places.reads ?? [])],
       ...prepared,
-      addsTo: places.addsTo ?? [],
+      writableFolders: places.writableFolders ?? [],
     }),
   );
   return new Map(relays);

@@ -17,7 +17,7 @@ export function localRecords(asked: Invocation, store?: () => Promise<HospitalDa
     log: openAuditLog(dataFolders(dataRoot).ledger, nowMs),
     async certificates() {
       try {
-        return await (store ? store().then(read) : withHospital(asked, { isBeside: true }, read));
+        return await (store ? store().then(read) : withHospital(asked, { allowsSharedAccess: true }, read));
       } catch (error) {
         if (error instanceof Failure && error.code === 'dataset-missing') return [];
         // Scripts that export without a passphrase keep working. They get a warning that nothing was checked.

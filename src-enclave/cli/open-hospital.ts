@@ -16,7 +16,7 @@ type OpenOptions = {
   /** Whether to create the store if it does not exist. */
   readonly mayCreate?: boolean;
   /** Whether to open the store even if another program has it open, as a run needs to. */
-  readonly isBeside?: boolean;
+  readonly allowsSharedAccess?: boolean;
   readonly prompter?: Prompter | null;
 };
 
@@ -46,7 +46,7 @@ export async function openStored(asked: Invocation, options: OpenOptions): Promi
   const prompter = options.prompter === undefined ? terminalPrompter(asked) : options.prompter;
   const { state, protection, isKeystoreAvailable } = await vaultStatus(dataRoot, keystore);
   if (state === 'locked') {
-    const open = options.isBeside === true ? openVaultBeside : openVault;
+    const open = options.allowsSharedAccess === true ? openVaultBeside : openVault;
     return await open(dataRoot, await unlockOf(protection, keystore, asked, prompter));
   }
   if (options.mayCreate !== true)

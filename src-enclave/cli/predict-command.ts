@@ -56,7 +56,11 @@ export async function runPredict({ given, isJson, context, print }: Invocation):
   expectOutputOutsideData(data, out);
   expectFreePlace(place);
   keepHeapFlat();
-  await context.confine?.({ named: { ...options, out: null }, own: [unfinishedFolder(out)], addsTo: [dirname(out)] });
+  await context.confine?.({
+    named: { ...options, out: null },
+    own: [unfinishedFolder(out)],
+    writableFolders: [dirname(out)],
+  });
   const model = await openPredictor({ ...options, engine: 'auto', hasPair: pair !== null });
   const reading = createReadingLine(context, isJson, data);
   const presenter = createTransferPresenter(context, isJson);

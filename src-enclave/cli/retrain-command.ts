@@ -48,7 +48,7 @@ const retrainedFolders = ({ vault, datasets }: HospitalData): readonly string[] 
 /** @throws Failure record-missing, run-missing, vault-locked, or not-permitted (only after all other runs have been retrained). */
 export async function runRetrainCommand(id: string, asked: Invocation): Promise<ExitCode> {
   const { given, context, print } = asked;
-  return await withHospital(asked, { isBeside: true }, async (data) => {
+  return await withHospital(asked, { allowsSharedAccess: true }, async (data) => {
     const runs = runsToRetrain({ certificate: id, run: optionalText(given, 'run') }, data);
     const parents = runs.flatMap(({ folder }) => storedRunOptions(folder)?.from ?? []);
     const replacements = parents.length === 0 ? [] : retrainedFolders(data);

@@ -26,7 +26,7 @@ export async function withDatasets<Result>(
   const opened: { data?: Promise<HospitalData> } = {};
   const opening = async (): Promise<HospitalData> => {
     const { openHospital } = await import('./open-hospital.ts');
-    return await openHospital(asked, { isBeside: true });
+    return await openHospital(asked, { allowsSharedAccess: true });
   };
   const data = async (): Promise<HospitalData> => await (opened.data ??= opening());
   const access = async () => await import('../registry/dataset-access.ts');

@@ -30,7 +30,7 @@ await startEnclave({
   port,
   dataRoot,
   confine: async () => await confineEnclave(dataRoot),
-  simulate: (options, signal, pausePoint, datasets, openEngine, onSign) =>
-    simulate(options, signal, { pausePoint, datasets, openEngine, onSign }),
+  simulate: (options, signal, pausePoint, datasets, openEngine, onHeartbeat) =>
+    simulate(options, signal, { pausePoint, datasets, openEngine, onHeartbeat }),
   exit: () => process.exit(enclaveExitCodes.ok),
 });

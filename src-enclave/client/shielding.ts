@@ -23,8 +23,8 @@ export type Shielding = {
 
 type Awaited = { readonly resolve: (addresses: readonly string[]) => void; readonly reject: (error: Failure) => void };
 
-/** @param isAtWork Tells whether a run is active. Measuring is refused then, because it would slow the run and be distorted by it. */
-export function createShielding(dataRoot: string, emit: Emit<EnclaveContract>, isAtWork: () => boolean): Shielding {
+/** @param isWorking Tells whether a run is active. Measuring is refused then, because it would slow the run and be distorted by it. */
+export function createShielding(dataRoot: string, emit: Emit<EnclaveContract>, isWorking: () => boolean): Shielding {
   const folders = dataFolders(dataRoot);
   const costFile = join(folders.app, 'shielding-cost.json');
   const awaited = new Map<number, Awaited>();
@@ -72,7 +72,7 @@ export function createShielding(dataRoot: string, emit: Emit<EnclaveContract>, i
         return shieldingCostSchema.nullable().catch(null).parse(jsonOrNull(text));
       },
       measure: async () => {
-        if (isAtWork())
+        if (isWorking())
           throw new Failure(
             'run-busy',
             'A run is in progress, and measuring now would slow down both. Measure after the run ends.',

@@ -53,7 +53,7 @@ type RunSimulation = (
   pausePoint: () => Promise<void>,
   datasets: OpenDatasets,
   openEngine: OpenEngine,
-  onSign: () => void,
+  onHeartbeat: () => void,
 ) => AsyncIterable<RunEvent>;
 
 type EnclaveOptions = {
@@ -136,7 +136,7 @@ async function openEnclave(
   });
   const files = openRunFiles(folders.runs);
   const note = openActivity(folders.ledger, () => Date.now());
-  const shielding = createShielding(dataRoot, emit, () => runs.isAtWork);
+  const shielding = createShielding(dataRoot, emit, () => runs.isWorking);
   const modelTrials = createModelTrials({
     files,
     surroundings,
@@ -150,14 +150,14 @@ async function openEnclave(
   const runs: RunManager = await RunManager.open({
     files,
     canContinue,
-    work: (choice, folder, signal, pausePoint, onSign) => {
+    work: (choice, folder, signal, pausePoint, onHeartbeat) => {
       expectConfined(confinement);
       const datasetTask = choice.dataset === null ? undefined : hospital.taskOf(choice.dataset);
       const options = optionsOf(choice, folder, { ...surroundings, datasetTask });
       const events =
         'hospitals' in options
-          ? simulate(options, signal, pausePoint, hospital.open, shielding.openEngine, onSign)
-          : train(options, signal, hospital.openForRun, shielding.openEngine, undefined, { pausePoint, onSign });
+          ? simulate(options, signal, pausePoint, hospital.open, shielding.openEngine, onHeartbeat)
+          : train(options, signal, hospital.openForRun, shielding.openEngine, undefined, { pausePoint, onHeartbeat });
       if (choice.dataset !== null) return events;
       return withRunLogging(events, { id: basename(folder), isResumed: canContinue(folder), signal }, note);
     },

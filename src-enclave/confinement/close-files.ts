@@ -10,7 +10,7 @@ export type Places = {
   readonly reads?: readonly string[];
   readonly own?: readonly string[];
   /** Folders in which the process may create and replace files, but not read them. */
-  readonly addsTo?: readonly string[];
+  readonly writableFolders?: readonly string[];
   /** Folders in which the process may remove empty folders. */
   readonly tidies?: readonly string[];
   /** Folders that the process may list, without reading any file. */
@@ -36,7 +36,7 @@ const adding = right.writeFile | right.truncate | right.makeFile | right.removeF
 const rightsOf: Readonly<Record<keyof Places, number>> = {
   reads: right.readFile | right.readFolder | right.execute,
   own: adding | right.readFile | right.makeFolder | right.removeFolder | right.makeSocket,
-  addsTo: adding,
+  writableFolders: adding,
   tidies: right.removeFolder,
   lists: right.readFolder,
 };
@@ -57,7 +57,7 @@ export async function closeFiles(libc: Libc, places: Places, version = landlockV
   attributes.writeUInt32LE(known);
   const rules = libc.call('landlock_create_ruleset', attributes, 8);
   try {
-    for (const kind of ['reads', 'own', 'addsTo', 'tidies', 'lists'] as const)
+    for (const kind of ['reads', 'own', 'writableFolders', 'tidies', 'lists'] as const)
       for (const path of places[kind] ?? []) {
         const place = openOrNull(path);
         if (place === null) continue;

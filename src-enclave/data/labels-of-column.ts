@@ -24,7 +24,7 @@ export async function labelsOfColumn(
 ): Promise<ColumnLabels> {
   if (text === null || label === null) return { labels: [], others: 0 };
   const columns = { first: text, second: pair, outcome: label, person: null };
-  const { raws } = await readRows({ path, task, seed: 0, mostCharacters: 0 }, columns, null, {});
+  const { raws } = await readRows({ path, task, seed: 0, maxCharacters: 0 }, columns, null, {});
   const all = distinctLabels(raws, specOf(task).target);
   const spelling = new LabelSpelling(known);
   const isKnown = (one: string): boolean => known.includes(spelling.of(one));

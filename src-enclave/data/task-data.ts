@@ -101,7 +101,7 @@ export type TaskDataset = {
   readonly notes: readonly DataNote[];
   /** The redaction that was applied. Absent if identifiers were not searched for. */
   readonly masking?: Masking;
-  /** Reads the texts again. It is set if the examples hold no texts because they exceeded `mostCharacters`. */
+  /** Reads the texts again. It is set if the examples hold no texts because they exceeded `maxCharacters`. */
   readonly readAgain?: ReadAgain;
 };
 

@@ -52,7 +52,7 @@ export type RowOptions = {
    * The maximum total length of the texts held in memory. Beyond it the rows have empty texts, and `readAgain` provides them. Unlimited by
    * default.
    */
-  readonly mostCharacters?: number;
+  readonly maxCharacters?: number;
 };
 
 /** Reads the source again and yields each row with its texts, in order. */
@@ -76,7 +76,7 @@ export async function readRows(
   split: FixedSplit | null,
   controls: Watching,
 ): Promise<ReadRows> {
-  const { path, task, masks = null, mostRows = null, seed, mostCharacters = Infinity } = options;
+  const { path, task, masks = null, mostRows = null, seed, maxCharacters = Infinity } = options;
   const wanted = split === null ? null : new Set([split.train, split.validation, split.test].flat());
   const draw = new RowReservoir<Raw>(split === null ? mostRows : null, createRandom(seed, 'rows'));
   const dropped = { withoutText: 0, withoutLabel: 0, outsideSplit: 0 };
@@ -104,7 +104,7 @@ export async function readRows(
       draw.add(raw);
       characters += first.length + (second?.length ?? 0) + outcome.length;
       // When rows are sampled, only a few are held, so the limit does not apply.
-      if (mostRows !== null || characters <= mostCharacters) continue;
+      if (mostRows !== null || characters <= maxCharacters) continue;
       isHeld = false;
       draw.replace(bare);
     }

@@ -38,7 +38,7 @@ export abstract class CommonCoordinator<State extends CoordinatorState = Coordin
   }
 
   /** Resumes from the state in a snapshot. Participants must join again. */
-  protected goOnFrom(state: State): void {
+  protected resumeFrom(state: State): void {
     this.#state = state;
     this.outbox = new Outbox(state.participants, state.exchange);
   }
@@ -55,7 +55,7 @@ export abstract class CommonCoordinator<State extends CoordinatorState = Coordin
   /** Applies an order from the study office. @throws Failure option-invalid, in which case nothing has changed. */
   steer(order: SteeringOrder): CoordinatorStep {
     this.state = steered(this.state, order, this.clock.now());
-    this.outbox.tellOrder(order, this.state, this.everyone());
+    this.outbox.announceOrder(order, this.state, this.everyone());
     return this.outbox.take();
   }
 
@@ -136,7 +136,7 @@ export abstract class CommonCoordinator<State extends CoordinatorState = Coordin
       return false;
     }
     if (!isStarted) this.openRound();
-    return !this.outbox.tellIfTooFew([participant], this.state);
+    return !this.outbox.reportIfTooFew([participant], this.state);
   }
 
   protected openRound(): void {

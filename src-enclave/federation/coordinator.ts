@@ -58,7 +58,7 @@ export class Coordinator extends CommonCoordinator {
       });
     if (!isWhole) throw damagedSnapshot();
     const coordinator = new Coordinator({ ...state, ...options, contributions, initialAdapter: adapter });
-    coordinator.goOnFrom(state);
+    coordinator.resumeFrom(state);
     coordinator.#memory = memory ?? new Map();
     return coordinator;
   }
@@ -120,7 +120,7 @@ export class Coordinator extends CommonCoordinator {
       return;
     }
     if (!this.state.isStarted) this.openRound();
-    if (this.outbox.tellIfTooFew([participant], this.state)) return;
+    if (this.outbox.reportIfTooFew([participant], this.state)) return;
     if (this.#contributions.has(participant)) return;
     // First send the previous round's result, which the participant may have missed. The current round starts from that adapter.
     if (previous !== null) this.outbox.send([participant], publicationOf(previous), this.adapter);

@@ -46,7 +46,7 @@ export class Outbox {
   }
 
   /** Notifies the participants of an order from the study office. `state` is the state after the order. */
-  tellOrder(order: SteeringOrder, state: CoordinatorState, everyone: readonly string[]): void {
+  announceOrder(order: SteeringOrder, state: CoordinatorState, everyone: readonly string[]): void {
     this.#participants = state.participants;
     for (const notice of noticesOf(order, state)) this.send(everyone, notice, null);
   }
@@ -69,7 +69,7 @@ export class Outbox {
   }
 
   /** Returns true, and notifies the recipients, if so many participants have left that no further round can be completed. */
-  tellIfTooFew(recipients: readonly string[], state: CoordinatorState): boolean {
+  reportIfTooFew(recipients: readonly string[], state: CoordinatorState): boolean {
     const { round, rounds, quorum } = state;
     const remaining = remainingOf(state).length;
     if (round > rounds || remaining >= quorum) return false;
@@ -87,7 +87,7 @@ export class Outbox {
     }
     joined.delete(participant);
     this.send([participant], { kind: 'left' }, null);
-    this.tellIfTooFew([...joined], rest);
+    this.reportIfTooFew([...joined], rest);
     return rest;
   }
 

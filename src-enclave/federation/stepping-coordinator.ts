@@ -63,7 +63,7 @@ export abstract class SteppingCoordinator extends LinearCoordinator {
       throw damagedSnapshot();
     const coordinator = new this({ ...state, ...options, initialAdapter: adapter });
     // Restart the clock, so that every hospital has the full time to reconnect.
-    coordinator.goOnFrom({ ...state, stepping, waitingSinceMs: options.clock.now() });
+    coordinator.resumeFrom({ ...state, stepping, waitingSinceMs: options.clock.now() });
     if (coordinator.isSumming) coordinator.restartSumClock();
     coordinator.#optimiser.remember(memory, stepping.taken);
     return coordinator;

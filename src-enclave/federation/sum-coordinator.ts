@@ -58,7 +58,7 @@ export class SumCoordinator extends CommonCoordinator<State> {
     if (summing === undefined || adapterHash(adapter) !== state.adapterHash || (closed !== null && words === null))
       throw damagedSnapshot();
     const coordinator = new SumCoordinator({ ...state, ...options, initialAdapter: adapter });
-    coordinator.goOnFrom({ ...state, summing });
+    coordinator.resumeFrom({ ...state, summing });
     coordinator.#memory = new Map([...memory].filter(([name]) => name !== maskedSum));
     if (closed?.proof !== undefined && words !== null)
       coordinator.#sum = SecureSum.restore(closed, words.slice(), quorum);
@@ -190,14 +190,14 @@ export class SumCoordinator extends CommonCoordinator<State> {
     if (sum.stage === 'open') {
       const total = sum.open();
       if (total !== null) this.#complete(sum, total);
-      else if (sum.hasHope()) return false;
+      else if (sum.canStillComplete()) return false;
       else this.#giveUp(sum);
       return true;
     }
     // A hospital that has sent its masked update is in the sum whether or not it confirms, so the `agree` stage waits only for a majority.
-    const isWaiting = sum.stage === 'agree' ? !sum.canGoOn() : !isWhole && !isLate;
-    if (isWaiting && sum.hasHope()) return false;
-    if (!sum.canGoOn()) this.#giveUp(sum);
+    const isWaiting = sum.stage === 'agree' ? !sum.canProceed() : !isWhole && !isLate;
+    if (isWaiting && sum.canStillComplete()) return false;
+    if (!sum.canProceed()) this.#giveUp(sum);
     else {
       sum.goOn();
       this.#change({ closed: sum.closed });

@@ -30,7 +30,7 @@ type FlowerNodeOptions = {
   /** The SHA-256 hash of the approved app bundle. */
   readonly app: string;
   /** The size limit for a message: the most that an adapter of this study can take up, including its tensor names. */
-  readonly mostBytes: number;
+  readonly maxBytes: number;
   /** Receives an explanation for the local user when this node or the SuperLink refuses something. */
   readonly onRefused: (reason: string) => void;
   readonly nowMs: () => number;
@@ -177,7 +177,7 @@ export class FlowerNode {
     for (const id of idsOf(tree)) {
       const content = await this.#object(metadata.run_id, id, signal);
       size += content.length;
-      if (size > this.#options.mostBytes)
+      if (size > this.#options.maxBytes)
         throw new TypeError('the message exceeds the maximum size of this study’s adapter');
       contents.set(id, content);
     }

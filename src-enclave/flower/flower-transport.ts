@@ -44,7 +44,7 @@ export class FlowerTransport implements Transport {
   }
 
   /** Records the shared adapter's metrics for the pending `evaluate` message. Call this before the next `receive`. */
-  tellJudged(judged: EvaluationMetrics): void {
+  reportEvaluation(judged: EvaluationMetrics): void {
     this.#evaluationMetrics = judged;
   }
 

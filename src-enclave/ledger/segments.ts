@@ -47,12 +47,12 @@ export async function readSegment(folder: string, segment: number): Promise<Segm
   return { lines, tail: bytes.subarray(start) };
 }
 
-/** Reads only the first line of a segment. Returns null if no line ends within `mostBytes`. */
-export async function readFirstLine(folder: string, segment: number, mostBytes: number): Promise<Uint8Array | null> {
+/** Reads only the first line of a segment. Returns null if no line ends within `maxBytes`. */
+export async function readFirstLine(folder: string, segment: number, maxBytes: number): Promise<Uint8Array | null> {
   const file = await open(segmentPath(folder, segment), 'r');
   try {
-    const buffer = Buffer.alloc(mostBytes);
-    const { bytesRead } = await file.read(buffer, 0, mostBytes, 0);
+    const buffer = Buffer.alloc(maxBytes);
+    const { bytesRead } = await file.read(buffer, 0, maxBytes, 0);
     const end = buffer.subarray(0, bytesRead).indexOf(10);
     return end === -1 ? null : buffer.subarray(0, end);
   } finally {

@@ -9,27 +9,27 @@ import type { SourceKind } from '../protocol/datasets/source-kinds.ts';
 type Fault = {
   readonly code: keyof Catalogue['notes'];
   /** The first `readersVersion` that does not have this bug. */
-  readonly mendedIn: number;
+  readonly fixedInVersion: number;
   readonly kinds: readonly SourceKind[];
 };
 
 const tables = ['csv', 'json-lines', 'parquet', 'workbook', 'omop', 'table-folder'] as const;
 
 const faults: readonly Fault[] = [
-  { code: 'misread-documents', mendedIn: 2, kinds: ['text-folder', 'fhir-ndjson'] },
-  { code: 'misread-attachments', mendedIn: 2, kinds: ['fhir-ndjson'] },
-  { code: 'misread-hidden-rows', mendedIn: 2, kinds: ['workbook', 'table-folder'] },
-  { code: 'misread-cells', mendedIn: 2, kinds: ['workbook', 'table-folder'] },
-  { code: 'misread-numbers', mendedIn: 2, kinds: ['json-lines', 'parquet', 'table-folder'] },
-  { code: 'misread-markup', mendedIn: 2, kinds: [...tables, 'text-folder', 'fhir-ndjson'] },
-  { code: 'misread-exports', mendedIn: 2, kinds: tables },
+  { code: 'misread-documents', fixedInVersion: 2, kinds: ['text-folder', 'fhir-ndjson'] },
+  { code: 'misread-attachments', fixedInVersion: 2, kinds: ['fhir-ndjson'] },
+  { code: 'misread-hidden-rows', fixedInVersion: 2, kinds: ['workbook', 'table-folder'] },
+  { code: 'misread-cells', fixedInVersion: 2, kinds: ['workbook', 'table-folder'] },
+  { code: 'misread-numbers', fixedInVersion: 2, kinds: ['json-lines', 'parquet', 'table-folder'] },
+  { code: 'misread-markup', fixedInVersion: 2, kinds: [...tables, 'text-folder', 'fhir-ndjson'] },
+  { code: 'misread-exports', fixedInVersion: 2, kinds: tables },
 ];
 
 /** Returns a note for each known bug that may affect the dataset, or an empty list. */
 export function misreadingsOf({ source }: Pick<DatasetCard, 'source'>): DataNote[] {
   const { kind, readers = 1 } = source;
   return faults
-    .filter(({ mendedIn, kinds }) => readers < mendedIn && kinds.some((one) => one === kind))
+    .filter(({ fixedInVersion, kinds }) => readers < fixedInVersion && kinds.some((one) => one === kind))
     .map(({ code }) => noteOf(code));
 }
 

@@ -87,7 +87,7 @@ export async function* trainCentralised(
   context: RunContext,
   { tune, isOwn = false, ...toLearn }: CentralisedTraining,
 ): AsyncGenerator<RunEvent, Learned, void> {
-  const { prepared, state, signal, onSign } = context;
+  const { prepared, state, signal, onHeartbeat } = context;
   const { plan, evaluator, frozen, definition } = prepared;
   const { validation, isTuningAsked } = toLearn;
   const isHeadAll = definition.parameters.length === definition.headParameterNames.size;
@@ -109,7 +109,7 @@ export async function* trainCentralised(
       tune: isHeadAll && !isTuningAsked ? null : tune,
       onLinear,
       signal,
-      onSign,
+      onHeartbeat,
     },
     context.options.linearStage ? undefined : learnAsBefore,
   );

@@ -208,7 +208,7 @@ async function prepareWith(
     command,
     datasets,
     {},
-    { ...controls, mostCharacters: maxCharactersInMemory },
+    { ...controls, maxCharacters: maxCharactersInMemory },
   );
   if (chosen.examples.test.length === 0)
     throw new Failure(

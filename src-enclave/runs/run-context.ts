@@ -64,7 +64,7 @@ type RunTraining = {
   readonly isRound: boolean;
   readonly session?: ModelSession;
   /** Returns the privacy budget used after `steps` DP-SGD steps. Absent if the training does not use differential privacy. */
-  readonly learningOf?: ((steps: number) => PrivacySpend) | undefined;
+  readonly privacySpentAfter?: ((steps: number) => PrivacySpend) | undefined;
 };
 
 /** The number of instalments in which a training is charged to the privacy budget, which sets how precisely a budget can stop it. */
@@ -74,7 +74,7 @@ export type RunHandles = {
   readonly signal: AbortSignal;
   readonly pausePoint: PausePoint;
   /** A heartbeat that is called during long evaluations, which emit no events until they end. */
-  readonly onSign?: (() => void) | undefined;
+  readonly onHeartbeat?: (() => void) | undefined;
 };
 
 /** @throws Failure not-permitted if the dataset's privacy budget does not allow the run. */
@@ -103,7 +103,7 @@ export class RunContext {
   readonly folder: RunFolder;
   readonly state: RunState;
   readonly signal: AbortSignal;
-  readonly onSign: (() => void) | undefined;
+  readonly onHeartbeat: (() => void) | undefined;
   /** False for a run that was stopped before its first journal entry, which starts again from the beginning. */
   readonly #isResumed: boolean;
   readonly #startedMs = performance.now();
@@ -120,7 +120,7 @@ export class RunContext {
     folder: RunFolder,
     state: RunState,
     isResumed: boolean,
-    { signal, pausePoint, onSign }: RunHandles,
+    { signal, pausePoint, onHeartbeat }: RunHandles,
   ) {
     this.prepared = prepared;
     this.options = options;
@@ -128,9 +128,9 @@ export class RunContext {
     this.folder = folder;
     this.state = state;
     this.signal = signal;
-    this.onSign = onSign;
+    this.onHeartbeat = onHeartbeat;
     this.#pausePoint = pausePoint;
-    this.#evaluator = new RunEvaluator(prepared, signal, onSign);
+    this.#evaluator = new RunEvaluator(prepared, signal, onHeartbeat);
     this.#isResumed = isResumed && state.eventsBytes > 0;
     this.#secondsBefore = state.seconds;
     this.#memory = new MemoryWatch(state.peakMemoryBytes);
@@ -250,7 +250,7 @@ export class RunContext {
   }
 
   /** Warns after the first epoch or round if the model is no better than guessing, or than it was before training. */
-  async *judgeEarly(heldOut: Metrics, parameters: Float32Array): AsyncGenerator<RunEvent, void, void> {
+  async *evaluateEarly(heldOut: Metrics, parameters: Float32Array): AsyncGenerator<RunEvent, void, void> {
     const split = this.prepared.texts.validation.length > 0 ? 'validation' : 'test';
     const warning = earlyWarning(await this.besideUntrained(heldOut, parameters, split));
     if (warning !== null) yield* this.emit({ kind: 'warning', ...warning });
@@ -287,7 +287,7 @@ export class RunContext {
     if (this.state.earlyStopping.shouldStop) return trainer;
     const each = training.isRound ? trainer.steps : Math.ceil(trainer.steps / budgetInstalments);
     const learningAfter = (done: number): PrivacySpend | null =>
-      training.learningOf?.(Math.min(trainer.steps, (Math.floor(done / each) + 1) * each)) ?? null;
+      training.privacySpentAfter?.(Math.min(trainer.steps, (Math.floor(done / each) + 1) * each)) ?? null;
     // Charge the privacy budget in advance, so that steps begun before a crash are accounted for.
     await this.permit(learningAfter(0));
     const write = async (snapshot: TrainerSnapshot, next: Next): Promise<void> => {

@@ -76,7 +76,7 @@ export type DataControls = {
   readonly signal?: AbortSignal | undefined;
   readonly onReading?: ((what: 'reading' | 'encoding', doneBytes: number, totalBytes: number) => void) | undefined;
   /** If the texts have more characters than this in total, they are read again when needed instead of being kept in memory. */
-  readonly mostCharacters?: number;
+  readonly maxCharacters?: number;
 };
 
 type DataChoices = FileChoices & Pick<TrainOptions, 'dataset' | 'study'>;
@@ -153,7 +153,7 @@ export function withLabels(
 export async function loadChosenData(
   choices: FileChoices,
   { labels, isForEvaluation = false, study }: Pick<DatasetOptions, 'labels' | 'isForEvaluation' | 'study'> = {},
-  { signal, onReading, mostCharacters }: DataControls = {},
+  { signal, onReading, maxCharacters }: DataControls = {},
 ): Promise<TaskDataset> {
   const { data, seed } = choices;
   if (data === null) {
@@ -192,7 +192,7 @@ export async function loadChosenData(
     seed,
     isForEvaluation,
     ...(study === undefined ? {} : { study }),
-    ...(mostCharacters === undefined ? {} : { mostCharacters }),
+    ...(maxCharacters === undefined ? {} : { maxCharacters }),
   };
   const onProgress = onReading && ((done: number, total: number) => onReading('reading', done, total));
   return await loadDataset(options, { signal, onProgress });

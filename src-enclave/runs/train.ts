@@ -66,7 +66,7 @@ async function* trainToEnd(
         {
           name: restarts === 0 ? name : `${name} ${restarts}`,
           isRound: false,
-          learningOf: noise ? (taken) => privacySpent(noise, taken) : undefined,
+          privacySpentAfter: noise ? (taken) => privacySpent(noise, taken) : undefined,
           session,
         },
         texts,
@@ -144,7 +144,7 @@ export async function* train(
   datasets: OpenDatasets | null = null,
   openEngine?: OpenEngine,
   onReading?: DataControls['onReading'],
-  { pausePoint = async () => undefined, onSign }: Partial<Omit<RunHandles, 'signal'>> = {},
+  { pausePoint = async () => undefined, onHeartbeat }: Partial<Omit<RunHandles, 'signal'>> = {},
 ): AsyncGenerator<RunEvent, void, void> {
   const { options: asked, resumed } = await chosenOptions(given);
   const prepared = withFoldsIfFew(await prepareRun(asked, datasets, openEngine, { signal, onReading }), asked);
@@ -156,7 +156,7 @@ export async function* train(
       '--patience needs a validation set. Use a split that has one, such as --split 80/10/10.',
     );
   }
-  const context = await RunContext.open(prepared, options, resumed, { signal, pausePoint, onSign });
+  const context = await RunContext.open(prepared, options, resumed, { signal, pausePoint, onHeartbeat });
   try {
     yield* context.start();
     const finished = await context.finishedResult();

@@ -57,7 +57,8 @@ export function watchTraining(context: RunContext, options: Pick<TrainOptions, '
       ...evaluation,
     });
     const { metrics } = evaluation;
-    if (step.step === stepsPerEpoch && step.step < step.steps) yield* context.judgeEarly(metrics, trainer.parameters);
+    if (step.step === stepsPerEpoch && step.step < step.steps)
+      yield* context.evaluateEarly(metrics, trainer.parameters);
     const { patience } = options;
     if (patience === 0 && restarts === null) return 'journal';
     const epoch = step.step / stepsPerEpoch;

@@ -204,7 +204,7 @@ export class SecureSum {
   }
 
   /** Returns true if the responses so far are enough to move to the next stage, or to unmask the sum. */
-  canGoOn(): boolean {
+  canProceed(): boolean {
     const hasAnswered = (holder: string): boolean => this.#answered.has(holder);
     if (this.#stage === 'open') return this.#secrets().every((id) => this.#hasShares(id, hasAnswered));
     if (this.#stage === 'agree') return this.#isMajority(this.#answered.size);
@@ -216,7 +216,7 @@ export class SecureSum {
   }
 
   /** Returns true if the protocol could continue once all hospitals that have not dropped out respond. */
-  hasHope(): boolean {
+  canStillComplete(): boolean {
     const canAnswer = (holder: string): boolean => this.#asked.includes(holder) && !this.#gone.has(holder);
     if (this.#stage === 'agree' && !this.#isMajority(this.#asked.filter(canAnswer).length)) return false;
     if (this.isClosed) return this.#secrets().every((id) => this.#hasShares(id, canAnswer));
@@ -225,7 +225,7 @@ export class SecureSum {
 
   /** Moves to the next stage with the hospitals that responded in this one. */
   goOn(): void {
-    if (this.#stage === 'open' || !this.canGoOn())
+    if (this.#stage === 'open' || !this.canProceed())
       throw new TypeError('secure aggregation is at its last stage, or too few hospitals have responded');
     const answered = this.#asked.filter((id) => this.#answered.has(id));
     if (this.#stage === 'agree') [this.#agreed, this.#agreement] = [answered, aggregate(this.#proofs)];
@@ -239,7 +239,7 @@ export class SecureSum {
 
   /** Unmasks the sum in place and returns it, or returns null if shares are missing or invalid. Do not call it again after it succeeds. */
   open(): Uint32Array | null {
-    if (this.#stage !== 'open' || !this.canGoOn()) return null;
+    if (this.#stage !== 'open' || !this.canProceed()) return null;
     const secrets = new Map<string, Uint8Array>();
     const counted = new Set(this.#asked);
     for (const id of this.#secrets()) {

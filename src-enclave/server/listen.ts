@@ -26,7 +26,7 @@ export type ListenOptions = {
   readonly metricsAddress: Address | null;
   readonly tls: { readonly cert: Buffer; readonly key: Buffer } | null;
   readonly version: string;
-  readonly mostConnections: number;
+  readonly maxConnections: number;
   readonly log: ServerLog;
 };
 
@@ -84,7 +84,7 @@ export async function listen(options: ListenOptions): Promise<Listening> {
   const serve = async (socket: WebSocket): Promise<void> => {
     // Even a rejected socket needs an error listener, because an unhandled error would end the process.
     socket.on('error', () => {});
-    if (sockets.clients.size > options.mostConnections) return socket.close(1013, 'too-many-connections');
+    if (sockets.clients.size > options.maxConnections) return socket.close(1013, 'too-many-connections');
     let isAlive = true;
     const ping = setInterval(() => {
       if (!isAlive) return socket.terminate();

@@ -17,7 +17,7 @@ type OfficeDeskWork = {
   /** Returns the adapter of a round, or null if the server has none. */
   readonly adapterOf: (round: number) => NamedTensors | null;
   /** @throws Failure for an order that cannot be carried out. */
-  readonly carryOut: (order: OfficeOrder) => void;
+  readonly applyOrder: (order: OfficeOrder) => void;
 };
 
 /** The size limit for a request from the office, which is a query, an order or a policy. */
@@ -48,7 +48,7 @@ const refused = (reason: string, code: FailureCode = 'option-invalid'): [OfficeA
 
 function answerTo(
   frame: Uint8Array,
-  { view, adapterOf, carryOut }: OfficeDeskWork,
+  { view, adapterOf, applyOrder }: OfficeDeskWork,
 ): [OfficeAnswer, NamedTensors | null] {
   try {
     const parsed = officeQuestionSchema.safeParse(decodeTensorFrame(frame).message);
@@ -62,7 +62,7 @@ function answerTo(
       if (adapter === null) return refused(`The server has no adapter for round ${asked.round}.`);
       return [asked, adapter];
     }
-    if (asked.kind === 'order') carryOut(asked.order);
+    if (asked.kind === 'order') applyOrder(asked.order);
     return [{ kind: 'view', view: view() }, null];
   } catch (thrown) {
     const error = asFailure(thrown, 'saving the study’s state', 'try again');

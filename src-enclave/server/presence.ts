@@ -91,7 +91,7 @@ export class Presence {
   /**
    * Tells each hospital which hospitals it is waiting for, when that wait is over, and which hospitals have left. Each notice is sent once.
    */
-  tellWaiting(state: CoordinatorState, awaited: readonly string[]): void {
+  announceWaiting(state: CoordinatorState, awaited: readonly string[]): void {
     const sinceMs = Math.floor(state.waitingSinceMs);
     const isLong = this.#clock.now() - sinceMs >= longWaitMs && !state.steering.isPaused;
     const hospitals = awaited.slice(0, maxNamed);

@@ -58,7 +58,7 @@ export class Saving {
   }
 
   /** Called before a hospital is admitted. After a failure, it tests whether saving works again. @throws Failure while it does not. */
-  async expectAble(): Promise<void> {
+  async expectWritable(): Promise<void> {
     if (this.#trouble === null) return;
     const { folder, neededBytes, log, clock } = this.#options;
     const { code, sinceMs } = this.#trouble;

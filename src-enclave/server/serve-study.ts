@@ -104,7 +104,7 @@ export async function serveStudy(options: ServeOptions): Promise<Serving> {
       metricsAddress: options.metricsAddress,
       tls,
       version: productVersion(),
-      mostConnections: 2 * everyoneIn(terms).length + 64,
+      maxConnections: 2 * everyoneIn(terms).length + 64,
       log,
     }).catch((error: unknown) => {
       server.close();
@@ -114,8 +114,8 @@ export async function serveStudy(options: ServeOptions): Promise<Serving> {
     if (policy !== null && Date.parse(policy.validUntil) < Date.now())
       log('policy-expired', { version: policy.version, validUntil: policy.validUntil });
     const writeStatus = (): void => {
-      void server.lookAtDisk();
-      server.tellWaiting();
+      void server.recheckDisk();
+      server.announceWaiting();
       const { isFinished } = server;
       const status = { role: 'server', sentence: server.status(), isFinished, hospitals: hospitalsOf(server) } as const;
       const text = statusFileText(process.pid, new Date(), status);
@@ -144,7 +144,7 @@ export async function serveStudy(options: ServeOptions): Promise<Serving> {
 }
 
 function hospitalsOf(server: StudyServer) {
-  const rows = server.toldRows();
+  const rows = server.reportedRowCounts();
   return server.hospitals().map(({ lastHeardMs, ...hospital }) => ({
     ...hospital,
     rows: rows.get(hospital.hospital),

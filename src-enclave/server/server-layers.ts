@@ -236,7 +236,7 @@ export class ServerLayers {
     return [...(this.#chosen?.examples.counts ?? [])].map(([hospital, examples]) => ({ hospital, examples, loss }));
   }
 
-  lookAgain(): void {
+  recheck(): void {
     this.#trainWhenReady();
   }
 

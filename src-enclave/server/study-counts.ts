@@ -104,7 +104,7 @@ export class StudyCounts {
   }
 
   /** Applies an order to the counts. Returns true if it needs no further handling by the rounds. @throws Failure option-invalid. */
-  carryOut(order: OfficeOrder): boolean {
+  applyOrder(order: OfficeOrder): boolean {
     if (order.kind === 'free' && this.validates(order.hospital)) this.#options.database.withdraw(order.hospital, false);
     if (this.#sums.size === 0 || order.kind === 'policy' || order.kind === 'free') return false;
     const isTraining = this.#kept.training === 'begun' && this.#model === null;

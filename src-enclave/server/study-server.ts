@@ -114,7 +114,7 @@ export class StudyServer {
   }
 
   /** If saving has failed, checks whether it works again. */
-  lookAtDisk = async (): Promise<void> => await this.#saving.expectAble().catch(() => {});
+  recheckDisk = async (): Promise<void> => await this.#saving.expectWritable().catch(() => {});
 
   /** Describes the study's current state in one sentence. */
   status(): string {
@@ -139,8 +139,8 @@ export class StudyServer {
     };
   }
 
-  tellWaiting = (): void => this.#presence.tellWaiting(this.#rounds.state, this.#awaited());
-  toldRows = (): ReadonlyMap<string, number> => reportedRows(this.#rounds.coordinator.state);
+  announceWaiting = (): void => this.#presence.announceWaiting(this.#rounds.state, this.#awaited());
+  reportedRowCounts = (): ReadonlyMap<string, number> => reportedRows(this.#rounds.coordinator.state);
 
   hospitals(): readonly (ReturnType<Presence['statusOf']>[number] & { readonly hasLeft: boolean })[] {
     const places = this.#places();
@@ -184,7 +184,7 @@ export class StudyServer {
           const peer = this.#admission.check(evidence, reportData, this.#policy.bytes);
           if (peer.hospital === null) return peer;
           onNamed(peer.hospital);
-          await this.#saving.expectAble();
+          await this.#saving.expectWritable();
           return peer;
         },
         enrolmentSecret: (admitted) => admitted.enrolmentSecret,
@@ -203,7 +203,7 @@ export class StudyServer {
         await serveOffice(connection, this.#transferOptions(session.peer), {
           view: () => this.view(),
           adapterOf: (round) => this.#database.history.adapterOf(round),
-          carryOut: (order) => this.#carryOut(order),
+          applyOrder: (order) => this.#applyOrder(order),
         });
       else await this.#serveHospital(hospital, connection, session);
     } finally {
@@ -299,11 +299,11 @@ export class StudyServer {
   }
 
   /** @throws Failure option-invalid if the order cannot be carried out. */
-  #carryOut(order: OfficeOrder): void {
+  #applyOrder(order: OfficeOrder): void {
     if ('hospital' in order && !this.#places().some(({ hospital }) => hospital === order.hospital))
       throw new Failure('option-invalid', `${order.hospital} is not a hospital in this study.`);
     if (order.kind === 'policy') this.#policy.renew(order.renewal);
-    else if (!this.#counts.carryOut(order)) {
+    else if (!this.#counts.applyOrder(order)) {
       const steering = order.kind === 'wait' ? { kind: order.kind, untilMs: Date.parse(order.until) } : order;
       this.#rounds.take((coordinator) => coordinator.steer(steering));
     }
@@ -313,7 +313,7 @@ export class StudyServer {
     }
     this.#options.log('office-order', { order: order.kind, hospital: 'hospital' in order ? order.hospital : null });
     this.#rounds.take((coordinator) => coordinator.tick());
-    this.#serverLayers?.lookAgain();
+    this.#serverLayers?.recheck();
   }
 
   async #serveHospital(

@@ -31,18 +31,18 @@ type Party = {
   /** The maximum number of test rows to evaluate it on. */
   readonly limit: number;
   /** The number of initial steps that are not reported, because the events of round 1 already contain them. */
-  readonly toldSteps: number;
+  readonly alreadyReportedSteps: number;
 };
 
 async function* trainAndTest(
   context: RunContext,
   options: SimulateOptions,
-  { setting, hospital, stream, limit, toldSteps, ...rows }: Party,
+  { setting, hospital, stream, limit, alreadyReportedSteps, ...rows }: Party,
 ): AsyncGenerator<RunEvent, EvaluatedRows, void> {
   const { plan, initial, texts } = context.prepared;
   const name = hospital === null ? setting : `${setting} ${hospital}`;
   const toEvent = (step: TimedStep): RunEvent | null =>
-    step.step <= toldSteps ? null : { kind: 'step', setting, hospital, round: null, ...step };
+    step.step <= alreadyReportedSteps ? null : { kind: 'step', setting, hospital, round: null, ...step };
   const ofFederation = { ...options, epochs: Math.round(options.rounds * options.epochs) };
   if (plan.training.headFirst === undefined) {
     const tune = plainTuning(context, { name, stream, numbers: () => ofFederation, toEvent });
@@ -88,7 +88,7 @@ export async function* localOnlyBaselines(
   const isRepeated = trainingHospitals(plan) !== null && !plan.privacy && !plan.training.headFirst;
   for (const [stream, [hospital, train]] of [...expectDefined(prepared.hospitals, 'hospitals')].entries()) {
     if (stream < state.results.localOnly.length) continue;
-    const toldSteps = isRepeated ? options.epochs * Trainer.stepsPerEpoch(train.length, options.batch) : 0;
+    const alreadyReportedSteps = isRepeated ? options.epochs * Trainer.stepsPerEpoch(train.length, options.batch) : 0;
     const party = {
       setting: 'localOnly',
       hospital,
@@ -96,7 +96,7 @@ export async function* localOnlyBaselines(
       train,
       validation: [],
       limit: localOnlyTestRows,
-      toldSteps,
+      alreadyReportedSteps,
     } as const;
     const { evaluation, said } = yield* trainAndTest(context, options, party);
     const metrics = { ...evaluation.metrics, ...besideShared(said, shared) };
@@ -115,7 +115,13 @@ export async function* centralisedBaseline(
   const { prepared, state } = context;
   if (state.results.centralised) return;
   const { train, validation } = prepared.texts;
-  const party = { setting: 'centralised', hospital: null, stream: 0, limit: Infinity, toldSteps: 0 } as const;
+  const party = {
+    setting: 'centralised',
+    hospital: null,
+    stream: 0,
+    limit: Infinity,
+    alreadyReportedSteps: 0,
+  } as const;
   const { evaluation } = yield* trainAndTest(context, options, { ...party, train, validation });
   yield* context.emit(evaluationEvent('centralised', null, null, 'test', evaluation));
   state.results.centralised = evaluation.metrics;

@@ -58,7 +58,7 @@ class Simulation {
     yield* this.#context.emit(evaluationEvent('federated', null, round, split, evaluation));
     if (round !== 1 || round === this.#options.rounds) return;
     if (trained.logits) yield* reportLinearModel(this.#context, trained, evaluation.metrics, split);
-    yield* this.#context.judgeEarly(evaluation.metrics, trained.parameters);
+    yield* this.#context.evaluateEarly(evaluation.metrics, trained.parameters);
     const worse = worseThanLocalOnly(evaluation.metrics, await this.#context.folder.events());
     if (worse !== null) yield* this.#context.emit({ kind: 'warning', ...worse });
   }
@@ -131,7 +131,7 @@ export async function* simulate(
   signal: AbortSignal,
   {
     pausePoint = async () => undefined,
-    onSign,
+    onHeartbeat,
     runRounds,
     datasets = null,
     openEngine,
@@ -150,7 +150,7 @@ export async function* simulate(
           signal,
         )
       : { ...whole, warnings: [] };
-  const context = await RunContext.open(prepared, options, resumed, { signal, pausePoint, onSign });
+  const context = await RunContext.open(prepared, options, resumed, { signal, pausePoint, onHeartbeat });
   try {
     yield* context.start(warnings);
     const finished = await context.finishedResult();

@@ -24,7 +24,7 @@ export type RunRounds = (
 export type SimulationParts = {
   readonly pausePoint?: PausePoint;
   /** A heartbeat that is called during long evaluations, which emit no events until they end. */
-  readonly onSign?: () => void;
+  readonly onHeartbeat?: () => void;
   /**
    * Runs the rounds on separate processes. If it is absent, they run in this process. It is injected because a simulation must also work in
    * a process that cannot open connections.

@@ -54,7 +54,12 @@ export const splitRounds: RunRounds = async function* (context, { epochs, batch,
       const upToNow = noise && { privacy: await dpSgdOptions(noise, round * steps) };
       // One optimiser spans all rounds, so each round continues from its previous state.
       const trainer = yield* context.train(
-        { name, isRound: true, session, learningOf: noise ? () => privacySpent(noise, round * steps) : undefined },
+        {
+          name,
+          isRound: true,
+          session,
+          privacySpentAfter: noise ? () => privacySpent(noise, round * steps) : undefined,
+        },
         texts,
         { ...options, epochs: round * epochs, ...upToNow },
         { initial: start },

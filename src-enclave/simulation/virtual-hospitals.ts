@@ -42,7 +42,7 @@ function virtualRound(context: RunContext, site: Site): RunRound<RunEvent> {
   const perRound = stepsPerRound(site);
   return async function* ({ round, adapter, options, spent }) {
     const trainer = yield* context.train(
-      { name: `federated ${round} ${hospital}`, isRound: true, learningOf: spent ? () => spent : undefined },
+      { name: `federated ${round} ${hospital}`, isRound: true, privacySpentAfter: spent ? () => spent : undefined },
       texts,
       options,
       { initial: flatParameters(prepared.definition.layout, adapter) },

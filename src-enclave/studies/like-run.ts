@@ -32,7 +32,7 @@ export type LikeRun = EarlierRun & {
   /** How the run pooled the model's output. It is null if the study has another model. */
   readonly pooling: Pick<SharedOptions, 'pooling' | 'readsMean'> | null;
   /** False if a flag changes what is trained, so that the run's hyperparameters no longer apply. */
-  readonly trainsTheSame: boolean;
+  readonly keepsHyperparameters: boolean;
 };
 
 const asText = (value: unknown): unknown =>
@@ -108,14 +108,14 @@ export async function likeRun(run: EarlierRun, explicit: Flags, storeRoot: strin
     const isPrivate = chosen['epsilon'] !== undefined;
     const isSameTask = chosen['task'] === recipe.task;
     const hasSameLabels = isSameTask && explicit['labels'] === undefined;
-    const trainsTheSame =
+    const keepsHyperparameters =
       isSameModel &&
       isSameTask &&
       (chosen['adapter'] ?? adapterOptions.adapter.default) === recipe.adapter &&
       isPrivate === (recipe.privacy !== undefined) &&
       (chosen['cut'] === undefined) === (recipe.split === undefined);
     const inherited = {
-      ...(trainsTheSame && recipe.adapter === 'lora' && !recipe.split && { frozenLayers: recipe.frozenLayers }),
+      ...(keepsHyperparameters && recipe.adapter === 'lora' && !recipe.split && { frozenLayers: recipe.frozenLayers }),
       ...(isPrivate && recipe.privacy?.delta !== fallbackDelta && { delta: recipe.privacy?.delta }),
       ...(hasSameLabels && { meanings: options.meanings }),
     };
@@ -129,7 +129,7 @@ export async function likeRun(run: EarlierRun, explicit: Flags, storeRoot: strin
       flags: Object.fromEntries(flags.map(([name, value]) => [name, asText(value)])),
       labels: hasSameLabels ? recipe.labels : null,
       pooling: isSameModel ? { pooling, readsMean } : null,
-      trainsTheSame,
+      keepsHyperparameters,
     };
   } finally {
     checkpoint.close();
@@ -146,7 +146,7 @@ export function withNumbersOf(like: LikeRun, asked: TrainOptions, federation: Fe
   const { recipe, options, flags } = like;
   const training = { ...asked, ...like.pooling, words: options.words && asked.words };
   const isInSteps = federation.together === 'steps';
-  if (!like.trainsTheSame || isInSteps !== isSynchronous(recipe)) return training;
+  if (!like.keepsHyperparameters || isInSteps !== isSynchronous(recipe)) return training;
   // A head has only one learning rate, which either flag sets.
   const hasHeadRate = recipe.adapter === 'head' && ('learningRate' in flags || 'headLearningRate' in flags);
   const isInherited = (name: TrainingNumber): boolean => !(name in flags) && !(hasHeadRate && name.endsWith('Rate'));

@@ -15,7 +15,7 @@ type ToTrain = {
   /** The settings that the user did not choose. Only these are adapted, to suit the rows and the fixed settings. */
   readonly open: readonly TrainingNumber[];
   /** The batch size is never reduced below this. */
-  readonly leastBatch?: number;
+  readonly minBatchRows?: number;
   /** True if the texts are long and the head has been fitted on them. */
   readonly isLong?: boolean;
 };
@@ -54,17 +54,17 @@ const [smallBatch, smallestBatch] = [8, 4];
  */
 export function trainingRecipe(
   given: TrainingNumbers,
-  { rows, task, open, leastBatch = smallestBatch, isLong = false }: ToTrain,
+  { rows, task, open, minBatchRows = smallestBatch, isLong = false }: ToTrain,
 ): TrainingNumbers {
-  const { enoughSteps: enough, mostEpochs } = specOf(task).defaults;
+  const { enoughSteps: enough, maxEpochs } = specOf(task).defaults;
   const isOpen = (name: TrainingNumber): boolean => open.includes(name);
   let { batch, epochs } = given;
   const isShort = (): boolean => epochs * Math.ceil(rows / batch) < enough;
   const halveTo = (least: number): void => {
-    while (isOpen('batch') && batch >= 2 * Math.max(least, leastBatch) && isShort()) batch = Math.floor(batch / 2);
+    while (isOpen('batch') && batch >= 2 * Math.max(least, minBatchRows) && isShort()) batch = Math.floor(batch / 2);
   };
   const addPasses = (): void => {
-    if (isOpen('epochs')) epochs = Math.max(epochs, Math.min(mostEpochs, Math.ceil(enough / Math.ceil(rows / batch))));
+    if (isOpen('epochs')) epochs = Math.max(epochs, Math.min(maxEpochs, Math.ceil(enough / Math.ceil(rows / batch))));
   };
   if (isLong && isOpen('epochs')) epochs = 1;
   halveTo(smallBatch);

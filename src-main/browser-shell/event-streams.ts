@@ -7,14 +7,14 @@ import { openEventStream } from './answers.ts';
 
 export type EventStreamLimits = {
   /** The maximum number of open streams. Browsers allow six connections per host; each page holds one, and API calls need the rest. */
-  readonly mostStreams: number;
-  readonly mostWaitingBytes: number;
+  readonly maxStreams: number;
+  readonly maxBufferedBytes: number;
   readonly heartbeatMs: number;
 };
 
 export const eventStreamLimits: EventStreamLimits = {
-  mostStreams: 5,
-  mostWaitingBytes: 4 * 1024 * 1024,
+  maxStreams: 5,
+  maxBufferedBytes: 4 * 1024 * 1024,
   heartbeatMs: 15_000,
 };
 
@@ -42,7 +42,7 @@ export class EventStreams {
 
   /** Starts an event stream on the response. Returns false if the maximum number of streams is already open. */
   open(response: ServerResponse): boolean {
-    if (this.#streams.size >= this.#limits.mostStreams) return false;
+    if (this.#streams.size >= this.#limits.maxStreams) return false;
     this.#streams.add(response);
     response.on('close', () => this.#streams.delete(response));
     response.socket?.setTimeout(0);
@@ -65,7 +65,7 @@ export class EventStreams {
 
   #write(text: string): void {
     for (const stream of this.#streams) {
-      if (stream.writableLength > this.#limits.mostWaitingBytes) stream.destroy();
+      if (stream.writableLength > this.#limits.maxBufferedBytes) stream.destroy();
       else stream.write(text);
     }
   }

@@ -16,18 +16,18 @@ function isJsonType(type: string | undefined): boolean {
  * Reads and parses the request body. An empty body and `null` both mean that the call has no input.
  * @throws Error if the connection breaks.
  */
-export async function readJson(request: IncomingMessage, mostBytes: number = maxCallBytes): Promise<ReadJson> {
+export async function readJson(request: IncomingMessage, maxBytes: number = maxCallBytes): Promise<ReadJson> {
   const { headers } = request;
   if (!isJsonType(headers['content-type']) || headers['content-encoding'] !== undefined)
     return { ok: false, status: 415 };
-  if (Number(headers['content-length'] ?? 0) > mostBytes) return { ok: false, status: 413 };
+  if (Number(headers['content-length'] ?? 0) > maxBytes) return { ok: false, status: 413 };
   const chunks: Uint8Array[] = [];
   let bytes = 0;
   let isTooLarge = false;
   await new Promise<void>((resolve, reject) => {
     request.on('data', (chunk: Uint8Array) => {
       bytes += chunk.length;
-      if (bytes > mostBytes) isTooLarge = true;
+      if (bytes > maxBytes) isTooLarge = true;
       else chunks.push(chunk);
       // The rest of the body is read and discarded, so that the client can still receive the error response.
       if (isTooLarge) resolve();

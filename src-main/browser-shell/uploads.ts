@@ -18,7 +18,7 @@ export type UploadsOptions = {
   readonly folder: string;
   readonly freeBytes?: FreeBytes;
   readonly idleMs?: number;
-  readonly mostAtOnce?: number;
+  readonly maxParallel?: number;
 };
 
 type Part = { readonly path: string; readonly sizeBytes: number; state: 'waiting' | 'arriving' | 'done' };
@@ -43,11 +43,11 @@ export class Uploads {
   /** The IDs of completed uploads. Their files have a new owner and must not be deleted as leftovers. */
   readonly #handedOver = new Set<string>();
 
-  constructor({ folder, freeBytes = freeDiskBytes, idleMs = 120_000, mostAtOnce = 4 }: UploadsOptions) {
+  constructor({ folder, freeBytes = freeDiskBytes, idleMs = 120_000, maxParallel = 4 }: UploadsOptions) {
     this.#folder = folder;
     this.#freeBytes = freeBytes;
     this.#idleMs = idleMs;
-    this.#maxConcurrent = mostAtOnce;
+    this.#maxConcurrent = maxParallel;
   }
 
   /** @throws Failure option-invalid, disk-full, no-permission. */

@@ -41,10 +41,10 @@ type AppUpdaterOptions = {
   /** Shuts the app down cleanly without exiting the process, and then calls `then`. */
   readonly leave: (then: () => void) => void;
   /** Relaunches the old version if the new one could not be installed. */
-  readonly comeBack: () => void;
+  readonly relaunchOldVersion: () => void;
 };
 
-export function appUpdater({ updater, key, obstacle, leave, comeBack }: AppUpdaterOptions): Updater {
+export function appUpdater({ updater, key, obstacle, leave, relaunchOldVersion }: AppUpdaterOptions): Updater {
   updater.autoDownload = false;
   updater.autoInstallOnAppQuit = false;
   updater.disableDifferentialDownload = true;
@@ -106,7 +106,7 @@ export function appUpdater({ updater, key, obstacle, leave, comeBack }: AppUpdat
     },
     install: () => {
       leave(() => {
-        updater.once('error', comeBack);
+        updater.once('error', relaunchOldVersion);
         updater.quitAndInstall(true, true);
       });
     },

@@ -68,16 +68,16 @@ export class CloisterApp {
       },
     });
     this.#main = main;
-    const hasRunUnderWay = (): boolean => this.#services?.hasRunUnderWay() === true;
+    const hasActiveRun = (): boolean => this.#services?.hasActiveRun() === true;
     quitOnSessionEnd({
       monitor: powerMonitor,
       window: main.window,
-      hasRunUnderWay,
+      hasActiveRun,
       leave: () => void this.#shutDown(),
     });
     const services = await opening;
     this.#services = services;
-    const adjustAwake = awakeWhile(powerSaveBlocker, hasRunUnderWay);
+    const adjustAwake = awakeWhile(powerSaveBlocker, hasActiveRun);
     // A notification can be emitted before the services have recorded the change, so the check is deferred.
     services.listen(() => queueMicrotask(adjustAwake));
     this.#apply(services.settings());
@@ -143,7 +143,7 @@ export class CloisterApp {
     this.#closeReason = reason;
     this.#perform(
       decideClose(reason, {
-        hasRunUnderWay: this.#services?.hasRunUnderWay() === true,
+        hasActiveRun: this.#services?.hasActiveRun() === true,
         preference: this.#settings.onCloseDuringRun,
         isMac,
         canAsk: this.#main?.canAsk() === true,

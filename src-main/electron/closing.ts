@@ -15,7 +15,7 @@ export type CloseAction =
   | 'stay';
 
 type CloseCircumstances = {
-  readonly hasRunUnderWay: boolean;
+  readonly hasActiveRun: boolean;
   readonly preference: Settings['onCloseDuringRun'];
   readonly isMac: boolean;
   /** True if the window can show a confirmation dialog: the app's page is loaded, responsive and has not crashed. */
@@ -23,8 +23,8 @@ type CloseCircumstances = {
 };
 
 export function decideClose(reason: CloseReason, circumstances: CloseCircumstances): CloseAction {
-  const { hasRunUnderWay, preference, isMac, canAsk } = circumstances;
-  if (!hasRunUnderWay) return reason === 'close' && isMac ? 'hide' : 'leave';
+  const { hasActiveRun, preference, isMac, canAsk } = circumstances;
+  if (!hasActiveRun) return reason === 'close' && isMac ? 'hide' : 'leave';
   if (preference === 'pause') return 'leave';
   // The preference to keep training in the background applies only to closing the window, not to quitting.
   if (preference === 'background' && reason === 'close') return 'hide';

@@ -44,7 +44,7 @@ export function platformUpdater(leave: (then: () => void) => void): Updater {
         app.releaseSingleInstanceLock();
         then();
       }),
-    comeBack: () => {
+    relaunchOldVersion: () => {
       app.relaunch();
       app.quit();
     },

@@ -13,12 +13,12 @@ type SessionOptions = {
     on(name: 'query-session-end', listener: (event: Delayable) => void): unknown;
     on(name: 'session-end', listener: () => void): unknown;
   };
-  readonly hasRunUnderWay: () => boolean;
+  readonly hasActiveRun: () => boolean;
   /** Journals the running work and quits, within a time limit. */
   readonly leave: () => void;
 };
 
-export function quitOnSessionEnd({ monitor, window, hasRunUnderWay, leave }: SessionOptions): void {
+export function quitOnSessionEnd({ monitor, window, hasActiveRun, leave }: SessionOptions): void {
   monitor.on('shutdown', (event) => {
     event?.preventDefault();
     leave();
@@ -26,7 +26,7 @@ export function quitOnSessionEnd({ monitor, window, hasRunUnderWay, leave }: Ses
   // Windows may kill the process at any time after `session-end`, so a run is saved at the earlier query. Without a run the app stays open,
   // because another program may still cancel the log-off.
   window.on('query-session-end', (event) => {
-    if (!hasRunUnderWay()) return;
+    if (!hasActiveRun()) return;
     event.preventDefault();
     leave();
   });

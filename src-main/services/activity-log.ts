@@ -17,7 +17,7 @@ type ActivityLogOptions = {
   readonly onAppended: (entry: ActivityEntry) => void;
   readonly nowMs?: () => number;
   /** The file is rotated once it exceeds this size. */
-  readonly mostBytes?: number;
+  readonly maxBytes?: number;
 };
 
 type Tail = { readonly entries: readonly ActivityEntry[]; readonly sizeBytes: number; readonly isTorn: boolean };
@@ -76,8 +76,8 @@ export class ActivityLog {
   }
 
   async #append(line: string): Promise<void> {
-    const { mostBytes = 5_000_000 } = this.#options;
-    if (this.#sizeBytes > mostBytes) {
+    const { maxBytes = 5_000_000 } = this.#options;
+    if (this.#sizeBytes > maxBytes) {
       await rename(this.#path, olderPath(this.#path));
       this.#sizeBytes = 0;
       this.#isTorn = false;

@@ -56,7 +56,7 @@ export type AppServices = {
   readonly settings: () => Settings;
   readonly proxyLogin: () => Promise<ProxyLogin | null>;
   readonly onSettings: (listener: (settings: Settings) => void) => () => void;
-  readonly hasRunUnderWay: () => boolean;
+  readonly hasActiveRun: () => boolean;
   /** Asks the renderer to confirm, because the user is closing the window or quitting during a run. */
   readonly requestClose: (reason: 'close' | 'quit') => void;
   readonly emitMenu: (action: MenuAction) => void;
@@ -94,7 +94,7 @@ export async function openAppServices({ shell: given, dataRoot }: AppServicesOpt
     rateLimitReports((value: string) => log.warn(event, { [valueName]: value }), {
       clock: systemClock,
       windowMs: 60_000,
-      mostInWindow: maxReportsPerMinute,
+      maxInWindow: maxReportsPerMinute,
       onLeftOut: (count) => log.warn(`${event}-left-out`, { count }),
     });
   const reportRefused = bounded('enclave-message-refused', 'name');
@@ -233,7 +233,7 @@ export async function openAppServices({ shell: given, dataRoot }: AppServicesOpt
     reportRefused,
   );
 
-  const hasRunUnderWay = (): boolean => runs.hasRunUnderWay || studies.hasStudyUnderWay || offices.isServing;
+  const hasActiveRun = (): boolean => runs.hasActiveRun || studies.hasActiveStudy || offices.isServing;
   const updates =
     shell.updater === null
       ? null
@@ -241,7 +241,7 @@ export async function openAppServices({ shell: given, dataRoot }: AppServicesOpt
           updater: shell.updater,
           place: () => settings.settings.updateSource,
           fetch: egress.counted(shell.fetch, 'updates'),
-          hasRunUnderWay,
+          hasActiveRun,
           onChanged: (state) => emit('updates.changed', state),
           onActivity: (kind, object, outcome) => activity.add(kind, object, outcome),
           now: systemClock.now,
@@ -278,7 +278,7 @@ export async function openAppServices({ shell: given, dataRoot }: AppServicesOpt
     settings: () => settings.settings,
     proxyLogin: () => settings.proxyLogin(),
     onSettings: (listener) => settings.listen((answer) => listener(answer.settings)),
-    hasRunUnderWay,
+    hasActiveRun,
     requestClose: (reason) => emit('window.closeRequested', { reason }),
     emitMenu: (action) => emit('window.menu', { action }),
     dispose: async () => {

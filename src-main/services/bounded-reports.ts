@@ -6,25 +6,25 @@ import type { Clock } from '../../src-enclave/base/clock.ts';
 type BoundedReports = {
   readonly clock: Clock;
   readonly windowMs: number;
-  readonly mostInWindow: number;
+  readonly maxInWindow: number;
   readonly onLeftOut: (count: number) => void;
 };
 
-/** Wraps `report` so that it is called at most `mostInWindow` times per window. */
+/** Wraps `report` so that it is called at most `maxInWindow` times per window. */
 export function rateLimitReports<T>(
   report: (value: T) => void,
-  { clock, windowMs, mostInWindow, onLeftOut }: BoundedReports,
+  { clock, windowMs, maxInWindow, onLeftOut }: BoundedReports,
 ): (value: T) => void {
   let startedMs = -Infinity;
   let count = 0;
   return (value) => {
     const now = clock.elapsed();
     if (now - startedMs >= windowMs) {
-      if (count > mostInWindow) onLeftOut(count - mostInWindow);
+      if (count > maxInWindow) onLeftOut(count - maxInWindow);
       startedMs = now;
       count = 0;
     }
     count++;
-    if (count <= mostInWindow) report(value);
+    if (count <= maxInWindow) report(value);
   };
 }

@@ -254,7 +254,7 @@ export function createHandlers(parts: Parts): Handlers<AppContract> {
       },
       ask: ({ id, ...asks }) => studies.ask(id, asks, (answer) => emit('studies.answering', { id, answer })),
       compare: ({ id }) => studies.compare(id),
-      stopAsking: ({ id }) => studies.stopErrand(id),
+      stopAsking: ({ id }) => studies.stopFollowUp(id),
       exportAdapter: ({ id, as }) =>
         recorded(
           'adapter-exported',

@@ -20,7 +20,7 @@ const endings: Partial<Record<RunState, Kind>> = {
 export class RunActivity {
   readonly #states = new Map<string, RunState>();
 
-  get hasRunUnderWay(): boolean {
+  get hasActiveRun(): boolean {
     return [...this.#states.values()].some((state) => underWay.has(state));
   }
 

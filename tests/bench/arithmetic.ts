@@ -45,7 +45,7 @@ for (const name of process.argv.slice(2)) {
       target: kindOf(isWriter ? 'generation' : 'pair').anyTarget(tokens),
     }));
   const ways = arithmeticSchema.options.map((arithmetic) => {
-    const executor = cpuExecutor(arithmetic, weightSource(checkpoint.weights), { threads, restsAfterMs: 60_000 });
+    const executor = cpuExecutor(arithmetic, weightSource(checkpoint.weights), { threads, sleepAfterMs: 60_000 });
     const session = new ModelSession(definition, executor);
     return { arithmetic, executor, session, seconds: new Array<number>(), gradients: new Float32Array() };
   });

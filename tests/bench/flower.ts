@@ -62,7 +62,7 @@ async function takePart(index: number): Promise<string> {
     fleet: new FleetClient(poster(), generateKeyPairSync('ec', { namedCurve: 'P-384' }).privateKey),
     taken: new TakenMessageFile(join(folder, `${index}.json`)),
     app,
-    mostBytes: terms.adapterBytes + 4 * 1024 * 1024,
+    maxBytes: terms.adapterBytes + 4 * 1024 * 1024,
     onRefused: (reason) => say(`Node ${index}: ${reason}`),
     nowMs: Date.now,
   });
@@ -88,7 +88,7 @@ async function takePart(index: number): Promise<string> {
       return last;
     }
     if (next.value.kind !== 'round-completed') continue;
-    transport.tellJudged({ examples: 10, loss: 0.5, accuracy: 0.5 });
+    transport.reportEvaluation({ examples: 10, loss: 0.5, accuracy: 0.5 });
     last = next.value.adapterHash;
     published.set(next.value.round, performance.now() - start);
   }

@@ -41,9 +41,9 @@ async function open(runs: string, work: RunWork): Promise<Opened> {
   const starts: string[] = [];
   const manager = await RunManager.open({
     files: openRunFiles(runs),
-    work: (choice, folder, signal, pausePoint, onSign) => {
+    work: (choice, folder, signal, pausePoint, onHeartbeat) => {
       starts.push(folder.slice(runs.length + 1));
-      return work(choice, folder, signal, pausePoint, onSign);
+      return work(choice, folder, signal, pausePoint, onHeartbeat);
     },
     canContinue: () => false,
     onChanged: (summary) => changes.push(summary),

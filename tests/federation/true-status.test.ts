@@ -27,7 +27,7 @@ function listen(federation: MaskedFederation): () => readonly string[] {
   const presence = new Presence(federation.clock);
   presence.enter('h00', { transport, suite: 2 });
   return () => {
-    presence.tellWaiting(federation.coordinator.state, federation.coordinator.awaited());
+    presence.announceWaiting(federation.coordinator.state, federation.coordinator.awaited());
     return note.mock.calls.flatMap(
       ([bytes]) => describeWaitNote(waitNoteSchema.parse(JSON.parse(Buffer.from(bytes).toString()))) ?? [],
     );

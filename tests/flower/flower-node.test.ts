@@ -37,7 +37,7 @@ function begin(server: SuperLinkInMemory, folder: string, signal: AbortSignal): 
     fleet: new FleetClient(server.post, key),
     taken: new TakenMessageFile(join(folder, 'message.json')),
     app,
-    mostBytes: 10_000,
+    maxBytes: 10_000,
     onRefused: (reason) => refused.push(reason),
     nowMs: Date.now,
     pullEveryMs: 1,
@@ -51,7 +51,8 @@ function begin(server: SuperLinkInMemory, folder: string, signal: AbortSignal): 
       for (;;) {
         const next = await part.next();
         if (next.done === true) return next.value;
-        if (next.value.kind === 'round-completed') transport.tellJudged({ examples: 5, loss: 0.25, accuracy: 0.8 });
+        if (next.value.kind === 'round-completed')
+          transport.reportEvaluation({ examples: 5, loss: 0.25, accuracy: 0.8 });
       }
     } finally {
       await node.close();

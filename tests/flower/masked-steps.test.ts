@@ -66,7 +66,7 @@ async function takePart(id: string, link: SuperLinkInMemory, folder: string): Pr
   for (;;) {
     const taken = new TakenMessageFile(join(folder, `${id}.json`));
     const fleet = new FleetClient(link.post, key);
-    const node = new FlowerNode({ fleet, taken, app, mostBytes: 1e5, onRefused() {}, nowMs: Date.now, pullEveryMs: 5 });
+    const node = new FlowerNode({ fleet, taken, app, maxBytes: 1e5, onRefused() {}, nowMs: Date.now, pullEveryMs: 5 });
     try {
       await node.activate(signal);
       const part = takingPart(hospitalOf(id))(new FramesTransport(node), signal);

@@ -70,7 +70,7 @@ it('what a steward marks in one masked text is masked in all, and stands on the 
   const answered = await data.imports.answer(id, 'identifiers', { ...maskAll, sample: { of, read: 60, left } });
   expect(JSON.stringify(answered)).not.toContain('pim');
   expect(sampleState(answered)).toMatchObject({ wanted: 60, read: 60, textsLeft: 1 });
-  expect(sampleState(answered)?.mostShare).toBeCloseTo(0.0766, 3);
+  expect(sampleState(answered)?.upperBoundShare).toBeCloseTo(0.0766, 3);
   const card = await data.imports.sign(id);
   expect(card.identifiers.sample).toEqual({ read: 60, textsLeft: 1, maskedAgain: rows });
   const kept = (await textsOf(data)).join(' ');
@@ -82,10 +82,10 @@ it('no miss in 60 means fewer than 5 in 100; what was read of other texts does n
   const { data, id, view } = await imported();
   const of = view.facts.sample?.of ?? '';
   const read = await data.imports.answer(id, 'identifiers', { ...maskAll, sample: { of, read: 60, left: [] } });
-  expect(sampleState(read)?.mostShare).toBeLessThan(0.05);
+  expect(sampleState(read)?.upperBoundShare).toBeLessThan(0.05);
   const other = await data.imports.answer(id, 'identifiers', {
     ...maskAll,
     sample: { of: 'other', read: 60, left: [] },
   });
-  expect(sampleState(other)).toMatchObject({ read: 0, mostShare: 1 });
+  expect(sampleState(other)).toMatchObject({ read: 0, upperBoundShare: 1 });
 });

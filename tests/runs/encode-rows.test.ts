@@ -40,7 +40,7 @@ const plain = async (dataset: TaskDataset): Promise<unknown> => {
 describe('encodeRows', () => {
   it.each([null, 'words'] as const)('gives the same tokens of texts that are read again; masked: %s', async (masks) => {
     const held = await load({ masks });
-    const few = await load({ masks, mostCharacters: 2000 });
+    const few = await load({ masks, maxCharacters: 2000 });
     expect(held.readAgain).toBeUndefined();
     expect(few.examples.train.every(({ first, second }) => first === '' && second === '')).toBe(true);
     expect({ ...few, examples: null, readAgain: null }).toEqual({ ...held, examples: null, readAgain: null });
@@ -48,7 +48,7 @@ describe('encodeRows', () => {
   });
 
   it('stops between two pieces, and says how far it is', async () => {
-    const dataset = await load({ mostCharacters: 0 });
+    const dataset = await load({ maxCharacters: 0 });
     const controller = new AbortController();
     const said: string[] = [];
     const onReading = (what: string): void => {

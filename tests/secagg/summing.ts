@@ -78,7 +78,7 @@ export function randomRound(seed: number): { readonly opened: Uint32Array | null
       const counted = members.filter(({ hospital }) => sum.hospitals.includes(hospital.id));
       return { opened: sum.open(), expected: sumOf(counted) };
     }
-    if (!sum.canGoOn()) return { opened: null, expected: sumOf(members) };
+    if (!sum.canProceed()) return { opened: null, expected: sumOf(members) };
     sum.goOn();
     const { closed } = sum;
     // A server that starts again has what is on disk.

@@ -55,7 +55,7 @@ function study(counts: CountTerms, lie = (message: CountMessage, _hospital: stri
         ? countsOfRows(terms.recipe, madeUpRows(terms.recipe, rows, rows))
         : Uint32Array.of(rows, 2 * rows, rows, rows, 20, 10, 10),
       model: terms.initialAdapter,
-      allowsOwn: false,
+      allowsIndividualResults: false,
       journal: await openJournal(folder, hospital),
       objection: async () => await Promise.resolve(null),
       ...change,
@@ -165,7 +165,7 @@ describe('figures', () => {
   ])('go by name where %i of four allow it only if none or three stay unnamed', async (allowing, named, counts) => {
     const { add, count, sent } = study(counts);
     const heard = await Promise.all(
-      hospitals.map(async (name, at) => await add(name, 20 + at, { allowsOwn: at < allowing })),
+      hospitals.map(async (name, at) => await add(name, 20 + at, { allowsIndividualResults: at < allowing })),
     );
     expect(count()?.byHospital.map(({ hospital }) => hospital)).toEqual(named);
     expect(sent.filter(({ kind }) => kind === 'own')).toHaveLength(named.length);
@@ -179,7 +179,7 @@ describe('figures', () => {
       asked.add(hospital);
       return { ...message, next: 'own' };
     });
-    await Promise.all(hospitals.map(async (name, at) => await add(name, 20 + at, { allowsOwn: at < 2 })));
+    await Promise.all(hospitals.map(async (name, at) => await add(name, 20 + at, { allowsIndividualResults: at < 2 })));
     expect([asked.size, count()?.pooled?.model.examples]).toEqual([4, 86]);
     expect(sent.filter(({ kind }) => kind === 'own')).toEqual([]);
   });
@@ -195,7 +195,7 @@ describe('figures', () => {
     const { add, count, sent } = study(hiding, (message, hospital) =>
       message.kind === 'question' ? { ...message, named: namedTo(hospital) } : message,
     );
-    await Promise.all(hospitals.map(async (name, at) => await add(name, 20 + at, { allowsOwn: at < 3 })));
+    await Promise.all(hospitals.map(async (name, at) => await add(name, 20 + at, { allowsIndividualResults: at < 3 })));
     expect(count()?.hospitals).toEqual(inSum);
     expect(sent.filter(({ kind }) => kind === 'own')).toHaveLength(inSum.length);
   });

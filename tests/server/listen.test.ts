@@ -12,13 +12,13 @@ const anyPort = { host: '127.0.0.1', port: 0 };
 async function listening(change: Partial<ListenOptions>) {
   const server = openedToyServer(temporaryFolder());
   const given = { server, address: anyPort, metricsAddress: null, tls: null, version: '1', log: () => undefined };
-  const open = await listen({ ...given, mostConnections: 2, ...change });
+  const open = await listen({ ...given, maxConnections: 2, ...change });
   onTestFinished(async () => await open.close());
   return open;
 }
 
 it('outlives whoever it turns away and then sends nonsense', async () => {
-  const { address } = await listening({ mostConnections: 0 });
+  const { address } = await listening({ maxConnections: 0 });
   const socket = connect(address.port, address.host);
   const key = Buffer.alloc(16).toString('base64');
   socket.write(

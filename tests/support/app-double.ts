@@ -382,7 +382,7 @@ export function appDouble(state: AppState): AppDouble & {
     settings: () => state.settings,
     proxyLogin: async () => null,
     onSettings: () => () => {},
-    hasRunUnderWay: () => false,
+    hasActiveRun: () => false,
     requestClose: () => {},
     emitMenu: () => {},
     dispose: async () => {},

@@ -28,7 +28,7 @@ const otherBytes = 4 * 1024 * 1024;
  * other quickly.
  */
 const synchronousNodeOptions = ({ adapterBytes, steps }: StudyTerms) => ({
-  mostBytes: 2 * adapterBytes + (steps?.linear?.maxBytes ?? 0) + otherBytes,
+  maxBytes: 2 * adapterBytes + (steps?.linear?.maxBytes ?? 0) + otherBytes,
   pullEveryMs: 200,
 });
 
@@ -62,8 +62,8 @@ export class FlowerLink {
   }
 
   /** Passes on the shared adapter's metrics on this hospital's validation set, which the Flower app requests in each round. */
-  tellJudged(judged: EvaluationMetrics): void {
-    this.#transport?.tellJudged(judged);
+  reportEvaluation(judged: EvaluationMetrics): void {
+    this.#transport?.reportEvaluation(judged);
   }
 
   async *connected<Event, Result>(
@@ -83,7 +83,7 @@ export class FlowerLink {
       fleet: new FleetClient(post, await nodeKey(this.#folder)),
       taken: new TakenMessageFile(join(this.#folder, 'flower-message.json')),
       app: expectDefined(terms.flower, 'app').app,
-      ...(terms.steps === undefined ? { mostBytes: terms.adapterBytes + otherBytes } : synchronousNodeOptions(terms)),
+      ...(terms.steps === undefined ? { maxBytes: terms.adapterBytes + otherBytes } : synchronousNodeOptions(terms)),
       onRefused: (message) => {
         warnings.push({ kind: 'warning', code: 'flower-refused', message });
         wake();

@@ -146,7 +146,7 @@ export class HospitalConnection<Event, Result = NamedTensors> {
   }
 
   /** Reports training progress to the server, if connected. */
-  async tellProgress(note: ProgressNote): Promise<void> {
+  async reportProgress(note: ProgressNote): Promise<void> {
     // The number of steps reveals the number of rows, so the report goes through the gate.
     await this.#options.gate.report(clear('row-count'), () => this.#note?.(note));
   }

@@ -99,7 +99,7 @@ export class HospitalCounts {
     };
   }
 
-  async #partOf(topic: CountTopic, counts: Uint32Array | null, modelHash: string, allowsOwn = false) {
+  async #partOf(topic: CountTopic, counts: Uint32Array | null, modelHash: string, allowsIndividualResults = false) {
     const { invitation, folder, model } = this.#opened;
     const isAlone = countsAlone(invitation.terms, topic, invitation.hospital);
     const needed = topic === 'feasibility' ? 0 : minTestRows(invitation.terms, topic, invitation.hospital);
@@ -108,7 +108,7 @@ export class HospitalCounts {
       topic,
       counts,
       model: modelHash,
-      allowsOwn,
+      allowsIndividualResults,
       journal: await openJournal(folder.path, `counts-${topic}`),
       objection: async () =>
         model.test.length < needed

@@ -167,9 +167,9 @@ class HospitalRun {
         for await (const event of this.#toEvents(next.value)) {
           // In synchronous training the server already knows the step, so no progress is sent.
           if (event.kind === 'step' && terms.steps === undefined)
-            await connection.tellProgress({ round: event.round, step: event.step, steps: event.steps });
+            await connection.reportProgress({ round: event.round, step: event.step, steps: event.steps });
           if (event.kind === 'evaluation' && event.isShared)
-            await this.#gate.report(clear('validation-metrics'), () => link.tellJudged?.(event.metrics));
+            await this.#gate.report(clear('validation-metrics'), () => link.reportEvaluation?.(event.metrics));
           await this.#emit(event);
         }
       }
@@ -316,7 +316,7 @@ class HospitalRun {
       await this.#emit({ kind: 'evaluation', round: rounds, isShared: true, split: 'test', ...tested.evaluation });
     if (this.#counts.wantsTest) {
       await this.#runWithReconnect(this.#counts.afterTesting(tested && (await tested.contenders()), this.#adapterHash));
-      await this.#result.forgetAlone();
+      await this.#result.deleteLocalOnlyModel();
     }
     const folder = adapter && this.#result.folder;
     await this.#emit({ kind: 'finished', adapterHash: this.#adapterHash, rounds, folder });

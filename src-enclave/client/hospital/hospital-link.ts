@@ -66,7 +66,7 @@ export async function padBookLasts(terms: StudyTerms, padFolder: string | null):
 }
 
 /** The extra connection options for a study that runs on a Flower SuperLink. */
-type OverFlower = Partial<Pick<FlowerLink, 'connected' | 'tellJudged'>>;
+type OverFlower = Partial<Pick<FlowerLink, 'connected' | 'reportEvaluation'>>;
 
 /** Returns the options for connecting through Flower. The HTTP code is loaded only when such a study connects. */
 function overFlower(invitation: InvitationBody, folder: string, connect: Connect): OverFlower {
@@ -77,7 +77,7 @@ function overFlower(invitation: InvitationBody, folder: string, connect: Connect
       link = new Link(invitation, folder, connect);
       return yield* link.connected(takePart, signal);
     },
-    tellJudged: (judged) => link?.tellJudged(judged),
+    reportEvaluation: (judged) => link?.reportEvaluation(judged),
   };
 }
 

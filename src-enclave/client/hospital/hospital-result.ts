@@ -169,7 +169,7 @@ export class HospitalResult {
   }
 
   /** Deletes the local-only model. Call it once that model's counts are in the sum. */
-  async forgetAlone(): Promise<void> {
+  async deleteLocalOnlyModel(): Promise<void> {
     await rm(localOnlyFolder(this.#opened.folder.path), { recursive: true, force: true });
   }
 

@@ -97,7 +97,7 @@ export function openedModels({ files, surroundings, runs, studyAdapter }: Opened
   };
   const opened = async ({ id, from }: TriedModel): Promise<OpenedModel> => {
     // An active run takes priority, because two models would both take memory and slow each other down.
-    if (runs().isAtWork)
+    if (runs().isWorking)
       throw new Failure('run-busy', 'A run is in progress. Wait until it ends, or pause or stop it, then try again.');
     const adapter = from === 'study' ? await studyAdapter(id) : null;
     const { roundsDone } = adapter === null ? runs().summary(id) : { roundsDone: await writtenAtMs(adapter.folder) };

@@ -165,7 +165,7 @@ class Conversation {
     const { orders, signal } = this.#surroundings;
     let kept: OfficeView | null = null;
     for (;;) {
-      while (orders.length > 0) await this.#carryOut(await orders.next(signal));
+      while (orders.length > 0) await this.#applyOrder(await orders.next(signal));
       const askedAtMs = performance.now();
       const told = await this.#link.view();
       const view = withInvited(told, this.#folder);
@@ -206,7 +206,7 @@ class Conversation {
     return orders.length > 0;
   }
 
-  async #carryOut(order: OfficeOrder): Promise<void> {
+  async #applyOrder(order: OfficeOrder): Promise<void> {
     const { tell } = this.#surroundings;
     try {
       const isInvited = order.kind === 'without' && order.hospital in invitedValidators(this.#folder);

@@ -14,7 +14,7 @@ export type RunWork = (
   /** Awaited at the points where the run can be paused. */
   pausePoint: () => Promise<void>,
   /** A heartbeat, called during an evaluation that emits no events until it ends. */
-  onSign: () => void,
+  onHeartbeat: () => void,
 ) => AsyncIterable<RunEvent>;
 
 export type ManagedRun = {

@@ -109,7 +109,7 @@ export class RunManager {
   }
 
   /** True if a run is active and not paused. */
-  get isAtWork(): boolean {
+  get isWorking(): boolean {
     return this.#active !== null && this.#active.release === null;
   }
 
@@ -119,7 +119,7 @@ export class RunManager {
    */
   expectIdle(id: string): RunChoice {
     const { stored } = this.#expect(id);
-    if (this.#active?.id === id && this.isAtWork)
+    if (this.#active?.id === id && this.isWorking)
       throw new Failure('run-busy', 'This run is in progress. Pause it or wait until it ends.');
     return stored.choice;
   }
@@ -237,7 +237,7 @@ export class RunManager {
   async #makePlace(): Promise<void> {
     if (this.#isEnding) throw new Failure('cancelled', 'Cloister is closing. Reopen it and try again.');
     if (this.#active === null) return;
-    if (this.isAtWork)
+    if (this.isWorking)
       throw new Failure('run-busy', 'Another run is in progress. Wait until it ends, or pause or stop it.');
     await this.#endActive();
   }
@@ -298,11 +298,11 @@ export class RunManager {
       await onStart();
       let hasResult = false;
       const hold = async (): Promise<void> => await this.#hold(run, fold, active);
-      const onSign = (): void => {
+      const onHeartbeat = (): void => {
         fold.sign(nowMs());
         this.#notices.moved(run.id);
       };
-      for await (const event of work(run.stored.choice, folder, signal, hold, onSign)) {
+      for await (const event of work(run.stored.choice, folder, signal, hold, onHeartbeat)) {
         hasResult ||= event.kind === 'result';
         await this.#take(run, fold, active, event);
       }

@@ -67,7 +67,7 @@ const detectors: readonly Detector[] = [
  */
 export function findIdentifiers(given: string, options: FindOptions = {}): readonly Finding[] {
   const minimumConfidence = expectFraction(options.minimumConfidence ?? 0.5, 'minimumConfidence');
-  const { text, inGiven } = plainText(given);
+  const { text, toOriginalOffsets } = plainText(given);
   const subject = subjectOf(text);
   const candidates: Finding[] = [];
   const add = (finding: Finding): void => {
@@ -77,7 +77,10 @@ export function findIdentifiers(given: string, options: FindOptions = {}): reado
   for (const detect of [...detectors, datesIn(year), birthYearsIn(year)]) detect(subject, add);
   for (const pattern of options.sitePatterns ?? []) for (const finding of pattern.find(text)) add(finding);
   if (subject.hasHan) findChinesePlaces(subject, add);
-  const settled = withinTurns(given, inGiven(joinAddresses(text, joinNames(text, settleOverlaps(text, candidates)))));
+  const settled = withinTurns(
+    given,
+    toOriginalOffsets(joinAddresses(text, joinNames(text, settleOverlaps(text, candidates)))),
+  );
   const { classes } = options;
   return classes === undefined ? settled : settled.filter((finding) => classes.has(finding.class));
 }

@@ -29,7 +29,7 @@ function plainOf(sign: string, text: string, index: number): string {
 type PlainText = {
   readonly text: string;
   /** Maps findings in the normalised `text` back to offsets in the original text. */
-  readonly inGiven: (findings: readonly Finding[]) => readonly Finding[];
+  readonly toOriginalOffsets: (findings: readonly Finding[]) => readonly Finding[];
 };
 
 export function plainText(given: string): PlainText {
@@ -51,7 +51,7 @@ export function plainText(given: string): PlainText {
     if (plain.length !== sign.length) shifts.push([text.length, read]);
   }
   text += source.slice(read);
-  return { text, inGiven: (findings) => (shifts.length === 0 ? findings : shifted(findings, shifts, given)) };
+  return { text, toOriginalOffsets: (findings) => (shifts.length === 0 ? findings : shifted(findings, shifts, given)) };
 }
 
 function shifted(findings: readonly Finding[], shifts: readonly (readonly [number, number])[], given: string) {

@@ -142,7 +142,7 @@ function wordsOf(text: string): Pick<Subject, 'words' | 'keywords' | 'language'>
       close();
       wordStart = start;
       wordEnd = index;
-      before = isBeside(text, previousEnd, start) ? text.slice(previousStart, previousEnd).toLowerCase() : '';
+      before = allowsSharedAccess(text, previousEnd, start) ? text.slice(previousStart, previousEnd).toLowerCase() : '';
     }
     previousStart = start;
     previousEnd = index;
@@ -170,7 +170,7 @@ function canBegin(text: string, start: number): boolean {
 }
 
 /** True if the gap consists of at most three spaces, commas, dots or colons. */
-function isBeside(text: string, from: number, to: number): boolean {
+function allowsSharedAccess(text: string, from: number, to: number): boolean {
   if (to - from > 3 || from === 0) return false;
   for (let index = from; index < to; index++)
     if ((kindAt(text, index) & (blank | sign)) === 0 && text[index] !== ',') return false;
@@ -274,16 +274,16 @@ export const withNumbers = (subject: Subject, isMeant: (number: NumberStart) => 
   numbers: subject.numbers.filter(isMeant),
 });
 
-/** Tries a sticky pattern at the start of each number that has at least `fewestDigits` digits, and calls `visit` for each match. */
+/** Tries a sticky pattern at the start of each number that has at least `minDigits` digits, and calls `visit` for each match. */
 export function matchAtNumbers(
   { text, numbers }: Subject,
-  fewestDigits: number,
+  minDigits: number,
   pattern: RegExp,
   visit: (match: RegExpExecArray, start: number) => void,
 ): void {
   let reached = 0;
   for (const { start, digits } of numbers) {
-    if (digits < fewestDigits || start < reached) continue;
+    if (digits < minDigits || start < reached) continue;
     pattern.lastIndex = start;
     const match = pattern.exec(text);
     if (match === null) continue;

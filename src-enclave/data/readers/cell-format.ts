@@ -8,11 +8,11 @@ export type CellFormat = {
   readonly number: (stored: string) => string;
   readonly text: (text: string) => string;
   /** True if the format may show an integer as something other than its plain digits. */
-  readonly isDressing: boolean;
+  readonly decoratesIntegers: boolean;
 };
 
 const asItIs = (text: string): string => text;
-const generalFormat: CellFormat = { number: numberText, text: asItIs, isDressing: false };
+const generalFormat: CellFormat = { number: numberText, text: asItIs, decoratesIntegers: false };
 
 /** Excel's limit on the length of a format code. */
 const maxCodeLength = 255;
@@ -61,7 +61,7 @@ function byCode(code: string): CellFormat {
       return isLost ? numberText(stored) : text;
     },
     text: shown('x') === 'x' ? asItIs : shown,
-    isDressing: true,
+    decoratesIntegers: true,
   };
 }
 

@@ -30,7 +30,7 @@ export async function* readDelimited(file: SourceFile, form: DelimitedForm, cont
   const { log, sampleBytes } = context;
   const watch = { hasNul: false, isEnded: true };
   const isSample = Number.isFinite(sampleBytes);
-  const isQuoted = form.isQuotingSure || isSample ? form.isQuoted : await hasEnclosedFields(file, form, context);
+  const isQuoted = form.isQuotingKnown || isSample ? form.isQuoted : await hasEnclosedFields(file, form, context);
   const text = readTable(file, form, context, watch);
   const troubles: QuoteTrouble[] = [];
   const isCut = isSample && file.sizeBytes > sampleBytes;

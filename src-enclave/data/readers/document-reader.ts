@@ -53,7 +53,7 @@ type UsageBaseline = {
   /**
    * The lowest resident memory seen since the start. It is the baseline because the memory of a previous worker is released with a delay.
    */
-  leastBytes: number;
+  minBytes: number;
 };
 
 type ExceededLimit = 'memory' | 'time';
@@ -61,8 +61,8 @@ type ExceededLimit = 'memory' | 'time';
 function exceededLimit(begun: UsageBaseline): ExceededLimit | null {
   const { atMs, cpu } = begun;
   const bytes = process.memoryUsage.rss();
-  begun.leastBytes = Math.min(begun.leastBytes, bytes);
-  if (bytes - begun.leastBytes > maximumGrowthBytes) return 'memory';
+  begun.minBytes = Math.min(begun.minBytes, bytes);
+  if (bytes - begun.minBytes > maximumGrowthBytes) return 'memory';
   const tookMs = performance.now() - atMs;
   if (tookMs < softTimeoutMs) return null;
   const { user, system } = process.cpuUsage(cpu);
@@ -89,7 +89,7 @@ export class DocumentReader {
 
   async #ask(request: DocumentRequest): Promise<DocumentAnswer | ExceededLimit> {
     const worker = (this.#worker ??= startWorker());
-    const begun = { atMs: performance.now(), cpu: process.cpuUsage(), leastBytes: process.memoryUsage.rss() };
+    const begun = { atMs: performance.now(), cpu: process.cpuUsage(), minBytes: process.memoryUsage.rss() };
     const answer = await new Promise<DocumentAnswer | ExceededLimit>((resolve) => {
       const end = (found: DocumentAnswer | ExceededLimit): void => {
         clearInterval(timer);

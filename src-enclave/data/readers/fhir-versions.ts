@@ -33,7 +33,7 @@ const beginning =
 export class ResourceVersions {
   readonly #log: RowLog;
   readonly #deleted = new Set<string>();
-  /** The recency of each resource when it was first seen. Null after `forgetSingle`. */
+  /** The recency of each resource when it was first seen. Null after `dropUniqueEntries`. */
   #newest: Map<string, number> | null = new Map();
   /** The recency of the newest version of each resource that occurs more than once. */
   readonly #repeated = new Map<string, number>();
@@ -64,7 +64,7 @@ export class ResourceVersions {
   }
 
   /** Frees the entries of resources that occur only once. Call it after all resources have been seen. */
-  forgetSingle(): void {
+  dropUniqueEntries(): void {
     this.#newest = null;
   }
 

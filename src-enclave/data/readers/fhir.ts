@@ -148,7 +148,7 @@ async function indexOf(source: FhirSource, binaries: BinaryStore, context: ReadC
           for (const reference of deletedBy(value) ?? []) index.versions.delete(reference);
       }
     }
-  index.versions.forgetSingle();
+  index.versions.dropUniqueEntries();
   return index;
 }
 

@@ -50,7 +50,7 @@ export async function inspectSource(
           : form.encoding,
     ...(form?.kind === 'csv' ? { delimiter: form.delimiter, hasHeader: form.hasHeader } : {}),
     ...(form?.kind === 'workbook'
-      ? { sheets: form.sheets, hasAlikeSheets: form.hasAlike }
+      ? { sheets: form.sheets, hasAlikeSheets: form.hasSimilarSheets }
       : { sheets: [], hasAlikeSheets: false }),
     columns: stats.columns().map((column) => ({ ...column, identifier: identifiers.of(column.name) })),
     rowsEstimate,

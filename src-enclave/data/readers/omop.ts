@@ -99,7 +99,7 @@ async function indexTable(source: OmopSource, table: Joined, key: string, contex
       const fields = lowerNames(original);
       if (isFirst) requireColumns(file, table.toUpperCase(), fields, [key]);
       isFirst = false;
-      context.log.passJoined();
+      context.log.countJoinedRow();
       const id = fields.get(key) ?? '';
       if (id === '') continue;
       if (table === 'condition_occurrence') {

@@ -85,7 +85,7 @@ class Forms {
     );
     for (const row of rows) {
       const isInForms = this.#of(row, 'instance') === '' && withForms.has(this.#of(row, 'event'));
-      if (isInForms || (used.size > 0 && !used.has(row))) this.#log.passOver();
+      if (isInForms || (used.size > 0 && !used.has(row))) this.#log.skipRow();
       else yield this.#filled(row, given);
     }
   }

@@ -50,12 +50,12 @@ export class RowLog {
   }
 
   /** Skips a row that is not a record, while still advancing the row number. */
-  passOver(): void {
+  skipRow(): void {
     this.#passed++;
   }
 
   /** Records a good row of a joined table, which is not a record itself. That table's bad rows count like any others. */
-  passJoined(): void {
+  countJoinedRow(): void {
     this.#joined++;
   }
 

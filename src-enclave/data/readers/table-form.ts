@@ -15,7 +15,7 @@ import type { TableRecord } from './header.ts';
 export type TableForm = CsvForm &
   TableLayout & {
     /** True if the start of the text shows whether quotes enclose fields. Otherwise the whole text must be scanned. */
-    readonly isQuotingSure: boolean;
+    readonly isQuotingKnown: boolean;
     /**
      * With `wrapped`, each row is one quoted cell that contains its fields. With `backslashes`, quotes within fields are escaped by a
      * backslash.
@@ -43,7 +43,7 @@ export const shapeOf = ({
   isPadded,
   columns,
   key,
-}: Omit<TableForm, 'isQuotingSure' | 'writing'>): RowShape => ({
+}: Omit<TableForm, 'isQuotingKnown' | 'writing'>): RowShape => ({
   delimiter,
   isPadded,
   delimiters: columns.length - 1,
@@ -83,7 +83,7 @@ export async function findTableForm(
   const encloses = guard.encloses();
   if (encloses === false) found = await formOf(found.delimiter, false);
   const { notes, ...form } = found;
-  return { form: { ...form, isQuotingSure: encloses !== null, writing }, notes };
+  return { form: { ...form, isQuotingKnown: encloses !== null, writing }, notes };
 }
 
 /** True if a space follows nearly every delimiter: "1, P001, Cardiology". */

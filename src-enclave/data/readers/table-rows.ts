@@ -86,7 +86,7 @@ export class TableRows {
       if ('fields' in item) yield item;
       else if ('wrong' in item) this.#log.reject(this.#file, item.line, item.kind, item.wrong);
       else {
-        this.#log.passOver();
+        this.#log.skipRow();
         this.#log.note(item.kind, 1, item.kind === 'hidden-rows' ? toReadHidden : '');
       }
   }

@@ -30,7 +30,7 @@ export type WorkbookForm = SheetForm & {
   /** The names of all sheets, starting with the one that is read. */
   readonly sheets: readonly string[];
   /** True if other sheets have the same columns and could be read too, by choosing `allSheets`. */
-  readonly hasAlike: boolean;
+  readonly hasSimilarSheets: boolean;
   /** The further sheets that are read after this one. */
   readonly more: readonly SheetForm[];
 };
@@ -96,7 +96,7 @@ export async function findWorkbookForm(
         ),
       );
     return {
-      form: { ...form, sheets: names, hasAlike: canBeAll && alike.length > 0, more },
+      form: { ...form, sheets: names, hasSimilarSheets: canBeAll && alike.length > 0, more },
       notes: [...told, ...notes],
     };
   });
@@ -214,16 +214,12 @@ async function chooseSheet(
 
 const isCalled = (name: string, asked: string): boolean => name.trim().toLowerCase() === asked.trim().toLowerCase();
 
-async function firstRecords(
-  sheet: Sheet,
-  isGlance = false,
-  mostCharacters = Infinity,
-): Promise<readonly TableRecord[]> {
+async function firstRecords(sheet: Sheet, isGlance = false, maxCharacters = Infinity): Promise<readonly TableRecord[]> {
   const records: TableRecord[] = [];
   let characters = 0;
   for await (const batch of sheet.read((length) => (characters += length), isGlance)) {
     records.push(...batch.filter(({ cells }) => extent(cells) > 0));
-    if (records.length >= maxSampleRecords || characters > mostCharacters) break;
+    if (records.length >= maxSampleRecords || characters > maxCharacters) break;
   }
   return records.slice(0, maxSampleRecords);
 }

@@ -190,7 +190,7 @@ async function textsOf(cells: readonly Cell[], { texts, formatOf }: Shared): Pro
       row.set(column, format.text((typeof found === 'object' ? await found : found) ?? ''));
     } else if (type === 'b') row.set(column, value === '1' ? 'TRUE' : 'FALSE');
     else if (type === 'inlineStr' || type === 'str') row.set(column, format.text(unescaped(value)));
-    else if (type === 'n') row.set(column, format.number(value), format.isDressing ? numberText(value) : null);
+    else if (type === 'n') row.set(column, format.number(value), format.decoratesIntegers ? numberText(value) : null);
     else row.set(column, value);
   }
   return row.take();

@@ -48,7 +48,7 @@ export type WorkerAnswer =
 
 export type WorkerOptions = {
   readonly threads: number;
-  readonly restsAfterMs: number;
+  readonly sleepAfterMs: number;
   readonly provider: Provider;
 };
 

@@ -43,7 +43,7 @@ export type OnnxExecutorOptions = {
    * The idle time after which a session that retains memory is closed until it is needed again. The default is three seconds, because a
    * hospital waits for the others at every step, and recreating a session takes a large part of a small step.
    */
-  readonly restsAfterMs?: number;
+  readonly sleepAfterMs?: number;
   /** Defaults to the CPU. */
   readonly provider?: Provider;
   /** The arithmetic for products with frozen matrices. Defaults to float32; int8 is for the CPU. */
@@ -98,7 +98,7 @@ export class OnnxExecutor implements Executor {
     this.#arithmetic = options.arithmetic ?? 'float32';
     const workerOptions: WorkerOptions = {
       threads: expectPositiveInteger(options.threads, 'threads'),
-      restsAfterMs: options.restsAfterMs ?? 3000,
+      sleepAfterMs: options.sleepAfterMs ?? 3000,
       provider: this.#provider,
     };
     this.#thread = new EngineThread(workerFile, 'onnx', workerOptions);

@@ -79,7 +79,7 @@ async function release(program: number): Promise<void> {
 
 /** Closes idle sessions to free their memory, e.g. the evaluation session during training, or a hospital's while it waits for others. */
 async function closeIdleSessions(): Promise<void> {
-  const before = performance.now() - options.restsAfterMs;
+  const before = performance.now() - options.sleepAfterMs;
   const last = Math.max(...[...sessions.values()].map(({ usedAt }) => usedAt));
   for (const shared of sessions.values()) {
     // On a GPU each session has its own copy of the weights. Only the most recently used one stays open.
@@ -220,6 +220,6 @@ port.on('message', ({ id, request }: ThreadRequest<WorkerRequest>) => {
     if (--waiting > 0) return;
     idle = setTimeout(() => {
       queue = queue.then(async () => await inRuntime(closeIdleSessions));
-    }, options.restsAfterMs);
+    }, options.sleepAfterMs);
   });
 });

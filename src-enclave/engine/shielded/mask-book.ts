@@ -20,10 +20,10 @@ export class PadQueue {
     this.#exchanges = exchanges;
   }
 
-  /** Starts preparing pages until the unused ones take up `mostBytes` or every exchange has one. */
-  fill(mostBytes = AHEAD_BYTES): void {
+  /** Starts preparing pages until the unused ones take up `maxBytes` or every exchange has one. */
+  fill(maxBytes = AHEAD_BYTES): void {
     let held = this.#pages.reduce((sum, { byteLength }) => sum + byteLength, 0);
-    for (; held < mostBytes; this.#begun++) {
+    for (; held < maxBytes; this.#begun++) {
       const next = this.#exchanges[this.#begun];
       if (next === undefined) return;
       const page = this.#exchanger.beginPage(next.matrix, next.rows);

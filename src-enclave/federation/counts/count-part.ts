@@ -70,9 +70,10 @@ export async function* takeCountPart(
   transport: Transport,
   signal: AbortSignal,
 ): AsyncGenerator<CountPartEvent, CountView, void> {
-  const { topic, invitation, allowsOwn } = part;
+  const { topic, invitation, allowsIndividualResults } = part;
   const { terms, hospital } = invitation;
-  const givesOwn = countsAlone(terms, topic, hospital) || (allowsOwn && terms.counts?.results === 'by-hospital');
+  const givesOwn =
+    countsAlone(terms, topic, hospital) || (allowsIndividualResults && terms.counts?.results === 'by-hospital');
   const isNamed = givesOwn && topic !== 'feasibility';
   let { counts } = part;
   const offer = async (): Promise<void> => {

@@ -87,7 +87,7 @@ export class CountSum {
     if (this.#sum?.has(hospital) !== true) return;
     // Once all masked inputs have arrived, the other hospitals can unmask the sum without this one.
     if (this.#sum.isClosed) this.#sum.drop(hospital);
-    if (!this.#sum.isClosed || !this.#sum.hasHope()) this.#sum = null;
+    if (!this.#sum.isClosed || !this.#sum.canStillComplete()) this.#sum = null;
   }
 
   answer(
@@ -116,7 +116,7 @@ export class CountSum {
     const sum = this.#sum;
     if (sum === null) return this.#begin();
     if (sum.awaited().length > 0) return;
-    if (sum.stage !== 'open' && sum.canGoOn()) {
+    if (sum.stage !== 'open' && sum.canProceed()) {
       sum.goOn();
       return this.#ask(sum);
     }

@@ -25,7 +25,7 @@ export type CountSummand = {
   /** The hash of the model that was tested. It must be the same at all hospitals. */
   readonly model: string;
   /** True if the hospital allows the study office to see its individual results. */
-  readonly allowsOwn: boolean;
+  readonly allowsIndividualResults: boolean;
   /** The journal for this topic. */
   readonly journal: Pick<Journal, 'read' | 'write'>;
 };
@@ -54,12 +54,12 @@ export async function answerSumQuestion(
   counts: Uint32Array,
   summand: CountSummand,
 ): Promise<{ readonly answer: SumAnswer; readonly words: Uint32Array | null }> {
-  const { invitation, topic, model, allowsOwn, journal } = summand;
+  const { invitation, topic, model, allowsIndividualResults, journal } = summand;
   const { terms, hospital, peersSecret } = invitation;
   if (peersSecret === undefined)
     throw new UnsafeQuestion('asked for counts, but the invitation has no secret for aggregating them securely');
   const known = await readMemory(summand);
-  if (named?.includes(hospital) && !allowsOwn)
+  if (named?.includes(hospital) && !allowsIndividualResults)
     throw new UnsafeQuestion('wrongly claimed that this hospital agreed to share results under its own name');
   if (known?.named && sha256OfJson(known.named) !== sha256OfJson(named ?? []))
     throw new UnsafeQuestion('changed the list of hospitals that agreed to share results under their own names');

@@ -52,7 +52,7 @@ export async function downloadFile(client: HubClient, download: FileDownload): P
     } catch (error) {
       if (error instanceof Failure && error.code === 'hub-invalid') await rm(part, { force: true });
       tries = progress.done > before ? 0 : tries + 1;
-      if (!(error instanceof LostConnection) || tries > patience.mostTries) throw error;
+      if (!(error instanceof LostConnection) || tries > patience.maxRetries) throw error;
       if (tries > 0) await waitForHub(patience, tries - 1, { status: null, headers: null }, signal);
     }
   }

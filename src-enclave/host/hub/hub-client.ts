@@ -116,7 +116,7 @@ export function createHubClient({
         return await follow(url, subject, headers);
       } catch (error) {
         if (!(error instanceof Busy)) throw error;
-        if (tries === patience.mostTries) throw error.failure;
+        if (tries === patience.maxRetries) throw error.failure;
         await waitForHub(patience, tries, error, signal);
       }
   };

@@ -17,13 +17,13 @@ type HubWait = { readonly seconds: number; readonly status: number | null };
 
 export type RetryPolicy = {
   /** The maximum number of consecutive retries before giving up. */
-  readonly mostTries: number;
+  readonly maxRetries: number;
   readonly wait: (ms: number, signal: AbortSignal | undefined) => Promise<void>;
   readonly onWait: (wait: HubWait) => void;
 };
 
 export const patient: RetryPolicy = {
-  mostTries: 6,
+  maxRetries: 6,
   wait: async (ms, signal) => await sleep(ms, undefined, signal === undefined ? {} : { signal }),
   onWait: () => undefined,
 };

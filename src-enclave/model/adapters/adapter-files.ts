@@ -143,7 +143,7 @@ export async function saveAdapter(folder: string, save: SaveAdapter): Promise<vo
         keyValue: definition.keyValue,
         heads: definition.config.heads,
         hiddenSize: definition.config.hiddenSize,
-        hasTurnedLinears: definition.config.architecture === 'gpt2',
+        hasTransposedLinears: definition.config.architecture === 'gpt2',
         ...(save.fields ? { fields: save.fields } : {}),
       });
       await writeFileAtomically(join(folder, 'adapter_config.json'), JSON.stringify(fields, null, 2));

@@ -184,7 +184,7 @@ type PeftSave = {
   readonly taskType: string | null;
   readonly modulesToSave: readonly string[] | null;
   /** True if the base model stores its linear weights transposed, as [in, out], like GPT-2. */
-  readonly hasTurnedLinears: boolean;
+  readonly hasTransposedLinears: boolean;
   readonly heads: number;
   readonly hiddenSize: number;
   readonly keyValue: { readonly layers: number; readonly keyValueHeads: number; readonly headDim: number };
@@ -224,7 +224,7 @@ function ownFields(save: PeftSave): Readonly<Record<string, unknown>> {
       return {
         ...loraDefaults,
         ...common,
-        fan_in_fan_out: save.hasTurnedLinears,
+        fan_in_fan_out: save.hasTransposedLinears,
         ...save.fields,
         peft_type: 'LORA',
         r: adapter.rank,
@@ -245,7 +245,7 @@ function ownFields(save: PeftSave): Readonly<Record<string, unknown>> {
         ...plain,
         init_ia3_weights: true,
         exclude_modules: null,
-        fan_in_fan_out: save.hasTurnedLinears,
+        fan_in_fan_out: save.hasTransposedLinears,
         target_modules: named(null),
         feedforward_modules: named('inputs'),
         ...save.fields,

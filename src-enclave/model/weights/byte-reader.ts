@@ -45,10 +45,10 @@ export class ByteReader {
     return this.#view.getBigUint64(start, true);
   }
 
-  /** Reads a 64-bit count, and checks that this many items of at least `leastBytes` each fit in the rest of the file. */
-  count(what: string, leastBytes: number): number {
+  /** Reads a 64-bit count, and checks that this many items of at least `minBytes` each fit in the rest of the file. */
+  count(what: string, minBytes: number): number {
     const value = this.uint64();
-    if (value * BigInt(leastBytes) > BigInt(this.remainingBytes))
+    if (value * BigInt(minBytes) > BigInt(this.remainingBytes))
       throw corrupt(this.#source.name, `${what} is too large for the size of the file`);
     return Number(value);
   }

@@ -100,9 +100,9 @@ const MIN_VALUE_BYTES = [1, 1, 2, 2, 4, 4, 4, 1, 8, 12, 8, 8, 8] as const;
 function readArray(source: ByteSource, reader: ByteReader, key: string, depth: number): readonly GgufValue[] {
   if (depth > MAX_ARRAY_DEPTH) throw corrupt(source.name, `the lists of ${quote(key)} are nested too deeply`);
   const type = reader.uint32();
-  const leastBytes = MIN_VALUE_BYTES[type];
-  if (leastBytes === undefined) throw corrupt(source.name, `the list ${quote(key)} has the unknown type ${type}`);
-  const count = reader.count(`the number of elements of ${quote(key)}`, leastBytes);
+  const minBytes = MIN_VALUE_BYTES[type];
+  if (minBytes === undefined) throw corrupt(source.name, `the list ${quote(key)} has the unknown type ${type}`);
+  const count = reader.count(`the number of elements of ${quote(key)}`, minBytes);
   const values: GgufValue[] = [];
   for (let i = 0; i < count; i += 1) values.push(readValue(source, reader, type, key, depth));
   return values;

@@ -290,7 +290,11 @@ function identifiersRules({ answers, facts }: ImportState): readonly ImportProbl
   if (reading.textsWithFindings > 0 && sample !== null) {
     if (sample.read < sample.wanted) tell('sample-unread', { read: sample.read, wanted: sample.wanted });
     if (sample.textsLeft > 0)
-      tell('sample-left', { texts: sample.textsLeft, read: sample.read, percent: Math.ceil(100 * sample.mostShare) });
+      tell('sample-left', {
+        texts: sample.textsLeft,
+        read: sample.read,
+        percent: Math.ceil(100 * sample.upperBoundShare),
+      });
   }
   const undecided = undecidedClasses({ answers, facts });
   if (undecided.length > 0) block('undecided', { classes: undecided.join(', ') });

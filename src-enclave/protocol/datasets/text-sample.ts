@@ -53,7 +53,7 @@ type SampleState = {
   readonly read: number;
   readonly textsLeft: number;
   /** The 95% upper confidence bound on the fraction of texts with a missed identifier. */
-  readonly mostShare: number;
+  readonly upperBoundShare: number;
 };
 
 /** Returns the state of the steward's review of the sample, or null if the source has not been read yet. */
@@ -67,6 +67,7 @@ export function sampleState({ answers, facts }: SampledImport): SampleState | nu
     wanted: Math.min(sampleSize, facts.sample.texts),
     read,
     textsLeft,
-    mostShare: read === facts.sample.texts ? textsLeft / Math.max(1, read) : proportionUpperBound(textsLeft, read),
+    upperBoundShare:
+      read === facts.sample.texts ? textsLeft / Math.max(1, read) : proportionUpperBound(textsLeft, read),
   };
 }

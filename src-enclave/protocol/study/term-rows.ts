@@ -189,10 +189,10 @@ function morePasses(
   rounds: number,
 ): Sentence {
   const isOpen = fitted.includes('epochs');
-  const planned = isOpen ? Math.max(passes, specOf(task).defaults.mostEpochs) : passes;
+  const planned = isOpen ? Math.max(passes, specOf(task).defaults.maxEpochs) : passes;
   // A restart repeats at most the first round, and an open-ended last round at most doubles in length.
   const most = Math.ceil((planned * (rounds + restarts + (isOpen && rounds > 1 ? 1 : 0))) / rounds);
-  return sentences(most > passes && sentence('terms.mostPasses', { most }), sentence('terms.ownPasses'));
+  return sentences(most > passes && sentence('terms.maxPasses', { most }), sentence('terms.ownPasses'));
 }
 
 function aggregationRows({

@@ -11,7 +11,7 @@ export const pretraining: TaskSpec = {
   columns: ['text'],
   usualColumns: { text: 'text' },
   window: 1024,
-  defaults: { ...generation.defaults, mostEpochs: 3 },
+  defaults: { ...generation.defaults, maxEpochs: 3 },
   // Split training is not supported, because the server would receive every token as a target.
   lacks: [...generation.lacks, 'split', 'system-prompt'],
   summary: 'continued pre-training: texts without labels (ward notes)',

@@ -24,7 +24,7 @@ export const classification: TaskSpec = {
   },
   columns: ['text', 'label'],
   window: 128,
-  defaults: { batch: 16, learningRate: 2e-3, enoughSteps: 400, mostEpochs: 16 },
+  defaults: { batch: 16, learningRate: 2e-3, enoughSteps: 400, maxEpochs: 16 },
   lacks: [],
   summary: 'classification: one label for each text (thrombosis: yes or no)',
   words: {

@@ -83,7 +83,7 @@ export type TaskSpec = {
     /** The minimum number of steps. With fewer, an adapter stays close to its initial values whatever the batch size. */
     readonly enoughSteps: number;
     /** The maximum number of epochs for a small dataset. With more, the model memorises the rows. */
-    readonly mostEpochs: number;
+    readonly maxEpochs: number;
     /** The default LoRA targets. If absent, they are the query and value projections. */
     readonly targets?: 'all';
   };

@@ -77,7 +77,7 @@ export async function measureShieldedCosts(
   const host = await start(kinds.includes('two-accelerators') ? 2 : 1, threads);
   const [first = '', second] = host.addresses;
   // The other variants take their turns between this executor's steps, so idle sessions must be kept for longer than usual.
-  const plain = cpuExecutor(arithmetic, weights, { threads, restsAfterMs: 60_000 });
+  const plain = cpuExecutor(arithmetic, weights, { threads, sleepAfterMs: 60_000 });
   const accelerator = new Accelerator(first);
   const shielded = (at: Accelerator, masks: Multiplier): ShieldedExecutor =>
     new ShieldedExecutor({

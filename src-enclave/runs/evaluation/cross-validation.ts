@@ -73,7 +73,7 @@ export async function* crossValidate(
   options: TrainOptions,
   isTuningAsked: boolean,
 ): AsyncGenerator<RunEvent, void, void> {
-  const { prepared, state, signal, onSign } = context;
+  const { prepared, state, signal, onHeartbeat } = context;
   const { evaluator } = prepared;
   const folds = splitIntoFolds(prepared);
   for (const [fold, { train, test }] of folds.entries()) {
@@ -83,10 +83,10 @@ export async function* crossValidate(
       message: `Cross-validation: fold ${fold + 1} of ${folds.length}.`,
       fold: { done: fold, of: folds.length },
     };
-    const toEvent = (): null => (onSign?.(), null);
+    const toEvent = (): null => (onHeartbeat?.(), null);
     const tune = plainTuning(context, { name: `fold ${fold}`, stream: 0, numbers: () => options, toEvent });
     const learned = yield* trainCentralised(context, { train, validation: [], tune, isTuningAsked });
-    const baseline = learned.baseline ?? (await fitOwnBaseline({ train, evaluator }, { signal, onSign }));
+    const baseline = learned.baseline ?? (await fitOwnBaseline({ train, evaluator }, { signal, onHeartbeat }));
     state.folds.push({
       model: comparable(prepared, await learned.logits(test), test, learned.decision),
       words: comparable(prepared, baselineLogits(baseline, test), test, baseline.decision),

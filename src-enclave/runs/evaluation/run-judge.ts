@@ -32,10 +32,10 @@ export class RunEvaluator {
   /** Caches the logits of the last model that was evaluated on the whole validation set, which is usually the model that is kept. */
   #last: { readonly parameters: Float32Array; readonly logits: Judgement['logits'] } | null = null;
 
-  constructor(prepared: PreparedRun, signal: AbortSignal, onSign: (() => void) | undefined) {
+  constructor(prepared: PreparedRun, signal: AbortSignal, onHeartbeat: (() => void) | undefined) {
     this.#prepared = prepared;
     this.#signal = signal;
-    this.#onHeartbeat = onSign;
+    this.#onHeartbeat = onHeartbeat;
   }
 
   async #judgement(
@@ -68,7 +68,7 @@ export class RunEvaluator {
     const judgement = await this.#judgement(trained, 'test', Infinity, decision);
     const { confusion, said } = judgement;
     if (plan.privacy !== undefined) return { evaluation: { metrics: judgement.metrics, confusion }, said };
-    const patience = { signal: this.#signal, onSign: this.#onHeartbeat };
+    const patience = { signal: this.#signal, onHeartbeat: this.#onHeartbeat };
     const metrics = await withBaseline(judgement, { ...texts, evaluator, baseline: trained.baseline }, patience);
     return { evaluation: { metrics, confusion }, said };
   }
@@ -83,7 +83,7 @@ export class RunEvaluator {
     isOwn: boolean,
   ): Promise<EvaluatedRows> {
     const { session, tokenizer, toAnswer, initial } = this.#prepared;
-    const patience = { signal: this.#signal, onSign: this.#onHeartbeat };
+    const patience = { signal: this.#signal, onHeartbeat: this.#onHeartbeat };
     const written = await scoreGeneration(
       { session, tokenizer, parameters },
       toAnswer,

@@ -37,11 +37,11 @@ const maxChunkCharacters = 64_000;
 type PredictionJob = PredictionRequest & NewSource & { readonly model: Predictor; readonly survey: Survey };
 
 function expectRoom(lines: number, { format, language }: PredictionRequest): void {
-  const { mostLines } = tableWriter(format, language);
-  if (lines >= mostLines)
+  const { maxLines } = tableWriter(format, language);
+  if (lines >= maxLines)
     throw new Failure(
       'option-invalid',
-      `An Excel workbook can hold at most ${formatCount(mostLines - 1)} rows. Save the predictions as CSV instead.`,
+      `An Excel workbook can hold at most ${formatCount(maxLines - 1)} rows. Save the predictions as CSV instead.`,
     );
 }
 

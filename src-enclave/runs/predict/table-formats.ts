@@ -12,7 +12,7 @@ export type TableWriter = {
   /** The name of the file that the lines are written to. */
   readonly linesFile: string;
   /** The maximum number of lines, including the header. */
-  readonly mostLines: number;
+  readonly maxLines: number;
   readonly start: string;
   readonly line: (cells: readonly Cell[]) => string;
   /** Builds the final table from the file of lines. Null if that file is already the table. */
@@ -31,7 +31,7 @@ function csv(language: ResultLanguage): TableWriter {
   };
   return {
     linesFile: 'table.csv',
-    mostLines: Infinity,
+    maxLines: Infinity,
     // The byte order mark makes spreadsheets read the file as UTF-8.
     start: '\uFEFF',
     line: (cells) => `${cells.map(written).join(separator)}\r\n`,
@@ -71,7 +71,7 @@ async function* sheetOf(lines: string): AsyncGenerator<Buffer, void, void> {
 
 const workbook: TableWriter = {
   linesFile: 'sheet.xml',
-  mostLines: 1_048_576,
+  maxLines: 1_048_576,
   start: `<worksheet xmlns="${schemas}/spreadsheetml/2006/main"><sheetData>`,
   line: (cells) => {
     const written = cells.map((cell) => {

@@ -51,7 +51,7 @@ export function steppingPlan({
   noisySteps,
   warmup = warmupFraction,
 }: ToTrain) {
-  const leastBatch = isMasked ? minRowsInSum : minBatch;
+  const minBatchRows = isMasked ? minRowsInSum : minBatch;
   return {
     leastRows: minRowsPerHospital,
     warmupFraction: warmup,
@@ -61,8 +61,8 @@ export function steppingPlan({
         return { batch: given, passes, steps: Math.floor(noisySteps / rounds), rateShare: 1 };
       const rates = { learningRate: 1, headLearningRate: 1 };
       const recipe = trainingRecipe(
-        { batch: isMasked ? Math.max(given, leastBatch) : given, epochs: passes, ...rates },
-        { rows, task, open, isLong: known.isLong, leastBatch },
+        { batch: isMasked ? Math.max(given, minBatchRows) : given, epochs: passes, ...rates },
+        { rows, task, open, isLong: known.isLong, minBatchRows },
       );
       const isExtended = known.isLong && known.isUnsolved === true && open.includes('epochs');
       const { batch, epochs } = withPasses(recipe, task, rows, isExtended);

@@ -19,7 +19,7 @@ export type Writer = {
   readonly parameters: Float32Array;
 };
 
-type ProgressOptions = { readonly signal?: AbortSignal | undefined; readonly onSign?: (() => void) | undefined };
+type ProgressOptions = { readonly signal?: AbortSignal | undefined; readonly onHeartbeat?: (() => void) | undefined };
 
 /** The longest prompt that the messages of a split study can carry. */
 const maxSplitPromptTokens = 8192;
@@ -105,7 +105,7 @@ async function answersTo(
   writer: Writer,
   prompts: readonly (readonly number[])[],
   mostTokens: number,
-  { signal, onSign }: ProgressOptions,
+  { signal, onHeartbeat }: ProgressOptions,
 ): Promise<readonly { readonly ids: readonly number[]; readonly hasEnded: boolean }[]> {
   const { session, parameters } = writer;
   const { config, virtualTokens } = session.definition;
@@ -123,7 +123,7 @@ async function answersTo(
     const options = { maxNewTokens, stopIds: stopIdsOf(writer), sampling: greedy, seed: 0 };
     for await (const next of session.generator.generate(some, parameters, options, signal)) {
       for (const [row, id] of next.entries()) if (id !== null) own[row]?.ids.push(id);
-      onSign?.();
+      onHeartbeat?.();
     }
     for (const answer of own) answer.hasEnded = answer.ids.length < maxNewTokens;
   }

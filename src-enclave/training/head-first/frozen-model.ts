@@ -85,7 +85,7 @@ export class FrozenModel {
       const some = missing.slice(start, start + textsAtOnce);
       const read = await this.session.vectors(some, parameters, progress.signal);
       for (const [place, text] of some.entries()) vectors.set(text, expectDefined(read[place], 'vectors'));
-      progress.onSign?.();
+      progress.onHeartbeat?.();
     }
   }
 

@@ -22,7 +22,7 @@ import { encodeSums, folds, toWide, underPrefix, type Fit, type Question, type S
 export type ProgressOptions = {
   readonly signal?: AbortSignal | undefined;
   /** A heartbeat that is called regularly during long work. */
-  readonly onSign?: (() => void) | undefined;
+  readonly onHeartbeat?: (() => void) | undefined;
 };
 
 type Texts = readonly EncodedText[];
@@ -320,7 +320,7 @@ export class LinearSite {
       if (index % rowsBetweenPauses === 0) {
         await turn();
         throwIfCancelled(this.#progress.signal);
-        this.#progress.onSign?.();
+        this.#progress.onHeartbeat?.();
       }
       results.push(work(item, index));
     }

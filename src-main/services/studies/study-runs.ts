@@ -78,7 +78,7 @@ export class StudyRuns {
   }
 
   /** True if quitting would interrupt a study. A study that was left does not count: its server is told at the next launch. */
-  get hasStudyUnderWay(): boolean {
+  get hasActiveStudy(): boolean {
     return [...this.#studies.values()].some(
       ({ process, errand, record }) => process !== null && errand === null && record.leftAtMs === null,
     );
@@ -127,7 +127,7 @@ export class StudyRuns {
   async resume(id: string): Promise<void> {
     const study = this.#find(id);
     study.record = await this.#options.enclave.setPaused({ id, isPaused: false });
-    study.deathsMs = [];
+    study.crashTimesMs = [];
     this.#options.onActivity('study-resumed', study.record.terms.title);
     if (study.process === null && stateOf(study) !== 'finished') this.#start(study);
     else this.#changed(study);
@@ -139,7 +139,7 @@ export class StudyRuns {
     study.record = await this.#options.enclave.setAccelerator({ id, accelerator });
     if (study.failure?.code.startsWith('accelerator-') === true) return await this.resume(id);
     if (study.process !== null && stateOf(study) === 'running') {
-      study.startsAgain = true;
+      study.needsRestart = true;
       study.process.stop();
     }
     this.#changed(study);
@@ -200,7 +200,7 @@ export class StudyRuns {
     }
   }
 
-  async stopErrand(id: string): Promise<void> {
+  async stopFollowUp(id: string): Promise<void> {
     const study = this.#find(id);
     if (study.errand !== null) await this.#stop(study);
   }
@@ -317,7 +317,7 @@ export class StudyRuns {
   async #stop(study: Study): Promise<void> {
     if (study.restart !== null) clearTimeout(study.restart);
     study.restart = null;
-    study.startsAgain = false;
+    study.needsRestart = false;
     study.process?.stop();
     await study.over;
   }
@@ -342,8 +342,8 @@ export class StudyRuns {
     study.process = null;
     const nowMs = Date.now();
     study.progress = unlinked(study.progress, nowMs, 'idle');
-    if (study.startsAgain && !this.#isOver) {
-      study.startsAgain = false;
+    if (study.needsRestart && !this.#isOver) {
+      study.needsRestart = false;
       this.#start(study);
       return;
     }
@@ -353,10 +353,13 @@ export class StudyRuns {
 
   #failed(study: Study, error: unknown, nowMs: number): void {
     const isDeath = error instanceof HospitalKilled;
-    study.deathsMs = [...study.deathsMs.filter((atMs) => nowMs - atMs < crashWindowMs), ...(isDeath ? [nowMs] : [])];
-    if (isDeath && study.deathsMs.length <= maxCrashes) {
+    study.crashTimesMs = [
+      ...study.crashTimesMs.filter((atMs) => nowMs - atMs < crashWindowMs),
+      ...(isDeath ? [nowMs] : []),
+    ];
+    if (isDeath && study.crashTimesMs.length <= maxCrashes) {
       this.#options.onActivity('study-interrupted', study.record.terms.title, 'failed', error.code);
-      const delayMs = firstRestartMs * 2 ** (study.deathsMs.length - 1);
+      const delayMs = firstRestartMs * 2 ** (study.crashTimesMs.length - 1);
       study.restart = setTimeout(() => {
         study.restart = null;
         if (!this.#isOver && study.process === null && hasWork(study)) this.#start(study);

@@ -27,12 +27,12 @@ export type Study = {
   /** Resolves when the process has exited and its resources are closed. */
   over: Promise<void>;
   /** True if the process must restart once it has stopped, because its accelerator was changed. */
-  startsAgain: boolean;
+  needsRestart: boolean;
   bytesOut: number;
   bytesIn: number;
   /** The bytes sent and received before this launch, from the audit log. `in` is null if an older version did not record it. */
   before: { readonly out: number; readonly in: number | null };
-  deathsMs: number[];
+  crashTimesMs: number[];
   restart: NodeJS.Timeout | null;
   notice: NodeJS.Timeout | null;
 };
@@ -47,11 +47,11 @@ export function newStudy(record: StudyRecord, earlier: readonly StudyEgress[]): 
     process: null,
     errand: null,
     over: Promise.resolve(),
-    startsAgain: false,
+    needsRestart: false,
     bytesOut: 0,
     bytesIn: 0,
     before: logged === undefined ? { out: 0, in: 0 } : { out: logged.relayTotal, in: logged.received },
-    deathsMs: [],
+    crashTimesMs: [],
     restart: null,
     notice: null,
   };

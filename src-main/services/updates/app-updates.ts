@@ -12,7 +12,7 @@ type AppUpdatesOptions = {
   /** Returns the current value of the update source setting. */
   readonly place: () => string;
   readonly fetch: typeof fetch;
-  readonly hasRunUnderWay: () => boolean;
+  readonly hasActiveRun: () => boolean;
   readonly onChanged: (updates: Updates) => void;
   readonly onActivity: (kind: ActivityEntry['kind'], version: string, outcome: ActivityEntry['outcome']) => void;
   readonly now: () => number;
@@ -74,7 +74,7 @@ export class AppUpdates {
 
   /** @throws Failure run-busy. */
   async download(): Promise<void> {
-    const { updater, hasRunUnderWay, onActivity } = this.#options;
+    const { updater, hasActiveRun, onActivity } = this.#options;
     const { state, version } = this.#updates;
     if (state !== 'available' || version === null) return;
     this.#assertNoActiveRun();
@@ -82,7 +82,7 @@ export class AppUpdates {
     this.#download = download;
     this.#set({ state: 'downloading', problem: null, fraction: 0 });
     const onFraction = (fraction: number): void => {
-      if (hasRunUnderWay()) download.abort(busy());
+      if (hasActiveRun()) download.abort(busy());
       else if (fraction - (this.#updates.fraction ?? 0) >= 0.01) this.#set({ fraction });
     };
     try {
@@ -121,11 +121,11 @@ export class AppUpdates {
   async #checkIfDue(): Promise<void> {
     const { checkedAtMs, state } = this.#updates;
     const isDue = checkedAtMs === null || this.#options.now() - checkedAtMs >= dayMs;
-    if (isDue && state !== 'ready' && !this.#options.hasRunUnderWay()) await this.check();
+    if (isDue && state !== 'ready' && !this.#options.hasActiveRun()) await this.check();
   }
 
   #assertNoActiveRun(): void {
-    if (this.#options.hasRunUnderWay()) throw busy();
+    if (this.#options.hasActiveRun()) throw busy();
   }
 
   /** Classifies an error. An unsigned or damaged release is recorded in the activity log; a problem reaching the source is not. */

@@ -30,7 +30,7 @@ export function yRangeOf(
   series: readonly ChartSeries[],
   references: readonly { readonly value: number }[],
   given: readonly [number, number] | undefined,
-  mostTicks: number,
+  maxTicks: number,
   bounds: readonly [number, number] = [Number.NEGATIVE_INFINITY, Number.POSITIVE_INFINITY],
 ): readonly [number, number] {
   if (given !== undefined) return given;
@@ -45,7 +45,7 @@ export function yRangeOf(
   if (min > max) return [0, 1];
   const span = bounds[1] - bounds[0];
   const room = Number.isFinite(span) ? Math.max(0, span * minRangeFraction - (max - min)) / 2 : 0;
-  const [low, high] = niceRange(min - room, max + room, mostTicks);
+  const [low, high] = niceRange(min - room, max + room, maxTicks);
   return [Math.max(low, bounds[0]), Math.min(high, bounds[1])];
 }
 

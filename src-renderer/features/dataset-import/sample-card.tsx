@@ -41,7 +41,7 @@ export function SampleCard({ view, identifiers, onOpen, onRead }: SampleCardProp
             : t('importing.sample.result', {
                 left: format.count(state.textsLeft),
                 read: format.count(state.read),
-                most: format.percent(state.mostShare),
+                most: format.percent(state.upperBoundShare),
               })}
         </p>
         <Button variant={isRead ? 'secondary' : 'primary'} onPress={() => void onOpen().then(() => setOpen(true))}>

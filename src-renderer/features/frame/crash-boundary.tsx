@@ -22,16 +22,16 @@ export class CrashBoundary extends Component<Props, State> {
 
   override render(): ReactNode {
     if (!this.state.isBroken) return this.props.children;
-    return <CrashPage onAgain={() => this.setState({ isBroken: false })} />;
+    return <CrashPage onReload={() => this.setState({ isBroken: false })} />;
   }
 }
 
-function CrashPage({ onAgain }: { readonly onAgain: () => void }): ReactElement {
+function CrashPage({ onReload }: { readonly onReload: () => void }): ReactElement {
   const { t } = useTexts();
   const left = useEgressFact();
   // A browser caches a failed script load and retries only after a page reload.
   const isBrowser = useApp(({ info }) => info?.shell !== 'electron');
-  const again = isBrowser ? () => window.location.reload() : onAgain;
+  const again = isBrowser ? () => window.location.reload() : onReload;
   const code = publicCode('internal');
   return (
     <div className="page">

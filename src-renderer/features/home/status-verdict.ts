@@ -173,9 +173,9 @@ function statusOf(input: StatusInput): RunStatus {
   }
   if (enclave !== null && enclave.state !== 'ready') return withoutEnclave(enclave);
   const found = underWay(input);
-  const isAtWork = summary.state === 'running' && (found.verdict === 'onTime' || found.verdict === 'slow');
+  const isWorking = summary.state === 'running' && (found.verdict === 'onTime' || found.verdict === 'slow');
   const ends = now?.ends;
-  if (!isAtWork || ends === undefined || ends.latestMs <= input.nowMs) return found;
+  if (!isWorking || ends === undefined || ends.latestMs <= input.nowMs) return found;
   const { least, most } = roughRange((ends.soonestMs - input.nowMs) / 1000, (ends.latestMs - input.nowMs) / 1000);
   const left =
     least === null

@@ -33,7 +33,7 @@ export function StoredDataCard(): ReactElement | null {
             {t(vault.protection === 'keystore' ? 'settings.stored.lostKey' : 'settings.stored.forgotten')}
           </Note>
           <RecoverySheet />
-          <NewPassphrase hasOld={vault.protection === 'passphrase'} />
+          <NewPassphrase hasOldPassphrase={vault.protection === 'passphrase'} />
         </div>
       )}
     </Card>
@@ -56,7 +56,7 @@ function RecoverySheet(): ReactElement {
   );
 }
 
-function NewPassphrase({ hasOld }: { readonly hasOld: boolean }): ReactElement {
+function NewPassphrase({ hasOldPassphrase }: { readonly hasOldPassphrase: boolean }): ReactElement {
   const { t } = useTexts();
   const [isOpen, setOpen] = useState(false);
   const [typed, setTyped] = useState({ current: '', next: '', again: '' });
@@ -69,7 +69,7 @@ function NewPassphrase({ hasOld }: { readonly hasOld: boolean }): ReactElement {
     setPending(true);
     setFailure(null);
     try {
-      await api.vault.changePassphrase({ current: hasOld ? current : null, next });
+      await api.vault.changePassphrase({ current: hasOldPassphrase ? current : null, next });
       setOpen(false);
       setTyped({ current: '', next: '', again: '' });
       toasts.show({ message: t('settings.stored.changed') });
@@ -81,7 +81,9 @@ function NewPassphrase({ hasOld }: { readonly hasOld: boolean }): ReactElement {
   if (!isOpen)
     return (
       <div>
-        <Button onPress={() => setOpen(true)}>{t(hasOld ? 'settings.stored.change' : 'settings.stored.set')}</Button>
+        <Button onPress={() => setOpen(true)}>
+          {t(hasOldPassphrase ? 'settings.stored.change' : 'settings.stored.set')}
+        </Button>
       </div>
     );
   const failed = failure === null ? undefined : describeFailure(t, failure).title;
@@ -94,7 +96,7 @@ function NewPassphrase({ hasOld }: { readonly hasOld: boolean }): ReactElement {
         if (!isShort && next === again) void change();
       }}
     >
-      {hasOld ? (
+      {hasOldPassphrase ? (
         <PassphraseField
           label={t('settings.stored.current')}
           value={current}

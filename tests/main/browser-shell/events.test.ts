@@ -63,7 +63,7 @@ test('a stream without notifications gets signs of life', async () => {
 });
 
 test('there are only so many streams; one that ends makes room', async () => {
-  const { signIn } = await startTestServer({ eventStreamLimits: { ...eventStreamLimits, mostStreams: 1 } });
+  const { signIn } = await startTestServer({ eventStreamLimits: { ...eventStreamLimits, maxStreams: 1 } });
   const page = await signIn();
   const first = await page.open(stream);
   const second = await page.open(stream);
@@ -80,7 +80,7 @@ test('there are only so many streams; one that ends makes room', async () => {
 
 test('a page that does not read is cut off; the others miss nothing', async () => {
   const { signIn, emit } = await startTestServer({
-    eventStreamLimits: { ...eventStreamLimits, mostWaitingBytes: 2_000_000 },
+    eventStreamLimits: { ...eventStreamLimits, maxBufferedBytes: 2_000_000 },
   });
   const page = await signIn();
   const [slow, quick] = await Promise.all([page.open(stream), page.open(stream)]);

@@ -269,7 +269,7 @@ test('an upload that is left alone is removed', async () => {
 
 test('there are only so many uploads at once', async () => {
   const uploadsFolder = join(temporaryFolder(), 'uploads');
-  const { signIn } = await startTestServer({ uploads: { folder: uploadsFolder, mostAtOnce: 1 } });
+  const { signIn } = await startTestServer({ uploads: { folder: uploadsFolder, maxParallel: 1 } });
   const page = await signIn();
   const id = await begun(page, 'gguf', { name: 'a.gguf', sizeBytes: 3 });
   expect(await begin(page, 'gguf', { name: 'a.gguf', sizeBytes: 3 })).toMatchObject({ code: 'option-invalid' });

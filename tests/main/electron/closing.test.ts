@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { decideAnswer, decideClose } from '../../../src-main/electron/closing.ts';
 
-const idle = { hasRunUnderWay: false, preference: 'ask', isMac: false, canAsk: true } as const;
-const running = { ...idle, hasRunUnderWay: true } as const;
+const idle = { hasActiveRun: false, preference: 'ask', isMac: false, canAsk: true } as const;
+const running = { ...idle, hasActiveRun: true } as const;
 
 describe('without a run', () => {
   test('closing the window quits; on macOS it only goes', () => {

@@ -10,7 +10,7 @@ it.each([
 ] as const)('the %s tells of %s, with a run under way: %s', (source, name, hasRun, wanted) => {
   const sources = { monitor: new EventEmitter(), window: new EventEmitter() };
   const seen = { delays: 0, leaves: 0 };
-  quitOnSessionEnd({ ...sources, hasRunUnderWay: () => hasRun, leave: () => void seen.leaves++ });
+  quitOnSessionEnd({ ...sources, hasActiveRun: () => hasRun, leave: () => void seen.leaves++ });
   sources[source].emit(name, { preventDefault: () => seen.delays++ });
   expect(seen).toEqual(wanted);
 });

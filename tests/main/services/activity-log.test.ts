@@ -5,9 +5,9 @@ import type { ActivityEntry } from '../../../src-main/contract/index.ts';
 import { ActivityLog } from '../../../src-main/services/activity-log.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
-async function opened(folder: string, mostBytes = 5_000_000) {
+async function opened(folder: string, maxBytes = 5_000_000) {
   const told: ActivityEntry[] = [];
-  const log = await ActivityLog.open({ folder, onAppended: (entry) => told.push(entry), nowMs: () => 7, mostBytes });
+  const log = await ActivityLog.open({ folder, onAppended: (entry) => told.push(entry), nowMs: () => 7, maxBytes });
   return { log, told };
 }
 const objects = (log: ActivityLog): string[] => log.entries.map(({ object }) => object);

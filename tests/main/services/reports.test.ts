@@ -37,7 +37,7 @@ it('reports that come again and again are bounded, and what was left out is coun
   const report = rateLimitReports((value: string) => reported.push(value), {
     clock: { now: () => nowMs, elapsed: () => nowMs },
     windowMs: 1000,
-    mostInWindow: 2,
+    maxInWindow: 2,
     onLeftOut: (count) => reported.push(`${count} left out`),
   });
   for (const value of ['a', 'b', 'c', 'd', 'e']) report(value);

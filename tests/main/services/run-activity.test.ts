@@ -45,13 +45,13 @@ describe('a run', () => {
 
 it('a run is under way until it rests, is removed, or its enclave ends; then it is resumed', () => {
   const runs = new RunActivity();
-  expect(runs.hasRunUnderWay).toBe(false);
+  expect(runs.hasActiveRun).toBe(false);
   runs.changed({ id: 'a', state: 'running', isResumed: false });
-  expect(runs.hasRunUnderWay).toBe(true);
+  expect(runs.hasActiveRun).toBe(true);
   runs.enclaveEnded();
-  expect(runs.hasRunUnderWay).toBe(false);
+  expect(runs.hasActiveRun).toBe(false);
   expect(runs.changed({ id: 'a', state: 'preparing', isResumed: true })).toBe('run-resumed');
-  expect(runs.hasRunUnderWay).toBe(true);
+  expect(runs.hasActiveRun).toBe(true);
   runs.removed('a');
-  expect(runs.hasRunUnderWay).toBe(false);
+  expect(runs.hasActiveRun).toBe(false);
 });

@@ -43,9 +43,9 @@ describe('a run', () => {
     const { api, services, notified, reached, kinds } = await open();
     const finished = reached('finished');
     const { id } = await api.runs.startSample();
-    expect(services.hasRunUnderWay()).toBe(true);
+    expect(services.hasActiveRun()).toBe(true);
     expect(await finished).toBe(id);
-    expect(services.hasRunUnderWay()).toBe(false);
+    expect(services.hasActiveRun()).toBe(false);
     expect(notified).toEqual(['run-finished']);
     expect(await kinds()).toEqual(['app-started', 'run-started', 'run-finished']);
   });
@@ -75,7 +75,7 @@ describe('a run', () => {
     process.kill((await api.enclave.status()).processId ?? 0, 'SIGKILL');
     await vi.waitFor(async () => expect((await api.enclave.status()).restarts).toBe(1), 10_000);
     expect(await finished).toBe(id);
-    expect(services.hasRunUnderWay()).toBe(false);
+    expect(services.hasActiveRun()).toBe(false);
     expect(await kinds()).toEqual(['app-started', 'run-started', 'enclave-stopped', 'run-resumed', 'run-finished']);
   });
 

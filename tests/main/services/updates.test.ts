@@ -75,14 +75,14 @@ function installed(place: string) {
       key: makers.publicKey,
       obstacle: () => null,
       leave: (then) => then(),
-      comeBack: () => activity.push('came back'),
+      relaunchOldVersion: () => activity.push('came back'),
     }),
     place: () => state.place,
     fetch: async (input, init) => {
       requests.push(new Request(input, init));
       return await fetch(input, init);
     },
-    hasRunUnderWay: () => state.isBusy,
+    hasActiveRun: () => state.isBusy,
     onChanged: (view) => seen.push(view),
     onActivity: (kind, object) => activity.push(`${kind} ${object}`),
     now: () => 1,

@@ -105,7 +105,7 @@ describe('peftConfigFields', () => {
         baseModel: String(json['base_model_name_or_path']),
         taskType,
         modulesToSave: null,
-        hasTurnedLinears: false,
+        hasTransposedLinears: false,
         heads: 4,
         hiddenSize: 32,
         keyValue: { layers: 2, keyValueHeads: 4, headDim: 8 },

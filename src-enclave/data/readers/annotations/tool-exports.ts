@@ -27,7 +27,7 @@ export async function* annotatedObjects(read: (context: ReadContext) => Objects,
     } else if (!learnsAnswer && isProdigyTask(value)) row = prodigyRow(value, log);
     if (row !== null) yield { line, value: row };
     else {
-      log.passOver();
+      log.skipRow();
       noteAnnotations(log, 'not-accepted');
     }
   }

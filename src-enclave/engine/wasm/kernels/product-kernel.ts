@@ -24,7 +24,7 @@ export type PanelProduct = {
   readonly rowStride: number;
   readonly wordStride: number;
   /** The unroll factor of the inner loop. It must divide every word count that the kernel is called with. */
-  readonly wordsAtOnce: number;
+  readonly unrollFactor: number;
 };
 
 /** The kernel's arguments, followed by `factor`. Strides are in bytes between rows; `addendStep` and `panelBytes` are between panels. */
@@ -71,9 +71,9 @@ function sumsOf(
   };
   const end = writer.local('i32', plus(panel, times(get('words'), int(lineBytes))));
   writer.until(right, end, () => {
-    for (const index of upTo(product.wordsAtOnce)) addWord(index);
-    writer.advance(left, int(product.wordsAtOnce * product.wordStride));
-    writer.advance(right, int(product.wordsAtOnce * lineBytes));
+    for (const index of upTo(product.unrollFactor)) addWord(index);
+    writer.advance(left, int(product.unrollFactor * product.wordStride));
+    writer.advance(right, int(product.unrollFactor * lineBytes));
   });
   return sums;
 }

@@ -119,12 +119,12 @@ export function attentionStep(planning: Planning, value: ValueOf<'attention'>): 
   const [words, stepOffset] = isRounded ? [Math.ceil(width / 2), 2 * blocksOf(width).terms] : [width, null];
   const comparison = (ofQueries: Heads, ofKeys: Heads): ScoreProduct => {
     const sums: Sums = stepOffset === null ? { of: 'float32' } : { of: 'int16', stepOffset, hasScales: true };
-    const strides = { rowStride: ofKeys.strides[2] ?? 0, wordStride: 4, wordsAtOnce: words % 4 === 0 ? 4 : 1 };
+    const strides = { rowStride: ofKeys.strides[2] ?? 0, wordStride: 4, unrollFactor: words % 4 === 0 ? 4 : 1 };
     const kernel = planning.kernel({ kind: 'product', sums, columns: panelColumns, ...strides });
     return { kernel, ofQueries, ofKeys, words, stepOffset };
   };
-  const product = (columns: number, rowStride: number, wordStride: number, wordsAtOnce: number): number =>
-    planning.kernel({ kind: 'product', sums: { of: 'float32' }, columns, rowStride, wordStride, wordsAtOnce });
+  const product = (columns: number, rowStride: number, wordStride: number, unrollFactor: number): number =>
+    planning.kernel({ kind: 'product', sums: { of: 'float32' }, columns, rowStride, wordStride, unrollFactor });
   const ofTile = (rowStride: number, wordStride: number): ProductKernels => [
     product(Math.min(width, panelColumns), rowStride, wordStride, multiple),
     product(width % panelColumns || panelColumns, rowStride, wordStride, multiple),

@@ -84,7 +84,7 @@ export function productStep(planning: Planning, value: ValueOf<'product'>): Plan
       columns: count,
       rowStride: a.stride,
       wordStride: blocks ? 4 : a.columnStride,
-      wordsAtOnce: words.size % 4 === 0 ? 4 : 1,
+      unrollFactor: words.size % 4 === 0 ? 4 : 1,
     });
   const allTiles = elementCount(outer) * piecesOf(rows) * piecesOf(columns);
   const isAligned = addend?.shape.join() === shape.join();

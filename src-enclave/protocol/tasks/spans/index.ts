@@ -37,7 +37,7 @@ export const spans: TaskSpec = {
   columns: ['text', 'label'],
   window: 128,
   // Every word provides a training signal, so a few texts are enough for a batch.
-  defaults: { batch: 4, learningRate: 3e-3, enoughSteps: 400, mostEpochs: 16, targets: 'all' },
+  defaults: { batch: 4, learningRate: 3e-3, enoughSteps: 400, maxEpochs: 16, targets: 'all' },
   lacks: ['labelling', 'head-first', 'folds', 'restarts', 'label-counts', 'published-classifier', 'mistakes'],
   summary: 'entity recognition: labelled spans of a text (drug names)',
   words: {

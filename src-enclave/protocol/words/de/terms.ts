@@ -44,7 +44,7 @@ export const terms = {
   roundRows: 'Batches aus {{batch}} Ihrer Zeilen; Epochen je Runde: {{epochs}}',
   inSteps: 'synchrones Training mit den anderen Krankenhäusern; {{each}}',
   stepRows: 'jeder Schritt nutzt insgesamt {{batch}} Zeilen aller Krankenhäuser; geplante Epochen: {{passes}}',
-  mostPasses:
+  maxPasses:
     'Das Training kann bis zu {{most}} Epochen dauern, wenn alle Krankenhäuser wenige Zeilen haben oder es neu beginnt oder langsam vorankommt',
   ownPasses:
     'Ihre Zeilen werden öfter als geplant verwendet, wenn Sie weit weniger haben als die anderen Krankenhäuser oder andere offline sind. Die tatsächliche Zahl wird am Ende gemeldet',

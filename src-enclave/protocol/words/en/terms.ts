@@ -45,7 +45,7 @@ export const terms = {
   roundRows: 'batches of {{batch}} of your rows; epochs per round: {{epochs}}',
   inSteps: 'synchronous training with the other hospitals; {{each}}',
   stepRows: 'each step uses {{batch}} rows in total from all hospitals; planned epochs: {{passes}}',
-  mostPasses:
+  maxPasses:
     'Training can take up to {{most}} epochs if all hospitals have few rows, or if it restarts or progresses slowly',
   ownPasses:
     'Your rows are used more often than planned if you have far fewer than the other hospitals, or if others are offline. The actual number is reported at the end',

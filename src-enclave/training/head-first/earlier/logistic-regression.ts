@@ -23,14 +23,14 @@ const maxEvaluations = 60;
 export async function minimum(
   objective: (point: Float64Array) => Evaluation,
   start: Float64Array,
-  { signal, onSign }: ProgressOptions = {},
+  { signal, onHeartbeat }: ProgressOptions = {},
 ): Promise<Float64Array> {
   const search = minimise(start, maxEvaluations);
   let next = search.next();
   for (; next.done !== true; next = search.next(objective(next.value))) {
     await turn();
     throwIfCancelled(signal);
-    onSign?.();
+    onHeartbeat?.();
   }
   return next.value;
 }
