@@ -19,7 +19,7 @@ import { build, mergeConfig } from 'vite';
 import { sha256Hex } from '../../src-enclave/base/digest.ts';
 import { Failure, orFail } from '../../src-enclave/base/failure.ts';
 import { ownRelease } from '../../src-enclave/base/release.ts';
-import type { GivenFlags } from '../../src-enclave/cli/asked.ts';
+import type { GivenFlags } from '../../src-enclave/cli/invocation.ts';
 import { snpFlags } from '../../src-enclave/cli/image-flags.ts';
 import { describeImage, measure, snpMachineOf } from '../../src-enclave/cli/policy-command.ts';
 import { makeImage, readImage } from '../../src-enclave/image/unified-image.ts';

@@ -9,7 +9,7 @@ import { join } from 'node:path';
 import { syncFolder } from './atomic-file.ts';
 import { expectDefined } from './expect.ts';
 import { asFailure, Failure, whileDoing } from './failure.ts';
-import { readIfThere } from './read-if-there.ts';
+import { readIfThere } from './read-if-exists.ts';
 
 export type JournalEntry = {
   /** The number of this write, counted from 1. */

@@ -3,9 +3,9 @@
 
 import { randomBytes, timingSafeEqual } from 'node:crypto';
 import { z } from 'zod';
-import { Arrivals } from '../base/arrivals.ts';
+import { Arrivals } from '../base/message-queue.ts';
 import { asError } from '../base/failure.ts';
-import { createSerialQueue } from '../base/in-turn.ts';
+import { createSerialQueue } from '../base/serial-queue.ts';
 import { ChannelError, expectPeer } from './errors.ts';
 import type { ClientHandshake, ServerHandshake, Session } from './handshake.ts';
 import { freshReportData } from './key-schedule.ts';

@@ -5,7 +5,7 @@
 // clone may have used are discarded even if its messages never arrived.
 
 import { z } from 'zod';
-import { createSerialQueue } from '../base/in-turn.ts';
+import { createSerialQueue } from '../base/serial-queue.ts';
 import { expectPeer } from './errors.ts';
 
 const count = z.int().nonnegative();

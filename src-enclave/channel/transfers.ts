@@ -4,9 +4,9 @@
 // memory.
 
 import { createHmac, timingSafeEqual } from 'node:crypto';
-import { Arrivals } from '../base/arrivals.ts';
+import { Arrivals } from '../base/message-queue.ts';
 import { asError } from '../base/failure.ts';
-import { createSerialQueue } from '../base/in-turn.ts';
+import { createSerialQueue } from '../base/serial-queue.ts';
 import { maxMessageBytes } from './attested-connection.ts';
 import { ChannelError, expectPeer } from './errors.ts';
 import type { Transport } from './transport.ts';

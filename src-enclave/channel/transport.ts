@@ -1,10 +1,10 @@
 // Defines how frames travel between one participant and the coordinator: whole, in order and in both directions. The state machines depend
 // only on this interface, which sockets and the attested channel implement elsewhere. This file adds an in-memory implementation.
 
-import { Arrivals } from '../base/arrivals.ts';
+import { Arrivals } from '../base/message-queue.ts';
 import { expectPositiveInteger } from '../base/expect.ts';
 import { Failure } from '../base/failure.ts';
-import { createSerialQueue } from '../base/in-turn.ts';
+import { createSerialQueue } from '../base/serial-queue.ts';
 import type { SealedClass } from '../protocol/study/hospital-events.ts';
 
 export type Transport = {

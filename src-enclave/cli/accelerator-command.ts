@@ -6,8 +6,8 @@ import { Failure, hasCode } from '../base/failure.ts';
 import { formatHostPort } from '../base/host-port.ts';
 import { listenAsAccelerator } from '../engine/shielded/accelerator-server.ts';
 import { openRing } from '../engine/shielded/ring-choice.ts';
-import type { Invocation } from './asked.ts';
-import { requiredAddress, wholeNumber } from './given-flags.ts';
+import type { Invocation } from './invocation.ts';
+import { requiredAddress, wholeNumber } from './read-flags.ts';
 import { watchInterrupts } from './interrupts.ts';
 
 /** @throws Failure option-invalid, or engine-failed if no available backend multiplies integers exactly. */

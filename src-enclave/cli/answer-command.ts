@@ -10,7 +10,7 @@ import { givenSpans } from '../runs/predict/found-spans.ts';
 import { predictTexts, type Prediction } from '../runs/predict/predict-texts.ts';
 import { expectTexts, openPredictor, type Predictor } from '../runs/predict/predictor.ts';
 import type { Case } from '../tasks/task-kind.ts';
-import type { Invocation } from './asked.ts';
+import type { Invocation } from './invocation.ts';
 import { parseOnMachine } from './parse-options.ts';
 
 const casesSchema = z.array(

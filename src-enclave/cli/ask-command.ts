@@ -8,11 +8,11 @@ import { Failure } from '../base/failure.ts';
 import type { ServerAnswer } from '../protocol/study/hospital-events.ts';
 import { formatPercent, plural } from '../report/format.ts';
 import { truncatedQuestionMessage } from '../runs/plan/run-warnings.ts';
-import { printable, type Invocation } from './asked.ts';
-import { optionalText } from './given-flags.ts';
+import { printable, type Invocation } from './invocation.ts';
+import { optionalText } from './read-flags.ts';
 import { describeHospitalEvent, joinedStudy } from './join-command.ts';
 import { parseOnMachine } from './parse-options.ts';
-import { takePart } from './take-part.ts';
+import { takePart } from './run-hospital-process.ts';
 
 const writingFlags = ['maxNewTokens', 'temperature', 'topP', 'seed', 'threads'] as const;
 

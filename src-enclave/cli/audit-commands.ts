@@ -18,9 +18,9 @@ import { type Head, parseHead } from '../ledger/head.ts';
 import { type AuditEntry, readEntries, readLastIndex } from '../ledger/read-chain.ts';
 import { type BrokenChain, type IntactChain, verifyChain } from '../ledger/verify-chain.ts';
 import { formatCount } from '../report/format.ts';
-import type { Invocation, GivenFlags } from './asked.ts';
+import type { Invocation, GivenFlags } from './invocation.ts';
 import { type ExitCode, exitCodes } from './exit-codes.ts';
-import { optionalText, readOr, wholeNumber } from './given-flags.ts';
+import { optionalText, readOr, wholeNumber } from './read-flags.ts';
 import { expectNewFile } from './record-commands.ts';
 import { localTime } from '../report/local-time.ts';
 

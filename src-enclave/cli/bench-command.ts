@@ -6,7 +6,7 @@ import { Failure } from '../base/failure.ts';
 import { startAccelerators } from '../host/accelerator-host.ts';
 import { measureShieldedCosts, type CostKind, type CostTable } from '../runs/compute/shielded-costs.ts';
 import { formatBytes, formatScore } from '../report/format.ts';
-import type { Invocation } from './asked.ts';
+import type { Invocation } from './invocation.ts';
 import { alignColumns } from './closing-table.ts';
 import { parseTrainOptions } from './parse-options.ts';
 

@@ -17,10 +17,10 @@ import { caseWords, figureRows } from '../protocol/words/case-words.ts';
 import { findingLines } from '../protocol/words/finding-words.ts';
 import { formatIn } from '../protocol/words/number-format.ts';
 import { findingOf, mainMetrics } from '../protocol/results/run-finding.ts';
-import { partsOf, type ShownAnswer } from '../protocol/results/written.ts';
+import { partsOf, type ShownAnswer } from '../protocol/results/generation-metrics.ts';
 import { en } from '../report/words/en.ts';
 import { labelTable } from '../protocol/words/label-words.ts';
-import { printable } from './asked.ts';
+import { printable } from './invocation.ts';
 import { settingTitle } from './describe-event.ts';
 
 type Figures = Partial<Metrics>;

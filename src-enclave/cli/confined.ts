@@ -5,9 +5,9 @@ import { mkdirSync, mkdtempSync, rmdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
 import { parseHostPort } from '../base/host-port.ts';
-import type { Places } from '../confinement/close-files.ts';
+import type { Places } from '../confinement/landlock.ts';
 import { confine, confineRelay, expectConfined } from '../confinement/confine.ts';
-import { entriesOf, pathsNamedIn, textsIn } from '../confinement/places.ts';
+import { entriesOf, pathsNamedIn, textsIn } from '../confinement/allowed-paths.ts';
 import { startAcceleratorRelay } from '../host/accelerator-host.ts';
 import type { CommandPlaces, RelayPlaces } from './cli-context.ts';
 

@@ -79,7 +79,7 @@ export function connectedCommands(ledger: string, relayed?: Relayed): CommandTab
       }
     },
     async *generate(...asked) {
-      const { writeAnswer } = await import('../runs/predict/write-answer.ts');
+      const { writeAnswer } = await import('../runs/predict/generate-response.ts');
       yield* writeAnswer(...asked);
     },
     async openModels(storeRoot) {

@@ -10,7 +10,7 @@ import { datasetsWithAccount } from '../registry/privacy-account.ts';
 import { deleteDueSecrets } from '../registry/run-secrets.ts';
 import { keepMarks } from '../registry/same-people.ts';
 import { formatBytes, formatCount } from '../report/format.ts';
-import type { Invocation } from './asked.ts';
+import type { Invocation } from './invocation.ts';
 import { type ExitCode, exitCodes } from './exit-codes.ts';
 import { withHospital } from './open-hospital.ts';
 import { localDate, localTime } from '../report/local-time.ts';

@@ -13,15 +13,15 @@ import {
 } from '../protocol/results/run-events.ts';
 import { rareFinding } from '../protocol/results/case-figures.ts';
 import { sayCases } from '../protocol/words/case-words.ts';
-import { areTooFewForVerdict } from '../protocol/results/certainty.ts';
+import { areTooFewForVerdict } from '../protocol/results/confidence-intervals.ts';
 import { aggregationNames } from '../protocol/wire/aggregation-rule.ts';
 import { findingOf, isGuessing, onlyLabelOf } from '../protocol/results/run-finding.ts';
-import { writtenFigures } from '../protocol/words/written-words.ts';
+import { writtenFigures } from '../protocol/words/generation-words.ts';
 import { formatCount, formatDuration, formatPercent, formatPerplexity, formatScore, plural } from '../report/format.ts';
 import { en } from '../report/words/en.ts';
 import { reportedLoss } from '../protocol/dp/dp-plan.ts';
 import { isReadWhole } from '../protocol/options/reading.ts';
-import { printable } from './asked.ts';
+import { printable } from './invocation.ts';
 import { inWords, sentence } from '../protocol/words/sentence.ts';
 import { aggregationClauses } from '../protocol/wire/aggregation-clauses.ts';
 

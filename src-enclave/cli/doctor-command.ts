@@ -8,7 +8,7 @@ import type { Check, CheckState } from '../host/checkup/check.ts';
 import { checkUp } from '../host/checkup/check-up.ts';
 import { readServer } from '../host/checkup/server-checks.ts';
 import { tryConfinement } from '../host/probes.ts';
-import type { Invocation } from './asked.ts';
+import type { Invocation } from './invocation.ts';
 import type { OutputStream } from './cli-context.ts';
 import { type ExitCode, exitCodes } from './exit-codes.ts';
 

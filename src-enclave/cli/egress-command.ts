@@ -4,7 +4,7 @@ import { dataFolders } from '../base/data-root.ts';
 import { egressOf } from '../ledger/egress.ts';
 import type { StudyEgress } from '../protocol/datasets/data-view.ts';
 import { formatBytes } from '../report/format.ts';
-import type { Invocation } from './asked.ts';
+import type { Invocation } from './invocation.ts';
 import { type ExitCode, exitCodes } from './exit-codes.ts';
 import { localDate } from '../report/local-time.ts';
 

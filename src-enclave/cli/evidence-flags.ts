@@ -5,8 +5,8 @@ import { encodeEvidence } from '../channel/evidence-message.ts';
 import type { HospitalProcessOptions } from '../host/hospital-host.ts';
 import type { StudyTerms } from '../protocol/study/study.ts';
 import { defaultTpm, defaultTsmFolder, type ProviderOptions } from '../server/evidence/provider.ts';
-import type { GivenFlags } from './asked.ts';
-import { optionalText, textList } from './given-flags.ts';
+import type { GivenFlags } from './invocation.ts';
+import { optionalText, textList } from './read-flags.ts';
 
 export const providerOptionsOf = (given: GivenFlags): ProviderOptions => ({
   tsmFolder: defaultTsmFolder,

@@ -4,8 +4,8 @@
 import { sha256Hex } from '../base/digest.ts';
 import { Failure } from '../base/failure.ts';
 import type { InvitationBody, StudyTerms } from '../protocol/study/study.ts';
-import type { GivenFlags } from './asked.ts';
-import { readOr } from './given-flags.ts';
+import type { GivenFlags } from './invocation.ts';
+import { readOr } from './read-flags.ts';
 
 function fileOf(given: GivenFlags, name: string): Buffer {
   const path = String(given[name]);

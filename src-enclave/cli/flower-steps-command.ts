@@ -23,7 +23,7 @@ import { readNamedFile } from '../server/study-files.ts';
 import { FlowerSteps } from '../studies/flower-steps.ts';
 import type { CompleteModel } from '../training/linear/fit-linear.ts';
 import { unpackModel } from '../training/linear/published-model.ts';
-import type { Invocation } from './asked.ts';
+import type { Invocation } from './invocation.ts';
 
 const [adapterFile, configFile, sidecarFile] = ['adapter_model.safetensors', 'adapter_config.json', 'cloister.json'];
 

@@ -2,7 +2,7 @@
 
 import { generateSchema } from '../protocol/options/run-options.ts';
 import { isAbort } from '../base/failure.ts';
-import { printable, type Invocation } from './asked.ts';
+import { printable, type Invocation } from './invocation.ts';
 import { type ExitCode, exitCodes } from './exit-codes.ts';
 import { watchInterrupts } from './interrupts.ts';
 import { parseOnMachine } from './parse-options.ts';

@@ -5,7 +5,7 @@ import type { ImportAnswer } from '../protocol/datasets/import-steps.ts';
 import type { FindingsPage, ImportView } from '../protocol/datasets/import-view.ts';
 import { missedIdentifierId, sampleSize, sampleState } from '../protocol/datasets/text-sample.ts';
 import type { Imports } from '../registry/imports.ts';
-import { printable } from './asked.ts';
+import { printable } from './invocation.ts';
 import type { Prompter } from './prompter.ts';
 import type { ImportSession } from './import-session.ts';
 

@@ -2,11 +2,11 @@
 
 import { dirname, join } from 'node:path';
 import { dataFolders } from '../base/data-root.ts';
-import { hospitalPlaces } from '../host/hospital-places.ts';
+import { hospitalPlaces } from '../host/hospital-paths.ts';
 import type { HospitalJob } from '../protocol/study/hospital-job.ts';
 import type { HospitalData } from '../registry/hospital-data.ts';
 import { studyEventsFile } from '../storage/study-events.ts';
-import type { Invocation } from './asked.ts';
+import type { Invocation } from './invocation.ts';
 import { providerOptionsOf } from './evidence-flags.ts';
 
 /** @param stored Null if the rows come from a file. */

@@ -14,8 +14,8 @@ import { addRecord } from '../registry/add-record.ts';
 import { findDataset } from '../registry/dataset-access.ts';
 import type { HospitalData } from '../registry/hospital-data.ts';
 import { permissionFor, requirePermission } from '../registry/permission.ts';
-import type { Invocation } from './asked.ts';
-import { optionalText } from './given-flags.ts';
+import type { Invocation } from './invocation.ts';
+import { optionalText } from './read-flags.ts';
 
 const kinds = ['study', 'approval', 'agreement', 'consent'] as const;
 

@@ -9,8 +9,8 @@ import type { CheckedInvitation } from '../channel/invitation.ts';
 import { openAuditLog } from '../ledger/audit-log.ts';
 import { saySoftware } from '../protocol/words/software-words.ts';
 import { approveSoftware, softwareOfStudy } from '../runs/study-software.ts';
-import type { Invocation } from './asked.ts';
-import { optionalText } from './given-flags.ts';
+import type { Invocation } from './invocation.ts';
+import { optionalText } from './read-flags.ts';
 import { confirmByHash } from './types-hash.ts';
 
 /** Returns the line about the server's software that is shown with the terms. */

@@ -1,9 +1,9 @@
 // Implements `cloister leave`, which takes a hospital out of a study that it joined from the command line and makes sure that the server is
 // informed.
 
-import type { Invocation } from './asked.ts';
+import type { Invocation } from './invocation.ts';
 import { describeHospitalEvent, joinedStudy } from './join-command.ts';
-import { runHospital } from './take-part.ts';
+import { runHospital } from './run-hospital-process.ts';
 
 /** @throws Failure invitation-invalid, data-folder-in-use while `join` is running, or the reason for which the server is rejected. */
 export async function leaveStudy(file: string, { given, context, tell }: Invocation): Promise<void> {

@@ -6,7 +6,7 @@ import { openAuditLog } from '../ledger/audit-log.ts';
 import type { HospitalData } from '../registry/hospital-data.ts';
 import { listCertificates } from '../registry/withdrawal.ts';
 import type { LocalRecords } from '../runs/release/withdrawals.ts';
-import type { Invocation } from './asked.ts';
+import type { Invocation } from './invocation.ts';
 import { withHospital } from './open-hospital.ts';
 
 /** @param store Returns the stored data, if the command keeps it open itself. */

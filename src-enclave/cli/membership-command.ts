@@ -8,7 +8,7 @@ import { orFail } from '../base/failure.ts';
 import type { AttackResult } from '../training/dp/membership.ts';
 import { testMembership, type MembershipTest } from '../runs/evaluation/membership-test.ts';
 import { plural } from '../report/format.ts';
-import type { Invocation } from './asked.ts';
+import type { Invocation } from './invocation.ts';
 import { parseSimulateOptions, parseTrainOptions } from './parse-options.ts';
 import { withDatasets } from './run-datasets.ts';
 import { watchInterrupts } from './interrupts.ts';

@@ -15,7 +15,7 @@ import { discardIfUnrecoverable } from '../host/hub/partial-downloads.ts';
 import { expectUsable } from '../model/expect-usable.ts';
 import type { CatalogueAddOptions, ModelSummary } from '../model/store/model-catalogue.ts';
 import { plural } from '../report/format.ts';
-import type { Invocation, GivenFlags } from './asked.ts';
+import type { Invocation, GivenFlags } from './invocation.ts';
 import type { CliContext } from './cli-context.ts';
 import { type ExitCode, exitCodes } from './exit-codes.ts';
 import { watchInterrupts } from './interrupts.ts';

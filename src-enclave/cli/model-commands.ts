@@ -6,7 +6,7 @@ import { partialDownloads, removePartial, type PartialDownload } from '../host/h
 import type { ModelSummary } from '../model/store/model-catalogue.ts';
 import { suggestedModels, generativeModelsFor } from '../protocol/results/suggested-models.ts';
 import { formatBytes, formatCount, formatDuration } from '../report/format.ts';
-import type { Invocation } from './asked.ts';
+import type { Invocation } from './invocation.ts';
 import { alignColumns } from './closing-table.ts';
 
 export type ModelAction = 'list' | 'suggest' | 'info' | 'remove';

@@ -4,10 +4,10 @@
 import { Failure } from '../base/failure.ts';
 import type { OfficeNews, OfficeOrder, OfficeView } from '../protocol/study/office.ts';
 import { describeStudy, describeView, StudyNews } from '../report/describe-office.ts';
-import type { Invocation, GivenFlags } from './asked.ts';
-import { requiredText, optionalText, readPolicy } from './given-flags.ts';
+import type { Invocation, GivenFlags } from './invocation.ts';
+import { requiredText, optionalText, readPolicy } from './read-flags.ts';
 import type { OfficeAction } from './office-flags.ts';
-import { runHospital } from './take-part.ts';
+import { runHospital } from './run-hospital-process.ts';
 import { pendingCount } from '../protocol/study/counts.ts';
 import type { StudyTerms } from '../protocol/study/study.ts';
 import { countLines } from '../report/describe-counts.ts';

@@ -8,8 +8,8 @@ import { openHospitalData, type HospitalData } from '../registry/hospital-data.t
 import { systemKeystore, type Keystore } from '../storage/keystore.ts';
 import { createVault, openVault, openVaultBeside, vaultStatus, type Vault } from '../storage/vault.ts';
 import { minPassphraseLength, type Passphrase, type Protection, type Unlock } from '../storage/vault-key.ts';
-import type { Invocation } from './asked.ts';
-import { optionalText, readGiven } from './given-flags.ts';
+import type { Invocation } from './invocation.ts';
+import { optionalText, readGiven } from './read-flags.ts';
 import { terminalPrompter, type Prompter } from './prompter.ts';
 
 type OpenOptions = {

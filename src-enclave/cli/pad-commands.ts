@@ -8,7 +8,7 @@ import { asFailure, Failure, hasCode } from '../base/failure.ts';
 import { makeNewFolder } from '../base/new-folder.ts';
 import { burnPadBook, createPadBook, inspectPadBook, readPadBookStatus } from '../channel/pad-book.ts';
 import { formatBytes } from '../report/format.ts';
-import type { Invocation } from './asked.ts';
+import type { Invocation } from './invocation.ts';
 import { localTime } from '../report/local-time.ts';
 
 export type PadRequest = {

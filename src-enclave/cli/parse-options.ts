@@ -3,7 +3,7 @@
 
 import type { z } from 'zod';
 import { Failure } from '../base/failure.ts';
-import type { GivenFlags } from './asked.ts';
+import type { GivenFlags } from './invocation.ts';
 import type { CliContext } from './cli-context.ts';
 import { flagOf } from '../protocol/options/option.ts';
 import {

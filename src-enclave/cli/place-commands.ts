@@ -2,8 +2,8 @@
 // stopped.
 
 import { freePlace, listPlaces, type Place } from '../server/places.ts';
-import type { Invocation } from './asked.ts';
-import { requiredText } from './given-flags.ts';
+import type { Invocation } from './invocation.ts';
+import { requiredText } from './read-flags.ts';
 import { localTime } from '../report/local-time.ts';
 
 /** Each command takes the server's state folder. @throws Failure run-missing, data-folder-in-use, option-invalid. */

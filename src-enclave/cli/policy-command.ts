@@ -14,8 +14,8 @@ import { imagePcrs, readImage, type Image } from '../image/unified-image.ts';
 import { flagOf } from '../protocol/options/option.ts';
 import { defaultTpm } from '../server/evidence/provider.ts';
 import { tpmKeyOf } from '../server/evidence/tpm.ts';
-import type { Invocation, GivenFlags } from './asked.ts';
-import { requiredText, optionalText, readGiven, textList, wholeNumber } from './given-flags.ts';
+import type { Invocation, GivenFlags } from './invocation.ts';
+import { requiredText, optionalText, readGiven, textList, wholeNumber } from './read-flags.ts';
 import { localDate } from '../report/local-time.ts';
 
 const dayMs = 86_400_000;

@@ -11,7 +11,7 @@ import { formatCount } from '../report/format.ts';
 import { planPrediction, predictFile } from '../runs/predict/predict-file.ts';
 import { openPredictor } from '../runs/predict/predictor.ts';
 import { expectFreePlace, unfinishedFolder } from '../runs/predict/unfinished-table.ts';
-import type { Invocation } from './asked.ts';
+import type { Invocation } from './invocation.ts';
 import { type ExitCode, exitCodes } from './exit-codes.ts';
 import { watchInterrupts } from './interrupts.ts';
 import { parseOnMachine } from './parse-options.ts';

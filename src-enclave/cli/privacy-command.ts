@@ -6,7 +6,7 @@ import { attackAccuracyPercent, fallbackDelta, type PrivacyAccount } from '../pr
 import { setPrivacyBudget, privacyAccount, formatEpsilon } from '../registry/privacy-account.ts';
 import { relatedIn } from '../registry/same-people.ts';
 import { plural } from '../report/format.ts';
-import type { Invocation, GivenFlags } from './asked.ts';
+import type { Invocation, GivenFlags } from './invocation.ts';
 import { withHospital } from './open-hospital.ts';
 
 /** @throws Failure option-invalid. */

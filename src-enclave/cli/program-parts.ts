@@ -2,7 +2,7 @@
 // the command runs.
 
 import type { Command } from 'commander';
-import { createInvocation, type Invocation, type GivenFlags } from './asked.ts';
+import { createInvocation, type Invocation, type GivenFlags } from './invocation.ts';
 import type { CliContext } from './cli-context.ts';
 import type { ExitCode } from './exit-codes.ts';
 import type { FlagGroup } from './flags.ts';

@@ -45,7 +45,7 @@ import {
 import type { ModelAction } from './model-commands.ts';
 import type { PadRequest } from './pad-commands.ts';
 import { dataCommands } from './data-program.ts';
-import type { Invocation } from './asked.ts';
+import type { Invocation } from './invocation.ts';
 import { actions, addCommands, type CommandText, type OnExit } from './program-parts.ts';
 import { imageCommands } from './image-flags.ts';
 import { reportError } from './report-error.ts';

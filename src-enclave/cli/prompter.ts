@@ -2,7 +2,7 @@
 // the first question.
 
 import { Failure } from '../base/failure.ts';
-import type { Invocation } from './asked.ts';
+import type { Invocation } from './invocation.ts';
 import { prompts } from '../protocol/words/en/prompts.ts';
 
 export type Choice = { readonly name: string; readonly value: string; readonly description?: string };

@@ -9,9 +9,9 @@ import { addRecord } from '../registry/add-record.ts';
 import { toFhirR5 } from '../registry/export/fhir-r5.ts';
 import { toIso27560 } from '../registry/export/iso-27560.ts';
 import type { HospitalData } from '../registry/hospital-data.ts';
-import type { Invocation, GivenFlags } from './asked.ts';
+import type { Invocation, GivenFlags } from './invocation.ts';
 import type { CliContext } from './cli-context.ts';
-import { requiredText, optionalText, readGivenOrInput } from './given-flags.ts';
+import { requiredText, optionalText, readGivenOrInput } from './read-flags.ts';
 import { withHospital } from './open-hospital.ts';
 
 type RecordAction = 'add' | 'list' | 'show' | 'export';

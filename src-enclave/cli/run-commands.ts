@@ -3,10 +3,10 @@
 import { Failure } from '../base/failure.ts';
 import type { EvaluateOptions, RunOptions, SimulateOptions, TrainOptions } from '../protocol/options/run-options.ts';
 import { specOf, taskNames } from '../protocol/tasks/index.ts';
-import type { Invocation, GivenFlags } from './asked.ts';
+import type { Invocation, GivenFlags } from './invocation.ts';
 import type { CliContext, CommandPlaces } from './cli-context.ts';
 import type { RunCommand } from './commands.ts';
-import { withEarlierFlags } from './earlier-flags.ts';
+import { withEarlierFlags } from './from-adapter-flags.ts';
 import type { ExitCode } from './exit-codes.ts';
 import type { Descent } from './parent-adapter.ts';
 import { parseEvaluateOptions, parseSimulateOptions, parseTrainOptions } from './parse-options.ts';

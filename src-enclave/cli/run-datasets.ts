@@ -5,9 +5,9 @@ import { datasetNameSchema } from '../protocol/datasets/dataset.ts';
 import type { RunSurroundings } from '../protocol/options/run-options.ts';
 import type { OpenDatasets } from '../registry/dataset-access.ts';
 import type { HospitalData } from '../registry/hospital-data.ts';
-import type { Invocation, GivenFlags } from './asked.ts';
+import type { Invocation, GivenFlags } from './invocation.ts';
 import type { CliContext } from './cli-context.ts';
-import { optionalText } from './given-flags.ts';
+import { optionalText } from './read-flags.ts';
 
 export type WithDatasets = {
   readonly flags: GivenFlags;

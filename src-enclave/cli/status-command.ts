@@ -8,7 +8,7 @@ import { orFail } from '../base/failure.ts';
 import { isFolderTaken } from '../base/folder-lock.ts';
 import { statusFileName, statusFileSchema } from '../protocol/contracts/status-file.ts';
 import { plural } from '../report/format.ts';
-import type { Invocation } from './asked.ts';
+import type { Invocation } from './invocation.ts';
 import { withLocalTimes } from '../report/local-time.ts';
 
 type Status = z.infer<typeof statusFileSchema>;

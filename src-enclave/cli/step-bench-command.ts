@@ -11,7 +11,7 @@ import { sampleAccuracy } from '../bench/sample-accuracy.ts';
 import type { BenchReport, CaseResult, ComputeModeResult } from '../bench/bench-report.ts';
 import { arithmeticSchema } from '../protocol/results/run-events.ts';
 import { embeddedModels, namedModelPath } from '../runs/run-model.ts';
-import type { Invocation } from './asked.ts';
+import type { Invocation } from './invocation.ts';
 import { alignColumns } from './closing-table.ts';
 
 const flagsSchema = z.object({

@@ -7,9 +7,9 @@ import { Failure } from '../base/failure.ts';
 import { slugOf } from '../protocol/datasets/record-ids.ts';
 import { samples } from '../protocol/datasets/samples.ts';
 import { type StudyChoices, resolveStudyRecipe } from '../studies/create-study.ts';
-import type { GivenFlags } from './asked.ts';
+import type { GivenFlags } from './invocation.ts';
 import type { CliContext } from './cli-context.ts';
-import { withEarlierFlags } from './earlier-flags.ts';
+import { withEarlierFlags } from './from-adapter-flags.ts';
 import { parseTrainOptions, parse, parseSimulateOptions } from './parse-options.ts';
 import {
   defaultAggregation,
@@ -19,13 +19,13 @@ import {
 } from '../protocol/wire/aggregation-rule.ts';
 import { studySchema, type TrainOptions } from '../protocol/options/run-options.ts';
 import { flowerFlag } from './flower-flags.ts';
-import { requiredText, optionalText } from './given-flags.ts';
+import { requiredText, optionalText } from './read-flags.ts';
 import { impliesRounds, ruleOf } from '../protocol/options/conflicts.ts';
 import { adapterOptions, trainingOptions } from '../protocol/options/table.ts';
 import { countTermsOf } from '../protocol/study/count-terms.ts';
 import { withGivenFlags } from '../studies/given-adapter.ts';
 import type { FederationOptions } from '../recipe/facts.ts';
-import type { Proposal } from '../training/federated/choose-together.ts';
+import type { Proposal } from '../training/federated/recommend-mode.ts';
 import { meaningsOf } from '../runs/label-descriptions.ts';
 import { likeRun, withNumbersOf, type EarlierRun, type LikeRun } from '../studies/like-run.ts';
 import { readRunPlan } from '../runs/folder/run-folder.ts';

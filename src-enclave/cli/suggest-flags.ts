@@ -2,12 +2,12 @@
 
 import { Failure } from '../base/failure.ts';
 import { suggestAnswers } from '../data/import/suggest.ts';
-import { isTellable, tellable } from '../data/readers/tellable.ts';
+import { isTellable, tellable } from '../data/readers/safe-to-quote.ts';
 import type { ColumnUse } from '../protocol/datasets/dataset.ts';
 import { sourceFacts } from '../registry/source-facts.ts';
 import { writes } from '../protocol/tasks/index.ts';
-import { optionalText } from './given-flags.ts';
-import type { GivenFlags } from './asked.ts';
+import { optionalText } from './read-flags.ts';
+import type { GivenFlags } from './invocation.ts';
 import { shellWord } from './run-to-end.ts';
 
 const columnFlags = ['text', 'pair', 'label', 'answer', 'person'] as const;

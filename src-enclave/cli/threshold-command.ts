@@ -11,7 +11,7 @@ import {
 import { formatPercent } from '../report/format.ts';
 import { moveThreshold, thresholdOf, type Moved } from '../runs/evaluation/move-threshold.ts';
 import { adapterFolder } from '../model/adapters/adapter-folder.ts';
-import type { Invocation } from './asked.ts';
+import type { Invocation } from './invocation.ts';
 import { alignColumns } from './closing-table.ts';
 
 function findOf(given: unknown): number {

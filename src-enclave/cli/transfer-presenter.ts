@@ -4,7 +4,7 @@
 import { SingleBar } from 'cli-progress';
 import { formatBytes, formatCount, formatWholePercent } from '../report/format.ts';
 import type { CliContext } from './cli-context.ts';
-import { printable } from './asked.ts';
+import { printable } from './invocation.ts';
 import { barLook } from './terminal-presenter.ts';
 import { describeLeft } from './describe-progress.ts';
 

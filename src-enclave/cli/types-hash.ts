@@ -1,7 +1,7 @@
 // Asks for approval on the terminal. The user must type the beginning of a hash, which cannot happen by accident.
 
 import { createInterface } from 'node:readline/promises';
-import type { Invocation } from './asked.ts';
+import type { Invocation } from './invocation.ts';
 
 /** Returns whether the user typed the first 8 digits of the hash, or null if the session is not interactive. */
 export async function confirmByHash(hash: string, before: string, { isJson }: Invocation): Promise<boolean | null> {

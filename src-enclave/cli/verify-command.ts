@@ -9,7 +9,7 @@ import { acceptPolicy, PolicyFileError, readPolicyTrust, type AcceptedPolicy } f
 import type { Check, CheckId, Fact, VerifiedEvidence } from '../attestation/proved.ts';
 import { isLogEntry, verifyEndorsementFiles } from '../attestation/rekor/endorsement-files.ts';
 import { asFailure, Failure } from '../base/failure.ts';
-import type { Invocation, GivenFlags } from './asked.ts';
+import type { Invocation, GivenFlags } from './invocation.ts';
 import { type ExitCode, exitCodes } from './exit-codes.ts';
 import { localTime } from '../report/local-time.ts';
 

@@ -6,7 +6,7 @@ import { Failure } from '../base/failure.ts';
 import { runGenerationBench, type GenerationBenchReport } from '../bench/writing-bench.ts';
 import { plural } from '../report/format.ts';
 import { openNamedModel } from '../runs/run-model.ts';
-import type { Invocation } from './asked.ts';
+import type { Invocation } from './invocation.ts';
 import { alignColumns } from './closing-table.ts';
 
 const flagsSchema = z.object({

@@ -5,7 +5,7 @@ import { parseArgs } from 'node:util';
 import { guardRows } from '../confinement/row-guard.ts';
 import { simulate } from '../simulation/simulate.ts';
 import { confineEnclave } from './confined.ts';
-import { watchForBugs } from './end-on-bugs.ts';
+import { watchForBugs } from './uncaught-errors.ts';
 import { openParentPort } from '../base/enclave-port.ts';
 import { enclaveExitCodes } from './exit-codes.ts';
 import { startEnclave } from './start-enclave.ts';

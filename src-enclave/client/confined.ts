@@ -3,9 +3,9 @@
 import { mkdir } from 'node:fs/promises';
 import { dataFolders } from '../base/data-root.ts';
 import { confine, expectConfined } from '../confinement/confine.ts';
-import type { OtherWay } from '../confinement/own-listener.ts';
-import { readThroughDoor } from '../confinement/through-door.ts';
-import { hospitalPlaces } from '../host/hospital-places.ts';
+import type { OtherWay } from '../confinement/network-self-test.ts';
+import { readThroughDoor } from '../confinement/brokered-reads.ts';
+import { hospitalPlaces } from '../host/hospital-paths.ts';
 import type { Confinement } from '../protocol/contracts/app-records.ts';
 import type { HospitalJob } from '../protocol/study/hospital-job.ts';
 

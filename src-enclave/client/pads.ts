@@ -8,7 +8,7 @@ import { z } from 'zod';
 import { writeFileAtomically } from '../base/atomic-file.ts';
 import { dataFolders } from '../base/data-root.ts';
 import { Failure, hasCode } from '../base/failure.ts';
-import { createSerialQueue } from '../base/in-turn.ts';
+import { createSerialQueue } from '../base/serial-queue.ts';
 import {
   bookSchema,
   inspectPadBook,

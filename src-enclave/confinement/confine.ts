@@ -6,12 +6,12 @@ import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { Failure, hasCode } from '../base/failure.ts';
 import type { Confinement } from '../protocol/contracts/app-records.ts';
-import { closeFiles, type Places } from './close-files.ts';
-import { closeNetwork, relayFamilies } from './close-network.ts';
+import { closeFiles, type Places } from './landlock.ts';
+import { closeNetwork, relayFamilies } from './seccomp.ts';
 import { ownFirewallRule } from './firewall-rule.ts';
 import { hasLibc, openLibc } from './libc.ts';
-import { listenOnLoopback, type OtherWay } from './own-listener.ts';
-import { networkPlaces, programPlaces, withLinked } from './places.ts';
+import { listenOnLoopback, type OtherWay } from './network-self-test.ts';
+import { networkPlaces, programPlaces, withLinked } from './allowed-paths.ts';
 import { releaseRows } from './row-guard.ts';
 
 const ruleFile =

@@ -29,7 +29,7 @@ export const notChosen = 255;
 
 /** An open file, or the errno that explains why there is none. An errno of 0 means success for a request that returns no file. */
 export type BrokerReply = { readonly descriptor: number } | { readonly errno: number };
-/** The first word of a request to the file broker (host/file-door.ts). It is followed by a path and a zero byte. */
+/** The first word of a request to the file broker (host/file-broker.ts). It is followed by a path and a zero byte. */
 export type BrokerRequest = 'read' | 'remove' | 'mark';
 
 export function sendDescriptor(libc: Libc, socket: number, handed: BrokerReply): void {

@@ -30,7 +30,7 @@ async function unknownLabelsFailure(
   found: readonly string[],
   labels: readonly string[],
 ): Promise<Failure> {
-  const { isTellable, tellable } = await import('./readers/tellable.ts');
+  const { isTellable, tellable } = await import('./readers/safe-to-quote.ts');
   const foreign = found.filter((label) => !labels.includes(label));
   const first = foreign.find(isTellable) ?? 'YOURS';
   return new Failure(
@@ -78,7 +78,7 @@ export async function checkLabels(
     const unknown = raws.find((raw) => unknownOf(raw) !== undefined);
     if (unknown === undefined) continue;
     if (study !== undefined) throw await unknownLabelsFailure(path, found, labels);
-    const { isTellable, tellable } = await import('./readers/tellable.ts');
+    const { isTellable, tellable } = await import('./readers/safe-to-quote.ts');
     const name = unknownOf(unknown) ?? '';
     const label = areGiven && isTellable(name) ? `the label "${name}"` : 'a label';
     const all = areGiven ? ` (${tellable(labels)})` : '';

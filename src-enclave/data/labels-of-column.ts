@@ -6,7 +6,7 @@ import type { StudyRecipe } from '../protocol/study/study.ts';
 import type { ColumnChoice, ColumnLabels } from '../protocol/study/study-record.ts';
 import { specOf } from '../protocol/tasks/index.ts';
 import { distinctLabels } from './check-labels.ts';
-import { isTellable } from './readers/tellable.ts';
+import { isTellable } from './readers/safe-to-quote.ts';
 import { readRows } from './task-rows.ts';
 
 /** The maximum number of distinct labels that are listed, since nobody maps more by hand. */

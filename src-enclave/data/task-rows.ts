@@ -10,7 +10,7 @@ import type { MaskStyle } from '../protocol/datasets/masking.ts';
 import type { DataNote } from '../protocol/words/note-words.ts';
 import type { Task } from '../protocol/results/run-events.ts';
 import { hasOffsets, writes, specOf, hasLabelSets } from '../protocol/tasks/index.ts';
-import type { Masked } from './identifiers/mask-text.ts';
+import type { Masked } from './identifiers/redact-text.ts';
 import { findColumn } from './readers/column-names.ts';
 import { readRecords } from './readers/read-records.ts';
 import type { ReadControls, ReadOptions } from './readers/source-types.ts';
@@ -83,7 +83,7 @@ export async function readRows(
   const notes: DataNote[] = [];
   const hasAnswers = writes(task);
   // Imported lazily because its word lists take as long to load as all the other code that reads rows.
-  const mask = masks && (await import('./identifiers/default-masked.ts')).editedAs.bind(null, { style: masks });
+  const mask = masks && (await import('./identifiers/default-redaction.ts')).editedAs.bind(null, { style: masks });
   const masked = (raw: Raw): Raw => (mask === null ? raw : redactRow(raw, mask, task));
   const bare = (raw: Raw): Raw => ({
     ...raw,
@@ -229,7 +229,7 @@ export class ColumnFinder {
         `The first line of ${this.#source} looks like data rather than a header, so there is no column ` +
           `"${missing}". Add a header row, or refer to the columns by number: column 1 to column ${names.length}.`,
       );
-    const { tellable } = await import('./readers/tellable.ts');
+    const { tellable } = await import('./readers/safe-to-quote.ts');
     throw new Failure(
       'option-invalid',
       `${this.#source} has no column "${missing}". Its columns are: ${tellable(names)}.`,

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { z } from 'zod';
 import { integersSchema, type Integers } from '../protocol/results/run-events.ts';
 import { probeIntegers, type IntegerProbe } from './integer-probe.ts';
-import { writeProbeCache, readProbeCache } from './kept-answer.ts';
+import { writeProbeCache, readProbeCache } from './probe-cache.ts';
 
 /**
  * A smaller speed-up is not worth the rounding error. Integers must take less than the first fraction of the float32 time. To rank above

@@ -9,7 +9,7 @@ import type { Arithmetic } from '../protocol/results/run-events.ts';
 import type { Executor, WeightSource } from './executor.ts';
 import { FallbackExecutor } from './fallback-executor.ts';
 import { gpuProviderSchema, knownGpu, type GpuProvider } from './gpu-probe-result.ts';
-import { writeProbeCache, readProbeCache } from './kept-answer.ts';
+import { writeProbeCache, readProbeCache } from './probe-cache.ts';
 import { OnnxExecutor } from './onnx/onnx-executor.ts';
 import { cpuExecutor } from './processor-executor.ts';
 import { agreesWithReference, noWeights } from './self-test.ts';

@@ -5,7 +5,7 @@ import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { release } from 'node:os';
 import { join } from 'node:path';
 import { z } from 'zod';
-import { writeProbeCache, readProbeCache } from './kept-answer.ts';
+import { writeProbeCache, readProbeCache } from './probe-cache.ts';
 import { onnxRuntimeVersion } from './onnx/runtime-version.ts';
 
 /** The GPU execution providers, by their ONNX Runtime names, in the order in which they are tried. */

@@ -13,7 +13,7 @@ import { bytesOf } from '../model/weights/float-buffer.ts';
 import { readingForInference } from '../runs/plan/choose-reading.ts';
 import { lowerGraph } from '../tensor/lowering.ts';
 import { operators } from '../tensor/operators.ts';
-import { withDynamicShapes, integers, node } from './any-size.ts';
+import { withDynamicShapes, integers, node } from './dynamic-axes.ts';
 import { licenceFiles, tokenizerJson } from './base-files.ts';
 import { classifierFiles, isMultiLabel, stepsOutsideNetwork } from './classifier-files.ts';
 import {

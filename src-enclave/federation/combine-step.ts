@@ -6,7 +6,7 @@ import { federatedAverage } from '../aggregation/fedavg.ts';
 import type { NamedTensors } from '../base/named-tensors.ts';
 import { discardFactor } from '../protocol/wire/aggregation-rule.ts';
 import type { Outlier } from './coordinator-snapshot.ts';
-import { weightOf, withPart, type Share } from './shares.ts';
+import { weightOf, withPart, type Share } from './batch-schedule.ts';
 
 export type Gradient = { readonly examples: number; readonly loss: number; readonly tensors: NamedTensors };
 

@@ -12,7 +12,7 @@ import type { CompletedRound, CoordinatorSnapshot, CoordinatorState, Outlier } f
 import type { CoordinatorStep } from './coordinator-step.ts';
 import { announcementOf, Outbox, publicationOf } from './outbox.ts';
 import { withOutlier } from './outliers.ts';
-import { openedAt, shortageOf, steered, type SteeringOrder } from './steering.ts';
+import { openedAt, shortageOf, steered, type SteeringOrder } from './office-orders.ts';
 import { copyOf } from './tensor-checks.ts';
 
 export type MessageOf<Kind extends FederationMessage['kind']> = Extract<FederationMessage, { kind: Kind }>;

@@ -6,7 +6,7 @@ import { z } from 'zod';
 import { Failure } from '../base/failure.ts';
 import type { NamedTensors } from '../base/named-tensors.ts';
 import { closedSumSchema } from '../secagg/sum-server.ts';
-import { shareSchema } from './shares.ts';
+import { shareSchema } from './batch-schedule.ts';
 
 const steeringSchema = z.object({
   isPaused: z.boolean(),

@@ -5,8 +5,8 @@ import type { WaitNote } from '../protocol/study/study.ts';
 import type { SumQuestion } from '../protocol/wire/secure-sum.ts';
 import { inWords, sentences } from '../protocol/words/sentence.ts';
 import { remainingOf, type CoordinatorState } from './coordinator-snapshot.ts';
-import { awaitedIn, deadlineOf, shortageOf } from './steering.ts';
-import { membersOf, tuningRounds } from './step-course.ts';
+import { awaitedIn, deadlineOf, shortageOf } from './office-orders.ts';
+import { membersOf, tuningRounds } from './adaptive-schedule.ts';
 
 const maxNamesListed = 5;
 

@@ -23,9 +23,9 @@ import { describeRounds } from './coordinator-status.ts';
 import { initialState } from './initial-state.ts';
 import { nextLabels, withLabels, withoutLabels } from './known-labels.ts';
 import { announcementOf, publicationOf } from './outbox.ts';
-import { readSent } from './read-sent.ts';
+import { readSent } from './decode-participant-frame.ts';
 import { describeOutliers } from './outliers.ts';
-import { awaitedIn, heardFrom, isOverdue, type SteeringOrder } from './steering.ts';
+import { awaitedIn, heardFrom, isOverdue, type SteeringOrder } from './office-orders.ts';
 import { hasOnlyFiniteValues, hasShapes, inOrderOf, shapesOf, type ExpectedShapes } from './tensor-checks.ts';
 
 export class Coordinator extends CommonCoordinator {

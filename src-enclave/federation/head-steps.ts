@@ -12,7 +12,7 @@ import { linearSchedule, scheduleFactor } from '../training/optimizer/schedule.t
 import { warmupFraction } from '../training/recipe.ts';
 import type { CombinedStep, Gradient } from './combine-step.ts';
 import type { Stepping } from './coordinator-snapshot.ts';
-import type { Share } from './shares.ts';
+import type { Share } from './batch-schedule.ts';
 
 export const isHeadStep = ({ step, headSteps }: Stepping, round: number): boolean => round === 1 && step <= headSteps;
 

@@ -12,7 +12,7 @@ import { remainingOf, type CompletedRound, type CoordinatorState, type Exchange 
 import type { CoordinatorEvent, CoordinatorStep, OutgoingFrame } from './coordinator-step.ts';
 import { isoTime } from './coordinator-status.ts';
 import { ExchangeCount } from './exchange-count.ts';
-import { deadlineOf, noticesOf, type SteeringOrder } from './steering.ts';
+import { deadlineOf, noticesOf, type SteeringOrder } from './office-orders.ts';
 
 export class Outbox {
   #participants: readonly string[];

@@ -8,10 +8,10 @@ import { combineStep, outliersOf, type Gradient } from './combine-step.ts';
 import type { MessageOf } from './common-coordinator.ts';
 import { combineHeadStep, isHeadStep } from './head-steps.ts';
 import { describeOutliers } from './outliers.ts';
-import { readSent } from './read-sent.ts';
-import { beginShares, minHospitalsInStep, nextTurn, withRows } from './shares.ts';
-import { heardFrom, openedAt } from './steering.ts';
-import { withAway } from './step-course.ts';
+import { readSent } from './decode-participant-frame.ts';
+import { beginShares, minHospitalsInStep, nextTurn, withRows } from './batch-schedule.ts';
+import { heardFrom, openedAt } from './office-orders.ts';
+import { withAway } from './adaptive-schedule.ts';
 import { SteppingCoordinator, type RoundOutcome } from './stepping-coordinator.ts';
 import { hasOnlyFiniteValues, hasShapes, inOrderOf, shapesOf } from './tensor-checks.ts';
 

@@ -23,7 +23,7 @@ import {
 import { describeLinearSums, describeSteps, isoTime } from './coordinator-status.ts';
 import { isHeadStep, labelWeightsOf, rateOfHeadStep, withPenalty } from './head-steps.ts';
 import { initialState } from './initial-state.ts';
-import { awaitedIn, deadlineOf, isOverdue, openedAt } from './steering.ts';
+import { awaitedIn, deadlineOf, isOverdue, openedAt } from './office-orders.ts';
 import {
   restartedStepping,
   labelsOf,
@@ -36,7 +36,7 @@ import {
   stepsOfNext,
   tuningRounds,
   withStep,
-} from './step-course.ts';
+} from './adaptive-schedule.ts';
 import { StepOptimiser } from './step-optimiser.ts';
 import { copyOf } from './tensor-checks.ts';
 

@@ -8,7 +8,7 @@ import { FleetRefusal, fleetCalls, type FleetClient } from './fleet-client.ts';
 import type { Metadata } from './fleet-messages.ts';
 import { allObjects, idsOf, treeOf } from './objects.ts';
 import { readRequestContent, replyObject, type RequestContent, type Refusal, type Reply } from './records.ts';
-import type { TakenMessage, TakenMessageFile } from './taken-message.ts';
+import type { TakenMessage, TakenMessageFile } from './pending-message.ts';
 
 /** The heartbeat interval. The SuperLink waits for two intervals (HEARTBEAT_DEFAULT_INTERVAL and HEARTBEAT_PATIENCE of flwr 1.42). */
 const heartbeatSeconds = 30;

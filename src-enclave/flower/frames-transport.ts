@@ -8,7 +8,7 @@ import { decodeFrame, encodeFrame } from '../protocol/wire/federation-messages.t
 import { FrameError } from '../protocol/wire/tensor-frame.ts';
 import { arraysOf, framesOf } from './carried-frames.ts';
 import { refusalCodes, type FlowerNode } from './flower-node.ts';
-import type { TakenMessage } from './taken-message.ts';
+import type { TakenMessage } from './pending-message.ts';
 
 function kindOf(frame: Uint8Array): string | null {
   try {

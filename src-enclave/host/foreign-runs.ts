@@ -4,7 +4,7 @@
 import { existsSync, statSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { isLockFile } from '../base/folder-lock.ts';
-import { isUnder } from '../confinement/places.ts';
+import { isUnder } from '../confinement/allowed-paths.ts';
 import { noiseKeyFile } from '../privacy/noise-key.ts';
 import { hiddenStatesFolder } from '../storage/sent-states.ts';
 import { studyEventsFile } from '../storage/study-events.ts';

@@ -14,7 +14,7 @@ import {
   explainUnreachable,
   unusableProxy,
   type WhyUnreached,
-} from './why-unreached.ts';
+} from './connection-errors.ts';
 
 const openMs = 20_000;
 /** The connection is considered lost if nothing arrives for this long. The server pings every 20 seconds. */

@@ -8,7 +8,7 @@ import { asError } from '../base/failure.ts';
 import { knownAuthorities } from './known-authorities.ts';
 import { basicLogin, readProxyAddress, schemesOf, type ProxyAddress } from './proxy-address.ts';
 import { closedRelay, type Relay, type RelayListener } from './relay.ts';
-import { explainLogin, explainUnreachable, unusableProxy } from './why-unreached.ts';
+import { explainLogin, explainUnreachable, unusableProxy } from './connection-errors.ts';
 
 const openMs = 20_000;
 

@@ -1,7 +1,7 @@
 // Gives access to the audit chain for programs that write only occasionally. The chain is locked for each entry and then released, so that
 // a long run, the app and a command can all write to this computer's single chain.
 
-import { createSerialQueue } from '../base/in-turn.ts';
+import { createSerialQueue } from '../base/serial-queue.ts';
 import type { AuditEvent } from '../protocol/datasets/audit-event.ts';
 import { openAuditChain, type AuditChain } from './audit-chain.ts';
 import type { AuditEntry } from './read-chain.ts';

@@ -2,7 +2,7 @@
 // own entry before it is sent. A byte count covers only the time since the previous entry, so entries can be summed.
 
 import { Failure } from '../base/failure.ts';
-import { createSerialQueue } from '../base/in-turn.ts';
+import { createSerialQueue } from '../base/serial-queue.ts';
 import type { AuditEvent } from '../protocol/datasets/audit-event.ts';
 import type { StudyEgress } from '../protocol/datasets/data-view.ts';
 import type { LoggedDisclosure } from '../protocol/study/disclosures.ts';

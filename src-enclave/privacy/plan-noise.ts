@@ -1,6 +1,6 @@
 // Calibrates the DP-SGD noise to a target ε.
 
-import { noiseFor } from '../protocol/dp/noise-for.ts';
+import { noiseFor } from '../protocol/dp/calibrate-noise.ts';
 import { fallbackDelta } from '../protocol/dp/dp-plan.ts';
 import type { NoisySteps } from './mechanism.ts';
 import { privacyLossEpsilon } from './privacy-loss.ts';

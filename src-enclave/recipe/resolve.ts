@@ -9,7 +9,7 @@ import { isSecure } from '../protocol/wire/aggregation-rule.ts';
 import type { LinearTerms } from '../protocol/wire/linear-sums.ts';
 import { fittingBatch, meanSteps } from '../training/batching/fitting-batch.ts';
 import { dpPasses, dpRecipe } from '../training/dp/dp-recipe.ts';
-import { proposeTogether, type Proposal } from '../training/federated/choose-together.ts';
+import { proposeTogether, type Proposal } from '../training/federated/recommend-mode.ts';
 import { steppingPlan } from '../training/federated/stepping-plan.ts';
 import { maxSumBytes } from '../training/linear/fit-vocabulary.ts';
 import { trainingRecipe } from '../training/recipe.ts';

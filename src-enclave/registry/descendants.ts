@@ -4,7 +4,7 @@
 import { join } from 'node:path';
 import { z } from 'zod';
 import { jsonOrNull } from '../base/json.ts';
-import { readTextIfThere } from '../base/read-if-there.ts';
+import { readTextIfThere } from '../base/read-if-exists.ts';
 import { everyEntry, type AuditChain } from '../ledger/audit-chain.ts';
 import type { AuditLog } from '../ledger/audit-log.ts';
 import type { DatasetUse } from '../protocol/datasets/dataset.ts';

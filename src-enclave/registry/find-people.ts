@@ -8,7 +8,7 @@ import { shortHash, personHash } from '../storage/person-key.ts';
 import type { Vault } from '../storage/vault.ts';
 import { wasMisread } from './card-facts.ts';
 import type { People } from './datasets.ts';
-import { misreadSpellings, paddedSpellings, roundedSpellings, equivalentSpellings } from './key-writings.ts';
+import { misreadSpellings, paddedSpellings, roundedSpellings, equivalentSpellings } from './key-spellings.ts';
 import { nearKeys } from './near-keys.ts';
 
 const maxKeys = 1_000_000;

@@ -9,7 +9,7 @@ import type { Consent } from '../protocol/datasets/records.ts';
 import { needsSecondSignatureOf } from './card-facts.ts';
 import { DatasetRegistry } from './datasets.ts';
 import { dayOf } from '../protocol/datasets/days.ts';
-import type { ImportAuditEvent, ImportRecords, PermissionNow } from './import-surroundings.ts';
+import type { ImportAuditEvent, ImportRecords, PermissionNow } from './import-context.ts';
 import { Imports } from './imports.ts';
 import { Records } from './records.ts';
 import type { MarkElsewhere } from './row-marks.ts';

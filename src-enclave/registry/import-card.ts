@@ -5,7 +5,7 @@ import type { WrittenContent } from '../data/import/build-content.ts';
 import type { DatasetCard } from '../protocol/datasets/dataset.ts';
 import { needsSecondSignature, undecidedClasses } from '../protocol/datasets/import-steps.ts';
 import { sampleState } from '../protocol/datasets/text-sample.ts';
-import { identifierReportOf } from './identifier-report-of.ts';
+import { identifierReportOf } from './identifier-report.ts';
 import type { Draft } from './import-draft.ts';
 
 export function cardOfImport(

@@ -14,7 +14,7 @@ import { lossCard, scoreCard } from './sections/learning.ts';
 import { headline, keyFigures, simulatedBanner, titleBlock } from './sections/overview.ts';
 import { privacyCard } from './sections/privacy.ts';
 import { machineCard, planCard, warningNotes } from './sections/record.ts';
-import { generatedTextCard } from './sections/written.ts';
+import { generatedTextCard } from './sections/generation.ts';
 import { cardRow } from './tables.ts';
 
 const arch = html`<svg class="arch" width="22" height="22" viewBox="0 0 24 24" aria-hidden="true">

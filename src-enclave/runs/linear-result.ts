@@ -5,7 +5,7 @@ import { splitParameters } from '../engine/parameter-layout.ts';
 import { adapterHash } from '../federation/adapter-hash.ts';
 import type { Metrics, RunEvent } from '../protocol/results/run-events.ts';
 import { formatPercent } from '../report/format.ts';
-import type { Split, Trained } from './evaluation/run-judge.ts';
+import type { Split, Trained } from './evaluation/run-evaluator.ts';
 import { linearFolder, saveRunAdapter } from './folder/run-adapter.ts';
 import type { RunContext } from './run-context.ts';
 

@@ -6,7 +6,7 @@ import { expectDefined } from '../base/expect.ts';
 import { Failure } from '../base/failure.ts';
 import { createRandom } from '../base/random.ts';
 import { partitionByHash } from '../data/by-hash.ts';
-import { withMaskedSpansNoted } from '../data/masked-spans.ts';
+import { withMaskedSpansNoted } from '../data/redacted-spans.ts';
 import type { TaskDataset } from '../data/task-data.ts';
 import { partitionDirichlet, partitionIid, labelsOfRow, rarestLabels } from '../data/partition.ts';
 import type { Computing } from '../engine/choose-engine.ts';
@@ -34,9 +34,9 @@ import { startRunFromDescriptions } from './label-descriptions.ts';
 import { dataFields, openChosenData, type DataControls } from './run-data.ts';
 import { openPlainEngine, type OpenEngine } from './compute/run-engine.ts';
 import { initialParameters, openNamedModel, splitOf, startPrefix } from './run-model.ts';
-import { textsToAnswer } from './evaluation/written-answers.ts';
+import { textsToAnswer } from './evaluation/score-generation.ts';
 import { beginFrom } from './plan/earlier-adapter.ts';
-import { expectMemory } from './plan/what-fits.ts';
+import { expectMemory } from './plan/resource-check.ts';
 import type { TextTokenizer } from '../model/tokenizer/text-tokenizer.ts';
 import { startingClassifier } from './plan/starting-classifier.ts';
 import { planOptions } from '../protocol/options/recorded.ts';
@@ -48,7 +48,7 @@ import { defineAskedModel, defineRecipeModel, modelFactsOf, expectAskedLayers } 
 import { earlierPlan } from './plan/chosen-options.ts';
 import { planPrivacy } from './plan/plan-dp-sgd.ts';
 import type { ModelConfig } from '../model/config.ts';
-import type { Proposal } from '../training/federated/choose-together.ts';
+import type { Proposal } from '../training/federated/recommend-mode.ts';
 
 export type Parts<T> = { readonly train: T; readonly validation: T; readonly test: T };
 

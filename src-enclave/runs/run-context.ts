@@ -16,7 +16,7 @@ import { Trainer, type TrainerOptions, type TrainerSnapshot, type TrainingStep }
 import type { EncodedText } from '../training/batching/encode.ts';
 import { writes } from '../protocol/tasks/index.ts';
 import type { Decision } from '../protocol/results/decision.ts';
-import { withUntrainedPerplexity } from './evaluation/beside-untrained.ts';
+import { withUntrainedPerplexity } from './evaluation/perplexity-comparison.ts';
 import { environment } from './folder/environment.ts';
 import { MemoryWatch } from './compute/memory-watch.ts';
 import { isByPerson, accountingParty } from './plan/plan-dp-sgd.ts';
@@ -24,7 +24,7 @@ import { profileOf, writeProfile } from './predict/text-profile.ts';
 import type { PreparedRun } from './prepare-run.ts';
 import { linearFolder, saveRunAdapter } from './folder/run-adapter.ts';
 import { RunFolder } from './folder/run-folder.ts';
-import { RunEvaluator, type EvaluatedRows, type Split, type Trained } from './evaluation/run-judge.ts';
+import { RunEvaluator, type EvaluatedRows, type Split, type Trained } from './evaluation/run-evaluator.ts';
 import { rareLabelWarnings } from './plan/rare-label-warning.ts';
 import { initialRunState, type RunState } from './folder/run-state.ts';
 import {
@@ -35,7 +35,7 @@ import {
   warningsOf,
   type RunWarning,
 } from './plan/run-warnings.ts';
-import { leakageWarnings } from './plan/seen-rows.ts';
+import { leakageWarnings } from './plan/test-leakage.ts';
 import { journalPace, trainResumably, type Next, type TimedStep } from '../training/resumable-training.ts';
 import { deleteNoiseKeys } from '../registry/run-secrets.ts';
 import { withParents, type Lineage } from '../protocol/results/provenance.ts';

@@ -5,7 +5,7 @@ import { mkdir } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { writeFileAtomically } from '../base/atomic-file.ts';
 import { whileDoing } from '../base/failure.ts';
-import { readTextIfThere } from '../base/read-if-there.ts';
+import { readTextIfThere } from '../base/read-if-exists.ts';
 import type { Permit, PermitAnswer, PermitQuestion } from '../host/permitted-hospital.ts';
 import type { StudyTerms } from '../protocol/study/study.ts';
 import type { OpenDataset, OpenDatasets, UseEnd } from '../registry/dataset-access.ts';

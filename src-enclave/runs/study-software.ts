@@ -7,7 +7,7 @@ import { acceptedSoftware, describePolicy, isNewerPolicy, PolicyFileError } from
 import { isWithin, softwareDigest, softwareOfPolicy, softwareSchema } from '../attestation/policy-software.ts';
 import { writeFileAtomically } from '../base/atomic-file.ts';
 import { Failure, orFail, whileDoing } from '../base/failure.ts';
-import { readTextIfThere } from '../base/read-if-there.ts';
+import { readTextIfThere } from '../base/read-if-exists.ts';
 import { ownRelease, type Release } from '../base/release.ts';
 import type { CheckedInvitation } from '../channel/invitation.ts';
 import { readRenewal } from '../channel/policy-renewal.ts';

@@ -25,7 +25,7 @@ import { prepareRun } from './prepare-run.ts';
 import type { DataControls } from './run-data.ts';
 import type { OpenEngine } from './compute/run-engine.ts';
 import { RunContext, type RunHandles } from './run-context.ts';
-import type { Trained } from './evaluation/run-judge.ts';
+import type { Trained } from './evaluation/run-evaluator.ts';
 import { restartTraining, watchTraining } from './watch-training.ts';
 import { supports } from '../protocol/tasks/index.ts';
 import { dpSgdOptions, privacySpent } from '../local/site-noise.ts';

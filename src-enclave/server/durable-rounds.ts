@@ -9,7 +9,7 @@ import { termsHash } from '../channel/invitation.ts';
 import { reportedRows, type CoordinatorState } from '../federation/coordinator-snapshot.ts';
 import type { CoordinatorEvent, CoordinatorStep } from '../federation/coordinator-step.ts';
 import type { AnyCoordinator } from '../federation/open-coordinator.ts';
-import { deadlineOf } from '../federation/steering.ts';
+import { deadlineOf } from '../federation/office-orders.ts';
 import type { StudyTerms } from '../protocol/study/study.ts';
 import type { ContributionFiles } from './contribution-files.ts';
 import { openStudyCoordinator } from './open-coordinator.ts';

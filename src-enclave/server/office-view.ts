@@ -1,7 +1,7 @@
 // Builds the study office's view of a study: hospitals, rounds, refusals, and the hospitals that the open round is waiting for.
 
 import type { AnyCoordinator } from '../federation/open-coordinator.ts';
-import { deadlineOf, shortageOf } from '../federation/steering.ts';
+import { deadlineOf, shortageOf } from '../federation/office-orders.ts';
 import type { OfficeHospital, OfficeView } from '../protocol/study/office.ts';
 import type { StudyTerms } from '../protocol/study/study.ts';
 import type { Presence } from './presence.ts';

@@ -7,7 +7,7 @@ import type { Transport } from '../channel/transport.ts';
 import { progressNoteSchema, type ProgressNote, type WaitNote } from '../protocol/study/study.ts';
 import { ChannelError } from '../channel/errors.ts';
 import type { CoordinatorState } from '../federation/coordinator-snapshot.ts';
-import { deadlineOf, shortageOf } from '../federation/steering.ts';
+import { deadlineOf, shortageOf } from '../federation/office-orders.ts';
 
 /** The minimum wait that hospitals are told about. Shorter waits occur in every step. */
 const longWaitMs = 3000;

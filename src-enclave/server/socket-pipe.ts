@@ -2,7 +2,7 @@
 // pause the socket instead of filling memory.
 
 import type { WebSocket } from 'ws';
-import { Arrivals } from '../base/arrivals.ts';
+import { Arrivals } from '../base/message-queue.ts';
 import { Failure } from '../base/failure.ts';
 import type { Transport } from '../channel/transport.ts';
 

@@ -22,7 +22,7 @@ import { releaseCheck } from './release-check.ts';
 import { ServerLayers, serverLayersId } from './server-layers.ts';
 import { HiddenStates } from './hidden-states.ts';
 import { DurableRounds } from './durable-rounds.ts';
-import { serveOffice } from './office-desk.ts';
+import { serveOffice } from './office-requests.ts';
 import { officeView } from './office-view.ts';
 import { Presence } from './presence.ts';
 import { Saving } from './saving.ts';

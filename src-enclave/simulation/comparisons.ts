@@ -5,13 +5,13 @@
 import { expectDefined } from '../base/expect.ts';
 import type { RunEvent, Setting } from '../protocol/results/run-events.ts';
 import type { SimulateOptions } from '../protocol/options/run-options.ts';
-import { defaultHyperparameters } from '../protocol/options/usual-numbers.ts';
+import { defaultHyperparameters } from '../protocol/options/default-hyperparameters.ts';
 import { remarks } from '../protocol/words/en/findings.ts';
 import { localOnlyTestRows } from '../runs/evaluation/evaluated-rows.ts';
 import { trainingHospitals } from '../runs/plan/planned-steps.ts';
 import { trainCentralised, plainTuning, readOnce } from '../runs/centralised.ts';
 import type { RunContext } from '../runs/run-context.ts';
-import type { EvaluatedRows } from '../runs/evaluation/run-judge.ts';
+import type { EvaluatedRows } from '../runs/evaluation/run-evaluator.ts';
 import type { EncodedText } from '../training/batching/encode.ts';
 import { evenlySpread } from '../training/evaluation/evaluation.ts';
 import { besideShared } from '../training/evaluation/paired.ts';

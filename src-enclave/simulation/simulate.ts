@@ -10,7 +10,7 @@ import type { SimulateOptions } from '../protocol/options/run-options.ts';
 import { chosenOptions } from '../runs/plan/chosen-options.ts';
 import { localOnlyTestRows, evaluationBatch, quickCheckRows } from '../runs/evaluation/evaluated-rows.ts';
 import { readOnce } from '../runs/centralised.ts';
-import type { Trained } from '../runs/evaluation/run-judge.ts';
+import type { Trained } from '../runs/evaluation/run-evaluator.ts';
 import { reportLinearModel } from '../runs/linear-result.ts';
 import { asLearned } from '../training/head-first/head-first.ts';
 import { unpackModel } from '../training/linear/published-model.ts';
@@ -27,7 +27,7 @@ import type { RunRounds, SimulationParts } from './simulation-parts.ts';
 import { splitRounds } from './split-rounds.ts';
 import { roundsOfHospitals } from './virtual-hospitals.ts';
 import { withResolved } from '../recipe/stored.ts';
-import { describeTrainingMode } from '../report/describe-together.ts';
+import { describeTrainingMode } from '../report/describe-training-mode.ts';
 
 class Simulation {
   readonly #context: RunContext;

@@ -5,7 +5,7 @@ import { existsSync } from 'node:fs';
 import { readdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { writeFileAtomically } from '../base/atomic-file.ts';
-import { orAtDoor } from '../confinement/through-door.ts';
+import { orAtDoor } from '../confinement/brokered-reads.ts';
 
 export const hiddenStatesFolder = 'hidden-states';
 

@@ -2,7 +2,7 @@
 
 import { join } from 'node:path';
 import { z } from 'zod';
-import { readTextIfThere } from '../base/read-if-there.ts';
+import { readTextIfThere } from '../base/read-if-exists.ts';
 import { hospitalEventSchema, type TimedEvent } from '../protocol/study/hospital-events.ts';
 
 export const studyEventsFile = 'events.jsonl';

@@ -7,7 +7,7 @@ import { z } from 'zod';
 import { writeFileAtomically } from '../base/atomic-file.ts';
 import { Failure } from '../base/failure.ts';
 import { parseJsonBytes } from '../base/json.ts';
-import { readIfThere } from '../base/read-if-there.ts';
+import { readIfThere } from '../base/read-if-exists.ts';
 import type { Keystore } from './keystore.ts';
 import { prompts } from '../protocol/words/en/prompts.ts';
 

@@ -6,7 +6,7 @@ import type { Clock } from '../base/clock.ts';
 import { expectDefined } from '../base/expect.ts';
 import type { NamedTensors } from '../base/named-tensors.ts';
 import type { CoordinatorStep } from '../federation/coordinator-step.ts';
-import { membersOf } from '../federation/step-course.ts';
+import { membersOf } from '../federation/adaptive-schedule.ts';
 import type { StudyTerms } from '../protocol/study/study.ts';
 import { decodeFrame } from '../protocol/wire/federation-messages.ts';
 import { FrameError } from '../protocol/wire/tensor-frame.ts';

@@ -3,7 +3,7 @@
 // recipe can be recomputed wherever it is needed. docs/accuracy.md describes the rules.
 
 import type { Task, TrainingNumber } from '../protocol/results/run-events.ts';
-import { defaultBatchSize } from '../protocol/options/usual-numbers.ts';
+import { defaultBatchSize } from '../protocol/options/default-hyperparameters.ts';
 import { writes, specOf } from '../protocol/tasks/index.ts';
 
 /** The settings from the options: the user's choices, and otherwise the defaults for a large dataset. */

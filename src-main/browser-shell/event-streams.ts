@@ -3,7 +3,7 @@
 
 import type { ServerResponse } from 'node:http';
 import type { AppServices } from '../services/app-services.ts';
-import { openEventStream } from './answers.ts';
+import { openEventStream } from './responses.ts';
 
 export type EventStreamLimits = {
   /** The maximum number of open streams. Browsers allow six connections per host; each page holds one, and API calls need the rest. */

@@ -1,13 +1,13 @@
 // The browser shell's HTTP server. It serves the renderer's files, API calls, notifications and uploads, on the loopback address and to the
-// signed-in session only. Every request passes the header checks (guard.ts) and authentication (door.ts) before it is routed, and responses
+// signed-in session only. Every request passes the header checks (guard.ts) and authentication (session-login.ts) before it is routed, and responses
 // never echo any part of a request.
 
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
 import { hasCode } from '../../src-enclave/base/failure.ts';
 import type { AppServices } from '../services/app-services.ts';
 import { readStaticFile } from '../static-files.ts';
-import { answer, sendJson, sendPage, type PlainPage } from './answers.ts';
-import { SessionAuth } from './door.ts';
+import { answer, sendJson, sendPage, type PlainPage } from './responses.ts';
+import { SessionAuth } from './session-login.ts';
 import { EventStreams, type EventStreamLimits } from './event-streams.ts';
 import { pathOf, refusalOf } from './guard.ts';
 import { readJson } from './read-json.ts';

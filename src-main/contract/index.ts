@@ -54,14 +54,14 @@ export {
 export * from '../../src-enclave/protocol/results/case-figures.ts';
 export * from '../../src-enclave/protocol/words/case-words.ts';
 export type { CaseFigures, Measure } from '../../src-enclave/protocol/results/metrics.ts';
-export * from '../../src-enclave/protocol/results/certainty.ts';
+export * from '../../src-enclave/protocol/results/confidence-intervals.ts';
 export { pointAtSensitivity, targetSensitivities } from '../../src-enclave/protocol/results/decision.ts';
 export { minHospitalsInSum, isSecure } from '../../src-enclave/protocol/wire/aggregation-rule.ts';
 export * from '../../src-enclave/protocol/words/finding-words.ts';
 export * from '../../src-enclave/protocol/words/hospital-names.ts';
 export * from '../../src-enclave/protocol/words/mistake-words.ts';
-export { partsOf, type ShownAnswer } from '../../src-enclave/protocol/results/written.ts';
-export { writtenRows, writtenWords } from '../../src-enclave/protocol/words/written-words.ts';
+export { partsOf, type ShownAnswer } from '../../src-enclave/protocol/results/generation-metrics.ts';
+export { writtenRows, writtenWords } from '../../src-enclave/protocol/words/generation-words.ts';
 export { noteInWords, type DataNote } from '../../src-enclave/protocol/words/note-words.ts';
 export { createFormat, formatIn, type Format } from '../../src-enclave/protocol/words/number-format.ts';
 export { gaussianAttackAccuracy } from '../../src-enclave/protocol/dp/gaussian-noise.ts';

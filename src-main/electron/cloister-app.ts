@@ -15,7 +15,7 @@ import { electronShell } from './electron-shell.ts';
 import { platformUpdater } from './platform-updater.ts';
 import { serveWindow } from './ipc.ts';
 import { openMainWindow, type MainWindow } from './main-window.ts';
-import { watchOutOfMemoryExits } from './memory-deaths.ts';
+import { watchOutOfMemoryExits } from './out-of-memory.ts';
 import { menuBar } from './menu-bar.ts';
 import { awakeWhile, quitOnSessionEnd } from './power.ts';
 import { guardUtilityProcesses, guardContents } from './session-guard.ts';

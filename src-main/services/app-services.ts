@@ -4,7 +4,7 @@
 import { homedir } from 'node:os';
 import { systemClock } from '../../src-enclave/base/clock.ts';
 import { dataFolders } from '../../src-enclave/base/data-root.ts';
-import { openFileBroker } from '../../src-enclave/host/file-door.ts';
+import { openFileBroker } from '../../src-enclave/host/file-broker.ts';
 import {
   createDispatch,
   listenToAll,

@@ -3,7 +3,7 @@
 
 import { systemClock, type Clock } from '../../src-enclave/base/clock.ts';
 import { EnclaveHost, launchFailed, stopped, type EnclaveExit } from '../../src-enclave/host/enclave-host.ts';
-import type { FileBroker } from '../../src-enclave/host/file-door.ts';
+import type { FileBroker } from '../../src-enclave/host/file-broker.ts';
 import { scrubbedEnvironment } from '../../src-enclave/host/scrubbed-environment.ts';
 import {
   createClient,

@@ -2,7 +2,7 @@
 // result.
 
 import { availableParallelism } from 'node:os';
-import { createSerialQueue } from '../../src-enclave/base/in-turn.ts';
+import { createSerialQueue } from '../../src-enclave/base/serial-queue.ts';
 import { probeGpu } from '../../src-enclave/host/probes.ts';
 import { usualThreads } from '../../src-enclave/protocol/options/run-options.ts';
 import type { Shell } from './shell.ts';

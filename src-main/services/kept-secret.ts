@@ -3,7 +3,7 @@
 
 import { rm } from 'node:fs/promises';
 import { writeFileAtomically } from '../../src-enclave/base/atomic-file.ts';
-import { readIfThere } from '../../src-enclave/base/read-if-there.ts';
+import { readIfThere } from '../../src-enclave/base/read-if-exists.ts';
 import type { Shell } from './shell.ts';
 
 export class StoredSecret {

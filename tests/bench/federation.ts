@@ -12,7 +12,7 @@ import { setImmediate } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
 import { WebSocket } from 'ws';
 import { systemClock } from '../../src-enclave/base/clock.ts';
-import { createSerialQueue } from '../../src-enclave/base/in-turn.ts';
+import { createSerialQueue } from '../../src-enclave/base/serial-queue.ts';
 import type { NamedTensors } from '../../src-enclave/base/named-tensors.ts';
 import { createRandom } from '../../src-enclave/base/random.ts';
 import { makeInvitation, parseStudySecret, readInvitation, termsHash } from '../../src-enclave/channel/invitation.ts';

@@ -15,7 +15,7 @@ import { shapesOf } from '../../src-enclave/federation/tensor-checks.ts';
 import { FleetClient, type Post } from '../../src-enclave/flower/fleet-client.ts';
 import { FlowerNode } from '../../src-enclave/flower/flower-node.ts';
 import { FlowerTransport } from '../../src-enclave/flower/flower-transport.ts';
-import { TakenMessageFile } from '../../src-enclave/flower/taken-message.ts';
+import { TakenMessageFile } from '../../src-enclave/flower/pending-message.ts';
 import { readStudyFiles } from '../../src-enclave/server/study-files.ts';
 
 const { values, positionals } = parseArgs({

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { z } from 'zod';
-import { createInvocation } from '../../src-enclave/cli/asked.ts';
+import { createInvocation } from '../../src-enclave/cli/invocation.ts';
 import { runImport } from '../../src-enclave/cli/import-command.ts';
 import { runProgram } from '../../src-enclave/cli/program.ts';
 import type { Prompter } from '../../src-enclave/cli/prompter.ts';

@@ -2,7 +2,7 @@
 
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { createInvocation } from '../../src-enclave/cli/asked.ts';
+import { createInvocation } from '../../src-enclave/cli/invocation.ts';
 import { runImport } from '../../src-enclave/cli/import-command.ts';
 import type { Prompter } from '../../src-enclave/cli/prompter.ts';
 import { loadChosenData } from '../../src-enclave/runs/run-data.ts';

@@ -3,7 +3,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { describeCompared } from '../../src-enclave/cli/compare-alone.ts';
+import { describeCompared } from '../../src-enclave/cli/local-only-command.ts';
 import { describeEgress } from '../../src-enclave/cli/egress-command.ts';
 import { describeHospitalEvent } from '../../src-enclave/cli/join-command.ts';
 import { takeFolder } from '../../src-enclave/base/folder-lock.ts';

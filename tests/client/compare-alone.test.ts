@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { localOnlyOptions } from '../../src-enclave/client/hospital/compare-alone.ts';
+import { localOnlyOptions } from '../../src-enclave/client/hospital/local-only-comparison.ts';
 import { sampleTerms } from '../support/federation/sample-terms.ts';
 
 it('trains alone for as long as in the rounds of the study', () => {

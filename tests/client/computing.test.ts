@@ -1,7 +1,7 @@
 // What a hospital computes a study with.
 
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { computingIn } from '../../src-enclave/client/hospital/while-open.ts';
+import { computingIn } from '../../src-enclave/client/hospital/open-study-resources.ts';
 import { fasterIntegers } from '../../src-enclave/engine/choose-arithmetic.ts';
 import { cacheGpu } from '../../src-enclave/engine/gpu-probe-result.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';

@@ -7,7 +7,7 @@ import { systemClock } from '../../src-enclave/base/clock.ts';
 import { encodeEvidence } from '../../src-enclave/channel/evidence-message.ts';
 import { memoryTransport } from '../../src-enclave/channel/transport.ts';
 import { floatTensor, readSafetensorsFile } from '../../src-enclave/model/weights/safetensors-file.ts';
-import { askServer } from '../../src-enclave/client/hospital/hospital-asking.ts';
+import { askServer } from '../../src-enclave/client/hospital/query-split-model.ts';
 import { runHospital } from '../../src-enclave/client/hospital/hospital-enclave.ts';
 import type { HospitalEvent, ServerAnswer } from '../../src-enclave/protocol/study/hospital-events.ts';
 import { studyFiles, type StudyRecipe } from '../../src-enclave/protocol/study/study.ts';

@@ -4,7 +4,7 @@ import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { KeptRows } from '../../src-enclave/client/hospital/kept-rows.ts';
+import { KeptRows } from '../../src-enclave/client/hospital/persistent-split.ts';
 import { loadDataset, type TaskDataset } from '../../src-enclave/data/task-data.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 

@@ -22,7 +22,7 @@ const allowed: ReadonlySet<string> = new Set(['@napi-rs/keyring child_process'])
 
 /** A process tries whether it is confined, and a shielded run speaks to its accelerator over a socket. */
 const tryingConfinement = ['dgram', 'net'].map(
-  (name) => `src-enclave/confinement/own-listener.ts imports node:${name}`,
+  (name) => `src-enclave/confinement/network-self-test.ts imports node:${name}`,
 );
 const ofBoth = [
   'src-enclave/client/confined.ts imports electron',

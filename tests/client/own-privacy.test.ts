@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { ownPrivacyIn } from '../../src-enclave/client/hospital/own-privacy.ts';
+import { ownPrivacyIn } from '../../src-enclave/client/hospital/hospital-privacy-setting.ts';
 import { noiseKeyIn } from '../../src-enclave/privacy/noise-key.ts';
 import type { TimedEvent } from '../../src-enclave/protocol/study/hospital-events.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';

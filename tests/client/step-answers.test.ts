@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { splitParameters } from '../../src-enclave/engine/parameter-layout.ts';
-import { stepAnswers } from '../../src-enclave/client/hospital/step-answers.ts';
+import { stepAnswers } from '../../src-enclave/client/hospital/synchronous-training.ts';
 import { memoryJournal } from '../federation/toy-federation.ts';
 import { sampleTerms } from '../support/federation/sample-terms.ts';
 import { meanHead, someParameters, tinySession, tinyTexts } from '../training/tiny-models.ts';

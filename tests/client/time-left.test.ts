@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { timeAhead } from '../../src-enclave/client/runs/time-ahead.ts';
+import { timeAhead } from '../../src-enclave/client/runs/estimate-duration.ts';
 import { TimeLeft } from '../../src-enclave/client/runs/time-left.ts';
 import { parseModelConfig } from '../../src-enclave/model/parse-config.ts';
 import { chosenRunSchema } from '../../src-enclave/protocol/contracts/enclave-contract.ts';

@@ -4,7 +4,7 @@ import { cpSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'nod
 import { basename, join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { hasLibc } from '../../src-enclave/confinement/libc.ts';
-import { openFileBroker, type FileBroker } from '../../src-enclave/host/file-door.ts';
+import { openFileBroker, type FileBroker } from '../../src-enclave/host/file-broker.ts';
 import { nodeFork } from '../../src-enclave/host/node-fork.ts';
 import { trialReadingSchema } from '../../src-enclave/protocol/results/trial.ts';
 import { datasetAccess } from '../../src-enclave/registry/dataset-access.ts';

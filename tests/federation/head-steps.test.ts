@@ -3,7 +3,7 @@
 import { expect, it } from 'vitest';
 import type { Gradient } from '../../src-enclave/federation/combine-step.ts';
 import { combineHeadStep, labelWeightsOf, withPenalty } from '../../src-enclave/federation/head-steps.ts';
-import { withRows, type Share } from '../../src-enclave/federation/shares.ts';
+import { withRows, type Share } from '../../src-enclave/federation/batch-schedule.ts';
 
 const tensor = (value: number, shape = [1, 1]) => ({ shape, values: Float32Array.of(value) });
 

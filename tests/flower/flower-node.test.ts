@@ -11,7 +11,7 @@ import { FleetClient } from '../../src-enclave/flower/fleet-client.ts';
 import { FlowerNode } from '../../src-enclave/flower/flower-node.ts';
 import { FlowerTransport } from '../../src-enclave/flower/flower-transport.ts';
 import { readRequestContent } from '../../src-enclave/flower/records.ts';
-import { TakenMessageFile } from '../../src-enclave/flower/taken-message.ts';
+import { TakenMessageFile } from '../../src-enclave/flower/pending-message.ts';
 import { cut, SuperLinkInMemory } from '../support/super-link.ts';
 
 const bundle = Uint8Array.from({ length: 300 }, (_, index) => index);

@@ -19,7 +19,7 @@ import { FleetClient, fleetCalls } from '../../src-enclave/flower/fleet-client.t
 import { FlowerNode } from '../../src-enclave/flower/flower-node.ts';
 import { FramesTransport } from '../../src-enclave/flower/frames-transport.ts';
 import { readRequestContent } from '../../src-enclave/flower/records.ts';
-import { TakenMessageFile } from '../../src-enclave/flower/taken-message.ts';
+import { TakenMessageFile } from '../../src-enclave/flower/pending-message.ts';
 import type { StudyTerms } from '../../src-enclave/protocol/study/study.ts';
 import { openStudyCoordinator } from '../../src-enclave/server/open-coordinator.ts';
 import { StudyDatabase } from '../../src-enclave/server/study-database.ts';

@@ -3,7 +3,7 @@
 import { describe, expect, it } from 'vitest';
 import { z } from 'zod';
 
-import { noiseFor } from '../../src-enclave/protocol/dp/noise-for.ts';
+import { noiseFor } from '../../src-enclave/protocol/dp/calibrate-noise.ts';
 import { gaussianEpsilon } from '../../src-enclave/protocol/dp/gaussian-noise.ts';
 import type { NoisySteps } from '../../src-enclave/privacy/mechanism.ts';
 import { privacyLossEpsilon } from '../../src-enclave/privacy/privacy-loss.ts';

@@ -8,7 +8,7 @@ import {
   intervalOf,
   isSignificant,
   pairedDifference,
-} from '../../src-enclave/protocol/results/certainty.ts';
+} from '../../src-enclave/protocol/results/confidence-intervals.ts';
 
 const rounded = ({ low, high }: { readonly low: number; readonly high: number }) => [
   Number(low.toFixed(4)),

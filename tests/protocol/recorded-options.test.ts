@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { isDeepStrictEqual } from 'node:util';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import type { GivenFlags } from '../../src-enclave/cli/asked.ts';
+import type { GivenFlags } from '../../src-enclave/cli/invocation.ts';
 import { parseTrainOptions } from '../../src-enclave/cli/parse-options.ts';
 import { planStudy } from '../../src-enclave/cli/study-choices.ts';
 import type { Option } from '../../src-enclave/protocol/options/option.ts';

@@ -2,7 +2,7 @@
 
 import { describe, expect, it } from 'vitest';
 import { sumOf } from '../../src-enclave/base/sums.ts';
-import type { GivenFlags } from '../../src-enclave/cli/asked.ts';
+import type { GivenFlags } from '../../src-enclave/cli/invocation.ts';
 import { parseTrainOptions } from '../../src-enclave/cli/parse-options.ts';
 import type { DataFacts, FederationOptions, ModelFacts } from '../../src-enclave/recipe/facts.ts';
 import { resolveRecipe } from '../../src-enclave/recipe/resolve.ts';

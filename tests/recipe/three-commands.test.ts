@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { expectDefined } from '../../src-enclave/base/expect.ts';
 import { createRandom } from '../../src-enclave/base/random.ts';
-import type { GivenFlags } from '../../src-enclave/cli/asked.ts';
+import type { GivenFlags } from '../../src-enclave/cli/invocation.ts';
 import { parseSimulateOptions, parseTrainOptions } from '../../src-enclave/cli/parse-options.ts';
 import { planStudy } from '../../src-enclave/cli/study-choices.ts';
 import { planSchema, type RunPlan } from '../../src-enclave/protocol/results/run-events.ts';

@@ -1,7 +1,7 @@
 // What a model that writes learned is measured beside the model that training began with, on the same rows.
 
 import { expect, it } from 'vitest';
-import { withUntrainedPerplexity } from '../../src-enclave/runs/evaluation/beside-untrained.ts';
+import { withUntrainedPerplexity } from '../../src-enclave/runs/evaluation/perplexity-comparison.ts';
 
 const [initial, parameters] = [Float32Array.of(0), Float32Array.of(1)];
 const asked: number[] = [];

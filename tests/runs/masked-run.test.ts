@@ -13,7 +13,7 @@ import {
   type TrainOptions,
 } from '../../src-enclave/protocol/options/run-options.ts';
 import { openAdapter } from '../../src-enclave/runs/open-adapter.ts';
-import { writeAnswer } from '../../src-enclave/runs/predict/write-answer.ts';
+import { writeAnswer } from '../../src-enclave/runs/predict/generate-response.ts';
 import { train } from '../../src-enclave/runs/train.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 import { writeTinyModel } from '../support/tiny-model.ts';

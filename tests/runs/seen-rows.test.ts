@@ -1,7 +1,7 @@
 // Test rows that say nothing about new ones.
 
 import { expect, it } from 'vitest';
-import { countOfKnownPeople, countRepeated, leakageWarnings } from '../../src-enclave/runs/plan/seen-rows.ts';
+import { countOfKnownPeople, countRepeated, leakageWarnings } from '../../src-enclave/runs/plan/test-leakage.ts';
 import { classTarget } from '../../src-enclave/model/objectives/objective.ts';
 
 const text = (ids: readonly number[], person?: string) => ({

@@ -9,10 +9,10 @@ import { join } from 'node:path';
 import { isMainThread, parentPort, Worker, workerData } from 'node:worker_threads';
 import { confineEnclave } from '../../src-enclave/client/confined.ts';
 import { openParentPort } from '../../src-enclave/base/enclave-port.ts';
-import { closeFiles } from '../../src-enclave/confinement/close-files.ts';
-import { closeNetwork } from '../../src-enclave/confinement/close-network.ts';
+import { closeFiles } from '../../src-enclave/confinement/landlock.ts';
+import { closeNetwork } from '../../src-enclave/confinement/seccomp.ts';
 import { fixedMemory, openLibc } from '../../src-enclave/confinement/libc.ts';
-import { programPlaces } from '../../src-enclave/confinement/places.ts';
+import { programPlaces } from '../../src-enclave/confinement/allowed-paths.ts';
 
 const args: readonly string[] = isMainThread ? process.argv.slice(2) : workerData;
 const [own = '', outside = '', port = '', kernel = ''] = args;

@@ -10,7 +10,7 @@ import { besideWords } from '../../src-enclave/training/evaluation/baseline.ts';
 import { fitDecision } from '../../src-enclave/tasks/single-label/decision.ts';
 import { besideShared } from '../../src-enclave/training/evaluation/paired.ts';
 import { judgeLogits, singleLabelEvaluator } from '../../src-enclave/tasks/single-label/evaluator.ts';
-import { writtenMetrics } from '../../src-enclave/training/evaluation/written-metrics.ts';
+import { writtenMetrics } from '../../src-enclave/training/evaluation/generation-metrics.ts';
 import { multiLabelEvaluator } from '../../src-enclave/tasks/multi-label/evaluator.ts';
 import { createRandom } from '../../src-enclave/base/random.ts';
 import { classOf } from '../../src-enclave/model/objectives/objective.ts';

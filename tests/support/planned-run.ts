@@ -1,6 +1,6 @@
 // Creates the folder of a run and stops before any training.
 
-import type { GivenFlags } from '../../src-enclave/cli/asked.ts';
+import type { GivenFlags } from '../../src-enclave/cli/invocation.ts';
 import { parseSimulateOptions, parseTrainOptions } from '../../src-enclave/cli/parse-options.ts';
 import type { RunPlan } from '../../src-enclave/protocol/results/run-events.ts';
 import { train } from '../../src-enclave/runs/train.ts';

@@ -6,7 +6,7 @@ import {
   intervalOf,
   pairedDifference,
   type Difference,
-} from '../../src-enclave/protocol/results/certainty.ts';
+} from '../../src-enclave/protocol/results/confidence-intervals.ts';
 import type { Metrics, RunRecord, StudyView } from '../../src-main/contract/index.ts';
 
 export const count = (value: number): string => value.toLocaleString('en-US');

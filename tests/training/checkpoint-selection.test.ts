@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { caseFigures } from '../../src-enclave/protocol/results/case-figures.ts';
-import { intervalOf } from '../../src-enclave/protocol/results/certainty.ts';
+import { intervalOf } from '../../src-enclave/protocol/results/confidence-intervals.ts';
 import type { Metrics } from '../../src-enclave/protocol/results/metrics.ts';
 import { initialSelection, selectCheckpoint } from '../../src-enclave/training/checkpoint-selection.ts';
 

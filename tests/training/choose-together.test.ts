@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 
-import { describeTrainingMode } from '../../src-enclave/report/describe-together.ts';
-import { labelSkew, proposeTogether } from '../../src-enclave/training/federated/choose-together.ts';
+import { describeTrainingMode } from '../../src-enclave/report/describe-training-mode.ts';
+import { labelSkew, proposeTogether } from '../../src-enclave/training/federated/recommend-mode.ts';
 
 const builtIn = { steps: 200, adapterBytes: 300_000, megabitsPerSecond: 10 };
 const alike = [

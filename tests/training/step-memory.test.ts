@@ -8,7 +8,7 @@ import {
 } from '../../src-enclave/training/batching/step-memory.ts';
 import { labelledCount } from '../../src-enclave/training/batching/collate.ts';
 import type { HeadConfig } from '../../src-enclave/model/model-definition.ts';
-import { expectMemory, longRunMessage } from '../../src-enclave/runs/plan/what-fits.ts';
+import { expectMemory, longRunMessage } from '../../src-enclave/runs/plan/resource-check.ts';
 import { openGolden } from '../support/golden-models.ts';
 import { languageModel, meanHead, someParameters, tinySession, tinyTexts } from './tiny-models.ts';
 

@@ -4,7 +4,7 @@ import { findingLines } from '../../src-enclave/protocol/words/finding-words.ts'
 import { jsonScores } from '../../src-enclave/training/evaluation/json-fields.ts';
 import { rougeN } from '../../src-enclave/training/evaluation/text-metrics.ts';
 import { unsupportedIn } from '../../src-enclave/training/evaluation/unsupported.ts';
-import { writtenMetrics } from '../../src-enclave/training/evaluation/written-metrics.ts';
+import { writtenMetrics } from '../../src-enclave/training/evaluation/generation-metrics.ts';
 
 describe('what an answer has and its input does not', () => {
   it.each([

@@ -1,7 +1,7 @@
 // Handles the app's calls on this hospital's stored data, using the same registry as the command line.
 
 import { dataFolders } from '../../base/data-root.ts';
-import { createSerialQueue } from '../../base/in-turn.ts';
+import { createSerialQueue } from '../../base/serial-queue.ts';
 import { openAuditLog } from '../../ledger/audit-log.ts';
 import type { Emit, Handlers } from '../../protocol/contracts/contract.ts';
 import type { DatasetEntry } from '../../protocol/datasets/data-view.ts';

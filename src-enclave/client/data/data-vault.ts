@@ -1,7 +1,7 @@
 // Holds the enclave's handle on this computer's stored data. A vault protected by the system keystore opens automatically, and one
 // protected by a passphrase opens when the user enters it. Other code gets the data from here, and is refused while the vault is locked.
 
-import { createSerialQueue } from '../../base/in-turn.ts';
+import { createSerialQueue } from '../../base/serial-queue.ts';
 import { Failure } from '../../base/failure.ts';
 import type { VaultState } from '../../protocol/datasets/data-view.ts';
 import { openHospitalData, type HospitalData } from '../../registry/hospital-data.ts';

@@ -1,16 +1,16 @@
 // Runs the app's imports. Answers are saved immediately; the work that they enable continues in the background and reports its progress.
 // Each import has at most one running job, which a new answer cancels.
 
-import { createSerialQueue } from '../../base/in-turn.ts';
+import { createSerialQueue } from '../../base/serial-queue.ts';
 import { inSmallHeap } from '../../base/small-heap.ts';
 import type { ImportAnswers, ImportStepId } from '../../protocol/datasets/import-steps.ts';
 import { importStepIds } from '../../protocol/datasets/import-steps.ts';
 import type { ImportProgress, ImportView } from '../../protocol/datasets/import-view.ts';
 import type { FailureRecord } from '../../protocol/results/run-record.ts';
-import type { WorkControls } from '../../registry/import-surroundings.ts';
+import type { WorkControls } from '../../registry/import-context.ts';
 import type { Imports } from '../../registry/imports.ts';
 import type { TryTraining } from '../../registry/training-sample.ts';
-import { sanitiseFailure } from '../crossing-failures.ts';
+import { sanitiseFailure } from '../sanitise-errors.ts';
 import { Failure } from '../../base/failure.ts';
 
 type ImportWorkOptions = {

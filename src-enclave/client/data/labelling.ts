@@ -1,7 +1,7 @@
 // Handles the app's labelling calls, one at a time. A call that needs a session opens one if there is none, so labelling resumes with the
 // next key press after a crash.
 
-import { createSerialQueue } from '../../base/in-turn.ts';
+import { createSerialQueue } from '../../base/serial-queue.ts';
 import type { Handlers } from '../../protocol/contracts/contract.ts';
 import type { EnclaveContract } from '../../protocol/contracts/enclave-contract.ts';
 import type { LabellingProgress } from '../../protocol/datasets/labelling.ts';

@@ -9,7 +9,7 @@ import { firstRows } from '../../data/import/sample-rows.ts';
 import { readOptionsOf } from '../../data/import/read-source.ts';
 import { suggestAnswers } from '../../data/import/suggest.ts';
 import { readFirst } from '../../data/readers/read-first.ts';
-import { defaultMasked } from '../../data/identifiers/default-masked.ts';
+import { defaultMasked } from '../../data/identifiers/default-redaction.ts';
 import type { Example } from '../../data/task-data.ts';
 import { openAuditLog } from '../../ledger/audit-log.ts';
 import type { Handlers } from '../../protocol/contracts/contract.ts';

@@ -6,7 +6,7 @@ import { mkdir, readdir, readFile, rm, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { writeFileAtomically } from '../../base/atomic-file.ts';
 import { expectDefined } from '../../base/expect.ts';
-import { readTextIfThere } from '../../base/read-if-there.ts';
+import { readTextIfThere } from '../../base/read-if-exists.ts';
 import type { StatesProgress } from '../../protocol/results/run-events.ts';
 import { nameOfSealed, sealRecords } from '../../storage/sealed-records.ts';
 import { areVoided, maybeAtServer, removeParts, statesFiles } from '../../storage/sent-states.ts';

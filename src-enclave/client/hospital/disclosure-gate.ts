@@ -3,7 +3,7 @@
 // then records the disclosure in the audit log. Protocol code only ever gets a guarded transport (hospital-connection.ts).
 
 import { Failure } from '../../base/failure.ts';
-import { createSerialQueue } from '../../base/in-turn.ts';
+import { createSerialQueue } from '../../base/serial-queue.ts';
 import type { Transport } from '../../channel/transport.ts';
 import { stepsCharged } from '../../federation/masked-part.ts';
 import type { PrivacySpend } from '../../protocol/dp/dp-plan.ts';

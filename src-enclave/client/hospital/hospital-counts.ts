@@ -21,7 +21,7 @@ import { inWords } from '../../protocol/words/sentence.ts';
 import { labelledCount } from '../../training/batching/collate.ts';
 import type { DisclosureGate } from './disclosure-gate.ts';
 import { countContent, type Content } from './message-contents.ts';
-import type { Opened } from './while-open.ts';
+import type { Opened } from './open-study-resources.ts';
 
 type CountEvents = AsyncGenerator<ParticipantEvent<CountEvent>, void, void>;
 

@@ -38,8 +38,8 @@ import { journalledRound } from './round-training.ts';
 import { HospitalCounts } from './hospital-counts.ts';
 import { HospitalResult } from './hospital-result.ts';
 import { takeBack, takeSplitPart, type SplitEvent } from './split-part.ts';
-import { stepAnswers } from './step-answers.ts';
-import { whileOpen, type ParentServices, type Opened } from './while-open.ts';
+import { stepAnswers } from './synchronous-training.ts';
+import { whileOpen, type ParentServices, type Opened } from './open-study-resources.ts';
 import { roundTrainer } from '../../local/trainer.ts';
 
 export type HospitalSurroundings = ParentServices & {

@@ -10,7 +10,7 @@ import { asFailure, Failure, whileDoing, orFail } from '../../base/failure.ts';
 import { takeFolder, type FolderLock } from '../../base/folder-lock.ts';
 import { openJournal, type Journal } from '../../base/journal.ts';
 import { jsonOrNull } from '../../base/json.ts';
-import { readTextIfThere } from '../../base/read-if-there.ts';
+import { readTextIfThere } from '../../base/read-if-exists.ts';
 import type { CheckedInvitation } from '../../channel/invitation.ts';
 import { forgetNoiseKey } from '../../privacy/noise-key.ts';
 import { countTopics } from '../../protocol/study/count-terms.ts';

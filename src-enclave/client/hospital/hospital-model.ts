@@ -16,11 +16,11 @@ import type { InvitationBody, StudyTerms } from '../../protocol/study/study.ts';
 import { expectRoom } from '../../runs/plan/choose-reading.ts';
 import { loadChosenData, withLabels } from '../../runs/run-data.ts';
 import { defineModel, initialParameters, openNamedModel, startPrefix } from '../../runs/run-model.ts';
-import { usualAnswers } from '../../protocol/results/written.ts';
-import { textsToAnswer } from '../../runs/evaluation/written-answers.ts';
+import { usualAnswers } from '../../protocol/results/generation-metrics.ts';
+import { textsToAnswer } from '../../runs/evaluation/score-generation.ts';
 import { stepCost } from '../../runs/plan/expected-work.ts';
 import { truncatedTextsMessage, earlierAdapterPrivacyWarning } from '../../runs/plan/run-warnings.ts';
-import { expectMemory, longRunMessage } from '../../runs/plan/what-fits.ts';
+import { expectMemory, longRunMessage } from '../../runs/plan/resource-check.ts';
 import { textsSha256, type EncodedText } from '../../training/batching/encode.ts';
 import { openSession } from '../../training/activations/activation-cache.ts';
 import type { ModelSession } from '../../training/model-session.ts';
@@ -29,7 +29,7 @@ import type { Evaluator } from '../../training/evaluation/evaluation.ts';
 import { validationShare } from '../../local/linear-sums.ts';
 import { FrozenModel } from '../../training/head-first/frozen-model.ts';
 import type { DataQuestions } from './data-questions.ts';
-import type { KeptRows } from './kept-rows.ts';
+import type { KeptRows } from './persistent-split.ts';
 import { rowCounts } from '../../federation/counts/row-counts.ts';
 
 export type HospitalModel = {

@@ -2,7 +2,7 @@
 // everything external, such as network access and its turn to compute.
 
 import { z } from 'zod';
-import { Arrivals } from '../../base/arrivals.ts';
+import { Arrivals } from '../../base/message-queue.ts';
 import { asError, Failure, isAbort } from '../../base/failure.ts';
 import { guardRows } from '../../confinement/row-guard.ts';
 import type { LoggedDisclosure } from '../../protocol/study/disclosures.ts';
@@ -16,15 +16,15 @@ import {
 import type { FromEnclave, HospitalEvent } from '../../protocol/study/hospital-events.ts';
 import type { OfficeOrder } from '../../protocol/study/office.ts';
 import { confineHospital } from '../confined.ts';
-import { endOnBug, watchForBugs } from '../end-on-bugs.ts';
+import { endOnBug, watchForBugs } from '../uncaught-errors.ts';
 import { openParentPort } from '../../base/enclave-port.ts';
 import { enclaveExitCodes } from '../exit-codes.ts';
 import { runOffice } from '../office/office-run.ts';
 import { jobOfStudy } from '../studies/study-folder.ts';
-import { compareWithLocalOnly } from './compare-alone.ts';
+import { compareWithLocalOnly } from './local-only-comparison.ts';
 import { DataPort } from './data-questions.ts';
 import { EnginePort } from './engine-questions.ts';
-import { askServer } from './hospital-asking.ts';
+import { askServer } from './query-split-model.ts';
 import { runHospital } from './hospital-enclave.ts';
 import { notifyLeaving } from './hospital-leaving.ts';
 import { RelayPort } from './relay-pipe.ts';

@@ -27,11 +27,11 @@ import { profileOf, writeProfile } from '../../runs/predict/text-profile.ts';
 import { judgeModel, type Evaluation } from '../../training/evaluation/evaluation.ts';
 import type { CompleteModel } from '../../training/linear/fit-linear.ts';
 import { unpackModel, type PublishedModel } from '../../training/linear/published-model.ts';
-import { localOnlyFolder, evaluateLocalOnly, evaluateSavedAdapter } from './compare-alone.ts';
+import { localOnlyFolder, evaluateLocalOnly, evaluateSavedAdapter } from './local-only-comparison.ts';
 import { adapterShapes } from './hospital-model.ts';
 import { effectivePrivacy } from './hospital-site.ts';
 import { ownDecision, testShared, withMovedThreshold, type Judge } from './shared-result.ts';
-import { adapterFolderIn, type Opened } from './while-open.ts';
+import { adapterFolderIn, type Opened } from './open-study-resources.ts';
 
 type Surroundings = Parameters<typeof evaluateLocalOnly>[1] & { readonly takeTurn: () => Promise<() => void> };
 

@@ -1,7 +1,7 @@
 // The enclave's side of the relay: it provides message-based connections over the port to the parent process. The relay is trusted only to
 // carry the messages.
 
-import { Arrivals } from '../../base/arrivals.ts';
+import { Arrivals } from '../../base/message-queue.ts';
 import { expectDefined } from '../../base/expect.ts';
 import { Failure, type FailureCode } from '../../base/failure.ts';
 import type { Transport } from '../../channel/transport.ts';

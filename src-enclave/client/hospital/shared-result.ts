@@ -2,9 +2,9 @@
 // its model and fitted the baseline on the rows of all hospitals. In other studies, each hospital does both on its own rows.
 
 import { isDeepStrictEqual } from 'node:util';
-import { withUntrainedPerplexity } from '../../runs/evaluation/beside-untrained.ts';
+import { withUntrainedPerplexity } from '../../runs/evaluation/perplexity-comparison.ts';
 import type { Metrics } from '../../protocol/results/metrics.ts';
-import { scoreGeneration } from '../../runs/evaluation/written-answers.ts';
+import { scoreGeneration } from '../../runs/evaluation/score-generation.ts';
 import { besideWords, judgeWords } from '../../training/evaluation/baseline.ts';
 import type { EncodedText } from '../../training/batching/encode.ts';
 import { evenlySpread, type Evaluation, type Judgement } from '../../training/evaluation/evaluation.ts';

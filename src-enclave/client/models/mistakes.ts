@@ -4,7 +4,7 @@
 
 import type { AuditLog } from '../../ledger/audit-log.ts';
 import { expectDefined } from '../../base/expect.ts';
-import { defaultMasked } from '../../data/identifiers/default-masked.ts';
+import { defaultMasked } from '../../data/identifiers/default-redaction.ts';
 import {
   maxMistakeCharacters,
   maxMistakes,
@@ -12,8 +12,8 @@ import {
   type TriedModel,
 } from '../../protocol/results/tried-models.ts';
 import type { OpenDatasets } from '../../registry/dataset-access.ts';
-import { shownAnswers } from '../../runs/evaluation/shown-answers.ts';
-import { textsToAnswer } from '../../runs/evaluation/written-answers.ts';
+import { shownAnswers } from '../../runs/evaluation/generated-examples.ts';
+import { textsToAnswer } from '../../runs/evaluation/score-generation.ts';
 import { predictTexts } from '../../runs/predict/predict-texts.ts';
 import { openChosenData } from '../../runs/run-data.ts';
 import { expectSupport, writes } from '../../protocol/tasks/index.ts';

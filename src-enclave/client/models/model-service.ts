@@ -8,7 +8,7 @@ import type { AddProgress } from '../../model/store/model-store.ts';
 import type { Job, ModelRecord } from '../../protocol/contracts/app-records.ts';
 import type { Handlers } from '../../protocol/contracts/contract.ts';
 import type { EnclaveContract } from '../../protocol/contracts/enclave-contract.ts';
-import { sanitiseFailure } from '../crossing-failures.ts';
+import { sanitiseFailure } from '../sanitise-errors.ts';
 import { expectNoPickle } from './pickled.ts';
 
 type AddModelInput = Parameters<Handlers<EnclaveContract>['models']['add']>[0];

@@ -4,7 +4,7 @@
 import { stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { Failure } from '../../base/failure.ts';
-import { createSerialQueue } from '../../base/in-turn.ts';
+import { createSerialQueue } from '../../base/serial-queue.ts';
 import { readDecision } from '../../model/adapters/decision-file.ts';
 import type { TriedModel } from '../../protocol/results/tried-models.ts';
 import { askedReading, openPredictor, type Predictor } from '../../runs/predict/predictor.ts';

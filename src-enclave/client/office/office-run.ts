@@ -3,7 +3,7 @@
 
 import { setTimeout as pause } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';
-import type { Arrivals } from '../../base/arrivals.ts';
+import type { Arrivals } from '../../base/message-queue.ts';
 import { Failure, isAbort } from '../../base/failure.ts';
 import { ChannelError } from '../../channel/errors.ts';
 import { makeRenewal } from '../../channel/policy-renewal.ts';

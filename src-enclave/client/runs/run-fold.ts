@@ -6,9 +6,9 @@ import { privacySummaryOf } from '../../protocol/dp/dp-plan.ts';
 import type { RunEvent, RunPlan } from '../../protocol/results/run-events.ts';
 import type { RoundRow, RunNow, RunPatch, RunRecord, RunSummary } from '../../protocol/results/run-record.ts';
 import { RunHistory } from '../../report/run-history.ts';
-import { sanitiseMessage } from '../crossing-failures.ts';
+import { sanitiseMessage } from '../sanitise-errors.ts';
 import type { RunFacts } from './run-files.ts';
-import { RunPlace } from './run-place.ts';
+import { RunPlace } from './run-phase.ts';
 
 export type ExpectedRun = Pick<
   RunSummary,

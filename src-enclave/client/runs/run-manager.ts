@@ -3,11 +3,11 @@
 // when another run starts.
 
 import { Failure, isAbort } from '../../base/failure.ts';
-import { createSerialQueue } from '../../base/in-turn.ts';
+import { createSerialQueue } from '../../base/serial-queue.ts';
 import type { RunEvent } from '../../protocol/results/run-events.ts';
 import type { RunPatch, RunRecord, RunState, RunSummary } from '../../protocol/results/run-record.ts';
 import { isTrialOver } from '../../protocol/results/trial.ts';
-import { sanitiseFailure } from '../crossing-failures.ts';
+import { sanitiseFailure } from '../sanitise-errors.ts';
 import {
   managedRun,
   newRun,

@@ -8,7 +8,7 @@ import { writeFileAtomically } from '../../base/atomic-file.ts';
 import { dataFolders } from '../../base/data-root.ts';
 import { Failure, hasCode, orFail } from '../../base/failure.ts';
 import { parseJsonBytes } from '../../base/json.ts';
-import { readIfThere } from '../../base/read-if-there.ts';
+import { readIfThere } from '../../base/read-if-exists.ts';
 import { rename } from '../../base/rename.ts';
 import { readInvitation, type CheckedInvitation } from '../../channel/invitation.ts';
 import type { AskingJob, HospitalJob, LeavingJob, LocalData, StudyStart } from '../../protocol/study/hospital-job.ts';

@@ -5,7 +5,7 @@ import type { StudyTerms } from '../../protocol/study/study.ts';
 import type { OpenDatasets } from '../../registry/dataset-access.ts';
 import { expectRegistered } from '../../registry/permission.ts';
 import { openChosenData } from '../../runs/run-data.ts';
-import { KeptRows } from '../hospital/kept-rows.ts';
+import { KeptRows } from '../hospital/persistent-split.ts';
 import { localData, StudyFolder, type Agreement } from './study-folder.ts';
 
 export type TestRows = Awaited<ReturnType<typeof openChosenData>> & {

@@ -26,7 +26,7 @@ import { approveSoftware, softwareOfStudy } from '../../runs/study-software.ts';
 import { eventsOfFolder } from '../../storage/study-events.ts';
 import { evidenceFolder } from '../hospital/hospital-folder.ts';
 import { effectivePrivacy } from '../hospital/hospital-site.ts';
-import { adapterFolderIn } from '../hospital/while-open.ts';
+import { adapterFolderIn } from '../hospital/open-study-resources.ts';
 import { savingFailure, underFreeName } from '../../host/save-place.ts';
 import { studyDataHandlers } from './study-data.ts';
 import { ownPrivacy, StudyFolder, studyFolder, type Agreement } from './study-folder.ts';

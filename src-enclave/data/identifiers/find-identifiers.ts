@@ -23,7 +23,7 @@ import { findChinesePlaces } from './detectors/chinese-places.ts';
 import type { Finding, IdentifierClass } from './identifier-class.ts';
 import { joinAddresses } from './join-addresses.ts';
 import { joinNames } from './join-names.ts';
-import { plainText } from './plain-signs.ts';
+import { plainText } from './normalise-text.ts';
 import type { SitePattern } from './site-patterns.ts';
 import { settleOverlaps } from './settle-overlaps.ts';
 import { subjectOf, type Detector } from './subject.ts';

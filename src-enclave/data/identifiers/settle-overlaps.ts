@@ -2,7 +2,7 @@
 // was covered is exposed. Existing placeholders are excluded from all findings.
 
 import type { Finding } from './identifier-class.ts';
-import { maskPattern } from './mask-text.ts';
+import { maskPattern } from './redact-text.ts';
 
 export function settleOverlaps(text: string, candidates: readonly Finding[]): Finding[] {
   if (candidates.length === 0) return [];

@@ -2,7 +2,7 @@
 // street types, numbers, and possible e-mail or web addresses. Detectors mostly look only at these positions, so ordinary text is cheap to
 // check.
 
-import { allUnits } from './all-units.ts';
+import { allUnits } from './code-units.ts';
 import { dictatedDays } from './detectors/dictated.ts';
 import { feastWords, monthNames, weekdayNames } from './detectors/months.ts';
 import type { Finding, IdentifierClass } from './identifier-class.ts';

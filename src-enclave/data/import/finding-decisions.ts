@@ -9,8 +9,8 @@ import type { FindingsPage, FindingsRequest } from '../../protocol/datasets/impo
 import type { MaskAction } from '../../protocol/datasets/masking.ts';
 import { specOf, type Task } from '../../protocol/tasks/index.ts';
 import type { Finding } from '../identifiers/identifier-class.ts';
-import { maskedParts, maskText, maskWithEdits } from '../identifiers/mask-text.ts';
-import { MissedIdentifiers } from './left-words.ts';
+import { maskedParts, maskText, maskWithEdits } from '../identifiers/redact-text.ts';
+import { MissedIdentifiers } from './missed-identifiers.ts';
 import { readStaging, textHash, textOf, unpackFindings, type Staged, type StagedRow } from './staging.ts';
 
 type Answer = ImportAnswer<'identifiers'>;

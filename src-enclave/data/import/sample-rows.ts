@@ -3,7 +3,7 @@
 
 import type { ColumnUse } from '../../protocol/datasets/dataset.ts';
 import type { FirstRows } from '../../protocol/datasets/import-view.ts';
-import { defaultMasked } from '../identifiers/default-masked.ts';
+import { defaultMasked } from '../identifiers/default-redaction.ts';
 import { readFirst } from '../readers/read-first.ts';
 import type { ReadOptions } from '../readers/source-types.ts';
 

@@ -5,7 +5,7 @@ import { annotatedObjects } from './annotations/tool-exports.ts';
 import { addChat, chatOf } from './chat-messages.ts';
 import { isObject, parseJson } from './json-value.ts';
 import { splitJsonList } from './json-list.ts';
-import { listUnder } from './json-under.ts';
+import { listUnder } from './json-nested.ts';
 import { maximumColumns } from './limits.ts';
 import { holdsNul, nulRow, readText } from './read-context.ts';
 import type { ReadContext, Records } from './read-context.ts';

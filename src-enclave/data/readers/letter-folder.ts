@@ -72,7 +72,7 @@ export async function* readLetterFolder(
   { root, letters, table, standoffs }: LetterFolder,
   context: ReadContext,
 ): Records {
-  const { isTellable } = await import('./tellable.ts');
+  const { isTellable } = await import('./safe-to-quote.ts');
   const hasFolders = letters.some((path) => path.includes('/'));
   const reader = new DocumentReader();
   let sampled = 0;

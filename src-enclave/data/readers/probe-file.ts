@@ -12,7 +12,7 @@ import { deletedBy } from './fhir-versions.ts';
 import { isWorkbook, refuseForeign } from './foreign-formats.ts';
 import { guessEncoding } from './guess-encoding.ts';
 import type { JsonForm } from './json-objects.ts';
-import { listsWithin } from './json-under.ts';
+import { listsWithin } from './json-nested.ts';
 import { member, parseJson, textAt } from './json-value.ts';
 import { ReadProgress } from './read-progress.ts';
 import { invalid } from './source-failure.ts';
@@ -88,7 +88,7 @@ export async function probeFile(path: string, options: ReadOptions): Promise<Pro
     if (isOfBundle && !lists.includes('entry')) throw bundleRefused(file.name);
     const under = isOfBundle ? 'entry' : found === 'json-lines' && lists.length === 1 ? (lists[0] ?? null) : null;
     if (found === 'json-lines' && lists.length > 1) {
-      const { tellable } = await import('./tellable.ts');
+      const { tellable } = await import('./safe-to-quote.ts');
       throw invalid(
         `${file.name} contains several lists: ${tellable(lists)}. Export the list that contains the texts to a separate file.`,
       );

@@ -6,7 +6,7 @@ import type { ReadContext, Records } from './read-context.ts';
 import { filledForms, isOfRedcap } from './redcap-rows.ts';
 import { RowLog } from './row-log.ts';
 import type { SourceRecord } from './source-types.ts';
-import { WrittenCells } from './written-cells.ts';
+import { WrittenCells } from './escaped-cells.ts';
 
 const [maxSampleBytes, maxSampleRows] = [1_000_000, 2000];
 

@@ -1,7 +1,7 @@
 // Lends this process's engine to other processes on the same computer, so that the base model and the working memory of a step exist only
 // once. This process sees the inputs and parameters of every borrower.
 
-import { createSerialQueue } from '../../base/in-turn.ts';
+import { createSerialQueue } from '../../base/serial-queue.ts';
 import { expectDefined } from '../../base/expect.ts';
 import type { CompiledProgram, Executor, RunInputs } from '../executor.ts';
 import { engineRequestSchema, readProgram, type EngineAnswer } from './messages.ts';

@@ -3,7 +3,7 @@
 // threads.
 
 import { expectDefined, expectPositiveInteger } from '../../base/expect.ts';
-import { createSerialQueue } from '../../base/in-turn.ts';
+import { createSerialQueue } from '../../base/serial-queue.ts';
 import { ownModule } from '../../base/source-program.ts';
 import type { Shape } from '../../tensor/operation.ts';
 import { EngineThread } from '../engine-thread.ts';

@@ -11,7 +11,7 @@ import type { Fit } from '../../training/linear/sums.ts';
 import { CommonCoordinator, type MessageOf } from '../common-coordinator.ts';
 import type { LinearPlan } from '../coordinator-options.ts';
 import { linearStateSchema, type CoordinatorState, type LinearState, type Stepping } from '../coordinator-snapshot.ts';
-import { awaitedIn, heardFrom, isOverdue, openedAt } from '../steering.ts';
+import { awaitedIn, heardFrom, isOverdue, openedAt } from '../office-orders.ts';
 import { sumTensor, wordsOf } from '../sum-tensor.ts';
 import { hasOnlyFiniteValues } from '../tensor-checks.ts';
 import { FitOverHospitals } from './fit-over-hospitals.ts';

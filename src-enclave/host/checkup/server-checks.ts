@@ -6,7 +6,7 @@ import { z } from 'zod';
 import { Failure } from '../../base/failure.ts';
 import { jsonOrNull } from '../../base/json.ts';
 import { type Check, type Finding, makeCheck, noServerNamed, networkCheckTexts } from './check.ts';
-import { describeUnreached } from './describe-unreached.ts';
+import { describeUnreached } from './describe-connection-error.ts';
 import type { Proxy } from './proxy-check.ts';
 import type { Visit } from './server-visit.ts';
 import { checkTls } from './tls-check.ts';

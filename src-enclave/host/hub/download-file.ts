@@ -10,7 +10,7 @@ import { rename } from '../../base/rename.ts';
 import type { HubClient, HubResponse } from './hub-client.ts';
 import { LostConnection, type HubSubject } from './hub-errors.ts';
 import type { HubFile } from './hub-listing.ts';
-import { waitForHub, type RetryPolicy } from './patience.ts';
+import { waitForHub, type RetryPolicy } from './retry-delay.ts';
 
 type FileDownload = {
   readonly file: HubFile;

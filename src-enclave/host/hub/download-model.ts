@@ -16,7 +16,7 @@ import type { ModelAtHub } from './hub-cache.ts';
 import type { HubSubject } from './hub-errors.ts';
 import { checkedRevision, parseHubId } from './hub-id.ts';
 import { fileUrl, listFiles, resolveCommit, type HubFile } from './hub-listing.ts';
-import { patient, type RetryPolicy } from './patience.ts';
+import { patient, type RetryPolicy } from './retry-delay.ts';
 import { describeMirror, parseMirror, PUBLIC_HUB } from './mirror.ts';
 
 export type HubRequest = {

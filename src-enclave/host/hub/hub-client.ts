@@ -4,7 +4,7 @@
 import { Failure, throwIfCancelled } from '../../base/failure.ts';
 import { silenceFailure, statusFailure, unreachableFailure, type HubSubject } from './hub-errors.ts';
 import { isAllowedTarget } from './mirror.ts';
-import { BUSY, patient, waitForHub, type RetryPolicy } from './patience.ts';
+import { BUSY, patient, waitForHub, type RetryPolicy } from './retry-delay.ts';
 
 /** The subset of fetch that the client needs. A 3xx response must be returned unchanged, with its `location` header. */
 export type HubFetch = (

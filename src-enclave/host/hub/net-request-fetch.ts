@@ -4,7 +4,7 @@
 
 import { Readable } from 'node:stream';
 
-import { bodyOf } from './body-of.ts';
+import { bodyOf } from './response-body.ts';
 import type { HubFetch } from './hub-client.ts';
 
 type RequestOptions = {

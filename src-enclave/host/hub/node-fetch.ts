@@ -8,7 +8,7 @@ import { HttpsProxyAgent } from 'https-proxy-agent';
 import { getProxyForUrl } from 'proxy-from-env';
 
 import { knownAuthorities } from '../known-authorities.ts';
-import { bodyOf } from './body-of.ts';
+import { bodyOf } from './response-body.ts';
 import type { HubFetch } from './hub-client.ts';
 
 /** The statuses that have no body by definition. The Response constructor rejects a body for them. */

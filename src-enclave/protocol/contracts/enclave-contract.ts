@@ -1,5 +1,5 @@
 // The calls that the main process makes to the client enclave, and the notifications that the enclave sends back. The main process passes
-// user-chosen paths as `path` (to read) or `folder` (to save in), and host/file-door.ts relies on these two field names. The enclave never
+// user-chosen paths as `path` (to read) or `folder` (to save in), and host/file-broker.ts relies on these two field names. The enclave never
 // returns a path.
 
 import { z } from 'zod';

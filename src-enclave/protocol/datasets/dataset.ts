@@ -95,7 +95,7 @@ export const signatureSchema = z.strictObject({
 });
 export type Signature = z.infer<typeof signatureSchema>;
 
-/** The part of an identifiers check that may be stored. `registry/identifier-report-of.ts` produces it. */
+/** The part of an identifiers check that may be stored. `registry/identifier-report.ts` produces it. */
 const identifierReportSchema = z.strictObject({
   version: z.string(),
   texts: count,

@@ -2,7 +2,7 @@
 // size, track what was read, and bound the miss rate over all texts.
 
 import { z } from 'zod';
-import { proportionUpperBound } from '../results/certainty.ts';
+import { proportionUpperBound } from '../results/confidence-intervals.ts';
 import type { ImportFacts } from './import-facts.ts';
 
 const count = z.int().nonnegative();

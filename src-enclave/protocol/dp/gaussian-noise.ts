@@ -1,6 +1,6 @@
 // The exact privacy of the Gaussian mechanism on sums without subsampling (Balle and Wang, arXiv 1805.06530, theorem 8).
 
-import { noiseFor } from './noise-for.ts';
+import { noiseFor } from './calibrate-noise.ts';
 import { logNormalTail, normalTail } from './normal-tail.ts';
 
 /**

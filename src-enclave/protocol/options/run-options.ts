@@ -8,7 +8,7 @@ import type { DpSchedule } from '../dp/dp-plan.ts';
 import { checkData, columnsOf, partitionOf, type DataChoice } from './data-options.ts';
 import type { MaskStyle } from '../datasets/masking.ts';
 import { complainTo, type DataSplit } from './option-values.ts';
-import { defaultBatchSize, defaultHyperparameters } from './usual-numbers.ts';
+import { defaultBatchSize, defaultHyperparameters } from './default-hyperparameters.ts';
 import type { Retraining } from '../datasets/records.ts';
 import { trainingNumberSchema, type MaskMode, type Task, type TrainingNumber } from '../results/run-events.ts';
 import { samples } from '../datasets/samples.ts';

@@ -1,7 +1,7 @@
 // Chooses the main metric of a classifier, and computes binary metrics such as sensitivity and PPV from a confusion matrix. The functions
 // are pure, so the enclave, the report and the app get the same results.
 
-import { intervalOf } from './certainty.ts';
+import { intervalOf } from './confidence-intervals.ts';
 import { findingLabel, rareBelow } from './decision.ts';
 import type { CaseFigures, Confusion, Measure, Metrics } from './metrics.ts';
 

@@ -3,7 +3,7 @@
 
 import { z } from 'zod';
 import { operatingPointSchema, targetSensitivitySchema } from './decision.ts';
-import { unsupportedCountsSchema, writtenScoresSchema } from './written.ts';
+import { unsupportedCountsSchema, writtenScoresSchema } from './generation-metrics.ts';
 
 const count = z.int().nonnegative();
 /** A number of rows. It may be fractional in a mean over hospitals. */

@@ -10,7 +10,7 @@ import { aggregationSchema } from '../wire/aggregation-rule.ts';
 import { confusionSchema, epochScoreSchema, metricsSchema } from './metrics.ts';
 import { codedNoteSchema } from '../words/note-words.ts';
 import { privacySummarySchema, plannedPrivacySchema } from '../dp/dp-plan.ts';
-import { shownAnswerSchema } from './written.ts';
+import { shownAnswerSchema } from './generation-metrics.ts';
 import { readingFields } from '../options/reading.ts';
 import { planFields } from '../options/recorded.ts';
 import { acceleratorOptions, adapterOptions, federationOptions, simulationOptions } from '../options/table.ts';

@@ -11,7 +11,7 @@ import {
   pairedDifference,
   type Difference,
   type MeasuredShare,
-} from './certainty.ts';
+} from './confidence-intervals.ts';
 import type { CaseFigures, Confusion, Measure, Metrics, Paired } from './metrics.ts';
 
 /** Perplexities that differ by less than this fraction count as equal. */

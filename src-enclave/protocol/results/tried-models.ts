@@ -8,7 +8,7 @@ import type { Reading } from '../options/reading.ts';
 import type { Task } from './run-events.ts';
 import { resultLanguages } from '../words/result-numbers.ts';
 import { runIdSchema } from './run-record.ts';
-import { shownAnswerSchema } from './written.ts';
+import { shownAnswerSchema } from './generation-metrics.ts';
 import { studyIdSchema } from '../study/study-record.ts';
 
 const count = z.int().nonnegative();

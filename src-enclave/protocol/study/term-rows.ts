@@ -181,7 +181,7 @@ function linearCautions({ steps, aggregation }: StudyTerms): Rows {
 }
 
 /**
- * Describes how far the server may exceed the planned passes (see training/recipe.ts, federation/step-course.ts and federation/shares.ts).
+ * Describes how far the server may exceed the planned passes (see training/recipe.ts, federation/adaptive-schedule.ts and federation/batch-schedule.ts).
  */
 function morePasses(
   { task }: StudyRecipe,

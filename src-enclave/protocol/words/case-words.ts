@@ -2,11 +2,11 @@
 // app.
 
 import { measureOf, rareFinding } from '../results/case-figures.ts';
-import { areTooFewForVerdict, intervalOf } from '../results/certainty.ts';
+import { areTooFewForVerdict, intervalOf } from '../results/confidence-intervals.ts';
 import type { CaseFigures, Measure, Metrics } from '../results/metrics.ts';
 import { formatIn } from './number-format.ts';
 import { resultNumbers, shareWithRows, type ResultLanguage } from './result-numbers.ts';
-import { writtenFigures } from './written-words.ts';
+import { writtenFigures } from './generation-words.ts';
 import { labelWords } from './label-words.ts';
 import { wordsOf } from './sentence.ts';
 

@@ -2,7 +2,12 @@
 
 import { costSentence, rareLabelNote, sizeSentence } from '../dp/noise-costs.ts';
 import { minCasesForVerdict, measureOf, rareFinding } from '../results/case-figures.ts';
-import { areTooFewForVerdict, minTestRowsForVerdict, intervalOf, type Interval } from '../results/certainty.ts';
+import {
+  areTooFewForVerdict,
+  minTestRowsForVerdict,
+  intervalOf,
+  type Interval,
+} from '../results/confidence-intervals.ts';
 import { minShownCount } from '../study/count-terms.ts';
 import { contenders, type CountView, type Feasibility, type Figures } from '../study/counts.ts';
 import type { StudyTerms } from '../study/study.ts';

@@ -2,11 +2,11 @@
 // do. The wording never claims more than the numbers show, and claims nothing about patients or care.
 
 import { sayScore } from './case-words.ts';
-import { areTooFewForVerdict, intervalOf } from '../results/certainty.ts';
+import { areTooFewForVerdict, intervalOf } from '../results/confidence-intervals.ts';
 import { resultNumbers, type ResultLanguage } from './result-numbers.ts';
 import { hasLearnedNothing, isNoSuccess, type Comparison, type Finding } from '../results/run-finding.ts';
 import { sayBaseline, sayExpected, sayFound, verdictOnBaseline, verdictWords } from './verdict-words.ts';
-import { writtenLines } from './written-words.ts';
+import { writtenLines } from './generation-words.ts';
 import { sayLabelled, sayWeakLabels } from './label-words.ts';
 import { wordsOf, inWords, sentence as sentenceOf } from './sentence.ts';
 

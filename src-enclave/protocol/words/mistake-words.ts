@@ -1,7 +1,7 @@
 // Describes which labels a model confuses and how well its confident predictions are calibrated, for the app, the report and the page for
 // colleagues. It uses only counts of test rows.
 
-import { areTooFewForVerdict, intervalOf, confidentThreshold } from '../results/certainty.ts';
+import { areTooFewForVerdict, intervalOf, confidentThreshold } from '../results/confidence-intervals.ts';
 import { resultNumbers, type ResultLanguage } from './result-numbers.ts';
 import type { Confusion, Metrics } from '../results/run-events.ts';
 import { wordsOf, inWords, sentence } from './sentence.ts';

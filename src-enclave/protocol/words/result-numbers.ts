@@ -1,7 +1,7 @@
 // Formats the numbers of a result for use in sentences, in each of the app's languages.
 
-import type { Difference, Interval, MeasuredShare } from '../results/certainty.ts';
-import { intervalOf } from '../results/certainty.ts';
+import type { Difference, Interval, MeasuredShare } from '../results/confidence-intervals.ts';
+import { intervalOf } from '../results/confidence-intervals.ts';
 import { formatIn } from './number-format.ts';
 import { wordsOf } from './sentence.ts';
 

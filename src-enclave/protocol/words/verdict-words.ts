@@ -2,7 +2,7 @@
 // every row, the baseline, cross-validation, a moved threshold and truncated text.
 
 import { sayScore } from './case-words.ts';
-import { areTooFewForVerdict, isSignificant } from '../results/certainty.ts';
+import { areTooFewForVerdict, isSignificant } from '../results/confidence-intervals.ts';
 import type { CaseFigures, Paired } from '../results/metrics.ts';
 import { resultNumbers, type ResultLanguage } from './result-numbers.ts';
 import { wordsOf } from './sentence.ts';

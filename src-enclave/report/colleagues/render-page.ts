@@ -3,7 +3,7 @@
 
 import { accuracyOf, findingOf } from '../../protocol/results/run-finding.ts';
 import { rareFinding } from '../../protocol/results/case-figures.ts';
-import { intervalOf } from '../../protocol/results/certainty.ts';
+import { intervalOf } from '../../protocol/results/confidence-intervals.ts';
 import { findingLines } from '../../protocol/words/finding-words.ts';
 import { labelConfusionsOf, sayCalibration, sayLabelConfusion } from '../../protocol/words/mistake-words.ts';
 import { resultNumbers } from '../../protocol/words/result-numbers.ts';

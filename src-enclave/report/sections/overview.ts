@@ -2,7 +2,7 @@
 
 import { adapterName } from '../adapter-name.ts';
 import { largeFigures, sayScore } from '../../protocol/words/case-words.ts';
-import { intervalOf } from '../../protocol/results/certainty.ts';
+import { intervalOf } from '../../protocol/results/confidence-intervals.ts';
 import { resultNumbers } from '../../protocol/words/finding-words.ts';
 import { findMain } from '../findings.ts';
 import { formatMoment } from '../format.ts';

@@ -20,7 +20,7 @@ import { computingFor } from '../compute/model-computing.ts';
 import { openInferenceModel } from '../open-adapter.ts';
 import { encodeRows } from '../encode-rows.ts';
 import { openChosenData, type DataControls } from '../run-data.ts';
-import { scoreGeneration, textsToAnswer } from './written-answers.ts';
+import { scoreGeneration, textsToAnswer } from './score-generation.ts';
 import { truncatedTextsMessage } from '../plan/run-warnings.ts';
 import { writes } from '../../protocol/tasks/index.ts';
 import { isTokenHead, classesOf } from '../../model/model-definition.ts';
@@ -142,7 +142,7 @@ export async function* evaluate(
       options.show === null
         ? null
         : await (
-            await import('./shown-answers.ts')
+            await import('./generated-examples.ts')
           ).shownAnswers(writer, await toAnswer(options.show), isPublic, signal);
     const metrics = { ...evaluation.metrics, ...written };
     const split = options.part === 'validation' ? 'validation' : 'test';

@@ -1,7 +1,7 @@
 // Estimates the work of each stage of a run, in forward passes of one row through the whole model. Combined with this computer's speed it
 // predicts the duration before a run starts, and with the run's own speed it predicts the remaining time.
 
-import { defaultBatchSize } from '../../protocol/options/usual-numbers.ts';
+import { defaultBatchSize } from '../../protocol/options/default-hyperparameters.ts';
 import type { RunPlan, Task } from '../../protocol/results/run-events.ts';
 import { trainingRecipe } from '../../training/recipe.ts';
 

@@ -14,7 +14,7 @@ import { Trainer } from '../../training/trainer.ts';
 import { countLabels } from '../../training/collapse-detection.ts';
 import { stepsOf, trainingHospitals } from './planned-steps.ts';
 import { expectedWork, shapeOfPlan } from './expected-work.ts';
-import { longRunMessage } from './what-fits.ts';
+import { longRunMessage } from './resource-check.ts';
 import type { Computer } from '../compute/measure-pace.ts';
 import { isActivelySampled } from '../../protocol/datasets/dataset.ts';
 import type { PreparedRun } from '../prepare-run.ts';

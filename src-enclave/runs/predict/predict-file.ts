@@ -7,7 +7,7 @@ import { productVersion } from '../../base/assets.ts';
 import { sha256Hex, sha256OfJson } from '../../base/digest.ts';
 import { expectDefined } from '../../base/expect.ts';
 import { asFailure, Failure, throwIfCancelled } from '../../base/failure.ts';
-import { prefetchOne } from '../../base/one-ahead.ts';
+import { prefetchOne } from '../../base/prefetch.ts';
 import type { ReadControls } from '../../data/readers/source-types.ts';
 import {
   unsureBelow,
@@ -17,7 +17,7 @@ import {
 } from '../../protocol/results/predictions.ts';
 import { wordTensors } from '../../model/adapters/word-file.ts';
 import { readingOf } from '../../protocol/options/reading.ts';
-import { defaultBatchSize } from '../../protocol/options/usual-numbers.ts';
+import { defaultBatchSize } from '../../protocol/options/default-hyperparameters.ts';
 import { formatCount } from '../../report/format.ts';
 import { hasOffsets, writes } from '../../protocol/tasks/index.ts';
 import { charactersOf, labelIn, newRows, surveyRows, type NewRow, type NewSource, type Survey } from './new-rows.ts';

@@ -4,8 +4,8 @@
 import { setImmediate as turn } from 'node:timers/promises';
 import { expectDefined } from '../../base/expect.ts';
 import { Failure, throwIfCancelled } from '../../base/failure.ts';
-import type { Masked } from '../../data/identifiers/mask-text.ts';
-import { defaultBatchSize } from '../../protocol/options/usual-numbers.ts';
+import type { Masked } from '../../data/identifiers/redact-text.ts';
+import { defaultBatchSize } from '../../protocol/options/default-hyperparameters.ts';
 import { writes } from '../../protocol/tasks/index.ts';
 import { planEvaluation } from '../../training/batching/batches.ts';
 import { generationBatchSize } from '../../training/generation/answers.ts';
@@ -42,7 +42,7 @@ function readCase(model: Predictor, given: Case, mask: (text: string) => Masked)
 export async function readCases(model: Predictor, cases: readonly Case[]): Promise<readonly (Read | Unanswered)[]> {
   const { masking } = model;
   // The redaction module is imported lazily, because its lists of names and terms are slow to load.
-  const masks = masking === null ? null : await import('../../data/identifiers/default-masked.ts');
+  const masks = masking === null ? null : await import('../../data/identifiers/default-redaction.ts');
   const mask = (text: string): Masked => (masking && masks?.editedAs(masking, text)) ?? { text, edits: [] };
   const all: (Read | Unanswered)[] = [];
   for (const given of cases) {

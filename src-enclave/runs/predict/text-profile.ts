@@ -6,7 +6,7 @@ import { rm } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { writeFileAtomically } from '../../base/atomic-file.ts';
 import { orFail } from '../../base/failure.ts';
-import { readTextIfThere } from '../../base/read-if-there.ts';
+import { readTextIfThere } from '../../base/read-if-exists.ts';
 import { dot } from '../../base/sums.ts';
 import {
   profileDimensions,

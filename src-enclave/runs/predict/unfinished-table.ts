@@ -8,7 +8,7 @@ import { z } from 'zod';
 import { syncFolder, writeFileAtomically } from '../../base/atomic-file.ts';
 import { Failure, hasCode, orFail } from '../../base/failure.ts';
 import { takeFolder } from '../../base/folder-lock.ts';
-import { readTextIfThere } from '../../base/read-if-there.ts';
+import { readTextIfThere } from '../../base/read-if-exists.ts';
 import { rename } from '../../base/rename.ts';
 import { tallySchema } from '../../protocol/results/predictions.ts';
 import type { TableWriter } from './table-formats.ts';

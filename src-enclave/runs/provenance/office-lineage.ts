@@ -4,7 +4,7 @@
 import { join } from 'node:path';
 import { writeFileAtomically } from '../../base/atomic-file.ts';
 import { jsonOrNull } from '../../base/json.ts';
-import { readTextIfThere } from '../../base/read-if-there.ts';
+import { readTextIfThere } from '../../base/read-if-exists.ts';
 import { lineageSchema, withParents, type Lineage } from '../../protocol/results/provenance.ts';
 import type { StudyTerms } from '../../protocol/study/study.ts';
 import { trainingOfStudy } from './trainings.ts';

@@ -6,7 +6,7 @@ import { type Bytes, toHex } from '../../attestation/bytes.ts';
 import { shortReportData } from '../../attestation/connection-binding.ts';
 import { sha256Hex } from '../../base/digest.ts';
 import { Failure } from '../../base/failure.ts';
-import { createSerialQueue } from '../../base/in-turn.ts';
+import { createSerialQueue } from '../../base/serial-queue.ts';
 import type { EvidenceProvider } from './provider.ts';
 import { sized, u16, u32, withTpm, type Tpm } from './tpm-commands.ts';
 

@@ -6,7 +6,7 @@ import { randomBytes } from 'node:crypto';
 import { access, mkdir, open, readFile, rmdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { Failure, hasCode } from '../../base/failure.ts';
-import { createSerialQueue } from '../../base/in-turn.ts';
+import { createSerialQueue } from '../../base/serial-queue.ts';
 import type { EvidenceMessage } from '../../channel/evidence-message.ts';
 import { readCertificateTable } from './certificate-table.ts';
 import { readCollateral } from './collateral-files.ts';

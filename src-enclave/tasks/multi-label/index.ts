@@ -2,7 +2,7 @@
 // label.
 
 import { newClassifier } from '../../model/heads/published-classifier.ts';
-import { defaultBatchSize } from '../../protocol/options/usual-numbers.ts';
+import { defaultBatchSize } from '../../protocol/options/default-hyperparameters.ts';
 import { encodeLabelled } from '../../training/batching/encode.ts';
 import type { TaskKind } from '../task-kind.ts';
 import { decide } from './decision.ts';

@@ -3,7 +3,7 @@
 import { expectDefined } from '../../base/expect.ts';
 import { newClassifier } from '../../model/heads/published-classifier.ts';
 import { classTarget } from '../../model/objectives/objective.ts';
-import { defaultBatchSize } from '../../protocol/options/usual-numbers.ts';
+import { defaultBatchSize } from '../../protocol/options/default-hyperparameters.ts';
 import { decidingPassage, type DecidingPassage } from '../../training/attribution/passage.ts';
 import { encodeLabelled } from '../../training/batching/encode.ts';
 import type { ReadCase, TaskKind, TrainedModel } from '../task-kind.ts';

@@ -2,7 +2,7 @@
 
 import { minCellSize } from '../../protocol/datasets/dataset.ts';
 import type { Metrics } from '../../protocol/results/run-events.ts';
-import { confidentThreshold } from '../../protocol/results/certainty.ts';
+import { confidentThreshold } from '../../protocol/results/confidence-intervals.ts';
 
 export type ScoredPrediction = { readonly isRight: boolean; readonly sure: number; readonly group: string | undefined };
 

@@ -2,7 +2,7 @@
 // and returns the prediction. The caller provides the transport.
 
 import { expectDefined } from '../../base/expect.ts';
-import { createSerialQueue } from '../../base/in-turn.ts';
+import { createSerialQueue } from '../../base/serial-queue.ts';
 import type { NamedTensors } from '../../base/named-tensors.ts';
 import { expectPeer } from '../../channel/errors.ts';
 import type { Executor } from '../../engine/executor.ts';

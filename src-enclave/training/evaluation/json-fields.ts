@@ -3,8 +3,8 @@
 
 import { groupBy } from '../../base/group-by.ts';
 import { isObject, listOf, parseJson } from '../../data/readers/json-value.ts';
-import { isTellable } from '../../data/readers/tellable.ts';
-import type { JsonScores } from '../../protocol/results/written.ts';
+import { isTellable } from '../../data/readers/safe-to-quote.ts';
+import type { JsonScores } from '../../protocol/results/generation-metrics.ts';
 import { overlap } from './text-metrics.ts';
 
 type Value = { readonly field: string; readonly value: string };

@@ -3,7 +3,7 @@
 // some text.
 
 import { sumBy } from '../../base/sums.ts';
-import { intervalOf, type Interval } from '../../protocol/results/certainty.ts';
+import { intervalOf, type Interval } from '../../protocol/results/confidence-intervals.ts';
 import type { LabelFigures } from '../../protocol/results/metrics.ts';
 
 /** The numbers of labels or spans of one text that are predicted (`given`), true (`wanted`), and both (`right`). */

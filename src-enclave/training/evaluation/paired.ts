@@ -5,7 +5,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { createRandom } from '../../base/random.ts';
 import { measureOf } from '../../protocol/results/case-figures.ts';
-import { pairedDifference } from '../../protocol/results/certainty.ts';
+import { pairedDifference } from '../../protocol/results/confidence-intervals.ts';
 import type { Metrics, Paired } from '../../protocol/results/metrics.ts';
 import type { Prediction } from './evaluation.ts';
 import { microF1, type Matches } from './label-metrics.ts';

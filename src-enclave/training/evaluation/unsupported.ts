@@ -5,7 +5,7 @@ import { findIdentifiers } from '../../data/identifiers/find-identifiers.ts';
 import { listsOf } from '../../data/identifiers/detectors/tagged.ts';
 import { isDrug } from '../../data/identifiers/gazetteer/medical-words.ts';
 import { inList } from '../../data/identifiers/tagger/lexicon.ts';
-import type { Unsupported } from '../../protocol/results/written.ts';
+import type { Unsupported } from '../../protocol/results/generation-metrics.ts';
 import { numbersIn } from './number-words.ts';
 
 /** Each unit's abbreviation, with a pattern for its spellings. */

@@ -9,7 +9,7 @@ import type { TextTokenizer } from '../../model/tokenizer/text-tokenizer.ts';
 import type { EncodedText } from '../batching/encode.ts';
 import { planEvaluation } from '../batching/batches.ts';
 import { longestOf, maxStepBytes, planByMemory, stepMemoryBudget, tokensWithin } from '../batching/step-memory.ts';
-import type { Answered } from '../evaluation/written-metrics.ts';
+import type { Answered } from '../evaluation/generation-metrics.ts';
 import type { AnsweringModel } from '../model-session.ts';
 import { greedy, type Sampling } from './sampling.ts';
 

@@ -158,7 +158,7 @@ export class LinearSite {
     return this.#remembered('terms', kinds, async () => {
       const { train, termKey = null, keepsIdentifiers = false } = this.#options;
       // The identifier check takes long to load, so it is loaded only here.
-      const redaction = keepsIdentifiers ? null : await import('../../data/identifiers/default-masked.ts');
+      const redaction = keepsIdentifiers ? null : await import('../../data/identifiers/default-redaction.ts');
       const terms = new SiteTerms(termKey);
       await this.#each(byPerson(train), (own) => {
         const rows = own.map(sourceOf);

@@ -19,7 +19,7 @@ import type { ActivityEntry } from '../../contract/app-contract.ts';
 import type { Shell } from '../shell.ts';
 import { acceleratorOf } from './study-accelerator.ts';
 import { unlinked, withEvent } from '../../../src-enclave/protocol/study/study-progress.ts';
-import { askModel, compareWithLocalOnly, type Question } from './study-errands.ts';
+import { askModel, compareWithLocalOnly, type Question } from './study-follow-ups.ts';
 import { permitOf } from './study-permit.ts';
 import { hasWork, newStudy, stateOf, viewOf, type Study } from './study-state.ts';
 

@@ -8,7 +8,7 @@ import { MenuButton } from '../../components/menu-button.tsx';
 import { Note } from '../../components/note.tsx';
 import { api } from '../../app/api.ts';
 import { attempt } from '../../app/attempt.ts';
-import { showSavedToast } from '../../app/tell-saved.ts';
+import { showSavedToast } from '../../app/saved-toast.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 
 export function VerifyBar({ newest }: { readonly newest: number }): ReactElement {

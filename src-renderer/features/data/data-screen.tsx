@@ -14,7 +14,7 @@ import { Loading } from '../frame/loading.tsx';
 import { Unread } from '../frame/unread.tsx';
 import { RegisteredTable } from './registered-table.tsx';
 import { SampleData } from './sample-card.tsx';
-import { VaultUnlock } from './vault-door.tsx';
+import { VaultUnlock } from './vault-forms.tsx';
 
 const toImport = (): void => go({ kind: 'import', id: null, page: null });
 

@@ -24,7 +24,7 @@ import { LineageCard, VersionsCard } from './lineage-card.tsx';
 import { MisreadNote } from './misread-note.tsx';
 import { PermissionLine, usePermissionWords } from './permission-verdict.tsx';
 import { PrivacyCard } from './privacy-card.tsx';
-import { VaultUnlock } from './vault-door.tsx';
+import { VaultUnlock } from './vault-forms.tsx';
 import './data.css';
 
 export function DatasetScreen({ name }: { readonly name: string }): ReactElement {

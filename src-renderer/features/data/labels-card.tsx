@@ -6,7 +6,7 @@ import { Button } from '../../components/button.tsx';
 import { Card } from '../../components/card.tsx';
 import { go } from '../../app/places.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
-import { OnwardButtons } from '../labelling/onward-buttons.tsx';
+import { OnwardButtons } from '../labelling/next-step-buttons.tsx';
 
 export function LabelsCard({ entry }: { readonly entry: DatasetEntry }): ReactElement | null {
   const { t, format } = useTexts();

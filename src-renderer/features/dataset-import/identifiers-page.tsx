@@ -15,7 +15,7 @@ import { Note } from '../../components/note.tsx';
 import { TextField } from '../../components/text-field.tsx';
 import { api } from '../../app/api.ts';
 import { go } from '../../app/places.ts';
-import { useCallResult } from '../../app/use-answer.ts';
+import { useCallResult } from '../../app/use-call-result.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { useDecisionChoices } from './decision-choices.ts';
 import { IdentifiersTable } from './identifiers-table.tsx';

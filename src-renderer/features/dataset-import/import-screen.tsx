@@ -13,7 +13,7 @@ import { formatPlace, go } from '../../app/places.ts';
 import { TypedTextContext } from '../../app/typed-text.ts';
 import { keepImport, useApp } from '../../app/use-app.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
-import { VaultUnlock } from '../data/vault-door.tsx';
+import { VaultUnlock } from '../data/vault-forms.tsx';
 import { Loading } from '../frame/loading.tsx';
 import { ChoosePage } from './choose-page.tsx';
 import { FieldsPage } from './fields-page.tsx';

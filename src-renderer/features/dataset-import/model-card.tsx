@@ -3,7 +3,7 @@
 
 import type { ReactElement } from 'react';
 import { api } from '../../app/api.ts';
-import { useCallResult } from '../../app/use-answer.ts';
+import { useCallResult } from '../../app/use-call-result.ts';
 import { Card } from '../../components/card.tsx';
 import { Select } from '../../components/select.tsx';
 import { useTexts } from '../../i18n/use-texts.ts';

@@ -4,7 +4,7 @@
 import { useState, type ReactElement } from 'react';
 import { missedIdentifierId, sampleSize, type ReadSample } from '../../../src-main/contract/index.ts';
 import { api } from '../../app/api.ts';
-import { useCallResult } from '../../app/use-answer.ts';
+import { useCallResult } from '../../app/use-call-result.ts';
 import { Button } from '../../components/button.tsx';
 import { Dialog } from '../../components/dialog.tsx';
 import { Form } from '../../components/form.tsx';

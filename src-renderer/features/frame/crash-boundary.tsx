@@ -7,7 +7,7 @@ import { publicCode } from '../../../src-main/contract/index.ts';
 import { go } from '../../app/places.ts';
 import { useApp } from '../../app/use-app.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
-import { useEgressFact } from './left-fact.ts';
+import { useEgressFact } from './data-sent-fact.ts';
 
 type Props = { readonly children: ReactNode };
 type State = { readonly isBroken: boolean };

@@ -9,7 +9,7 @@ import { RadioGroup } from '../../components/radio-group.tsx';
 import { toasts } from '../../components/toast.tsx';
 import { api } from '../../app/api.ts';
 import { attempt } from '../../app/attempt.ts';
-import { showSavedToast } from '../../app/tell-saved.ts';
+import { showSavedToast } from '../../app/saved-toast.ts';
 import { useApp } from '../../app/use-app.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 

@@ -15,7 +15,7 @@ import { describeFailure, knownCode } from '../../app/failures.ts';
 import { go } from '../../app/places.ts';
 import { useApp } from '../../app/use-app.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
-import { useEgressFact } from './left-fact.ts';
+import { useEgressFact } from './data-sent-fact.ts';
 
 type FailurePanelProps = {
   readonly failure: FailureRecord;

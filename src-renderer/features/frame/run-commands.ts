@@ -4,7 +4,7 @@ import i18next from 'i18next';
 import { api } from '../../app/api.ts';
 import { attempt } from '../../app/attempt.ts';
 import { go } from '../../app/places.ts';
-import { showSavedToast } from '../../app/tell-saved.ts';
+import { showSavedToast } from '../../app/saved-toast.ts';
 import { languageOf } from '../../i18n/locale.ts';
 
 /** Starts the sample simulation and navigates to the home page to watch it. Returns false if it could not be started. */

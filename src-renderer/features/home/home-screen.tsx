@@ -16,7 +16,7 @@ import { SimulatedStudyBanner } from '../studies/simulated-banner.tsx';
 import { StudyActions } from '../studies/study-actions.tsx';
 import { StudyLive } from '../studies/study-live.tsx';
 import { StudyTag } from '../studies/study-tag.tsx';
-import { AlsoGoingOn } from './also-going-on.tsx';
+import { AlsoGoingOn } from './other-activity.tsx';
 import { IdleHome } from './idle-home.tsx';
 import { LiveRun } from './live-run.tsx';
 

@@ -24,7 +24,7 @@ import { useTexts } from '../../i18n/use-texts.ts';
 import { DatasetScreen } from '../data/dataset-screen.tsx';
 import { Loading } from '../frame/loading.tsx';
 import { LabelKeys } from './label-keys.tsx';
-import { OnwardButtons } from './onward-buttons.tsx';
+import { OnwardButtons } from './next-step-buttons.tsx';
 import { useLabelling } from './use-labelling.ts';
 import './labelling.css';
 

@@ -5,7 +5,7 @@ import type { DecidingWords as Words, TriedModel } from '../../../src-main/contr
 import { Delayed } from '../../components/delayed.tsx';
 import { ProgressLine } from '../../components/progress-line.tsx';
 import { api } from '../../app/api.ts';
-import { useCallResult } from '../../app/use-answer.ts';
+import { useCallResult } from '../../app/use-call-result.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import type { TypedCase } from './case-fields.tsx';
 

@@ -3,7 +3,7 @@
 import { useEffect, useState } from 'react';
 import type { PredictionState } from '../../../src-main/contract/index.ts';
 import { api, listen } from '../../app/api.ts';
-import { useCallResult } from '../../app/use-answer.ts';
+import { useCallResult } from '../../app/use-call-result.ts';
 
 export function usePrediction(): PredictionState | null {
   const [told, setTold] = useState<PredictionState | null>(null);

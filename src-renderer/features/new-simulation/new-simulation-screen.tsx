@@ -36,7 +36,7 @@ import { KindChoice, type RunKind } from './kind-choice.tsx';
 import { LengthField } from './length-field.tsx';
 import { MethodCard, useCutProblem } from './method-card.tsx';
 import { DifferentialPrivacyCard } from './people-card.tsx';
-import { TimeAhead } from './time-ahead.tsx';
+import { TimeAhead } from './duration-estimate.tsx';
 import { useTextLengths } from './use-text-lengths.ts';
 import './new-simulation.css';
 

@@ -6,7 +6,7 @@ import { Card } from '../../components/card.tsx';
 import { Note } from '../../components/note.tsx';
 import { useApp } from '../../app/use-app.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
-import { EpsilonChoice } from '../privacy/hiding-choice.tsx';
+import { EpsilonChoice } from '../privacy/epsilon-choice.tsx';
 import { usePrivacyAccount } from '../privacy/use-account.ts';
 
 type DifferentialPrivacyCardProps = {

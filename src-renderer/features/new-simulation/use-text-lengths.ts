@@ -2,7 +2,7 @@
 
 import type { TextLengths } from '../../../src-main/contract/index.ts';
 import { api } from '../../app/api.ts';
-import { useCallResult } from '../../app/use-answer.ts';
+import { useCallResult } from '../../app/use-call-result.ts';
 
 /**
  * Returns the lengths, or null until they are measured or if measuring fails.

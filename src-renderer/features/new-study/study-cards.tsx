@@ -24,7 +24,7 @@ import { TextField, type TextFieldProps } from '../../components/text-field.tsx'
 import { Verdict } from '../../components/verdict.tsx';
 import { useApp } from '../../app/use-app.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
-import { EpsilonChoice } from '../privacy/hiding-choice.tsx';
+import { EpsilonChoice } from '../privacy/epsilon-choice.tsx';
 import { addressHere, licenceOf } from './first-form.ts';
 
 type FieldsProps = {

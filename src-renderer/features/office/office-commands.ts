@@ -8,7 +8,7 @@ import { withoutEntry } from '../../app/app-state.ts';
 import { attempt, succeeds } from '../../app/attempt.ts';
 import { go } from '../../app/places.ts';
 import { takeFile } from '../../app/take-file.ts';
-import { showSavedToast } from '../../app/tell-saved.ts';
+import { showSavedToast } from '../../app/saved-toast.ts';
 import { appStore } from '../../app/use-app.ts';
 import { undoable } from '../frame/undoable.ts';
 import { showOpened } from '../studies/study-commands.ts';

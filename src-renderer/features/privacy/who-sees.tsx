@@ -6,7 +6,7 @@ import { describeServerView, inWords, isSecure, type StudyView } from '../../../
 import { Card } from '../../components/card.tsx';
 import { KeyValues, type KeyValue } from '../../components/key-values.tsx';
 import { useTexts } from '../../i18n/use-texts.ts';
-import { correctGuessesPerHundred } from './hiding-choice.tsx';
+import { correctGuessesPerHundred } from './epsilon-choice.tsx';
 
 type Terms = StudyView['terms'];
 

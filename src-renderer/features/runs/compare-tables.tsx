@@ -11,7 +11,7 @@ import { useResultWords } from '../../app/result-words.ts';
 import { useRunWords } from '../../app/run-words.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { differingSettings } from './comparison.ts';
-import { GainOverLocalOnly } from './gain-over-alone.tsx';
+import { GainOverLocalOnly } from './federated-gain.tsx';
 
 type Row = { readonly id: string; readonly name: string; readonly values: readonly ReactNode[] };
 

@@ -22,7 +22,7 @@ import { api } from '../../app/api.ts';
 import { failureOf } from '../../app/failures.ts';
 import { useResultWords } from '../../app/result-words.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
-import { VaultUnlock } from '../data/vault-door.tsx';
+import { VaultUnlock } from '../data/vault-forms.tsx';
 import { FailureNote } from '../models/failure-text.tsx';
 import { useLabelNames } from '../models/use-answer-words.ts';
 

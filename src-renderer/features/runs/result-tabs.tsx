@@ -11,7 +11,7 @@ import { MistakesCard } from './mistakes-card.tsx';
 import { BytesCard, LossCard } from './run-charts.tsx';
 import { RunHospitalsCard } from './run-hospitals-card.tsx';
 import { RunRecordCard, useRemarks } from './run-record-card.tsx';
-import { GenerationCard } from './written-card.tsx';
+import { GenerationCard } from './generation-card.tsx';
 
 const subjects = ['hospitals', 'mistakes', 'figures', 'training', 'record'] as const;
 type Subject = (typeof subjects)[number];

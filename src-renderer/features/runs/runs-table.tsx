@@ -19,7 +19,7 @@ import { useResultWords } from '../../app/result-words.ts';
 import { useRunWords } from '../../app/run-words.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { finishedLook } from './finished-look.ts';
-import { GainOverLocalOnly } from './gain-over-alone.tsx';
+import { GainOverLocalOnly } from './federated-gain.tsx';
 
 export const maxComparedRuns = 4;
 

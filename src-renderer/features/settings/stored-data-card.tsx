@@ -11,7 +11,7 @@ import { api } from '../../app/api.ts';
 import { attempt } from '../../app/attempt.ts';
 import { describeFailure, failureOf } from '../../app/failures.ts';
 import { go } from '../../app/places.ts';
-import { showSavedToast } from '../../app/tell-saved.ts';
+import { showSavedToast } from '../../app/saved-toast.ts';
 import { useApp } from '../../app/use-app.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { PassphraseField, minPassphraseLength } from '../data/passphrase-field.tsx';

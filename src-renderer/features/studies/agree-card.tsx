@@ -14,7 +14,7 @@ import { attempt } from '../../app/attempt.ts';
 import { go } from '../../app/places.ts';
 import { useApp } from '../../app/use-app.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
-import { EpsilonChoice } from '../privacy/hiding-choice.tsx';
+import { EpsilonChoice } from '../privacy/epsilon-choice.tsx';
 import { pads, usePads } from '../trust/use-pads.ts';
 import { OwnEpsilonNote } from './contributor-notes.tsx';
 import { RowsFields, useRows } from './rows-fields.tsx';

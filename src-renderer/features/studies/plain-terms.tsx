@@ -13,7 +13,7 @@ import {
 import { Card } from '../../components/card.tsx';
 import { KeyValues } from '../../components/key-values.tsx';
 import { useTexts } from '../../i18n/use-texts.ts';
-import { correctGuessesPerHundred } from '../privacy/hiding-choice.tsx';
+import { correctGuessesPerHundred } from '../privacy/epsilon-choice.tsx';
 import { canWorkOutOthers } from '../privacy/who-sees.tsx';
 import { useCountSentences, type TermsReader } from '../counts/study-count-words.ts';
 

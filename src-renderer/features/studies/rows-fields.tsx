@@ -17,7 +17,7 @@ import { formatPlace } from '../../app/places.ts';
 import { useApp } from '../../app/use-app.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { usePermissionWords } from '../data/permission-verdict.tsx';
-import { VaultUnlock } from '../data/vault-door.tsx';
+import { VaultUnlock } from '../data/vault-forms.tsx';
 import { termKey } from '../governance/record-facts.ts';
 import { isComplete, suggestColumns } from './columns.ts';
 import { fitOf, type DatasetFit } from './dataset-fit.ts';

@@ -9,7 +9,7 @@ import { withoutEntry } from '../../app/app-state.ts';
 import { attempt, succeeds } from '../../app/attempt.ts';
 import { failureOf } from '../../app/failures.ts';
 import { go } from '../../app/places.ts';
-import { showSavedToast } from '../../app/tell-saved.ts';
+import { showSavedToast } from '../../app/saved-toast.ts';
 import { appStore } from '../../app/use-app.ts';
 import { languageOf } from '../../i18n/locale.ts';
 import { undoable } from '../frame/undoable.ts';

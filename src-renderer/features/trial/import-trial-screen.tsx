@@ -9,7 +9,7 @@ import { failureOf } from '../../app/failures.ts';
 import { formatPlace } from '../../app/places.ts';
 import { keepImport, useApp } from '../../app/use-app.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
-import { VaultUnlock } from '../data/vault-door.tsx';
+import { VaultUnlock } from '../data/vault-forms.tsx';
 import { SourceRefused } from '../dataset-import/source-choosing.tsx';
 import { Loading } from '../frame/loading.tsx';
 

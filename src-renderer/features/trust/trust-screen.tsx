@@ -10,7 +10,7 @@ import { go, trustTabs, type TrustTab } from '../../app/places.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { CheckupTab } from './checkup-tab.tsx';
 import { ComputerTab } from './computer-tab.tsx';
-import { EgressTab } from './left-tab.tsx';
+import { EgressTab } from './traffic-tab.tsx';
 import { PadTab } from './pad-tab.tsx';
 import { ServerTab } from './server-tab.tsx';
 import './trust.css';

@@ -8,7 +8,7 @@ import { Note } from '../../components/note.tsx';
 import { SimpleTable } from '../../components/simple-table.tsx';
 import { api, listen } from '../../app/api.ts';
 import { attempt } from '../../app/attempt.ts';
-import { showSavedToast } from '../../app/tell-saved.ts';
+import { showSavedToast } from '../../app/saved-toast.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 
 export async function saveCertificate(id: string): Promise<void> {

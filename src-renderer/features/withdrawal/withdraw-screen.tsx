@@ -17,7 +17,7 @@ import { attempt } from '../../app/attempt.ts';
 import { formatPlace } from '../../app/places.ts';
 import { useApp } from '../../app/use-app.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
-import { VaultUnlock } from '../data/vault-door.tsx';
+import { VaultUnlock } from '../data/vault-forms.tsx';
 import { CertificatesCard, saveCertificate } from './certificates-card.tsx';
 import { EffectCard } from './effect-card.tsx';
 import { KeysNotes } from './keys-notes.tsx';

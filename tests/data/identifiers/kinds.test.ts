@@ -2,7 +2,7 @@
 
 import { describe, expect, it } from 'vitest';
 
-import { defaultMasked } from '../../../src-enclave/data/identifiers/default-masked.ts';
+import { defaultMasked } from '../../../src-enclave/data/identifiers/default-redaction.ts';
 
 const kinds: Readonly<Record<string, readonly (readonly [text: string, masked: string])[]>> = {
   'numbers in groups and behind labels': [

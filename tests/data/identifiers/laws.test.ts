@@ -2,10 +2,10 @@ import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 
 import { createRandom } from '../../../src-enclave/base/random.ts';
-import { defaultMasked, maskedAs } from '../../../src-enclave/data/identifiers/default-masked.ts';
+import { defaultMasked, maskedAs } from '../../../src-enclave/data/identifiers/default-redaction.ts';
 import { findIdentifiers } from '../../../src-enclave/data/identifiers/find-identifiers.ts';
 import { identifierClasses, type Finding } from '../../../src-enclave/data/identifiers/identifier-class.ts';
-import { defaultMaskPolicy, maskedParts, maskText } from '../../../src-enclave/data/identifiers/mask-text.ts';
+import { defaultMaskPolicy, maskedParts, maskText } from '../../../src-enclave/data/identifiers/redact-text.ts';
 import { settleOverlaps } from '../../../src-enclave/data/identifiers/settle-overlaps.ts';
 import { maskingOfReport } from '../../../src-enclave/protocol/datasets/masking.ts';
 import { syntheticLetters } from '../../support/made-up-letters/letters.ts';

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { describeServerView, inWords } from '../../../src-main/contract/index.ts';
-import { correctGuessesPerHundred } from '../../../src-renderer/features/privacy/hiding-choice.tsx';
+import { correctGuessesPerHundred } from '../../../src-renderer/features/privacy/epsilon-choice.tsx';
 import { seenBy } from '../../../src-renderer/features/privacy/who-sees.tsx';
 import { hardwareStudy, invitedStudy, keptStudy, noisyStudy, sendingStudy } from '../../support/study-views.ts';
 

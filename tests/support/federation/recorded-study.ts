@@ -6,7 +6,7 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { expect, onTestFinished, vi } from 'vitest';
-import { Arrivals } from '../../../src-enclave/base/arrivals.ts';
+import { Arrivals } from '../../../src-enclave/base/message-queue.ts';
 import { systemClock } from '../../../src-enclave/base/clock.ts';
 import { expectDefined } from '../../../src-enclave/base/expect.ts';
 import { encodeEvidence } from '../../../src-enclave/channel/evidence-message.ts';

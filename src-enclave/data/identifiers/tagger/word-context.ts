@@ -1,7 +1,7 @@
 // Reads the context of a word for the tagger: the neighbouring words, in any case, and the punctuation in between. Neighbours are read on
 // demand and returned as hashes, because most words of a text are never needed.
 
-import { allUnits } from '../all-units.ts';
+import { allUnits } from '../code-units.ts';
 
 export type Neighbour = {
   /** The hash of the word in lower case. It is 0 at either end of the text, or if more than a few separators come first. */

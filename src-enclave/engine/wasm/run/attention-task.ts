@@ -7,7 +7,7 @@ import { roundUp } from '../../../base/round-up.ts';
 import { queryStatistics, tileRowBytes } from '../kernels/softmax-kernel.ts';
 import type { AttentionStep, ScoreProduct, Heads, ProductKernels } from '../plan/steps.ts';
 import { lineBytes, panelColumns, tileKeys, tileQueries, zerosAddress } from '../sizes.ts';
-import { addressOf, startOf, type Kernel, type RunContext } from './workplace.ts';
+import { addressOf, startOf, type Kernel, type RunContext } from './thread-state.ts';
 
 /** The score of a masked key. It is finite, so that a query that has not yet met a visible key does not produce NaN. */
 const maskedScore = -1e30;

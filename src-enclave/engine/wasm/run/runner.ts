@@ -4,7 +4,7 @@
 import { expectDefined } from '../../../base/expect.ts';
 import type { Step } from '../plan/steps.ts';
 import { doTask } from './tasks.ts';
-import { startOf, type Kernel, type RunContext } from './workplace.ts';
+import { startOf, type Kernel, type RunContext } from './thread-state.ts';
 
 /** A command that is sent to every thread. Kernels and banks are numbered in order of arrival. */
 export type Command =

@@ -17,7 +17,7 @@ import {
 } from '../plan/steps.ts';
 import { drawsTogether, lineBytes, panelColumns, zerosAddress } from '../sizes.ts';
 import { attend } from './attention-task.ts';
-import { addressOf, startOf, type Kernel, type RunContext } from './workplace.ts';
+import { addressOf, startOf, type Kernel, type RunContext } from './thread-state.ts';
 
 /** @param place The flat index over the axes in `sizes`. */
 function rowAddress(at: RunContext, rows: Rows, sizes: readonly number[], place: number, row: number): number {

@@ -1,0 +1,12 @@
+// Handles `--from ADAPTER`: the model and the adapter's shape default to those of that adapter, unless the user gives other values.
+
+import type { GivenFlags } from './invocation.ts';
+import { optionalText } from './read-flags.ts';
+
+/** @throws Failure adapter-invalid, adapter-mismatch, model-missing. */
+export async function withEarlierFlags(given: GivenFlags, storeRoot: string): Promise<GivenFlags> {
+  const from = optionalText(given, 'from');
+  if (from === null || given['resume'] !== undefined) return given;
+  const { flagsOfAdapter } = await import('../runs/plan/earlier-adapter.ts');
+  return { ...(await flagsOfAdapter(from, optionalText(given, 'model'), storeRoot)), ...given };
+}

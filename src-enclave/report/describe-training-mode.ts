@@ -1,0 +1,28 @@
+// Describes in one sentence whether hospitals should use synchronous training or training in rounds, and why.
+
+import type { Proposal } from '../training/federated/recommend-mode.ts';
+import { formatBytes, formatCount, formatDuration } from './format.ts';
+
+/** @param stepSeconds A hospital's computing time per step on a computer like this one. Null if the run will report it itself. */
+export function describeTrainingMode(
+  { reason, steps, bytesEachWay, lineSeconds }: Proposal,
+  megabitsPerSecond: number,
+  stepSeconds: number | null,
+): string {
+  const line = `${formatDuration(lineSeconds)} at ${formatCount(megabitsPerSecond)} Mbit/s`;
+  const computing =
+    stepSeconds === null
+      ? ''
+      : `, plus ${formatDuration(steps * stepSeconds)} of computation on a computer like this one`;
+  const cost = `${formatCount(steps)} steps, ${formatBytes(bytesEachWay)} each way per hospital: ${line}${computing}`;
+  switch (reason) {
+    case 'differ':
+      return `The hospitals use synchronous training, because their data differs and averaging their adapters would work poorly (${cost}).`;
+    case 'unknown':
+      return `The hospitals use synchronous training, because their data may differ, in which case averaging their adapters would work poorly (${cost}).`;
+    case 'alike':
+      return `The hospitals use synchronous training, because it matches centralised training on the pooled data (${cost}).`;
+    case 'slow-line':
+      return `The hospitals train in rounds, because the network is too slow for synchronous training (${cost}).`;
+  }
+}

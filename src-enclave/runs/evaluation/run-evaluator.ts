@@ -1,0 +1,110 @@
+// Evaluates the models of a run. Validation uses the raw outputs, while testing applies the decision rule (calibration and threshold) that
+// was fitted on held-out rows.
+
+import { isDeepStrictEqual } from 'node:util';
+import { withoutDetails } from '../../protocol/results/case-figures.ts';
+import { withBaseline } from '../../training/evaluation/baseline.ts';
+import {
+  evenlySpread,
+  judgeModel,
+  type Evaluation,
+  type Judgement,
+  type Prediction,
+} from '../../training/evaluation/evaluation.ts';
+import type { Learned } from '../../training/head-first/head-first.ts';
+import { evaluationBatch } from './evaluated-rows.ts';
+import { scoreGeneration } from './score-generation.ts';
+import type { PreparedRun } from '../prepare-run.ts';
+import type { Decision } from '../../protocol/results/decision.ts';
+
+export type Split = 'validation' | 'test';
+
+/** An evaluation together with the prediction for each row. */
+export type EvaluatedRows = { readonly evaluation: Evaluation; readonly said: readonly Prediction[] };
+
+/** The outcome of a training. The fields other than `parameters` are present only if there was a linear stage. */
+export type Trained = Pick<Learned, 'parameters'> & Partial<Learned>;
+
+export class RunEvaluator {
+  readonly #prepared: PreparedRun;
+  readonly #signal: AbortSignal;
+  readonly #onHeartbeat: (() => void) | undefined;
+  /** Caches the logits of the last model that was evaluated on the whole validation set, which is usually the model that is kept. */
+  #last: { readonly parameters: Float32Array; readonly logits: Judgement['logits'] } | null = null;
+
+  constructor(prepared: PreparedRun, signal: AbortSignal, onHeartbeat: (() => void) | undefined) {
+    this.#prepared = prepared;
+    this.#signal = signal;
+    this.#onHeartbeat = onHeartbeat;
+  }
+
+  async #judgement(
+    { parameters, logits }: Trained,
+    split: Split,
+    limit: number,
+    decision: Decision | null,
+  ): Promise<Judgement> {
+    const { session, texts, labels, evaluator } = this.#prepared;
+    const chosen = evenlySpread(texts[split], limit);
+    if (logits !== undefined) return evaluator.judge(await logits(chosen), chosen, decision);
+    const judging = [evaluationBatch, this.#signal, this.#onHeartbeat, decision] as const;
+    const judgement = await judgeModel(session, chosen, evaluator, parameters, ...judging);
+    if (chosen === texts.validation && labels.length > 0)
+      this.#last = { parameters: parameters.slice(), logits: judgement.logits };
+    return judgement;
+  }
+
+  /** Evaluates on a split, or on at most `limit` evenly spaced rows of it. */
+  async judge(trained: Trained, split: Split, limit: number, decision: Decision | null): Promise<EvaluatedRows> {
+    const { metrics, confusion, said } = await this.#judgement(trained, split, limit, decision);
+    return { evaluation: { metrics: withoutDetails(metrics), confusion }, said };
+  }
+
+  /**
+   * Evaluates on the whole test set, with curves. The word-count baseline is fitted without differential privacy, so a DP-SGD run omits it.
+   */
+  async test(trained: Trained, decision: Decision | null): Promise<EvaluatedRows> {
+    const { texts, evaluator, plan } = this.#prepared;
+    const judgement = await this.#judgement(trained, 'test', Infinity, decision);
+    const { confusion, said } = judgement;
+    if (plan.privacy !== undefined) return { evaluation: { metrics: judgement.metrics, confusion }, said };
+    const patience = { signal: this.#signal, onHeartbeat: this.#onHeartbeat };
+    const metrics = await withBaseline(judgement, { ...texts, evaluator, baseline: trained.baseline }, patience);
+    return { evaluation: { metrics, confusion }, said };
+  }
+
+  /**
+   * Adds the metrics of the text that a generative model produces for test rows. `isOwn` is true for the run's main model, which is
+   * also compared with the untrained model.
+   */
+  async withAnswers(
+    { evaluation, said }: EvaluatedRows,
+    { parameters }: Trained,
+    isOwn: boolean,
+  ): Promise<EvaluatedRows> {
+    const { session, tokenizer, toAnswer, initial } = this.#prepared;
+    const patience = { signal: this.#signal, onHeartbeat: this.#onHeartbeat };
+    const written = await scoreGeneration(
+      { session, tokenizer, parameters },
+      toAnswer,
+      isOwn ? initial : null,
+      patience,
+    );
+    return { evaluation: { ...evaluation, metrics: { ...evaluation.metrics, ...written } }, said };
+  }
+
+  /**
+   * Returns the model's decision rule, or fits one on at most `limit` validation rows. Null without such rows, and for a generative model.
+   */
+  async decisionOf({ parameters, decision }: Trained, limit = Infinity): Promise<Decision | null> {
+    if (decision !== undefined) return decision;
+    const { texts, labels, evaluator } = this.#prepared;
+    if (labels.length === 0 || texts.validation.length === 0) return null;
+    const last = limit >= texts.validation.length ? this.#last : null;
+    const { logits } =
+      last !== null && isDeepStrictEqual(last.parameters, parameters)
+        ? last
+        : await this.#judgement({ parameters }, 'validation', limit, null);
+    return evaluator.fitDecision(logits, evenlySpread(texts.validation, limit));
+  }
+}

@@ -1,0 +1,46 @@
+// Scores a generative model by generating responses for some test rows and comparing them with the expected ones. The prompts are not
+// truncated to the length used in training.
+
+import type { Example, TaskDataset } from '../../data/task-data.ts';
+import type { Checkpoint } from '../../model/checkpoint.ts';
+import type { ModelDefinition } from '../../model/model-definition.ts';
+import { readingOf, type Reading } from '../../protocol/options/reading.ts';
+import type { Metrics } from '../../protocol/results/metrics.ts';
+import type { EncodedText } from '../../training/batching/encode.ts';
+import { evenlySpread } from '../../training/evaluation/evaluation.ts';
+import { regenerateResponses, maxPromptTokens, type Writer } from '../../training/generation/answers.ts';
+import { encodeRows } from '../encode-rows.ts';
+
+type Model = { readonly checkpoint: Checkpoint; readonly definition: ModelDefinition };
+
+/** Encodes at most `count` evenly spaced examples for generation. Returns an empty list for a classifier. */
+export async function textsToAnswer(
+  dataset: TaskDataset,
+  examples: readonly Example[],
+  { checkpoint, definition }: Model,
+  reading: Reading,
+  count: number,
+): Promise<readonly EncodedText[]> {
+  if (definition.head.kind !== 'languageModel' || count === 0) return [];
+  const chosen = { ...dataset, examples: { train: [], validation: [], test: evenlySpread(examples, count) } };
+  // Adapters from earlier releases, which halved every row, are prompted with the length limit that they were trained with.
+  const maxTokens = Math.max(reading.maxTokens, reading.whole ? maxPromptTokens(definition) : 0);
+  const whole = { ...readingOf(reading), maxTokens };
+  return (await encodeRows(chosen, checkpoint.tokenizer(), checkpoint.config, whole)).test.texts;
+}
+
+/**
+ * Returns the metrics of the generated responses, or an empty object if there are no texts.
+ * @param initial The parameters before training, to compare with. Null skips the comparison.
+ */
+export async function scoreGeneration(
+  writer: Writer,
+  texts: readonly EncodedText[],
+  initial: Float32Array | null,
+  patience: Parameters<typeof regenerateResponses>[2],
+): Promise<Partial<Metrics>> {
+  if (texts.length === 0) return {};
+  const answers = await regenerateResponses(writer, texts, patience);
+  const before = initial && (await regenerateResponses({ ...writer, parameters: initial }, texts, patience));
+  return (await import('../../training/evaluation/generation-metrics.ts')).writtenMetrics(answers, before);
+}
