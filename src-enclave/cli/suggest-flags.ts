@@ -2,7 +2,7 @@
 
 import { Failure } from '../base/failure.ts';
 import { suggestAnswers } from '../data/import/suggest.ts';
-import { isTellable, tellable } from '../data/readers/safe-to-quote.ts';
+import { isSafeToQuote, quoteIfSafe } from '../data/readers/safe-to-quote.ts';
 import type { ColumnUse } from '../protocol/datasets/dataset.ts';
 import { sourceFacts } from '../registry/source-facts.ts';
 import { writes } from '../protocol/tasks/index.ts';
@@ -38,13 +38,13 @@ async function flagsFor(path: string, given: GivenFlags): Promise<string> {
     answer: isWritten ? outcome : undefined,
     person: facts.columns.find(({ name, distinct, filled }) => name === columnFor('person') && distinct < filled)?.name,
   };
-  const columnsThere = `The columns of ${facts.fileName} are: ${tellable(facts.columns.map(({ name }) => name))}.`;
+  const columnsThere = `The columns of ${facts.fileName} are: ${quoteIfSafe(facts.columns.map(({ name }) => name))}.`;
   if (named.text === undefined || outcome === undefined) return columnsThere;
   const flags = columnFlags.flatMap((flag) => {
     const name = named[flag];
     return name === undefined ? [] : [{ flag, name }];
   });
-  if (!flags.every(({ name }) => isTellable(name))) return columnsThere;
+  if (!flags.every(({ name }) => isSafeToQuote(name))) return columnsThere;
   const words = flags.map(({ flag, name }) => `--${flag} ${quoted(name)}`);
   return `Suggested flags for ${facts.fileName}: --task ${task?.task ?? 'classification'} ${words.join(' ')}`;
 }

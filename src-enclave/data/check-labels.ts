@@ -30,13 +30,13 @@ async function unknownLabelsFailure(
   found: readonly string[],
   labels: readonly string[],
 ): Promise<Failure> {
-  const { isTellable, tellable } = await import('./readers/safe-to-quote.ts');
+  const { isSafeToQuote, quoteIfSafe } = await import('./readers/safe-to-quote.ts');
   const foreign = found.filter((label) => !labels.includes(label));
-  const first = foreign.find(isTellable) ?? 'YOURS';
+  const first = foreign.find(isSafeToQuote) ?? 'YOURS';
   return new Failure(
     'label-unknown',
-    `${path} has labels that this study does not use: ${tellable(foreign)}. The study's labels are: ` +
-      `${tellable(labels)}. Map your labels to the study's with --map, such as --map ` +
+    `${path} has labels that this study does not use: ${quoteIfSafe(foreign)}. The study's labels are: ` +
+      `${quoteIfSafe(labels)}. Map your labels to the study's with --map, such as --map ` +
       `"${first}=${labels[0] ?? ''}", or choose the correct column with --label.`,
   );
 }
@@ -78,10 +78,10 @@ export async function checkLabels(
     const unknown = raws.find((raw) => unknownOf(raw) !== undefined);
     if (unknown === undefined) continue;
     if (study !== undefined) throw await unknownLabelsFailure(path, found, labels);
-    const { isTellable, tellable } = await import('./readers/safe-to-quote.ts');
+    const { isSafeToQuote, quoteIfSafe } = await import('./readers/safe-to-quote.ts');
     const name = unknownOf(unknown) ?? '';
-    const label = areGiven && isTellable(name) ? `the label "${name}"` : 'a label';
-    const all = areGiven ? ` (${tellable(labels)})` : '';
+    const label = areGiven && isSafeToQuote(name) ? `the label "${name}"` : 'a label';
+    const all = areGiven ? ` (${quoteIfSafe(labels)})` : '';
     if (isForEvaluation)
       throw new Failure(
         'label-unknown',

@@ -35,8 +35,13 @@ export async function rareLabels(train: readonly Raw[], labels: readonly string[
   const rare = labels.filter((label) => (counts.get(label) ?? 0) < minRowsPerLabel);
   if (rare.length === 0) return [];
   // Imported lazily because it loads the identifier detectors, which takes as long as loading all the other code that reads rows.
-  const { tellable } = await import('./readers/safe-to-quote.ts');
+  const { quoteIfSafe } = await import('./readers/safe-to-quote.ts');
   return [
-    noteOf('labels-rare', { count: rare.length, all: labels.length, fewest: minRowsPerLabel, labels: tellable(rare) }),
+    noteOf('labels-rare', {
+      count: rare.length,
+      all: labels.length,
+      fewest: minRowsPerLabel,
+      labels: quoteIfSafe(rare),
+    }),
   ];
 }

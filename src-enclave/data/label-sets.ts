@@ -42,10 +42,10 @@ async function resolveColumns(path: string, names: readonly string[], asked: str
   const pattern = new RegExp(`^${asked.replaceAll(/[$()+.?[\\\]^{|}]/g, '\\$&').replaceAll(/\*+/g, '.*')}$`, 'i');
   const matching = names.filter((name) => pattern.test(name));
   if (matching.length > 0) return matching;
-  const { tellable } = await import('./readers/safe-to-quote.ts');
+  const { quoteIfSafe } = await import('./readers/safe-to-quote.ts');
   throw new Failure(
     'option-invalid',
-    `${basename(path)} has no column "${asked}". Its columns are: ${tellable(names)}.`,
+    `${basename(path)} has no column "${asked}". Its columns are: ${quoteIfSafe(names)}.`,
   );
 }
 

@@ -6,7 +6,7 @@ import type { StudyRecipe } from '../protocol/study/study.ts';
 import type { ColumnChoice, ColumnLabels } from '../protocol/study/study-record.ts';
 import { specOf } from '../protocol/tasks/index.ts';
 import { distinctLabels } from './check-labels.ts';
-import { isTellable } from './readers/safe-to-quote.ts';
+import { isSafeToQuote } from './readers/safe-to-quote.ts';
 import { readRows } from './task-rows.ts';
 
 /** The maximum number of distinct labels that are listed, since nobody maps more by hand. */
@@ -28,6 +28,6 @@ export async function labelsOfColumn(
   const all = distinctLabels(raws, specOf(task).target);
   const spelling = new LabelSpelling(known);
   const isKnown = (one: string): boolean => known.includes(spelling.of(one));
-  const labels = all.filter((one) => isKnown(one) || (all.length <= maxListedLabels && isTellable(one)));
+  const labels = all.filter((one) => isKnown(one) || (all.length <= maxListedLabels && isSafeToQuote(one)));
   return { labels, others: all.length - labels.length };
 }

@@ -183,7 +183,7 @@ export async function loadDataset(options: DatasetOptions, controls: Watching = 
 
 async function singleLabelNote(labels: readonly string[]): Promise<DataNote> {
   // Imported lazily because it loads the identifier detectors, which takes as long as loading all the other code that reads rows.
-  const answer = (await import('./readers/safe-to-quote.ts')).tellable(labels);
+  const answer = (await import('./readers/safe-to-quote.ts')).quoteIfSafe(labels);
   return noteOf('one-answer', { answer });
 }
 

@@ -229,10 +229,10 @@ export class ColumnFinder {
         `The first line of ${this.#source} looks like data rather than a header, so there is no column ` +
           `"${missing}". Add a header row, or refer to the columns by number: column 1 to column ${names.length}.`,
       );
-    const { tellable } = await import('./readers/safe-to-quote.ts');
+    const { quoteIfSafe } = await import('./readers/safe-to-quote.ts');
     throw new Failure(
       'option-invalid',
-      `${this.#source} has no column "${missing}". Its columns are: ${tellable(names)}.`,
+      `${this.#source} has no column "${missing}". Its columns are: ${quoteIfSafe(names)}.`,
     );
   }
 }

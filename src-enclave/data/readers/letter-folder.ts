@@ -72,7 +72,7 @@ export async function* readLetterFolder(
   { root, letters, table, standoffs }: LetterFolder,
   context: ReadContext,
 ): Records {
-  const { isTellable } = await import('./safe-to-quote.ts');
+  const { isSafeToQuote } = await import('./safe-to-quote.ts');
   const hasFolders = letters.some((path) => path.includes('/'));
   const reader = new DocumentReader();
   let sampled = 0;
@@ -82,7 +82,7 @@ export async function* readLetterFolder(
       context.progress.check();
       const file = await openSourceFile(join(root, path));
       // Files are often named after the patient, so messages use a number if the name is not safe to show.
-      const name = isTellable(basename(path))
+      const name = isSafeToQuote(basename(path))
         ? basename(path)
         : `document number ${formatCount(index + 1)} in the folder`;
       const letter = await readLetter({ ...file, name }, context.options, reader);

@@ -88,9 +88,9 @@ export async function probeFile(path: string, options: ReadOptions): Promise<Pro
     if (isOfBundle && !lists.includes('entry')) throw bundleRefused(file.name);
     const under = isOfBundle ? 'entry' : found === 'json-lines' && lists.length === 1 ? (lists[0] ?? null) : null;
     if (found === 'json-lines' && lists.length > 1) {
-      const { tellable } = await import('./safe-to-quote.ts');
+      const { quoteIfSafe } = await import('./safe-to-quote.ts');
       throw invalid(
-        `${file.name} contains several lists: ${tellable(lists)}. Export the list that contains the texts to a separate file.`,
+        `${file.name} contains several lists: ${quoteIfSafe(lists)}. Export the list that contains the texts to a separate file.`,
       );
     }
     const isList = under !== null || isJsonList(text);

@@ -3,12 +3,12 @@
 
 import { findIdentifiers } from '../identifiers/find-identifiers.ts';
 
-export const isTellable = (word: string): boolean =>
+export const isSafeToQuote = (word: string): boolean =>
   word.length <= 40 && word.split(/\s+/).length <= 4 && findIdentifiers(word).length === 0;
 
 /** Lists the first thirty values that are safe to quote, followed by the number of others. */
-export function tellable(words: readonly string[]): string {
-  const told = words.filter(isTellable).slice(0, 30);
+export function quoteIfSafe(words: readonly string[]): string {
+  const told = words.filter(isSafeToQuote).slice(0, 30);
   const others = words.length - told.length;
   return [...told, ...(others === 0 ? [] : [`and ${others} ${others === 1 ? 'other' : 'others'}`])].join(', ');
 }

@@ -3,7 +3,7 @@
 
 import { groupBy } from '../../base/group-by.ts';
 import { isObject, listOf, parseJson } from '../../data/readers/json-value.ts';
-import { isTellable } from '../../data/readers/safe-to-quote.ts';
+import { isSafeToQuote } from '../../data/readers/safe-to-quote.ts';
 import type { JsonScores } from '../../protocol/results/generation-metrics.ts';
 import { overlap } from './text-metrics.ts';
 
@@ -51,7 +51,7 @@ export function jsonScores(pairs: readonly Pair[]): JsonScores | null {
     (field) => field,
   );
   const fields = [...answersByField]
-    .filter(([field, { length }]) => field !== '' && length >= minReferences && isTellable(field))
+    .filter(([field, { length }]) => field !== '' && length >= minReferences && isSafeToQuote(field))
     .slice(0, maxFields)
     .map(([field, { length }]) => ({ field, answers: length, f1: f1Of(field) }));
   return { valid: rows.filter(({ written }) => written !== null).length / rows.length, f1: f1Of(null), fields };
