@@ -1,4 +1,4 @@
-// Aktivität: was auf diesem Computer geschah.
+// The German translation of ../en/activity.ts.
 
 import type { activity as english } from '../en/activity.ts';
 import type { Texts } from '../texts.ts';

@@ -1,4 +1,4 @@
-// Der Rahmen um jeden Ort: Navigation, Grenzleiste, Hinweise, die Frage beim Schließen, Fehler.
+// The German translation of ../en/app.ts.
 
 import type { app as english } from '../en/app.ts';
 import type { Texts } from '../texts.ts';

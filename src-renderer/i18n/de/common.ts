@@ -1,4 +1,4 @@
-// Wörter, die an mehr als einer Stelle stehen.
+// The German translation of ../en/common.ts.
 
 import { catalogues } from '../../../src-main/contract/index.ts';
 import type { common as english } from '../en/common.ts';

@@ -1,4 +1,4 @@
-// Wörter, die zu den Bausteinen selbst gehören: Urteile, Tabellen, Diagramme, der Rahmen.
+// The German translation of ../en/components.ts.
 
 import type { components as english } from '../en/components.ts';
 import type { Texts } from '../texts.ts';
@@ -50,7 +50,7 @@ export const components: Texts<typeof english> = {
     navigation: 'Hauptnavigation',
     oversight: 'Aufsicht',
     skip: 'Zum Inhalt',
-    boundary: 'Daten auf diesem Computer und ausgehende Daten',
+    boundary: 'Daten auf diesem Computer und gesendete Daten',
     inside: 'Auf diesem Computer',
     outside: 'Außen',
     gateHelp: 'Gesendete Daten anzeigen',

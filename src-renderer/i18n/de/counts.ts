@@ -1,4 +1,4 @@
-// Zahlen, die Krankenhäuser addieren: was nur die App dazu sagt.
+// The German translation of ../en/counts.ts.
 
 import type { counts as english } from '../en/counts.ts';
 import type { Texts } from '../texts.ts';

@@ -1,4 +1,4 @@
-// Daten: die Datensätze auf diesem Computer.
+// The German translation of ../en/data.ts.
 
 import type { data as english } from '../en/data.ts';
 import type { Texts } from '../texts.ts';

@@ -1,4 +1,4 @@
-// Wie jeder Fehler heißt und was man tun kann.
+// The German translation of ../en/errors.ts.
 
 import type { errors as english } from '../en/errors.ts';
 import type { Texts } from '../texts.ts';
@@ -282,7 +282,7 @@ export const errors: Texts<typeof english> = {
     todo: 'Stellen Sie die Uhr richtig und verbinden Sie sich erneut.',
   },
   'server-root': {
-    title: 'Die Attestierung des Servers lässt sich nicht auf den Stammschlüssel des Chipherstellers zurückführen.',
+    title: 'Die Attestierung des Servers lässt sich nicht auf den Wurzelschlüssel des Chipherstellers zurückführen.',
     todo: 'Es wurden keine Daten gesendet. Wenden Sie sich an die Studienleitung. Wiederholt sich der Fehler, liegt die Ursache nicht bei Ihnen.',
   },
   'server-certificate': {

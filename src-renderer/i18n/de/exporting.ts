@@ -1,4 +1,4 @@
-// Der Dialog, der fragt, in welcher Form ein trainiertes Modell mitgenommen wird.
+// The German translation of ../en/exporting.ts.
 
 import type { exporting as english } from '../en/exporting.ts';
 import type { Texts } from '../texts.ts';

@@ -1,4 +1,4 @@
-// Wörter dafür, wofür Daten benutzt werden dürfen: Identifikatoren, Nutzungsbedingungen, Rechtsgrundlagen, Gründe der Ablehnung.
+// The German translation of ../en/governance.ts.
 
 import { catalogues } from '../../../src-main/contract/index.ts';
 import type { governance as english } from '../en/governance.ts';
@@ -78,11 +78,11 @@ export const governance: Texts<typeof english> = {
     'dataset-removed': 'Die Zeilen des Datensatzes wurden entfernt. Importieren Sie eine neue Version.',
     'dataset-damaged': 'Die gespeicherte Kopie passt nicht zu ihrer Prüfsumme und wurde nicht verwendet.',
     'dataset-unlabelled': 'Der Datensatz hat noch keine Labels.',
-    'dataset-unsigned': 'Dem Datensatz fehlt die Unterschrift einer zweiten verantwortlichen Person.',
+    'dataset-unsigned': 'Dem Datensatz fehlt die Unterschrift einer zweiten datenverantwortlichen Person.',
     'study-unknown': 'Die Studie {{record}} ist auf diesem Computer nicht registriert.',
     'study-ended': 'Die Studie endete am {{until}}.',
     'consent-missing': 'Diese Version des Datensatzes ist für die Studie nicht freigegeben.',
-    'consent-unsigned': 'Der Freigabe fehlt die Unterschrift einer zweiten verantwortlichen Person.',
+    'consent-unsigned': 'Der Freigabe fehlt die Unterschrift einer zweiten datenverantwortlichen Person.',
     'consent-withdrawn': 'Die Freigabe wurde am {{until}} widerrufen.',
     'consent-expired': 'Die Freigabe ist abgelaufen oder gilt noch nicht. Ihr Enddatum ist der {{until}}.',
     'approval-missing': 'Das Ethikvotum {{record}} ist auf diesem Computer nicht registriert.',
@@ -99,7 +99,7 @@ export const governance: Texts<typeof english> = {
     unlock: 'Entsperren',
     wrong: catalogues.de.prompts.passphraseWrong,
     newTitle: 'Wählen Sie eine Passphrase für die gespeicherten Daten',
-    new: 'Dieser Computer hat keinen Schlüsselbund, daher werden Datensätze mit einer Passphrase verschlüsselt. Wenn Sie diese vergessen, kann niemand die Daten wiederherstellen, auch nicht die Entwickler von Cloister, außer Sie haben in den Einstellungen ein Wiederherstellungsblatt erstellt.',
+    new: 'Dieser Computer hat keinen Schlüsselspeicher, daher werden Datensätze mit einer Passphrase verschlüsselt. Wenn Sie diese vergessen, kann niemand die Daten wiederherstellen, auch nicht die Entwickler von Cloister, außer Sie haben in den Einstellungen ein Wiederherstellungsblatt erstellt.',
     newPassphrase: 'Neue Passphrase',
     newHelp: 'Mindestens 12 Zeichen. Einige Wörter merkt man sich leichter als Sonderzeichen.',
     again: 'Passphrase wiederholen',
@@ -108,7 +108,7 @@ export const governance: Texts<typeof english> = {
     create: 'Passphrase festlegen',
     firstTitle: 'Gespeicherte Daten',
     first:
-      'Datensätze werden auf diesem Computer verschlüsselt. Der Schlüssel liegt im Schlüsselbund des Systems, Sie brauchen also keine Passphrase.',
+      'Datensätze werden auf diesem Computer verschlüsselt. Der Schlüssel liegt im Schlüsselspeicher des Systems, Sie brauchen also keine Passphrase.',
   },
   study: {
     new: 'Neue Studie …',
@@ -150,7 +150,7 @@ export const governance: Texts<typeof english> = {
     sign: 'Gegenzeichnen …',
     signTitle: 'Zweite Unterschrift',
     signText:
-      'Dieser Datensatz enthält noch Identifikatoren, daher muss eine zweite verantwortliche Person unterschreiben.',
+      'Dieser Datensatz enthält noch Identifikatoren, daher muss eine zweite datenverantwortliche Person unterschreiben.',
     signConfirm: 'Unterschreiben',
   },
   give: {

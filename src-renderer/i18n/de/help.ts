@@ -1,4 +1,4 @@
-// Hilfe, ohne Netz: Anleitung, Fehlercodes, was gilt und was nicht, Grenzen, über Cloister.
+// The German translation of ../en/help.ts.
 
 import type { help as english } from '../en/help.ts';
 import type { Texts } from '../texts.ts';
@@ -65,7 +65,7 @@ export const help: Texts<typeof english> = {
       title: 'Modelle',
       builtIn:
         'Cloister enthält ein kleines Modell. Unter „Modelle“ können Sie weitere aus einem Ordner, einer GGUF-Datei oder einem Modell-Hub hinzufügen.',
-      hub: 'Downloads von einem Hub verwenden das Netzwerk und werden unter Vertrauen › Ausgehende Daten gezählt. Adresse und Zugangstoken des Hubs legen Sie in den Einstellungen fest.',
+      hub: 'Downloads von einem Hub verwenden das Netzwerk und werden unter Vertrauen › Gesendete Daten gezählt. Adresse und Zugangstoken des Hubs legen Sie in den Einstellungen fest.',
       try: '„Ausprobieren“ zeigt die Ausgabe eines Modells für einen erfundenen Text, mit und ohne Adapter. Ihre Eingabe wird nicht gespeichert.',
     },
     charts: {
@@ -150,7 +150,7 @@ export const help: Texts<typeof english> = {
     },
     leaves: {
       title: 'Cloister verbindet sich nur für Zwecke, die Sie wählen.',
-      text: 'Cloister nutzt das Netzwerk für Studien, an denen Sie teilnehmen oder die Sie leiten, für angeforderte Modell-Downloads und für die Update-Suche, falls eine Update-Quelle eingestellt ist. Dieser Datenverkehr wird unter Vertrauen › Ausgehende Daten gezählt.',
+      text: 'Cloister nutzt das Netzwerk für Studien, an denen Sie teilnehmen oder die Sie leiten, für angeforderte Modell-Downloads und für die Update-Suche, falls eine Update-Quelle eingestellt ist. Dieser Datenverkehr wird unter Vertrauen › Gesendete Daten gezählt.',
     },
     token: {
       title: 'Ihr Hub-Token wird nur an den Hub gesendet.',

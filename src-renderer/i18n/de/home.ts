@@ -1,4 +1,4 @@
-// Willkommen und Start.
+// The German translation of ../en/home.ts.
 
 import type { home as english } from '../en/home.ts';
 import type { Texts } from '../texts.ts';

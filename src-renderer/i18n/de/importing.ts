@@ -1,4 +1,4 @@
-// Der Import eines Datensatzes, Seite für Seite.
+// The German translation of ../en/importing.ts.
 
 import { catalogues } from '../../../src-main/contract/index.ts';
 import type { importing as english } from '../en/importing.ts';
@@ -153,7 +153,7 @@ export const importing: Texts<typeof english> = {
     checked: '{{rows}} Zeilen auf diesem Computer auf die 18 Identifikatortypen nach HIPAA Safe Harbor geprüft.',
     blockedTitle: 'Sie können noch nicht fortfahren.',
     blocked:
-      'Schwärzen Sie die Identifikatoren oder schließen Sie die Zeilen aus. Behalten erfordert eine Begründung und eine zweite verantwortliche Person.',
+      'Schwärzen Sie die Identifikatoren oder schließen Sie die Zeilen aus. Behalten erfordert eine Begründung und eine zweite datenverantwortliche Person.',
     refusedTitle: 'Dieser Datensatz wurde abgelehnt.',
     setAside_one: '{{count}} unlesbare Zeile wurde übersprungen.',
     setAside_other: '{{count}} unlesbare Zeilen wurden übersprungen.',
@@ -186,7 +186,7 @@ export const importing: Texts<typeof english> = {
     overrideHelp: 'Behaltene Identifikatoren erfordern im letzten Schritt zwei Unterschriften.',
     reason: 'Begründung',
     decidedBy: 'Ihr Name',
-    confirmedBy: 'Zweite verantwortliche Person',
+    confirmedBy: 'Zweite datenverantwortliche Person',
     recallTitle: 'Erkennungsrate',
     sets: { meddocan: '{{texts}} spanische Fallberichte', 'asq-phi': '{{texts}} englische Fragen' },
     measured:
@@ -347,13 +347,13 @@ export const importing: Texts<typeof english> = {
     noOther: catalogues.de.prompts.noOther,
     mayWithdraw:
       'Ich bin befugt, diese Erlaubnis zu erteilen, und kann sie jederzeit unter Studien › Widerrufen zurücknehmen.',
-    secondHelp: 'Identifikatoren werden behalten, daher muss eine zweite verantwortliche Person unterschreiben.',
+    secondHelp: 'Identifikatoren werden behalten, daher muss eine zweite datenverantwortliche Person unterschreiben.',
     sign: 'Unterschreiben und registrieren',
     signing: 'Der Datensatz wird gespeichert',
     blockedStatements_one: 'Noch {{count}} Erklärung zu bestätigen',
     blockedStatements_other: 'Noch {{count}} Erklärungen zu bestätigen',
     blockedName: 'Geben Sie zum Unterschreiben Ihren Namen ein',
-    blockedSecond: 'Die zweite verantwortliche Person muss unterschreiben',
+    blockedSecond: 'Die zweite datenverantwortliche Person muss unterschreiben',
   },
   signed: {
     ready: 'Der Datensatz {{title}}, Version {{version}}, ist bereit.',

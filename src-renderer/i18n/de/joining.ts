@@ -1,4 +1,4 @@
-// Was ein Krankenhaus von der Teilnahme an einer Studie hat: der Vergleich mit dem Training allein.
+// The German translation of ../en/joining.ts.
 
 import type { joining as english } from '../en/joining.ts';
 import type { Texts } from '../texts.ts';

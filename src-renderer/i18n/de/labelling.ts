@@ -1,3 +1,5 @@
+// The German translation of ../en/labelling.ts.
+
 import type { labelling as english } from '../en/labelling.ts';
 import type { Texts } from '../texts.ts';
 

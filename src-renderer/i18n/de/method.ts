@@ -1,4 +1,4 @@
-// Wie Krankenhäuser gemeinsam trainieren: die Wahl im Formular einer neuen Simulation, und was aus ihr folgt.
+// The German translation of ../en/method.ts.
 
 import type { method as english } from '../en/method.ts';
 import type { Texts } from '../texts.ts';

@@ -1,4 +1,4 @@
-// Modelle: Basismodelle, Adapter aus Läufen, Modelle auf dem Weg hierher, Hinzufügen, Ausprobieren.
+// The German translation of ../en/models.ts.
 
 import type { models as english } from '../en/models.ts';
 import type { Texts } from '../texts.ts';

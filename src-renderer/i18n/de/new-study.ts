@@ -1,4 +1,4 @@
-// Das Formular, das eine Studie anlegt.
+// The German translation of ../en/new-study.ts.
 
 import type { newStudy as english } from '../en/new-study.ts';
 import type { Texts } from '../texts.ts';

@@ -1,4 +1,4 @@
-// Die Seite der Studienleitung: wer teilnimmt, auf wen gewartet wird, was herauskam und was sie ändern kann.
+// The German translation of ../en/office.ts.
 
 import type { office as english } from '../en/office.ts';
 import type { Texts } from '../texts.ts';

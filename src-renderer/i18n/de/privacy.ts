@@ -1,4 +1,4 @@
-// Was sich über einzelne Personen erfahren lässt, von wem, und wie eng Rauschen es begrenzt.
+// The German translation of ../en/privacy.ts.
 
 import type { privacy as english } from '../en/privacy.ts';
 import type { Texts } from '../texts.ts';
@@ -13,9 +13,9 @@ export const privacy: Texts<typeof english> = {
     asAsked: 'Wie die Studie es verlangt: ε {{epsilon}}',
     level: 'ε {{epsilon}}',
     guesses:
-      'Differential Privacy fügt beim Training Rauschen hinzu; ein kleineres ε schützt stärker. Wer das Modell und alle übrigen Einträge kennt und rät, ob eine bestimmte Person in den Daten war, liegt höchstens in etwa {{right}} von 100 Fällen richtig; ein Münzwurf trifft in 50. Ohne Personenschlüssel gilt das je Zeile statt je Person.',
+      'Differential Privacy fügt beim Training Rauschen hinzu; ein kleineres ε schützt stärker. Wer das Modell und alle übrigen Einträge kennt und rät, ob eine bestimmte Person in den Daten war, liegt höchstens in etwa {{right}} von 100 Fällen richtig; ein Münzwurf trifft in 50. Ohne Patienten-ID gilt das je Zeile statt je Person.',
     budget:
-      'Dieser Datensatz hat ein Datenschutzbudget; ε {{spent}} von {{budget}} ist verbraucht. Jedes Training damit erfordert Differential Privacy, und ein Lauf, für den das Budget nicht reicht, wird abgelehnt.',
+      'Dieser Datensatz hat ein Privacy-Budget; ε {{spent}} von {{budget}} ist verbraucht. Jedes Training damit erfordert Differential Privacy, und ein Lauf, für den das Budget nicht reicht, wird abgelehnt.',
   },
   sees: {
     title: 'Wer was erfahren kann',
@@ -40,18 +40,18 @@ export const privacy: Texts<typeof english> = {
     officeKept: 'mit wie vielen Zeilen jedes Krankenhaus trainiert hat.',
     unbounded: 'möglicherweise Informationen über einzelne Patienten, da keine Differential Privacy verwendet wird.',
     bounded:
-      'nur, was Differential Privacy zulässt (ε {{epsilon}}). Wer alle übrigen Einträge kennt und rät, ob eine bestimmte Person in den Daten war, liegt höchstens in etwa {{right}} von 100 Fällen richtig; ein Münzwurf trifft in 50. Ohne Personenschlüssel gilt das je Zeile statt je Person.',
+      'nur, was Differential Privacy zulässt (ε {{epsilon}}). Wer alle übrigen Einträge kennt und rät, ob eine bestimmte Person in den Daten war, liegt höchstens in etwa {{right}} von 100 Fällen richtig; ein Münzwurf trifft in 50. Ohne Patienten-ID gilt das je Zeile statt je Person.',
   },
   plainSplit:
-    'Der Server wendet Differential Privacy an: Rauschen begrenzt, was das Modell über eine Person verrät. Vor dem Server selbst schützt das nicht. Wer das Modell hat und rät, ob eine bestimmte Person in den Daten war, liegt höchstens in etwa {{right}} von 100 Fällen richtig; ein Münzwurf trifft in 50. Ohne Personenschlüssel gilt das je Zeile statt je Person. Wer in zwei Krankenhäusern behandelt wurde, ist schwächer geschützt.',
+    'Der Server wendet Differential Privacy an: Rauschen begrenzt, was das Modell über eine Person verrät. Vor dem Server selbst schützt das nicht. Wer das Modell hat und rät, ob eine bestimmte Person in den Daten war, liegt höchstens in etwa {{right}} von 100 Fällen richtig; ein Münzwurf trifft in 50. Ohne Patienten-ID gilt das je Zeile statt je Person. Wer in zwei Krankenhäusern behandelt wurde, ist schwächer geschützt.',
   plainOffice: 'Diese Garantie gilt nicht, wenn Studienleitung und Server zusammenarbeiten.',
   plain:
-    'Das Training verwendet Differential Privacy: Rauschen begrenzt, was Modell-Updates über eine Person verraten, auch dem Server. Wer sie sieht und rät, ob eine bestimmte Person in den Daten war, liegt höchstens in etwa {{right}} von 100 Fällen richtig; ein Münzwurf trifft in 50. Ohne Personenschlüssel gilt das je Zeile statt je Person. Wer in zwei Krankenhäusern behandelt wurde, ist schwächer geschützt.',
+    'Das Training verwendet Differential Privacy: Rauschen begrenzt, was Modell-Updates über eine Person verraten, auch dem Server. Wer sie sieht und rät, ob eine bestimmte Person in den Daten war, liegt höchstens in etwa {{right}} von 100 Fällen richtig; ein Münzwurf trifft in 50. Ohne Patienten-ID gilt das je Zeile statt je Person. Wer in zwei Krankenhäusern behandelt wurde, ist schwächer geschützt.',
   run: {
     figure: 'ε {{epsilon}}',
     detail: 'ein Angreifer errät höchstens in {{right}} von 100 Fällen, ob jemand in den Daten war (Zufall: 50)',
     person:
       'Differential Privacy: Wer das Modell hat und rät, ob eine bestimmte Person in den Daten war, liegt höchstens in {{right}} von 100 Fällen richtig; ein Münzwurf trifft in 50 (ε {{epsilon}}).',
-    row: 'Differential Privacy: Wer das Modell hat und rät, ob eine bestimmte Zeile in den Daten war, liegt höchstens in {{right}} von 100 Fällen richtig; ein Münzwurf trifft in 50 (ε {{epsilon}}). Es gibt keinen Personenschlüssel: Wer mehrere Zeilen hat, ist schwächer geschützt.',
+    row: 'Differential Privacy: Wer das Modell hat und rät, ob eine bestimmte Zeile in den Daten war, liegt höchstens in {{right}} von 100 Fällen richtig; ein Münzwurf trifft in 50 (ε {{epsilon}}). Es gibt keine Patienten-ID: Wer mehrere Zeilen hat, ist schwächer geschützt.',
   },
 };

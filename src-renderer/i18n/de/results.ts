@@ -1,3 +1,5 @@
+// The German translation of ../en/results.ts.
+
 import type { results as english } from '../en/results.ts';
 import type { Texts } from '../texts.ts';
 

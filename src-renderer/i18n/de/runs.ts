@@ -1,4 +1,4 @@
-// Läufe: Liste, Details, Vergleich, und das Formular einer neuen Simulation.
+// The German translation of ../en/runs.ts.
 
 import { catalogues } from '../../../src-main/contract/index.ts';
 import type { runs as english } from '../en/runs.ts';
@@ -73,7 +73,7 @@ export const runs: Texts<typeof english> = {
     leftHere: 'das Modell wurde auf diesem Computer trainiert',
     timeHere: 'einschließlich Auswertung',
     leftDetail: '{{exchanged}} zwischen virtuellen Krankenhäusern ausgetauscht',
-    privacy: 'Datenschutzbudget (ε)',
+    privacy: 'Privacy-Budget (ε)',
     privacyOff: 'nicht verwendet',
     privacyDetail: 'keine Differential Privacy: Das Modell kann Patientendaten preisgeben',
     timeDetail_one: '{{rounds}} Runde, einschließlich Auswertung',

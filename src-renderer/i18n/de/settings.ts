@@ -1,4 +1,4 @@
-// Einstellungen: jede wird sofort gespeichert.
+// The German translation of ../en/settings.ts.
 
 import { catalogues } from '../../../src-main/contract/index.ts';
 import type { settings as english } from '../en/settings.ts';

@@ -1,4 +1,4 @@
-// Abgeschirmte Läufe: was ihr Beschleuniger kostet, wie er steht, und was er erfahren kann und was nicht.
+// The German translation of ../en/shielding.ts.
 
 import type { shielding as english } from '../en/shielding.ts';
 import type { Texts } from '../texts.ts';

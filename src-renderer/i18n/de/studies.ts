@@ -1,4 +1,4 @@
-// Studien: wozu ein Krankenhaus zugestimmt hat, wie ihre Runden laufen und wie es geht.
+// The German translation of ../en/studies.ts.
 
 import type { studies as english } from '../en/studies.ts';
 import type { Texts } from '../texts.ts';

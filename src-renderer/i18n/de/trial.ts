@@ -1,4 +1,4 @@
-// Ein erster Lauf mit einer eigenen Datei, bevor es Studie und Genehmigung gibt.
+// The German translation of ../en/trial.ts.
 
 import type { trial as english } from '../en/trial.ts';
 import type { Texts } from '../texts.ts';

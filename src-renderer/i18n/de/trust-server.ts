@@ -1,4 +1,4 @@
-// Vertrauen, das Blatt des Servers: wer am anderen Ende ist, nach seinem Nachweis.
+// The German translation of ../en/trust-server.ts.
 
 import type { server as english } from '../en/trust-server.ts';
 import type { Texts } from '../texts.ts';
@@ -115,7 +115,7 @@ export const server: Texts<typeof english> = {
     nothingLeft:
       'Der Server hat über diese Verbindung keine Zeilen und keinen Adapter erhalten. Seit Beginn der Studie wurden {{bytes}} gesendet, alles verschlüsselt.',
     nothingUsed: 'Es wurde nichts verbraucht.',
-    nothingUsedText: 'Der Versuch hat weder Bytes des Schlüsselbuchs noch Datenschutzbudget verbraucht.',
+    nothingUsedText: 'Der Versuch hat weder Bytes des Schlüsselbuchs noch Privacy-Budget verbraucht.',
     leftTitle: 'Der abgelehnte Server hat nur den Verbindungsaufbau erhalten.',
   },
   inside: 'Dieser Computer',

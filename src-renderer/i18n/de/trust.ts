@@ -1,4 +1,4 @@
-// Vertrauen: wer am anderen Ende ist, was diesen Computer abschirmt, was hinausging, Schlüsselbuch, Prüfung.
+// The German translation of ../en/trust.ts.
 
 import type { trust as english } from '../en/trust.ts';
 import type { Texts } from '../texts.ts';

@@ -1,4 +1,4 @@
-// Widerruf: eine Person, eine Liste, ein Datensatz, das Krankenhaus.
+// The German translation of ../en/withdrawal.ts.
 
 import type { withdrawal as english } from '../en/withdrawal.ts';
 import type { Texts } from '../texts.ts';

@@ -29,7 +29,7 @@ export const common = defineTexts({
   details: 'Details',
   exportAdapter: 'Export adapter…',
   from: 'Source',
-  givePermission: 'Grant permission…',
+  givePermission: 'Give permission…',
   goOn: 'Continue',
   hospital: 'Hospital',
   hospitals: 'Hospitals',

@@ -12,7 +12,7 @@ export const privacy = defineTexts({
     asAsked: 'As the study requires: ε {{epsilon}}',
     level: 'ε {{epsilon}}',
     guesses:
-      'Differential privacy adds random noise during training; a smaller ε protects more. An attacker who has the model and all other records and guesses whether a given person was in the data is right at most about {{right}} times in 100; a coin is right 50 times. If the data has no person key, this applies to each row rather than each person.',
+      'Differential privacy adds random noise during training; a smaller ε protects more. An attacker who has the model and all other records and guesses whether a given person was in the data is right at most about {{right}} times in 100; a coin is right 50 times. If the data has no patient ID, this applies to each row rather than each person.',
     budget:
       'This dataset has a privacy budget, and ε {{spent}} of {{budget}} has been used. Training on it requires differential privacy, and a run that would exceed the budget is refused.',
   },
@@ -37,18 +37,18 @@ export const privacy = defineTexts({
     officeKept: 'how many rows each hospital trained on.',
     unbounded: 'possibly information about individual patients, because differential privacy is not used.',
     bounded:
-      'only what differential privacy allows (ε {{epsilon}}). An attacker who knows all other records and guesses whether a given person was in the data is right at most about {{right}} times in 100; a coin is right 50 times. If the data has no person key, this applies to each row rather than each person.',
+      'only what differential privacy allows (ε {{epsilon}}). An attacker who knows all other records and guesses whether a given person was in the data is right at most about {{right}} times in 100; a coin is right 50 times. If the data has no patient ID, this applies to each row rather than each person.',
   },
   plainSplit:
-    'The server applies differential privacy: it adds random noise that limits what the model reveals about any one person. This does not protect against the server itself. An attacker who has the model and guesses whether a given person was in the data is right at most about {{right}} times in 100; a coin is right 50 times. If the data has no person key, this applies to each row rather than each person. A patient of two hospitals is less protected.',
+    'The server applies differential privacy: it adds random noise that limits what the model reveals about any one person. This does not protect against the server itself. An attacker who has the model and guesses whether a given person was in the data is right at most about {{right}} times in 100; a coin is right 50 times. If the data has no patient ID, this applies to each row rather than each person. A patient of two hospitals is less protected.',
   plainOffice: 'This guarantee does not hold against the study office together with the server.',
   plain:
-    'Training uses differential privacy: random noise limits what model updates reveal about any one person, even to the server. An attacker who sees them and guesses whether a given person was in the data is right at most about {{right}} times in 100; a coin is right 50 times. If the data has no person key, this applies to each row rather than each person. A patient of two hospitals is less protected.',
+    'Training uses differential privacy: random noise limits what model updates reveal about any one person, even to the server. An attacker who sees them and guesses whether a given person was in the data is right at most about {{right}} times in 100; a coin is right 50 times. If the data has no patient ID, this applies to each row rather than each person. A patient of two hospitals is less protected.',
   run: {
     figure: 'ε {{epsilon}}',
     detail: 'guessing whether someone was in the data succeeds at most {{right}} times in 100 (chance: 50)',
     person:
       'Differential privacy: an attacker who has the model and guesses whether a given person was in the data is right at most {{right}} times in 100; a coin is right 50 times (ε {{epsilon}}).',
-    row: 'Differential privacy: an attacker who has the model and guesses whether a given row was in the data is right at most {{right}} times in 100; a coin is right 50 times (ε {{epsilon}}). The data has no person key, so a person with several rows is less protected.',
+    row: 'Differential privacy: an attacker who has the model and guesses whether a given row was in the data is right at most {{right}} times in 100; a coin is right 50 times (ε {{epsilon}}). The data has no patient ID, so a person with several rows is less protected.',
   },
 });

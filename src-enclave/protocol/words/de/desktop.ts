@@ -48,7 +48,7 @@ const menu = {
     help: 'Hilfe',
     'error-codes': 'Fehlercodes',
     'threat-model': 'Bedrohungsmodell',
-    'known-limits': 'Bekannte Einschränkungen',
+    'known-limits': 'Bekannte Grenzen',
     about: 'Über Cloister',
   },
 };

@@ -116,7 +116,7 @@ export const predicted = {
   found: '{{right}} der {{known}} wahren Labels gefunden; insgesamt wurden {{given}} Labels vorhergesagt.',
   unknownLabels: 'Zeilen mit einem wahren Label, das das Modell nicht kennt: {{unknownLabels}}.',
   unsure: 'Zu prüfende Vorhersagen (Konfidenz unter {{sure}}): {{unsure}}.',
-  masked: 'Identifizierende Angaben wurden wie im Training geschwärzt.',
+  masked: 'Identifikatoren wurden wie im Training geschwärzt.',
   withoutText: 'Zeilen ohne Text: {{withoutText}}. Sie sind in der Ausgabe markiert.',
   tooLong:
     'Übersprungene Texte, die das Limit des Modells von {{mostTokens}} Token überschreiten: {{tooLong}}. Sie sind in der Ausgabe markiert.',

@@ -56,8 +56,9 @@ export const importProblems = {
     'language-unknown':
       'Die meisten Texte sind zu kurz, um ihre Sprache zu erkennen. Die De-Identifizierung unterstützt Englisch, Französisch, Deutsch, Spanisch und Chinesisch.',
     undecided: 'Entscheiden Sie über diese Identifikatoren: {{classes}}',
-    'override-needed': 'Um Identifikatoren zu behalten, sind eine Begründung und zwei verantwortliche Personen nötig.',
-    'override-same-person': 'Die zweite verantwortliche Person muss jemand anderes sein.',
+    'override-needed':
+      'Um Identifikatoren zu behalten, sind eine Begründung und zwei datenverantwortliche Personen nötig.',
+    'override-same-person': 'Die zweite datenverantwortliche Person muss jemand anderes sein.',
     'outlives-approval': 'Das Votum endet am {{approval}}. Wählen Sie diesen Tag oder einen früheren.',
     'permission-over': 'Der {{until}} liegt in der Vergangenheit. Wählen Sie einen späteren Tag.',
     'approval-ends-before-study':
@@ -72,7 +73,8 @@ export const importProblems = {
     'small-group_one': '{{labels}} Label hat weniger als 10 Zeilen; seine Anzahl wird nirgends gezeigt.',
     'small-group_other': '{{labels}} Labels haben weniger als 10 Zeilen; ihre Anzahl wird nirgends gezeigt.',
     'statements-unticked': 'Bestätigen Sie beide Erklärungen.',
-    'second-signature': 'Identifikatoren werden behalten, deshalb muss eine zweite Person unterschreiben.',
+    'second-signature':
+      'Identifikatoren werden behalten, deshalb muss eine zweite datenverantwortliche Person unterschreiben.',
     'second-signature-same': 'Die zweite Unterschrift muss von jemand anderem sein.',
   },
 };

@@ -8,5 +8,5 @@ export const recovery = {
   use: 'Geben Sie den Code ein, wenn Cloister nach der Passphrase fragt. Bindestriche sowie Groß- und Kleinschreibung spielen keine Rolle.',
   keep: 'Drucken Sie diese Seite, legen Sie sie dorthin, wo das Krankenhaus seine Schlüssel verwahrt, und löschen Sie die Datei. Wer den Code und den Computer hat, kann die Daten lesen.',
   ends: 'Ein neues Wiederherstellungsblatt macht diesen Code ungültig, eine neue Passphrase dagegen nicht.',
-  none: 'Gehen Passphrase, Schlüsselbund und dieses Blatt alle verloren, kann niemand die Daten wiederherstellen, auch die Entwickler von Cloister nicht.',
+  none: 'Gehen Passphrase, Schlüsselspeicher und dieses Blatt alle verloren, kann niemand die Daten wiederherstellen, auch die Entwickler von Cloister nicht.',
 };

@@ -41,7 +41,7 @@ const menu = {
     help: 'Help',
     'error-codes': 'Error codes',
     'threat-model': 'Threat model',
-    'known-limits': 'Known limitations',
+    'known-limits': 'Known limits',
     about: 'About Cloister',
   },
 } as const;
