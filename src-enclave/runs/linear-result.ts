@@ -25,6 +25,6 @@ export async function* reportLinearModel(
     ...(typeof auroc === 'number' ? [`AUROC ${auroc.toFixed(3)}`] : []),
     `macro-F1 ${formatPercent(macroF1 ?? 0)}`,
   ];
-  const message = `The linear model is ready: ${figures.join(', ')} on ${examples} ${split} rows. You can stop now and use ${linearFolder} in the run’s folder. Fine-tuning starts next, and its result is kept only if it is better.`;
+  const message = `The linear model is ready: ${figures.join(', ')} on ${examples} ${split} rows. You can stop now and use ${linearFolder} in the run’s folder. Fine-tuning starts next, and its result is kept only if its calibrated validation loss is lower.`;
   yield* context.emit({ kind: 'status', message });
 }

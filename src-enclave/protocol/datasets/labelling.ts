@@ -31,7 +31,7 @@ export type ToLabel = z.infer<typeof toLabelSchema>;
 
 type AnswerProblem = readonly [
   code: 'no-answer' | 'cannot-label' | 'answer-and-labels' | 'labels-wrong',
-  args?: { readonly most: number },
+  args?: { readonly fewest: number; readonly most: number },
 ];
 
 /** Validates where an import's labels come from, and returns null if that is valid. @param hasAnswer True if a label column is chosen. */
@@ -40,8 +40,9 @@ export function answerProblem(task: Task, hasAnswer: boolean, toLabel: ToLabel |
   if (!supports(task, 'labelling')) return ['cannot-label'];
   if (hasAnswer) return ['answer-and-labels'];
   const { size } = new Set(toLabel.labels.map((label) => label.normalize('NFKC').toLowerCase()));
-  const areRight = size === toLabel.labels.length && size >= (hasLabelSets(task) ? 1 : 2) && size <= labelKeys.length;
-  return areRight ? null : ['labels-wrong', { most: labelKeys.length }];
+  const fewest = hasLabelSets(task) ? 1 : 2;
+  const areRight = size === toLabel.labels.length && size >= fewest && size <= labelKeys.length;
+  return areRight ? null : ['labels-wrong', { fewest, most: labelKeys.length }];
 }
 
 /** Parses a list of labels typed on one line. They are separated by semicolons if there are any, otherwise by commas. */

@@ -47,7 +47,7 @@ export function PreviewDialog({ id, columns, onClose }: PreviewDialogProps): Rea
               items={[
                 { term: t('common.text'), value: first },
                 second !== null && { term: t('common.secondText'), value: second },
-                { term: t('common.answer'), value: outcome },
+                { term: t('importing.fields.uses.answer'), value: outcome },
               ]}
             />
           </section>

@@ -74,13 +74,13 @@ function Predicted({ summary, saved }: NonNullable<PredictionState['result']>): 
       {cautions.length === 0 ? null : <Note tone="caution">{cautions.join(' ')}</Note>}
       {labels.length === 0 ? null : (
         <SimpleTable
-          label={t('common.answer')}
+          label={t('models.trying.result')}
           rows={labels}
           rowKey={({ label }) => label}
           columns={[
             {
               id: 'label',
-              header: t('common.answer'),
+              header: t('common.label'),
               isRowHeader: true,
               cell: ({ label }) => <span className="med">{label}</span>,
             },

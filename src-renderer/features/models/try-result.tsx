@@ -60,7 +60,7 @@ function PredictedLabels({
           columns={[
             {
               id: 'label',
-              header: t('common.answer'),
+              header: t('common.label'),
               isRowHeader: true,
               cell: (row) => <span className={given.includes(row) ? 'med' : 't2'}>{row.label}</span>,
             },
@@ -108,7 +108,7 @@ function FoundSpans({
                 isRowHeader: true,
                 cell: ({ start, end }) => typed.text.slice(start, end),
               },
-              { id: 'label', header: t('common.answer'), cell: ({ label }) => label },
+              { id: 'label', header: t('common.label'), cell: ({ label }) => label },
               {
                 id: 'sure',
                 header: t('models.trying.spanSure'),
@@ -192,7 +192,7 @@ function Probabilities({ choice, typed, answer, isOutdated }: TryResultProps): R
           columns={[
             {
               id: 'label',
-              header: t('common.answer'),
+              header: t('common.label'),
               isRowHeader: true,
               cell: ({ label }) => <span className="med">{wordOf(label)}</span>,
             },

@@ -4,6 +4,7 @@ import type { ReactElement } from 'react';
 import { sayRefusal, reportedLoss, type OfficeRefusal, type OfficeRound } from '../../../src-main/contract/index.ts';
 import { Card } from '../../components/card.tsx';
 import { SimpleTable } from '../../components/simple-table.tsx';
+import type { DataColumn } from '../../components/table-rows.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 
 const roundKey = ({ round }: OfficeRound): string => String(round);
@@ -16,6 +17,40 @@ export function OfficeRounds({ rounds }: { readonly rounds: readonly OfficeRound
       : contributions
           .map(({ hospital, examples }) => t('office.rounds.share', { hospital, examples: format.count(examples) }))
           .join(', ');
+  const columns: readonly DataColumn<OfficeRound>[] = [
+    {
+      id: 'round',
+      header: t('common.round'),
+      isRowHeader: true,
+      cell: ({ round }) => format.count(round),
+    },
+    { id: 'shares', header: t('office.rounds.contributions'), isWrapping: true, cell: shares },
+    {
+      id: 'examples',
+      header: t('office.rounds.examples'),
+      align: 'end',
+      priority: 2,
+      cell: ({ examples }) => (examples === 0 ? '' : format.count(examples)),
+    },
+    {
+      id: 'loss',
+      header: t('office.rounds.loss'),
+      align: 'end',
+      priority: 3,
+      cell: ({ loss }) => (reportedLoss(loss) === null ? '' : format.number(loss, 3)),
+    },
+    {
+      id: 'completed',
+      header: t('office.rounds.completed'),
+      priority: 4,
+      cell: ({ completedAt }) => format.dateTime(Date.parse(completedAt)),
+    },
+  ];
+  // In some studies the server never learns the number of rows or the loss.
+  const emptyColumns = [
+    ...(rounds.every(({ examples }) => examples === 0) ? ['examples'] : []),
+    ...(rounds.every(({ loss }) => reportedLoss(loss) === null) ? ['loss'] : []),
+  ];
   return (
     <Card title={t('common.rounds')} help={t('office.rounds.help')} padding={rounds.length === 0 ? 'normal' : 'none'}>
       {rounds.length === 0 ? (
@@ -25,35 +60,7 @@ export function OfficeRounds({ rounds }: { readonly rounds: readonly OfficeRound
           label={t('common.rounds')}
           rows={rounds.toReversed()}
           rowKey={roundKey}
-          columns={[
-            {
-              id: 'round',
-              header: t('common.round'),
-              isRowHeader: true,
-              cell: ({ round }) => format.count(round),
-            },
-            { id: 'shares', header: t('office.rounds.contributions'), isWrapping: true, cell: shares },
-            {
-              id: 'examples',
-              header: t('office.rounds.examples'),
-              align: 'end',
-              priority: 2,
-              cell: ({ examples }) => (examples === 0 ? '' : format.count(examples)),
-            },
-            {
-              id: 'loss',
-              header: t('office.rounds.loss'),
-              align: 'end',
-              priority: 3,
-              cell: ({ loss }) => (reportedLoss(loss) === null ? '' : format.number(loss, 3)),
-            },
-            {
-              id: 'completed',
-              header: t('office.rounds.completed'),
-              priority: 4,
-              cell: ({ completedAt }) => format.dateTime(Date.parse(completedAt)),
-            },
-          ]}
+          columns={columns.filter(({ id }) => !emptyColumns.includes(id))}
         />
       )}
     </Card>

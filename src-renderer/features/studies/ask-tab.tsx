@@ -158,20 +158,20 @@ function Answer({ answer, isWhole }: { readonly answer: StudyAnswer; readonly is
   useAnnounce(isWhole ? answer.text + words : '', { topic: 'ask' });
   if (answer.classes === null)
     return (
-      <Card title={t('common.answer')} help={t('models.trying.writtenHelp')}>
+      <Card title={t('studies.ask.response')} help={t('models.trying.writtenHelp')}>
         <p className="written-answer">{answer.text === '' ? t('models.trying.nothingWritten') : answer.text}</p>
       </Card>
     );
   return (
-    <Card title={t('common.answer')}>
+    <Card title={t('models.trying.result')}>
       <SimpleTable
-        label={t('common.answer')}
+        label={t('models.trying.result')}
         rows={rows}
         rowKey={({ label }) => label}
         columns={[
           {
             id: 'label',
-            header: t('common.answer'),
+            header: t('common.label'),
             isRowHeader: true,
             cell: ({ label }) => <span className="med">{label}</span>,
           },

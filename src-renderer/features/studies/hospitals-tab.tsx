@@ -7,12 +7,14 @@ import { Note } from '../../components/note.tsx';
 import { SimpleTable } from '../../components/simple-table.tsx';
 import { Tag } from '../../components/tag.tsx';
 import { useTexts } from '../../i18n/use-texts.ts';
+import { canWorkOutOthers } from '../privacy/who-sees.tsx';
 import { roundsContributed } from './study-numbers.ts';
 
 export function HospitalsTab({ study }: { readonly study: StudyView }): ReactElement {
   const { t, format } = useTexts();
   const { terms, hospital, progress } = study;
   const last = progress.rounds.findLast(({ examples }) => examples !== null)?.examples ?? null;
+  const minimum = t('studies.hospitals.minimum', { minimum: format.count(terms.minimumHospitals) });
   return (
     <div className="page">
       <Card title={t('common.hospitals')} help={t('studies.hospitals.help')} padding="none">
@@ -50,7 +52,7 @@ export function HospitalsTab({ study }: { readonly study: StudyView }): ReactEle
           ]}
         />
       </Card>
-      <Note>{t('studies.hospitals.minimum', { minimum: format.count(terms.minimumHospitals) })}</Note>
+      <Note>{canWorkOutOthers(terms) ? `${t('studies.hospitals.two')} ${minimum}` : minimum}</Note>
     </div>
   );
 }

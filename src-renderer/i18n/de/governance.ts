@@ -88,7 +88,8 @@ export const governance: Texts<typeof english> = {
     'approval-missing': 'Das Ethikvotum {{record}} ist auf diesem Computer nicht registriert.',
     'approval-not-yet-valid': 'Das Ethikvotum {{record}} gilt erst ab {{until}}.',
     'approval-expired': 'Das Ethikvotum {{record}} ist am {{until}} abgelaufen.',
-    'agreement-expired': 'Die Datennutzungsvereinbarung {{record}} ist abgelaufen.',
+    'agreement-expired':
+      'Die Datennutzungsvereinbarung {{record}} ist abgelaufen oder auf diesem Computer nicht registriert.',
     'use-conflict': 'Der Studienzweck ist für diesen Datensatz nicht erlaubt ({{record}}).',
   },
   vault: {

@@ -320,6 +320,7 @@ export const studies: Texts<typeof english> = {
     },
     others_one: '{{others}} weiteres Krankenhaus fragt ebenfalls; die Antworten entstehen abwechselnd',
     others_other: '{{others}} weitere Krankenhäuser fragen ebenfalls; die Antworten entstehen abwechselnd',
+    response: 'Antwort',
     share: 'Wahrscheinlichkeit',
   },
   hospitals: {
@@ -329,8 +330,8 @@ export const studies: Texts<typeof english> = {
     notShared: 'nicht offengelegt',
     ownNumbers_one: '{{rounds}} Runde, mit {{examples}} genutzten Zeilen',
     ownNumbers_other: '{{rounds}} Runden, mit {{examples}} genutzten Zeilen in der letzten',
-    minimum:
-      'Bei zwei Krankenhäusern kann jedes das Update des anderen aus dem Mittelwert errechnen. Diese Studie fasst mindestens {{minimum}} Krankenhäuser zusammen.',
+    two: 'Bei zwei Krankenhäusern kann jedes das Update des anderen aus dem Mittelwert errechnen.',
+    minimum: 'Diese Studie fasst mindestens {{minimum}} Krankenhäuser zusammen.',
   },
   leave: {
     title: 'Teilnahme dieses Krankenhauses beenden',

@@ -87,7 +87,7 @@ export const governance = defineTexts({
     'approval-missing': 'Ethics approval {{record}} is not registered on this computer.',
     'approval-not-yet-valid': 'Ethics approval {{record}} is not valid until {{until}}.',
     'approval-expired': 'Ethics approval {{record}} expired on {{until}}.',
-    'agreement-expired': 'Data-use agreement {{record}} has expired.',
+    'agreement-expired': 'Data-use agreement {{record}} has expired or is not registered on this computer.',
     'use-conflict': 'The study’s purpose is not a permitted use of this dataset ({{record}}).',
   },
   vault: {

@@ -305,6 +305,7 @@ export const studies = defineTexts({
     },
     others_one: '{{others}} other hospital is also asking, so responses take turns',
     others_other: '{{others}} other hospitals are also asking, so responses take turns',
+    response: 'Response',
     share: 'Probability',
   },
   hospitals: {
@@ -314,8 +315,8 @@ export const studies = defineTexts({
     notShared: 'not shared',
     ownNumbers_one: '{{rounds}} round, with {{examples}} rows used',
     ownNumbers_other: '{{rounds}} rounds, with {{examples}} rows used in the latest',
-    minimum:
-      'With two hospitals, each can work out the other’s update from the average. This study combines at least {{minimum}} hospitals.',
+    two: 'With two hospitals, each can work out the other’s update from the average.',
+    minimum: 'This study combines at least {{minimum}} hospitals.',
   },
   leave: {
     title: 'Withdraw this hospital from the study',

@@ -28,7 +28,7 @@ export const importProblems = {
       'Cloister vergibt Labels nur für ganze Texte. Markieren Sie Textstellen oder schreiben Sie Antworten in Label Studio, doccano, Prodigy oder BRAT, und importieren Sie den Export.',
     'answer-and-labels':
       'Wählen Sie entweder eine Label-Spalte, oder vergeben Sie die Labels in Cloister, aber nicht beides.',
-    'labels-wrong': 'Nennen Sie zwei bis {{most}} verschiedene Labels, etwa: ja, nein',
+    'labels-wrong': 'Nennen Sie {{fewest}} bis {{most}} verschiedene Labels, etwa: ja, nein',
     'two-uses': 'Nur eine Spalte kann als „{{use}}“ verwendet werden.',
     'unknown-column': 'Die Datei hat keine Spalte „{{column}}“.',
     'pair-not-used': 'Diese Aufgabe verwendet keinen zweiten Text. Wählen Sie die Spalte ab.',

@@ -27,7 +27,7 @@ export const importProblems = {
     'cannot-label':
       'Cloister can label only whole texts. To mark spans or write responses, use Label Studio, doccano, Prodigy or BRAT, and import the export.',
     'answer-and-labels': 'Either choose a label column or label the rows in Cloister, but not both.',
-    'labels-wrong': 'Enter 2 to {{most}} different labels, such as: yes, no',
+    'labels-wrong': 'Enter {{fewest}} to {{most}} different labels, such as: yes, no',
     'two-uses': 'Only one column can be used as “{{use}}”.',
     'unknown-column': 'The file has no column “{{column}}”.',
     'pair-not-used': 'This task does not use a second text. Deselect that column.',
