@@ -9,18 +9,12 @@ import type { NoisySteps } from '../privacy/mechanism.ts';
 import { gaussianAttackAccuracy } from '../protocol/dp/gaussian-noise.ts';
 import { privacyLossEpsilon, bestAttackAccuracy } from '../privacy/privacy-loss.ts';
 import { renyiEpsilon } from '../privacy/renyi.ts';
-import type { ReadAuditEvent } from '../protocol/datasets/audit-event.ts';
+import { auditScales, type ReadAuditEvent } from '../protocol/datasets/audit-event.ts';
 import { fallbackDelta, type PrivacySpend, type PrivacyAccount, type WantedPrivacy } from '../protocol/dp/dp-plan.ts';
 import type { Related } from './same-people.ts';
 
 /** The tolerance when comparing with a budget, because ε is shown to two decimal places. */
 const rounding = 0.005;
-
-/**
- * The scale factors for storing values as integers in the log. `take` rounds the noise down and the sampling rate up, so that privacy is
- * never overstated.
- */
-const units = { noise: 1e6, rate: 1e9, epsilon: 1e6, delta: 1e12 } as const;
 
 const spentSchema = z.object({
   ids: z.object({ dataset: z.string(), party: z.string() }),
@@ -78,14 +72,22 @@ class Spending {
     if (outcome !== 'done') return;
     if (action === 'privacy.limited') {
       const { counts } = budgetSchema.parse(event);
-      this.#budgets.set(dataset, { epsilon: counts.epsilon / units.epsilon, delta: counts.delta / units.delta });
+      this.#budgets.set(dataset, {
+        epsilon: counts.epsilon / auditScales.epsilon,
+        delta: counts.delta / auditScales.delta,
+      });
     }
     if (action === 'run.started' && ids?.['kind'] !== 'evaluate') this.#learned.add(run);
     if (action === 'run.resumed') this.#resumed.add(run);
     if (action !== 'privacy.spent') return;
     const { counts, ids: of } = spentSchema.parse(event);
     const { noise, rate, steps, shared, planned } = counts;
-    const phase = { noiseMultiplier: noise / units.noise, sampleRate: Math.min(1, rate / units.rate), steps, planned };
+    const phase = {
+      noiseMultiplier: noise / auditScales.noise,
+      sampleRate: Math.min(1, rate / auditScales.rate),
+      steps,
+      planned,
+    };
     this.take(run, { party: of.party, sharesPeople: shared > 0 }, phase);
   }
 
@@ -227,7 +229,7 @@ export async function setPrivacyBudget(
     role: 'steward',
     outcome: 'done',
     object: { kind: 'dataset', id: dataset },
-    counts: { epsilon: Math.round(epsilon * units.epsilon), delta: Math.round(delta * units.delta) },
+    counts: { epsilon: Math.round(epsilon * auditScales.epsilon), delta: Math.round(delta * auditScales.delta) },
   });
 }
 
@@ -239,8 +241,8 @@ export const formatEpsilon = (epsilon: number): string => String(Number(epsilon.
  * @throws Failure not-permitted if the steps would exceed the budget.
  */
 function take(spending: Spending, { dataset, run }: Learner, learning: PrivacySpend): Phase | null {
-  const noiseMultiplier = Math.floor(learning.noiseMultiplier * units.noise) / units.noise;
-  const sampleRate = Math.min(1, Math.ceil(learning.sampleRate * units.rate) / units.rate);
+  const noiseMultiplier = Math.floor(learning.noiseMultiplier * auditScales.noise) / auditScales.noise;
+  const sampleRate = Math.min(1, Math.ceil(learning.sampleRate * auditScales.rate) / auditScales.rate);
   const { party, steps, planned } = learning;
   const added = {
     noiseMultiplier,
@@ -322,8 +324,8 @@ export async function spendPrivacy(log: AuditLog, learner: Learner, learning: Pr
       object: { kind: 'run', id: run },
       ids: { dataset, party: learning.party },
       counts: {
-        noise: Math.round(added.noiseMultiplier * units.noise),
-        rate: Math.round(added.sampleRate * units.rate),
+        noise: Math.round(added.noiseMultiplier * auditScales.noise),
+        rate: Math.round(added.sampleRate * auditScales.rate),
         steps: added.steps,
         shared: learning.sharesPeople ? 1 : 0,
         ...(added.planned !== undefined && { planned: added.planned }),

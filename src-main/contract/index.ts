@@ -9,7 +9,7 @@ export type { PredictionState } from './predictions.ts';
 export * from './settings.ts';
 export * from './updates.ts';
 export * from '../../src-enclave/protocol/contracts/app-records.ts';
-export { auditRoles, type AuditRole } from '../../src-enclave/protocol/datasets/audit-event.ts';
+export { auditRoles, auditScales, type AuditRole } from '../../src-enclave/protocol/datasets/audit-event.ts';
 export * from '../../src-enclave/protocol/contracts/contract.ts';
 export * from '../../src-enclave/protocol/datasets/data-view.ts';
 export * from '../../src-enclave/protocol/datasets/dataset.ts';

@@ -66,6 +66,12 @@ export const auditActions = [
 ] as const;
 export type AuditAction = (typeof auditActions)[number];
 
+/**
+ * The scale factors of the counts that hold fractions, because the log stores only integers. registry/privacy-account.ts rounds the noise
+ * down and the sampling rate up, so that privacy is never overstated.
+ */
+export const auditScales = { noise: 1e6, rate: 1e9, epsilon: 1e6, delta: 1e12 } as const;
+
 export const auditRoles = ['steward', 'researcher', 'it', 'auditor', 'operator', 'server', 'system'] as const;
 export type AuditRole = (typeof auditRoles)[number];
 

@@ -1,7 +1,7 @@
 // Shows the audit log's entries, whether its hash chain is intact, and its export. The entries hold only IDs and counts.
 
 import { useState, type ReactElement } from 'react';
-import { auditRoles, type AuditLine, type AuditRole } from '../../../src-main/contract/index.ts';
+import { auditRoles, auditScales, type AuditLine, type AuditRole } from '../../../src-main/contract/index.ts';
 import { Button } from '../../components/button.tsx';
 import { Card } from '../../components/card.tsx';
 import { Checkbox } from '../../components/checkbox.tsx';
@@ -16,6 +16,7 @@ import { useAudit } from './use-audit.ts';
 import { VerifyBar } from './verify-bar.tsx';
 
 const lineKey = ({ index }: AuditLine): string => String(index);
+const scales = new Map<string, number>(Object.entries(auditScales));
 
 export function AuditSection(): ReactElement {
   const { t } = useTexts();
@@ -104,10 +105,15 @@ function AuditTable({ entries, toolbar }: TableProps): ReactElement {
     [event?.object?.id, event?.ids?.['certificate'], event?.ids?.['dataset'], event?.study]
       .filter((id, index, all) => id !== undefined && all.indexOf(id) === index)
       .join(' · ');
+  const valueOf = (name: string, value: number): string => {
+    const scale = scales.get(name);
+    return scale === undefined ? format.count(value) : format.significant(value / scale);
+  };
   const countsOf = ({ event }: AuditLine): string =>
     Object.entries(event?.counts ?? {})
       .map(
-        ([name, value]) => `${say(`activity.audit.countNames.${name}`, { defaultValue: name })} ${format.count(value)}`,
+        ([name, value]) =>
+          `${say(`activity.audit.countNames.${name}`, { defaultValue: name })} ${valueOf(name, value)}`,
       )
       .join(' · ');
   return (
