@@ -12,7 +12,7 @@ from collections.abc import Callable, Iterator
 import numpy, onnxruntime, safetensors.numpy, tokenizers
 
 Ids = list[int]
-# Where a sentence ends, else a line, else a word.
+# The places to split a text, in order of preference: after a sentence, after a line, after a word.
 BOUNDARIES = [r"(?<=[.!?])(?=\s)|(?<=[。！？])|(?<=\S)(?=[^\S\n]*\n[^\S\n]*\n)", r"(?=\n)", r"(?<=\S)(?=\s)"]
 
 
@@ -35,7 +35,7 @@ def passages(text: str, tokenize: Callable[[str], Ids], room: int) -> list[Ids]:
 
 
 def cut(texts: list[str], tokenize: Callable[[str], Ids], window: int, specials: int) -> list[list[Ids]]:
-    """For each window, its ids of one text or of both."""
+    """Returns, for each window, the token ids of the text, or of both texts of a pair."""
     whole, room = [tokenize(text) for text in texts], window - specials
     if sum(map(len, whole)) <= room:
         return [whole]
@@ -56,7 +56,7 @@ def word_logits(tensors, *texts):
     if "char_terms" in tensors:
         grams = [(f" {word} "[i : i + n], number) for word, number in words for n in (4, 5) for i in range(max(1, len(word) + 3 - n))]
         hashes["char_"] = [zlib.crc32(gram.encode(), number) for gram, number in grams]
-    else:  # Earlier releases counted pairs of words.
+    else:  # Files from earlier releases use word bigrams instead of character n-grams.
         hashes[""] += [31 * a + b + 1 for a, b in zip(hashes[""], hashes[""][1:])]
     logits = tensors["bias"]
     for kind, own in hashes.items():

@@ -15,6 +15,6 @@ export async function leaveStudy(file: string, { given, context, tell }: Invocat
       onEvent: (event) => tell(event, describeHospitalEvent(event)),
     },
     context,
-    'Stopped before the server was told that this hospital is leaving. Run the same command again.',
+    'Stopped before the server was notified that this hospital is leaving. Run the same command again.',
   );
 }

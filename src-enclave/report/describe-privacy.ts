@@ -17,7 +17,7 @@ function guessed({ epsilon, delta }: WantedPrivacy, whom: 'person' | 'row'): str
   return `guesses whether a given ${whom} was in the data is right at most about ${right} times in 100; a coin is right 50 times (ε ${written(epsilon)}, δ ${written(delta)})`;
 }
 
-/** Of one hospital, once its rows are read. */
+/** Describes one hospital's differential privacy guarantee, once it is known whether its rows have patient IDs. */
 export function describeHospitalPrivacy(wanted: WantedPrivacy, isByPerson: boolean): string {
   const noise = `Differential privacy: an attacker who has the model and ${guessed(wanted, isByPerson ? 'person' : 'row')}.`;
   return isByPerson ? noise : `${noise} ${en.people.onlyRows}`;

@@ -9,7 +9,7 @@ import { ChannelError } from '../channel/errors.ts';
 import type { CoordinatorState } from '../federation/coordinator-snapshot.ts';
 import { deadlineOf, shortageOf } from '../federation/office-orders.ts';
 
-/** The minimum wait that hospitals are told about. Shorter waits occur in every step. */
+/** The shortest wait that is reported to hospitals. Shorter waits occur in every step. */
 const longWaitMs = 3000;
 const maxNamed = 5;
 

@@ -1,6 +1,6 @@
 // Receives files that the browser page uploads, independently of HTTP. Each upload gets its own folder under downloads/uploads, accepts
-// only the files it declared, and is deleted if it fails, is aborted or goes idle. Whoever receives the path of a completed upload owns its
-// files.
+// only the files it declared, and is deleted if it fails, is aborted or goes idle. The caller that receives the path of a completed upload
+// owns its files.
 
 import { randomBytes } from 'node:crypto';
 import { createWriteStream } from 'node:fs';

@@ -40,5 +40,5 @@ export function describeFailure(t: TFunction, failure: FailureRecord): FailureWo
 export function failureOf(error: unknown): FailureRecord {
   return error instanceof RemoteFailure
     ? { code: error.code, detail: error.message }
-    : { code: 'internal', detail: 'The screen could not go on.' };
+    : { code: 'internal', detail: 'The page stopped because of an unexpected error.' };
 }

@@ -6,7 +6,7 @@ from functools import partial
 from typing import Any
 
 Ids = list[int]
-# Where a sentence ends, else a line, else a word.
+# The places to split a text, in order of preference: after a sentence, after a line, after a word.
 BOUNDARIES = [r"(?<=[.!?])(?=\s)|(?<=[。！？])|(?<=\S)(?=[^\S\n]*\n[^\S\n]*\n)", r"(?=\n)", r"(?<=\S)(?=\s)"]
 
 
@@ -29,7 +29,7 @@ def passages(text: str, tokenize: Callable[[str], Ids], room: int) -> list[Ids]:
 
 
 def cut(texts: list[str], tokenize: Callable[[str], Ids], window: int, specials: int) -> list[list[Ids]]:
-    """For each window, its ids of one text or of both."""
+    """Returns, for each window, the token ids of the text, or of both texts of a pair."""
     whole, room = [tokenize(text) for text in texts], window - specials
     if sum(map(len, whole)) <= room:
         return [whole]
@@ -44,7 +44,7 @@ def cut(texts: list[str], tokenize: Callable[[str], Ids], window: int, specials:
 
 
 def windows(tokenizer: Any, card: dict[str, Any], *texts: str) -> Any:
-    """One text, or a pair, as a batch for the model: a row for each window."""
+    """Encodes a text or a pair of texts as a batch with one row per window."""
     if "window" not in card:
         how = "only_second" if card["task"] == "context" else True
         return tokenizer(*texts, truncation=how, max_length=card["maxTokens"], return_tensors="pt")
@@ -64,5 +64,5 @@ def windows(tokenizer: Any, card: dict[str, Any], *texts: str) -> Any:
 
 
 def pooled(window_logits: Any) -> Any:
-    """A text's logits from those of its windows, [windows, labels]: their log-mean-exp."""
+    """Pools the logits of a text's windows, shaped [windows, labels], with log-mean-exp."""
     return ((4 * window_logits).logsumexp(0) - window_logits.new_tensor(len(window_logits)).log()) / 4

@@ -18,7 +18,7 @@ export const hasWordPairs = (folder: string): boolean =>
   !readSafetensorsFile(join(folder, wordFileName)).tensors.has(`${charPrefix}terms`);
 
 /** A Markdown warning about what a word head with word pairs can reveal. */
-export const wordPairsStatement = `**\`${wordFileName}\` was made by an earlier release and can reveal patients’ sentences, including names.** It lists the pairs of words that occur in two or more training rows (in two or more people’s, if the data named them). The pairs can be chained into sentences, and their weights show which labels they go with. Train the model again before you share it.`;
+export const wordPairsStatement = `**\`${wordFileName}\` was made by an earlier release and can reveal patients’ sentences, including names.** It lists the pairs of words that occur in two or more training rows (in two or more people’s, if the data named them). The pairs can be chained into sentences, and their weights show which labels they are associated with. Train the model again before you share it.`;
 
 /** Returns a warning in plain text if the word head has pairs of words, and nothing otherwise. */
 export const earlierWordsWarning = (words: WordHead | null): readonly string[] =>

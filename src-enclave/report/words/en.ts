@@ -201,7 +201,7 @@ export const en = {
       states: (up: number, down: number) =>
         `Hospitals sent ${bytes(up)} of hidden states (the model’s intermediate outputs) and received ${bytes(down)} of adapters.`,
     },
-    /** Warnings that whoever sees gradients or hidden states may recover the texts. */
+    /** Warnings that anyone who sees gradients or hidden states may recover the texts. */
     readable: {
       gradients: 'Text can be reconstructed from the gradients of a small number of rows.',
       states: 'Nearly every word can be recovered from hidden states.',

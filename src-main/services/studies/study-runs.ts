@@ -77,7 +77,7 @@ export class StudyRuns {
     return [...this.#damaged];
   }
 
-  /** True if quitting would interrupt a study. A study that was left does not count: its server is told at the next launch. */
+  /** True if quitting would interrupt a study. A study that was left does not count: its server is notified at the next launch. */
   get hasActiveStudy(): boolean {
     return [...this.#studies.values()].some(
       ({ process, errand, record }) => process !== null && errand === null && record.leftAtMs === null,
