@@ -13,6 +13,7 @@ import { runProgram } from '../../src-enclave/cli/program.ts';
 import { openAuditChain } from '../../src-enclave/ledger/audit-chain.ts';
 import { segmentPath } from '../../src-enclave/ledger/segments.ts';
 import { event, writeChain } from '../ledger/support/chains.ts';
+import { localTime } from '../../src-enclave/report/local-time.ts';
 import { runCli } from '../support/cli-process.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 import { fakeContext } from './support/fake-context.ts';
@@ -47,8 +48,8 @@ describe('cloister audit verify', () => {
     const folder = await threeEvents();
     const { exitCode, text } = await run(folder, 'verify');
     expect(exitCode).toBe(0);
-    expect(text).toMatch(/^6 entries, chain unbroken, last signed 2026-11-27T12:00:\d\d\.000Z\.\n/);
-    expect(text).toContain('cannot be seen without one (--head)');
+    expect(text).toMatch(/^The audit log is intact: 6 entries, last signed on 2[78] Nov 2026, \d\d:\d\d:\d\d\.\n/);
+    expect(text).toMatch(/Truncation and rollback were not checked\..*--head/);
     expect(await json(folder, 'verify')).toMatchObject({
       exitCode: 0,
       kind: 'result',
@@ -66,7 +67,7 @@ describe('cloister audit verify', () => {
     const { exitCode, text } = await run(folder, 'verify');
     expect(exitCode).toBe(3);
     expect(text).toMatch(
-      /^Entry 4 was changed\.\nBefore it 3 entries fit together; the device key vouches for 1 of them\.\n/,
+      /^Entry 4 was modified\.\nThe 3 earlier entries form an unbroken chain, and 1 of them are signed with the device key\.\n/,
     );
     expect(await json(folder, 'verify')).toMatchObject({
       exitCode: 3,
@@ -94,7 +95,7 @@ describe('cloister audit verify', () => {
       reason: 'older-than-deposited',
     });
     const { text } = await run(folder, 'verify', '--head', head);
-    expect(text).toMatch(/^Entry 5 is missing: the log ends before the deposited head\./);
+    expect(text).toMatch(/^Entry 5 is missing: the log ends before the saved head\./);
   });
 
   it('refuses what is no log and no head, with what to do', async () => {
@@ -164,9 +165,9 @@ describe('cloister audit show', () => {
     await chain.close();
     expect(exitCode).toBe(0);
     expect(text.split('\n').map((line) => line.trim().replaceAll(/ +/g, ' '))).toEqual([
-      expect.stringMatching(/^5 2026-11-27T12:00:\d\d\.000Z system contribution\.sent done run run-3 in rqe$/),
-      expect.stringMatching(/^6 2026-11-27T12:00:\d\d\.000Z system everything before this was signed$/),
-      '7 2026-11-28T00:00:00.000Z system contribution.sent done run run-4 in rqe',
+      expect.stringMatching(/^5 2[78] Nov 2026, \d\d:\d\d:\d\d system contribution\.sent done run run-3 in rqe$/),
+      expect.stringMatching(/^6 2[78] Nov 2026, \d\d:\d\d:\d\d system signed all earlier entries$/),
+      `7 ${localTime('2026-11-28T00:00:00Z')} system contribution.sent done run run-4 in rqe`,
       '',
     ]);
   });
@@ -179,7 +180,7 @@ describe('cloister audit show', () => {
         { index: 4, event: { object: { id: 'run-2' } } },
       ],
     });
-    expect((await run(folder, 'show', '--from', '99')).text).toBe('No entries from there on.\n');
+    expect((await run(folder, 'show', '--from', '99')).text).toBe('The audit log has no entries in this range.\n');
   });
 });
 
@@ -187,7 +188,7 @@ describe('cloister audit head', () => {
   it('signs nothing of a log that is broken, or without its key', async () => {
     const folder = await threeEvents();
     const out = join(temporaryFolder(), 'head.json');
-    expect((await run(folder, 'head')).text).toMatch(/^Signed everything up to entry 6, /);
+    expect((await run(folder, 'head')).text).toMatch(/^Signed the audit log up to entry 6 \(/);
     rmSync(join(folder, 'device-key.pem'));
     expect(await json(folder, 'head', '--out', out)).toMatchObject({ exitCode: 2, code: 'run-invalid' });
     change(folder, '"id":"run-2"', '"id":"run-9"');
@@ -214,7 +215,7 @@ describe('cloister audit export', () => {
     const modes = process.platform === 'win32' ? 0o600 : statSync(out).mode & 0o777;
     expect(modes).toBe(0o600);
     const printed = await run(folder, 'export');
-    expect(printed.errors).toBe('Exported 6 entries as JSON, one a line.\n');
+    expect(printed.errors).toBe('Exported 6 entries as JSON, one per line.\n');
     expect(
       printed.text
         .trimEnd()
@@ -251,6 +252,6 @@ describe('its help', () => {
     const context = fakeContext();
     await runProgram(['audit', '--help'], context);
     expect(context.stdout.text).toMatch(/Examples:\n {2}\$ cloister audit/);
-    expect(context.stdout.text).toContain('  3    the log is broken');
+    expect(context.stdout.text).toContain('  3    the log failed verification');
   });
 });

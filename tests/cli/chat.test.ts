@@ -79,8 +79,10 @@ it('learns every answer of a conversation, says what it adds, and goes on from t
 
   const again = resultOf(await run('train --task chat --from one --system Briefly. --epochs 1 --out two'));
   expect(again.test?.untrained?.rouge1).toBe(1);
-  expect(readFileSync(join(folder, 'two/report.html'), 'utf8')).toMatch(/Begins from[^]*one \([\da-f]{12}\)/);
-  expect(refusalOf(await run('train --task chat --from one --rank 2'), 'adapter-mismatch')).toMatch(/does not fit/);
+  expect(readFileSync(join(folder, 'two/report.html'), 'utf8')).toMatch(/Initial adapter[^]*one \([\da-f]{12}\)/);
+  expect(refusalOf(await run('train --task chat --from one --rank 2'), 'adapter-mismatch')).toMatch(
+    /does not match the new adapter/,
+  );
 });
 
 it.each([
@@ -96,9 +98,9 @@ it.each([
 });
 
 it.each([
-  ['simulate --task chat --model tiny --method split', /split model cannot learn the task chat/],
-  ['train --task pretraining --model tiny --system Briefly.', /--system does not go with the task pretraining/],
-  ['train --model tiny', /looks like: --task chat --text conversation --answer completion/],
+  ['simulate --task chat --model tiny --method split', /Split training does not support the task chat/],
+  ['train --task pretraining --model tiny --system Briefly.', /pretraining does not support --system/],
+  ['train --model tiny', /rows\.jsonl: --task chat --text conversation --answer completion/],
 ])('refuses %s', async (line, message) => {
   const { run } = await setUp();
   expect((await run(line)).error?.message).toMatch(message);

@@ -78,7 +78,7 @@ describe('a steward', () => {
     const unsigned = await cloister(['import', file('data.csv'), '--answers', write('template.json', template)]);
     expect([unsigned.exitCode, unsigned.last?.['message']]).toEqual([
       2,
-      expect.stringMatching(/^The answers are wrong: sign-off\.name is empty\./),
+      expect.stringMatching(/^The answers file is invalid: sign-off\.name is empty\./),
     ]);
 
     const permission = { ...pilotPermission, validUntil: '2027-03-31' };
@@ -107,10 +107,8 @@ describe('a steward', () => {
         return given ?? choices[0]?.value ?? '';
       },
       input: async (message, given) =>
-        message.startsWith('Name for commands')
-          ? 'asked'
-          : (given ?? (message.includes('sign') ? 'A. Steward' : 'North')),
-      confirm: async (message) => !message.includes('Limit rows'),
+        message.startsWith('Dataset name') ? 'asked' : (given ?? (message.includes('sign') ? 'A. Steward' : 'North')),
+      confirm: async (message) => !message.includes('limit the rows'),
       secret: async () => '',
     };
     const environment = { CLOISTER_PASSPHRASE_FILE: file('passphrase.txt') };
@@ -119,16 +117,16 @@ describe('a steward', () => {
       await runImport(file('data.csv'), createInvocation('import', {}, false, context), prompter, trialInTest),
     ).toBe(0);
     expect(titles.slice(0, 5)).toEqual([
-      'Are the letters and columns right?',
-      'What is learned?',
-      'Text to learn from',
-      'Second text',
-      'Answer to predict',
+      'Do the characters and columns look correct?',
+      'Which task should the model learn?',
+      'Column with the input text',
+      'Column with the second text',
+      'Column with the label or response to predict',
     ]);
-    expect(context.stdout.text).toContain('The first rows, identifiers masked:');
-    expect(context.stdout.text).toContain('takes about 1.5 s on this computer, with 400.0 MB of memory');
+    expect(context.stdout.text).toContain('First rows, with detected identifiers redacted:');
+    expect(context.stdout.text).toContain('takes about 1.5 s and 400.0 MB of memory');
     expect(context.stdout.text).toContain('Step 8 of 8: sign-off');
-    expect(context.stdout.text).toMatch(/Dataset data, version 1, is ready: \d+ rows as asked\./);
+    expect(context.stdout.text).toMatch(/Dataset data, version 1, is ready under the name asked \(\d+ rows\)\./);
     expect((await cloister(['dataset', 'remove', 'asked'])).exitCode).toBe(0);
   });
 
@@ -137,9 +135,11 @@ describe('a steward', () => {
       /\nquestions version 1 {2}Questions {2}\d+ rows {2}4 of 4 columns\n$/,
     );
     const shown = await printed('dataset', 'show', 'questions');
-    expect(shown).toContain('May be used in pilot until 2027-03-31 (questions-v1-pilot)');
+    expect(shown).toContain('May be used in pilot until 31 Mar 2027 (consent questions-v1-pilot)');
     expect(shown).not.toContain(shortRows(60)[0]?.split(',')[1]);
-    expect(await printed('dataset', 'verify', 'questions')).toBe('The stored rows are those of the card.\n');
+    expect(await printed('dataset', 'verify', 'questions')).toBe(
+      'The stored rows match the hash on the dataset card.\n',
+    );
     const missing = await cloister(['dataset', 'show', 'nonsuch']);
     expect([missing.exitCode, missing.last?.['code']]).toEqual([2, 'dataset-missing']);
   });
@@ -170,10 +170,7 @@ describe('a steward', () => {
     const [key = ''] = shortRows(60)[3]?.split(',') ?? [];
     const keys = write('keys.txt', `${key}\nnobody-has-this\n`);
     const asked = await cloister(['consent', 'withdraw', '--keys', keys]);
-    expect([asked.exitCode, asked.last?.['message']]).toEqual([
-      2,
-      'A withdrawal cannot be taken back. Give --yes to do it.',
-    ]);
+    expect([asked.exitCode, asked.last?.['message']]).toEqual([2, expect.stringMatching(/cannot be undone.*--yes/)]);
     const certificate = file('certificate.json');
     const done = await cloister(['consent', 'withdraw', '--keys', keys, '--yes', '--out', certificate]);
     expect(done.last).toMatchObject({

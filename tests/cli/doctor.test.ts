@@ -70,11 +70,11 @@ describe('cloister doctor', () => {
     expect(exitCode).toBe(0);
     expect(text).toMatch(/^ok {11}Cryptography: .*\n {13}Why: /m);
     expect(text).toMatch(
-      /^caution {6}Key storage: No system keystore.*\n {13}Why: .*\n {13}Help desk: Please encrypt/m,
+      /^warning {6}Key storage: No system keystore.*\n {13}Why: .*\n {13}Help desk: Please encrypt/m,
     );
-    expect(text).toMatch(/^not checked {2}Server: No server was named: give --server/m);
+    expect(text).toMatch(/^not checked {2}Server: No server was specified.*--server/m);
     expect(text).toMatch(
-      /\nNothing failed\. Look at: .*Key storage.*Not checked: Proxy, Server, TLS inspection, Clock\.\n$/,
+      /\nNo check failed\. Needs attention: .*Key storage.*Not checked: Proxy, Server, TLS inspection, Clock\.\n$/,
     );
   });
 
@@ -93,7 +93,7 @@ describe('cloister doctor', () => {
     setProxies({});
     const { exitCode, text } = await doctor('--server', `ws://127.0.0.1:${await refusingPort()}`);
     expect(exitCode).toBe(2);
-    expect(text).toMatch(/^FAILED {7}Server: 127\.0\.0\.1:\d+ refuses: nothing listens/m);
+    expect(text).toMatch(/^FAILED {7}Server: 127\.0\.0\.1:\d+ refused the connection/m);
     expect(text).toMatch(/\nFailed: Server\. /);
   });
 
@@ -110,7 +110,7 @@ describe('cloister doctor', () => {
     await runProgram(['doctor', '--state', temporaryFolder()], context);
     const lines = context.stdout.lines.slice(1, -1);
     expect(lines.filter((line) => line.length > 100 && line.trim().includes(' ') && !line.includes('/'))).toEqual([]);
-    expect(lines.every((line) => /^(ok|caution|FAILED|not checked| {13}\S)/.test(line))).toBe(true);
+    expect(lines.every((line) => /^(ok|warning|FAILED|not checked| {13}\S)/.test(line))).toBe(true);
   });
 
   it('refuses what is no address with a sentence', async () => {
@@ -143,7 +143,7 @@ describe('cloister doctor behind a proxy that opens TLS', () => {
     expect(line('proxy')).toMatchObject({ state: 'ok', found: expect.stringContaining('not shown') });
     expect(line('server')).toMatchObject({ state: 'ok' });
     expect(line('tls')).toMatchObject({ state: 'caution' });
-    expect(line('tls')?.found).toMatch(/signed by Ash Hospital Border, .*Cloister works through it/);
+    expect(line('tls')?.found).toMatch(/signed by Ash Hospital Border, .*Cloister works in both cases/);
     expect(text).not.toMatch(/anna|s3cret/);
   });
 
@@ -157,8 +157,8 @@ describe('cloister doctor behind a proxy that opens TLS', () => {
   });
 
   it.each([
-    ['server.pem', '127.0.0.1', 'is for another name'],
-    ['expired.pem', 'localhost', 'ended Jan  1 00:00:00 2021 GMT'],
+    ['server.pem', '127.0.0.1', 'for a different host name'],
+    ['expired.pem', 'localhost', 'expired on Jan  1 00:00:00 2021 GMT'],
   ])('tells of %s at %s', async (certificate, host, words) => {
     const port = await startTls(certificate, healthy());
     const { exitCode, line } = await doctorProcess(

@@ -69,7 +69,7 @@ describe('the program with a model hub', () => {
     });
     expect(end.stdout).toMatch(/"kind":"progress","phase":"downloading","file":"config\.json"/);
     const info = await cloister(['model', 'info', 'name']);
-    expect(info.stdout).toContain(`Origin      org/name at ${origin.revision}, ${hub.url}\n`);
+    expect(info.stdout).toContain(`Origin        org/name at ${origin.revision}, ${hub.url}\n`);
     expect(readdirSync(join(folder, 'store', 'downloads'))).toEqual([]);
     expect(readdirSync(join(folder, 'store', 'models', 'name')).sort()).toEqual(
       [...Object.keys(files), 'manifest.json'].sort(),
@@ -86,7 +86,7 @@ describe('the program with a model hub', () => {
     const end = await cloister(add(hub, '--name', 'mine'), {}, (interrupt) => void begun.then(interrupt));
     expect(end.exitCode).toBe(130);
     expect(end.stderr).toBe(
-      `Stopped before the end. What was downloaded is kept. Go on with: cloister model add hf:org/name --name mine --mirror ${hub.url}\n`,
+      `Interrupted. The partial download is kept. To resume, run: cloister model add hf:org/name --name mine --mirror ${hub.url}\n`,
     );
     expect(existsSync(join(folder, 'store', 'mine'))).toBe(false);
     hub.behaviour.holds = null;
@@ -108,7 +108,7 @@ describe('the program with a model hub', () => {
     const without = await cloister(add(hub));
     expect(without.exitCode).toBe(2);
     expect(without.stderr).toMatch(
-      /^error: The hub gives org\/name only to people who accepted its licence.*give a token/,
+      /^error: To download org\/name, you must accept its licence.*provide an access token/,
     );
     writeFileSync(join(folder, 'token.txt'), 'hf_very_secret\n');
     const withFile = await cloister(add(hub, '--token-file', 'token.txt', '--name', 'a'));
@@ -138,20 +138,20 @@ describe('the program with a model hub', () => {
       return end.stderr;
     };
     const pickled = await startTestHub({ 'config.json': '{}', 'model.ckpt': 'x' });
-    expect(await refuse(pickled)).toMatch(/in a pickled format only/);
+    expect(await refuse(pickled)).toMatch(/unsupported pickle format/);
     const several = await startTestHub({ 'a.gguf': 'x', 'b.gguf': 'y' });
-    expect(await refuse(several)).toMatch(/Name the file to use: a\.gguf, b\.gguf\./);
-    expect(await refuse(several, '--file', 'b.gguf')).toMatch(/damaged or not what its name says/);
+    expect(await refuse(several)).toMatch(/which file to use: a\.gguf, b\.gguf\./);
+    expect(await refuse(several, '--file', 'b.gguf')).toMatch(/b\.gguf is damaged or in the wrong format/);
     const other = await startTestHub({ ...files, 'config.json': '{"model_type":"t5"}' });
-    expect(await refuse(other)).toMatch(/supported are: bert, [a-z0-9_, -]*llama/);
+    expect(await refuse(other)).toMatch(/supported types are: bert, [a-z0-9_, -]*llama/);
     expect(other.requests.filter(({ path }) => path.endsWith('model.safetensors'))).toEqual([]);
     const wrong = await startTestHub(files, { corrupts: new Set(['model.safetensors']) });
-    expect(await refuse(wrong)).toMatch(/not what the hub's listing says/);
+    expect(await refuse(wrong)).toMatch(/does not match the hub's checksum/);
     await wrong.close();
     expect(await refuse(wrong)).toMatch(/cannot be reached/);
     mkdirSync(join(folder, 'store', 'models', 'name'), { recursive: true });
     other.requests.length = 0;
-    expect(await refuse(other)).toMatch(/already a model named name/);
+    expect(await refuse(other)).toMatch(/model named name already exists/);
     expect(other.requests).toEqual([]);
   });
 });

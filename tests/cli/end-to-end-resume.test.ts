@@ -149,16 +149,16 @@ describe('resuming', () => {
   it.each([
     ['with another value of an option', ['simulate', '--resume', 'calm', '--rank', '4'], /--rank .*calm/],
     ['with another command', ['train', '--resume', 'calm'], /cloister simulate --resume calm/],
-    ['a folder that is no run', ['simulate', '--resume', '.'], /no run to continue/],
-    ['a folder that is not there', ['simulate', '--resume', 'nowhere'], /no run to continue in nowhere/],
-    ['when there is no run at all', ['simulate', '--resume'], /no run to continue under runs/],
+    ['a folder that is no run', ['simulate', '--resume', '.'], /no run to resume/],
+    ['a folder that is not there', ['simulate', '--resume', 'nowhere'], /no run to resume in nowhere/],
+    ['when there is no run at all', ['simulate', '--resume'], /no run to resume in runs/],
   ])('%s is refused', async (_, command, sentence) => {
     const end = await run(...command);
     expect(refusalOf(end, end.error?.code ?? 'none')).toMatch(sentence);
   });
 
   it.each([
-    ['the data file', 'data.csv', /data file data\.csv changed/],
+    ['the data file', 'data.csv', /data file data\.csv has changed/],
     ['the split', 'split.json', /the split.* changed/],
   ])('after %s changed is refused', async (_, file, sentence) => {
     const path = join(folder, file);

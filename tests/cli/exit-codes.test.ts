@@ -53,7 +53,7 @@ describe('exit code 2', () => {
   it('is a refusal of the operating system', async () => {
     const context = failing(Object.assign(new Error('ENOSPC: secret'), { code: 'ENOSPC' }));
     expect(await runProgram(['simulate'], context)).toBe(2);
-    expect(context.stderr.text).toMatch(/^error: The disk is full while running cloister simulate/);
+    expect(context.stderr.text).toMatch(/^error: The disk ran out of space while running cloister simulate/);
     expect(context.stderr.text).not.toContain('secret');
   });
 
@@ -65,7 +65,7 @@ describe('exit code 2', () => {
     [['train', '--rounds', '3'], /unknown option '--rounds'/],
     [['model', 'ad'], /unknown command 'ad' \(Did you mean add\?\)/],
     [['model', 'add'], /missing required argument 'model'\. See cloister model add --help/],
-    [[], /A command is needed/],
+    [[], /No command was given/],
   ])('is wrong usage: %j', async (argv, message) => {
     const context = fakeContext();
     expect(await runProgram(argv, context)).toBe(2);

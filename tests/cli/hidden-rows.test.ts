@@ -31,7 +31,7 @@ it.each([
       return hiddenRows;
     },
     input: async (_, given) => given ?? 'A. Steward',
-    confirm: async (message) => !message.includes('Limit rows'),
+    confirm: async (message) => !message.includes('limit the rows'),
     secret: async () => '',
   };
   const context = fakeContext({ dataRoot, environment: { CLOISTER_PASSPHRASE_FILE: writePassphrase(folder) } });

@@ -37,10 +37,8 @@ describe('the first Ctrl-C', () => {
     async (behaviour) => {
       const context = interruptedContext(behaviour);
       expect(await runProgram(['simulate', '--out', 'runs/my run'], context)).toBe(130);
-      expect(context.stderr.text).toBe(
-        "Stopped before the end. Continue to the same result with: cloister simulate --resume 'runs/my run'\n",
-      );
-      expect(context.stdout.text).toContain('Press Ctrl-C again to quit at once.');
+      expect(context.stderr.text).toBe("Interrupted. To resume, run: cloister simulate --resume 'runs/my run'\n");
+      expect(context.stdout.text).toContain('Press Ctrl-C again to quit immediately.');
       expect(context.exits).toEqual([]);
     },
   );
@@ -48,13 +46,13 @@ describe('the first Ctrl-C', () => {
   it('names the newest run when no folder was given', async () => {
     const context = interruptedContext('throws');
     await runProgram(['simulate'], context);
-    expect(context.stderr.text).toMatch(/with: cloister simulate --resume\n$/);
+    expect(context.stderr.text).toMatch(/run: cloister simulate --resume\n$/);
   });
 
   it('does not promise a resume before training began', async () => {
     const context = interruptedContext('throws', false);
     expect(await runProgram(['simulate', '--out', 'x'], context)).toBe(130);
-    expect(context.stderr.text).toMatch(/run the same command again/);
+    expect(context.stderr.text).toMatch(/Run the same command again/);
   });
 
   it('leaves a run that still finished a success', async () => {

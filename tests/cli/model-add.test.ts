@@ -91,12 +91,12 @@ describe('model add of a hub id', () => {
   });
 
   it.each([
-    [['./folder', '--mirror', 'https://m.example'], /--mirror is for models of the hub only/],
-    [['./folder', '--token-file', 'x'], /--token-file is for models of the hub only/],
-    [['hf:name'], /not the name of a model on the hub/],
-    [['hf:org/name', '--mirror', 'http://m.example'], /begins with https/],
-    [['hf:org/name', '--revision', '../x'], /cannot be a revision/],
-    [['hf:org/name', '--token-file', join(folder, 'none')], /^error: none cannot be read as a token/],
+    [['./folder', '--mirror', 'https://m.example'], /--mirror applies only to models from the hub/],
+    [['./folder', '--token-file', 'x'], /--token-file applies only to models from the hub/],
+    [['hf:name'], /"name" is not a valid name/],
+    [['hf:org/name', '--mirror', 'http://m.example'], /must begin with https/],
+    [['hf:org/name', '--revision', '../x'], /not a valid revision/],
+    [['hf:org/name', '--token-file', join(folder, 'none')], /^error: Cannot read an access token from none/],
   ])('%j is refused before anything is asked', async (words, message) => {
     const context = hubContext();
     expect(await runProgram(['model', 'add', ...words], context)).toBe(2);
@@ -123,9 +123,9 @@ describe('Ctrl-C', () => {
     const words = ['model', 'add', 'hf:org/name', '--name', 'mine', '--token-file', tokenFile];
     expect(await runProgram(words, context)).toBe(130);
     expect(context.stderr.text).toBe(
-      `Stopped before the end. What was downloaded is kept. Go on with: cloister model add hf:org/name --name mine --token-file ${tokenFile}\n`,
+      `Interrupted. The partial download is kept. To resume, run: cloister model add hf:org/name --name mine --token-file ${tokenFile}\n`,
     );
-    expect(context.stdout.text).toContain('Press Ctrl-C again to quit at once.');
+    expect(context.stdout.text).toContain('Press Ctrl-C again to quit immediately.');
     expect(context.interrupts.listenerCount('SIGINT')).toBe(0);
   });
 
@@ -146,7 +146,7 @@ describe('Ctrl-C', () => {
     expect(context.stdout.objects.at(-1)).toEqual({
       kind: 'error',
       code: 'cancelled',
-      message: 'Stopped before the end. Nothing was added.',
+      message: 'Interrupted. The model was not added.',
       exitCode: 130,
     });
   });

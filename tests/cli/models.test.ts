@@ -17,9 +17,9 @@ describe('model', () => {
     expect(await runProgram(['model', 'list'], context)).toBe(0);
     expect(roots).toEqual(['/data/models']);
     expect(context.stdout.lines).toEqual([
-      'name        family  parameters  weights    size    origin',
-      'minilm-med    bert   1,234,567  float32  4.9 MB  built in',
-      'tiny          bert   1,234,567  float32  4.9 MB     added',
+      'name        architecture  parameters  weights    size    origin',
+      'minilm-med          bert   1,234,567  float32  4.9 MB  built in',
+      'tiny                bert   1,234,567  float32  4.9 MB     added',
     ]);
   });
 
@@ -40,7 +40,7 @@ describe('model', () => {
     };
     const context = fakeContext({ commands: { openModels: async () => fakeModels({ remove }) } });
     await runProgram(['model', 'info', 'other'], context);
-    expect(context.stdout.text).toMatch(/Name {8}other\n[\s\S]*SHA-256 {5}(ab){32}\n/);
+    expect(context.stdout.text).toMatch(/Name {10}other\n[\s\S]*SHA-256 {7}(ab){32}\n/);
     await runProgram(['model', 'remove', 'other'], context);
     expect(removed).toEqual(['other']);
     expect(context.stdout.lines.at(-1)).toBe('Removed other.');

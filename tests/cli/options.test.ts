@@ -81,7 +81,7 @@ describe('flags', () => {
       batch: 16,
     });
     expect(await run(['evaluate'])).toBe(
-      'error: --adapter is needed, or --model with a model that was published with a classifier.\n',
+      'error: --adapter is required, unless --model names a model that includes a classification head.\n',
     );
     expect(await run(['evaluate', '--adapter', 'x', '--part', 'train'])).toBe(
       'error: --part must be one of test, validation, all, not "train".\n',
@@ -110,7 +110,7 @@ it('names the columns of a file that came without them, as flags to copy', async
   );
   writeFileSync(path, `id;Ward;Clinic letter\n${rows.join('\n')}\n`);
   expect(await run(['train', '--data', path])).toContain(
-    'letters.csv looks like: --task classification --text "Clinic letter" --label Ward',
+    'Suggested flags for letters.csv: --task classification --text "Clinic letter" --label Ward',
   );
   writeFileSync(path, `id;size\n${rows.map((_, id) => `${id};${id / 7}`).join('\n')}\n`);
   expect(await run(['train', '--data', path])).toContain('The columns of letters.csv are: id, size.');
@@ -125,9 +125,9 @@ describe('a wrong value', () => {
     ['--virtual-tokens x', '--virtual-tokens must be a whole number from 1 to 512, not "x".'],
     ['--partition skew', '--partition must be iid or dirichlet:ALPHA with ALPHA from 0.01 to 1000, not "skew".'],
     ['--task pairs', `--task must be one of ${taskNames.join(', ')}, not "pairs".`],
-    ['--task context', '--task needs --data: the embedded sample is a pair task, it has no context.'],
-    ['--data x.csv', `--task is needed with --data: one of ${taskNames.join(', ')}.`],
-    ['--adapter prefix --dora', '--dora goes with --adapter lora.'],
+    ['--task context', '--task needs --data: the built-in sample is for the task pair, not context.'],
+    ['--data x.csv', `--task is required with --data. Choose one of ${taskNames.join(', ')}.`],
+    ['--adapter prefix --dora', '--dora needs --adapter lora.'],
     ['--rank 0 --seed x', '--rank must be a whole number from 1 to 1024, not "0". --seed must be a whole number'],
   ])('is refused by name and range before anything runs: %s', async (flags, sentence) => {
     expect(await run(['simulate', ...flags.split(' ')])).toContain(`error: ${sentence}`);

@@ -95,23 +95,23 @@ it('lets the server admit that image on a hospital’s machine, and nothing else
     expect(() => admit(message, atMs)).toThrow(
       expect.objectContaining({ code: 'machine-refused', cause: expect.objectContaining({ code }) }),
     );
-  expect(() => admit()).toThrow(/has not proved/);
+  expect(() => admit()).toThrow(/did not pass attestation/);
 });
 
 it('tells office and hospital beforehand where no evidence of hospitals can be had', async () => {
   const { text } = await policy('--tpm-key', server.key);
   expect(() => expectUsable(terms, 'ws://127.0.0.1:1', text)).toThrow(/--hospital-tpm-key/);
-  await expect(hospitalEvidence(terms, {})).rejects.toThrow(/measured image/);
-  await expect(hospitalEvidence(sampleTerms(), { evidence: 'tpm' })).rejects.toThrow(/Leave --evidence out/);
+  await expect(hospitalEvidence(terms, {})).rejects.toThrow(/requires each hospital’s machine to pass attestation/);
+  await expect(hospitalEvidence(sampleTerms(), { evidence: 'tpm' })).rejects.toThrow(/Remove --evidence/);
 });
 
 it.each([
-  [[], /Give --tpm-key, or --snp-firmware/],
+  [[], /--tpm-key or --snp-firmware/],
   [['--tpm-key', 'abc'], /64 hexadecimal digits/],
-  [['--snp-firmware', '@firmware'], /--vcpus is needed/],
-  [['--tpm-key', server.key, '--sign', '@rules'], /no Ed25519 private key/],
-  [['--tpm-key', server.key, '--rules', '@software'], /names a measurement/],
-  [['--tpm-key', server.key, '--out', '@rules'], /is there already/],
+  [['--snp-firmware', '@firmware'], /--vcpus is required/],
+  [['--tpm-key', server.key, '--sign', '@rules'], /not an unencrypted Ed25519 private key/],
+  [['--tpm-key', server.key, '--rules', '@software'], /must not contain measurements/],
+  [['--tpm-key', server.key, '--out', '@rules'], /already exists/],
 ])('refuses in words (%#)', async (args, sentence) => {
   expect(await policy(...args)).toMatchObject({ exitCode: 2, said: expect.stringMatching(sentence) });
 });

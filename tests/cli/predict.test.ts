@@ -135,12 +135,15 @@ describe('the table', () => {
 describe('a table that was stopped', () => {
   it('is kept, is not begun anew unasked, and ends as the same file', async () => {
     const stopped = await predict(at('new.jsonl'), 'stopped.csv', [], 128);
-    expect(stopped).toMatchObject({ exitCode: 130, last: { message: expect.stringContaining('256 rows are kept') } });
+    expect(stopped).toMatchObject({
+      exitCode: 130,
+      last: { message: expect.stringContaining('256 finished rows are saved') },
+    });
     expect(existsSync(at('stopped.csv'))).toBe(false);
     expect(table('stopped.csv.unfinished/table.csv')).toEqual(table('whole.csv').slice(0, 256));
     expect((await predict(at('new.jsonl'), 'stopped.csv')).last).toMatchObject({ code: 'run-exists' });
     const other = await predict(write('other.jsonl', noteRows(699)), 'stopped.csv', ['--resume']);
-    expect(other.last).toMatchObject({ code: 'run-exists', message: expect.stringContaining('other rows') });
+    expect(other.last).toMatchObject({ code: 'run-exists', message: expect.stringContaining('different rows') });
 
     appendFileSync(at('stopped.csv.unfinished/table.csv'), '257,"half a li');
     const { told, last } = await predict(at('new.jsonl'), 'stopped.csv', ['--resume']);
@@ -165,13 +168,13 @@ describe('a table that was stopped', () => {
 
 describe('refused, with nothing lost', () => {
   it.each([
-    [['--text', 'letter'], 'has no column "letter". The columns there are: id, ward, text, label'],
+    [['--text', 'letter'], 'has no column "letter". Its columns are: id, ward, text, label'],
     [['--id', 'patient'], 'has no column "patient"'],
-    [['--label', 'ward'], '"ward" does not hold the labels of this adapter (no, yes)'],
+    [['--label', 'ward'], '"ward" does not contain this adapter’s labels (no, yes)'],
     [['--pair', 'ward'], 'trained on single texts'],
-    [['--out', at('new.jsonl')], 'the data itself'],
-    [['--out', folder], 'cannot be a file'],
-    [['--out', at('mine.csv/answers.csv')], 'cannot be a file'],
+    [['--out', at('new.jsonl')], 'must not be the input file'],
+    [['--out', folder], 'not a valid file path'],
+    [['--out', at('mine.csv/answers.csv')], 'not a valid file path'],
   ])('%j', async (flags, words) => {
     writeFileSync(at('mine.csv'), 'mine');
     const refused = await predict(at('new.jsonl'), 'mine.csv', ['--overwrite', ...flags]);

@@ -112,13 +112,15 @@ describe('plain lines', () => {
       describeMetrics({ examples, loss: 0.5, accuracy: right / examples, commonest: commonest / examples });
     // 40 of 60 are right: 54 to 77%.
     expect(written(40, 36)).toBe(
-      'accuracy 66.7%, loss 0.500, not clearly better than always the commonest answer (60.0%)',
+      'accuracy 66.7%, loss 0.500, not clearly better than always predicting the most common label (60.0%)',
     );
-    expect(written(36, 36)).toBe('accuracy 60.0%, loss 0.500, no better than always the commonest answer (60.0%)');
+    expect(written(36, 36)).toBe(
+      'accuracy 60.0%, loss 0.500, no better than always predicting the most common label (60.0%)',
+    );
     expect(written(55, 36)).toBe('accuracy 91.7%, loss 0.500');
     expect([written(5, 3, 5), written(0, 1, 1)]).toEqual([
-      'accuracy 100.0% of 5 rows, loss 0.500',
-      'accuracy 0.0% of 1 row, loss 0.500',
+      'accuracy 100.0% on 5 rows, loss 0.500',
+      'accuracy 0.0% on 1 row, loss 0.500',
     ]);
   });
 
@@ -130,7 +132,7 @@ describe('plain lines', () => {
     presenter.show({ kind: 'status', message: 'a\rb\u009Bc' });
     presenter.show({ ...resultEvent, out: 'runs/\u001B]0;x\u0007' });
     expect(context.stdout.text.replaceAll('\n', '')).not.toMatch(/\p{Cc}/u);
-    expect(context.stdout.text).toContain('Continuing an earlier run.');
+    expect(context.stdout.text).toContain('Resuming an earlier run.');
   });
 
   it('describe every adapter and a run without federation', () => {
@@ -143,7 +145,7 @@ describe('plain lines', () => {
     expect(describePlan({ adapter: { ...samplePlan.adapter, kind: 'head' } })).toContain('Classification head');
     expect(describePlan({ adapter: { ...samplePlan.adapter, dora: true } })).toContain('DoRA rank 8 on query, value');
     expect(describePlan({ federation: null })).toContain('Plan     1 epoch, seed 417');
-    expect(describePlan({})).toContain('127 examples are cut to 128 tokens');
+    expect(describePlan({})).toContain('127 examples are truncated to 128 tokens');
   });
 });
 
@@ -195,12 +197,12 @@ describe('the closing table', () => {
         '',
         '               accuracy  macro-F1   loss  examples',
         '  Federated       96.2%     95.2%  0.250       600',
-        '  Local only      63.0%     62.0%  0.250       600',
+        '  Local-only      63.0%     62.0%  0.250       600',
         '  Centralised     97.1%     96.1%  0.250       600',
         '',
-        'Joining helped: 96.2% right together, 63.0% for a hospital that trains alone.',
-        'On the same 600 test rows. The difference is +33.2 points (95% interval +29.0 to +37.3).',
-        '1 min 24 s on 2 threads, 812.0 MB of memory at the peak.',
+        'Federated training did better: 96.2% accuracy, compared with 63.0% with local-only training.',
+        'On the same 600 test rows, the difference is +33.2 percentage points (95% CI +29.0 to +37.3).',
+        'Took 1 min 24 s on 2 threads. Peak memory: 812.0 MB.',
         'Report   runs/one/report.html',
         'Adapter  runs/one/adapter',
         '',
@@ -221,18 +223,18 @@ describe('the closing table', () => {
   });
 
   it('says so when federation lost, or made no difference', () => {
-    expect(closingTable({ ...resultEvent, federated: sampleMetrics(0.5) })).toContain('Joining made it worse');
-    expect(closingTable({ ...resultEvent, federated: sampleMetrics(0.6) })).toContain('made no clear difference');
+    expect(closingTable({ ...resultEvent, federated: sampleMetrics(0.5) })).toContain('Federated training did worse');
+    expect(closingTable({ ...resultEvent, federated: sampleMetrics(0.6) })).toContain('no clear difference');
     const hiding = { epsilon: 8, isByPerson: true, rightGuesses: 0.7 };
     expect(closingTable({ ...resultEvent, federated: sampleMetrics(0.5), hiding })).toMatch(
-      /alone and without differential privacy\.[^]*\nOnly the federated model was trained with differential privacy\.\n/u,
+      /local-only training and without differential privacy\.[^]*\nOnly the federated model was trained with differential privacy\.\n/u,
     );
   });
 
   it('speaks of no gain where nothing was learned', () => {
     const table = closingTable({ ...resultEvent, federated: { ...sampleMetrics(0.7), commonest: 0.7 } });
-    expect(table).toContain('It does not learn: 420 of 600 test rows right (70.0%), where');
-    expect(table).not.toContain('helped');
+    expect(table).toContain('The model did not learn: 420 of 600 test rows are correct (70.0%), and');
+    expect(table).not.toContain('did better');
   });
 });
 

@@ -51,7 +51,7 @@ describe('--sample', () => {
     const measured = resultOf(await run('evaluate --adapter letters/adapter --model tiny --threads 1'));
     expect(measured.test).toMatchObject({ examples: 176, accuracy: trained.federated?.accuracy });
     const refusal = refusalOf(await run('simulate --resume letters --data other.csv'), 'option-invalid');
-    expect(refusal).toContain('began on a sample');
+    expect(refusal).toContain('started on a built-in sample');
   });
 });
 
@@ -76,7 +76,7 @@ describe('a run on the former sample', () => {
 
   it('says which file it needs where it was interrupted, and does not take the pairs of today', async () => {
     const message = refusalOf(await run('train --resume stopped --sample letters'), 'sample-gone');
-    expect(message).toMatch(/began on rqe\.csv.*add --data/);
+    expect(message).toMatch(/started on rqe\.csv.*with --data/);
   });
 
   it.each(['--data rqe.csv', `${pairFlags('rqe.csv').join(' ')} --split split.json`])(

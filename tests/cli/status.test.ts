@@ -9,6 +9,7 @@ import { describeHospitalEvent } from '../../src-enclave/cli/join-command.ts';
 import { takeFolder } from '../../src-enclave/base/folder-lock.ts';
 import { showStatus } from '../../src-enclave/cli/status-command.ts';
 import { statusFileName, statusFileText } from '../../src-enclave/protocol/contracts/status-file.ts';
+import { localTime } from '../../src-enclave/report/local-time.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 
 it('a hospital that has left is no hospital that is not connected', async () => {
@@ -33,27 +34,27 @@ it('a hospital that has left is no hospital that is not connected', async () => 
   lock.release();
   expect(said).toEqual([
     'Round 1 of 2.',
-    `  cedar: has left the study, last heard ${at}`,
-    `  ash: not connected, last heard ${at}, round 1, step 8 of 8`,
+    `  cedar: has left the study, last seen ${localTime(at)}`,
+    `  ash: not connected, last seen ${localTime(at)}, round 1, step 8 of 8`,
   ]);
 });
 
 it('of few test rows, both models are told beside each other', () => {
   const metrics = (right: number) => ({ examples: 10, loss: 0.6, accuracy: right / 10 });
   expect(describeCompared({ together: metrics(6), alone: metrics(5) })).toMatch(
-    /^Too few test rows to say how good it is: 6 of 10 right\. Trained on these rows alone: 5 of 10 right\. On other/u,
+    /^Too few test rows for a reliable result: 6 of 10 correct\. Model trained on this hospital’s data only: 5 of 10 correct\. On similar data/u,
   );
 });
 
 it('a hospital of a split study sends nothing in a round', () => {
   const event = { kind: 'contributed', round: 1, examples: 1, loss: 0.6 } as const;
-  expect(describeHospitalEvent(event)).toBe('Round 1: sent what was learned from 1 example.');
-  expect(describeHospitalEvent(event, true)).toBe('Round 1: the server learned from 1 example of this hospital.');
+  expect(describeHospitalEvent(event)).toBe('Round 1: sent a model update trained on 1 example.');
+  expect(describeHospitalEvent(event, true)).toBe('Round 1: the server trained on 1 example from this hospital.');
 });
 
 it('hidden states that left are not called 0 bytes of records', () => {
-  expect(describeEgress(25_395, 'all sealed', false)).toBe('25.4 kB, all sealed; 0 bytes of records.');
-  expect(describeEgress(25_395, 'all sealed', true)).toMatch(
-    /^25\.4 kB, all sealed\. Hidden states of texts are among/u,
+  expect(describeEgress(25_395, 'all encrypted', false)).toBe('25.4 kB, all encrypted; no records were sent.');
+  expect(describeEgress(25_395, 'all encrypted', true)).toMatch(
+    /^25\.4 kB, all encrypted\. This includes hidden states, which are as sensitive as the records/u,
   );
 });

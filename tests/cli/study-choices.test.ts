@@ -20,5 +20,5 @@ it('says what labels mean, and refuses a meaning of none', async () => {
     yes: 'CAM = positive, any day',
     no: 'never',
   });
-  await expect(choose('maybe=unsure')).rejects.toThrow('the labels are yes, no');
+  await expect(choose('maybe=unsure')).rejects.toThrow('The labels are yes, no');
 });

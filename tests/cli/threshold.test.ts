@@ -57,7 +57,9 @@ describe('a training on a rare finding', () => {
     const hidden = await run(`train ${data} --epochs 1 --adapter head --epsilon 8 --out hidden`);
     expect(hidden.events).toContainEqual(expect.objectContaining({ code: 'not-calibrated' }));
     expect(readDecision(at('hidden', 'adapter'))).toBeNull();
-    expect(refusalOf(await run('threshold --adapter hidden --find 90'), 'option-invalid')).toContain('no threshold');
+    expect(refusalOf(await run('threshold --adapter hidden --find 90'), 'option-invalid')).toContain(
+      'no decision threshold',
+    );
   });
 });
 
@@ -72,7 +74,7 @@ describe('cloister threshold', () => {
     expect(resultOf(await run('train --resume run')).test).toEqual(moved);
     const heldOut = resultOf(await run(`evaluate --adapter run ${data} --part validation`)).test;
     expect(heldOut?.finding?.sensitivity?.value).toBe(1);
-    expect(readFileSync(at('run', 'report.html'), 'utf8')).toContain('Its threshold was moved to find 100 of 100');
+    expect(readFileSync(at('run', 'report.html'), 'utf8')).toContain('adjusted for a target sensitivity of 100%');
 
     await moveThreshold(at('run', 'adapter'), null);
     expect(readFileSync(at('run', 'adapter', 'decision.json'), 'utf8')).toBe(before);
@@ -92,8 +94,8 @@ describe('cloister threshold', () => {
 
   it.each([
     ['--adapter run --find 101', 'option-invalid', 'from 50 to 100'],
-    ['--adapter run --find 90 --reset', 'option-invalid', 'not both'],
-    ['--adapter nowhere', 'adapter-invalid', 'no adapter at'],
+    ['--adapter run --find 90 --reset', 'option-invalid', '--find cannot be combined with --reset'],
+    ['--adapter nowhere', 'adapter-invalid', 'No adapter was found at'],
   ] as const)('refuses %s', async (flags, code, words) => {
     expect(refusalOf(await run(`threshold ${flags}`), code)).toContain(words);
   });

@@ -120,7 +120,7 @@ describe.runIf(hasGenuineEvidence)('cloister verify, on genuine evidence', () =>
   it('prints the checks in words', async () => {
     const context = fakeContext();
     expect(await runProgram(['verify', ...tdx, ...then], context)).toBe(0);
-    expect(context.stdout.text).toMatch(/^Accepted: intel-dcap \(hardware\)\.\n {2}Maker's root key +proved/);
+    expect(context.stdout.text).toMatch(/^Accepted: intel-dcap \(hardware\)\.\n {2}Manufacturer's root key +verified/);
   });
 
   it('checks an entry of the transparency log with the endorsement that belongs to it', async () => {
@@ -137,11 +137,11 @@ describe.runIf(hasGenuineEvidence)('cloister verify, on genuine evidence', () =>
 
 describe('cloister verify', () => {
   it.each([
-    [['nothing-here'], 'cannot be read'],
-    [[import.meta.filename], 'is no evidence'],
+    [['nothing-here'], 'Cannot read nothing-here'],
+    [[import.meta.filename], 'not in a supported evidence format'],
     [[madeUp, '--at', 'yesterday'], '--at must be'],
     [[madeUp, '--report-data', 'xyz'], '--report-data must be'],
-    [[madeUp, '--policy-keys', 'x'], 'needs --policy'],
+    [[madeUp, '--policy-keys', 'x'], '--policy-keys requires --policy'],
   ])('refuses %j with what to do', async (args, words) => {
     expect(await verify(...args)).toMatchObject({
       exitCode: 2,

@@ -48,7 +48,9 @@ describe('train', () => {
     expect(resultOf(await run('train', '--out run')).test).toMatchObject({ auroc: 1 });
     expect(resultOf(await run('evaluate', '--adapter run')).test).toMatchObject({ auroc: 1 });
     rmSync(join(folder, 'run/adapter/word_head.safetensors'));
-    expect(refusalOf(await run('evaluate', '--adapter run'), 'adapter-invalid')).toContain('counts words');
+    expect(refusalOf(await run('evaluate', '--adapter run'), 'adapter-invalid')).toMatch(
+      /word_head\.safetensors .* is missing/,
+    );
   });
 
   it.each([
@@ -76,8 +78,8 @@ describe('train', () => {
   });
 
   it.each([
-    ['--epsilon 8', 'does not go with --epsilon'],
-    ['--learning-rate 0.001', 'no learning rate of your own'],
+    ['--epsilon 8', 'cannot be combined with --epsilon'],
+    ['--learning-rate 0.001', 'the default learning rate'],
   ])('refuses folds with %s', async (flags, why) => {
     const { run } = await place(24, 'tiny');
     expect(refusalOf(await run('train', `--folds 4 ${flags}`), 'option-invalid')).toContain(why);

@@ -81,7 +81,7 @@ it('reads the whole question however short the answer is to be', async () => {
 it('refuses a question that the model has no room for', async () => {
   const { exitCode, said } = await generate(letter(100, 'fever'), '--adapter run');
   expect(exitCode).not.toBe(0);
-  expect(JSON.stringify(said)).toMatch(/The question has [\d,]+ tokens; this model reads 288/);
+  expect(JSON.stringify(said)).toMatch(/The prompt has [\d,]+ tokens, but this model accepts at most 288/);
 });
 
 it('cuts nothing that fits a chosen length, though the question takes more than half', async () => {
@@ -109,7 +109,7 @@ it('fixes the limit in the terms of a study', async () => {
 it('refuses to learn from rows that would nearly all be cut, unless a person chose the length', async () => {
   writeLetters('long.jsonl', 100);
   const words = ['train', ...data('long.jsonl'), ...briefly, '--out', 'long'];
-  expect(refusalOf(await runHere(words, folder), 'data-invalid')).toContain('more than the 384 tokens');
+  expect(refusalOf(await runHere(words, folder), 'data-invalid')).toContain('longer than 384 tokens');
   await runHere([...words, '--max-tokens', '64'], folder);
   expect(planOf('long')).toMatchObject({ truncated: 16 });
 });
@@ -130,7 +130,7 @@ it('says so where a model that gives labels reads only the beginning', async () 
   const training = '--model encoder --epochs 1 --max-tokens 16 --threads 1 --out labels'.split(' ');
   resultOf(await runHere(['train', ...columns, ...training], folder));
   const { said, stderr } = await generate(letter(16, 'fever'), '--adapter labels');
-  expect(stderr).toContain('Only the first 16 tokens of the text were read');
+  expect(stderr).toContain('truncated to its first 16 tokens');
   expect(said['warnings']).toHaveLength(1);
   expect((await generate('Fever.', '--adapter labels')).stderr).toBe('');
 });

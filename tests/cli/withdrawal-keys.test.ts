@@ -53,9 +53,9 @@ it('says first which keys match nobody, on the terminal, in --json and on the ce
 
   const certificate = join(folder, 'certificate.json');
   expect((await withdraw(slip, '--out', certificate)).out.lines.slice(0, 3)).toEqual([
-    '1 key matches nobody:',
+    '1 ID matches no patient:',
     '  line 3: "P-4173". Did you mean "P-4137" or "P-4174"?',
-    'Only in part. Left out of every load from now on: 1 row of 1 person.',
+    'Only partly done. Excluded from all future use: 1 row from 1 patient.',
   ]);
   const written = readFileSync(certificate, 'utf8');
   expect(JSON.parse(written)).toMatchObject({
@@ -63,13 +63,13 @@ it('says first which keys match nobody, on the terminal, in --json and on the ce
   });
   expect(written).not.toContain('P-41');
   const verified = await cloister('consent', 'verify', file('copy.json', marked(written, 'utf16le')));
-  expect([verified.exitCode, verified.out.lines[0]]).toEqual([0, '1 key of the list matched nobody:']);
+  expect([verified.exitCode, verified.out.lines[0]]).toEqual([0, '1 ID in the list matched no patient:']);
 
   expect((await withdraw('nobody\n')).out.text).not.toContain('Done');
-  expect((await withdraw('P-4100\n')).out.lines[0]).toBe('Nothing changes: they were withdrawn before.');
+  expect((await withdraw('P-4100\n')).out.lines[0]).toBe('Nothing changed: these patients were already withdrawn.');
   for (const list of [encode('Ørn-é', 'cp850'), encode('Иванов-7\r\n', 'cp866'), '"P-4137"\r\u001A'])
     expect((await withdraw(list, '--require-match')).out.lines[0]).toBe(
-      'Done. Left out of every load from now on: 1 row of 1 person.',
+      'Done. Excluded from all future use: 1 row from 1 patient.',
     );
 });
 

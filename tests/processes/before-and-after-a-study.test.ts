@@ -61,11 +61,21 @@ const accountOf = async (here: HospitalAtWork) =>
   await here.steward(async ({ log }) => await privacyAccount(log, 'notes'));
 
 it.each([
-  ['synchronous training without DP', '--together steps --feasibility', 'ash,birch,cedar', /without noise/],
-  ['validation', '--epsilon 0.5 --validators ash', 'birch,cedar,damson', /without noise/],
-  ['synchronous training with too large an ε', '--together steps --epsilon 3', 'ash,birch,cedar', /does not last/],
-  ['rounds with too large an ε', '--rounds 2 --epsilon 3', 'ash,birch', /does not last/],
-  ['a split study with too large an ε', '--cut 1 --epsilon 3', 'ash,birch', /does not last/],
+  [
+    'synchronous training without DP',
+    '--together steps --feasibility',
+    'ash,birch,cedar',
+    /requires differential privacy/,
+  ],
+  ['validation', '--epsilon 0.5 --validators ash', 'birch,cedar,damson', /requires differential privacy/],
+  [
+    'synchronous training with too large an ε',
+    '--together steps --epsilon 3',
+    'ash,birch,cedar',
+    /would exceed the privacy budget/,
+  ],
+  ['rounds with too large an ε', '--rounds 2 --epsilon 3', 'ash,birch', /would exceed the privacy budget/],
+  ['a split study with too large an ε', '--cut 1 --epsilon 3', 'ash,birch', /would exceed the privacy budget/],
 ])('refuses %s before it connects, if the dataset has a budget', async (_name, flags, hospitals, reason) => {
   const { here, connections, joining } = await invited(flags, hospitals);
   await limit(here, 1);

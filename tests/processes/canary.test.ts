@@ -77,7 +77,7 @@ it.each([
   );
   expect(found).toEqual([]);
   expect(showsHerLabel).toBe(statement !== null);
-  expect(terms).toMatch(statement ?? /^Leaves/m);
+  expect(terms).toMatch(statement ?? /^Sent/m);
 });
 
 it('lists her words, but no identifier, if her letters count as many people; terms and card say so', async () => {

@@ -45,7 +45,7 @@ it('goes on from an earlier adapter, at a hospital that holds the model in 8 bit
     promisify(execFile)(process.execPath, [builtProgram('cloister'), ...line.split(' ')], place),
   );
   for (const { stdout } of await Promise.all(joins))
-    expect(stdout).toMatch(/on test rows: ROUGE-1 [\d.]+% \([\d.]+% before training/);
+    expect(stdout).toMatch(/test set: ROUGE-1 [\d.]+% \([\d.]+% before training/);
   expect(
     JSON.stringify(termRows(readInvitation(readFileSync(join(folder, 'ash.cloister-study'))).invitation.terms)),
   ).toMatch(/letters \([\da-f]{12}\).*Briefly\./);

@@ -107,9 +107,11 @@ it('leads from nothing to the model', async () => {
   });
   const ash = start([...registered, ...approve]);
 
-  await ash.says(/Waiting for cedar since .*; from .* the study goes on/);
+  await ash.says(/Waiting for cedar since .*; from .* the study will continue without/);
   const status = async () => await here(['status', join(home, 'studies/thrombosis-ash')]);
-  await expect.poll(status).toMatchObject({ sentence: expect.stringContaining('ash waits for cedar since') });
+  await expect
+    .poll(status)
+    .toMatchObject({ sentence: expect.stringContaining('ash has been waiting for cedar since') });
   expect(await here(['invite', '--study', 'pilot', '--hospital', 'dahlia'])).toMatchObject({ exitCode: 0 });
   const cedar = start(withFile('cedar'));
   for (const party of [ash, birch, cedar, office]) await party.succeeds();
@@ -125,7 +127,7 @@ it('leads from nothing to the model', async () => {
   const sent = join(folder, 'real/send');
   expect(await here([...command('join ash'), ...approveReal], sent)).toMatchObject({ exitCode: 4 });
   const real = start([...registered, ...approveReal], sent);
-  await real.says(/Signed for these terms[^]*Offline/);
+  await real.says(/Signed a consent for these terms[^]*Offline/);
   await real.stop();
   await study('study pairs', 0);
   const quick = [...small.slice(0, 2), '--max-tokens', '16', '--adapter', 'head', '--no-local'];

@@ -194,16 +194,16 @@ describe('cloister join', () => {
   it('reads nothing and sends nothing before the terms are approved', async () => {
     const { file, hash } = invitationFile('unapproved', 'ash', 1);
     expect(errorOf(await here(['join', file, ...data()]))).toEqual(
-      refusal('not-approved', new RegExp(`Nothing was read or sent.*--approve ${hash}`)),
+      refusal('not-approved', new RegExp(`No data was read or sent.*--approve ${hash}`)),
     );
     expect(errorOf(await here(['join', file, '--approve', 'a'.repeat(64), ...data()]))).toEqual(
-      refusal('not-approved', /names other terms/),
+      refusal('not-approved', /--approve does not match/),
     );
   });
 
   it.each([
-    ['that is not there', 'nowhere', /cannot be read/],
-    ['that is no invitation', 'data.csv', /not a study invitation/],
+    ['that is not there', 'nowhere', /Cannot read .*nowhere/],
+    ['that is no invitation', 'data.csv', /not a valid study invitation/],
   ])('refuses a file %s', async (_, name, message) => {
     expect(errorOf(await here(['join', join(folder, name)]))).toEqual(refusal('invitation-invalid', message));
   });
@@ -211,7 +211,7 @@ describe('cloister join', () => {
   it('refuses an invitation of another office than the one named', async () => {
     const { file } = invitationFile('office', 'ash', 1);
     expect(errorOf(await here(['join', file, '--office-key', 'b'.repeat(64)]))).toEqual(
-      refusal('invitation-invalid', /an office other than/),
+      refusal('invitation-invalid', /not signed with the study office key/),
     );
   });
 
@@ -222,7 +222,7 @@ describe('cloister join', () => {
     });
     expect(end.lines.find(({ kind }) => kind === 'offline')).toMatchObject({
       code: 'server-unreachable',
-      message: expect.stringMatching(/Nothing listens at 127\.0\.0\.1:\d+\..*cloister doctor/),
+      message: expect.stringMatching(/127\.0\.0\.1:\d+ was refused\..*cloister doctor/),
     });
     expect(errorOf(end)).toMatchObject({ exitCode: 130, code: 'cancelled' });
   });
@@ -232,7 +232,7 @@ describe('cloister join', () => {
     try {
       const { file, hash } = invitationFile('twice', 'ash', 1);
       expect(errorOf(await here(['join', file, '--approve', hash, '--state', folder, ...data()]))).toEqual(
-        refusal('data-folder-in-use', /Another program takes part in this study from this folder\. Close it first\./),
+        refusal('data-folder-in-use', /using this folder to take part in the study/),
       );
     } finally {
       lock.release();
@@ -258,7 +258,9 @@ describe('cloister leave and place', () => {
     expect(errorOf(await here(join_))).toEqual(refusal('not-approved', /has left the study/));
 
     const state = join(folder, 'state-left');
-    expect(errorOf(await here(['place', 'list', state]))).toEqual(refusal('data-folder-in-use', /Stop it first/));
+    expect(errorOf(await here(['place', 'list', state]))).toEqual(
+      refusal('data-folder-in-use', /Another server is using this state folder/),
+    );
     await server.end('SIGTERM');
     const freed = await here(['place', 'free', state, '--hospital', 'ash']);
     expect(freed.lines.at(-1)).toMatchObject({ places: [{ hospital: 'ash', isTaken: false }, { hospital: 'birch' }] });
@@ -290,10 +292,15 @@ describe('cloister serve', () => {
 
   it.each<[string, readonly string[], string, RegExp]>([
     ['an address that is none', ['--listen', 'everywhere'], 'option-invalid', /HOST:PORT/],
-    ['hardware evidence for a simulated study', ['--evidence', 'tsm'], 'option-invalid', /This study is simulated/],
+    ['hardware evidence for a simulated study', ['--evidence', 'tsm'], 'option-invalid', /--evidence simulated/],
     ['a policy that is none', ['--policy', 'data.csv'], 'policy-refused', /not an attestation policy/],
     ['a study that is none', ['--study', 'data.csv'], 'study-invalid', /cloister study/],
-    ['half of a TLS pair', ['--tls-cert', 'cert.pem'], 'option-invalid', /belong together/],
+    [
+      'half of a TLS pair',
+      ['--tls-cert', 'cert.pem'],
+      'option-invalid',
+      /--tls-cert and --tls-key must be used together/,
+    ],
   ])('refuses %s', async (_, more, code, message) => {
     expect(await serve('refused', ...more)).toEqual(refusal(code, message));
   });
@@ -301,13 +308,13 @@ describe('cloister serve', () => {
   it('says where it stands while it runs, and keeps its port', async () => {
     const server = await served('state-status');
     expect(await serve('other', '--listen', `127.0.0.1:${server.port}`)).toEqual(
-      refusal('option-invalid', /Another program listens/),
+      refusal('option-invalid', /Another program is listening/),
     );
     const end = await here(['status', join(folder, 'state-status')]);
     expect(end.lines[0]).toMatchObject({
       running: true,
       sentence: expect.stringMatching(
-        /^Nobody has joined yet: round 1 of 2 starts when the first of ash and birch does; waiting since/,
+        /^No hospital has joined yet\. Round 1 of 2 starts .*; waiting for ash and birch since/,
       ),
     });
     expect(await server.end('SIGTERM')).toBe(0);
@@ -347,7 +354,7 @@ describe('cloister study and invite', () => {
     expect(errorOf(await here(['invite', ...given, '--hospital', 'elm']))).toEqual(
       refusal('option-invalid', /ash, birch/),
     );
-    expect(errorOf(await here(['study', 'pairs', ...words]))).toEqual(refusal('run-exists', /there already/));
+    expect(errorOf(await here(['study', 'pairs', ...words]))).toEqual(refusal('run-exists', /pairs already exists/));
   });
 
   it('keep the size of batches that was chosen', async () => {
@@ -358,9 +365,9 @@ describe('cloister study and invite', () => {
 
   it.each([
     [['--hospitals', 'Ash Hospital'], /lower-case letters/],
-    [['--minimum', '3'], /more than there are/],
+    [['--minimum', '3'], /exceeds the number of hospitals/],
     [['--channel', 'tls'], /one of keystream, pad/],
-    [['--task', 'classification'], /--labels is needed/],
+    [['--task', 'classification'], /--labels is required/],
   ])('refuse %j', async (change, message) => {
     expect(errorOf(await here(['study', 'refused', ...words, ...change]))).toEqual(refusal('option-invalid', message));
   });

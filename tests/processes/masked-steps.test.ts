@@ -90,7 +90,7 @@ it('makes studies that mean what they meant, and says what their server sees', a
     return { terms, said: `${context.stdout.text}${context.stderr.text}`.replaceAll(/\s+/g, ' ') };
   }
   expect((await study('--together steps')).said).toContain(
-    'The server sees each hospital’s gradients; --together steps --secure-aggregation lets it see only their sum.',
+    'The server sees each hospital’s gradients. To reveal only the total of all hospitals, use --together steps --secure-aggregation.',
   );
   expect((await study('--secure-aggregation')).terms).not.toHaveProperty('steps');
   const { terms, said } = await study('--together steps --epsilon 3');
@@ -98,5 +98,7 @@ it('makes studies that mean what they meant, and says what their server sees', a
   expect(terms?.steps).not.toHaveProperty('restarts');
   expect(said).not.toContain('The server sees each');
   expect((await study('--together steps --epsilon 3', 'ash,birch')).said).toMatch(/at least 3 hospitals in every step/);
-  expect((await study('--together steps --epsilon 3 --batch 8')).said).toMatch(/--batch does not go with --epsilon/);
+  expect((await study('--together steps --epsilon 3 --batch 8')).said).toMatch(
+    /--batch cannot be combined with --epsilon/,
+  );
 });

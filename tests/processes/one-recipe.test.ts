@@ -47,7 +47,7 @@ it.each([
   let kills = 0;
   const killOnce = (hospital: string, child: ChildProcess): void =>
     void child.stdout?.on('data', (lines: string) => {
-      if (hospital === 'cedar' && lines.includes('for the linear stage') && kills++ === 0) child.kill('SIGKILL');
+      if (hospital === 'cedar' && lines.includes('to fit the linear models') && kills++ === 0) child.kill('SIGKILL');
     });
   const { view, saved } = await runRealStudy({
     folder,

@@ -57,7 +57,7 @@ it('gives the office the figures of all test rows in one place', async () => {
   );
   await expect
     .poll(() => readFileSync(join(folder, 'state/status.json'), 'utf8'), { timeout: 200_000, interval: 500 })
-    .toContain('Training waits');
+    .toContain('Waiting for the study office to start training');
   await run('office resume study');
   const followed = z.object({
     kind: z.literal('result'),
@@ -79,7 +79,7 @@ it('gives the office the figures of all test rows in one place', async () => {
   expect([baseline?.examples, alone?.examples]).toEqual([42, 42]);
   expect(validation?.byHospital).toMatchObject([{ hospital: 'dahlia', pooled: { model: { examples: 30 } } }]);
   expect(readFileSync(join(folder, report), 'utf8')).toMatch(
-    /on 42 rows of 3 hospitals[^]*on 30 rows of dahlia[^]*TRIPOD/,
+    /on 42 rows from 3 hospitals[^]*on 30 rows from dahlia[^]*TRIPOD/,
   );
   const log = JSON.stringify(await here('audit show --limit 1000'));
   expect(log.match(/"sent":"[\w-]+"(?=,"topic")/g)?.toSorted()).toEqual([

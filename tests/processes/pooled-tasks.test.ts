@@ -79,7 +79,7 @@ it.each([
   const office = async (): Promise<unknown> => {
     await expect
       .poll(() => readFileSync(join(folder, 'state/status.json'), 'utf8'), { timeout: 200_000, interval: 500 })
-      .toContain('Training waits');
+      .toContain('Waiting for the study office to start training');
     await run('office resume study');
     return await run('office follow study');
   };

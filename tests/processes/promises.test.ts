@@ -112,7 +112,7 @@ async function refusedInWords(command: Command): Promise<Outcome> {
 async function expectEnd(command: Command, how: 'finished' | Has): Promise<void> {
   const { exitCode, last } = await command.ended;
   const why = (has: Has) =>
-    has('approval') ? /approval/ : has('erased') ? /removed|withdrawn/ : /people were taken out/;
+    has('approval') ? /approval/ : has('erased') ? /removed|(?<!patients were )withdrawn/ : /patients were withdrawn/;
   expect([exitCode, last.message]).toEqual(how === 'finished' ? [0, undefined] : [4, expect.stringMatching(why(how))]);
 }
 

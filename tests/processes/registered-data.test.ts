@@ -116,7 +116,7 @@ describe('a registered dataset', () => {
     const { exitCode, error } = await runHere([command, ...flags, '--study', 'other', ...more], folder);
     expect([exitCode, error?.code]).toEqual([4, 'not-permitted']);
     expect(error?.message).toBe(
-      'questions is not usable: this version has no consent for the study other. A data steward can add one.',
+      'questions cannot be used: this version has no consent for the study other. A data steward can add one.',
     );
   });
 
@@ -133,7 +133,7 @@ describe('a registered dataset', () => {
     });
     const { certificate } = (await withdrawals[0])?.signed ?? {};
     expect([end.exitCode, end.error?.code]).toEqual([4, 'not-permitted']);
-    expect(end.error?.message).toContain(`people were taken out of questions (${certificate?.id})`);
+    expect(end.error?.message).toContain(`patients were withdrawn from questions (${certificate?.id})`);
     expect(certificate?.people).toBe(20);
     expect(certificate?.notUndone.map(({ run: name }) => name)).toContain(certificate?.fromNowOn.runsStopping?.[0]);
     const again = await runCli(['simulate', '--resume', 'stopped', '--passphrase-file', 'passphrase.txt'], { folder });
@@ -161,7 +161,7 @@ describe('a registered dataset', () => {
     expect(spent.epsilon).toBeGreaterThan(2.9);
     expect(spent.epsilon).toBeLessThanOrEqual(3.01);
     expect(spent.withoutNoise).toBeGreaterThan(0);
-    expect((await train('more', '--epsilon', '3')).error?.message).toMatch(/does not last for this/);
+    expect((await train('more', '--epsilon', '3')).error?.message).toMatch(/would exceed the privacy budget/);
     expect(await account()).toEqual(spent);
   }, 240_000);
 

@@ -20,7 +20,7 @@ it('gives the office the ε of the whole lineage, and the hospital no claim and 
 
   const card = site.read(saved[0] ?? '', 'README.md');
   expect(card).toContain('(ε 3, δ 0.00002), which limits what it reveals about any one row.');
-  expect(card).toContain('learned from the rows of: ash.');
+  expect(card).toContain('trained on data from: ash.');
   expect(card).not.toContain('examples');
   expect(site.provenance('ash/SIMULATED-adapter')?.lineage).toMatchObject([
     { kind: 'study', privacy: { epsilon: 2 }, unit: 'row' },

@@ -125,7 +125,7 @@ export const stops: readonly Stop[] = [
       const { exitCode, printed } = await cloister(['simulate', ...data, ...small, ...plan]);
       assert.equal(exitCode, 0, printed);
       assert.match(printed, /fault kill-hospital: the process/);
-      assert.match(printed, /fault sleep: left out/);
+      assert.match(printed, /fault sleep: skipped/);
     },
   ],
   ['a study of an office, a server and two hospitals', study],
