@@ -27,7 +27,7 @@ describe('writeFileAtomically', () => {
   it('leaves no temporary file when the rename is refused', async () => {
     const path = join(folder, 'taken');
     mkdirSync(join(path, 'inside'), { recursive: true });
-    await expect(writeFileAtomically(path, 'x')).rejects.toThrow(/EISDIR|ENOTEMPTY|EPERM|No permission/);
+    await expect(writeFileAtomically(path, 'x')).rejects.toThrow(/EISDIR|ENOTEMPTY|EPERM|Permission was denied/);
     expect(readdirSync(folder)).toEqual(['taken']);
   });
 

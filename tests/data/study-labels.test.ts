@@ -35,7 +35,7 @@ it('takes labels as a spreadsheet writes them', async () => {
 it('names the labels of the file and of the study, and how to map them', async () => {
   await expect(joined(['yes', 'no'])).rejects.toMatchObject({
     code: 'label-unknown',
-    message: expect.stringMatching(/does not have: no, yes\. The study has: false, true\. .* --map "no=false"/),
+    message: expect.stringMatching(/does not use: no, yes\. The study's labels are: false, true\. .* --map "no=false"/),
   });
   expect(trainedOn(await joined(['yes', 'no'], { yes: 'true', no: 'false' }))).toEqual(new Set([0, 1]));
 });
@@ -44,14 +44,14 @@ it('lets a hospital with one kind of case take part, with a caution', async () =
   const data = await joined(['true']);
   expect(trainedOn(data)).toEqual(new Set([1]));
   expect(data.notes.map(({ message }) => message).join(' ')).toMatch(
-    /have the answer true\. Other hospitals have the others/,
+    /have the label true\. This hospital can still take part/,
   );
 });
 
 it('counts the rows that it leaves out', async () => {
   const { notes, rowsDropped } = await joined(['true', 'false', '', 'true']);
   expect(rowsDropped).toMatchObject({ withoutLabel: 10 });
-  expect(notes.map(({ message }) => message).join(' ')).toMatch(/10 of 40 rows are left out: .*10 without an answer/);
+  expect(notes.map(({ message }) => message).join(' ')).toMatch(/10 of 40 rows are left out: .*10 without a label/);
 });
 
 it('matches the labels of a registered dataset alike', async () => {

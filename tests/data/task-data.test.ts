@@ -192,7 +192,7 @@ it('leaves somebody to test on among few people, and says so where all rows are 
   const { examples } = await load({ ...options, person: 'patient' }, visits(3));
   expect([examples.train.length, examples.test.length]).toEqual([40, 20]);
   await expect(load({ ...options, person: 'patient' }, visits(1))).rejects.toThrow(
-    /are of one person, as --person says, so nobody is left to test on/,
+    /--person column, all rows .* belong to one person/,
   );
 });
 
@@ -209,10 +209,10 @@ describe('loadDataset refuses', () => {
   it.each<[string, Partial<DatasetOptions>, RegExp]>([
     ['a missing column, naming those there are', { label: 'answer' }, /no column "answer".*chq, faq, entails/],
     ['a pair task without a second column', { pair: undefined }, /--pair/],
-    ['a classification with one', { task: 'classification' }, /no second text/],
+    ['a classification with one', { task: 'classification' }, /does not use a second text/],
     ['a task without label', { label: undefined }, /--label/],
     ['a generation without answer', { task: 'generation', pair: undefined }, /--answer/],
-    ['a label named twice', { labels: ['true', 'false', 'true'] }, /names one twice/],
+    ['a label named twice', { labels: ['true', 'false', 'true'] }, /contains a duplicate/],
     ['a split that is no ratio', { split: '0/1' }, /is not a ratio/],
   ])('%s', async (_, changes, message) => {
     const loading = load(changes);
@@ -221,16 +221,16 @@ describe('loadDataset refuses', () => {
   });
 
   it.each<[string, unknown, string]>([
-    ['a row twice in a part', { train: [0, 1, 1] }, 'names a row twice'],
-    ['a row in two parts', { train: [0, 1], test: [1] }, 'names a row twice'],
-    ['a row beyond the file', { train: [0, 1, 5] }, 'rows beyond the last'],
-    ['no rows to train on', { train: [] }, 'wrong at "train"'],
-    ['no train at all', { test: [1] }, 'wrong at "train"'],
-    ['a negative row', { train: [0, 1], val: [-1] }, 'wrong at "val.0"'],
-    ['a fraction', { train: [0, 1.5] }, 'wrong at "train.1"'],
-    ['a list', [0, 1], 'wrong at ""'],
+    ['a row twice in a part', { train: [0, 1, 1] }, 'lists a row twice'],
+    ['a row in two parts', { train: [0, 1], test: [1] }, 'lists a row twice'],
+    ['a row beyond the file', { train: [0, 1, 5] }, 'rows after the last row'],
+    ['no rows to train on', { train: [] }, 'invalid at "train"'],
+    ['no train at all', { test: [1] }, 'invalid at "train"'],
+    ['a negative row', { train: [0, 1], val: [-1] }, 'invalid at "val.0"'],
+    ['a fraction', { train: [0, 1.5] }, 'invalid at "train.1"'],
+    ['a list', [0, 1], 'invalid at ""'],
     ['no JSON', '{"train":', 'not valid JSON'],
-    ['a partition outside train', { train: [0, 1], test: [2], hospitals: { iid: [[0], [2]] } }, 'not in train'],
+    ['a partition outside train', { train: [0, 1], test: [2], hospitals: { iid: [[0], [2]] } }, 'not in "train"'],
     ['a partition that overlaps', { train: [0, 1], hospitals: { iid: [[0], [0, 1]] } }, 'two hospitals'],
     ['a hospital without rows', { train: [0, 1], hospitals: { iid: [[0, 1], []] } }, 'without rows'],
   ])('a split file with %s', async (_, split, message) => {
@@ -256,14 +256,14 @@ describe('loadDataset refuses', () => {
 
   it('a column of measurements in place of answers', async () => {
     const rows = Array.from({ length: 60 }, (_, row) => `q${row},f${row},${0.37 * row}\n`);
-    const refusal = { code: 'data-invalid', message: expect.stringContaining('different answers in 60 rows') };
+    const refusal = { code: 'data-invalid', message: expect.stringContaining('different labels in 60 rows') };
     await expect(load({ split: '80/10/10' }, `chq,faq,entails\n${rows.join('')}`)).rejects.toMatchObject(refusal);
   });
 
   it('a label in test that train does not have, without saying what it is', async () => {
     const loading = load({}, `${table}q5,f5,SECRET\n`, { train: [0, 1], test: [2, 5] });
     await expect(loading).rejects.toMatchObject({ code: 'label-unknown' });
-    await expect(loading).rejects.toThrow(/Row 5 .* in test/);
+    await expect(loading).rejects.toThrow(/Row 5 .* in the test set/);
     await expect(loading).rejects.not.toThrow(/SECRET/);
   });
 
@@ -274,7 +274,9 @@ describe('loadDataset refuses', () => {
   it('free text as label', async () => {
     const rows = Array.from({ length: 1001 }, (_, row) => row);
     const content = `chq,faq,entails\n${rows.map((row) => `q,f,text ${row}`).join('\n')}`;
-    await expect(load({}, content, { train: rows })).rejects.toThrow(/Is --label the column/);
+    await expect(load({}, content, { train: rows })).rejects.toThrow(
+      /more than .* different labels\. Check that --label/,
+    );
   });
 });
 
@@ -284,7 +286,7 @@ it('says so where the text is the answer', async () => {
       ({ message }) => message,
     );
   expect(await notesOf(['a,a', 'b,b', 'a,a', 'b,b', 'c d,a'])).toEqual([
-    expect.stringMatching(/^In 4 of 5 rows the text is the answer itself, so .* --text\.$/),
+    expect.stringMatching(/^In 4 of 5 rows, the text is the same as the label or response, so .* --text\.$/),
   ]);
   expect(await notesOf(['a,a', 'b,b', 'e f,a', 'g,b', 'c d,a'])).toEqual([]);
 });
@@ -304,7 +306,7 @@ describe('loadDataset of a file that is only tried', () => {
     // Half of the rows are in each half of the file; 30 is five deviations away.
     expect(drawn.filter((row) => row < 250).length).toBeGreaterThan(25);
     expect(drawn.filter((row) => row >= 250).length).toBeGreaterThan(25);
-    expect(data.notes.map(({ message }) => message)).toContain('100 of 500 rows were drawn at random.');
+    expect(data.notes.map(({ message }) => message)).toContain('100 of 500 rows were sampled at random.');
     expect((await load({ ...options, mostRows: 100 }, content)).examples).toEqual(data.examples);
     expect((await load({ ...options, mostRows: 500 }, content)).notes).toEqual([]);
   });

@@ -28,18 +28,18 @@ const words = {
 };
 
 it.each<[ExportFormat, RegExp, string, Training]>([
-  ['gguf-lora', /DoRA.*as gguf\./, 'qwen2', { adapter: { ...lora, trainsLengths: true } }],
-  ['gguf-lora', /biases.*as gguf\./, 'qwen2', { adapter: { ...lora, trainsBiases: true } }],
-  ['gguf-lora', /embeddings.*as gguf\./, 'qwen2', { adapter: { ...lora, targets: ['embed_tokens'] } }],
-  ['gguf-lora', /SPF.*as gguf\./, 'qwen2', { sparse: new Map([['model.layers.1.self_attn.q_proj', [0]]]) }],
+  ['gguf-lora', /DoRA.*as gguf instead/, 'qwen2', { adapter: { ...lora, trainsLengths: true } }],
+  ['gguf-lora', /biases.*as gguf instead/, 'qwen2', { adapter: { ...lora, trainsBiases: true } }],
+  ['gguf-lora', /embeddings.*as gguf instead/, 'qwen2', { adapter: { ...lora, targets: ['embed_tokens'] } }],
+  ['gguf-lora', /SPF.*as gguf instead/, 'qwen2', { sparse: new Map([['model.layers.1.self_attn.q_proj', [0]]]) }],
   ['gguf', /prefix.*with PEFT/, 'qwen2', { adapter: prefix }],
-  ['gguf', /classifier.*as safetensors\./, 'qwen2', { pooling: 'last' }],
-  ['gguf', /encoder.*as onnx\./, 'bert', { pooling: 'mean' }],
-  ['onnx', /decoder.*as gguf\./, 'qwen2', {}],
+  ['gguf', /classifier.*as safetensors instead/, 'qwen2', { pooling: 'last' }],
+  ['gguf', /encoder.*as onnx instead/, 'bert', { pooling: 'mean' }],
+  ['onnx', /decoder.*as gguf instead/, 'qwen2', {}],
   ['onnx', /prompt.*with PEFT/, 'bert', { pooling: 'mean', adapter: { kind: 'prompt', virtualTokens: 3 } }],
-  ['safetensors', /prefix.*as onnx\./, 'bert', { pooling: 'pooler', adapter: prefix }],
-  ['safetensors', /no class for.*as onnx\./, 'bert', { pooling: 'mean' }],
-  ['safetensors', /word counts.*as onnx\./, 'bert', { pooling: 'pooler', words }],
+  ['safetensors', /prefix.*as onnx instead/, 'bert', { pooling: 'pooler', adapter: prefix }],
+  ['safetensors', /no equivalent in transformers.*as onnx instead/, 'bert', { pooling: 'mean' }],
+  ['safetensors', /word features.*as onnx instead/, 'bert', { pooling: 'pooler', words }],
 ])('%s refuses %s', async (format, message, family, training) => {
   await expect(exported(await trainedModel(family, training), { format })).rejects.toEqual(
     failing('option-invalid', message),
@@ -49,7 +49,7 @@ it.each<[ExportFormat, RegExp, string, Training]>([
 it('a model that its server keeps, and a trial, do not leave', async () => {
   const study = temporaryFolder();
   writeFileSync(join(study, 'study.json'), '{}');
-  await expect(exported(study, { format: 'gguf' })).rejects.toThrow(/its server keeps the model/);
+  await expect(exported(study, { format: 'gguf' })).rejects.toThrow(/the server keeps the model/);
   const trial = await trainedModel('qwen2');
   writeFileSync(join(trial, 'app-run.json'), JSON.stringify({ choice: { trial: { fileName: 'letters.csv' } } }));
   await expect(exported(trial, { format: 'gguf' })).rejects.toEqual(
@@ -63,9 +63,9 @@ it('the card says what the files alone do not do, and what they give away', asyn
   const card = readFileSync(join(await exported(adapter, { format: 'onnx' }), 'README.md'), 'utf8');
   for (const said of [
     'SIMULATED',
-    'more than 32 tokens',
-    'word counts',
-    'mask them first',
+    'longer than 32 tokens',
+    'word features',
+    'redact texts before',
     'it is unknown what it was trained on and whether differential privacy was used',
     'can reveal patients’ sentences',
   ])
@@ -76,8 +76,8 @@ describe.each([false, true])('where the folder has other things too: %s', (isSha
   const placeIn = (parent: string) => ({ folder: isShared ? parent : join(parent, 'out'), isShared });
 
   it.each([
-    ['ENOSPC', /disk is full while exporting; nothing of it was kept/],
-    ['EFBIG', /no file of that size/],
+    ['ENOSPC', /out of space while exporting the model, so nothing was saved/],
+    ['EFBIG', /too large for this file system/],
   ])('%s half way leaves nothing', async (code, message) => {
     const parent = temporaryFolder();
     function* pieces(): Generator<Uint8Array> {
@@ -90,7 +90,7 @@ describe.each([false, true])('where the folder has other things too: %s', (isSha
   });
 
   it.each([
-    ['too little room', { freeBytes: async () => 1000 }, /needs 5 B and the disk has 1.0 kB free/],
+    ['too little room', { freeBytes: async () => 1000 }, /needs 5 B, but the disk has only 1.0 kB free/],
     ['an interrupt', { signal: AbortSignal.abort() }, /Stopped/],
     ['a log that cannot be written', { beforeShown: async () => await Promise.reject(new Error('no log')) }, /no log/],
   ])('%s leaves nothing', async (_, controls, message) => {
@@ -104,15 +104,15 @@ describe.each([false, true])('where the folder has other things too: %s', (isSha
     mkdirSync(place.folder, { recursive: true });
     await writeFiles(place, [fileOf('first', 'old')], {});
     await expect(writeFiles(place, [fileOf('first', 'new')], {})).rejects.toEqual(
-      failing('run-exists', /there already/),
+      failing('run-exists', /already exists/),
     );
     expect(readFileSync(join(place.folder, 'first'), 'utf8')).toBe('old');
   });
 });
 
 it.each([
-  [Number.NaN, 'f32', /not numbers/],
-  [70_000, 'f16', /Export it in f32/],
+  [Number.NaN, 'f32', /NaN or infinite/],
+  [70_000, 'f16', /Export the model in f32/],
 ] as const)('%d is not written as %s', (value, precision, message) => {
   const tensors = placeTensors([{ name: 'w', shape: [2], precision, read: () => Float32Array.of(1, value) }], 1);
   expect(() => [...tensorFile('file', new Uint8Array(), tensors, 1).pieces()]).toThrow(message);

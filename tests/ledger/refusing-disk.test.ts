@@ -58,7 +58,7 @@ function failingDisk(): {
 }
 
 describe('a disk that refuses', () => {
-  const sentence = 'The log cannot be written, so nothing that must be logged can be done.';
+  const message = expect.stringContaining('the audit log cannot be written');
 
   it('because it is full: the append says so, nothing stands, and it goes on once there is room', async () => {
     const folder = temporaryFolder();
@@ -67,7 +67,7 @@ describe('a disk that refuses', () => {
     await chain.append(event(1));
     for (const code of ['ENOSPC', 'EDQUOT']) {
       disk.fail('write', code);
-      await expect(chain.append(event(2))).rejects.toMatchObject({ code: 'disk-full', message: sentence });
+      await expect(chain.append(event(2))).rejects.toMatchObject({ code: 'disk-full', message });
     }
     expect(await verifyChain(folder)).toMatchObject({ kind: 'intact', unfinishedBytes: 0 });
     expect(await numbersIn(folder)).toEqual([1]);

@@ -100,15 +100,15 @@ describe('a checkpoint is refused', () => {
     writeFileSync(file, 'x');
     expect(() => openCheckpoint(join(folder, 'none'))).toThrow(failing('model-missing', /no model at/));
     expect(() => openCheckpoint(folder)).toThrow(failing('model-missing', /no config\.json/));
-    expect(() => openCheckpoint(file)).toThrow(failing('model-missing', /neither a model folder nor/));
+    expect(() => openCheckpoint(file)).toThrow(failing('model-missing', /is not a model\./));
   });
 
   it('when the configuration is not JSON or the weights are missing', () => {
     const folder = copyOf('bert');
     rmSync(join(folder, 'model.safetensors'));
-    expect(() => openCheckpoint(folder)).toThrow(failing('model-missing', /neither model\.safetensors/));
+    expect(() => openCheckpoint(folder)).toThrow(failing('model-missing', /has no model\.safetensors/));
     writeFileSync(join(folder, 'config.json'), '{');
-    expect(() => openCheckpoint(folder)).toThrow(failing('model-corrupt', /bert\/config\.json is not JSON/));
+    expect(() => openCheckpoint(folder)).toThrow(failing('model-corrupt', /bert\/config\.json is not valid JSON/));
   });
 
   it('when a tensor is missing or contradicts the configuration', async () => {
@@ -118,7 +118,7 @@ describe('a checkpoint is refused', () => {
     expect(() => openCheckpoint(lacking)).toThrow(failing('model-corrupt', /lacks the tensor bert\.encoder\.layer\.1/));
     const odd = copyOf('bert');
     await editWeights(odd, (tensors) => new Map([...tensors, [name, { shape: [1, 2], values: new Float32Array(2) }]]));
-    expect(() => openCheckpoint(odd)).toThrow(failing('model-corrupt', /is \[1, 2\].*says \[48, 96\]/));
+    expect(() => openCheckpoint(odd)).toThrow(failing('model-corrupt', /shape \[1, 2\].*requires \[48, 96\]/));
   });
 
   it('when a tensor is in a block format that is not supported, by the name of the format', () => {
@@ -141,7 +141,7 @@ describe('a checkpoint is refused', () => {
     using(folder, (checkpoint) => {
       expect(() => checkpoint.tokenizer()).toThrow(failing('tokenizer-invalid', /no tokenizer in bert/));
       writeFileSync(path, '{"model":');
-      expect(() => checkpoint.tokenizer()).toThrow(failing('tokenizer-invalid', /not JSON/));
+      expect(() => checkpoint.tokenizer()).toThrow(failing('tokenizer-invalid', /not valid JSON/));
       writeFileSync(path, '{"model":{"type":"WordPiece"}}');
       expect(() => checkpoint.tokenizer()).toThrow(failing('tokenizer-invalid', /cannot be used/));
       cpSync(join(embedded, 'tokenizer.json'), path);
@@ -154,7 +154,7 @@ describe('a checkpoint is refused', () => {
     cpSync(embedded, folder, { recursive: true });
     cpSync(goldenPath('tokenizers', 'tiny_qwen_style.tokenizer.json'), join(folder, 'tokenizer.json'));
     using(folder, (checkpoint) => {
-      expect(() => checkpoint.tokenizer()).toThrow(failing('tokenizer-invalid', /puts no marks around a text/));
+      expect(() => checkpoint.tokenizer()).toThrow(failing('tokenizer-invalid', /adds no special tokens/));
     });
   });
 });

@@ -69,9 +69,9 @@ it('the token for images needs no embedding; any other does', () => {
 });
 
 it.each([
-  [{ final_logit_softcapping: 30 }, /caps its logits/],
-  [{ use_bidirectional_attention: true }, /both directions/],
-  [{ layer_types: ['full_attention'] }, /each layer once/],
+  [{ final_logit_softcapping: 30 }, /logit soft-capping/],
+  [{ use_bidirectional_attention: true }, /bidirectional attention/],
+  [{ layer_types: ['full_attention'] }, /one entry for each layer/],
 ])('a Gemma with %j is refused', (fields, message) => {
   expect(() => parseModelConfig({ ...json('models', 'gemma3', 'config.json'), ...fields }, 'config.json')).toThrow(
     message,

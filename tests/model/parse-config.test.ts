@@ -102,7 +102,7 @@ describe('parseModelConfig', () => {
   it.each([
     ['an unknown family', { ...bert, model_type: 'mamba' }, /"mamba".*bert.*llama/],
     ['another activation', { ...bert, hidden_act: 'relu' }, /activation "relu"/],
-    ['relative positions', { ...bert, position_embedding_type: 'relative_key' }, /relative positions/],
+    ['relative positions', { ...bert, position_embedding_type: 'relative_key' }, /relative position embeddings/],
     ['a decoder', { ...bert, is_decoder: true }, /decoder/],
     ['yarn', { ...llama, rope_scaling: { rope_type: 'yarn', factor: 4 } }, /"yarn".*llama3/],
   ])('says that %s is not supported', (_, json, message) => {
@@ -124,8 +124,8 @@ describe('parseModelConfig', () => {
       { ...llama, num_attention_heads: 4, num_key_value_heads: 3 },
       /num_key_value_heads 3/,
     ],
-    ['an odd head', { ...llama, head_dim: 5 }, /odd/],
-    ['half a scaling', { ...llama, rope_scaling: { ...llama3, factor: null } }, /lacks a number/],
+    ['an odd head', { ...llama, head_dim: 5 }, /must be even.*head_dim 5/],
+    ['half a scaling', { ...llama, rope_scaling: { ...llama3, factor: null } }, /llama3 RoPE scaling is missing/],
     ['a negative epsilon', { ...llama, rms_norm_eps: -1 }, /rms_norm_eps/],
   ])('refuses %s', (_, json, message) => {
     expect(() => parse(json)).toThrow(

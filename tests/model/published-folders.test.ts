@@ -61,7 +61,7 @@ it('weights that are not numbers are found when the model is added, and named', 
   const store = createModelStore(temporaryFolder());
   await expect(store.add(folder, { addedAt })).rejects.toMatchObject({
     code: 'model-corrupt',
-    message: expect.stringMatching(/attention\.self\.key\.weight holds values that are not numbers/),
+    message: expect.stringMatching(/attention\.self\.key\.weight contains NaN or infinite values/),
   });
   expect(await store.list()).toEqual([]);
 });
@@ -104,7 +104,7 @@ it('a training goes on from the published classifier where its labels are those 
   expect(known.dataset.examples.train.map(({ label }) => label)).toEqual([1, 0]);
   const other = startingClassifier(checkpoint, rows(['ward a', 'ward b']), false);
   expect(other.published).toBe(null);
-  expect(other.note?.message).toMatch(/classifier for other answers \(ROUTINE, URGENT\).*a new one begins/);
+  expect(other.note?.message).toMatch(/head for other labels \(ROUTINE, URGENT\).*a new head/);
   expect(startingClassifier(checkpoint, rows(['urgent', 'routine']), true)).toMatchObject({
     published: null,
     note: null,
@@ -115,7 +115,7 @@ it('a training goes on from the published classifier where its labels are those 
   labelsWords.close();
   expect(begun).toMatchObject({
     published: null,
-    note: { code: 'last-layer-left-out', message: expect.stringMatching(/does not sort texts.*a new one begins/) },
+    note: { code: 'last-layer-left-out', message: expect.stringMatching(/not a text classification head.*a new head/) },
   });
 });
 

@@ -177,12 +177,12 @@ describe('study --like', () => {
   });
 
   it('refuses a folder without a run, and a model that has changed', async () => {
-    await expect(studyLike(root)).rejects.toThrow('There is no run in');
+    await expect(studyLike(root)).rejects.toThrow('No run found in');
     const folder = await runFolder('simulate', 'short.csv');
     const file = join(folder, 'plan.json');
     const plan = planSchema.parse(JSON.parse(readFileSync(file, 'utf8')));
     writeFileSync(file, JSON.stringify({ ...plan, model: { ...plan.model, sha256: '0'.repeat(64) } }));
-    await expect(studyLike(folder)).rejects.toThrow('is not the one that the run was trained on');
+    await expect(studyLike(folder)).rejects.toThrow('differs from the model that the run used');
     expect((await studyLike(folder, { model })).differences).toContain('model');
   });
 

@@ -31,9 +31,7 @@ it('goes on after a withdrawal only when a person says so, without the rows', as
     async (log) =>
       await withdraw({ scope: 'list', keys, dataset: null }, { ...data, log, hospital: 'Northern General', nowMs }),
   );
-  await expect(first.expectPermitted()).rejects.toThrow(
-    /people were taken out of questions \(WC-0001\).*--without-withdrawn/,
-  );
+  await expect(first.expectPermitted()).rejects.toThrow(/withdrawn from questions \(WC-0001\).*--without-withdrawn/);
   await first.end('failed');
 
   const again = await open();

@@ -9,8 +9,8 @@ const source = { fileName: 'letters', encoding: null, sizeBytes: 1, rows: 1, row
 
 it.each([
   ['text-folder', /µg may have become mg/, /filter|15 digits/],
-  ['fhir-ndjson', /name and address of the patient/, /filter/],
-  ['workbook', /filter hid.*leading zeros/, /PDF/],
+  ['fhir-ndjson', /patient’s name and address/, /filter/],
+  ['workbook', /hidden by a filter.*leading zeros/, /PDF/],
   ['json-lines', /15 digits/, /filter/],
   ['csv', /numbered rows/, /filter|PDF|15 digits/],
 ])('of a source of the kind %s it names the faults of that kind alone', (kind, named, unnamed) => {
@@ -24,7 +24,7 @@ it.each(sourceKinds.filter((kind) => kind !== 'conll'))(
   'whoever trains on %s is warned, unless the readers of today have read it',
   (kind) => {
     expect(misreadWarning({ dataset: 'letters', source: { ...source, kind } })).toMatchObject([
-      { code: 'misread', message: expect.stringMatching(/^The dataset letters .* Import it again\.$/) },
+      { code: 'misread', message: expect.stringMatching(/^The dataset letters .* Import the dataset again\.$/) },
     ]);
     expect(misreadWarning({ dataset: 'letters', source: { ...source, kind, readers: readersVersion } })).toEqual([]);
   },

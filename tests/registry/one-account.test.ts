@@ -58,7 +58,7 @@ it('charges a second run, and a second study, of the same name', async () => {
   const data = await hospital();
   await train(data, 'first');
   expect(await train(data, 'first', true)).toBe('2027-01-05');
-  await expect(train(data, 'first')).rejects.toThrow(/does not last/);
+  await expect(train(data, 'first')).rejects.toThrow(/would exceed the privacy budget/);
 
   await setPrivacyBudget(data.log, 'first', { epsilon: 4.5, delta: 1e-5 });
   const use = {
@@ -79,7 +79,7 @@ it('charges a second run, and a second study, of the same name', async () => {
   await takePart(folder, 25);
   await takePart(folder, 50);
   // Before its first step, which the budget would last for.
-  await expect(takePart(temporaryFolder(), 1)).rejects.toThrow(/does not last/);
+  await expect(takePart(temporaryFolder(), 1)).rejects.toThrow(/would exceed the privacy budget/);
   expect((await privacyAccount(data.log, 'first')).runs).toMatchObject([
     { run: '2027-01-05', steps: 50 },
     { run: 'study-wards-ash', steps: 50 },
@@ -98,7 +98,7 @@ it('lets a study with noise begin without spending, and still refuses its exact 
   // Another run spends the budget while this hospital waits for the others.
   await train(data, 'first');
   const first = { ...learning, steps: 1, planned: 50 };
-  await expect(permit.ask({ learning: first, hasNews: false })).rejects.toThrow('does not last');
+  await expect(permit.ask({ learning: first, hasNews: false })).rejects.toThrow('would exceed the privacy budget');
 });
 
 it('still counts a run that learned without noise when a later budget refuses to resume it', async () => {
@@ -131,7 +131,9 @@ it('is one for datasets with people or texts in common, also after the first was
   );
   await train(data, 'strangers');
   await register(data, 'same-texts', rekeyed(rows.slice(0, 60)));
-  await expect(train(data, 'same-texts')).rejects.toThrow(/with the same people as first\) does not last/);
+  await expect(train(data, 'same-texts')).rejects.toThrow(
+    /would exceed the privacy budget of .*patients in common with first\)/,
+  );
   // As the migration marks a run that an earlier release began.
   data.vault.database.run(`update dataset_use set has_own_account = 1 where dataset = 'same-texts'`);
   const earlier = await datasetAccess(data, nowMs)({ dataset: 'same-texts', study: 'pilot', kind: 'train' });

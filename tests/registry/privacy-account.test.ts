@@ -80,10 +80,10 @@ describe('the privacy account of a dataset', () => {
     await setPrivacyBudget(log, dataset, { epsilon: ((half ?? 0) + (whole ?? 0)) / 2, delta });
     const run = { dataset, run: 'run-1' };
     await expect(spendPrivacy(log, run, null)).rejects.toMatchObject({ code: 'not-permitted' });
-    await expect(expectBudgetFor(log, run, null)).rejects.toThrow(/without noise/);
-    await expect(expectBudgetFor(log, run, [learning])).rejects.toThrow(/does not last/);
+    await expect(expectBudgetFor(log, run, null)).rejects.toThrow(/requires differential privacy/);
+    await expect(expectBudgetFor(log, run, [learning])).rejects.toThrow(/would exceed the privacy budget/);
     await spendPrivacy(log, run, { ...learning, steps: 25 });
-    await expect(spendPrivacy(log, run, learning)).rejects.toThrow(/Nothing more is learned/);
+    await expect(spendPrivacy(log, run, learning)).rejects.toThrow(/not allowed to proceed/);
     // What was refused is not paid; and another process reads the same.
     const { runs, epsilon, budget } = await privacyAccount(newLog(folder), dataset);
     expect(runs).toMatchObject([{ steps: 25 }]);

@@ -180,7 +180,7 @@ describe('a key that is handed over', () => {
       const changed = Buffer.from(bytes);
       changed[bit >> 3] = (changed[bit >> 3] ?? 0) ^ (1 << (bit & 7));
       // X25519 leaves out the top bit of a public key; both keys are bound in as they were sent.
-      expect(() => asked.open(changed.toString('base64')), `bit ${bit}`).toThrow('not handed over');
+      expect(() => asked.open(changed.toString('base64')), `bit ${bit}`).toThrow('could not be passed');
     }
     expect(() => sealGrant('AAAA', Buffer.from('x'))).toThrow(expect.objectContaining({ code: 'message-invalid' }));
   });

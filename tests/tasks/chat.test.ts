@@ -97,9 +97,9 @@ describe('a conversation', () => {
 
   it('is refused with its row and the reason of the template, and without its text', () => {
     expect(() => encode(templates.alternates, withSystem)).toThrow(
-      /^Row 5: The chat template .* refuses .*"Take turns, TURN/,
+      /^Row 5: The model's chat template rejects .*"Take turns, TURN/,
     );
-    expect(() => encode(templates.dropsSystem, withSystem)).toThrow(/it would leave out a system message/);
+    expect(() => encode(templates.dropsSystem, withSystem)).toThrow(/would omit a system message/);
   });
 });
 

@@ -69,7 +69,7 @@ describe('batchInputs', () => {
 
   it('refuses no texts, and more than the bucket holds', () => {
     expect(() => batchInputs([], shape, 1)).toThrow(RangeError);
-    expect(() => batchInputs([...texts, ...texts, ...texts], shape, 6)).toThrow(/6 texts/);
+    expect(() => batchInputs([...texts, ...texts, ...texts], shape, 6)).toThrow(/texts, got 6/);
   });
 
   it('counts the rows of a classification', () => {

@@ -33,9 +33,9 @@ describe('how hospitals train together', () => {
       describeTrainingMode(proposeTogether({ ...builtIn, labelCounts }), 10, null);
     for (const labelCounts of [alike, different, null])
       expect(proposeTogether({ ...builtIn, labelCounts }).together).toBe('steps');
-    expect(reasonFor(different)).toContain('because they saw different cases');
-    expect(reasonFor(null)).toContain('because they may have seen different cases');
-    expect(reasonFor(alike)).toContain('200 steps, 30.0 MB each way for a hospital: 1 min 8 s on a line of 10 Mbit/s');
+    expect(reasonFor(different)).toContain('because their data differs');
+    expect(reasonFor(null)).toContain('because their data may differ');
+    expect(reasonFor(alike)).toContain('200 steps, 30.0 MB each way per hospital: 1 min 8 s at 10 Mbit/s');
   });
 
   it('is in rounds where steps would keep the line busy for too long, sooner with alike labels', () => {

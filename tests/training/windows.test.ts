@@ -91,7 +91,7 @@ describe('a text that is read whole', () => {
 
   it('is refused past the limit, by its row and without a word of it', () => {
     expect(() => encode(letter, null, { ...whole, maxTokens: 150 })).toThrow(
-      /^The text of row 7 has more than 150 tokens, the most that is read of one text\. .*--max-tokens/,
+      /^The text in row 7 exceeds the limit of 150 tokens\. .*--max-tokens/,
     );
   });
 });

@@ -107,7 +107,7 @@ describe('BRAT', () => {
   it('names a line that is no annotation, and asks for the folder', async () => {
     write(folder, 'a.txt', 'Left lung.');
     const standoff = write(folder, 'a.ann', 'T1\tSide 0 4\tLeft\nT2\tOrgan five 9\tlung\n');
-    await expect(readAll(folder)).rejects.toThrow(/line 2 of a\.ann: it is no annotation of BRAT/);
+    await expect(readAll(folder)).rejects.toThrow(/line 2 of a\.ann: .*not a BRAT annotation/);
     await expect(readAll(standoff)).rejects.toThrow(/Choose the folder with the \.txt and \.ann files/);
   });
 });
@@ -138,7 +138,7 @@ describe('CoNLL', () => {
 
   it('names a line without a tag', async () => {
     await expect(readAll(write(folder, 'a.conll', 'No\tO\nfever\n'))).rejects.toThrow(
-      /line 2 of a\.conll: it is no token/,
+      /line 2 of a\.conll: .*not a token/,
     );
   });
 

@@ -66,7 +66,7 @@ it('says what one question loses of a conversation', async () => {
 it('refuses a tool call to whoever asks for the conversation, and gives the other columns to others', async () => {
   const conversations = [shareGpt[1], { from: 'function_call', value: '{}' }];
   const path = write(temporaryFolder(), 'a.jsonl', lines({ id: 1, conversations }));
-  await expect(readAll(path, { named: ['conversation'] })).rejects.toThrow(/line 1 of a.jsonl: it has a tool call/);
+  await expect(readAll(path, { named: ['conversation'] })).rejects.toThrow(/line 1 of a.jsonl: .*a tool call/);
   expect((await readAll(path, { named: ['id'] })).records).toHaveLength(1);
 });
 

@@ -175,8 +175,8 @@ describe('FHIR', () => {
     expect(records.map(({ fields }) => fields['text'])).toEqual(['From a file.', 'From a page.', 'From a Binary.']);
     expect(summary.notes.map(({ message }) => message)).toEqual(
       expect.arrayContaining([
-        expect.stringMatching(/^2 attachments are kept elsewhere and were not fetched/),
-        expect.stringMatching(/^1 attachment is not text/),
+        expect.stringMatching(/^2 attachments are stored externally and were not downloaded/),
+        expect.stringMatching(/^1 attachment is empty or not text/),
       ]),
     );
   });
@@ -188,7 +188,7 @@ describe('FHIR', () => {
     write(chosen, 'DocumentReference.ndjson', lines(letter('1', { contentType: 'text/plain', url: 'notes/huge.txt' })));
     truncateSync(write(chosen, 'notes/huge.txt', ''), 17_000_000);
     await expect(readAll(chosen, { onRowError: 'stop' })).rejects.toThrow(
-      /line 1: the file it refers to is longer than 16.8 MB/,
+      /line 1: the attached file is larger than 16.8 MB/,
     );
     mkdirSync(join(chosen, '.hidden'));
     symlinkSync(join(folder, 'outside/secret.txt'), join(chosen, '.hidden/link.txt'));
@@ -197,7 +197,7 @@ describe('FHIR', () => {
       'DocumentReference.ndjson',
       lines(letter('1', { contentType: 'text/plain', url: '.hidden/link.txt' })),
     );
-    await expect(readAll(chosen)).rejects.toThrow(/^A reference points outside the folder you chose \(row 1\)/);
+    await expect(readAll(chosen)).rejects.toThrow(/^Row 1 refers to a file outside the folder/);
   });
 
   it('does not look beside a single file that was chosen', async () => {
@@ -258,8 +258,8 @@ describe('OMOP', () => {
       ['3', ''],
     ]);
     expect(summary.notes.map(({ message }) => message)).toEqual([
-      '1 entry belongs to nobody in the list of patients.',
-      '1 entry holds no text and is left out.',
+      '1 entry does not match anyone in the patient list.',
+      '1 entry has no text and is left out.',
     ]);
     expect(await inspectSource(folder)).toMatchObject({
       kind: 'omop',

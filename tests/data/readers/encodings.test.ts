@@ -64,7 +64,7 @@ describe('one wrong letter in a file of UTF-8', () => {
       'R\uFFFDntgen der Hüfte',
     ]);
     expect(summary.notes).toEqual([
-      expect.objectContaining({ code: 'wrong-letters', message: expect.stringContaining('The first is in line 4.') }),
+      expect.objectContaining({ code: 'wrong-letters', message: expect.stringContaining('on line 4.') }),
     ]);
   });
 
@@ -82,7 +82,7 @@ describe('one wrong letter in a file of UTF-8', () => {
     expect(new Set(records.map(({ fields }) => fields['befund']))).toEqual(
       new Set(['Übelkeit gebessert', 'R\uFFFDntgen', 'Größe unverändert']),
     );
-    expect(summary.notes[0]?.message).toContain('The first is in line 40,002.');
+    expect(summary.notes[0]?.message).toContain('on line 40,002.');
   });
 });
 

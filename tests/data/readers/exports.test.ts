@@ -48,7 +48,7 @@ describe('a text over numbered rows', () => {
     expect(suggestAnswers(await sourceFacts(more, source), 'a.csv').fields?.columns).toMatchObject({
       DEPARTMENT: 'answer',
     });
-    await expect(trained(path, 'NOTE_TEXT', 'line')).rejects.toThrow(/LINE numbers the pieces/);
+    await expect(trained(path, 'NOTE_TEXT', 'line')).rejects.toThrow(/LINE only numbers the parts/);
   });
 
   it('is the text that was cut, in whatever order its pieces come', async () => {
@@ -86,7 +86,7 @@ describe('a text over numbered rows', () => {
   it('is told where a piece is missing, and refused where pieces contradict each other', async () => {
     expect(await toldOf(table(header, ...pieces.toSpliced(3, 1).slice(1)))).toMatchObject({ 'lines-missing': 2 });
     const twice = table(header, ...pieces, [7001, 2, 'Z101', 'lung', 'bloody sputum.']);
-    await expect(fieldsIn(twice)).rejects.toThrow(/its numbered pieces contradict each other in NOTE_TEXT/);
+    await expect(fieldsIn(twice)).rejects.toThrow(/conflicting values in the column NOTE_TEXT/);
   });
 
   it('is not what numbered sentences, therapies or diagnoses are', async () => {
@@ -175,7 +175,7 @@ describe('a blob', () => {
   it('that is no text is left out, and named where nothing else is left', async () => {
     const pdf = Buffer.from(`%PDF-1.4 ${'1 0 obj endobj '.repeat(20)}`).toString('base64');
     await expect(trained(table(['ward', 'text'], ['A', pdf], ['B', pdf]), 'text', 'ward')).rejects.toThrow(
-      /"text" is empty in all rows\. 2 cells hold files in base64 or hexadecimal that are not text/,
+      /"text" is empty in all rows\. 2 cells contain non-text files/,
     );
   });
 });
@@ -249,7 +249,7 @@ describe('a folder in parts', () => {
   });
 
   it('is refused for what it is', async () => {
-    await expect(fieldsIn(folderOf({ 'part-00000.csv': '' }))).rejects.toThrow(/All tables of the folder .* are empty/);
+    await expect(fieldsIn(folderOf({ 'part-00000.csv': '' }))).rejects.toThrow(/All tables in the folder .* are empty/);
     await expect(fieldsIn(folderOf({ 'a.csv': part(1, 'Cough'), '_delta_log/0.json': '{}' }))).rejects.toThrow(
       /Delta Lake/,
     );

@@ -103,13 +103,13 @@ describe('a document that grows is closed before it takes the memory', () => {
     [
       'a Word letter of a hundred million blanks',
       () => word(`<w:p><w:r><w:t>${' '.repeat(70_000_000)}</w:t></w:r></w:p>`),
-      /unpacks to far more than any document holds/,
+      /suspiciously large when decompressed/,
     ],
-    ['a Word letter that is nested without end', () => '<w:p>'.repeat(200_000), /nested more than 200 deep/],
+    ['a Word letter that is nested without end', () => '<w:p>'.repeat(200_000), /nested more than 200 levels deep/],
     [
       'a Word letter with entities',
       () => `<!DOCTYPE a [<!ENTITY b "${'c'.repeat(1000)}">]>${word('&b;')}`,
-      /declares a document type/,
+      /document type declaration/,
     ],
   ])('%s', async (_, content, wanted) => {
     const folder = temporaryFolder();
@@ -135,7 +135,7 @@ describe('a document that grows is closed before it takes the memory', () => {
     const folder = temporaryFolder();
     write(folder, 'a.pdf', pdf('x', { kids }));
     const { message, grownBytes } = await refusal(folder);
-    expect(message).toMatch(/is damaged|more time or memory|without text/);
+    expect(message).toMatch(/is damaged|too much time or memory|without text/);
     expect(grownBytes).toBeLessThan(mostGrowth);
   });
 
@@ -154,7 +154,7 @@ describe('a document that grows is closed before it takes the memory', () => {
       }),
     );
     const { message, grownBytes } = await refusal(path);
-    expect(message).toMatch(/more than 4,096 columns|more fields than there are columns/);
+    expect(message).toMatch(/more than 4,096 columns|more fields than the table has columns/);
     expect(grownBytes).toBeLessThan(mostGrowth);
   });
 
@@ -170,7 +170,7 @@ describe('a document that grows is closed before it takes the memory', () => {
       }),
     );
     const { message, grownBytes } = await refusal(path);
-    expect(message).toMatch(/holds the same row more than/);
+    expect(message).toMatch(/repeats rows more than/);
     expect(grownBytes).toBeLessThan(mostGrowth);
   });
 
@@ -178,7 +178,7 @@ describe('a document that grows is closed before it takes the memory', () => {
     const content = workbook({ S: rows });
     for (const place of [14, 12]) content.writeUInt16LE(60_000, content.length - place);
     const { message, grownBytes } = await refusal(write(temporaryFolder(), 'letters.xlsx', content));
-    expect(message).toMatch(/unpacks to far more/);
+    expect(message).toMatch(/suspiciously large when decompressed/);
     expect(grownBytes).toBeLessThan(mostGrowth);
   });
 });

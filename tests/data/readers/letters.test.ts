@@ -87,7 +87,7 @@ describe('a folder of letters', () => {
     const folder = temporaryFolder();
     write(folder, 'a.pdf', pdfOf({ stream, filter: '/Filter [/FlateDecode /FlateDecode]' }));
     const before = process.memoryUsage.rss();
-    await expect(readAll(folder)).rejects.toThrow(/takes more time or memory than any letter/);
+    await expect(readAll(folder)).rejects.toThrow(/too much time or memory/);
     expect(process.memoryUsage.rss() - before).toBeLessThan(800_000_000);
   });
 
@@ -95,7 +95,7 @@ describe('a folder of letters', () => {
     const folder = temporaryFolder();
     write(folder, 'Weber, Maria 03.05.1950.docx', 'PK\u0003\u0004 nothing');
     write(folder, 'b.txt', 'Swollen knee.');
-    await expect(readAll(folder)).rejects.toThrow(/the letter number 1 of the folder is damaged/);
+    await expect(readAll(folder)).rejects.toThrow(/document number 1 in the folder is damaged/);
     await expect(readAll(folder)).rejects.not.toThrow(/Weber/);
   });
 
@@ -129,6 +129,6 @@ describe('a folder of tables', () => {
       ['12', 'B', 'Cough 2'],
     ]);
     write(folder, 'wards.csv', 'ward,name\nA,North\n');
-    await expect(fieldsIn(folder)).rejects.toThrow(/The tables of the folder have different columns: wards.csv/);
+    await expect(fieldsIn(folder)).rejects.toThrow(/^wards.csv and .* have different columns/);
   });
 });

@@ -13,7 +13,7 @@ export const paths: readonly Case[] = [
     name: 'no file',
     make: (folder) => join(folder, 'none.csv'),
     code: 'data-missing',
-    message: /There is no none.csv/,
+    message: /none.csv was not found/,
   },
   { name: 'an empty path', make: () => '', code: 'data-missing', message: /No file was chosen/ },
   {
@@ -26,7 +26,7 @@ export const paths: readonly Case[] = [
     name: 'a path through a file',
     make: (folder) => join(file('a.csv', 'a\n')(folder), 'b.csv'),
     code: 'data-missing',
-    message: /There is no b.csv/,
+    message: /b.csv was not found/,
   },
   {
     name: 'a name longer than any',
@@ -58,20 +58,20 @@ export const paths: readonly Case[] = [
     make: folderOf({ 'a.txt': 'x' }),
     options: { kind: 'csv' },
     code: invalid,
-    message: /chosen is a folder where a file is needed/,
+    message: /chosen is a folder, but a file is needed/,
   },
   {
     name: 'a file where a folder is needed',
     make: file('a.csv', 'a,b\n1,2\n'),
     options: { kind: 'omop' },
     code: invalid,
-    message: /a.csv is a file where a folder is needed/,
+    message: /a.csv is a file, but a folder is needed/,
   },
   {
     name: 'a folder of other things',
     make: folderOf({ 'a.mp3': 'x', 'b.png': 'y' }),
     code: invalid,
-    message: /holds no tables, no letters \(text, Word, RTF, PDF\), and no FHIR or OMOP export/,
+    message: /no tables, documents \(text, Word, RTF, PDF\), FHIR export or OMOP export/,
   },
   {
     name: 'a folder of empty texts',
@@ -83,7 +83,7 @@ export const paths: readonly Case[] = [
     name: 'a folder that is too deep',
     make: folderOf({ [`${'d/'.repeat(10)}a.txt`]: 'x' }),
     code: invalid,
-    message: /folders more than 8 deep/,
+    message: /more than 8 levels deep/,
   },
   {
     name: 'a link that leads to itself',
@@ -93,7 +93,7 @@ export const paths: readonly Case[] = [
       return join(folder, 'a');
     },
     code: invalid,
-    message: /a is a link that leads to itself/,
+    message: /a is a link that points to itself/,
   },
   {
     name: 'links in a folder that lead to each other',
@@ -104,7 +104,7 @@ export const paths: readonly Case[] = [
       return chosen;
     },
     code: invalid,
-    message: /holds a link that leads to itself/,
+    message: /contains a link that points to itself/,
   },
   {
     name: 'a link out of the folder',
@@ -114,7 +114,7 @@ export const paths: readonly Case[] = [
       return chosen;
     },
     code: invalid,
-    message: /holds a link that points outside it/,
+    message: /contains a link that points outside it/,
   },
   {
     name: 'a link to a folder beside',
@@ -125,7 +125,7 @@ export const paths: readonly Case[] = [
       return chosen;
     },
     code: invalid,
-    message: /holds a link that points outside it/,
+    message: /contains a link that points outside it/,
   },
 ];
 
@@ -146,43 +146,43 @@ export const formats: readonly Case[] = [
     name: 'an Excel file of old',
     make: file('a.xls', Buffer.from('D0CF11E0A1B11AE1', 'hex')),
     code: invalid,
-    message: /^a.xls is an Excel file of the old kind\. Save it as \.xlsx/,
+    message: /^a.xls is in the old Excel format.* Save it as \.xlsx/,
   },
   {
     name: 'a workbook with a password',
     make: file('a.xlsx', Buffer.from('D0CF11E0A1B11AE1', 'hex')),
     code: invalid,
-    message: /^a.xlsx is protected by a password/,
+    message: /^a.xlsx is password-protected/,
   },
   {
     name: 'a Word letter by itself',
     make: file('a.docx', zipFile({ '[Content_Types].xml': '', 'word/document.xml': secret })),
     code: invalid,
-    message: /a.docx is one document, not a table\. Choose the folder/,
+    message: /a.docx is a single document, not a table\. Choose the folder/,
   },
   {
     name: 'a zip archive',
     make: file('a.csv', zipFile({ 'a.csv': secret })),
     code: invalid,
-    message: /a.csv is a zip archive, which is not opened/,
+    message: /a.csv is a zip archive/,
   },
-  { name: 'a PDF', make: file('a.txt', '%PDF-1.7\n'), code: invalid, message: /a.txt is one document/ },
-  { name: 'RTF', make: file('a.txt', '{\\rtf1 x}'), code: invalid, message: /a.txt is one document/ },
+  { name: 'a PDF', make: file('a.txt', '%PDF-1.7\n'), code: invalid, message: /a.txt is a single document/ },
+  { name: 'RTF', make: file('a.txt', '{\\rtf1 x}'), code: invalid, message: /a.txt is a single document/ },
   { name: 'a database', make: file('a.db', 'SQLite format 3\0x'), code: invalid, message: /is an SQLite database/ },
   ...(
     [
-      ['a.sav', '$FL2@(#) SPSS DATA FILE', /is a file of SPSS\. Export it from there as CSV/],
-      ['a.dta', '<stata_dta><header>', /is a file of Stata/],
+      ['a.sav', '$FL2@(#) SPSS DATA FILE', /from SPSS\. Export it as CSV/],
+      ['a.dta', '<stata_dta><header>', /is a data file from Stata/],
       ['a.accdb', '\0\x01\0\0Standard ACE DB\0', /is an Access database/],
       ['a.dbf', `\x03\x7d\x01\x08${secret}`, /is a dBase table/],
-      ['a.sql', '--\n-- PostgreSQL database dump\n--\n', /holds commands for a database/],
-      ['a.hl7', `MSH|^~\\&|LAB|NGH\rPID|1||${secret}\r`, /holds HL7 version 2 messages/],
-      ['a.txt', `ID   WARD  NOTE\n1    A     ${secret}\n2    B     ${secret}\n`, /are told by blanks only/],
-      ['a.mbox', `From a@b.org Mon Jan  6 09:00:00 2025\nSubject: ${secret}\n`, /holds mails, which are not read/],
-      ['a.eml', `From: a@b.org\nTo: c@d.org\nSubject: ${secret}\n\nDear`, /holds mails, which are not read/],
-      ['~$a.xlsx', '\x05Anna\0\0\0\0', /is what Office keeps beside a document while it is open/],
-      ['a.rpt', `id   text\n---- ${'-'.repeat(40)}\n1    ${secret}, now, and then\n`, /are told by blanks only/],
-      ['a.xls', '<html><table><tr><td>a', /is a web page or XML under the name of a workbook\. Open it in Excel/],
+      ['a.sql', '--\n-- PostgreSQL database dump\n--\n', /contains SQL statements/],
+      ['a.hl7', `MSH|^~\\&|LAB|NGH\rPID|1||${secret}\r`, /contains HL7 version 2 messages/],
+      ['a.txt', `ID   WARD  NOTE\n1    A     ${secret}\n2    B     ${secret}\n`, /separated only by spaces/],
+      ['a.mbox', `From a@b.org Mon Jan  6 09:00:00 2025\nSubject: ${secret}\n`, /contains emails/],
+      ['a.eml', `From: a@b.org\nTo: c@d.org\nSubject: ${secret}\n\nDear`, /contains emails/],
+      ['~$a.xlsx', '\x05Anna\0\0\0\0', /temporary lock file/],
+      ['a.rpt', `id   text\n---- ${'-'.repeat(40)}\n1    ${secret}, now, and then\n`, /separated only by spaces/],
+      ['a.xls', '<html><table><tr><td>a', /Excel extension but contains HTML or XML\. Open it in Excel/],
     ] as const
   ).map(([name, content, message]): Case => ({
     name: `what ${name} holds`,
@@ -194,13 +194,13 @@ export const formats: readonly Case[] = [
     name: 'a document of Numbers',
     make: file('a.numbers', zipFile({ 'Index/Document.iwa': secret })),
     code: invalid,
-    message: /is a document of Apple's Numbers or Pages/,
+    message: /Apple Numbers or Pages document/,
   },
   {
     name: 'a folder of mails',
     make: folderOf({ 'a.eml': `From: a@b.org\nSubject: ${secret}\n` }),
     code: invalid,
-    message: /^The folder .* holds mails, which are not read/,
+    message: /^The folder .* contains emails/,
   },
   { name: 'XML', make: file('a.csv', '<?xml version="1.0"?><a/>'), code: invalid, message: /is XML or HTML/ },
   {
@@ -213,13 +213,13 @@ export const formats: readonly Case[] = [
     name: 'bytes of a program',
     make: file('a.csv', Buffer.alloc(500, 'ab\0\0\0\u0001', 'latin1')),
     code: invalid,
-    message: /is not text: it holds many NUL bytes/,
+    message: /many NUL bytes/,
   },
   {
     name: 'gzip in gzip',
     make: file('a.csv.gz', gzipSync(gzipSync('a,b\n1,2\n'))),
     code: invalid,
-    message: /doubly packed gzip/,
+    message: /nested gzip/,
   },
   {
     name: 'gzip that ends early',
@@ -227,7 +227,7 @@ export const formats: readonly Case[] = [
       gzipSync(createHash('sha256').update('x').digest('hex').repeat(10) + rows(5000)).subarray(0, -20),
     ),
     code: invalid,
-    message: /a.csv.gz ends in the middle of the archive/,
+    message: /a.csv.gz is an incomplete gzip archive/,
   },
   {
     name: 'gzip with a flipped bit',
@@ -249,7 +249,7 @@ export const formats: readonly Case[] = [
     name: 'a zip bomb',
     make: file('a.csv.gz', () => gzipSync(`a,b\n${rows(70_000, `${'x'.repeat(1000)},y\n`)}`)),
     code: invalid,
-    message: /unpacks to more than 200 times its size/,
+    message: /decompresses to more than 200 times its size/,
   },
   {
     name: 'a file over 16 GB',
@@ -259,6 +259,6 @@ export const formats: readonly Case[] = [
       return path;
     },
     code: invalid,
-    message: /a.csv is 17 GB large; the limit is 16 GB/,
+    message: /a.csv is too large \(17 GB; the limit is 16 GB/,
   },
 ];

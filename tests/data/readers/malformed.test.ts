@@ -47,7 +47,7 @@ it('a line of 4 GB is measured to its end, and no piece of it is kept or passed 
   const reading = (async () => {
     for await (const chunk of guardLines(text())) passed.push(chunk);
   })();
-  await expect(reading).rejects.toThrow('Line 2 is 4 GB long; the limit is 16.8 MB. The file was closed.');
+  await expect(reading).rejects.toThrow('Line 2 is too long (4 GB; the limit is 16.8 MB)');
   expect(passed).toEqual(['a,b\n1,']);
 });
 

@@ -204,7 +204,7 @@ describe('tables as they are saved', () => {
     const ids = Array.from({ length: 300 }, (_, id) => id);
     for (const lines of [ids.map(torn), ids.map((id) => (id % 9 === 0 ? torn(id) : whole(id)))])
       await expect(read('letters.csv', `person;text;ward\n${lines.join('')}`)).rejects.toThrow(
-        /fewer fields than there are columns/,
+        /fewer fields than the table has columns/,
       );
     const { rows } = await read(
       'letters.csv',
@@ -297,7 +297,7 @@ describe('labels that differ in case only', () => {
     const { dataset } = await read('letters.csv', content);
     expect(dataset.labels).toHaveLength(4);
     expect(dataset.notes.map(({ message }) => message)).toEqual([
-      expect.stringMatching(/^2 of 4 answers differ from another one in case only/),
+      expect.stringMatching(/^2 of 4 labels differ from another label only in capitalisation/),
     ]);
     const path = write(temporaryFolder(), 'letters.csv', content);
     const columns = { task: 'classification', text: 'text', label: 'ward' } as const;
@@ -349,7 +349,7 @@ describe('what a person typed', () => {
     );
     expect(failure).toMatchObject({
       code: 'option-invalid',
-      message: expect.stringMatching(/looks like data, not names/),
+      message: expect.stringMatching(/looks like data rather than a header/),
     });
     expect(String(failure)).not.toMatch(/Weber|Smith|knee/);
   });

@@ -105,7 +105,7 @@ describe('tables', () => {
     expect(records[0]?.fields).toEqual({ a: '=1+1', b: '@x' });
     expect(summary.formulaCells).toBe(3);
     expect(summary.notes.map(({ message }) => message)).toContain(
-      '3 cells begin with = or @. They are treated as text and never run.',
+      '3 cells begin with = or @. They are treated as text and never run as formulas.',
     );
   });
 
@@ -264,7 +264,7 @@ describe('reading', () => {
     );
     await expect(reading).rejects.toMatchObject({
       code: 'data-invalid',
-      message: 'The file changed while it was read. Start again when the export is finished.',
+      message: 'The file changed while it was being read. Try again when the export has finished.',
     });
   });
 

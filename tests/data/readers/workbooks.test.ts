@@ -47,7 +47,7 @@ describe('a workbook', () => {
     });
     expect(await fieldsIn(path, { sheet: 'old' })).toEqual([{ id: '9', text: 'Old letter' }]);
     await expect(fieldsIn(path, { sheet: 'New' })).rejects.toThrow(
-      /has no sheet of that name. Its sheets are: Read me, Letters, Old/,
+      /has no sheet with that name. Its sheets are: Read me, Letters, Old/,
     );
   });
 
@@ -81,13 +81,13 @@ describe('a workbook', () => {
       hasAlikeSheets: true,
     });
     expect(notes.map(({ message }) => message).join(' ')).toContain(
-      'The same columns as in "Year 2023" are in: Year 2024. To read them all, choose the sheet "all".',
+      'These sheets have the same columns as "Year 2023": Year 2024. To read them all, choose the sheet "all".',
     );
     expect(await fieldsIn(path, { sheet: 'all' })).toEqual(wanted);
     const all = await inspectSource(path, { sheet: 'all' });
     expect(all.rowsEstimate).toBe(2);
     expect(all.notes[0]?.message).toBe(
-      'The workbook has several sheets. “Year 2023, Year 2024” is read. The others are: Read me, Wards.',
+      'The workbook has several sheets. Only “Year 2023, Year 2024” is read. The other sheets are: Read me, Wards.',
     );
   });
 
@@ -228,17 +228,17 @@ describe('a workbook that is none is refused quickly', () => {
         { 'xl/workbook.xml': '<workbook/>', 'xl/worksheets/sheet1.xml': 'x' },
         { 'xl/worksheets/sheet1.xml': 4_000_000_000 },
       ),
-      /unpacks to far more than any document holds/,
+      /suspiciously large when decompressed/,
     ],
     [
       'that declares a document type',
       zipFile({ 'xl/workbook.xml': '<!DOCTYPE a [<!ENTITY b "c">]><workbook/>', 'xl/_rels/workbook.xml.rels': '<a/>' }),
-      /declares a document type/,
+      /document type declaration/,
     ],
     [
       'that is nested without end',
       zipFile({ 'xl/workbook.xml': '<a>'.repeat(100_000), 'xl/_rels/workbook.xml.rels': '<a/>' }),
-      /nested more than 200 deep/,
+      /nested more than 200 levels deep/,
     ],
     ['that is cut off', workbook({ Letters: rows }).subarray(0, 400), /is damaged/],
   ])('%s', async (_, content, message) => {

@@ -60,7 +60,7 @@ describe('an accelerator process', () => {
     const arrived: Buffer[] = [];
     socket.on('data', (piece) => arrived.push(Buffer.from(piece)));
     await once(socket, 'close');
-    expect(Buffer.concat(arrived).toString('latin1')).toMatch(/no request of this protocol\.$/);
+    expect(Buffer.concat(arrived).toString('latin1')).toMatch(/not valid in this protocol\.$/);
   });
 
   it('that is not there is told by the first request', async () => {

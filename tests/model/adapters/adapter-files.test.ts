@@ -155,7 +155,7 @@ describe('loadAdapter', () => {
       file,
       new Map([...rest, [first[0], { ...first[1], shape: first[1].shape.toReversed() }]]),
     );
-    expect(() => loadAdapter(folder, bert)).toThrow(/1 have another shape/);
+    expect(() => loadAdapter(folder, bert)).toThrow(/1 have a different shape/);
   });
 
   it('refuses a classifier that is not there, or does not fit its labels', async () => {

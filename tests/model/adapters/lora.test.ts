@@ -55,7 +55,7 @@ describe('selectLoraTargets', () => {
 
   it('names the targets that are not there and those that are, in few words', () => {
     expect(() => select({ targets: ['query', 'c_attn'] })).toThrow(
-      /named c_attn\. Choose targets among: query, dense\./,
+      /named c_attn\. The available targets are: query, dense\./,
     );
     const many = Array.from({ length: 10_000 }, (_, index) => `${'x'.repeat(500)}${index}`);
     const failed = (() => {

@@ -40,7 +40,9 @@ describe('the model store', () => {
     const { store } = makeStore();
     expect(await store.resolve('minilm-med')).toBe(embeddedPath);
     expect(await store.resolve(embeddedPath)).toBe(embeddedPath);
-    await expect(store.resolve('nothing')).rejects.toThrow(failing('model-missing', /There are: minilm-med/));
+    await expect(store.resolve('nothing')).rejects.toThrow(
+      failing('model-missing', /available models are: minilm-med/),
+    );
   });
 
   it('resolves the hub’s name of an added model, as PEFT’s adapters name their base', async () => {
@@ -128,7 +130,10 @@ describe('adding a model', () => {
     const root = join(temporaryFolder(), 'models');
     const store = createModelStore(root, { freeBytes: async () => 20_000_000 });
     await expect(store.add(embeddedPath, { name: 'a', addedAt })).rejects.toThrow(
-      failing('disk-full', /^The model a needs 17\.\d MB and the disk has 20\.0 MB free\. Free at least 13\.\d MB/),
+      failing(
+        'disk-full',
+        /^The model a needs 17\.\d MB, but the disk has only 20\.0 MB free\. Free at least 13\.\d MB/,
+      ),
     );
     expect(readdirSync(root)).toEqual([]);
   });

@@ -99,6 +99,6 @@ describe('a tokenizer inside a GGUF file', () => {
   });
 
   it('is refused when the file has none', () => {
-    expect(() => loadGgufTokenizer(new Map(), 'model.gguf', 10)).toThrow(/no usable tokenizer inside/);
+    expect(() => loadGgufTokenizer(new Map(), 'model.gguf', 10)).toThrow(/no usable tokenizer/);
   });
 });

@@ -68,7 +68,7 @@ describe('GGUF files', () => {
   it('refuse tensors of one name, overlapping tensors and odd alignments', () => {
     const twice = ggufBytes({}, { aa: floats(1), ab: floats(2) });
     const renamed = Buffer.from(twice.toString('latin1').replace('ab', 'aa'), 'latin1');
-    expect(() => openGguf(written(renamed))).toThrow(/"aa" is there twice/);
+    expect(() => openGguf(written(renamed))).toThrow(/"aa" appears twice/);
     expect(() => openGguf(written(ggufBytes({ 'general.alignment': 24 }, {})))).toThrow(/power of two/);
     const shifted = Buffer.from(twice);
     // The offset of the second tensor is the last field of the header.
@@ -94,7 +94,7 @@ describe('Llama in GGUF', () => {
       openGgufModel(openGguf(written(ggufBytes({ ...llama, ...metadata }, tensors))));
     expect(() => model({ 'general.architecture': 'gemma' })).toThrow(/architecture "gemma"/);
     expect(() => model({ 'llama.rope.scaling.type': 'yarn' })).toThrow(/"yarn"/);
-    expect(() => model({}, { 'rope_freqs.weight': floats(1, 8, 8) })).toThrow(/rotary factors/);
+    expect(() => model({}, { 'rope_freqs.weight': floats(1, 8, 8) })).toThrow(/RoPE scaling factors/);
     expect(() => model({ 'llama.expert_count': 8 })).toThrow(/mixture of experts/);
     expect(model({}, { 'rope_freqs.weight': floats(1, 1) }).config.heads).toBe(2);
   });

@@ -96,7 +96,7 @@ describe('counts that a file claims', () => {
     content[23] = top;
     writeFileSync(path, content);
     const before = process.memoryUsage().arrayBuffers;
-    expect(() => openGguf(path)).toThrow(/larger than the file can hold/);
+    expect(() => openGguf(path)).toThrow(/too large for the size of the file/);
     expect(process.memoryUsage().arrayBuffers - before).toBeLessThan(content.length * 4 + 1_000_000);
   });
 });

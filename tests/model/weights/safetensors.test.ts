@@ -161,7 +161,7 @@ describe('reading safetensors', () => {
     const folder = temporaryFolder();
     const index = JSON.stringify({ weight_map: { a: shard } });
     writeFileSync(join(folder, 'model.safetensors.index.json'), index);
-    expect(() => openSafetensors(folder)).toThrow(/not a \.safetensors file of this folder/);
+    expect(() => openSafetensors(folder)).toThrow(/not a \.safetensors file in this folder/);
   });
 
   it('says that a tensor is not there', () => {

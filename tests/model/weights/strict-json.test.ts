@@ -45,7 +45,7 @@ describe('parseStrictJson', () => {
     ['["a\nb"]', 'control character'],
     [String.raw`["\x"]`, 'escape'],
     ['[1,]', 'expected'],
-    ['[] []', 'follows'],
+    ['[] []', 'extra text after'],
     ['['.repeat(10_000), 'too deeply'],
   ])('refuses %s', (text, reason) => {
     expect(() => parseStrictJson(text)).toThrow(reason);

@@ -105,26 +105,26 @@ it('says which labels are rare, which are left out, and which belong to no text'
   }
   const { notes } = await load(path, { labelTable: secondTable(String) });
   expect(notes.map(({ message }) => message)).toContain(
-    '1 id of codes.csv belongs to no text. Its labels are left out.',
+    '1 ID in codes.csv does not match any text. Its labels are left out.',
   );
 });
 
 it.each<readonly [RegExp, () => Promise<TaskDataset>]>([
   [
-    /Line 7 of notes.csv has neither yes nor no in "b"/,
+    /Line 7 of notes.csv has a value other than yes or no in the column "b"/,
     () =>
       load(
         table('a,b', (_, row) => `1,${row === 5 ? -1 : 0}`),
         { label: 'a,b' },
       ),
   ],
-  [/no column "K\*"\. The columns there are: id, note, E11/, () => load(ticked('1', '0'), { label: 'E11,K*' })],
+  [/no column "K\*"\. Its columns are: id, note, E11/, () => load(ticked('1', '0'), { label: 'E11,K*' })],
   [
-    /No "stay" of codes.csv is a "id" of notes.csv/,
+    /"stay" in codes.csv matches .*"id" in notes.csv/,
     () => load(ticked('1', '0'), { labelTable: secondTable((row) => `s${row}`) }),
   ],
   [
-    /not among the 2 known ones/,
+    /not among the 2 known labels/,
     () =>
       load(
         inCells((own) => own.join(';')),
@@ -132,7 +132,7 @@ it.each<readonly [RegExp, () => Promise<TaskDataset>]>([
       ),
   ],
   [
-    /holds lists of labels.*--task multi-label/,
+    /contains lists of labels.*--task multi-label/,
     () =>
       load(
         inCells((own) => own.join('|')),

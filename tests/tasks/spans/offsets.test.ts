@@ -46,12 +46,12 @@ describe('a cell of spans', () => {
   it.each([
     [span(4, 9), /from 4 to 9 lies outside the text, which has 7 characters/],
     [span(-1, 3), /outside/],
-    [span(3, 3), /does not end behind its start/],
-    [span(3, 4), /holds no word/],
-    [{ ...span(0, 3), text: 'Meier' }, /quotes words that are not/],
-    [{ start: 0, end: 3 }, /no JSON list/],
-    [span(0.5, 3), /no JSON list/],
-    ['flu', /no JSON list/],
+    [span(3, 3), /must end after it starts/],
+    [span(3, 4), /contains no words/],
+    [{ ...span(0, 3), text: 'Meier' }, /quotes words that do not match/],
+    [{ start: 0, end: 3 }, /must be a JSON list/],
+    [span(0.5, 3), /must be a JSON list/],
+    ['flu', /must be a JSON list/],
   ])('is refused with %j', (written, message) => {
     expect(read('Has flu', written)).toMatch(message);
   });
@@ -115,10 +115,10 @@ describe('the rows of a file', () => {
 
   it('are named where a span is wrong or was changed', async () => {
     await expect(load([well, { text: 'flu', spans: [span(0, 9)] }])).rejects.toThrow(
-      /^Row 2 \(notes\.jsonl, line 2\): its span from 0 to 9 lies outside/,
+      /^Row 2 \(notes\.jsonl, line 2\): the span from 0 to 9 lies outside/,
     );
     const nested = { text: 'lung cancer', spans: [span(0, 4), span(0, 11)] };
     const { notes } = await load([well, nested, nested]);
-    expect(notes.map(({ message }) => message)).toEqual([expect.stringContaining('In 2 rows, spans overlap (2, 3).')]);
+    expect(notes.map(({ message }) => message)).toEqual([expect.stringContaining('Spans overlap in 2 rows (2, 3).')]);
   });
 });

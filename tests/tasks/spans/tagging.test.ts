@@ -57,7 +57,7 @@ it('finds each span again in the tags of its windows, also one that is longer th
     marked.map((words, at) => [words, 'AB'[at % 2]]),
   );
   expect(() => encodeSpans(example, checkpoint.tokenizer(), { maxTokens: 32, window: 16, whole: true })).toThrow(
-    /row 1 has more than 32/,
+    /row 1 exceeds the limit of 32/,
   );
 });
 

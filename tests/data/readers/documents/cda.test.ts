@@ -102,7 +102,7 @@ describe('a folder', () => {
   it('of other XML is refused as that', async () => {
     const folder = temporaryFolder();
     for (const name of ['1.xml', '2.xml']) write(folder, name, '<deIdi2b2><TEXT>Cough</TEXT></deIdi2b2>');
-    await expect(readAll(folder)).rejects.toThrow(/holds 2 XML files that are no HL7 CDA/);
+    await expect(readAll(folder)).rejects.toThrow(/2 XML files that are not HL7 CDA/);
   });
 
   it('reads markup once: in a text file, but not where a page shows it', async () => {
@@ -118,7 +118,7 @@ describe('a folder', () => {
     for (const name of ['c.doc', 'd.xml', 'Anna.Weber']) write(folder, name, 'x');
     const { summary } = await readAll(folder);
     expect([...summary.sourceNotes, ...summary.notes].map(({ message }) => message)).toEqual([
-      '3 files in the folder are of kinds that are not read, and are left out: .doc, .xml, ….',
+      '3 files in the folder have unsupported types and are left out: .doc, .xml, ….',
       '2 texts have comments, or words that are hidden, deleted or struck out. These are left out.',
     ]);
   });
