@@ -24,13 +24,13 @@ it('calls an adapter fit only where enough test rows show that it learned someth
     card({ examples, loss: 0.5, accuracy: right / examples, commonest: 0.6 });
   expect(measured(180, 200)).not.toContain('Not fit');
   expect(measured(18, 20)).toContain('**Not fit for use.** Too few test rows');
-  expect(measured(124, 200)).toContain('**Not fit for use.** It is not clear that it learned anything');
+  expect(measured(124, 200)).toContain('**Not fit for use.** It is unclear whether the model learned anything');
 });
 
 it('says how hospitals became one adapter', () => {
   const metrics = { examples: 200, loss: 0.5, accuracy: 0.9, commonest: 0.6 };
-  expect(card(metrics)).toContain('- Aggregation: FedAvg, weighted by examples\n');
-  expect(card(metrics, { together: 'steps' })).toContain('- Aggregation: gradients of all hospitals at each step');
+  expect(card(metrics)).toContain('- Aggregation: FedAvg, weighted by number of examples\n');
+  expect(card(metrics, { together: 'steps' })).toContain('- Aggregation: synchronous training (FedSGD)');
 });
 
 it('gives no result, hash or count of rows for a run with differential privacy', () => {

@@ -77,5 +77,5 @@ it('counts the rounds and passes of a hospital that was away whenever a round en
   const late = (round: number): HospitalEvent => ({ kind: 'warning', code: 'late', message: '', round });
   // Step 2 is asked again; the last answer of round 1, and the only one of round 2, come too late.
   const told = [answer(1, 1), answer(1, 2), answer(1, 2), answer(1, 3), late(1), answer(2, 1), late(2)];
-  expect(page({ steps }, told)).toContain('Rounds that learned from this hospital’s rows: 1; passes over them: 2.');
+  expect(page({ steps }, told)).toContain('Rounds that used this hospital’s data: 1; epochs: 2.');
 });

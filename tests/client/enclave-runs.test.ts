@@ -272,7 +272,8 @@ describe('an export', () => {
       'text-profile.json',
     ]);
     const card = readFileSync(join(exported, 'README.md'), 'utf8');
-    for (const words of ['SIMULATED', 'Not for care decisions', ' of 24 right']) expect(card).toContain(words);
+    for (const words of ['SIMULATED', 'Do not use this model for clinical decisions', ' of 24 correct'])
+      expect(card).toContain(words);
     expect((await enclave.client.runs.report({ id })).html).toMatch(/^<!doctype html>[^]*SIMULATED/i);
   });
 
@@ -290,7 +291,7 @@ describe('an export', () => {
     const saved = await enclave.client.runs.exportAdapter({ id, folder });
     expect(saved.checkedAccuracy).toBeGreaterThan(0);
     expect(existsSync(join(runFolder(dataRoot, id), 'adapter'))).toBe(false);
-    expect(readFileSync(join(folder, saved.fileName, 'README.md'), 'utf8')).toContain('was not finished');
+    expect(readFileSync(join(folder, saved.fileName, 'README.md'), 'utf8')).toContain('did not finish');
   });
 });
 
@@ -306,7 +307,7 @@ describe('trying a run', () => {
     const folder = temporaryFolder();
     const { fileName, checkedAccuracy } = await runs.exportAdapter({ id, folder });
     expect(checkedAccuracy).toBeNull();
-    expect(readFileSync(join(folder, fileName, 'README.md'), 'utf8')).toContain('Not measured again');
+    expect(readFileSync(join(folder, fileName, 'README.md'), 'utf8')).toContain('not re-evaluated');
   });
 
   it('gives probabilities of both models, keeps nothing of the text, and leaves a process that ends well', async () => {
@@ -376,12 +377,12 @@ describe('training here, without hospitals', () => {
     const { found, cases, falseAlarms } = summary.test?.finding ?? {};
     expect(saved.checkedAccuracy).toBeNull();
     expect(readFileSync(join(out, saved.fileName, 'README.md'), 'utf8')).toContain(
-      `found ${found} of ${cases} cases of “yes”, with ${falseAlarms} false alarms`,
+      `found ${found} of ${cases} cases of “yes”, with ${falseAlarms} false positives`,
     );
     expect(readFileSync(join(out, saved.fileName, 'README.md'), 'utf8')).not.toMatch(/virtual|simulated/i);
     const { html } = await second.client.runs.page({ id, title: 'Here', language: 'en' });
-    expect(html).toContain('It was trained on one computer.');
-    expect(html).toContain('Counting words');
+    expect(html).toContain('The model was trained on a single computer.');
+    expect(html).toContain('Word-count baseline');
     const { threshold } = await second.client.models.moveThreshold({ id, from: 'run', find: 50 });
     const moved = await second.client.runs.get({ id });
     expect(moved.summary.test?.finding).toMatchObject({ threshold, movedToFind: 50 });

@@ -32,7 +32,7 @@ it('takes no second invitation that another key has signed', async () => {
   await opened(first);
   await expect(opened(second)).rejects.toMatchObject({
     code: 'not-approved',
-    message: expect.stringContaining('a key other than'),
+    message: expect.stringContaining('signed with a different key'),
   });
   await opened(first);
 });

@@ -36,7 +36,7 @@ it('a hospital keeps to the stricter of the terms and its own wish, over all rou
     return null;
   });
   for (const round of [1, 2, 3]) for await (const local of train(round, 3, adapter)) rounds.push(local);
-  await expect(train(4, 3, adapter).next()).rejects.toThrow('ε was planned for 3');
+  await expect(train(4, 3, adapter).next()).rejects.toThrow('(ε) covers only 3');
   const [first, last] = [rounds[0]?.options, rounds[2]?.options];
   // 2 passes in steps of 4 of 20 people.
   expect(first?.privacy).toMatchObject({ steps: 10, sampleRate: 0.2 });
@@ -51,6 +51,6 @@ it('noise is asked for in vain where the server trains, or all together', () => 
   expect(effectivePrivacy(asked(), {})).toBeNull();
   const together = { ...asked(), steps: { leastRows: 4, passes: 1, fitted: [], rates: {} } };
   expect(() => effectivePrivacy(together, { privacy: { epsilon: 1, delta: 1e-5 } })).toThrow(
-    /all hospitals share one noise/,
+    /all hospitals share one differential privacy setting/,
   );
 });

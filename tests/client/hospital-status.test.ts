@@ -42,29 +42,29 @@ const waiting = (...hospitals: string[]): HospitalEvent => ({
 
 it.each<[string, readonly HospitalEvent[]]>([
   [
-    `Round 1 of 2: ash waits for birch and cedar since ${start}; from 1970-01-01T00:01:00.000Z the study goes on without anyone missing, if enough hospitals are there.`,
+    `Round 1 of 2: ash has been waiting for birch and cedar since ${start}; from 1970-01-01T00:01:00.000Z the study will continue without the missing hospitals if enough others are present.`,
     [connecting, verified, announced, waiting('birch', 'cedar')],
   ],
   [
-    `ash has checked the server and waits for it to announce a round, since ${start}.`,
+    `ash is connected and has been waiting since ${start} for the server to start a round.`,
     [verified, waiting('cedar'), waiting()],
   ],
-  [`ash is connecting to the server and checking it, since ${start}.`, [connecting]],
-  [`ash has checked the server and waits for it to announce a round, since ${start}.`, [connecting, verified]],
+  [`ash has been connecting to the server and checking its attestation since ${start}.`, [connecting]],
+  [`ash is connected and has been waiting since ${start} for the server to start a round.`, [connecting, verified]],
   [
-    `Round 1 of 2: ash trains here since ${start}, step 1 of 4; there is no deadline, the round ends when all have contributed.`,
+    `Round 1 of 2, step 1 of 4: ash has been training locally since ${start}; there is no deadline, so the round ends when all hospitals have contributed.`,
     [connecting, verified, announced, { kind: 'step', round: 1, step: 1, steps: 4, ...numbers }, warning],
   ],
   [
-    `Round 1 of 2: ash has trained and waits for the server and the other hospitals since ${start}; at 2026-11-27T09:30:00.000Z the round ends without those who are missing, if at least 2 have contributed.`,
+    `Round 1 of 2: ash has finished local training and has been waiting for the server and the other hospitals since ${start}; at 2026-11-27T09:30:00.000Z the round will end without the missing hospitals if at least 2 have contributed.`,
     [connecting, verified, { ...announced, deadline: '2026-11-27T09:30:00.000Z' }, contributed],
   ],
   [
-    `ash has been offline since ${start}: Nothing listens. It tries again by itself; nothing is lost.`,
+    `ash has been offline since ${start}: Nothing listens. Cloister will reconnect automatically, and no progress is lost.`,
     [connecting, verified, announced, contributed, offline, connecting],
   ],
   [
-    `Round 1 of 2 is combined; ash waits for the server to go on since ${start}.`,
+    `Round 1 of 2 is complete; ash has been waiting since ${start} for the server to continue.`,
     [connecting, verified, announced, contributed, published],
   ],
   [
@@ -72,7 +72,7 @@ it.each<[string, readonly HospitalEvent[]]>([
     [connecting, verified, announced, { kind: 'status', message: 'The study is paused.' }, verified],
   ],
   [
-    'All 2 rounds are complete; ash waits for nobody.',
+    'All 2 rounds are complete; ash has finished.',
     [connecting, verified, { kind: 'finished', adapterHash: 'b', rounds: 2, folder: '/x' }],
   ],
 ])('%s', async (sentence, events) => {
@@ -88,6 +88,6 @@ it('tells of work in common where hospitals train step by step', async () => {
     warning,
   ] as const;
   expect(await sentenceAfter(events, { steps: { leastRows: 4, passes: 1, fitted: [], rates: {} } })).toBe(
-    `Round 1 of 2: ash trains together with the other hospitals since ${start}, step 4 of 4.`,
+    `Round 1 of 2, step 4 of 4: ash has been training with the other hospitals since ${start}.`,
   );
 });

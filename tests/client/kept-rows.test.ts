@@ -58,7 +58,7 @@ it('says in words what has changed, and nothing where nothing has', async () => 
   const folder = temporaryFolder();
   expect((await joined(folder, names.slice(0, 40))).change).toBeNull();
   expect((await joined(folder, names.slice(0, 40))).change).toBeNull();
-  expect((await joined(folder, names.slice(3, 41))).change).toMatch(/1 row is new, 3 rows are gone\./);
+  expect((await joined(folder, names.slice(3, 41))).change).toMatch(/1 row is new and 3 rows are missing\./);
 });
 
 it('refuses a damaged record of the parts, in words', async () => {
@@ -67,7 +67,7 @@ it('refuses a damaged record of the parts, in words', async () => {
   writeFileSync(join(folder, 'rows.json'), '{');
   await expect(joined(folder, names)).rejects.toMatchObject({
     code: 'run-invalid',
-    message: /which rows may be tested/,
+    message: /is damaged.*which rows are in the training, validation and test sets/,
   });
 });
 

@@ -72,7 +72,7 @@ it('lets nothing learn from rows without labels, and carries the consent over to
   expect(card.rows).toEqual({ train: 46, validation: 0, test: 14 });
   await expect(service.open(asked)).rejects.toThrow('have no labels yet');
   await label(1);
-  await expect(labelling.keep({ dataset })).rejects.toThrow('too few labels');
+  await expect(labelling.keep({ dataset })).rejects.toThrow('at least two different labels');
   await label(19);
   expect(await labelling.keep({ dataset })).toEqual({ version: 2 });
   expect(await labelling.keep({ dataset })).toEqual({ version: 2 });
@@ -137,7 +137,7 @@ it('takes several labels or none, skips, undoes, and refuses what is no label', 
   await answer('skipped', []);
   expect((await labelling.undo({ dataset })).progress).toMatchObject({ given: 1, skipped: 0, byLabel: [1, 1] });
   expect((await labelling.undo({ dataset })).shown).toEqual({ ...ticked.shown, labels: [0, 1] });
-  await expect(answer('given', [2])).rejects.toThrow('none of the labels');
+  await expect(answer('given', [2])).rejects.toThrow('labels are not valid');
   for (const labels of [[0, 1], [], [], [1]]) await answer('given', labels);
   await labelling.keep({ dataset });
   const outcomes = (await rowsIn(data, data.datasets.version(dataset, null).card)).map(({ outcome }) => outcome);
@@ -169,7 +169,7 @@ it('forgets the labels of who is taken out, shows their letters no more, and era
 it('has labels in a backup, and lets no other import take their place before they are in a version', async () => {
   const { home, path, service, data, label } = await imported(24);
   await label(5);
-  await expect(importFile(data, path, labellingAnswers())).rejects.toThrow('labels that are in no version yet');
+  await expect(importFile(data, path, labellingAnswers())).rejects.toThrow('not been saved to a dataset version');
   await service.end();
   const [to, other] = [join(temporaryFolder(), 'backup'), temporaryFolder()];
   await makeBackup(home, { unlock: { passphrase, keystore: noKeystore }, to, passphrase }, nowMs);
@@ -184,10 +184,10 @@ it('allows a trial without records to the app’s own runs only, and only on lab
   await labelling.keep({ dataset });
   const asked = { dataset, study: trialStudy, kind: 'train' } as const;
   expect((await service.openForRun(asked)).name).toBe('letters@2');
-  await expect(service.open(asked)).rejects.toThrow('there is no study');
+  await expect(service.open(asked)).rejects.toThrow(`the study ${trialStudy} is not registered`);
   const fields = { columns: { letter: 'text', patient_id: 'answer' }, isModelLabelled: true } as const;
   await importFile(data, path, { ...labellingAnswers(), fields });
-  await expect(service.openForRun(asked)).rejects.toThrow('there is no study');
+  await expect(service.openForRun(asked)).rejects.toThrow(`the study ${trialStudy} is not registered`);
   expect((await data.datasets.load(dataset, null, new Set())).notes).toMatchObject([{ code: 'model-labelled' }]);
   await expect(importFile(data, path, labellingAnswers('spans'))).rejects.toThrow('cannot-label');
   const twice = labellingAnswers('classification', { labels: ['yes', 'Yes'] });

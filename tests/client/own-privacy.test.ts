@@ -24,21 +24,21 @@ it('goes on with its noise when the flag is left out, and takes no other once it
   train();
   expect(await start()).toEqual({ epsilon: 1, delta: 1e-5 });
   expect(await start(1)).toEqual({ epsilon: 1, delta: 1e-5 });
-  await expect(start(8)).rejects.toThrow('began the study with ε 1');
+  await expect(start(8)).rejects.toThrow('started the study with ε = 1');
 });
 
 it('promises no ε for rounds that left without noise', async () => {
   const { start, train } = hospital();
   expect(await start()).toBeNull();
   train();
-  await expect(start(1)).rejects.toThrow('began the study without noise');
+  await expect(start(1)).rejects.toThrow('started the study without differential privacy');
 });
 
 it('asks for the ε again in the folder of a version that did not keep it', async () => {
   const { path, start, train } = hospital();
   await noiseKeyIn(path);
   train();
-  await expect(start()).rejects.toThrow('Give the same --epsilon again');
+  await expect(start()).rejects.toThrow('Pass the same --epsilon again');
   await start(1);
   expect(await start()).toMatchObject({ epsilon: 1 });
 });

@@ -90,7 +90,7 @@ describe('the pad books of a computer', () => {
     mkdirSync(join(root, 'pads', 'nothing'), { recursive: true });
     symlinkSync(folders.a, join(root, 'pads', 'linked'));
     expect(await pads.list()).toMatchObject([{ id, name: 'linked', state: 'ready', canForget: false }]);
-    await expect(pads.forget(id)).rejects.toEqual(unusable(/Move its folder/));
+    await expect(pads.forget(id)).rejects.toEqual(unusable(/move its folder/));
     // The same folder by its own name is no copy.
     await pads.add(folders.a);
     expect(await pads.list()).toMatchObject([{ id, name: 'study-a', state: 'ready', canForget: true }]);
@@ -119,10 +119,10 @@ describe('adding a pad book', () => {
 
   it('refuses what is no book, the folder around one, and a damaged one, with what to do', async () => {
     const { pads, folders, drive } = await setting();
-    await expect(pads.add(join(drive, 'not there'))).rejects.toEqual(unusable(/Choose the folder/));
-    await expect(pads.add(drive)).rejects.toEqual(unusable(/Choose the folder/));
+    await expect(pads.add(join(drive, 'not there'))).rejects.toEqual(unusable(/contains no pad book/));
+    await expect(pads.add(drive)).rejects.toEqual(unusable(/contains no pad book/));
     truncateSync(join(folders.a, 'pad.bin'), 10);
-    await expect(pads.add(folders.a)).rejects.toEqual(unusable(/Burn both halves/));
+    await expect(pads.add(folders.a)).rejects.toEqual(unusable(/damaged or incomplete/));
     expect(await pads.list()).toEqual([]);
   });
 
@@ -130,8 +130,8 @@ describe('adding a pad book', () => {
     const { pads, folders, drive, id } = await setting();
     await pads.add(folders.a);
     cpSync(folders.a, join(drive, 'copy'), { recursive: true });
-    await expect(pads.add(join(drive, 'copy'))).rejects.toEqual(unusable(/never a copy/));
-    await expect(pads.add(folders.b)).rejects.toEqual(unusable(/never a copy/));
+    await expect(pads.add(join(drive, 'copy'))).rejects.toEqual(unusable(/is a copy of/));
+    await expect(pads.add(folders.b)).rejects.toEqual(unusable(/is a copy of/));
     expect(await pads.folderOf(id)).toBe(folders.a);
   });
 
@@ -256,7 +256,7 @@ describe('the state of a pad book', () => {
     expect(await pads.list()).toMatchObject([
       { id, name: 'study-a', side: 'a', halfBytes, leftToSend: null, leftToReceive: null, state: 'missing' },
     ]);
-    await expect(pads.folderOf(id)).rejects.toEqual(unusable(/Put its drive in/));
+    await expect(pads.folderOf(id)).rejects.toEqual(unusable(/Connect its drive/));
     await createPadBook({ a: folders.a, b: join(drive, 'other-b') }, 1000, new Date(0));
     expect(await pads.list()).toMatchObject([{ id, state: 'missing' }]);
     renameSync(folders.a, join(drive, 'other-a'));
@@ -279,7 +279,7 @@ describe('the state of a pad book', () => {
     await pads.add(folders.a);
     damage(folders.a);
     expect(await pads.list()).toMatchObject([{ id, state: 'damaged', leftToSend: null }]);
-    await expect(pads.folderOf(id)).rejects.toEqual(unusable(/Burn both halves/));
+    await expect(pads.folderOf(id)).rejects.toEqual(unusable(/damaged or incomplete/));
   });
 
   it('is that of a clone when it is in two folders, and neither is used', async () => {

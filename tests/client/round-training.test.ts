@@ -88,8 +88,8 @@ it('under noise gives one answer to a round, however it is asked again', async (
   };
   const first = await answer(2, 1);
   expect(await answer(2, 1)).toBe(first);
-  await expect(answer(2, 2)).rejects.toThrow('asks for round 2 a second time');
-  await expect(answer(1, 1)).rejects.toThrow('asks for round 1 a second time');
+  await expect(answer(2, 2)).rejects.toThrow('requested round 2 a second time');
+  await expect(answer(1, 1)).rejects.toThrow('requested round 1 a second time');
   // A person has withdrawn since.
   expect(await answer(2, 1, 7)).toBeNull();
   expect(await answer(3, 2, 7)).not.toBeOneOf([null, adapterHash(adapterOf(2))]);

@@ -9,7 +9,7 @@ describe('a sentence that leaves the enclave', () => {
     ['The folder ../runs/b is not empty.', 'The folder b is not empty.'],
     ['It is 3/4 done, at 80/10/10.', 'It is 3/4 done, at 80/10/10.'],
     ['The disk is full. Free some space and run the same command with --resume.', 'The disk is full.'],
-    ['Run cloister model add again.', 'It could not be done.'],
+    ['Run cloister model add again.', 'The operation failed.'],
     ['Give one of these, a model folder or a .gguf file.', 'Give one of these, a model folder or a .gguf file.'],
   ])('of %j is %j', (message, crossing) => {
     expect(sanitiseMessage(message)).toBe(crossing);
@@ -42,7 +42,7 @@ describe('an error that leaves the enclave', () => {
     const error = Object.assign(new Error('ENOSPC: /home/me'), { code: 'ENOSPC' });
     expect(sanitiseFailure(error)).toMatchObject({
       code: 'disk-full',
-      detail: expect.stringMatching(/^The disk is full/),
+      detail: expect.stringMatching(/^The disk ran out of space/),
     });
   });
 
@@ -56,6 +56,6 @@ describe('an error that leaves the enclave', () => {
   });
 
   it('that is a bug is found again by its places in the code', () => {
-    expect(bugTrace(new TypeError('patient Smith'))).toMatch(/^TypeError\n {2}at .*crossing-failures\.test\.ts:\d+/);
+    expect(bugTrace(new TypeError('patient Smith'))).toMatch(/^TypeError\n {2}at .*sanitise-errors\.test\.ts:\d+/);
   });
 });

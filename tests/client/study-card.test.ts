@@ -45,7 +45,7 @@ it('names the hospitals of a study with differential privacy, but not their numb
   const hiding = { ...terms, recipe: { ...terms.recipe, privacy: { epsilon: 8, delta: 1e-5 } } };
   expect(studyCard(terms, roundOf(0.6676), view)).toContain('| ash | 80 | 0.6676 |');
   const card = studyCard(hiding, roundOf(0), view);
-  expect(card).toContain('learned from the rows of: ash.');
+  expect(card).toContain('trained on data from: ash.');
   expect(card).not.toMatch(/\b80\b/);
   expect(card).toContain('(ε 8, δ 0.00001), which limits what it reveals about any one person, or any one row where');
 });

@@ -41,7 +41,7 @@ describe.runIf(hasLibc)('a process that confines itself', () => {
     const { found, ...threads } = await tried('', 'off');
     expect(threads).toEqual({ here: allWork, inWorker: allWork });
     expect(found).toEqual({ isNetworkClosed: false, areFilesClosed: false, obstacle: 'off', isRequired: false });
-    expect(await saidOf(found)).toMatchObject({ state: 'caution', found: expect.stringContaining('Switched off') });
+    expect(await saidOf(found)).toMatchObject({ state: 'caution', found: expect.stringContaining('turned off') });
   });
 
   it.each(['2', '7'])('reaches the threads that are there already with Landlock %s', async (version) => {

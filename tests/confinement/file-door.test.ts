@@ -113,7 +113,7 @@ describe.runIf(hasLibc)('the door to a person’s files', () => {
     expect(readFileSync(join(folder, saved[0]?.fileName ?? ''), 'utf8')).toContain('theme');
     expect(readdirSync(join(home, 'exports', 'outbox'))).toEqual([]);
     await expect(client.audit.export({ folder: join(folder, 'gone'), isFhir: false })).rejects.toThrow(
-      'not there any more',
+      'destination folder no longer exists',
     );
   });
 });

@@ -46,24 +46,26 @@ describe.each([
     expect(await outcome(open, server, `http://anna:s3cret%40x@${at}`)).toBe('opened');
     const { host } = new URL(server);
     expect(await outcome(open, server, `http://${at}`)).toMatch(
-      `proxy-login: The proxy http://${at} wants a name and a password before it connects to ${host} (407). Ask the help desk for a login`,
+      `proxy-login: The proxy http://${at} requires a user name and password to connect to ${host} (407). Ask the help desk for proxy credentials`,
     );
     const refused = await outcome(open, server, `http://anna:wr0ng@${at}`);
-    expect(refused).toContain('does not accept the name and the password');
+    expect(refused).toContain('rejected the user name and password');
     expect(refused).not.toMatch(/anna|wr0ng/);
   });
 
   it('that wants another kind of login says that there is none to give', async () => {
     const { port } = await startProxy('407 Authentication Required\r\nProxy-Authenticate: NTLM');
     expect(await outcome(open, await start(), `http://anna:s3cret@127.0.0.1:${port}`)).toMatch(
-      /^proxy-login: .*by NTLM, which Cloister cannot do/,
+      /^proxy-login: .*NTLM authentication, which Cloister does not support/,
     );
   });
 
   it('whose address cannot be used says how it is written', async () => {
     const server = await start();
     for (const address of ['http://', 'http://anna:100%@127.0.0.1:1', 'socks5://127.0.0.1:1'])
-      expect(await outcome(open, server, address)).toMatch(/^server-unreachable: The address of the proxy/);
+      expect(await outcome(open, server, address)).toMatch(
+        /^server-unreachable: The configured proxy address is not valid/,
+      );
   });
 });
 

@@ -53,14 +53,14 @@ it.skipIf(!hasTools)('three hospitals refuse a changed image, and finish a study
   const image = JSON.parse(text('image/image.json'));
 
   expect(text('server.log')).toContain(`release ${ownRelease().digest}`);
-  expect(text('server.log')).toContain(`Key of this TPM: ${text('server.key').trim()}`);
+  expect(text('server.log')).toContain(`TPM attestation key: ${text('server.key').trim()}`);
   const [genuine, changed] = ['image/cloister.img', 'changed.img'].map((name) => readFileSync(join(folder, name)));
   expect(genuine?.reduce((count, byte, at) => count + Number(byte !== changed?.[at]), 0)).toBe(1);
   expect(text('changed.log')).not.toMatch(/"hospital":/);
-  expect(text('sealed.log')).toMatch(/sealed to another image.*\s+Switching off/);
+  expect(text('sealed.log')).toMatch(/encrypted for a different image.*\s+Shutting down/);
   for (const name of hospitals) {
-    expect(text(`${name}-refuses.log`)).toMatch(/measurement-not-allowed.*Nothing of this hospital was sent/);
-    expect(text(`${name}.log`)).toMatch(/no enclave is attested: tpm2.*took part in 2 of 2 rounds/s);
+    expect(text(`${name}-refuses.log`)).toMatch(/measurement-not-allowed.*This hospital sends no data/);
+    expect(text(`${name}.log`)).toMatch(/no enclave is attested: tpm2.*was used in 2 of 2 rounds/s);
     const quotes = globSync(`${name}/studies/*/server-evidence/accepted.json`, { cwd: folder }).map((path) => {
       const { evidence } = JSON.parse(atob(JSON.parse(text(path)).message));
       const { pcrs } = JSON.parse(atob(evidence)).tpm_quote;
@@ -83,7 +83,7 @@ it.skipIf(!hasTools)('three hospitals refuse a changed image, and finish a study
 
 it.skipIf(!hasTools)('a hospital in the image is admitted, and trains', async () => {
   const { folder, text } = await follow('## A hospital in the image', '## The image');
-  expect(text('attested.log')).toContain('The state lives in memory');
-  expect(text('ward.log')).toMatch(/no enclave is attested: tpm2.*took part in 1 of 1 rounds/s);
+  expect(text('attested.log')).toContain('state is kept in memory only');
+  expect(text('ward.log')).toMatch(/no enclave is attested: tpm2.*was used in 1 of 1 rounds/s);
   expect(existsSync(join(folder, 'elm-result/elm/adapter_model.safetensors'))).toBe(true);
 });

@@ -42,10 +42,10 @@ describe('the registers of a TPM', () => {
   });
 
   it.each([
-    [Buffer.alloc(0), /no image of Cloister/],
-    [efiProgram('another program'), /no image of Cloister/],
-    [madeUpImage().subarray(0, -1), /cut off/],
-    [madeUpImage({}, 257), /not of systemd 252/],
+    [Buffer.alloc(0), /not a Cloister image/],
+    [efiProgram('another program'), /not a Cloister image/],
+    [madeUpImage().subarray(0, -1), /truncated/],
+    [madeUpImage({}, 257), /not from systemd 252/],
   ])('are not guessed of another file (%#)', (file, sentence) => {
     expect(() => readImage(file, 'image')).toThrow(sentence);
   });
@@ -77,9 +77,9 @@ describe('the launch digest of SEV-SNP', () => {
   });
 
   it.each([
-    [{ firmware: madeUpFirmware(false) }, /does not check the kernel/],
-    [{ firmware: Buffer.alloc(8192) }, /no OVMF/],
-    [{ firmware: Buffer.alloc(0) }, /no OVMF/],
+    [{ firmware: madeUpFirmware(false) }, /does not verify the kernel/],
+    [{ firmware: Buffer.alloc(8192) }, /not OVMF firmware/],
+    [{ firmware: Buffer.alloc(0) }, /not OVMF firmware/],
     [{ vcpuType: 'host' }, /must be one of/],
   ])('is refused where it would mean nothing (%#)', (change, sentence) => {
     expect(() => snpLaunchDigest(madeUpParts, { ...machine, ...change })).toThrow(sentence);

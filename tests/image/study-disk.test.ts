@@ -31,11 +31,13 @@ describe.runIf(process.platform === 'linux')('the archive', () => {
   });
 
   it('is refused with a link, with a name outside, and cut off', () => {
-    expect(() => listArchive(archive((folder) => symlinkSync('/state', join(folder, 'link'))))).toThrow(/has a link/);
-    expect(() => listArchive(archive(undefined, '-P', '--transform=s,^./W,../W,'))).toThrow(/a name that is not taken/);
+    expect(() => listArchive(archive((folder) => symlinkSync('/state', join(folder, 'link'))))).toThrow(
+      /contains a link/,
+    );
+    expect(() => listArchive(archive(undefined, '-P', '--transform=s,^./W,../W,'))).toThrow(/a path with “\.\.”/);
     const disk = archive();
     writeFileSync(disk, readFileSync(disk).subarray(0, 2048));
-    expect(() => listArchive(disk)).toThrow(/cut off/);
+    expect(() => listArchive(disk)).toThrow(/damaged or truncated/);
   });
 });
 
@@ -52,7 +54,7 @@ describe('the state disk', () => {
   it('is left alone where it only begins with zeros, as ext4 does', () => {
     const [disk, content] = [join(temporaryFolder(), 'disk'), Buffer.alloc(4096).fill(1, 1024)];
     writeFileSync(disk, content);
-    expect(() => claimDisk(disk)).toThrow(/holds something else/);
+    expect(() => claimDisk(disk)).toThrow(/neither blank nor a Cloister state disk/);
     expect(readFileSync(disk)).toEqual(content);
   });
 });
@@ -78,7 +80,7 @@ describe('machine.json', () => {
     [{ ...server, evidence: 'simulated' }, /evidence/],
     [{ ...server, serve: '--help' }, /serve must be the name of a file/],
     [{ ...server, collateral: ['../state/study/study.db'] }, /must be the name of a file/],
-    [{ ...server, evidence: 'tsm', stateDisk: 'vdc' }, /keeps its state in memory/],
+    [{ ...server, evidence: 'tsm', stateDisk: 'vdc' }, /must keep its state in memory/],
     [{ ...hospital, flags: { state: '/home' } }, /state/],
     [{ ...hospital, address: 'dhcp' }, /address/],
   ])('is refused in words: %j', (machine, sentence) => {

@@ -27,15 +27,17 @@ describe('the folder', () => {
   it('that can be written to is left as it was', async () => {
     const folder = temporaryFolder();
     expect(await lineOf('folder', folder)).toMatchObject({ state: 'ok', fix: null });
-    expect(await lineOf('disk', folder)).toMatchObject({ found: expect.stringMatching(/ [kMGT]?B free where /) });
+    expect(await lineOf('disk', folder)).toMatchObject({
+      found: expect.stringMatching(/ [kMGT]?B is free on the disk /),
+    });
     expect((await checkSecondProgram(folder)).state).toBe('ok');
     expect(readdirSync(folder)).toEqual([]);
   });
 
   it('that does not exist is not made', async () => {
     const folder = join(temporaryFolder(), 'deep', 'state');
-    expect((await lineOf('folder', folder)).found).toContain('does not exist yet, and can be made');
-    expect((await checkSecondProgram(folder)).found).toContain('nothing uses it');
+    expect((await lineOf('folder', folder)).found).toContain('does not exist yet, but can be created');
+    expect((await checkSecondProgram(folder)).found).toContain('it is not in use');
     expect(existsSync(folder)).toBe(false);
   });
 
@@ -45,16 +47,16 @@ describe('the folder', () => {
     const { state, found, fix } = await lineOf('folder', folder);
     expect({ state, found }).toEqual({
       state: 'failed',
-      found: `${folder} cannot be written to: this user may not (EACCES).`,
+      found: `${folder} is not writable: permission was denied (EACCES).`,
     });
-    expect(fix).toContain(`let the user who runs Cloister read and write ${folder}`);
+    expect(fix).toContain(`read and write access to ${folder}`);
     expect((await checkSecondProgram(folder)).state).toBe('not-checked');
   });
 
   it.skipIf(!existsSync('/proc/self'))('in which even an administrator cannot write has failed', async () => {
     const { state, found, fix } = await lineOf('folder', '/proc/self');
     expect(state).toBe('failed');
-    expect(found).toMatch(/^\/proc\/self cannot be written to/);
+    expect(found).toMatch(/^\/proc\/self is not writable/);
     expect(fix).toContain('CLOISTER_HOME');
   });
 
@@ -67,9 +69,9 @@ describe('the folder', () => {
 
   it.each([
     ['ENOSPC', 'the disk is full', 'free at least 2.0 GB'],
-    ['EDQUOT', "this user's share of the disk is used up", 'raise the disk quota'],
-    ['EROFS', 'mounted for reading only', 'for writing'],
-    ['EIO', 'cannot be written to (EIO)', 'check the disk'],
+    ['EDQUOT', 'disk quota is exceeded', 'raise the disk quota'],
+    ['EROFS', 'mounted read-only', 'read-write'],
+    ['EIO', 'is not writable (EIO)', 'check the disk'],
   ])('on which writing ends with %s has failed in its own words', async (code, found, fix) => {
     const line = await lineOf('folder', temporaryFolder(), () => Promise.reject(systemError(code)));
     expect(line.state).toBe('failed');
@@ -87,10 +89,10 @@ describe('the folder', () => {
     mkdirSync(study, { recursive: true });
     const lock = await takeFolder(study, 'in use');
     const { state, found, fix } = await checkSecondProgram(root);
-    expect({ state, found }).toEqual({ state: 'caution', found: `A Cloister that is running uses ${study}.` });
+    expect({ state, found }).toEqual({ state: 'caution', found: `A running instance of Cloister is using ${study}.` });
     expect(fix).toContain('close the Cloister window');
     lock.release();
-    expect((await checkSecondProgram(root)).found).toBe(`No other Cloister uses ${root}.`);
+    expect((await checkSecondProgram(root)).found).toBe(`No other instance of Cloister is using ${root}.`);
   });
 });
 
@@ -99,7 +101,7 @@ describe('the keys', () => {
     const { state, found, fix } = await lineOf('keystore', temporaryFolder());
     expect(state).toBe('caution');
     expect(found).toContain('No system keystore is used');
-    expect(fix).toContain('encrypt the disk');
+    expect(fix).toContain("encrypt this computer's disk");
   });
 
   it.skipIf(isWindows)('that others can read have failed, by name', async () => {
@@ -142,7 +144,7 @@ describe('the machine', () => {
       processor: { state: 'caution', cores: 1, model: '', avx2: 'no' },
       memory: { state: 'caution', freeBytes: 1e9, totalBytes: 2e9 },
     });
-    expect(processor?.found).toMatch(/does not say: 1 core, without AVX2\. Training works, but slowly/);
+    expect(processor?.found).toMatch(/Unknown processor: 1 core, without AVX2\. Training works, but slowly/);
     expect(processor?.fix).toContain('2 cores');
     expect(memory).toMatchObject({ state: 'caution', found: 'Only 1.0 GB of 2.0 GB is free.' });
   });
@@ -155,7 +157,7 @@ describe('the machine', () => {
     expect(primitives).toMatchObject({ state: 'failed', fix: expect.stringContaining('X25519') });
     expect(wrong).toMatchObject({ state: 'failed', found: expect.stringContaining('differ from the reference') });
     const [, , , none] = await checkMachine(() => Promise.reject(systemError('ERR_DLOPEN_FAILED')), facts);
-    expect(none).toMatchObject({ state: 'failed', found: 'The engine does not run (ERR_DLOPEN_FAILED).' });
+    expect(none).toMatchObject({ state: 'failed', found: 'The compute engine failed to run (ERR_DLOPEN_FAILED).' });
   });
 
   it('takes an engine with other numbers for one that does not agree', async () => {
@@ -181,7 +183,7 @@ describe('a check that breaks', () => {
 
   it('says that it could not be made, by a code and no message', async () => {
     const check = await makeCheck(texts, () => Promise.reject(new Failure('run-invalid', 'a secret')));
-    expect(check).toMatchObject({ state: 'not-checked', found: 'This check could not be made (run-invalid).' });
+    expect(check).toMatchObject({ state: 'not-checked', found: 'This check could not be run (run-invalid).' });
     expect((await makeCheck(texts, () => Promise.reject(new TypeError('a secret')))).found).toContain('(TypeError)');
     expect(await makeCheck(texts, () => fine('Good.'))).toEqual({
       ...texts,

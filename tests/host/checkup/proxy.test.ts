@@ -21,7 +21,7 @@ describe('the proxy', () => {
     const check = await lookUp(server);
     expect(check.state).toBe('ok');
     expect(check.found).toBe(
-      'HTTPS_PROXY applies: Cloister goes to study.example.org through http://proxy.ash.example:3128. Its name and password are not shown.',
+      "Cloister connects to study.example.org through http://proxy.ash.example:3128, as set in HTTPS_PROXY. The proxy's user name and password are not shown.",
     );
     expect(JSON.stringify(check)).not.toMatch(/anna|s3cret/);
   });
@@ -41,8 +41,8 @@ describe('the proxy', () => {
   it('of SOCKS, or no address at all, has failed, and says what to set', async () => {
     for (const [value, words] of [
       ['socks5://proxy.ash.example:1080', 'not an HTTP proxy'],
-      ['http://', 'not an address'],
-      ['http://anna:100%@proxy.ash.example:3128', 'not an address'],
+      ['http://', 'not a valid proxy address'],
+      ['http://anna:100%@proxy.ash.example:3128', 'not a valid proxy address'],
     ] as const) {
       setProxies({ HTTPS_PROXY: value });
       const { state, found, fix } = await lookUp(server);
@@ -57,7 +57,7 @@ describe('the proxy', () => {
     setProxies({ HTTPS_PROXY: 'proxy.ash.example:3128' });
     const { state, fix } = await lookUp(server);
     expect(state).toBe('caution');
-    expect(fix).toContain('HTTPS_PROXY: http://proxy.ash.example:3128');
+    expect(fix).toMatch(/scheme in HTTPS_PROXY.* http:\/\/proxy\.ash\.example:3128/);
   });
 
   it('with ranges in NO_PROXY is a caution, since they have no effect', async () => {
@@ -72,14 +72,14 @@ describe('the proxy', () => {
     setProxies({ https_proxy: 'http://one.example:1', HTTPS_PROXY: 'http://two.example:2' });
     const { state, found } = await lookUp(server);
     expect(state).toBe('caution');
-    expect(found).toMatch(/https_proxy and HTTPS_PROXY are both set and differ.*http:\/\/one\.example:1\./);
+    expect(found).toMatch(/https_proxy and HTTPS_PROXY have different values.*\(http:\/\/one\.example:1\)/);
   });
 
   it('is not checked without a server, and the variables that are set are named', async () => {
     setProxies({ HTTPS_PROXY: 'http://anna:s3cret@proxy.ash.example:3128' });
     const { state, found } = await lookUp(null);
     expect(state).toBe('not-checked');
-    expect(found).toContain('Set: HTTPS_PROXY.');
+    expect(found).toContain('are set: HTTPS_PROXY.');
     expect(found).not.toContain('anna');
   });
 });

@@ -58,8 +58,8 @@ describe('a server', () => {
     setProxies({});
     const { server, tls, clock } = await visit(`ws://127.0.0.1:${await startHttp(healthy())}`);
     expect(server).toMatchObject({ state: 'ok', fix: null });
-    expect(server.found).toMatch(/^127\.0\.0\.1:\d+ can be reached\. It runs Cloister 0\.9\.0 and is serving\.$/);
-    expect(tls).toMatchObject({ state: 'not-checked', found: expect.stringContaining('without TLS') });
+    expect(server.found).toMatch(/^127\.0\.0\.1:\d+ is reachable and is running Cloister 0\.9\.0\.$/);
+    expect(tls).toMatchObject({ state: 'not-checked', found: expect.stringContaining('does not use TLS') });
     expect(clock).toMatchObject({ state: 'ok', fix: null });
   });
 
@@ -68,8 +68,8 @@ describe('a server', () => {
     const { server } = await visit(`ws://127.0.0.1:${await startHttp(healthy(), false)}`);
     expect(server).toMatchObject({
       state: 'failed',
-      found: expect.stringContaining('does not pass a WebSocket on (404 instead of 101)'),
-      fix: expect.stringContaining('the headers Upgrade and Connection'),
+      found: expect.stringContaining('blocks the WebSocket connection that a study needs (HTTP 404 instead of 101)'),
+      fix: expect.stringContaining('the Upgrade and Connection headers'),
     });
   });
 
@@ -77,7 +77,7 @@ describe('a server', () => {
     setProxies({});
     const body = JSON.stringify({ product: 'cloister', version: '1.0.0', status: 'cannot-save', cause: 'disk-full' });
     const { server } = await visit(`ws://127.0.0.1:${await startHttp(answer(503, body))}`);
-    expect(server).toMatchObject({ state: 'failed', found: expect.stringContaining('cannot save just now') });
+    expect(server).toMatchObject({ state: 'failed', found: expect.stringContaining('cannot save its state') });
   });
 
   it('that does not run is named with its port, and the firewall is asked for', async () => {
@@ -86,7 +86,7 @@ describe('a server', () => {
     const { server, clock } = await visit(`ws://127.0.0.1:${port}`);
     expect(server.state).toBe('failed');
     expect(server.found).toBe(
-      `127.0.0.1:${port} refuses: nothing listens there, or a firewall is in between. (ECONNREFUSED)`,
+      `127.0.0.1:${port} refused the connection. The server is not running, or a firewall blocks it. (ECONNREFUSED)`,
     );
     expect(server.fix).toContain(`allow outgoing TCP connections from this computer to 127.0.0.1:${port}`);
     expect(clock.state).toBe('not-checked');
@@ -95,32 +95,32 @@ describe('a server', () => {
   it('that says nothing is given up', async () => {
     setProxies({});
     const { server } = await visit(`ws://127.0.0.1:${await startSilent()}`, 50);
-    expect(server).toMatchObject({ state: 'failed', found: expect.stringContaining('gives no answer (TIMEOUT)') });
+    expect(server).toMatchObject({ state: 'failed', found: expect.stringContaining('does not respond (TIMEOUT)') });
     const overTls = await visit(`wss://127.0.0.1:${await startSilent()}`, 50);
-    expect(overTls.server).toMatchObject({ state: 'failed', found: expect.stringContaining('does not speak TLS') });
+    expect(overTls.server).toMatchObject({ state: 'failed', found: expect.stringContaining('TLS handshake fails') });
     expect(overTls.tls.state).toBe('not-checked');
   });
 
   it('without TLS where the address says TLS, and the other way round, is told', async () => {
     setProxies({});
     const plain = await visit(`wss://127.0.0.1:${await startHttp(healthy())}`);
-    expect(plain.server).toMatchObject({ state: 'failed', fix: expect.stringContaining('ws:// without') });
+    expect(plain.server).toMatchObject({ state: 'failed', fix: expect.stringContaining('ws:// does not') });
     const secured = await visit(`ws://localhost:${await startTls('server.pem', healthy())}`);
-    expect(secured.server).toMatchObject({ state: 'failed', fix: expect.stringContaining('wss:// is with TLS') });
+    expect(secured.server).toMatchObject({ state: 'failed', fix: expect.stringContaining('wss:// uses TLS') });
   });
 
   it.each([
-    ['that it is down', 502, '', 'failed', 'the server is not'],
-    ['that there is nothing', 404, '', 'caution', 'answers 404 where'],
-    ['with a redirection', 302, '', 'caution', 'answers 302 where'],
+    ['that it is down', 502, '', 'failed', 'the server behind it is not'],
+    ['that there is nothing', 404, '', 'caution', 'health check returns HTTP 404'],
+    ['with a redirection', 302, '', 'caution', 'health check returns HTTP 302'],
     ['with a page', 200, '<html>Welcome to the guest network', 'caution', 'sign-in page'],
-    ['at length', 200, 'x'.repeat(200_000), 'caution', 'not a Cloister server'],
+    ['at length', 200, 'x'.repeat(200_000), 'caution', 'not from a Cloister server'],
     [
       'with a version that steers terminals',
       200,
       '{"product":"cloister","version":"\\u001b[2J","status":"serving"}',
       'caution',
-      'not a Cloister server',
+      'not from a Cloister server',
     ],
   ])('that answers %s is not taken for one that is well', async (_how, status, body, state, words) => {
     setProxies({});
@@ -133,18 +133,18 @@ describe('a server', () => {
 
 describe('the clock', () => {
   it.each([
-    [-10 * minute, 'failed', /^10\smin ahead of 127\.0\.0\.1:\d+; limit 60\ss/],
-    [10 * minute, 'failed', /^10\smin behind/],
+    [-10 * minute, 'failed', /is 10\smin ahead of 127\.0\.0\.1:\d+ \(limit: 60\ss/],
+    [10 * minute, 'failed', /is 10\smin behind/],
     [400 * 24 * 60 * minute, 'failed', /400\sd behind/],
     [30_000, 'ok', /(29|30|31)\ss behind/],
-    [0, 'ok', /Agrees .* to the second/],
+    [0, 'ok', /matches .* to the second/],
   ])('of a server that is %i ms off is %s', async (offsetMs, state, words) => {
     setProxies({});
     const { clock } = await visit(`ws://127.0.0.1:${await startHttp(healthy(offsetMs))}`);
     expect(clock.state).toBe(state);
     expect(clock.found).toMatch(words);
     expect(clock.fix ?? 'nothing to do').toMatch(
-      state === 'failed' ? /time server \(NTP\).* in UTC where 127\.0\.0\.1:\d+ says 20/ : /^nothing to do$/,
+      state === 'failed' ? /time server \(NTP\).* shows 20.*, and 127\.0\.0\.1:\d+ reports 20.*UTC/ : /^nothing to do$/,
     );
   });
 
@@ -168,9 +168,9 @@ describe('TLS', () => {
     const { server, tls, clock } = await visit(`wss://localhost:${await startTls('server.pem', healthy())}`);
     expect(server.state).toBe('ok');
     expect(tls.state).toBe('failed');
-    expect(tls.found).toContain('signed by Ash Hospital Border, which Cloister does not know');
+    expect(tls.found).toContain('signed by Ash Hospital Border, which Cloister does not trust');
     expect(tls.fix).toContain('set NODE_EXTRA_CA_CERTS');
-    expect(tls.fix).toContain('root certificate of Ash Hospital Border into the certificate store');
+    expect(tls.fix).toContain('root certificate of Ash Hospital Border to this computer’s certificate store');
     expect(tls.why).toContain('does not depend on TLS');
     expect(clock.state).toBe('ok');
   });
@@ -179,7 +179,7 @@ describe('TLS', () => {
     setProxies({});
     vi.stubEnv('NODE_EXTRA_CA_CERTS', tlsFile('missing.pem'));
     const { tls } = await visit(`wss://localhost:${await startTls('server.pem', healthy())}`);
-    expect(tls.found).toContain('NODE_EXTRA_CA_CERTS names a file that cannot be read');
+    expect(tls.found).toContain('NODE_EXTRA_CA_CERTS cannot be read');
   });
 
   it('of a public authority is fine, and nobody re-signs', async () => {
@@ -189,14 +189,14 @@ describe('TLS', () => {
     const made = { kind: 'answered', status: 200, body: '', date: null, atMs: 0, tls, webSocket: null } as const;
     expect(await checkTls(new URL('https://study.example.org'), made)).toMatchObject({
       state: 'ok',
-      found: expect.stringContaining('a public authority: nobody opens TLS on the way'),
+      found: expect.stringContaining('a public certificate authority, so there is no sign of TLS inspection'),
     });
   });
 
   it.each([
-    ['CERT_HAS_EXPIRED', 'ended Jan  1 00:00:00 2021 GMT', 'check this computer’s clock first'],
+    ['CERT_HAS_EXPIRED', 'expired on Jan  1 00:00:00 2021 GMT', 'check this computer’s clock first'],
     ['CERT_NOT_YET_VALID', 'probably behind', 'time server'],
-    ['ERR_TLS_CERT_ALTNAME_INVALID', 'for another name', 'address in the invitation'],
+    ['ERR_TLS_CERT_ALTNAME_INVALID', 'for a different host name', 'address in the invitation'],
   ])('refused with %s is told apart', async (code, words, fix) => {
     const tls = factsOfCertificate(new X509Certificate(readFileSync(tlsFile('expired.pem'))), code);
     const made = { kind: 'answered', status: 200, body: '', date: null, atMs: 0, tls, webSocket: null } as const;
@@ -214,7 +214,9 @@ describe('a proxy on the way', () => {
     setProxies({ HTTPS_PROXY: address, HTTP_PROXY: address });
     const port = await startHttp(healthy());
     const plain = await visit(`ws://study.example.org:${port}`);
-    expect(plain.server.found).toContain(`is serving. The way leads through http://127.0.0.1:${proxy.port}.`);
+    expect(plain.server.found).toContain(
+      `0.9.0. The connection goes through the proxy http://127.0.0.1:${proxy.port}.`,
+    );
     const tlsPort = await startTls('server.pem', healthy());
     const secured = await visit(`wss://localhost:${tlsPort}`);
     expect(secured.server.state).toBe('ok');
@@ -228,15 +230,15 @@ describe('a proxy on the way', () => {
   it.each([
     [
       '407 Authentication Required\r\nProxy-Authenticate: NTLM\r\nProxy-Authenticate: Negotiate',
-      /wants a name and a password.*407.*NTLM, Negotiate/,
-      /cannot sign in by NTLM or Kerberos/,
+      /requires a user name and password.*407.*NTLM, Negotiate/,
+      /does not support NTLM or Kerberos/,
     ],
     [
       '403 Forbidden',
       /refuses to connect to study\.example\.org:7443 \(403\)/,
-      /allow this computer to CONNECT to study\.example\.org:7443/,
+      /allow CONNECT requests from this computer to study\.example\.org:7443/,
     ],
-    ['503 Service Unavailable', /tried to connect .* could not \(503\)/, /can look up and reach/],
+    ['503 Service Unavailable', /could not connect to .* \(503\)/, /can resolve and reach/],
   ])('that answers %j is told apart', async (refusal, found, fix) => {
     const proxy = await startProxy(refusal);
     setProxies({ HTTPS_PROXY: `http://anna:s3cret@127.0.0.1:${proxy.port}` });
@@ -256,13 +258,13 @@ describe('a proxy on the way', () => {
     const silent = await startSilent();
     setProxies({ HTTPS_PROXY: `http://127.0.0.1:${silent}` });
     const second = await visit('wss://study.example.org:7443', 50);
-    expect(second.server.found).toContain('does not answer as an HTTP proxy does');
+    expect(second.server.found).toContain('does not respond like an HTTP proxy');
   });
 });
 
 it('without a server nothing is asked, and each line says what to give', async () => {
   for (const { state, found } of await checkServer(null)) {
     expect(state).toBe('not-checked');
-    expect(found).toContain('give --server');
+    expect(found).toContain('Pass --server');
   }
 });

@@ -91,7 +91,9 @@ describe('of a repository with GGUF files', () => {
     expect(choose(['a.gguf', 'q8/b.gguf', ...bert], 'q8/b.gguf').weights).toMatchObject([
       { file: { path: 'q8/b.gguf' }, name: 'model.gguf' },
     ]);
-    expect(() => choose(['a.gguf', 'b.gguf'], 'c.gguf')).toThrow(failing('hub-missing', /There are: a\.gguf, b\.gguf/));
+    expect(() => choose(['a.gguf', 'b.gguf'], 'c.gguf')).toThrow(
+      failing('hub-missing', /GGUF files are: a\.gguf, b\.gguf/),
+    );
     expect(() => choose(bert, 'model.safetensors')).toThrow(failing('option-invalid', /Only GGUF/));
   });
 
@@ -101,12 +103,12 @@ describe('of a repository with GGUF files', () => {
   });
 
   it('one in parts is refused', () => {
-    expect(() => choose(['a-00001-of-00003.gguf'])).toThrow(failing('model-unsupported', /several parts/));
+    expect(() => choose(['a-00001-of-00003.gguf'])).toThrow(failing('model-unsupported', /split into several files/));
   });
 });
 
 it.each([
-  [['config.json', 'model.ckpt'], 'model-pickled', /in a pickled format only/],
+  [['config.json', 'model.ckpt'], 'model-pickled', /only in an unsupported pickle format/],
   [['README.md', 'tf_model.h5'], 'model-unsupported', /neither model\.safetensors nor a GGUF file/],
   [[], 'model-unsupported', /neither/],
 ] as const)('nothing is taken of %j', (files, code, message) => {

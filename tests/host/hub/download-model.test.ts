@@ -53,7 +53,7 @@ describe('a download', () => {
   it('of a gated model, which is listed with stars for its digests, asks for the licence', async () => {
     const starred = { type: 'file', path: 'model.safetensors', lfs: { oid: '*'.repeat(64), size: 100 } };
     const hub = await startTestHub(files, { listing: [starred] });
-    await expect(download(hub, temporaryFolder())).rejects.toEqual(failing('hub-forbidden', /accepted its licence/));
+    await expect(download(hub, temporaryFolder())).rejects.toEqual(failing('hub-forbidden', /must accept its licence/));
   });
 
   it('brings the whole model of the commit, with its digests checked', async () => {
@@ -146,8 +146,8 @@ describe('the token', () => {
   });
 
   it.each([
-    [null, /accepted its licence.*http.*org\/name and give a token/],
-    ['hf_other', /with the account that the token belongs to/],
+    [null, /must accept its licence.*http.*org\/name and provide an access token/],
+    ['hf_other', /with the account that owns the access token/],
   ])('%j that opens nothing says what to do', async (token, message) => {
     const hub = await startTestHub(files, { gatedBy: 'hf_secret' });
     const error: unknown = await download(hub, temporaryFolder(), { token }).catch((thrown) => thrown);
@@ -211,7 +211,7 @@ describe('a download that stopped', () => {
       return await fetch(url, init);
     };
     await expect(download(hub, folder, { onProgress, patience, fetch: cutForGood })).rejects.toThrow(
-      failing('hub-offline', /what was downloaded is kept/),
+      failing('hub-offline', /resume the download/),
     );
     // As long as bytes came it went on at once; then it waited longer each time.
     expect(waits).toEqual([1000, 2000, 4000, 8000, 16_000, 32_000]);
@@ -268,7 +268,9 @@ describe('a download is refused:', () => {
   it.each(['model.safetensors', 'config.json'])('%s with other bytes than listed', async (name) => {
     const hub = await startTestHub(files, { corrupts: new Set([name]) });
     const folder = temporaryFolder();
-    await expect(download(hub, folder)).rejects.toThrow(failing('hub-hash-mismatch', new RegExp(`^${name} is not`)));
+    await expect(download(hub, folder)).rejects.toThrow(
+      failing('hub-hash-mismatch', new RegExp(`^${name} does not match`)),
+    );
     expect(readdirSync(join(folder, commit)).filter((file) => file.startsWith(name))).toEqual([]);
   });
 
@@ -281,7 +283,7 @@ describe('a download is refused:', () => {
       const listing = Object.entries(listed).map((entry) => listingEntry(...entry));
       const hub = await startTestHub(files, { listing });
       const folder = temporaryFolder();
-      await expect(download(hub, folder)).rejects.toThrow(failing('hub-invalid', /does not have the length/));
+      await expect(download(hub, folder)).rejects.toThrow(failing('hub-invalid', /does not have the size/));
     }
   });
 
@@ -301,25 +303,25 @@ describe('a download is refused:', () => {
       pageSize: 1,
       listing: Array.from({ length: 200 }, (_, i) => listingEntry(`f${i}`, 'x')),
     });
-    await expect(download(hub, temporaryFolder())).rejects.toThrow(failing('hub-invalid', /does not end/));
+    await expect(download(hub, temporaryFolder())).rejects.toThrow(failing('hub-invalid', /too many pages/));
   });
 
   it('a model, revision or file that is not there', async () => {
     const hub = await startTestHub(files);
     const folder = temporaryFolder();
     await expect(download(hub, folder, { model: 'no/such' })).rejects.toThrow(
-      failing('hub-forbidden', /no such model/),
+      failing('hub-forbidden', /does not exist/),
     );
     await expect(download(hub, folder, { revision: 'v9' })).rejects.toThrow(failing('hub-missing', /no revision v9/));
     await expect(download(hub, folder, { file: 'x.gguf' })).rejects.toThrow(
-      failing('hub-missing', /no file of that name/),
+      failing('hub-missing', /no file with that name/),
     );
   });
 
   it.each([
-    ['to plain http elsewhere', () => 'http://storage.example/x', /not secure/],
-    ['to a file', () => 'file:///etc/passwd', /not secure/],
-    ['nowhere', () => '', /without end|not secure/],
+    ['to plain http elsewhere', () => 'http://storage.example/x', /insecure address/],
+    ['to a file', () => 'file:///etc/passwd', /insecure address/],
+    ['nowhere', () => '', /too many times|insecure address/],
   ])('a redirect %s', async (_name, redirectTo, message) => {
     const hub = await startTestHub(files, { redirectTo });
     await expect(download(hub, temporaryFolder())).rejects.toThrow(failing('hub-invalid', message));
@@ -327,7 +329,7 @@ describe('a download is refused:', () => {
 
   it('redirects without end', async () => {
     const hub = await startTestHub(files, { redirectTo: (path) => `/org/name/resolve/main/${path}` });
-    await expect(download(hub, temporaryFolder())).rejects.toThrow(failing('hub-invalid', /without end/));
+    await expect(download(hub, temporaryFolder())).rejects.toThrow(failing('hub-invalid', /too many times/));
     expect(hub.requests.filter(({ path }) => path.includes('/resolve/') && path.endsWith('.safetensors'))).toHaveLength(
       6,
     );
@@ -337,7 +339,7 @@ describe('a download is refused:', () => {
     const hub = await startTestHub(files);
     const freeBytes = async (): Promise<number> => 10_000_000;
     await expect(download(hub, temporaryFolder(), { freeBytes })).rejects.toThrow(
-      failing('disk-full', /needs 300\.\d kB and the disk has 10\.0 MB free\. Free at least 6\.3 MB/),
+      failing('disk-full', /needs 300\.\d kB, but the disk has only 10\.0 MB free\. Free at least 6\.3 MB/),
     );
     expect(ofWeights(hub)).toEqual([]);
   });
@@ -358,7 +360,7 @@ describe('a download is refused:', () => {
     );
     await expect(download(hub, folder, answering(200, '<html>'))).rejects.toThrow(failing('hub-invalid', /not JSON/));
     await expect(download(hub, folder, answering(200, '{}'))).rejects.toThrow(
-      failing('hub-invalid', /names no commit/),
+      failing('hub-invalid', /without a commit/),
     );
     await expect(download(hub, folder, answering(200, 'x'.repeat(33e6)))).rejects.toThrow(
       failing('hub-invalid', /too large/),
@@ -390,7 +392,7 @@ describe('a server that falls silent', () => {
         return Promise.resolve(new Response(new ReadableStream({ pull: () => never })));
       };
       await expect(downloadModel({ model: 'org/name' }, { folder: temporaryFolder(), fetch: silent })).rejects.toThrow(
-        failing('hub-offline', /huggingface\.co has sent nothing for 60 seconds/),
+        failing('hub-offline', /huggingface\.co has not responded for 60 seconds/),
       );
     } finally {
       vi.useRealTimers();

@@ -16,6 +16,6 @@ it('goes through the proxy of the environment, with its login', async () => {
   expect(new Set(targets)).toEqual(new Set([hub.url, hub.storageUrl].map((url) => new URL(url).host)));
   setProxies({ HTTP_PROXY: `http://127.0.0.1:${port}` });
   await expect(downloadModel(request, { folder: temporaryFolder(), fetch: nodeFetch })).rejects.toThrow(
-    /proxy wants a name and a password/,
+    /proxy requires a user name and password/,
   );
 });

@@ -42,10 +42,10 @@ it('says which right a fine-grained token lacks, and that a proxy wants a login'
   const refusing = (status: number) => async () =>
     new Response('', { status, headers: { 'x-error-message': message } });
   await expect(download(hub, { fetch: refusing(403) })).rejects.toThrow(
-    failing('hub-forbidden', /lacks the right to read org\/name/),
+    failing('hub-forbidden', /does not have permission to read org\/name/),
   );
   await expect(download(hub, { fetch: refusing(407) })).rejects.toThrow(
-    failing('hub-offline', /proxy wants a name and a password/),
+    failing('hub-offline', /proxy requires a user name and password/),
   );
 });
 

@@ -89,12 +89,12 @@ test('a port that is taken, a strange option and another host end it with words'
   const [code, output, errors] = await endsWith(['--port', String(port)], temporaryFolder());
   expect([code, output]).toEqual([1, '']);
   expect(errors).toBe(
-    `Another program listens on port ${port}. Leave --port out to get a free one, or name another.\n`,
+    `Port ${port} is in use by another program. Choose another port, or omit --port to use any free port.\n`,
   );
   expect(await endsWith(['--host', '0.0.0.0'], temporaryFolder())).toEqual([
     2,
     '',
-    expect.stringContaining('listens on 127.0.0.1'),
+    expect.stringContaining('listens only on 127.0.0.1'),
   ]);
   expect(await endsWith(['--nonsense'], temporaryFolder())).toEqual([2, '', expect.stringContaining('--help')]);
 });

@@ -24,7 +24,7 @@ test('the right token opens the door once: a session cookie and the way to the p
   const again = await send(port, { path: link.slice(origin.length) });
   expect(again.status).toBe(403);
   expect(again.headers['set-cookie']).toBeUndefined();
-  expect(again.text).toContain('Press Enter in the terminal');
+  expect(again.text).toContain('press Enter in the terminal');
 });
 
 test.each(['', 'xyzzy', 'a'.repeat(43), '%00', 'a'.repeat(10_000)])(

@@ -20,7 +20,7 @@ test('without options any free port is taken and nothing is opened', () => {
 test.each(['0.0.0.0', '::', '::1', '192.168.0.1', 'example.org', ''])('the host %j is refused', (host) => {
   expect(parseShellOptions(['--host', host])).toMatchObject({
     kind: 'refused',
-    sentence: expect.stringContaining('forward the port by SSH'),
+    sentence: expect.stringContaining('forward the port over SSH'),
   });
 });
 
@@ -62,7 +62,7 @@ test('a secret is read again; one that the desktop app encrypted is refused with
     exportsFolder: '',
   });
   expect(await secrets.reveal(await secrets.protect('hf_ä'))).toBe('hf_ä');
-  await expect(secrets.reveal(Buffer.from([1, 2, 3]))).rejects.toThrow('Enter it again in Settings');
+  await expect(secrets.reveal(Buffer.from([1, 2, 3]))).rejects.toThrow('Enter the token again in Settings');
 });
 
 test('the parts of the product lie beside the built program, or in the checkout', () => {

@@ -53,5 +53,5 @@ it('an isolated process that does not start fails what it was to look at, and th
   expect(passed).toBe(false);
   expect(states).toMatchObject({ engine: 'failed', roots: 'failed', evidence: 'failed', simulation: 'failed' });
   expect(states).toMatchObject({ folder: 'ok', primitives: 'ok', 'system-keystore': 'not-checked' });
-  expect(checks.find(({ id }) => id === 'engine')?.fix).toContain('install Cloister again');
+  expect(checks.find(({ id }) => id === 'engine')?.fix).toContain('reinstall Cloister');
 });

@@ -95,9 +95,11 @@ it('makes a study of a form, and is its server whenever the app is open', async 
     meanings: { chest: 'Heart or lungs; not ribs' },
     aggregation: { secure: true },
   });
-  await expect(first.api.office.save({ id, what: { file: '../office-key.pem' } })).rejects.toThrow('There is no');
+  await expect(first.api.office.save({ id, what: { file: '../office-key.pem' } })).rejects.toThrow(
+    'folder does not contain',
+  );
   const forOperator = await first.ticket(join(first.home, 'offices/wards/send/wards.cloister-server'));
-  await expect(first.api.studies.open({ ticket: forOperator })).rejects.toThrow('for whoever runs the server');
+  await expect(first.api.studies.open({ ticket: forOperator })).rejects.toThrow('for the server’s operator');
   await first.dispose();
 
   const { api } = await openApp(first.home);

@@ -68,7 +68,7 @@ it('a folder without a pad book is refused with what to do', async () => {
   const chosen = await choose(drive);
   await expect(api.pads.add({ ticket: chosen?.ticket ?? '' })).rejects.toMatchObject({
     code: 'pad-unusable',
-    message: 'There is no pad book in this folder. Choose the folder of one side, with book.json and pad.bin in it.',
+    message: 'This folder contains no pad book. Choose the folder that contains book.json and pad.bin.',
   });
   await expect(api.pads.add({ ticket: 'none' })).rejects.toMatchObject({ code: 'ticket-unknown' });
   expect(await entries()).toMatchObject([['pad-added', chosen?.fileName, 'failed', 'pad-unusable']]);

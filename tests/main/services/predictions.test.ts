@@ -30,7 +30,7 @@ it('keeps a file that was stopped or has failed until its table is whole, and ta
   const request = { reading: { encoding: null, sheet: null }, columns, format: 'csv', language: 'en' } as const;
   const order = { id: 'pilot-ash', from: 'study', request, folder } as const;
   predictions.start({ ...order, ticket });
-  expect(() => predictions.start({ ...order, ticket })).toThrow('Another file');
+  expect(() => predictions.start({ ...order, ticket })).toThrow('already running for another file');
   predictions.onProgress({ done: 1, of: 2, secondsLeft: null });
   await expect.poll(() => predictions.state).toMatchObject({ state: 'stopped', progress: { done: 1 }, failure: null });
   predictions.goOn();

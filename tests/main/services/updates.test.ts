@@ -198,7 +198,7 @@ describe.skipIf(process.platform !== 'linux')('during a run', () => {
     state.isBusy = false;
     await updates.download();
     state.isBusy = true;
-    expect(() => updates.install()).toThrow('New versions wait until it has ended');
+    expect(() => updates.install()).toThrow('cannot update during a run');
     expect(readFileSync(program, 'utf8')).toBe('old');
   });
 
