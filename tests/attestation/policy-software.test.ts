@@ -47,7 +47,7 @@ describe('the software of a policy', () => {
       isOwn,
     }));
     expect(saySoftware({ releases, hasUnnamed: true, isSimulated: false, digest: '', isApproved: true }, 'en')).toBe(
-      'Cloister 0.0.0 (000000000000): the release on this computer. Cloister 0.1.0 (111111111111): not the release on this computer. Software for which the policy names no release. Ask the study office what it is.',
+      'Cloister 0.0.0 (000000000000), the same release as on this computer. Cloister 0.1.0 (111111111111), a different release from the one on this computer. The attestation policy does not name a release for this software. Ask the study office what it is.',
     );
   });
 });

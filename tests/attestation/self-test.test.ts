@@ -35,7 +35,7 @@ it.each([
 ])('another key in the place of %s is no root of trust', (name, other) => {
   const folder = installation();
   writeFileSync(join(folder, name), readFileSync(join(folder, other)));
-  expect(() => readRootsOfTrust()).toThrow(`${name} is not the one that Cloister came with`);
+  expect(() => readRootsOfTrust()).toThrow(`${name} differs from the file that was shipped`);
 });
 
 it('a document of which one byte was changed is refused', () => {
@@ -43,5 +43,5 @@ it('a document of which one byte was changed is refused', () => {
   const bytes = readFileSync(path);
   bytes[bytes.length - 1] = (bytes.at(-1) ?? 0) ^ 1;
   writeFileSync(path, bytes);
-  expect(() => verifyTestDocument()).toThrow('signature is wrong');
+  expect(() => verifyTestDocument()).toThrow('signature is invalid');
 });

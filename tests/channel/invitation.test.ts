@@ -46,8 +46,8 @@ describe('an invitation', () => {
       /not signed by Office, or was changed/,
     ],
     ['that is no JSON', made().slice(0, 500), /not a study invitation, or it is incomplete/],
-    ['of another shape', '{"invitation": 1}', /of this version of Cloister/],
-    ['for a hospital outside of its study', made({ hospital: 'elm' }), /not part of its study/],
+    ['of another shape', '{"invitation": 1}', /not a valid study invitation/],
+    ['for a hospital outside of its study', made({ hospital: 'elm' }), /not part of the study/],
     ['that is far too large', ' '.repeat(2_000_001), /too large/],
   ])('%s is refused', (_, text, message) => {
     expect(() => read(text)).toThrow(refusal('invitation-invalid', message));
@@ -55,7 +55,7 @@ describe('an invitation', () => {
 
   it('of another office than the one named is refused', () => {
     const other = createHash('sha256').update('other').digest('hex');
-    expect(() => read(made(), other)).toThrow(refusal('invitation-invalid', /an office other than/));
+    expect(() => read(made(), other)).toThrow(refusal('invitation-invalid', /not signed with the study office key/));
   });
 });
 

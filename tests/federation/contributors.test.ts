@@ -84,7 +84,9 @@ describe('a hospital', () => {
   });
 
   it('refuses a step with a member that closed terms do not name', async () => {
-    await expect(step(closed, { ash: 40, birch: 40, other: 40 }, () => null)).rejects.toThrow(/the terms do not name/);
+    await expect(step(closed, { ash: 40, birch: 40, other: 40 }, () => null)).rejects.toThrow(
+      /a hospital that is not in the terms/,
+    );
   });
 
   it('keeps its share of a step beside a member that claims more rows than the terms allow', async () => {
@@ -123,7 +125,7 @@ describe('a hospital', () => {
     }
     await askAll();
     await askAll();
-    await expect(askAll()).rejects.toThrow(/more rows than the terms allow/);
+    await expect(askAll()).rejects.toThrow(/more rows than the terms permit/);
   });
 });
 
@@ -136,7 +138,7 @@ describe('what a hospital is told', () => {
     const recipe = { ...pooled.recipe, privacy, dpSgd: { sampleRate: 0.25, steps: 120, clipNorm: 1 } };
     const steps = { leastRows: 4, passes: 1, fitted: [], rates: {} };
     expect(said({ ...pooled, recipe, steps })).toContain(
-      'ε does not hold against the study office together with the server',
+      'do not protect you if the study office colludes with the server',
     );
   });
 
@@ -146,19 +148,19 @@ describe('what a hospital is told', () => {
   });
 
   it('says that counts are outside a hospital’s own ε', () => {
-    expect(said(pooled, privacy)).toContain('Your own ε does not cover the counts');
-    expect(said(pooled)).not.toContain('does not cover');
+    expect(said(pooled, privacy)).toContain('(ε) covers only the training');
+    expect(said(pooled)).not.toContain('covers only the training');
   });
 
   it.each([
     [{}, []],
     [{ trainRows: 15 }, ['it has 15 training rows']],
-    [{ testRows: 4 }, ['it has 4 test rows and needs at least 5. There will be pooled figures only if 3 other']],
+    [{ testRows: 4 }, ['it has 4 test rows and needs at least 5. There will be pooled results only if 3 other']],
     [
       { hospital: 'elm', validates: true, trainRows: 0, testRows: 9 },
       ['it has 9 test rows and needs at least 10. Add'],
     ],
-    [{ hasOwnEpsilon: true }, ['Your own ε does not cover the counts']],
+    [{ hasOwnEpsilon: true }, ['(ε) covers only the training']],
   ] as const)('before training with %j is %j', (change, expected) => {
     const place = { hospital: 'ash', trainRows: 16, testRows: 5, hasOwnEpsilon: false, ...change };
     expect(hospitalWarnings(pooled, place).map(({ says }) => inWords(says))).toEqual(

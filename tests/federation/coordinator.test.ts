@@ -173,7 +173,7 @@ describe('a message that is refused', () => {
     for (const id of ['a', 'b', 'c']) deliver(coordinator, id, contribute(id, 1, toyAdapter()));
     const before = essence(coordinator);
     expect(sentTo(deliver(coordinator, 'a', contribute('a', 1, toyAdapter(5))), 'a')).toMatchObject([
-      { message: { code: 'late', round: 1, reason: 'It came too late: round 1 went on without it.' } },
+      { message: { code: 'late', round: 1, reason: 'The update arrived too late, so round 1 continued without it.' } },
     ]);
     expect(essence(coordinator)).toEqual(before);
   });
@@ -238,12 +238,12 @@ describe('quorum and deadline', () => {
     deliver(coordinator, 'b', contribute('b', 1, toyAdapter()));
     sentences.push(coordinator.status());
     const waiting = 'Round 1 of 1: waiting for a, b and c since 2026-01-01T00:00:00.000Z';
-    const counted = '0 of 3 have contributed, at least 2 are needed';
+    const counted = '0 of 3 hospitals have contributed (minimum 2)';
     expect(sentences).toEqual([
-      'Nobody has joined yet: round 1 of 1 starts when the first of a, b and c does; waiting since 2026-01-01T00:00:00.000Z.',
-      `${waiting}; ${counted}, and if that is not reached by 2026-01-01T01:00:00.000Z, the round waits on.`,
-      `${waiting}; the deadline 2026-01-01T01:00:00.000Z has passed, ${counted}, so the round ends when 2 more arrive.`,
-      'The only round is complete; the coordinator waits for nobody.',
+      'No hospital has joined yet. Round 1 of 1 starts when the first hospital joins; waiting for a, b and c since 2026-01-01T00:00:00.000Z.',
+      `${waiting}; ${counted}; if there are still too few at 2026-01-01T01:00:00.000Z, the server will keep waiting.`,
+      `${waiting}; the deadline (2026-01-01T01:00:00.000Z) has passed; ${counted}, so the round ends after 2 more hospitals have contributed.`,
+      'The only round is complete; training has finished.',
     ]);
     const many = opened({ participants: Array.from({ length: 9 }, (_, index) => `h${index}`) });
     expect(many.status()).toContain('waiting for h0, h1, h2, h3 and 5 others since');
@@ -267,7 +267,7 @@ describe('a snapshot', () => {
   it('taken before the last contribution of a round took effect completes that round', () => {
     const coordinator = opened();
     for (const id of ['a', 'b', 'c']) coordinator.receive(id, contribute(id, 1, toyAdapter()));
-    expect(coordinator.status()).toBe('Round 1 of 2: all 3 have contributed, so the round ends now.');
+    expect(coordinator.status()).toBe('Round 1 of 2: all 3 hospitals have contributed, so the round ends now.');
     const restored = Coordinator.restore(coordinator.snapshot(), { clock: fakeClock() });
     expect(restored.tick().events.map(({ kind }) => kind)).toEqual(['round-completed', 'round-started']);
     coordinator.tick();
@@ -284,7 +284,7 @@ describe('a snapshot', () => {
       { ...snapshot, contributions: new Map([['b', toyAdapter(8)]]) },
       { ...snapshot, contributions: new Map() },
     ])
-      expect(() => Coordinator.restore(damaged, { clock })).toThrow('The saved state of the coordinator is damaged.');
+      expect(() => Coordinator.restore(damaged, { clock })).toThrow('saved state is damaged');
   });
 });
 
@@ -311,7 +311,7 @@ describe('a hospital that leaves', () => {
     const left = deliver(coordinator, 'a', leave('a'));
     expect(left.events).toEqual([{ kind: 'participant-left', round: 1, participant: 'a', remaining: 2 }]);
     expect(sentTo(left, 'a').map(({ message }) => message.kind)).toEqual(['left']);
-    expect(coordinator.status()).toMatch(/waiting for b and c .* round ends when all have contributed/);
+    expect(coordinator.status()).toMatch(/waiting for b and c .* round ends when all hospitals have contributed/);
     deliver(coordinator, 'b', contribute('b', 1, toyAdapter(1), { examples: 1 }));
     const end = deliver(coordinator, 'c', contribute('c', 1, toyAdapter(3), { examples: 1 }));
     expect(end.events).toMatchObject([
@@ -353,7 +353,7 @@ describe('a hospital that leaves', () => {
     expect(sentTo(last, 'a').map(({ message }) => message)).toEqual([tooFew]);
     expect(sentTo(deliver(coordinator, 'a', join('a')), 'a').map(({ message }) => message)).toEqual([tooFew]);
     expect(coordinator.status()).toBe(
-      'Only 1 hospital is left and the study needs 2: round 1 of 2 is cancelled, and nothing more is combined.',
+      'Only 1 hospital remains and the study needs 2, so round 1 of 2 is cancelled and training has stopped.',
     );
     expect(coordinator.state.round).toBe(1);
   });

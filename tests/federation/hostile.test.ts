@@ -85,7 +85,7 @@ describe('rounds with one hostile hospital of eight', () => {
     const found = told.flatMap((event) => (event.kind === 'contribution-stands-out' ? [event] : []));
     expect(new Set(found.map(({ participant }) => participant))).toEqual(new Set([bad]));
     expect(found[0]).toMatchObject({ round: 1, what });
-    expect(status).toMatch(/In round 10, h /);
+    expect(status).toMatch(/In round 10, the update from h /);
   });
 
   it('bear one that pulls everything to zero', () => {

@@ -64,7 +64,9 @@ describe.each([
     await federation.answer();
     await federation.answer(federation.hospitals.slice(0, 3));
     federation.wait(10 * stepDeadlineMs);
-    expect(federation.coordinator.status()).toMatch(/fitting the linear models, sum 2; waiting for h3 /);
+    expect(federation.coordinator.status()).toMatch(
+      /fitting the linear models \(secure aggregation, sum 2\); waiting for h3 /,
+    );
     federation.join(federation.hospital(3));
     expect(await federation.finish()).toBe(await new LinearFederation({ isSecure }).finish());
   });

@@ -111,8 +111,10 @@ describe('a server that makes up the other hospitals', () => {
 
   it('is refused, also with the invitation of one of them', async () => {
     const ownOffice = generateKeyPairSync('ed25519').privateKey;
-    await expect(found((id) => membershipOf(ownOffice, id))).rejects.toThrow(/a key that is not its hospital’s/);
-    await expect(found(() => invited('h01'))).rejects.toThrow(/a key that is not its hospital’s/);
+    await expect(found((id) => membershipOf(ownOffice, id))).rejects.toThrow(
+      /a key that does not belong to that hospital/,
+    );
+    await expect(found(() => invited('h01'))).rejects.toThrow(/a key that does not belong to that hospital/);
   });
 
   it('would get the part with the invitations of both', async () =>
@@ -124,14 +126,14 @@ it('a hospital refuses small sets, small batches, steps without masks, and other
   const { sum: _sum, ...unmasked } = question.message;
   const refuses = async (asked: Question, why: RegExp): Promise<void> =>
     await expect(victim.answer(asked)).rejects.toThrow(why);
-  await refuses(of(members.slice(3)), /fewer hospitals than the terms say/);
-  await refuses(of(members.slice(2)), /fewer hospitals than the terms say/);
+  await refuses(of(members.slice(3)), /fewer hospitals than the terms require/);
+  await refuses(of(members.slice(2)), /fewer hospitals than the terms require/);
   await refuses(of([...members.slice(2), ...members.slice(3)]), /twice or out of order/);
   await refuses(told({ batch: 1 }), /fewer than 16 rows/);
-  await refuses({ ...question, message: unmasked }, /without masks/);
+  await refuses({ ...question, message: unmasked }, /without secure aggregation/);
   const first = await victim.answer(question);
   await victim.answer(told({ part: 1 }));
   expect(await victim.answer(question)).toEqual(first);
   victim.ignoresDraws = true;
-  await refuses(question, /came out otherwise/);
+  await refuses(question, /computed a different result/);
 });

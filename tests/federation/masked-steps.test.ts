@@ -54,7 +54,7 @@ describe('steps under masks', () => {
     federation.passDeadline();
     await federation.answer(federation.hospitals.slice(0, 3));
     expect(stepsOf(federation)).toBe(1);
-    expect(federation.coordinator.status()).toMatch(/h03 is away/);
+    expect(federation.coordinator.status()).toMatch(/h03 is absent/);
     const [first, second] = ash.draws.map((draw) => draw.kind === 'rows' && draw.order);
     expect(first).not.toBe(second);
     await federation.answer([late]);
@@ -139,7 +139,7 @@ describe('shared noise', () => {
   });
 
   it.each([
-    [{ part: 8 }, /more steps than the noise was planned for/],
+    [{ part: 8 }, /more training steps than the privacy budget covers/],
     [{ isHeadOnly: true }, /differential privacy does not cover/],
   ] as const)('refuses %j', async (lie, refusal) => {
     const federation = new MaskedFederation({ noise: noiseOf() });

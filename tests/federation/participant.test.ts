@@ -99,7 +99,7 @@ describe('a participant', () => {
     const other = announce(1, toyAdapter(), { planHash: sha256Hex('another') });
     await expect(run([[other, toyAdapter()]], untouchable)).rejects.toMatchObject({
       code: 'plan-mismatch',
-      message: expect.stringContaining('Nothing was trained.'),
+      message: expect.stringContaining('Nothing was trained with the unapproved plan.'),
     });
   });
 

@@ -223,10 +223,10 @@ describe('training together step by step', () => {
     expect([others.length, coordinator.state.stepping]).toMatchObject([1, { step: 1, asked: rest }]);
     for (const id of rest) deliver(coordinator, id, gradient(id, 1));
     expect(coordinator.state.stepping?.step).toBe(2);
-    expect(coordinator.status()).toContain(`${late} is away`);
+    expect(coordinator.status()).toContain(`${late} is absent`);
     const [refusal] = sentTo(deliver(coordinator, late, gradient(late, 1)), late);
     expect(refusal?.message).toMatchObject({ kind: 'refuse', code: 'late' });
-    expect(coordinator.status()).not.toContain('away');
+    expect(coordinator.status()).not.toContain('absent');
   });
 
   it('begins a step again with others when nobody answers, and bears who answers after all', () => {
@@ -249,7 +249,7 @@ describe('training together step by step', () => {
     clock.advance(1001);
     coordinator.tick();
     expect(coordinator.state.stepping?.step).toBe(1);
-    expect(coordinator.status()).toContain('at least 2 hospitals must be there');
+    expect(coordinator.status()).toContain('needs at least 2 hospitals to continue');
   });
 
   it('counts a gradient once, and refuses one that was not asked for or is not finite', () => {
@@ -278,7 +278,7 @@ describe('training together step by step', () => {
     expect(coordinator.state.stepping?.asked).not.toContain('a');
     const last = deliver(coordinator, 'b', leave('b'));
     expect(sentTo(last, 'c').map(({ message }) => message.kind)).toContain('too-few');
-    expect(coordinator.status()).toContain('nothing more is combined');
+    expect(coordinator.status()).toContain('training has stopped');
     deliver(coordinator, 'c', gradient('c', 1));
     expect(coordinator.state.stepping?.step).toBe(1);
   });

@@ -193,7 +193,7 @@ it('goes on without anyone missing at a deadline, in the sum or before', async (
   const network = new Network(coordinatorOf({ clock, deadlineMs: hourMs }));
   for (const id of ['a', 'b', 'c']) network.start(id);
   await network.settle();
-  expect(network.coordinator.status()).toContain('3 of 4 have trained; waiting for d');
+  expect(network.coordinator.status()).toContain('3 of 4 hospitals have finished local training; waiting for d');
   clock.advance(hourMs);
   network.tick();
   await network.settle();
@@ -204,7 +204,10 @@ it('counts a hospital that dies with its part in the sum, and leaves out one tha
   const clock = fakeClock();
   const network = new Network(coordinatorOf({ clock, deadlineMs: hourMs }));
   for (const id of hospitals) network.start(id);
-  while (!network.coordinator.status().includes('add up') || network.coordinator.awaited().length !== 4)
+  while (
+    !network.coordinator.status().includes('combining the hospitals’ updates') ||
+    network.coordinator.awaited().length !== 4
+  )
     await network.step();
   network.kill('d');
   await network.settle();
@@ -237,7 +240,7 @@ it('reveals nothing where too few are left, says so, and tries again with who co
   network.tick();
   expect(network.events.at(-1)).toEqual({ kind: 'sum-given-up', round: 1, missing: ['c', 'd'] });
   expect(adapterHash(network.coordinator.adapter)).toBe(adapterHash(toyAdapter()));
-  expect(network.coordinator.status()).toContain('2 of 4 have trained; waiting for c and d');
+  expect(network.coordinator.status()).toContain('2 of 4 hospitals have finished local training; waiting for c and d');
   for (const id of ['c', 'd']) network.start(id);
   await network.settle();
   expect(network.coordinator.state.adapterHash).toBe(await undisturbed());

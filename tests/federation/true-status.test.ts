@@ -45,13 +45,13 @@ it('needs the hospital that is away, and not the one that has left', async () =>
   federation.send(cedar, leave(cedar));
   for (let deadlines = 0; deadlines < 3; deadlines++) federation.passDeadline();
   const needs =
-    'The study cannot continue, because it needs 3 hospitals and has 2. h02 has left the study. h03 is away and can come back. The study office can invite another hospital if the terms allow that, or end the study.';
+    'The study cannot continue, because it needs 3 hospitals and has 2. h02 has left the study. h03 is offline and can reconnect. The study office can invite another hospital if the terms allow that, or end the study.';
   expect(federation.coordinator.status()).toBe(`Round 2 of 2: ${needs}`);
   expect(federation.coordinator.awaited()).toEqual(['h03']);
   expect(lines()).toEqual([needs]);
 
   federation.join(dahlia);
-  expect(federation.coordinator.status()).toMatch(/training together, step 1 of 4; waiting for h00, h01 and h03 /);
+  expect(federation.coordinator.status()).toMatch(/synchronous training, step 1 of 4; waiting for h00, h01 and h03 /);
   await federation.finish([...three.slice(0, 2), dahlia]);
   // The server knows the rows of all four, and they are not those of these three.
   const rounds = federation.events.flatMap((event) =>
@@ -94,6 +94,6 @@ it('reports no restart for the steps of the head', async () => {
     expect(federation.questionTo(federation.hospital(0)).message.begunAfter).toBeUndefined();
   }
   expect(
-    said.filter((sentence) => /Round 1 of 2: training together, step \d of 7; waiting/.test(sentence)),
+    said.filter((sentence) => /Round 1 of 2: synchronous training, step \d of 7; waiting/.test(sentence)),
   ).toHaveLength(7);
 });

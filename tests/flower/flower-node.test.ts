@@ -114,7 +114,7 @@ describe('a hospital on Flower', () => {
     const second = begin(server, folder, end);
     expect(await serve(server)).toEqual(plus(start, 3));
     await second.result;
-    expect(second.refused).toEqual([expect.stringContaining('lets go within a minute')]);
+    expect(second.refused).toEqual([expect.stringContaining('will expire within a minute')]);
   });
 
   it.each([
@@ -143,27 +143,31 @@ describe('a hospital on Flower', () => {
   });
 
   it.each([
-    ['another app', 'approved the app', (server: SuperLinkInMemory) => server.ask('train', start, {}, '8')],
+    [
+      'another app',
+      `approved the Flower app ${app.slice(0, 12)}`,
+      (server: SuperLinkInMemory) => server.ask('train', start, {}, '8'),
+    ],
     [
       'other terms',
-      'other terms than this hospital approved',
+      'terms that this hospital has not approved',
       (server: SuperLinkInMemory) =>
         server.ask('train', start, { 'cloister-terms': 'cd'.repeat(32), 'server-round': 1 }),
     ],
     [
       'more rounds than were approved',
-      'the terms are for 2 rounds',
+      'allow 2 rounds, so round 3 is not approved',
       (server: SuperLinkInMemory) => server.ask('train', start, { 'cloister-terms': termsHash, 'server-round': 3 }),
     ],
     [
       'another first adapter',
-      'starts from another adapter',
+      'initial adapter of round 1 differs',
       (server: SuperLinkInMemory) =>
         server.ask('train', plus(start, 1), { 'cloister-terms': termsHash, 'server-round': 1 }),
     ],
     [
       'an adapter that is far too large',
-      'larger than an adapter of this study',
+      'exceeds the maximum size',
       (server: SuperLinkInMemory) =>
         server.ask('train', new Map([['a', { shape: [9000], values: new Float32Array(9000) }]]), {}),
     ],
@@ -195,7 +199,7 @@ describe('a hospital on Flower', () => {
     await expect.poll(() => server.nodeId).not.toBe('');
     const asked = server.ask('train', start, { 'cloister-terms': termsHash, 'server-round': 1 });
     server.damage((content) => content.map((byte, index) => (index === content.length - 1 ? byte ^ 1 : byte)));
-    await expect.poll(() => server.answerTo(asked)?.error).toContain('not what its id names');
+    await expect.poll(() => server.answerTo(asked)?.error).toContain('does not match its id');
     expect(await serve(server)).toEqual(plus(start, 3));
     await hospital.result;
   });

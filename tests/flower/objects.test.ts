@@ -64,11 +64,11 @@ describe('objects of flwr 1.42', () => {
     const contents = contentsOf(golden.asked);
     for (const [id, content] of contents) {
       const changed = new Map(contents).set(id, Uint8Array.of(...content.subarray(0, -1), (content.at(-1) ?? 0) ^ 1));
-      expect(() => readRequestContent(changed, golden.asked.id)).toThrow('an object is not what its id names');
+      expect(() => readRequestContent(changed, golden.asked.id)).toThrow('does not match its id');
     }
     const renamed = new Map([...contents.values()].map((content) => [idOf(content), content]));
     renamed.delete([...renamed.keys()][0] ?? '');
-    expect(() => readRequestContent(renamed, golden.asked.id)).toThrow('an object is missing');
+    expect(() => readRequestContent(renamed, golden.asked.id)).toThrow('object is missing');
   });
 });
 
@@ -83,8 +83,8 @@ describe('arrays of numpy', () => {
   });
 
   it('refuses other things, and an array that is cut', () => {
-    expect(() => read('int64')).toThrow('other things than floats');
-    expect(() => readNpy(writeNpy(weight).subarray(0, -4))).toThrow('another length');
-    expect(() => readNpy(Uint8Array.of(1, 2, 3))).toThrow('not saved by numpy');
+    expect(() => read('int64')).toThrow('only float arrays');
+    expect(() => readNpy(writeNpy(weight).subarray(0, -4))).toThrow('length does not match its shape');
+    expect(() => readNpy(Uint8Array.of(1, 2, 3))).toThrow('not in NumPy’s .npy format');
   });
 });

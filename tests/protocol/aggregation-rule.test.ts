@@ -36,17 +36,17 @@ describe('combining, as a person writes it', () => {
   });
 
   it.each([
-    ['best', /must be some of mean/],
-    ['', /must be some of mean/],
-    ['constructor', /must be some of mean/],
-    ['median,krum', /beside another of its kind/],
-    ['fedadam,fedyogi', /beside another of its kind/],
+    ['best', /comma-separated list of mean/],
+    ['', /comma-separated list of mean/],
+    ['constructor', /comma-separated list of mean/],
+    ['median,krum', /another method of the same kind/],
+    ['fedadam,fedyogi', /another method of the same kind/],
     ['median:2', /without a number/],
-    ['krum:1.5', /a number that its method can use/],
-    ['most-rows:0', /a number that its method can use/],
-    ['krum:', /a number that its method can use/],
-    ['fedadam:-1', /a number that its method can use/],
-    ['fedprox:1:2', /must be some of mean/],
+    ['krum:1.5', /parameter that is invalid for its method/],
+    ['most-rows:0', /parameter that is invalid for its method/],
+    ['krum:', /parameter that is invalid for its method/],
+    ['fedadam:-1', /parameter that is invalid for its method/],
+    ['fedprox:1:2', /comma-separated list of mean/],
   ])('refuses %j', (text, message) => {
     const { error } = aggregationText.safeParse(text);
     expect(error?.issues[0]?.message).toMatch(message);
@@ -73,13 +73,13 @@ describe('a sum that hides its parts', () => {
     'cannot go with %s, and says why',
     (text) => {
       expect(problem(text, { contributions: 9 })).toBe(
-        `cannot be secure with ${text}: it compares what single hospitals send, and the server sees the sum alone`,
+        `cannot combine secure with ${text}, which needs each hospital’s values: with secure aggregation, the server sees only the total`,
       );
     },
   );
 
   it('needs rounds of three hospitals', () => {
-    expect(problem('mean', { contributions: 2 })).toMatch(/at least 3 hospitals in every round to be secure/);
+    expect(problem('mean', { contributions: 2 })).toMatch(/at least 3 hospitals in every round for secure aggregation/);
     expect(problem('mean', { isInSteps: true })).toBeNull();
   });
 });

@@ -26,18 +26,18 @@ const said = (test: Metrics, language: 'en' | 'de' = 'en'): readonly string[] =>
 describe('the verdict on a rare finding', () => {
   it('is cases found and false alarms, also where accuracy is hardly above the commonest label', () => {
     expect(said(cases(35, 25, 25, 115, { auroc: 0.8 }))).toEqual([
-      'It found 35 of 60 cases of “yes”, with 25 false alarms among 140 other rows.',
-      'On other rows like them, expect it to find 45–70% of the cases, and 45–70% of its alarms to be right (95% intervals).',
+      'The model found 35 of 60 cases of “yes”, with 25 false positives among 140 negative rows.',
+      'On similar data, expect a sensitivity of 45–70% and a positive predictive value of 45–70% (95% confidence intervals).',
     ]);
     expect(said(cases(35, 25, 1, 139), 'de')[0]).toBe(
-      'Es fand 35 von 60 Fällen mit „yes“, bei 1 Fehlalarm unter 140 anderen Zeilen.',
+      'Das Modell fand 35 von 60 Fällen mit „yes“, bei 1 falsch positiven Ergebnis unter 140 negativen Zeilen.',
     );
   });
 
   it('calls a model that gives one label to all so, however few the rows', () => {
     const test = cases(0, 3, 0, 27);
     expect(said(test)[0]).toBe(
-      'It says “no” to all 30 test rows. It found 0 of 3 cases of “yes”, with no false alarm among 27 other rows.',
+      'The model predicts “no” for all 30 test rows. The model found 0 of 3 cases of “yes”, with no false positives among 27 negative rows.',
     );
     expect(hasLearnedNothing(findingOf({ test }))).toBe(true);
     expect(
@@ -48,23 +48,29 @@ describe('the verdict on a rare finding', () => {
           [0, 30, 0],
         ]),
       )[0],
-    ).toBe('It says “yes” to all 100 test rows.');
+    ).toBe('The model predicts “yes” for all 100 test rows.');
   });
 
   it('goes by the cases, not the rows, for whether there are enough', () => {
-    expect(said(cases(9, 3, 2, 986))[1]).toMatch(/^Too few cases to say how good it is\. .* find 46–92% of the cases/);
-    expect(said(cases(0, 0, 2, 98))[0]).toMatch(/^No test row has “yes”.*2 false alarms in 100 test rows\.$/);
+    expect(said(cases(9, 3, 2, 986))[1]).toMatch(
+      /^There are too few positive cases for a reliable result\. .* sensitivity of 46–92%/,
+    );
+    expect(said(cases(0, 0, 2, 98))[0]).toMatch(
+      /^No test row is labelled “yes”.*2 false positives in 100 test rows\.$/,
+    );
   });
 
   it('is no success where the alarms fall as by chance', () => {
-    expect(said(cases(6, 24, 50, 220))[1]).toMatch(/^That is not clearly better than chance\./);
+    expect(said(cases(6, 24, 50, 220))[1]).toMatch(/^This result is not clearly better than chance\./);
   });
 
   it('tells what joining brought by F1', () => {
     const paired = { measure: 'f1', score: 0.4, difference: 0.35, low: 0.2, high: 0.5 } as const;
     const localOnly = cases(10, 20, 10, 260, { besideShared: { onlyThis: 2, onlyShared: 17, paired } });
     const finding = findingOf({ federated: cases(24, 6, 10, 260), localOnly });
-    expect(findingLines(finding, 'en')[2]).toMatch(/^Joining helped: F1 75\.0% together, 40\.0% for a hospital/);
+    expect(findingLines(finding, 'en')[2]).toMatch(
+      /^Federated training did better: F1 75\.0%, compared with 40\.0% with local-only/,
+    );
   });
 });
 
@@ -74,12 +80,15 @@ describe('behind a verdict', () => {
   });
 
   it.each([
-    [beside(0.15, 0.02, 0.3), 'It beats counting words: this model has F1 75.0%, a word-count model 60.0% (+15.0'],
-    [beside(0.15, -0.02, 0.3), 'It does not clearly beat counting words'],
-    [beside(0, -0.1, 0.1), 'It does not beat counting words'],
-    [beside(-0.2, -0.3, -0.1), 'Counting words does better'],
-    [{ folds: 5 }, 'By 5-fold cross-validation'],
-    [{ unread: 0.3 }, '30.0% of the text was cut off and not read.'],
+    [
+      beside(0.15, 0.02, 0.3),
+      'The model beats the word-count baseline (TF-IDF): the model has F1 75.0%, the baseline 60.0% (+15.0',
+    ],
+    [beside(0.15, -0.02, 0.3), 'The model does not clearly beat the word-count baseline'],
+    [beside(0, -0.1, 0.1), 'The model does not beat the word-count baseline'],
+    [beside(-0.2, -0.3, -0.1), 'The word-count baseline (TF-IDF) beats the model'],
+    [{ folds: 5 }, 'Results are from 5-fold cross-validation'],
+    [{ unread: 0.3 }, '30.0% of the text was truncated, so the model did not read it.'],
   ])('stands %j', (more, start) => {
     expect(said(cases(24, 6, 10, 260, more))[2]?.slice(0, start.length)).toBe(start);
   });
@@ -93,7 +102,7 @@ describe('behind a verdict', () => {
       unread: 0.73,
     };
     for (const poor of [cases(0, 12, 0, 87, { unread: 0.73 }), writer]) {
-      expect(said(poor)[1]).toMatch(/^Suspect this first: 73\.0% of the text was cut off/);
+      expect(said(poor)[1]).toMatch(/^Likely cause: 73\.0% of the text was truncated/);
       expect(said(poor).join(' ')).not.toContain('more rows');
     }
   });
@@ -105,8 +114,8 @@ describe('in large type', () => {
   it('accuracy stands only where the commonest label would not give it', () => {
     expect(large(cases(90, 10, 10, 90))).toBeUndefined();
     expect(large(cases(0, 3, 0, 27))).toEqual([
-      ['Cases found', '0'],
-      ['False alarms', '0'],
+      ['True positives', '0'],
+      ['False positives', '0'],
     ]);
     expect(large(cases(0, 90, 0, 110))).toEqual([['Macro F1', '35.5%']]);
     const skewed = of([
@@ -115,6 +124,8 @@ describe('in large type', () => {
       [5, 0, 0],
     ]);
     expect([measureOf(skewed), sayBriefly(skewed, 'en')]).toEqual(['macroF1', 'macro F1 31.6%']);
-    expect(sayBriefly(cases(9, 3, 1, 87, { folds: 5 }), 'en')).toBe('9 of 12 found, 1 false alarm, cross-validated');
+    expect(sayBriefly(cases(9, 3, 1, 87, { folds: 5 }), 'en')).toBe(
+      '9 of 12 cases found, 1 false positive, cross-validated',
+    );
   });
 });

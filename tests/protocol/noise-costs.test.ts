@@ -42,7 +42,7 @@ it('needs more positives for a smaller ε and where each hospital adds all the n
 });
 
 it('states the positives that are needed where the data is not known', () => {
-  expect(inWords(sizeSentence(run, null))).toContain('about 280 people in all, and about 70 people with each label');
+  expect(inWords(sizeSentence(run, null))).toContain('about 280 patients in total, and about 70 with each label');
   expect(sizeSentence({ ...run, task: 'generation' }, null)?.code).toBe('noise.needs');
 });
 

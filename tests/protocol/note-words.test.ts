@@ -14,15 +14,15 @@ describe.each(resultLanguages)('in %s', (language) => {
 it('counts in the way of the language, for one and for several', () => {
   const told = (count: number, language: 'en' | 'de'): string | null =>
     noteInWords({ code: 'short-rows', args: { count } }, language);
-  expect(told(1, 'de')).toBe('1 Zeile endet früher. Ihre letzten Zellen gelten als leer.');
-  expect(told(12_000, 'de')).toBe('12.000 Zeilen enden früher. Ihre letzten Zellen gelten als leer.');
-  expect(told(12_000, 'en')).toBe('12,000 rows end early. Their last cells are taken as empty.');
+  expect(told(1, 'de')).toBe('1 Zeile hat zu wenige Zellen. Die fehlenden Zellen gelten als leer.');
+  expect(told(12_000, 'de')).toBe('12.000 Zeilen haben zu wenige Zellen. Die fehlenden Zellen gelten als leer.');
+  expect(told(12_000, 'en')).toBe('12,000 rows have too few cells. The missing cells are treated as empty.');
 });
 
 it('names kinds of data, and leaves a line its number', () => {
   const kinds = { code: 'several-kinds', args: { kinds: 'omop, text-folder' } };
-  expect(noteInWords(kinds, 'de')).toContain('OMOP-Tabellen und Ordner mit Briefen');
-  expect(noteInWords({ code: 'title-rows', args: { line: 1204 } }, 'en')).toContain('line 1204;');
+  expect(noteInWords(kinds, 'de')).toContain('OMOP-Tabellen und Ordner mit Dokumenten');
+  expect(noteInWords({ code: 'title-rows', args: { line: 1204 } }, 'en')).toContain('line 1204.');
 });
 
 it('has none for the code of a newer version', () => {

@@ -94,6 +94,25 @@ describe('German', () => {
   });
 });
 
+describe('withLocalTimes', () => {
+  test('converts every ISO time in a message to the time zone and language', () => {
+    const message = 'From 2026-01-14T23:30:03.250Z to 2026-07-01T08:00:00-04:00.';
+    expect(en.withLocalTimes(message)).toBe('From 14 Jan 2026, 23:30:03 to 1 Jul 2026, 12:00:00.');
+    expect(createFormat('de', 'Europe/Berlin').withLocalTimes(message)).toBe(
+      'From 15. Jan. 2026, 00:30:03 to 1. Juli 2026, 14:00:00.',
+    );
+  });
+
+  test('converts a date without a time if it is the whole text', () => {
+    expect(createFormat('en').withLocalTimes('2026-01-14')).toBe('14 Jan 2026');
+  });
+
+  test.each(['See notes-2026-01-14.csv', '2026-01-14T14:30:03', '2026-13-14T14:30:03Z', '2026-13-14', ''])(
+    'leaves "%s" unchanged',
+    (text) => expect(en.withLocalTimes(text)).toBe(text),
+  );
+});
+
 test('what is no number is a dash', () => {
   expect([de.percent(Number.NaN), de.bytes(Number.NaN), de.duration(Number.NaN)]).toEqual(['–', '–', '–']);
 });

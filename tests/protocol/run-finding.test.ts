@@ -61,17 +61,19 @@ describe('guessing', () => {
       [false, true],
       [true, true],
     ]);
-    expect(ranking && sayFinding(ranking, 'en')?.detail).toContain('which is which in 86.2% of pairs');
+    expect(ranking && sayFinding(ranking, 'en')?.detail).toContain('in 86.2% of pairs (AUROC)');
   });
 
   it('is not known to be that where a few rows more were right than the commonest answer gives', () => {
     const [more, same] = [33, 30].map((right) => findingOf({ test: metrics(right / 50, 0.6, 50) }));
     expect([more, same].map((found) => found && hasLearnedNothing(found))).toEqual([false, true]);
     expect(more && sayFinding(more, 'en')?.sentence).toBe(
-      'It is not clear that it learned anything: 33 of 50 test rows right (66.0%), where always giving the commonest answer is right on 60.0%.',
+      'It is unclear whether the model learned anything: 33 of 50 test rows are correct (66.0%), and always predicting the most common label scores 60.0%.',
     );
-    expect(more && sayFinding(more, 'de')?.sentence).toMatch(/^Ob es etwas gelernt hat, ist nicht klar: 33 von 50/u);
-    expect(same && sayFinding(same, 'en')?.sentence).toMatch(/^It does not learn: 30 of 50/u);
+    expect(more && sayFinding(more, 'de')?.sentence).toMatch(
+      /^Ob das Modell etwas gelernt hat, ist unklar: 33 von 50/u,
+    );
+    expect(same && sayFinding(same, 'en')?.sentence).toMatch(/^The model did not learn: 30 of 50/u);
   });
 
   it('is for a model that writes what it wrote before training, and joining may make that worse too', () => {
@@ -111,11 +113,11 @@ describe('guessing', () => {
         language,
       );
     expect(said(9, 'en')).toEqual({
-      sentence: 'It reaches a perplexity of 9.00 on test rows, which it was not trained on.',
-      detail: expect.stringMatching(/^Before training its perplexity was 1,542\. Lower is better/u),
+      sentence: 'The model’s perplexity is 9.00 on the test rows (not used in training).',
+      detail: expect.stringMatching(/^Before training, the perplexity was 1,542\. Perplexity is .* lower is better/u),
     });
     expect(said(9.5, 'en')?.detail).toMatch(
-      /^On some of these rows its perplexity was 1,542 before training, and is 9\.50 after it\./u,
+      /^On a subset of these rows, the perplexity was 1,542 before training and 9\.50 after\./u,
     );
     expect(said(9.5, 'de')?.detail).toMatch(/vor dem Training 1\.542 und ist danach 9,50\./u);
   });
@@ -125,20 +127,20 @@ describe('guessing', () => {
     const [plain, hidden] = [null, hiding].map((noise) =>
       sayFinding(findingOf({ federated: metrics(0.7), localOnly: metrics(0.9), hiding: noise }), 'en'),
     );
-    expect(plain?.sentence).toMatch(/^Joining made it worse: .* for a hospital that trains alone\.$/u);
+    expect(plain?.sentence).toMatch(/^Federated training did worse: .* with local-only training\.$/u);
     expect(hidden?.sentence).toMatch(
-      /^Joining made it worse: .* for a hospital that trains alone and without differential privacy\.$/u,
+      /^Federated training did worse: .* with local-only training and without differential privacy\.$/u,
     );
-    expect(hidden?.detail).toContain('Differential privacy costs accuracy, which may be the reason.');
+    expect(hidden?.detail).toContain('Differential privacy reduces accuracy, which may explain this result.');
     const vain = sayFinding(findingOf({ test: metrics(0.5, 0.6), hiding }), 'en');
-    expect(vain?.detail).toMatch(/^Differential privacy costs accuracy, which may be the reason\. Check that/u);
+    expect(vain?.detail).toMatch(/^Differential privacy reduces accuracy, which may explain this result\. Check that/u);
   });
 
   it('does not say that rows which somebody chose are new to the model', () => {
     const said = (test: Metrics) => sayFinding(findingOf({ test }), 'en', 'each', 'chosen');
     for (const found of [said(metrics(0.9)), said({ examples: 60, loss: 2, perplexity: 9 })]) {
-      expect(found?.sentence).not.toContain('not trained on');
-      expect(found?.detail).toContain('Rows that it was trained on make it look better than it is.');
+      expect(found?.sentence).not.toContain('not used in training');
+      expect(found?.detail).toContain('If the model was trained on any of these rows, the result is too optimistic.');
     }
   });
 
@@ -153,9 +155,9 @@ describe('guessing', () => {
       ),
     ).toEqual([false, true]);
     expect(few && sayFinding(few, 'en')?.detail).toMatch(
-      /^Measured on 4 test rows, too few to say how good it is\. Lower/u,
+      /^The model was evaluated on 4 test rows, too few for a reliable result\. Perplexity is/u,
     );
-    expect(one && sayFinding(one, 'de')?.detail).toMatch(/^Gemessen an 1 Testzeile, zu wenig/u);
+    expect(one && sayFinding(one, 'de')?.detail).toMatch(/^Das Modell wurde an 1 Testzeile ausgewertet, zu wenig/u);
   });
 
   it('is found in an older run by the answers of its training rows', () => {

@@ -17,23 +17,23 @@ const termsWith = (more: Partial<StudyTerms>, recipe: Partial<StudyTerms['recipe
 });
 
 it.each([
-  [termsWith({}), /Leaves {4}each round: the mean loss .* the adapter .*\. All of this can be read by the server\. /],
-  [termsWith({}, { privacy }), /the adapter .* ε covers it[^]*ε 8, δ 0\.00001/],
-  [termsWith({ steps, deadlineSeconds: 600 }), /each step: a gradient[^]*FedSGD[^]*a step waits 10\smin/],
+  [termsWith({}), /Sent {6}each round: the mean loss .* the adapter .*\. All of this can be read by the server\. /],
+  [termsWith({}, { privacy }), /the adapter .* \(ε\) covers this data[^]*ε 8, δ 0\.00001/],
+  [termsWith({ steps, deadlineSeconds: 600 }), /each step: a gradient[^]*FedSGD[^]*after 10\smin, a step continues/],
   // 16 passes, of which two restarts repeat a third each and a longer last round adds one.
   [
     termsWith({ rounds: 3, steps: { ...steps, fitted: ['epochs'] } }),
-    /planned passes: 3\nPasses {4}Up to 32 passes if/,
+    /planned epochs: 3\nEpochs {4}Training can take up to 32 epochs if/,
   ],
   [termsWith({ steps, aggregation: masks }), /a gradient .* the server sees only the total of 3 or more hospitals/],
   [termsWith({}, { split }), /at layer 2[^]*as int8, with added noise of 0\.5/],
   [
     termsWith({}, { split, privacy }),
-    /each of your training texts.* ε does not cover it[^]*the server adds random noise[^]*not protect against the server/,
+    /each of your training texts.* \(ε\) does not cover this data[^]*the server adds random noise[^]*not protect against the server/,
   ],
   [
     termsWith({ steps, aggregation: masks, hospitals: ['a', 'b', 'c', 'd'] }, { privacy, adapter: 'head' }),
-    /two hospitals .* ε is about 19\nCost +Expect about \d+ points[^]*needs about 140 people in all/,
+    /two hospitals .* ε is about 19\nAccuracy +Expect .* by about \d+ percentage points[^]*needs about 140 patients in total/,
   ],
   [
     termsWith({ steps: { ...steps, head: { steps: 30, rate: 1, penalty: 0, tensors: [] } } }, { task: 'multi-label' }),
@@ -51,6 +51,24 @@ it.each([
 ])('says what a study does, in both languages: %#', (terms, expected) => {
   expect(describeTerms(terms).join('\n')).toMatch(expected);
   for (const { says } of termRows(terms)) expect(inWords(says, 'de')).toMatch(/^[^{}]+$/);
+});
+
+const flower = { app: 'ab' };
+
+it.each([
+  ['secure aggregation', termsWith({ aggregation: masks }), 'terms.restsOnMasks'],
+  ['secure aggregation on Flower', termsWith({ aggregation: masks, flower }), 'terms.restsOnMasks'],
+  ['Flower with differential privacy', termsWith({ flower }, { privacy }), 'terms.flowerNoise'],
+  ['Flower without differential privacy', termsWith({ flower }), 'terms.flowerNone'],
+  ['a simulated server', termsWith({ isSimulated: true }), 'terms.restsOnOperator'],
+  ['an attested server', termsWith({ isSimulated: false }), 'terms.restsOnEvidence'],
+] as const)('says what protects the updates from the operator: %s', (_, terms, code) => {
+  expect(termRows(terms)).toContainEqual({ topic: 'privacy', says: sentence(code) });
+});
+
+it('counts a hospital’s own ε as protection on Flower', () => {
+  const rows = termRows(termsWith({ flower }), privacy);
+  expect(rows).toContainEqual({ topic: 'privacy', says: sentence('terms.flowerNoise') });
 });
 
 it('leaves what a person wrote as it is', () => {

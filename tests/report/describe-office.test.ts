@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import type { OfficeHospital, OfficeView } from '../../src-enclave/protocol/study/office.ts';
 import { StudyNews } from '../../src-enclave/report/describe-office.ts';
+import { localTime } from '../../src-enclave/report/local-time.ts';
 
 const at = (second: number): string => new Date(second * 1000).toISOString();
 const hospital = (name: string, state: OfficeHospital['state'], isAwaited = true): OfficeHospital => ({
@@ -45,9 +46,9 @@ it('tells of a study what has changed, a long wait once, and no single step', ()
   });
   expect(news.since(later, 91_000)).toEqual([
     'birch: connected.',
-    'Refused, birch: first',
-    'Refused, birch: second',
-    'Round 1, complete 1970-01-01T00:01:30.000Z: 10 examples of 1 hospital (ash 10), mean loss 0.5000.',
+    'Refused birch: first',
+    'Refused birch: second',
+    `Round 1, completed ${localTime(at(90))}: 10 examples at 1 hospital (ash 10), mean loss 0.5000.`,
   ]);
   expect(news.since({ ...later, state: 'paused', sentence: 'paused' }, 92_000)).toEqual(['paused']);
   const quiet = { ...later, state: 'paused', sentence: 'still paused' } as const;

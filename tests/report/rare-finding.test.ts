@@ -11,7 +11,7 @@ import { renderReport } from '../../src-enclave/report/render-report.ts';
 import { rareFindingEvents } from '../support/finding-scenarios.ts';
 
 const events = rareFindingEvents();
-const headline = 'It found 29 of 36 cases of “yes”, with 4 false alarms among 264 other rows.';
+const headline = 'The model found 29 of 36 cases of “yes”, with 4 false positives among 264 negative rows.';
 const inApp = (told: readonly RunEvent[]): readonly string[] =>
   findingLines(findingOf(new RunFold(expectedOf(simulationChoiceSchema.parse({})), 0, told).facts), 'en');
 
@@ -21,8 +21,8 @@ describe('the result of a rare finding', () => {
     expect(lines).toEqual([
       headline,
       expect.any(String),
-      expect.stringMatching(/^Joining helped/),
-      expect.stringMatching(/counting words/),
+      expect.stringMatching(/^Federated training did better/),
+      expect.stringMatching(/word-count baseline/),
     ]);
     const terminal = closingTable(
       expectDefined(
@@ -52,6 +52,6 @@ describe('the result of a rare finding', () => {
       return { ...rest, federated: older(expectDefined(federated, 'metrics')) };
     });
     expect(inApp(stored)[0]).toBe(headline);
-    expect(renderReport(stored)).toContain('F1 of the finding per round');
+    expect(renderReport(stored)).toContain('F1 of the positive label per round');
   });
 });

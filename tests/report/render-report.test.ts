@@ -96,7 +96,7 @@ describe('renderReport', () => {
     ]);
     expect(headings(renderReport(trainEvents('generation')))).toEqual(['headline', 'score', 'loss', 'plan', 'machine']);
     expect(renderReport(trainEvents())).not.toContain('SIMULATED');
-    expect(renderReport(trainEvents('generation'))).toContain('perplexity of 9.03');
+    expect(renderReport(trainEvents('generation'))).toContain('perplexity is 9.03');
   });
 
   it('says in German what it says in English, with the same numbers in German notation', () => {
@@ -134,18 +134,18 @@ describe('renderReport', () => {
   });
 
   it('says in German what was found in the data, with its numbers', () => {
-    const message = '1,200 rows end early. Their last cells are taken as empty.';
+    const message = '1,200 rows have too few cells. The missing cells are treated as empty.';
     const note = { code: 'short-rows', args: { count: 1200 } };
     const events = [...simulateEvents(), { kind: 'warning', code: 'data-note', message, note } as const];
     expect(renderReport(events, 'en')).toContain(message);
-    expect(renderReport(events, 'de')).toContain('1.200 Zeilen enden früher.');
+    expect(renderReport(events, 'de')).toContain('1.200 Zeilen haben zu wenige Zellen.');
     expect(renderReport(events, 'de')).not.toContain(message);
   });
 
   it('speaks of an early warning as of something past', () => {
-    const message = 'There is no clear sign yet that it learns. It may still come.';
+    const message = 'The model shows no clear sign of learning yet. It may still improve.';
     const page = renderReport([...simulateEvents(), { kind: 'warning', code: 'learns-nothing-yet', message }]);
-    expect(page).toContain('The first measurement gave no clear sign that it learns.');
+    expect(page).toContain('The first evaluation showed no clear sign that the model is learning.');
     expect(page).not.toContain(message);
   });
 
@@ -161,19 +161,34 @@ describe('renderReport', () => {
         : event,
     );
     // 2·3 / (4 + 3) and 2·4 / (4 + 5); their mean.
-    expect(renderReport(events)).toMatch(/Macro F1<\/dt>\s*<dd class="value">87\.3%</u);
-    expect(renderReport(events)).toContain('No test row has “maybe”, so how well it is found is not known.');
-    expect(renderReport(events, 'de')).toContain('Keine Testzeile hat „maybe“. Wie gut sie gefunden wird');
+    expect(renderReport(events)).toMatch(/Macro-F1<\/dt>\s*<dd class="value">87\.3%</u);
+    expect(renderReport(events)).toContain('No test row has “maybe”, so the sensitivity for that label is unknown.');
+    expect(renderReport(events, 'de')).toContain('Keine Testzeile hat „maybe“. Die Sensitivität für dieses Label');
   });
 
   it.each([
-    [{}, '12 adapters', 'Adapters only: 3.6 MB', 'FedAvg, weighted by examples'],
-    [{ aggregation: { rule: 'krum', hostile: 1, clip: 2 } }, '12 adapters', 'Adapters only: 3.6 MB', 'krum:1'],
-    [{ together: 'steps' }, '1,179 gradients', 'Gradients from the hospitals, 3.6 MB', 'gradients of all hospitals'],
+    [
+      {},
+      '12 adapters',
+      'Only adapters were exchanged. Hospitals sent 3.6 MB',
+      'FedAvg, weighted by number of examples',
+    ],
+    [
+      { aggregation: { rule: 'krum', hostile: 1, clip: 2 } },
+      '12 adapters',
+      'Only adapters were exchanged. Hospitals sent 3.6 MB',
+      'krum:1',
+    ],
+    [
+      { together: 'steps' },
+      '1,179 gradients',
+      'Hospitals sent 3.6 MB of gradients',
+      'gradients are averaged at every step',
+    ],
     [
       { split: { cut: 3, format: 'fp16', noise: 0 } },
       'hidden states of their texts',
-      'Hidden states of texts from the hospitals, 3.6 MB',
+      'Hospitals sent 3.6 MB of hidden states',
       'the server trains on the hidden states',
     ],
   ] as const)('says what hospitals sent where they train so: %j', (how, ...sentences) => {
@@ -191,12 +206,12 @@ describe('renderReport', () => {
     const exchange = hospitals.map((hospital) => ({ hospital, bytesUp: 300_000, bytesDown: 600_000 }));
     const events = simulateEvents().map((event) => (event.kind === 'round' ? { ...event, exchange } : event));
     // Four hospitals, three rounds.
-    expect(renderReport(events)).toContain('Adapters only: 3.6 MB from the hospitals, 7.2 MB back to them.');
+    expect(renderReport(events)).toContain('Hospitals sent 3.6 MB and received 7.2 MB.');
     const stopped = events.slice(
       0,
       events.findLastIndex(({ kind }) => kind === 'round'),
     );
-    expect(renderReport(stopped)).toContain('Adapters only: 3.6 MB from the hospitals, 6 MB back to them.');
+    expect(renderReport(stopped)).toContain('Hospitals sent 3.6 MB and received 6 MB.');
   });
 
   it('says what text can be read from, how the model was cut, and who was sent something', () => {
@@ -208,15 +223,17 @@ describe('renderReport', () => {
     };
     const split = pageOf({ split: { cut: 1, format: 'fp16', noise: 0.5 } });
     expect(split).toContain('Nearly every word can be recovered from hidden states.');
-    expect(split).toContain('1 layer at hospitals, the rest at the server; hidden states as fp16, with noise 0.5');
-    expect(pageOf({ together: 'steps' })).toContain('Text can be worked out from gradients of few rows.');
+    expect(split).toContain('1 layer at the hospitals, the rest on the server; hidden states as fp16, with noise 0.5');
+    expect(pageOf({ together: 'steps' })).toContain(
+      'Text can be reconstructed from the gradients of a small number of rows.',
+    );
     const privacy = { epsilon: 8, delta: 1e-5, isByPerson: true, mostLength: 1, rightGuesses: 0.7, parties: {} };
     const hidden = pageOf({ together: 'steps' }, { privacy });
-    expect(hidden).not.toContain('Text can be worked out');
-    expect(hidden).toContain('for a hospital that trains alone and without differential privacy.');
+    expect(hidden).not.toContain('Text can be reconstructed');
+    expect(hidden).toContain('with local-only training and without differential privacy.');
     expect(hidden).toContain('Only the federated model was trained with differential privacy.');
-    expect(pageOf({})).toContain('nothing was sent by this run');
-    expect(pageOf({}, { shielding: 'book' })).not.toContain('nothing was sent by this run');
+    expect(pageOf({})).toContain('this run sent nothing');
+    expect(pageOf({}, { shielding: 'book' })).not.toContain('this run sent nothing');
   });
 
   it('writes perplexities with their sign and no idle digits, and no rate of a head that is not there', () => {
@@ -230,9 +247,9 @@ describe('renderReport', () => {
       return { ...event, task: 'generation', federated: written(1514.79), localOnly: written(1508.38) };
     });
     const page = renderReport(events);
-    expect(page).toContain('perplexity is 1,515 together, 1,508 for a hospital');
+    expect(page).toContain('test set is 1,515 with federated training, and 1,508 with local-only training');
     expect(page).toMatch(/<td class="number">\+6\.41<\/td>/u);
-    expect(page).not.toContain('Learning rate of the head');
+    expect(page).not.toContain('Head learning rate');
   });
 
   it('has no loss of a round in which hospitals told none', () => {
@@ -299,7 +316,7 @@ describe('findMain', () => {
     expect(finding(0.738, 0.741)).toMatchObject({ verdict: 'noGain' });
     expect(finding(0.6, 0.7)).toMatchObject({ verdict: 'worse' });
     expect(finding(0.738, 0.741).sentence).toBe(
-      'Joining made no clear difference: 73.8% right together, 74.2% for a hospital that trains alone.',
+      'Federated training made no clear difference: 73.8% accuracy, compared with 74.2% with local-only training.',
     );
   });
 
@@ -307,9 +324,9 @@ describe('findMain', () => {
     const page = finding(0.49, 0.4);
     expect(page).toMatchObject({ verdict: 'guessing', figure: '48.6%', figureLabel: 'Macro F1' });
     expect(page.sentence).toMatch(
-      /^It does not learn: \d+ of \d+ test rows right \(49\.0%\), where always giving the commonest answer is right on /u,
+      /^The model did not learn: \d+ of \d+ test rows are correct \(49\.0%\), and always predicting the most common label scores /u,
     );
-    expect(page.detail).toMatch(/^Check that the right columns were chosen/u);
+    expect(page.detail).toMatch(/^Check that you chose the right columns/u);
   });
 
   it('gives the plain result when nothing was trained alone', () => {

@@ -75,8 +75,8 @@ it('recommends a description for the rare label that has none, in a multi-label 
 it.each([
   ['', 'yes=effusion', '--meanings needs --epsilon'],
   ['--epsilon 3 --adapter lora', 'yes=effusion', 'an encoder with --adapter head'],
-  ['--epsilon 3', 'no=all others', 'a description of the label that is to be found'],
-  ['--epsilon 3', 'maybe=effusion', 'the labels are no, yes'],
+  ['--epsilon 3', 'no=all others', 'a description of the positive label'],
+  ['--epsilon 3', 'maybe=effusion', 'The labels are no, yes'],
 ])('refuses descriptions that a run with "%s" cannot use: %s', async (flags, meanings, reason) => {
   const folder = temporaryFolder();
   const words = [...writeNotes(folder), ...binary, ...flags.split(' ').filter(Boolean), '--meanings', meanings];

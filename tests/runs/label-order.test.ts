@@ -11,7 +11,7 @@ const counts = [
 
 it('refuses an order in which fewer answers are right, and names the better one', () => {
   expect(() => expectLikeliestOrder({ labels: ['a', 'b'], counts })).toThrow(
-    /in the order a, b its answers agree with 25\.0% of the rows, in the order b, a with 75\.0%.*--labels/,
+    /25\.0% of the rows with the order a, b, but 75\.0% with the order b, a.*--labels/,
   );
   const turned = counts.map((row) => row.toReversed());
   expect(() => expectLikeliestOrder({ labels: ['a', 'b'], counts: turned })).not.toThrow();
@@ -24,5 +24,5 @@ it('finds the order of three labels', () => {
     [0, 0, 9],
     [9, 0, 0],
   ];
-  expect(() => expectLikeliestOrder({ labels, counts: cycle })).toThrow(/in the order c, a, b with 100\.0%/);
+  expect(() => expectLikeliestOrder({ labels, counts: cycle })).toThrow(/100\.0% with the order c, a, b/);
 });

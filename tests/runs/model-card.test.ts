@@ -17,7 +17,7 @@ const noisy = (epsilon: number) => ({ privacy: { epsilon, delta: 1e-5 } });
 it('adds up ε and δ over the parents, for the weakest unit among them', () => {
   const card = cardOf(content, [training({ ...noisy(0.1), from }), training({ ...noisy(0.2), unit: 'row' })]);
   expect(card).toContain('(ε 0.3, δ 0.00002), which limits what it reveals about any one row.');
-  expect(card).toContain('sums over all 2 trainings');
+  expect(card).toContain('sums over all 2 training runs');
   expect(card).not.toContain('17 of 21');
 });
 
@@ -43,8 +43,8 @@ it('gives the result of a model without differential privacy, and says that it h
 
 it.each([
   ['person', 'the training texts of at least 5 people.'],
-  ['row', 'at least 5 training rows. Training data had no person column, so these rows may all be about one patient.'],
-  ['unknown', 'the training texts of at least 5 people, or in 5 rows where the data had no person column.'],
+  ['row', 'at least 5 training rows. The training data had no patient ID, so these rows may all be about one patient.'],
+  ['unknown', 'the training texts of at least 5 people, or in 5 rows where the data had no patient ID.'],
 ] as const)('says what the word counts reveal if the unit is %s', (unit, words) => {
   expect(cardOf(content, [training({ unit })], { hasWords: true })).toContain(`that occur in ${words}`);
 });

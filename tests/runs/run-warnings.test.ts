@@ -21,10 +21,12 @@ describe('few steps', () => {
   it('are told where hospitals train, with what helps', () => {
     // Seven and four in each of three rounds.
     expect(said({ federation }, 16)).toEqual([
-      expect.stringMatching(/^Hospitals take 12 to 21 steps each in all rounds together.*--batch\.$/),
+      expect.stringMatching(/^Hospitals take 12 to 21 steps each across all rounds.*--batch\.$/),
     ]);
     const alike = federation && { ...federation, hospitals: hospitals.map((one) => ({ ...one, examples: 16 })) };
-    expect(said({ federation: alike }, 16)).toEqual([expect.stringMatching(/^Each hospital takes 3 steps in all/)]);
+    expect(said({ federation: alike }, 16)).toEqual([
+      expect.stringMatching(/^Each hospital takes 3 steps across all rounds/),
+    ]);
     expect(said({ federation }, 8)).toEqual([]);
   });
 
@@ -36,19 +38,19 @@ describe('few steps', () => {
 });
 
 it('texts that were cut are told of in one number and many', () => {
-  expect(truncatedTextsMessage(1, 24, 64)).toBe('1 of 24 texts is longer than 64 tokens and was cut.');
-  expect(truncatedTextsMessage(7, 24, 64)).toBe('7 of 24 texts are longer than 64 tokens and were cut.');
+  expect(truncatedTextsMessage(1, 24, 64)).toBe('1 of 24 texts is longer than 64 tokens and was truncated.');
+  expect(truncatedTextsMessage(7, 24, 64)).toBe('7 of 24 texts are longer than 64 tokens and were truncated.');
 });
 
 it('a model that is no better than guessing is told of after its first pass, with what to change', () => {
   const measured = (accuracy: number) => earlyWarning({ examples: 200, loss: 0.7, accuracy, commonest: 0.5 });
   expect(measured(0.52)?.message).toMatch(
-    /^There is no clear sign yet that it learns: right on 52\.0% of 200 .* It may still come\. Check that/,
+    /^The model shows no clear sign of learning yet: its accuracy on 200 held-out rows is 52\.0%.* It may still improve\. Check that/,
   );
   expect(measured(0.8)).toBeNull();
   expect(earlyWarning({ examples: 12, loss: 0.7, accuracy: 0.5, commonest: 0.5 })).toBeNull();
   const written = (trained: number) =>
     earlyWarning({ examples: 200, loss: 2, perplexity: trained, besideUntrained: { trained, untrained: 7 } });
   expect(written(5)).toBeNull();
-  expect(written(7.2)?.message).toContain('7.20, and was 7.00 before training');
+  expect(written(7.2)?.message).toContain('7.20, compared with 7.00 before training');
 });

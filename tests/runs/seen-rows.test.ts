@@ -18,7 +18,7 @@ it('counts each test row once that says what a row to train on says', () => {
   expect(leakageWarnings({ train, test })).toEqual([
     {
       code: 'test-rows-repeated',
-      message: expect.stringMatching(/^3 of 5 test rows say the same as rows to train on/),
+      message: expect.stringMatching(/^3 of 5 test rows duplicate a training row/),
     },
   ]);
 });
@@ -28,7 +28,7 @@ it('counts test rows of people who have others to train on', () => {
   const test = [text([7], 'a'), text([8], 'c'), text([9])];
   expect(countOfKnownPeople({ train, test })).toBe(1);
   expect(leakageWarnings({ train, test })[0]?.message).toMatch(
-    /^1 of 3 test rows is of people who have rows to train on/,
+    /^1 of 3 test rows belongs to patients who are also in the training set/,
   );
 });
 

@@ -16,5 +16,5 @@ it('times real steps on the texts it is given', async () => {
 
 it('says what is missing where no model writes answers', async () => {
   const examples = [{ ...example(0), label: null, answer: 'because' }];
-  await expect(here()({ task: 'generation', labels: [], examples })).rejects.toThrow(/No model .* writes answers/);
+  await expect(here()({ task: 'generation', labels: [], examples })).rejects.toThrow(/has no generative model/);
 });

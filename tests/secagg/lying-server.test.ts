@@ -41,7 +41,7 @@ const without =
 it('opens no sum of two as one of three', () => {
   const members = membersOf(3, random);
   const counting: Lie = (question) => ('counted' in question ? { ...question, counted: idsOf(members) } : question);
-  expect(() => addUp(members, without(2, counting))).toThrow('counts hospitals that have sent nothing');
+  expect(() => addUp(members, without(2, counting))).toThrow('included hospitals that sent nothing');
   expect(() => addUp(membersOf(3, random), without(2))).toThrow('fewer than 3');
   // Where the terms allow it, it is opened.
   const two = membersOf(3, random, 2);
@@ -53,7 +53,7 @@ it('takes no word that a hospital without masks in common is there', () => {
     if (index === 2 && question.kind !== 'keys') return null;
     return question.kind === 'masked' ? { ...question, absent: [] } : question;
   };
-  expect(() => addUp(membersOf(3, random), lie)).toThrow('not clear about who is in the sum');
+  expect(() => addUp(membersOf(3, random), lie)).toThrow('inconsistent list of the hospitals');
 });
 
 it.each([{ usual: 1e-30 }, { mostRows: 1e12 }])(
@@ -61,7 +61,7 @@ it.each([{ usual: 1e-30 }, { mostRows: 1e12 }])(
   (told) => {
     const lie: Lie = (question, index) =>
       question.kind === 'masked' && index > 0 ? { ...question, ...told } : question;
-    expect(() => addUp(membersOf(3, random), lie)).toThrow('were told something else');
+    expect(() => addUp(membersOf(3, random), lie)).toThrow('received a different request');
   },
 );
 
@@ -70,7 +70,7 @@ it('opens no sum of hospitals that began with different adapters', () => {
     ...member,
     hospital: { ...member.hospital, start: index === 0 ? 'one adapter' : 'one that learns nothing' },
   }));
-  expect(() => addUp(members, honestly)).toThrow('were told something else');
+  expect(() => addUp(members, honestly)).toThrow('received a different request');
 });
 
 it('cannot tell each another set of who is missing, for the keys of all partners of one', () => {
@@ -79,7 +79,7 @@ it('cannot tell each another set of who is missing, for the keys of all partners
   const setOf = (index: number): string[] => [...new Set([0, index, 1, 2])].map((place) => ids[place] ?? '');
   const lie: Lie = (question, index) =>
     question.kind === 'open' ? { ...question, counted: setOf(index + 3) } : question;
-  expect(() => addUp(members, lie)).toThrow('have not agreed on');
+  expect(() => addUp(members, lie)).toThrow('have not confirmed');
 });
 
 it('cannot agree in the name of hospitals, or count one twice', () => {
@@ -91,7 +91,7 @@ it('cannot agree in the name of hospitals, or count one twice', () => {
     (ids: string[]) => ({ agreed: [...ids, ...ids], proof: aggregate([]) }),
   ]) {
     const lie: Lie = (question) => (question.kind === 'open' ? { ...question, ...forge(question.agreed) } : question);
-    expect(() => addUp(membersOf(3, random), lie)).toThrow('have not agreed on');
+    expect(() => addUp(membersOf(3, random), lie)).toThrow('have not confirmed');
   }
 });
 
@@ -100,7 +100,7 @@ it('gets the same sum again, but none that differs by one hospital or by its num
   expect(addUp(members, honestly)).toEqual(sumOf(members));
   expect(() => addUp(members, without(3), 2)).toThrow('differ by fewer than 3 hospitals');
   const scaling: Lie = (question) => (question.kind === 'masked' ? { ...question, mostRows: 500 } : question);
-  expect(() => addUp(members, scaling, 3)).toThrow('other numbers than the first');
+  expect(() => addUp(members, scaling, 3)).toThrow('different scaling or clipping');
   expect(addUp(members, honestly, 4)).toEqual(sumOf(members));
 });
 
@@ -115,13 +115,13 @@ it('cannot fill a sum with hospitals that closed terms do not name', () => {
   const members = membersOf(3, random);
   const only = [...idsOf(members.slice(0, 2)), 'another'];
   const closed = members.map((member) => ({ ...member, hospital: { ...member.hospital, only } }));
-  expect(() => addUp(closed, honestly)).toThrow('a hospital that the terms do not name');
+  expect(() => addUp(closed, honestly)).toThrow('a hospital that is not in the terms');
 });
 
 it('does not choose who holds the shares of a hospital', () => {
   const lie: Lie = (question) =>
     question.kind === 'shares' ? { ...question, neighbours: question.neighbours.slice(0, 3) } : question;
-  expect(() => addUp(membersOf(5, random), lie)).toThrow('chooses the neighbours');
+  expect(() => addUp(membersOf(5, random), lie)).toThrow('different partners');
 });
 
 it('cannot cut a large ring into parts that have sums of their own', () => {

@@ -109,7 +109,7 @@ describe('a hospital', () => {
 
   it('masks for one set of hospitals only, and agrees on one sum', () => {
     expect(() => answerTo({ ...masked, boxes: masked.boxes.slice(1) })).toThrow(UnsafeQuestion);
-    expect(() => answerTo({ ...agree, counted: ids.slice(0, 3) })).toThrow('in two ways');
+    expect(() => answerTo({ ...agree, counted: ids.slice(0, 3) })).toThrow('two conflicting requests');
   });
 
   it('shares nothing with a hospital that the server has made up, or whose keys it has put in place', () => {
@@ -122,7 +122,7 @@ describe('a hospital', () => {
       const genuine = answerTo({ kind: 'keys' }, 3).answer;
       const first = { id: own.hospital.id, keys: genuine.kind === 'keys' ? genuine.keys : keys };
       const neighbours = [first, { id: 'hospital-1', keys: forged }, ...others];
-      expect(() => answerTo({ ...shares, neighbours }, 3, memory)).toThrow('no hospital of this study');
+      expect(() => answerTo({ ...shares, neighbours }, 3, memory)).toThrow('do not belong to any hospital');
     }
   });
 

@@ -135,7 +135,7 @@ describe('the feasibility', () => {
     expect(new Set(sent.map(({ kind }) => kind))).toEqual(new Set(['offer']));
     expect(await order({ kind: 'end' })).toMatchObject({
       state: 'finished',
-      sentence: expect.stringMatching(/called/),
+      sentence: expect.stringMatching(/has cancelled the study/),
     });
     for (const heard of await Promise.all(added)) expect(heard).toMatchObject({ training: 'called-off' });
   });
@@ -237,10 +237,10 @@ describe('figures', () => {
 });
 
 it.each([
-  [{ flower: { app: 'a'.repeat(64) }, counts: { feasibility: true } }, /not added up on Flower/],
-  [{ hospitals: ['ash'], counts: { feasibility: true } }, /of one hospital are no sum/],
-  [{ counts: { results: 'pooled', validators: ['ash'] } }, /named once/],
-  [{ counts: { ...validating, feasibility: true } }, /come without training/],
+  [{ flower: { app: 'a'.repeat(64) }, counts: { feasibility: true } }, /cannot be aggregated on Flower/],
+  [{ hospitals: ['ash'], counts: { feasibility: true } }, /need at least two hospitals/],
+  [{ counts: { results: 'pooled', validators: ['ash'] } }, /listed once/],
+  [{ counts: { ...validating, feasibility: true } }, /involve no training/],
 ] satisfies [Parameters<typeof toyTerms>[0], RegExp][])('refuses terms with %j', (change, words) => {
   expect(() => toyTerms(change)).toThrow(words);
 });

@@ -87,7 +87,7 @@ describe('a place that is freed', () => {
     ]);
 
     const again = opened(folder, { terms });
-    expect(await refused(again, old)).toEqual(refusal('enrolment-refused', /withdrawn this invitation/));
+    expect(await refused(again, old)).toEqual(refusal('enrolment-refused', /revoked this invitation/));
     await expect.poll(() => Date.now()).toBeGreaterThan(now.getTime());
     const { events } = await toEnd(
       toyHospital(() => again, { invitation: invitationFor('ash', { terms }) }),

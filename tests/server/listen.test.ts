@@ -37,7 +37,7 @@ it('names the flag of the address that is taken', async () => {
   const { address } = await listening({});
   await expect(listening({ metricsAddress: address })).rejects.toMatchObject({
     code: 'option-invalid',
-    message: expect.stringMatching(/Another program listens .* with --metrics\./),
+    message: expect.stringMatching(/Another program is listening .* with --metrics\./),
   });
 });
 

@@ -80,7 +80,7 @@ it('goes on without a hospital that never comes, and gets the adapter of each ro
     ['birch', 10],
   ]);
   expect(adapterHash(await link.adapterOf(2))).toBe(adapterHash(end?.adapter ?? new Map()));
-  await expect(link.adapterOf(3)).rejects.toEqual(refusalOf('option-invalid', /no adapter of round 3/));
+  await expect(link.adapterOf(3)).rejects.toEqual(refusalOf('option-invalid', /no adapter for round 3/));
 });
 
 it('pauses, goes on, and ends a study early with the last complete round', async () => {
@@ -229,5 +229,5 @@ it('sees two computers with the folder of one hospital, and tells one of them', 
         stop.signal,
       ).catch(() => undefined);
   });
-  expect(await refused).toEqual(refusalOf('folder-copied', /Another computer takes part with the key of ash/));
+  expect(await refused).toEqual(refusalOf('folder-copied', /Another computer is connected with the key of ash/));
 });

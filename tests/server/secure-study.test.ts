@@ -47,10 +47,12 @@ it('goes on with the masked sum after it was gone, and keeps no number of a sing
         signal,
       ),
   );
-  await expect.poll(() => server.status()).toMatch(/the masked sum is here; waiting since .* ash, birch and cedar/);
+  await expect
+    .poll(() => server.status())
+    .toMatch(/has received the masked updates; waiting since .* ash, birch and cedar/);
   server.close();
   server = openToyServer(folder, { terms });
-  expect(server.status()).toMatch(/the masked sum is here/);
+  expect(server.status()).toMatch(/has received the masked updates/);
   release();
   const ends = await Promise.all(running);
   expect(new Set(ends.map(({ adapter }) => adapterHash(adapter))).size).toBe(1);

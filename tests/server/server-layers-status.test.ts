@@ -18,28 +18,28 @@ const place: ServerLayersStatus = {
 const waiting = 'Waiting for the hidden states of birch and cedar';
 
 it.each([
-  [{ sinceMs: null, deadlineMs: null }, `${waiting}; nobody has come yet.`],
+  [{ sinceMs: null, deadlineMs: null }, `${waiting}; no hospital has connected yet.`],
   [
     { deadlineMs: null },
-    `${waiting} since 2026-11-27T09:00:00.000Z; there is no deadline, training begins when all are here.`,
+    `${waiting} since 2026-11-27T09:00:00.000Z; there is no deadline, so training begins when all hidden states have arrived.`,
   ],
   [
     {},
-    `${waiting} since 2026-11-27T09:00:00.000Z; 1 of 3 have sent, at least 2 are needed, and if that is not reached by 2026-11-27T09:01:00.000Z, it waits on.`,
+    `${waiting} since 2026-11-27T09:00:00.000Z; 1 of 3 hospitals have sent hidden states (minimum 2); if there are still too few at 2026-11-27T09:01:00.000Z, the server will keep waiting.`,
   ],
   [
     { minimum: 1 },
-    `${waiting} since 2026-11-27T09:00:00.000Z; 1 of 3 have sent, at least 1 are needed, so at 2026-11-27T09:01:00.000Z training begins without those who are missing.`,
+    `${waiting} since 2026-11-27T09:00:00.000Z; 1 of 3 hospitals have sent hidden states (minimum 1), so at 2026-11-27T09:01:00.000Z training begins without the missing hospitals.`,
   ],
   [
     { nowMs: sinceMs + 70_000 },
-    `${waiting} since 2026-11-27T09:00:00.000Z; the deadline 2026-11-27T09:01:00.000Z has passed, 1 of 3 have sent, at least 2 are needed, so training begins when 1 more have sent.`,
+    `${waiting} since 2026-11-27T09:00:00.000Z; the deadline (2026-11-27T09:01:00.000Z) has passed; 1 of 3 hospitals have sent hidden states (minimum 2), so training begins after 1 more hospital has sent hidden states.`,
   ],
   [
     { trained: ['ash', 'birch'], round: 2 },
-    'Round 2 of 3: training on the hidden states of ash and birch; cedar can still send and be part of later rounds.',
+    'Round 2 of 3: training on the hidden states of ash and birch; cedar can still send hidden states for later rounds.',
   ],
-  [{ partners: ['ash'] }, 'Only 1 hospital is left and the study needs 2: round 1 of 3 is cancelled.'],
+  [{ partners: ['ash'] }, 'Only 1 hospital remains and the study needs 2, so round 1 of 3 is cancelled.'],
 ] as const)('%j', (change, sentence) => {
   expect(describeServerLayers({ ...place, ...change })).toBe(sentence);
 });

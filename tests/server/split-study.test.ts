@@ -220,7 +220,7 @@ describe('a split study', () => {
       { hospital: 'birch', isTaken: false, hasLeft: false },
     ]);
     server = opened(folder);
-    expect(server.status()).toBe('Waiting for the hidden states of birch; nobody has come yet.');
+    expect(server.status()).toBe('Waiting for the hidden states of birch; no hospital has connected yet.');
     const { adapter } = await toEnd(splitHospital(() => server, 'birch', 2).node, signal);
     expect(adapter.get('b')?.values[1]).toBe((initialAdapter.get('b')?.values[1] ?? 0) + 2 * perHospital(2));
   });
@@ -256,7 +256,7 @@ describe('a split study', () => {
     const first = toEnd(splitHospital(() => server, 'ash', 1, terms).node, signal);
     await expect.poll(() => server.status()).toMatch(/^Round 1 of 2: training on the hidden states of ash; birch can/);
     const again = toEnd(splitHospital(() => server, 'birch', 2, terms).node, signal);
-    await expect.poll(() => server.status()).toMatch(/of ash; from the next round on also on those of birch\.$/);
+    await expect.poll(() => server.status()).toMatch(/of ash; birch will be included from the next round\.$/);
     letGo();
     await Promise.all([first, again]);
     expect(trained).toEqual([6, 12]);
@@ -353,7 +353,7 @@ describe('a split study', () => {
     const server = opened(temporaryFolder(), kept, { serverLayers: { ...work, model: slowModel } });
     const hospitals = [splitHospital(() => server, 'ash', 1, kept), splitHospital(() => server, 'birch', 2, kept)];
     await Promise.all(hospitals.map(async ({ node }) => await toEnd(node, signal)));
-    expect(server.status()).toMatch(/The model stays here and answers questions\.$/);
+    expect(server.status()).toMatch(/The model stays on the server and answers queries\.$/);
     const heard: string[] = [];
     const asked = async ({ invitation, device }: Pick<ToyJoin, 'invitation' | 'device'>): Promise<void> =>
       await leaveToyStudy(
@@ -371,7 +371,7 @@ describe('a split study', () => {
     const [ash, birch] = hospitals;
     if (ash === undefined || birch === undefined) throw new TypeError('two hospitals');
     const first = asked(ash);
-    await expect.poll(() => server.status()).toMatch(/answers questions of ash\.$/);
+    await expect.poll(() => server.status()).toMatch(/answers queries from ash\.$/);
     const second = asked(birch);
     await expect.poll(() => heard).toEqual(['birch busy']);
     letGo();
@@ -389,7 +389,7 @@ describe('a split study', () => {
     const ash = splitHospital(() => server, 'ash', 1, terms);
     await expect(toEnd(ash.node, signal)).rejects.toMatchObject({
       code: 'attestation-refused',
-      message: expect.stringMatching(/simulated-not-allowed.*Nothing of this hospital was sent/),
+      message: expect.stringMatching(/simulated-not-allowed.*This hospital sends no data/),
     });
     expect(ash.read).toEqual([]);
     expect(existsSync(statesOf(folder, 'ash'))).toBe(false);

@@ -31,6 +31,6 @@ it('the operator’s one file has all that a server needs, also in a folder that
 
 it('a study whose adapter no message can carry is refused before anything is computed', () => {
   const layout = (rows: number) => layOutParameters([['a', [rows, 1024]]]);
-  expect(() => expectSendable({ layout: layout(190_000) })).toThrow(/has 778 MB; a study can send 512 MiB/);
+  expect(() => expectSendable({ layout: layout(190_000) })).toThrow(/778 MB.* at most 512 MiB/);
   expect(() => expectSendable({ layout: layout(1000) })).not.toThrow();
 });

@@ -88,7 +88,7 @@ describe('a study', () => {
     );
     await expect.poll(() => server.facts().contributed).toBe(1);
     clock.advance(61_000);
-    expect(server.status()).toMatch(/the deadline .* has passed, 1 of 2 have contributed/);
+    expect(server.status()).toMatch(/the deadline .* has passed; 1 of 2 hospitals have contributed/);
     const birch = toEnd(
       toyHospital(() => server, { invitation: invitationFor('birch', { terms }) }),
       signal,
@@ -135,7 +135,9 @@ describe('a server lets in', () => {
       toyHospital(() => server, { invitation, device }),
       signal,
     );
-    expect(await refused(server, { invitation })).toEqual(refusal('enrolment-refused', /taken by another computer/));
+    expect(await refused(server, { invitation })).toEqual(
+      refusal('enrolment-refused', /Another computer has already joined as/),
+    );
   });
 
   it('nobody with an invitation that expired unused, and keeps those who had used theirs', async () => {
@@ -198,7 +200,7 @@ describe('a hospital stops for good', () => {
     const server = opened(temporaryFolder(), { policyBytes: Buffer.from(policy) });
     const node = toyHospital(() => server, { invitation: invitationFor('ash', { policy }) });
     await expect(toEnd(node, signal)).rejects.toEqual(
-      refusal('attestation-refused', /simulated-not-allowed.*Nothing of this hospital was sent/),
+      refusal('attestation-refused', /simulated-not-allowed.*This hospital sends no data/),
     );
   });
 
@@ -218,9 +220,7 @@ describe('a hospital stops for good', () => {
         toyHospital(() => server, wrong),
         signal,
       ),
-    ).rejects.toEqual(
-      refusal('clock-wrong', /The clock of this computer is 10 minutes ahead of the server's: correct it first/),
-    );
+    ).rejects.toEqual(refusal('clock-wrong', /clock is 10 minutes ahead of the server’s\. Correct the clock first/));
   });
 
   it('when it has used a newer policy before', async () => {

@@ -43,7 +43,7 @@ const warnings = (events: readonly RunEvent[]): readonly string[] =>
 it('begins again with a third of the rate where the steps were so long that nothing was learned', async () => {
   const events = await run('whole', 3);
   expect(warnings(events)).toEqual([
-    'After 100 steps the model knows no more than how common each answer is. It begins again with a third of the learning rate.',
+    'After 100 steps, the model has learned only how common each label is. Training restarts with a third of the learning rate.',
   ]);
   const steps = events.filter((event) => event.kind === 'step');
   expect(steps.map(({ step }) => step)).toEqual([

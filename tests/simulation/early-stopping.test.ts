@@ -65,6 +65,6 @@ describe('train with a patience', () => {
   it('refuses a split without validation rows', async () => {
     const none = writeSmallData(folder, { train: 24, validation: 0, test: 12 });
     const refused = await runHere(['train', ...none, ...settings, '--out', 'none'], folder);
-    expect(refusalOf(refused, 'option-invalid')).toMatch(/--patience needs validation rows/);
+    expect(refusalOf(refused, 'option-invalid')).toMatch(/--patience needs a validation set/);
   });
 });

@@ -57,7 +57,7 @@ it('knows whose texts are whose behind a cut', async () => {
   const many = '--data many.csv --split many.json --task classification --text note --label ward'.split(' ');
   // Two people have each label.
   expect(refusalOf(await runHere(['train', ...many, ...flags.split(' ')], folder), 'option-invalid')).toMatch(
-    /Fewer than 5 people have 2 of the labels.*--labels/,
+    /Fewer than 5 patients have 2 of the labels.*--labels/,
   );
   const { events } = await runHere(['train', ...many, '--labels', '0,1', ...flags.split(' ')], folder);
   // 4 of the 9 rows of each of 4 people.
@@ -75,8 +75,10 @@ it('is evaluated on the rows that it was tested on', async () => {
 it('refuses what would tell of single people', async () => {
   const refusal = async (...flags: readonly string[]) =>
     refusalOf(await runHere(['train', ...data, ...settings, ...flags], folder), 'option-invalid');
-  expect(await refusal('--patience', '1')).toMatch(/--patience does not go with --epsilon/);
-  expect(await refusal('--adapter', 'lora', '--dora')).toMatch(/--epsilon needs an adapter whose parts/);
+  expect(await refusal('--patience', '1')).toMatch(/--patience cannot be combined with --epsilon/);
+  expect(await refusal('--adapter', 'lora', '--dora')).toMatch(
+    /--epsilon needs an adapter that supports per-patient gradients/,
+  );
 });
 
 it('hides the people of each hospital of a simulation', async () => {

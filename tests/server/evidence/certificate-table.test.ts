@@ -54,7 +54,9 @@ describe('a certificate table', () => {
     outside.writeUInt32LE(0xffff_ffff, 16);
     const twice = certificateTable([...both, [guids.vcek, bytes(30, 5)]]);
     for (const table of [outside, twice]) expect(() => readCertificateTable(table)).toThrow(RangeError);
-    expect(() => readCertificateTable(certificateTable(both).subarray(0, 100))).toThrow('outside of the table');
+    expect(() => readCertificateTable(certificateTable(both).subarray(0, 100))).toThrow(
+      'past the end of the certificate table',
+    );
   });
 
   it('of any bytes is read or refused, and gives no more than it has', () => {

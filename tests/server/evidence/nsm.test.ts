@@ -66,11 +66,19 @@ describe('the helper for /dev/nsm', () => {
   });
 
   it.each([
-    ['fails', 'process.stdout.write(document); process.exitCode = 1;', /gave no document/],
-    ['crashes', "process.kill(process.pid, 'SIGSEGV'); setTimeout(() => {}, 60000);", /gave no document/],
-    ['says nothing', '', /gave no document/],
-    ['says too much', 'process.stdout.write(Buffer.alloc(65537, 0x84));', /gave no document/],
-    ['complains too much', "process.stderr.write('x'.repeat(1 << 20)); process.stdout.write(document);", /no document/],
+    ['fails', 'process.stdout.write(document); process.exitCode = 1;', /did not return an attestation document/],
+    [
+      'crashes',
+      "process.kill(process.pid, 'SIGSEGV'); setTimeout(() => {}, 60000);",
+      /did not return an attestation document/,
+    ],
+    ['says nothing', '', /did not return an attestation document/],
+    ['says too much', 'process.stdout.write(Buffer.alloc(65537, 0x84));', /did not return an attestation document/],
+    [
+      'complains too much',
+      "process.stderr.write('x'.repeat(1 << 20)); process.stdout.write(document);",
+      /did not return an attestation document/,
+    ],
     ['writes base64', "process.stdout.write(document.toString('base64'));", /not an attestation document/],
     ['writes another kind', 'process.stdout.write(\'{"a": 1}\'.padEnd(99));', /not an attestation document/],
   ])('that %s is told of', async (_, body, message) => {
@@ -82,7 +90,9 @@ describe('the helper for /dev/nsm', () => {
     const nsmHelper = helper(`process.on('SIGTERM', () => {});
       fs.writeFileSync(folder + '/asked.json', String(process.pid)); setInterval(() => {}, 1000);`);
     const provider = await nsmProvider({ nsmHelper }, 1500);
-    await expect(provider.make(reportData)).rejects.toEqual(refusal('server-failed', /gave no document/));
+    await expect(provider.make(reportData)).rejects.toEqual(
+      refusal('server-failed', /did not return an attestation document/),
+    );
     const id = Number(asked(nsmHelper));
     expect(() => process.kill(id, 0)).toThrow('ESRCH');
   });
@@ -92,7 +102,7 @@ describe('the helper for /dev/nsm', () => {
     chmodSync(plain, 0o644);
     for (const nsmHelper of [null, '/nowhere/helper', temporaryFolder(), plain, 'sh'])
       await expect(nsmProvider({ nsmHelper })).rejects.toEqual(
-        refusal('option-invalid', /--nsm-helper; docs\/evidence-providers\.md/),
+        refusal('option-invalid', /--nsm-helper .*docs\/evidence-providers\.md/),
       );
   });
 
@@ -100,6 +110,8 @@ describe('the helper for /dev/nsm', () => {
     const nsmHelper = helper(recording);
     const provider = await nsmProvider({ nsmHelper });
     chmodSync(nsmHelper, 0o644);
-    await expect(provider.make(reportData)).rejects.toEqual(refusal('server-failed', /gave no document/));
+    await expect(provider.make(reportData)).rejects.toEqual(
+      refusal('server-failed', /did not return an attestation document/),
+    );
   });
 });

@@ -37,7 +37,7 @@ it('asks the chip for so many reports at once, however many connect', async () =
   const simulated = simulatedProvider();
   const provider = bounded({ ...simulated, make: async (data) => await asked.then(() => simulated.make(data)) });
   const waiting = Array.from({ length: 64 }, async () => await provider.make(reportData));
-  await expect(provider.make(reportData)).rejects.toEqual(refusal('server-failed', /at once/));
+  await expect(provider.make(reportData)).rejects.toEqual(refusal('server-failed', /too many pending/));
   answer();
   await Promise.all(waiting);
   await expect(provider.make(reportData)).resolves.toMatchObject({ kind: 'simulated' });

@@ -213,7 +213,7 @@ describe('at the start', () => {
     ['a user without the right to write is told', entriesOf({ inblob: null })],
   ])('%s', async (_, entries) => {
     await expect(makeWith(entries, someReportData)).rejects.toEqual(
-      refusal('option-invalid', /No report can be asked for .*evidence-providers\.md/),
+      refusal('option-invalid', /Cannot request an attestation report .*evidence-providers\.md/),
     );
   });
 
@@ -221,20 +221,20 @@ describe('at the start', () => {
     const folder = temporaryFolder();
     const options = { collateralFiles: [], nsmHelper: null };
     await expect(openProvider('tsm', { ...options, tsmFolder: join(folder, 'none') })).rejects.toEqual(
-      refusal('option-invalid', /is not there/),
+      refusal('option-invalid', /does not exist/),
     );
     // The kernel removes an entry with its files; an ordinary folder does not.
     await expect(openProvider('tsm', { ...options, tsmFolder: folder })).rejects.toEqual(
-      refusal('option-invalid', /No report can be asked for/),
+      refusal('option-invalid', /Cannot request an attestation report/),
     );
   });
 });
 
 describe('a report that cannot be had', () => {
-  const kernel = /The kernel gave no report/;
+  const kernel = /The kernel did not return an attestation report/;
 
   it.each([
-    ['a provider that is not known', { ...milanFiles, provider: 'arm_cca_guest' }, /arm_cca_guest is not known/],
+    ['a provider that is not known', { ...milanFiles, provider: 'arm_cca_guest' }, /arm_cca_guest is not supported/],
     ['no report', { generation: '0', provider: 'sev_guest' }, kernel],
     ['a report without end', { ...milanFiles, outblob: new Uint8Array(1 << 18) }, kernel],
     ['certificates that cannot be read', { ...milanFiles, auxblob: null }, kernel],
@@ -286,7 +286,7 @@ describe('the operator’s files', () => {
     ['that are not there', () => undefined, /cannot be read/],
     ['that are folders', (path: string) => mkdirSync(path), /cannot be read/],
     ['that are empty', (path: string) => writeFileSync(path, ''), /is empty/],
-    ['that are too large', (path: string) => writeFileSync(path, Buffer.alloc(150_001)), /is larger than 150000/],
+    ['that are too large', (path: string) => writeFileSync(path, Buffer.alloc(150_001)), /exceeds the limit of 150000/],
   ])('%s are refused by name at the start', async (_, prepare, message) => {
     const path = join(temporaryFolder(), 'of-the-maker');
     prepare(path);
