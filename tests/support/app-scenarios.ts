@@ -363,7 +363,7 @@ export const scenarios: readonly Scenario[] = [
   {
     name: 'activity',
     place: '#/activity',
-    press: 'This app',
+    press: 'App activity',
     state: () => ({
       ...emptyState(),
       activity: [
@@ -389,7 +389,12 @@ export const scenarios: readonly Scenario[] = [
       failures: { 'audit.entries': unreadable, 'audit.verify': unreadable },
     }),
   },
-  { name: 'activity-empty', place: '#/activity', press: 'This app', state: () => ({ ...emptyState(), activity: [] }) },
+  {
+    name: 'activity-empty',
+    place: '#/activity',
+    press: 'App activity',
+    state: () => ({ ...emptyState(), activity: [] }),
+  },
   ...settingsScenarios,
   { name: 'help-guide', place: '#/help/guide', state: emptyState },
   { name: 'help-errors', place: '#/help/errors/CL-MOD-103', state: emptyState },

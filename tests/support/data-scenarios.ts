@@ -179,13 +179,13 @@ export const dataScenarios: readonly Scenario[] = [
   {
     name: 'import-sample',
     place: atPage('identifiers'),
-    press: 'Read masked texts',
+    press: 'Review redacted texts',
     state: () => withData({ imports: [importView({ ...answered, identifiers: decided }, { reading, sample })] }),
   },
   {
     name: 'import-review',
     place: atPage('identifiers'),
-    press: 'Review Names one by one',
+    press: 'Review Names individually',
     state: () =>
       withData({
         imports: [importView({ ...answered, identifiers: decided }, { reading })],
@@ -228,7 +228,7 @@ export const dataScenarios: readonly Scenario[] = [
   {
     name: 'dataset-permission',
     place: '#/data/discharge-letters-2021-24',
-    press: 'Give permission…',
+    press: 'Grant permission…',
     state: () => withData({ registered: [datasetEntry()] }),
   },
   ...trainingScenarios,

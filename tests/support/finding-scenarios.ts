@@ -151,12 +151,14 @@ export const findingScenarios: readonly Scenario[] = [
   { name: 'study-like-run', place: `#/new-study/run/${id}`, state: () => withRun(rareFindingEvents(), 'finished') },
   { name: 'run-several-labels', place: `#/runs/${id}`, state: () => withRun(labelSetEvents(), 'finished') },
   { name: 'run-rare-finding', place: `#/runs/${id}`, state: () => withRun(rareFindingEvents(), 'finished') },
-  ...['Mistakes', 'Figures', 'Training', 'Record'].map((press) => ({
-    name: `run-${press.toLowerCase()}`,
-    place: `#/runs/${id}`,
-    press,
-    state: () => withRun(rareFindingEvents(), 'finished'),
-  })),
+  ...Object.entries({ mistakes: 'Errors', figures: 'Metrics', training: 'Training', record: 'Run details' }).map(
+    ([tab, press]) => ({
+      name: `run-${tab}`,
+      place: `#/runs/${id}`,
+      press,
+      state: () => withRun(rareFindingEvents(), 'finished'),
+    }),
+  ),
   {
     name: 'run-export',
     place: `#/runs/${id}`,

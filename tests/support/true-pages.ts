@@ -40,14 +40,13 @@ export function sentencesOfTraffic(
   const hasStates = (earlier?.activations ?? 0) > 0;
   return [
     sealed > 0
-      ? `${hasStates ? 'Hidden states of texts sent, sealed' : 'No rows sent'} · ${bytes(sealed)}${hasStates ? '' : ' out'} in all`
+      ? hasStates
+        ? `Encrypted hidden states of texts sent · ${bytes(sealed)} in total`
+        : `No rows sent · ${bytes(sealed)} total traffic out`
       : out + into > 0
-        ? `No data sent · ${bytes(out)} of requests, ${bytes(into)} received from ${destinations.at(-1)}`
-        : 'Nothing sent · 0 bytes in all',
-    hasStates
-      ? '0 bytes of rows, but hidden states of texts: whoever opens them can recover nearly every word.'
-      : '0 bytes of rows. There is no message type that can carry them.',
-    `Since this program was started, ${moment(startedAtMs)}`,
+        ? `No rows sent · ${bytes(out)} of requests, ${bytes(into)} received from ${destinations.at(-1)}`
+        : 'Nothing sent · 0 bytes in total',
+    `Since Cloister started on ${moment(startedAtMs)}`,
     ...[
       ...sinceLaunch,
       { connections: sumOf(sinceLaunch.map(({ connections }) => connections)), bytesOut: out, bytesIn: into },
@@ -57,7 +56,7 @@ export function sentencesOfTraffic(
       `${study} ${dayOf(Date.parse(firstAt))} to ${dayOf(Date.parse(lastAt))}`,
       ...Object.values(sent).map(bytes),
       bytes(sumOf(Object.values(sent))),
-      `differ: ${count(relayTotal)} bytes were handed on. Tell your IT department, and keep the audit log.`,
+      `differ: the relay forwarded ${count(relayTotal)} bytes. Inform your IT department, and keep the audit log.`,
     ]),
   ];
 }
@@ -72,7 +71,7 @@ export function sentencesOfSample(sample: Dataset, runs: readonly RunRecord[]): 
     `${count(sizeBytes)} bytes`,
     used,
     `${used}: ${new Intl.ListFormat('en').format(columnsUsed)}`,
-    `${train} to train, ${validation} held out, ${test} to test`,
+    `${train} training, ${validation} validation, ${test} test`,
     several(runs.length, 'run'),
     licence ?? '',
     origin ?? '',
@@ -99,25 +98,25 @@ export function sentencesOfDataset(
     ...Object.values(rowsLeft).map(count),
     `${learned} of ${columns.length}`,
     `${count(identifiers.findings)} found, ${count(sumOf(keptFindings.map(({ findings }) => findings)))} kept`,
-    several(withdrawn, 'person', 'people'),
-    `${several(withdrawn, 'person', 'people')}, whose rows no run has used since`,
+    several(withdrawn, 'patient'),
+    `${several(withdrawn, 'patient')}, excluded from all runs since withdrawal`,
     several(uses.length, 'run'),
     ...permissions.map(({ permission }) =>
       permission.kind === 'permitted'
-        ? `Proved: May be used until ${dayOf(permission.untilMs - 1)}`
-        : `Failed: Approval ${permission.record} expired on ${dayOf((permission.untilMs ?? 0) - 1)}.`,
+        ? `Verified: May be used until ${dayOf(permission.untilMs - 1)}`
+        : `Failed: Ethics approval ${permission.record} expired on ${dayOf((permission.untilMs ?? 0) - 1)}.`,
     ),
-    `${source.fileName}, ${count(source.rows)} rows, ${source.rowErrors} not readable`,
-    `${kept} of ${columns.length}: letter_text (Text to learn from), discharge_group (Answer to predict), hospital_no (Person key), and discharge_date (Date, keep year only)`,
-    `${leftOut.withoutText + leftOut.withoutLabel} without text or answer, ${leftOut.identifiers} for identifiers, ${leftOut.duplicates} repeated, ${leftOut.outsideWindow} outside the window`,
-    `${count(identifiers.findings)} findings, with version ${identifiers.version} of the check. ${sample?.read} masked texts were read: something was left in ${sample?.textsLeft}, and masked ${sample?.maskedAgain} times.`,
+    `${source.fileName}, ${count(source.rows)} rows, ${source.rowErrors} unreadable`,
+    `${kept} of ${columns.length}: letter_text (Input text), discharge_group (Label or response), hospital_no (Patient ID), and discharge_date (Date (year only))`,
+    `${leftOut.withoutText + leftOut.withoutLabel} with no text or label, ${leftOut.identifiers} with identifiers, ${leftOut.duplicates} duplicates, ${leftOut.outsideWindow} outside the year or length limits`,
+    `${count(identifiers.findings)} identifiers found by version ${identifiers.version} of the check. ${sample?.read} redacted texts were reviewed. ${sample?.textsLeft} had missed identifiers, which were then redacted in ${sample?.maskedAgain} places.`,
     signatures.map(({ name, atMs }) => `${name}, ${moment(atMs)}`).join(' · '),
     bytes(card.contentBytes),
     hashOf(card.contentSha256),
     ...statistics.labels.map(({ rows }) => (rows === null ? 'fewer than 10' : count(rows))),
     `ε ${epsilon} of ${account.budget}`,
-    `Somebody who sees all these models, and knows all other records, can tell whether a given person is in this data about ${Math.ceil(100 * account.rightGuesses)} times in 100. A coin is right 50 times (ε ${epsilon}). Where the data does not say whose a row is, that holds for a row.`,
-    `${several(account.withoutNoise, 'run')} learned from it without noise. Nothing bounds what its model tells.`,
+    `Differential privacy limits what models reveal about one patient. At ε = ${epsilon}, an attacker who has all these models and all other records can correctly guess whether a patient is in this dataset at most about ${Math.ceil(100 * account.rightGuesses)} times in 100 (chance: 50). Without patient IDs, this limit applies to each row instead.`,
+    `${several(account.withoutNoise, 'run')} used this dataset without differential privacy. Its model may reveal information about individual patients.`,
     ...uses.flatMap(({ run, version: used, firstRound, lastRound, models, rowsUsed }) => [
       run,
       String(used),
@@ -132,7 +131,7 @@ export function sentencesOfDataset(
 /** How many rows the bar names that are inside. */
 export function sentencesOfInside(registered: readonly DatasetEntry[]): readonly string[] {
   const rows = sumOf(registered.flatMap(({ rowsLeft }) => Object.values(rowsLeft)));
-  return [`${several(registered.length, 'dataset')}, ${count(rows)} rows · process idle`];
+  return [`${several(registered.length, 'dataset')}, ${count(rows)} rows · isolated process idle`];
 }
 
 /** Before it is done, and what its certificate says. @param runName Of the run that had used the rows. */
@@ -145,13 +144,13 @@ export function sentencesOfWithdrawal(
   const rounds = sumOf(used.map(([first, last]) => last - first + 1));
   const named = used.map(([first, last]) => `${runName}: rounds ${first} to ${last}`).join('; ');
   return [
-    `Every run leaves out ${several(rows, 'row')} of ${several(people ?? 0, 'person', 'people')}.`,
-    `The adapters of ${rounds} rounds have already learned from them. This cannot be undone by us. ${named}.`,
-    '(GDPR Art. 7(3)). The certificate says what was and was not undone, and how many, never who.',
+    `All runs will exclude ${several(rows, 'row')} from ${several(people ?? 0, 'patient')}.`,
+    `The adapters from ${rounds} rounds were already trained on these rows. Cloister cannot undo this. ${named}.`,
+    '(GDPR Art. 7(3)). The certificate states what was and was not undone. It gives counts and never identifies patients.',
     certificate.id,
     String(certificate.rows),
     moment(certificate.atMs),
-    `Done at ${secondOf(certificate.atMs)}. Left out from now on: ${several(certificate.rows, 'row')}. Certificate ${certificate.id} is signed by the key of this computer.`,
+    `Withdrawal completed at ${secondOf(certificate.atMs)}. Excluded from now on: ${several(certificate.rows, 'row')}. Certificate ${certificate.id} is signed with this computer’s key.`,
   ];
 }
 
@@ -164,17 +163,17 @@ export function sentencesOfStudyPage(
   if (agreement === null) throw new TypeError('nobody has agreed to the study');
   const { recipe, model } = terms;
   return [
-    `Trained until ${longDayOf(finishedAtMs)}. Page made on ${longDayOf(nowMs)} with Cloister ${version}, from what it wrote down.`,
-    `${progress.rounds.at(-1)?.hospitals} hospitals trained together in ${progress.rounds.length} of ${terms.rounds} rounds.`,
-    `Rounds that learned from this hospital’s rows: ${progress.rounds.length}; passes over them: ${progress.rounds.length * recipe.epochs}.`,
-    `${agreement.fileName}: ${count(agreement.trainRows)} rows to learn from, ${count(agreement.testRows)} to test with, which it never learned from.`,
+    `Training finished on ${longDayOf(finishedAtMs)}. Generated on ${longDayOf(nowMs)} by Cloister ${version} from the training logs.`,
+    `${progress.rounds.at(-1)?.hospitals} hospitals completed ${progress.rounds.length} of ${terms.rounds} rounds of federated training.`,
+    `Rounds that used this hospital’s data: ${progress.rounds.length}; epochs: ${progress.rounds.length * recipe.epochs}.`,
+    `${agreement.fileName}: ${count(agreement.trainRows)} rows in the training set and ${count(agreement.testRows)} in the test set. The test set was not used for training.`,
     `${bytes(relayTotal)} left this computer, encrypted for the study’s server. No rows were sent. The approved terms allow only the following:`,
     ...describeDisclosures(terms, { hasNoise: false }).map(
       ({ says }) => `${inWords(says).replace(/^./, (first) => first.toUpperCase())}.`,
     ),
     `${model.name} ${model.sha256}`,
-    `LoRA rank ${recipe.rank}; the base model stayed as it was`,
-    `${recipe.maxTokens} tokens; longer ones lose their end`,
+    `LoRA rank ${recipe.rank}; the base model is unchanged`,
+    `${recipe.maxTokens} tokens; longer texts are truncated`,
     `seed ${recipe.seed}`,
     `Cloister ${version}`,
   ];
@@ -190,15 +189,15 @@ export function sentencesOfPage(
   const { data, adapter, model, seed } = plan;
   const [used] = certificate.notUndone;
   return [
-    `Trained until ${longDayOf(summary.finishedAtMs ?? 0)}. Page made on ${longDayOf(nowMs)} with Cloister ${version}, from what it wrote down.`,
-    `${summary.hospitals} virtual hospitals trained together in ${summary.roundsDone} of ${summary.rounds} rounds.`,
-    `${data.name}: ${count(data.train)} rows to learn from, ${count(data.validation)} to follow the training, ${count(data.test)} to test with, which it never learned from.`,
-    `${several(certificate.rows, 'row')} on ${longDayOf(certificate.atMs)} (certificate ${certificate.id}). Rounds ${used?.firstRound} to ${used?.lastRound} had used them; what they learned stays learned.`,
+    `Training finished on ${longDayOf(summary.finishedAtMs ?? 0)}. Generated on ${longDayOf(nowMs)} by Cloister ${version} from the training logs.`,
+    `${summary.hospitals} virtual hospitals completed ${summary.roundsDone} of ${summary.rounds} rounds of federated training.`,
+    `${data.name}: ${count(data.train)} rows in the training set, ${count(data.validation)} in the validation set and ${count(data.test)} in the test set. The test set was not used for training.`,
+    `${several(certificate.rows, 'row')} withdrawn on ${longDayOf(certificate.atMs)} (certificate ${certificate.id}). The rows were used in rounds ${used?.firstRound} to ${used?.lastRound}. The withdrawal does not undo that training.`,
     `${model.name} ${model.sha256}`,
-    `LoRA rank ${adapter.rank}, ${count(adapter.trainableParameters)} numbers; the base model stayed as it was`,
+    `LoRA rank ${adapter.rank}, ${count(adapter.trainableParameters)} trained parameters; the base model is unchanged`,
     'Data, SHA-256',
     data.sha256,
-    `${data.maxTokens} tokens; longer ones lose their end`,
+    `${data.maxTokens} tokens; longer texts are truncated`,
     `seed ${seed}`,
     `Cloister ${version}`,
   ];

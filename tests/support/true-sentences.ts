@@ -63,27 +63,27 @@ function joined(shared: Metrics, alone: Metrics): { readonly together: number; r
 function sentencesOfResult(
   shared: Metrics,
   alone: Metrics | null,
-  who = 'for a hospital that trains alone',
-  advice = 'Look at the hospitals before using this adapter.',
+  who = 'with local-only training',
+  advice = 'Check each hospital’s results before you use this adapter.',
 ): readonly string[] {
   const right = `${count(rightOf(shared))} of ${count(shared.examples)}`;
   const plain = [
     percent(rightOf(shared) / shared.examples),
-    `${right} test rows right · 95% interval ${interval(shared)}`,
+    `${right} test rows correct · 95% interval ${interval(shared)}`,
     `Result: ${ofRows(shared)}`,
     ofRows(shared),
   ];
   if (alone === null) return plain;
   const { together, difference } = joined(shared, alone);
   const own = percent(rightOf(alone) / alone.examples);
-  const both = `${percent(together)} right together, ${own} ${who}.`;
+  const both = `${percent(together)} accuracy, compared with ${own} ${who}.`;
   const size = points(difference.difference);
   const verdict =
     difference.low > 0
-      ? `Joining helped: ${both} On the same ${count(alone.examples)} test rows. The difference is ${size} points (95% interval ${between(difference)}).`
+      ? `Federated training did better: ${both} On the same ${count(alone.examples)} test rows, the difference is ${size} percentage points (95% CI ${between(difference)}).`
       : difference.high < 0
-        ? `Joining made it worse: ${both} On the same ${count(alone.examples)} test rows. The difference is ${size} points (95% interval ${between(difference)}). ${advice}`
-        : `Joining made no clear difference: ${both} On ${count(alone.examples)} test rows. The difference is ${size} points, and may be anything from ${between(difference)}.`;
+        ? `Federated training did worse: ${both} On the same ${count(alone.examples)} test rows, the difference is ${size} percentage points (95% CI ${between(difference)}). ${advice}`
+        : `Federated training made no clear difference: ${both} On ${count(alone.examples)} test rows, the difference is ${size} percentage points (95% CI ${between(difference)}).`;
   const parted = verdict.indexOf(both) + both.length;
   return [
     ...plain,
@@ -95,8 +95,8 @@ function sentencesOfResult(
     percent(together),
     `${size} points`,
     `${size} (${between(difference)})`,
-    `${own} alone → ${percent(together)} together · 95% interval ${between(difference)}`,
-    `Measured on ${count(alone.examples)} test rows that no hospital learned from. “All” is the mean of what hospitals reach alone.`,
+    `${own} local-only → ${percent(together)} federated · 95% interval ${between(difference)}`,
+    `Measured on ${count(alone.examples)} test rows that no hospital trained on. “All” shows the mean of the hospitals’ local-only results.`,
   ];
 }
 
@@ -124,7 +124,7 @@ export function sentencesOfRun({
   return [
     name,
     `— ${name}`,
-    `Choose ${name}`,
+    `Select ${name}`,
     `Medical question pairs, finished ${moment(summary.finishedAtMs ?? 0)}`,
     `Finished ${moment(summary.finishedAtMs ?? 0)}`,
     `LoRA rank ${adapter.rank} on ${plan.model.name} · ${count(rows)} rows · seed ${plan.seed}`,
@@ -138,7 +138,7 @@ export function sentencesOfRun({
     ...(summary.state === 'finished' ? [] : [bytes(summary.exchangedBytes)]),
     `${exchanged} exchanged between virtual hospitals`,
     `${Math.round(summary.seconds ?? 0)} s`,
-    `${roundRows.length} rounds, tests included`,
+    `${roundRows.length} rounds, including evaluation`,
     `${roundRows.length} of ${summary.rounds}`,
     ...Array.from({ length: summary.rounds + 1 }, (_, round) => String(round)),
     ...measured.flatMap(({ metrics }) => [percent(metrics.accuracy ?? 0), metrics.loss.toFixed(3)]),
@@ -150,17 +150,17 @@ export function sentencesOfRun({
     ...warnings.map(({ message }) => message),
     ...sentencesOfMistakes(confusion),
     ...sentencesOfFinding(confusion, shared),
-    `${data.train} to train, ${data.validation} held out, ${data.test} to test`,
-    `LoRA rank ${adapter.rank}, ${count(adapter.trainableParameters)} trainable numbers; Alpha ${adapter.alpha}; Dropout ${100 * (adapter.dropout ?? 0)}%; Layers ${adapter.targets?.join(', ')}`,
+    `${data.train} training, ${data.validation} validation, ${data.test} test`,
+    `LoRA rank ${adapter.rank}, ${count(adapter.trainableParameters)} trainable parameters; Alpha ${adapter.alpha}; Dropout ${100 * (adapter.dropout ?? 0)}%; Target layers ${adapter.targets?.join(', ')}`,
     `different (Dirichlet, α ${federation?.partition.split(':')[1]})`,
-    `${training.epochs} pass over the rows a round, ${training.batchSize} rows at a time, learning rate ${training.learningRate}; Learning rate of the head ${training.headLearningRate}; Warm-up 0%; Weight decay ${training.weightDecay}`,
+    `${training.epochs} epoch per round, batch size ${training.batchSize}, learning rate ${training.learningRate}; Head learning rate ${training.headLearningRate}; Warm-up 0%; Weight decay ${training.weightDecay}`,
     String(plan.seed),
-    `${data.truncated} of the texts were longer than ${data.maxTokens} tokens; the end was cut`,
+    `${data.truncated} of the texts exceeded ${data.maxTokens} tokens and lost their end`,
     `Cloister ${environment?.['cloister']}, Node ${environment?.['node']}, ${environment?.['engine']}`,
     `${environment?.['machine']}, ${environment?.['cores']} cores, ${environment?.['platform']}`,
     bytes(peakMemoryBytes ?? 0),
     ...[plan.model.sha256, data.sha256].map((hash) => `${hash.slice(0, 4)} ${hash.slice(4, 8)} … ${hash.slice(-4)}`),
-    `${summary.hospitals} virtual hospitals · ${count(rows)} rows · ${summary.state === 'running' ? 'isolated process' : 'process idle'}`,
+    `${summary.hospitals} virtual hospitals · ${count(rows)} rows · ${summary.state === 'running' ? 'isolated process running' : 'isolated process idle'}`,
   ];
 }
 
@@ -190,13 +190,13 @@ function sentencesOfFinding(confusion: RunRecord['confusion'], metrics: Metrics 
     [cleared, missed],
   ].map(([hits = 0, others = 0]) => ({ loss: 0, accuracy: hits / (hits + others), examples: hits + others }));
   return [
-    `${count(found)} of ${count(found + missed)} found, ${count(alarms)} false alarms`,
+    `${count(found)} of ${count(found + missed)} cases found, ${count(alarms)} false positives`,
     ...shares.flatMap((share) => [percent(share.accuracy), interval(share)]),
     percent((2 * found) / (2 * found + alarms + missed)),
     metrics?.auroc?.toFixed(3) ?? '',
     'F1',
-    '95% interval',
-    'a case ranks above another row; chance: 0.5',
+    '95% CI',
+    'probability that a positive row scores higher than a negative row (chance: 0.5)',
   ];
 }
 
@@ -206,7 +206,7 @@ function sentencesOfMistakes(confusion: RunRecord['confusion']): readonly string
     row.map((mixed, said) => {
       const whole = row.reduce((sum, one) => sum + one, 0);
       const [answer = '', other = ''] = [confusion?.labels[truth], confusion?.labels[said]];
-      return `${count(mixed)} of ${count(whole)} rows whose answer is “${answer}” were taken for “${other}”.`;
+      return `${count(mixed)} of ${count(whole)} rows labelled “${answer}” were predicted as “${other}”.`;
     }),
   );
 }
@@ -218,39 +218,38 @@ export function sentencesOfStudy({ progress, terms, bytesOut, bytesIn, agreement
   const share = percent(rightOf(test) / test.examples);
   const { compared } = progress;
   const measured = (metrics: Metrics): string =>
-    `${percent(rightOf(metrics) / metrics.examples)}: ${rightOf(metrics)} of ${metrics.examples} rows right (95% interval ${interval(metrics)})`;
+    `${percent(rightOf(metrics) / metrics.examples)}: ${rightOf(metrics)} of ${metrics.examples} rows correct (95% CI ${interval(metrics)})`;
   const joining =
     compared === null
       ? [
-          `Find out what this hospital would have without the study: the same model is trained on its ${count(agreement.trainRows)} rows alone, on this computer, and both are tried on the same ${count(agreement.testRows)} test rows.`,
+          `See what this hospital would achieve without the study. This computer trains the same model on only your ${count(agreement.trainRows)} rows, then evaluates both models on the same ${count(agreement.testRows)} test rows.`,
         ]
       : [
           ...sentencesOfResult(
             compared.together,
             compared.alone,
-            'for this hospital alone',
-            'For its own cases, a model that it trains alone serves better.',
+            'with this hospital’s data only',
+            'For this hospital’s cases, a model trained only on its own data performs better.',
           ),
           measured(compared.together),
           measured(compared.alone),
-          (({ difference }) => `${points(difference.difference)} points (95% interval ${between(difference)})`)(
+          (({ difference }) => `${points(difference.difference)} percentage points (95% CI ${between(difference)})`)(
             joined(compared.together, compared.alone),
           ),
         ];
   const right = `${rightOf(test)} of ${test.examples}`;
   return [
-    `Finished after ${terms.rounds} rounds, on rows of this hospital. Right on ${share} of the test rows, which it was not trained on: ${right}.`,
-    `On other rows like them, expect ${interval(test)} (95% interval). The adapter of all hospitals is on this computer.`,
+    `Finished after ${terms.rounds} rounds and tested on this hospital’s data. Accuracy is ${share} on the test rows (not used in training): ${right} correct.`,
+    `On similar data, expect ${interval(test)} (95% confidence interval). The jointly trained adapter is saved on this computer.`,
     `${rounds.filter(({ hospitals }) => hospitals !== null).length} of ${terms.rounds}`,
     share,
-    `${right} rows right · 95% interval ${interval(test)}`,
+    `${right} rows correct · 95% interval ${interval(test)}`,
     bytes(bytesOut),
     bytes(bytesIn ?? 0),
-    'all sealed; 0 bytes of rows',
     ...joining,
     ...sentencesOfMistakes(progress.confusion),
-    `No rows sent · ${bytes(bytesOut)} out in all`,
-    `${agreement.trainRows + agreement.testRows} rows in ${terms.title} · process idle`,
+    `No rows sent · ${bytes(bytesOut)} total traffic out`,
+    `${agreement.trainRows + agreement.testRows} rows in ${terms.title} · isolated process idle`,
     ...rounds.flatMap(({ round, examples, hospitals, loss, own, shared, publishedAtMs }) => [
       String(round),
       count(examples ?? 0),

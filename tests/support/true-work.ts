@@ -41,10 +41,10 @@ export function sentencesOfWork(
   const isOnTime = expected <= 1.2 * Math.max(...roundRows.map((row) => row.seconds));
   return [
     `R${place} · LoRA rank ${plan.adapter.rank} on ${plan.model.name} · ${count(rows)} rows · started ${clock(summary.createdAtMs).slice(0, 5)}`,
-    `${isOnTime ? 'On time. ' : ''}${who[index]} is training, step ${step} of ${steps}; r${place}.`,
-    `About ${Math.ceil(((now.ends?.latestMs ?? 0) - nowMs) / 60_000)} min left. Hospitals take turns on this computer: ${sent} of ${summary.hospitals} have sent. Round started ${clock(started)} (${seconds(nowMs - started)}). ${usualOf(roundRows.map((row) => row.seconds))}`,
+    `${isOnTime ? 'On schedule. ' : ''}${who[index]} is training, step ${step} of ${steps}; r${place}.`,
+    `About ${Math.ceil(((now.ends?.latestMs ?? 0) - nowMs) / 60_000)} min left. Hospitals take turns on this computer: ${sent} of ${summary.hospitals} have sent their update. Round started ${clock(started)} (${seconds(nowMs - started)}). ${usualOf(roundRows.map((row) => row.seconds))}`,
     `${ofRows(combined.metrics)} after round ${combined.round}`,
-    `“All” is the shared adapter on held-out rows: ${ofRows(combined.metrics)}. A hospital’s own adapter is tried on 64 of them after its training.`,
+    `“All” is the shared adapter’s result on the validation set: ${ofRows(combined.metrics)}. Each hospital’s own adapter is evaluated on 64 validation rows after training.`,
     `Round ${now.round}`,
     `${step} of ${steps}`,
     `${sent} of ${summary.hospitals}`,
@@ -53,10 +53,10 @@ export function sentencesOfWork(
 }
 
 const checkNames: Readonly<Record<string, string>> = {
-  root: 'Maker’s root key',
+  root: 'Manufacturer’s root key',
   certificate: 'Chip certificate',
-  report: 'Report',
-  settings: 'Settings',
+  report: 'Attestation report',
+  settings: 'Security settings',
   firmware: 'Firmware',
   software: 'Software',
   connection: 'This connection',
@@ -70,12 +70,12 @@ export function sentencesOfServer({ progress, terms, agreement, bytesOut, bytesI
   const out = bytes(bytesOut);
   return [
     `Attestation checks signed evidence of the hardware and software that a server runs on. Checked ${clock(proof.atMs)} on this computer, for this connection: ${proved.length} checks passed.`,
-    `out ${out} · in ${bytes(bytesIn ?? 0)}`,
-    `No rows sent · ${out} out in all`,
+    `sent ${out} · received ${bytes(bytesIn ?? 0)}`,
+    `No rows sent · ${out} total traffic out`,
     ...(proof.validUntilMs === null ? [] : [moment(proof.validUntilMs)]),
     ...Object.values(proof.facts).map((fact) => (typeof fact === 'string' ? fact : JSON.stringify(fact))),
     ...proved.map(({ id }, index) => `${index + 1} ${checkNames[id]}`),
-    `${agreement.trainRows + agreement.testRows} rows in ${terms.title} · isolated process`,
-    'Gate open to 1 server . Shows what left',
+    `${agreement.trainRows + agreement.testRows} rows in ${terms.title} · isolated process running`,
+    'Connected to 1 server . Show data sent',
   ];
 }

@@ -333,7 +333,7 @@ export const errors = defineTexts({
     todo: 'Enter the login under Settings › Proxy, or ask IT to exempt this computer. Cloister retries automatically.',
   },
   'pad-unusable': {
-    title: 'The pad book (the supply of one-time pads) cannot be used.',
+    title: 'The pad book (the supply of pre-shared one-time pads) cannot be used.',
     todo: 'Ask the study office for a new pad book. No data is sent until you have one.',
   },
   'server-failed': {

@@ -31,11 +31,11 @@ test.afterAll(async () => await rm(folder, { recursive: true, force: true }));
 /** The stored data of a computer without a keystore: a passphrase is chosen the first time. */
 async function setPassphrase(page: Page): Promise<void> {
   await page.getByLabel('New passphrase').fill('short');
-  await page.getByLabel('Repeat the passphrase').fill('short');
+  await page.getByLabel('Confirm passphrase').fill('short');
   await page.getByRole('button', { name: 'Set passphrase' }).click();
   await expect(page.getByText('Use at least 12 characters.')).toBeVisible();
   await page.getByLabel('New passphrase').fill(passphrase);
-  await page.getByLabel('Repeat the passphrase').fill(passphrase);
+  await page.getByLabel('Confirm passphrase').fill(passphrase);
   await page.getByRole('button', { name: 'Set passphrase' }).click();
 }
 
@@ -47,19 +47,19 @@ async function importLetters({ page, pick }: RunningApp): Promise<void> {
     await page.getByRole('button', { name: 'Choose file…' }).click();
   });
   await page.getByLabel('Title').fill('Discharge letters');
-  await page.getByLabel('What is a row called?').fill('letters');
+  await page.getByLabel('Name for rows').fill('letters');
   await page.getByRole('button', { name: 'Choose columns' }).click();
 
-  await expect(page.getByRole('heading', { level: 1, name: 'Which columns may be used?' })).toBeFocused();
+  await expect(page.getByRole('heading', { level: 1, name: 'Choose columns' })).toBeFocused();
   // A mistake: the country is the same in every row.
-  await choose(page, /Use of ward/, 'Leave out');
-  await expect(page.getByText('Choose the column with the answer to predict.')).toBeVisible();
-  await choose(page, /Use of country/, 'Answer to predict');
+  await choose(page, /Use of ward/, 'Exclude');
+  await expect(page.getByText('Choose the column with the label or response to predict.')).toBeVisible();
+  await choose(page, /Use of country/, 'Label or response');
   await page.getByRole('button', { name: 'Check for identifiers' }).click();
-  await expect(page.getByText('Every row has the same answer. There is nothing to learn.').first()).toBeVisible();
+  await expect(page.getByText('Every row has the same label').first()).toBeVisible();
   await page.getByRole('button', { name: 'Back to fields' }).click();
-  await choose(page, /Use of ward/, 'Answer to predict');
-  await page.getByRole('button', { name: 'Show 3 rows' }).click();
+  await choose(page, /Use of ward/, 'Label or response');
+  await page.getByRole('button', { name: 'Preview 3 rows' }).click();
   await expect(openDialog(page).getByText('Row 3')).toBeVisible();
   await expect(openDialog(page).getByText('0171')).toHaveCount(0);
   await openDialog(page).getByRole('button', { name: 'Close' }).last().click();
@@ -79,37 +79,37 @@ async function filesWith(root: string, text: string): Promise<readonly string[]>
 
 async function signForStudy({ page }: RunningApp): Promise<void> {
   // What is found is masked, unless a steward says otherwise.
-  await expect(page.getByRole('heading', { level: 1, name: 'Every kind of identifier is decided' })).toBeVisible();
-  await expect(page.getByText('2 rows could not be read and are set aside.')).toBeVisible();
-  await choose(page, /What to do with Names/, 'Mask');
-  await page.getByRole('button', { name: 'Review Telephone numbers one by one' }).click();
-  await expect(openDialog(page).getByText(/^Finding 1 of /)).toBeVisible();
+  await expect(page.getByRole('heading', { level: 1, name: 'All identifier types are handled' })).toBeVisible();
+  await expect(page.getByText('2 unreadable rows were skipped.')).toBeVisible();
+  await choose(page, /Action for Names/, 'Redact');
+  await page.getByRole('button', { name: 'Review Telephone numbers individually' }).click();
+  await expect(openDialog(page).getByText(/^Match 1 of /)).toBeVisible();
   await page.keyboard.press('m');
-  await expect(openDialog(page).getByText(/^Finding 2 of /)).toBeVisible();
+  await expect(openDialog(page).getByText(/^Match 2 of /)).toBeVisible();
   await openDialog(page).getByRole('button', { name: 'Done' }).click();
-  await choose(page, /What to do with Telephone numbers/, 'Keep');
+  await choose(page, /Action for Telephone numbers/, 'Keep');
   await page.getByLabel('Reason').fill('The number of the ward, not of a person.');
   await page.getByLabel('Your name').fill('M. Okafor');
-  await page.getByLabel('Second steward').fill('m. okafor');
-  await expect(page.getByText('The second steward must be another person.')).toBeVisible();
-  await page.getByLabel('Second steward').fill('J. Lindqvist');
+  await page.getByLabel('Second data steward').fill('m. okafor');
+  await expect(page.getByText('The second data steward must be a different person.')).toBeVisible();
+  await page.getByLabel('Second data steward').fill('J. Lindqvist');
   await page.getByRole('button', { name: 'Continue to approval' }).click();
 
   await fillPermission(page, 'Ward triage');
   await expect(page.getByText('Matches the study')).toBeVisible();
-  await expect(page.getByRole('region', { name: 'Consent record, draft' })).toContainText('30 Sep 2099');
+  await expect(page.getByRole('region', { name: 'Draft consent record' })).toContainText('30 Sep 2099');
   await page.getByRole('button', { name: 'Continue to preview' }).click();
 
-  await expect(page.getByText('Split by person: nobody is on both sides.')).toBeVisible();
-  await page.getByRole('button', { name: 'Put them on one side', exact: true }).click();
-  await expect(page.getByText('1 masked')).toBeVisible();
+  await expect(page.getByText('Split by patient: each patient is in only one set.')).toBeVisible();
+  await page.getByRole('button', { name: 'Move to the same set', exact: true }).click();
+  await expect(page.getByText('1 redacted')).toBeVisible();
   await expect(page.getByText(/^One round: about .* on this computer/)).toBeVisible({ timeout: 60_000 });
   await page.getByRole('button', { name: 'Continue to sign-off' }).click();
 
   await page.getByText('I know of no other information').click();
-  await page.getByText('I may give this permission').click();
-  await page.getByLabel('Your name, to sign').fill('M. Okafor');
-  await expect(page.getByLabel('Second steward, to sign')).toHaveValue('J. Lindqvist');
+  await page.getByText('I am authorised to give this permission').click();
+  await page.getByLabel('Your name (as signature)').fill('M. Okafor');
+  await expect(page.getByLabel('Signature of the second data steward')).toHaveValue('J. Lindqvist');
   await page.getByRole('button', { name: 'Sign and register' }).click();
   await expect(page.getByText('Dataset Discharge letters, version 1, is ready.')).toBeVisible();
 }
@@ -124,7 +124,7 @@ test(
         const { page } = app;
         await importLetters(app);
         await signForStudy(app);
-        await page.getByRole('button', { name: 'See the dataset' }).click();
+        await page.getByRole('button', { name: 'View dataset' }).click();
         await expect(page.getByText('May be used until 30 Sep 2099')).toBeVisible();
 
         await page.evaluate(() => (window.location.hash = '#/new-simulation'));
@@ -134,22 +134,22 @@ test(
         await page.getByRole('textbox', { name: 'Rounds' }).fill('1');
         await page.getByRole('textbox', { name: 'Number of hospitals' }).fill('2');
         await choose(page, /Base model/, tinyModel);
-        await page.getByText('More choices').click();
-        await page.getByText('Each hospital training alone').click();
+        await page.getByText('More options').click();
+        await page.getByText('Local-only training at each hospital').click();
         await page.getByRole('button', { name: 'Start simulation' }).click();
         await expect(page.getByText(/^Finished\. /).first()).toBeVisible({ timeout: 240_000 });
 
         await page.evaluate(() => (window.location.hash = '#/withdraw'));
-        await page.getByRole('textbox', { name: 'Person key' }).fill(String(firstPerson + 7));
-        await page.getByRole('button', { name: 'See what it does' }).click();
-        await expect(page.getByText('Every run leaves out 2 rows of 1 person.')).toBeVisible();
-        await expect(page.getByText('The adapter of 1 round has already learned from them.')).toBeVisible();
-        await page.getByRole('button', { name: 'Remove and write certificate' }).click();
+        await page.getByRole('textbox', { name: 'Patient ID' }).fill(String(firstPerson + 7));
+        await page.getByRole('button', { name: 'Preview effect' }).click();
+        await expect(page.getByText('All runs will exclude 2 rows from 1 patient.')).toBeVisible();
+        await expect(page.getByText('The adapter from 1 round was already trained on these rows.')).toBeVisible();
+        await page.getByRole('button', { name: 'Withdraw and issue certificate' }).click();
         await expect(page.getByText('Certificate WC-0001 is signed')).toBeVisible();
 
         await page.evaluate(() => (window.location.hash = '#/activity'));
-        await expect(page.getByText(/entries, chain unbroken\./)).toBeVisible();
-        for (const words of ['Dataset signed', 'Run started', 'Run finished', 'People or data withdrawn'])
+        await expect(page.getByText(/entries\. The hash chain is intact\./)).toBeVisible();
+        for (const words of ['Dataset signed', 'Run started', 'Run finished', 'Patients or data withdrawn'])
           await expect(page.getByRole('row').filter({ hasText: words }).first()).toBeVisible();
         for (const planted of ['Beta blockers', String(firstPerson + 7)])
           expect(await filesWith(app.home, planted)).toEqual([]);
@@ -159,10 +159,10 @@ test(
         await app.page.evaluate(() => (window.location.hash = '#/data'));
         await app.page.getByLabel('Passphrase').fill('seven quiet rivets');
         await app.page.getByRole('button', { name: 'Unlock' }).click();
-        await expect(app.page.getByText('That is not the passphrase of the stored data.')).toBeVisible();
+        await expect(app.page.getByText('Incorrect passphrase for the stored data.')).toBeVisible();
         await app.page.getByLabel('Passphrase').fill(passphrase);
         await app.page.keyboard.press('Enter');
-        await expect(app.page.getByRole('row').filter({ hasText: /^Discharge letters/ })).toContainText('1 person');
+        await expect(app.page.getByRole('row').filter({ hasText: /^Discharge letters/ })).toContainText('1 patient');
       },
       { prepare: addTinyModel },
     );
@@ -180,7 +180,7 @@ test('a table that goes on from sheet to sheet is read as one', async () => {
     await setPassphrase(page);
     await pick(file, async () => await page.getByRole('button', { name: 'Choose file…' }).click());
     await expect(page.getByText('about 20')).toBeVisible();
-    await choose(page, /Sheet/, 'All with the same columns');
+    await choose(page, /Sheet/, 'All sheets with the same columns');
     await expect(page.getByText('about 50')).toBeVisible();
     await expect(page.getByText('“Year 2023, Year 2024” is read.')).toBeVisible();
     await choose(page, /Sheet/, 'Year 2024');
@@ -195,10 +195,10 @@ test('a dataset whose approval has expired is refused, and says so before anythi
       await page.evaluate(() => (window.location.hash = '#/data'));
       await page.getByLabel('Passphrase').fill(stewardPassphrase);
       await page.getByRole('button', { name: 'Unlock' }).click();
-      await expect(page.getByText('Approval NREC 26/0417 expired on 30 Jun 2025.')).toBeVisible();
+      await expect(page.getByText('Ethics approval NREC 26/0417 expired on 30 Jun 2025.')).toBeVisible();
       await page.evaluate(() => (window.location.hash = '#/new-simulation'));
       await choose(page, /Dataset/, /^Letters/);
-      await expect(page.getByText('Approval NREC 26/0417 expired on 30 Jun 2025.').first()).toBeVisible();
+      await expect(page.getByText('Ethics approval NREC 26/0417 expired on 30 Jun 2025.').first()).toBeVisible();
       await expect(page.getByRole('button', { name: 'Start training' })).toHaveAttribute('aria-disabled', 'true');
       // Nor through the door behind the button.
       const choice = simulationChoiceSchema.parse({ dataset: 'letters', study: pilotStudy.id });
@@ -254,24 +254,24 @@ test('a dataset can be imported with the keyboard alone', async () => {
     await expect(heading('discharge_letters.csv')).toBeVisible();
     await tabTo(page, /^\s*Choose columns/);
     await page.keyboard.press('Enter');
-    await expect(heading('Which columns may be used?')).toBeFocused();
+    await expect(heading('Choose columns')).toBeFocused();
     await tabTo(page, /^\s*Check for identifiers/);
     await page.keyboard.press('Enter');
-    await expect(heading('Every kind of identifier is decided')).toBeVisible();
+    await expect(heading('All identifier types are handled')).toBeVisible();
     await tabTo(page, /Names/);
     await page.keyboard.press('Enter');
-    await expect(page.getByRole('option', { name: 'Mask' })).toBeFocused();
+    await expect(page.getByRole('option', { name: 'Redact' })).toBeFocused();
     await page.keyboard.press('Enter');
-    await expect(heading('Every kind of identifier is decided')).toBeVisible();
+    await expect(heading('All identifier types are handled')).toBeVisible();
     await tabTo(page, /^\s*Continue to approval/);
     await page.keyboard.press('Enter');
     await expect(heading('Approval and consent')).toBeFocused();
-    await tabTo(page, /Give permission for a study now/);
+    await tabTo(page, /Permit a study now/);
     await page.keyboard.press('ArrowDown');
     await tabTo(page, /^\s*Continue to preview/);
     await page.keyboard.press('Enter');
-    await expect(page.getByText('To learn from')).toBeVisible();
-    await tabTo(page, /^\s*Put them on one side/);
+    await expect(page.getByText('Training set', { exact: true })).toBeVisible();
+    await tabTo(page, /^\s*Move to the same set/);
     await page.keyboard.press('Enter');
     await expect(page.getByRole('button', { name: 'Continue to sign-off' })).not.toHaveAttribute('aria-disabled');
     await tabTo(page, /^\s*Continue to sign-off/);
@@ -279,7 +279,7 @@ test('a dataset can be imported with the keyboard alone', async () => {
     await expect(heading('Sign the record')).toBeFocused();
     await tabTo(page, /I know of no other information/);
     await page.keyboard.press('Space');
-    await tabTo(page, /I may give this permission/);
+    await tabTo(page, /I am authorised to give this permission/);
     await page.keyboard.press('Space');
     await page.keyboard.press('Tab');
     await page.keyboard.type('M. Okafor');

@@ -13,20 +13,21 @@ test('from launch to a result in two clicks, and to the page for colleagues in t
     const { page } = app;
     const start = page.getByRole('button', { name: 'Start simulation' });
     await expect(start).toBeFocused();
-    await expect(page.getByText('made-up letters').first()).toBeVisible();
+    await expect(page.getByText('synthetic letters').first()).toBeVisible();
     await start.click();
     await expect(page.getByText('Simulation.', { exact: false }).first()).toBeVisible();
     await expect(page).toHaveTitle(/SIMULATED/);
-    await expect(page.getByText('Gate closed')).toBeVisible();
-    const seeResult = page.getByRole('button', { name: 'See result' });
+    await expect(page.getByText('Not connected')).toBeVisible();
+    const seeResult = page.getByRole('button', { name: 'View result' });
     await expect(seeResult).toBeVisible({ timeout: 420_000 });
     const seconds = (performance.now() - launchedMs) / 1000;
     test.info().annotations.push({ type: 'seconds from launch to the finished run', description: seconds.toFixed(1) });
     process.stdout.write(`    launch to finished run: ${seconds.toFixed(1)} s\n`);
     await seeResult.click();
     await expect(page.getByText('0 bytes').first()).toBeVisible();
-    await page.getByRole('button', { name: 'For colleagues…' }).click();
-    const save = async (): Promise<void> => await page.getByRole('menuitem', { name: 'One page (HTML)' }).click();
+    await page.getByRole('button', { name: 'Report for colleagues…' }).click();
+    const save = async (): Promise<void> =>
+      await page.getByRole('menuitem', { name: 'One-page summary (HTML)' }).click();
     await (isElectron ? app.pick(app.home, save) : save());
     await expect(page.getByText(/SIMULATED-page-.*\.html/).first()).toBeVisible();
     const [summary] = await app.api.runs.list();
@@ -66,15 +67,16 @@ test('by keyboard alone', { tag: '@release' }, async () => {
 });
 
 test('says where the simulation is simulated, and what it says to nobody', async () => {
-  test.skip(isElectron, 'the browser can watch every request of the page');
   await withApp(async ({ page }) => {
     const outside: string[] = [];
     page.on('request', (request) => {
-      if (!request.url().startsWith(new URL(page.url()).origin)) outside.push(request.url());
+      // `URL.origin` is "null" for the desktop app's own scheme, so the prefix is built from its parts.
+      const { protocol, host } = new URL(page.url());
+      if (!request.url().startsWith(`${protocol}//${host}/`)) outside.push(request.url());
     });
     await page.getByRole('button', { name: 'Start simulation' }).click();
     await expect(page.getByText('Nothing sent', { exact: false })).toBeVisible();
-    await expect(page.getByText('proves nothing about hardware', { exact: false }).first()).toBeVisible();
+    await expect(page.getByText('no real hardware is attested').first()).toBeVisible();
     expect(outside).toEqual([]);
   });
 });

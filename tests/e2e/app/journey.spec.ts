@@ -17,7 +17,7 @@ import {
   questionAnswers,
 } from '../../support/steward.ts';
 import { hasDelirium, writeUnlabelledLetters } from '../../support/unlabelled-letters.ts';
-import { expect as expectSoon, isElectron, test, withApp, type RunningApp } from './app-fixture.ts';
+import { expect as expectSoon, test, withApp, type RunningApp } from './app-fixture.ts';
 import { importToLabel, labelByKeys, tryLabels } from './labelling.ts';
 import { choose } from './permission-form.ts';
 
@@ -134,11 +134,11 @@ async function joinStudy(name: string, app: RunningApp, file: string, more: () =
     await app.pick(file, async () => await press(page, 'Open invitation…'));
     await see(page, 'Confused or disoriented during the stay');
     await more();
-    await expect(page.getByLabel('Your name, to sign')).toHaveValue('A. Steward');
-    await page.getByText('I have confirmed the office’s key').click();
-    await page.getByText('I may give this permission').click();
-    await press(page, 'Agree and take part');
-    await see(page, /^Agreed\./);
+    await expect(page.getByLabel('Your name (as signature)')).toHaveValue('A. Steward');
+    await page.getByText('I have confirmed this key').click();
+    await page.getByText('I am authorised to give this permission').click();
+    await press(page, 'Agree and join');
+    await see(page, /^(?:Agreed|You have agreed)\./);
   });
 }
 
@@ -149,37 +149,37 @@ const unlock = (page: Page) => async (): Promise<void> => {
 
 async function makeStudy(app: RunningApp): Promise<void> {
   const { page } = app;
-  await press(page, 'Make a study…');
-  await expect(page.getByLabel('Answer 2', { exact: true })).toHaveValue('yes');
+  await press(page, 'Create study…');
+  await expect(page.getByLabel('Label 2', { exact: true })).toHaveValue('yes');
   await type(page, 'Title', title);
-  await type(page, 'Who runs the study', 'Northfield University');
+  await type(page, 'Study office', 'Northfield University');
   await type(page, 'Purpose', 'To find patients who had a delirium.');
-  await type(page, 'What answer 2 means', 'Confused or disoriented during the stay');
-  await choose(page, /What is trained/, /head/i);
-  await type(page, 'Hospitals that train', 'Northfield\nSt. Anna');
-  await type(page, 'Hospitals that only validate', 'Lakeside');
-  await type(page, 'Address', `ws://127.0.0.1:${await freePort()}`);
-  await press(page, 'Show the terms');
-  await see(page, 'Secure aggregation needs three hospitals. Add one');
-  await type(page, 'Hospitals that train', 'Northfield\nSt. Anna\nRiverside');
-  await press(page, 'Show the terms');
+  await type(page, 'Definition of label 2', 'Confused or disoriented during the stay');
+  await choose(page, /Training method/, /head/i);
+  await type(page, 'Training hospitals', 'Northfield\nSt. Anna');
+  await type(page, 'Validation-only hospitals', 'Lakeside');
+  await type(page, 'Server address', `ws://127.0.0.1:${await freePort()}`);
+  await press(page, 'Review terms');
+  await see(page, 'Secure aggregation needs three hospitals. Add a hospital');
+  await type(page, 'Training hospitals', 'Northfield\nSt. Anna\nRiverside');
+  await press(page, 'Review terms');
   await see(page, 'Model updates are sent with secure aggregation');
-  await press(page, 'Make the study');
-  await see(page, 'It runs on this computer');
+  await press(page, 'Create study');
+  await see(page, 'The server runs on this computer');
 }
 
 /** Its letters were imported without an approval. */
 async function takePartToo(page: Page): Promise<void> {
   const row = page.getByRole('row', { name: /^northfield\.cloister-study/ });
-  await row.getByRole('button', { name: 'That is us: take part' }).click();
+  await row.getByRole('button', { name: 'Join as this hospital' }).click();
   await type(page, 'Committee', 'Northfield Research Ethics Committee');
   await type(page, 'Reference', 'NREC 26/0417');
-  await type(page, 'Expires', '2099-09-30');
-  await type(page, 'Name of this hospital', 'Northfield General');
+  await type(page, 'Expiry date', '2099-09-30');
+  await type(page, 'Hospital name', 'Northfield General');
   await choose(page, /Legal basis/, /public interest/);
-  await type(page, 'Your name, to sign', 'M. Okafor');
-  await page.getByText('I may give this permission').click();
-  await press(page, 'Agree and take part');
+  await type(page, 'Your name (as signature)', 'M. Okafor');
+  await page.getByText('I am authorised to give this permission').click();
+  await press(page, 'Agree and join');
   await see(page, /aiting for riverside and st-anna/);
 }
 
@@ -192,10 +192,6 @@ test(
   '300 letters without labels become a model of three hospitals, which a fourth validates',
   { tag: '@release' },
   async () => {
-    test.skip(
-      isElectron && process.env['CLOISTER_E2E_JOURNEY'] !== '1',
-      'This long test runs in Chromium. Set CLOISTER_E2E_JOURNEY=1 to run it in Electron too.',
-    );
     test.setTimeout(900_000);
     await withQuittingApp(async (office) => {
       const { page } = office;
@@ -238,30 +234,30 @@ test(
 
           await effortOf('feasibility, training', page, async () => {
             await openStudy(page, 'Studies that you run');
-            await see(page, 'Is it feasible?');
-            await press(page, 'Begin training');
-            await see(page, 'How good is it?', 420_000);
+            await see(page, /^Feasibility$/);
+            await press(page, 'Start training');
+            await see(page, /^Test results$/, 420_000);
           });
-          for (const hospital of [anna, riverside]) await see(hospital.page, 'How good is it?');
+          for (const hospital of [anna, riverside]) await see(hospital.page, /^Test results$/);
         });
       });
       await withHospital(3, title, async (lakeside) => {
         await lakeside.api.vault.unlock({ passphrase });
         const validating = await joinStudy('validate', lakeside, invitation('lakeside'), async () => {});
         expect.soft(validating).toEqual({ clicks: 5, fields: 0 });
-        await see(page, /on \d+ rows of lakeside/);
+        await see(page, /on \d+ rows from lakeside/);
       });
 
       await expect.poll(async () => (await office.api.office.list())[0]?.state).toBe('over');
       await effortOf('report, predict', page, async () => {
         const report = await saved(office, 'Save report…', /\.html$/);
         await see(page, /^Saved .*\.html/);
-        expect.soft(await readFile(report, 'utf8')).toMatch(/of 3 hospitals[^]*on \d+ rows of lakeside[^]*TRIPOD/);
-        await openStudy(page, 'Studies of this hospital');
+        expect.soft(await readFile(report, 'utf8')).toMatch(/from 3 hospitals[^]*on \d+ rows from lakeside[^]*TRIPOD/);
+        await openStudy(page, 'This hospital’s studies');
         await press(page, 'Try it');
-        await office.pick(join(folder, 'letters.csv'), async () => await press(page, 'Choose a file…'));
-        const answers = await saved(office, 'Answer letters.csv', /^answers-letters\.csv$/);
-        await see(page, '300 of 300 rows answered.');
+        await office.pick(join(folder, 'letters.csv'), async () => await press(page, 'Choose file…'));
+        const answers = await saved(office, 'Predict for letters.csv', /^answers-letters\.csv$/);
+        await see(page, 'Made predictions for 300 of 300 rows.');
         const lines = parse(await readFile(answers), { bom: true, from: 2 });
         // Every third letter tells of a delirium.
         const right = lines.filter((line, row) => line.includes(row % 3 === 0 ? 'yes' : 'no'));

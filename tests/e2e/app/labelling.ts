@@ -17,9 +17,9 @@ const press = async ({ page }: RunningApp, name: string): Promise<void> =>
 export async function importToLabel(app: RunningApp, file: string): Promise<void> {
   const { page } = app;
   await app.pick(file, async () => await press(app, 'Use my own file…'));
-  await press(app, 'Label them here…');
+  await press(app, 'Label letters…');
   await page.getByLabel('New passphrase').fill(passphrase);
-  await page.getByLabel('Repeat the passphrase').fill(passphrase);
+  await page.getByLabel('Confirm passphrase').fill(passphrase);
   await press(app, 'Set passphrase');
   await press(app, 'Choose columns');
   await page.getByLabel('Question (optional)').fill('Did the patient have a delirium?');
@@ -29,11 +29,11 @@ export async function importToLabel(app: RunningApp, file: string): Promise<void
   await onward.click();
   await page.getByText('Later', { exact: true }).click();
   await press(app, 'Continue to preview');
-  await expect(page.getByText('Split by person: nobody is on both sides.')).toBeVisible();
+  await expect(page.getByText('Split by patient: each patient is in only one set.')).toBeVisible();
   await press(app, 'Continue to sign-off');
   await page.getByText('I know of no other information').click();
-  await page.getByText('I may give this permission').click();
-  await page.getByLabel('Your name, to sign').fill('M. Okafor');
+  await page.getByText('I am authorised to give this permission').click();
+  await page.getByLabel('Your name (as signature)').fill('M. Okafor');
   await press(app, 'Sign and register');
   await press(app, 'Start labelling');
 }
@@ -43,16 +43,16 @@ export async function labelByKeys({ page }: RunningApp, letters: number): Promis
   const counter = page.getByText(/^\d+ of \d+ labelled$/);
   const before = Number.parseInt((await counter.textContent()) ?? '', 10);
   for (let given = before + 1; given <= before + letters; given++) {
-    const letter = await page.getByRole('document', { name: 'Text, identifiers masked' }).textContent();
+    const letter = await page.getByRole('document', { name: 'Redacted text' }).textContent();
     await page.keyboard.press(hasDelirium(letter ?? '') ? '1' : '2');
     await page.getByText(new RegExp(`^${given} of \\d+ labelled$`)).waitFor();
   }
 }
 
-/** One click. Returns the finished run, whose page offers "Make a study…". */
+/** One click. Returns the finished run, whose page offers "Create study…". */
 export async function tryLabels(app: RunningApp): Promise<string> {
-  await press(app, 'Start trial');
-  await expect(app.page.getByText('Trial on your labels.')).toBeVisible();
+  await press(app, 'Start test run');
+  await expect(app.page.getByText('Test run on your labels.')).toBeVisible();
   const id = (await app.api.runs.list())[0]?.id ?? '';
   await untilState(app, id, 'finished');
   return id;

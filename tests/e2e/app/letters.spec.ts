@@ -28,10 +28,10 @@ const press = async ({ page }: RunningApp, name: string | RegExp): Promise<void>
 async function tryLetters(app: RunningApp): Promise<string> {
   const { page, api } = app;
   await app.pick(folder, async () => await press(app, 'Use a folder…'));
-  await expect(page.getByText('First rows, identifiers masked')).toBeVisible();
+  await expect(page.getByText('First rows, redacted')).toBeVisible();
   await expect(page.getByText(patientOf(0))).toHaveCount(0);
-  await page.getByText('I may use this file here').click();
-  await press(app, 'Start trial');
+  await page.getByText('I am authorised to use this file').click();
+  await press(app, 'Start test run');
   await expect.poll(async () => (await api.runs.list()).length).toBe(1);
   const id = (await api.runs.list())[0]?.id ?? '';
   // It would learn for a minute or two. Whoever does not want to wait stops it, and goes on from there.
@@ -43,18 +43,18 @@ async function tryLetters(app: RunningApp): Promise<string> {
 async function importTrial(app: RunningApp, run: string): Promise<void> {
   const { page } = app;
   await page.evaluate((id) => (window.location.hash = `#/runs/${id}`), run);
-  await press(app, 'Import it in full…');
+  await press(app, 'Import as dataset…');
   await page.getByLabel('Passphrase').fill(passphrase);
   await press(app, 'Unlock');
-  await press(app, 'Each file is one person');
+  await press(app, 'Each file is one patient');
   await press(app, 'Check for identifiers');
 
-  await choose(page, /What to do with Names/, 'Mask');
-  await expect(page.getByRole('heading', { level: 1, name: 'Every kind of identifier is decided' })).toBeVisible();
-  await press(app, 'Read masked texts');
+  await choose(page, /Action for Names/, 'Redact');
+  await expect(page.getByRole('heading', { level: 1, name: 'All identifier types are handled' })).toBeVisible();
+  await press(app, 'Review redacted texts');
   // With the keyboard, as somebody reads sixty texts.
   await expect(openDialog(page).getByRole('heading', { name: 'Text 1', exact: true })).toBeVisible();
-  await openDialog(page).getByRole('button', { name: 'Nothing left, next' }).focus();
+  await openDialog(page).getByRole('button', { name: 'None missed, next' }).focus();
   for (let text = 0; text < letters; text++) await page.keyboard.press('Enter');
   await expect(page.getByText(`${letters} of ${letters}`)).toBeVisible();
   await press(app, 'Continue to approval');
@@ -64,11 +64,11 @@ async function sign(app: RunningApp): Promise<void> {
   const { page } = app;
   await fillPermission(page, 'Letters by clinic');
   await press(app, 'Continue to preview');
-  await expect(page.getByText('Split by person: nobody is on both sides.')).toBeVisible();
+  await expect(page.getByText('Split by patient: each patient is in only one set.')).toBeVisible();
   await press(app, 'Continue to sign-off');
   await page.getByText('I know of no other information').click();
-  await page.getByText('I may give this permission').click();
-  await page.getByLabel('Your name, to sign').fill('M. Okafor');
+  await page.getByText('I am authorised to give this permission').click();
+  await page.getByLabel('Your name (as signature)').fill('M. Okafor');
   await press(app, 'Sign and register');
 }
 
@@ -76,7 +76,7 @@ async function sign(app: RunningApp): Promise<void> {
 async function trainOnLetters(app: RunningApp): Promise<string> {
   const { page, api } = app;
   const before = new Set((await api.runs.list()).map(({ id }) => id));
-  await press(app, 'Train on it');
+  await press(app, 'Train a model');
   await choose(page, /Base model/, tinyModel);
   await press(app, 'Start training');
   const begun = async () => (await api.runs.list()).find(({ id }) => !before.has(id))?.id ?? '';
@@ -104,19 +104,19 @@ test(
         const dataset = page.getByRole('row').filter({ hasText: 'Ward letters' });
         await expect(dataset.getByText(String(letters), { exact: true })).toBeVisible();
         await dataset.click();
-        await press(app, 'Remove people or the dataset…');
-        await page.getByRole('textbox', { name: 'Person key' }).fill(letterFile(7));
-        await press(app, 'See what it does');
-        await expect(page.getByText('Every run leaves out 1 row of 1 person.')).toBeVisible();
-        await expect(page.getByText('The adapter of 1 round has already learned from them.')).toBeVisible();
-        await press(app, 'Remove and write certificate');
-        await expect(page.getByText('Left out from now on: 1 row. Certificate WC-0001 is signed')).toBeVisible();
+        await press(app, 'Withdraw patients or dataset…');
+        await page.getByRole('textbox', { name: 'Patient ID' }).fill(letterFile(7));
+        await press(app, 'Preview effect');
+        await expect(page.getByText('All runs will exclude 1 row from 1 patient.')).toBeVisible();
+        await expect(page.getByText('The adapter from 1 round was already trained on these rows.')).toBeVisible();
+        await press(app, 'Withdraw and issue certificate');
+        await expect(page.getByText('Excluded from now on: 1 row. Certificate WC-0001 is signed')).toBeVisible();
 
         await page.evaluate(() => (window.location.hash = '#/data'));
         await expect(dataset.getByText(String(letters - 1), { exact: true })).toBeVisible();
-        await expect(dataset).toContainText('1 person');
+        await expect(dataset).toContainText('1 patient');
         await dataset.click();
-        await expect(page.getByText('1 person, whose rows no run has used since')).toBeVisible();
+        await expect(page.getByText('1 patient, excluded from all runs since withdrawal')).toBeVisible();
         const without = await trainOnLetters(app);
         const [entry] = await api.datasets.list();
         expect(entry?.uses.map(({ run, rowsUsed }) => [run, rowsUsed])).toEqual([

@@ -21,7 +21,7 @@ async function addGguf(app: RunningApp, path: string): Promise<void> {
   const { page } = app;
   await page.evaluate(() => (window.location.hash = '#/add-model'));
   await page
-    .getByText(/GGUF file/)
+    .getByText(/^GGUF file/)
     .first()
     .click();
   await app.pick(path, () => page.getByRole('button', { name: /^Choose/ }).click());
@@ -60,9 +60,7 @@ test('a pickled file is not opened', async () => {
   await writeFile(pickle, Buffer.from('80049526000000000000008c05706f736978948c0673797374656d9493', 'hex'));
   await withApp(async (app) => {
     await addGguf(app, pickle);
-    await expect(
-      app.page.getByText(/Pickled formats can run code|not a safetensors or GGUF model/).first(),
-    ).toBeVisible();
+    await expect(app.page.getByText('not a safetensors or GGUF model').first()).toBeVisible();
   });
 });
 
@@ -98,7 +96,7 @@ test('a made-up case is classified by base and adapter', { tag: '@release' }, as
       await untilState(app, id, 'finished');
       await page.evaluate((run) => (window.location.hash = `#/try/${run}`), id);
       await page.getByRole('textbox', { name: 'Discharge letter' }).fill('Ultrasound showed a deep vein thrombosis.');
-      await page.getByRole('button', { name: /^Ask base/ }).click();
+      await page.getByRole('button', { name: 'Run both models' }).click();
       await expect(page.getByText(/untrained/i).first()).toBeVisible();
       await expect(page.getByText('%').first()).toBeVisible();
       // What it says beside what it was worth on rows that it had not seen.

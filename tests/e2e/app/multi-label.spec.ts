@@ -26,8 +26,8 @@ test('a trial learns the codes of a cell one by one', { tag: '@release' }, async
     const press = async (name: string | RegExp): Promise<void> => await page.getByRole('button', { name }).click();
     await page.evaluate(() => (window.location.hash = '#/trial'));
     await app.pick(file, async () => await press('Use my own file…'));
-    await page.getByText('I may use this file here').click();
-    await press('Start trial');
+    await page.getByText('I am authorised to use this file').click();
+    await press('Start test run');
     await expect.poll(async () => (await api.runs.list()).length).toBe(1);
     const id = (await api.runs.list())[0]?.id ?? '';
     await untilState(app, id, 'finished');
@@ -35,7 +35,7 @@ test('a trial learns the codes of a cell one by one', { tag: '@release' }, async
     await expect(page.getByRole('rowheader', { name: 'E11' })).toBeVisible();
     await page.evaluate((run) => (window.location.hash = `#/try/${run}`), id);
     await page.getByRole('textbox', { name: 'Text' }).fill('The patient is known to have asthma and diabetes');
-    await press(/^Ask base/);
-    await expect(page.getByText(/^It gives: (?:E11; J45|J45; E11)$/).first()).toBeVisible({ timeout: 60_000 });
+    await press('Run both models');
+    await expect(page.getByText(/^Predicted labels: (?:E11; J45|J45; E11)$/).first()).toBeVisible({ timeout: 60_000 });
   });
 });

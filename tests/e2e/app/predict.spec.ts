@@ -29,23 +29,23 @@ test('every row of a file gets its line, whatever happens meanwhile', { tag: '@r
       const { id } = await api.runs.start(simulationChoiceSchema.parse(choice));
       await untilState(app, id, 'finished');
       await page.evaluate((run) => (window.location.hash = `#/try/${run}`), id);
-      await app.pick(file, async () => await press('Choose a file…'));
-      await expect(page.getByRole('button', { name: /Column with the id/ })).toHaveText('Patient ID');
-      await expect(page.getByText('Column with the true answer')).toHaveCount(0);
+      await app.pick(file, async () => await press('Choose file…'));
+      await expect(page.getByRole('button', { name: /ID column/ })).toHaveText('Patient ID');
+      await expect(page.getByText('Correct label column')).toHaveCount(0);
 
-      const start = async (): Promise<void> => await press('Answer new.csv');
+      const start = async (): Promise<void> => await press('Predict for new.csv');
       await (app.electron === null ? start() : app.pick(folder, start));
       await expect.poll(done, { intervals: [20] }).toBeGreaterThan(0);
       await press('Stop');
-      await expect(page.getByText('new.csv is not finished.')).toBeVisible();
+      await expect(page.getByText('The predictions for new.csv are incomplete.')).toBeVisible();
       const kept = await done();
       await page.reload();
-      await press('Continue');
+      await press('Resume');
       await expect.poll(done, { intervals: [20] }).toBeGreaterThan(kept);
       process.kill(await enclavePid(app), 'SIGKILL');
-      await press('Continue');
+      await press('Resume');
 
-      await expect(page.getByText('12,000 of 12,000 rows answered.')).toBeVisible({ timeout: 120_000 });
+      await expect(page.getByText('Made predictions for 12,000 of 12,000 rows.')).toBeVisible({ timeout: 120_000 });
       const saved = join(app.electron === null ? join(app.home, 'exports') : folder, 'answers-new.csv');
       const lines = parse<Record<string, string>>(await readFile(saved), { bom: true, columns: true });
       expect(lines.map((line) => line['id'])).toEqual(ids);

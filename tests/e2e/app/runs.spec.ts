@@ -101,7 +101,7 @@ test(
       async (app) => {
         const { page } = app;
         await page.evaluate(() => (window.location.hash = '#/new-simulation'));
-        await page.getByText('More choices').click();
+        await page.getByText('More options').click();
         await page.getByText('Shielded', { exact: true }).click();
         await expect(page.getByText('Slower than training without an accelerator')).toBeVisible();
         // A list closes when the page moves under it, as it does while what shielding costs is being told: it is opened again then.
@@ -110,14 +110,14 @@ test(
           await page.getByRole('option', { name: tinyModel }).click({ timeout: 5000 });
         }).toPass();
         await page.getByRole('textbox', { name: 'Rounds' }).fill('1');
-        await page.getByText('Each hospital training alone').click();
+        await page.getByText('Local-only training at each hospital').click();
         await page.getByRole('button', { name: 'Start simulation' }).click();
         await expect.poll(async () => (await app.api.runs.list())[0]?.method).toBe('shielded');
         const id = (await app.api.runs.list())[0]?.id ?? '';
         await page.evaluate(() => (window.location.hash = '#/trust/computer'));
-        await expect(page.getByText('It computes the frozen layers', { exact: false })).toBeVisible();
+        await expect(page.getByText('The accelerator is computing the frozen layers')).toBeVisible();
         await untilState(app, id, 'finished');
-        await expect(page.getByText('It computes the frozen layers', { exact: false })).toHaveCount(0);
+        await expect(page.getByText('The accelerator is computing the frozen layers')).toHaveCount(0);
         expect(await adapterDigest(app, id)).toMatch(/^[0-9a-f]{64}$/);
       },
       { prepare: addTinyModel },
@@ -147,7 +147,7 @@ test('two runs are compared, and an adapter is exported and loaded again', { tag
             .click();
         if (app.electron === null) await press();
         else await app.pick(exports, press);
-        await expect(page.getByText(/Checked: it loads/).first()).toBeVisible({ timeout: 60_000 });
+        await expect(page.getByText('The exported adapter was reloaded').first()).toBeVisible({ timeout: 60_000 });
         const folder = await onlyFolder(app.electron === null ? join(app.home, 'exports') : exports);
         expect(folder).toMatch(/SIMULATED-/);
         expect(await readdir(folder)).toEqual(
@@ -159,7 +159,7 @@ test('two runs are compared, and an adapter is exported and loaded again', { tag
         await page.getByRole('dialog').getByText('ONNX Runtime', { exact: true }).click();
         await (app.electron === null ? press() : app.pick(exports, press));
         await expect(page.getByText(/^Saved .*-onnx/).first()).toBeVisible({ timeout: 60_000 });
-        expect(await readFile(`${folder}-onnx/README.md`, 'utf8')).toMatch(/SIMULATED[^]*Measured by its run/);
+        expect(await readFile(`${folder}-onnx/README.md`, 'utf8')).toMatch(/SIMULATED[^]*measured during the run/);
       },
       { prepare: addTinyModel },
     );

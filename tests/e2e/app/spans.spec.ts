@@ -21,15 +21,15 @@ test('spans are learned in a trial, and shown in a typed text', { tag: '@release
       writeMarkedNotes(folder, 40),
       async () => await page.getByRole('button', { name: /^Use my own file/ }).click(),
     );
-    await page.getByText('I may use this file here').click();
-    await page.getByRole('button', { name: 'Start trial' }).click();
+    await page.getByText('I am authorised to use this file').click();
+    await page.getByRole('button', { name: 'Start test run' }).click();
     await expect.poll(async () => (await api.runs.list()).length).toBe(1);
     const id = (await api.runs.list())[0]?.id ?? '';
     await untilState(app, id, 'finished');
-    await expect(page.getByText(/span that overlaps the right one/).first()).toBeVisible();
+    await expect(page.getByText('If partly overlapping spans count as correct').first()).toBeVisible();
     await page.evaluate((run) => (window.location.hash = `#/try/${run}`), id);
     await page.getByRole('textbox', { name: 'Text' }).fill('Dr. Okafor saw lung cancer and gave aspirin for 3 days.');
-    await page.getByRole('button', { name: /^Ask base/ }).click();
+    await page.getByRole('button', { name: 'Run both models' }).click();
     await expect(page.locator('mark')).toContainText(['lung cancer Disease', 'aspirin Drug']);
   });
 });

@@ -42,14 +42,14 @@ async function openInvitation({ page, pick }: RunningApp, file: string): Promise
 
 /** With the rows of a file; its columns are found by their names. */
 async function agree({ page, pick }: RunningApp): Promise<void> {
-  const button = page.getByRole('button', { name: /^Agree and take part/ });
-  await page.getByText('A file of this hospital').click();
+  const button = page.getByRole('button', { name: /^Agree and join/ });
+  await page.getByText('Your own file').click();
   await pick(join(folder, 'data.csv'), async () => await page.getByRole('button', { name: 'Choose file…' }).click());
-  await expect(page.getByText('3 of 4 columns reach training.', { exact: false })).toBeVisible();
+  await expect(page.getByText('The study uses 3 of 4 columns')).toBeVisible();
   // It can be reached, and says what it waits for.
   await expect(page.getByText('Tick both statements first.')).toBeVisible();
-  await page.getByText('I have confirmed the office’s key').click();
-  await page.getByText('I may give this permission').click();
+  await page.getByText('I have confirmed this key').click();
+  await page.getByText('I am authorised to give this permission').click();
   await button.click();
 }
 
@@ -76,10 +76,10 @@ async function takeOutAndLeave(app: RunningApp): Promise<void> {
 
   const [{ id } = { id: '' }] = await app.api.studies.list();
   await page.evaluate((one) => (window.location.hash = `#/studies/${one}/leave`), id);
-  await page.getByRole('button', { name: 'Leave the study…' }).click();
-  await openDialog(page).getByRole('button', { name: 'Leave the study' }).click();
+  await page.getByRole('button', { name: 'Leave study…' }).click();
+  await openDialog(page).getByRole('button', { name: 'Leave study' }).click();
   await expect(page.getByText(/This hospital left/).first()).toBeVisible();
-  await expect(gate(page)).toContainText('Gate closed');
+  await expect(gate(page)).toContainText('Not connected');
   expect((await app.api.app.activity()).map(({ kind }) => kind)).toEqual(
     expect.arrayContaining(['study-opened', 'study-agreed', 'server-verified', 'study-finished', 'study-left']),
   );
@@ -97,22 +97,22 @@ test('a study survives a cut and a restart; its adapter and the evidence are tak
       const { page } = app;
       await openInvitation(app, await invitation('ash', url));
       await expect(page.getByText('Simulated study.')).toBeVisible();
-      await expect(gate(page)).toContainText('Gate closed');
+      await expect(gate(page)).toContainText('Not connected');
       await agree(app);
       await expect(page.getByText(/^Waiting for birch, cedar,? and elm\./).first()).toBeVisible({ timeout: 60_000 });
       await expect(page).toHaveTitle(/SIMULATED/);
       await page.getByRole('tab', { name: 'Terms' }).click();
       await page.getByText('An accelerator on this computer').click();
-      await page.getByRole('button', { name: 'Use from now on' }).click();
-      await expect(page.getByText('It is used from the next step on.').first()).toBeVisible();
+      await page.getByRole('button', { name: 'Apply' }).click();
+      await expect(page.getByText('The new setting applies from the next training step.').first()).toBeVisible();
       await page.evaluate(() => (window.location.hash = '#/trust/server'));
       await expect(page.getByText('Simulated. The server is not attested.')).toBeVisible();
-      await expect(page.getByText('That the software is free of faults')).toBeVisible();
+      await expect(page.getByText('Software bugs')).toBeVisible();
 
       await page.evaluate(() => (window.location.hash = '#/home'));
       await server.end('SIGKILL');
       await expect(page.getByText(/^Offline since/).first()).toBeVisible();
-      await expect(gate(page)).toContainText('Gate closed');
+      await expect(gate(page)).toContainText('Not connected');
       server = await startServer({ ...at, port });
       await expect(gate(page)).toContainText('SIMULATED', { timeout: 60_000 });
       // What a person who was asked before has chosen: the study keeps its place.
@@ -120,9 +120,9 @@ test('a study survives a cut and a restart; its adapter and the evidence are tak
       await app.relaunch();
       await expect(gate(app.page)).toContainText('SIMULATED', { timeout: 60_000 });
       await app.page.keyboard.press('Control+Shift+L');
-      await expect(gate(app.page)).toContainText('Gate closed');
+      await expect(gate(app.page)).toContainText('Not connected');
       await app.page.evaluate(() => (window.location.hash = '#/home'));
-      await expect(app.page.getByText('Paused. Your place is kept.').first()).toBeVisible();
+      await expect(app.page.getByText('Paused. This hospital remains in the study.').first()).toBeVisible();
       await app.page.getByRole('button', { name: 'Resume' }).click();
       others = otherHospitals(url, 'cut');
       await expect(app.page.getByText(/^Finished.* 3 rounds/).first()).toBeVisible({
@@ -140,9 +140,9 @@ test('a study survives a cut and a restart; its adapter and the evidence are tak
 
 const refusals: readonly (readonly [FalseKind, string, string, string])[] = [
   ['wrong-software', 'ash', 'The server is running software your hospital has not approved.', 'CL-ATT-206'],
-  ['other-connection', 'birch', 'The report belongs to another connection or moment.', 'CL-ATT-207'],
-  ['altered-evidence', 'cedar', 'The report was altered or not signed by that chip.', 'CL-ATT-203'],
-  ['honest', 'elm', 'The server’s evidence is simulated, and your policy asks for genuine hardware.', 'CL-ATT-209'],
+  ['other-connection', 'birch', 'report is out of date or belongs to another connection.', 'CL-ATT-207'],
+  ['altered-evidence', 'cedar', 'report was altered or was not signed by its chip.', 'CL-ATT-203'],
+  ['honest', 'elm', 'is simulated, but your policy requires real hardware attestation.', 'CL-ATT-209'],
 ];
 
 test(
@@ -166,8 +166,10 @@ test(
           await agree(app);
           await expect(page.getByText(headline).first()).toBeVisible({ timeout: 60_000 });
           await expect(page.getByText(code).first()).toBeVisible();
-          await expect(page.getByText(/got a handshake only\. It got no rows and no adapter/)).toBeVisible();
-          await expect(gate(page)).toContainText('Gate closed at');
+          await expect(
+            page.getByText(/received only a handshake\. The server received no rows and no adapter/),
+          ).toBeVisible();
+          await expect(gate(page)).toContainText('Disconnected at');
           await page.evaluate(() => (window.location.hash = '#/trust/server'));
           await expect(page.getByText(headline).first()).toBeVisible();
           const refused = (await app.api.studies.list()).find((view) => view.hospital === hospital);
@@ -198,11 +200,11 @@ test('a hospital can join, look at the server and leave with the keyboard alone'
       await app.pick(file, async () => await page.keyboard.press('Enter'));
       await expect(page.getByRole('heading', { level: 1, name: 'Small' })).toBeFocused();
       // The sample is chosen already; both statements, then the button.
-      await tabTo(page, /I have confirmed the office’s key/);
+      await tabTo(page, /I have confirmed this key/);
       await page.keyboard.press('Space');
-      await tabTo(page, /I may give this permission/);
+      await tabTo(page, /I am authorised to give this permission/);
       await page.keyboard.press('Space');
-      await tabTo(page, /^\s*Agree and take part/);
+      await tabTo(page, /^\s*Agree and join/);
       await page.keyboard.press('Enter');
       await expect(gate(page)).toContainText('SIMULATED', { timeout: 60_000 });
       await page.keyboard.press('Control+6');
@@ -217,9 +219,9 @@ test('a hospital can join, look at the server and leave with the keyboard alone'
       await expect(page.getByRole('heading', { level: 1, name: 'Small' })).toBeFocused();
       await tabTo(page, /^\s*Progress/);
       await page.keyboard.press('End');
-      await tabTo(page, /Leave the study…/);
+      await tabTo(page, /Leave study…/);
       await page.keyboard.press('Enter');
-      await tabTo(page, /^\s*Leave the study$/);
+      await tabTo(page, /^\s*Leave study$/);
       await page.keyboard.press('Enter');
       await expect(page.getByText(/This hospital left/).first()).toBeVisible();
     });

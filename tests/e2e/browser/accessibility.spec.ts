@@ -49,7 +49,7 @@ test('a shielded simulation is chosen and its cost measured by keyboard', async 
   await page.keyboard.press('ArrowDown');
   await expect(page.getByRole('radio', { name: /^Shielded/ })).toBeChecked();
   await expect(page.getByText('Slower than training without an accelerator')).toBeVisible();
-  await page.getByRole('button', { name: 'Measure here' }).focus();
+  await page.getByRole('button', { name: 'Measure slowdown' }).focus();
   await page.keyboard.press('Enter');
   await expect(page.getByText(/takes 2\.4 s instead of 0\.6 s, 4\.0 times as long/).first()).toBeVisible();
   expect((await axe(page)).violations).toEqual([]);
@@ -67,17 +67,17 @@ test('a split simulation is chosen by keyboard, with what leaves a hospital besi
   await page.getByRole('radio', { name: /^Federated/ }).focus();
   await page.keyboard.press('ArrowDown');
   await expect(page.getByRole('radio', { name: /^Split/ })).toBeChecked();
-  await expect(page.getByText('can be turned back into text')).toBeVisible();
+  await expect(page.getByText('from which the text can be reconstructed')).toBeVisible();
   await page.keyboard.press('Tab');
-  await expect(page.getByLabel('Layers that stay at the hospitals')).toBeFocused();
+  await expect(page.getByLabel('Layers computed by the hospitals')).toBeFocused();
   await page.keyboard.type('3');
   await page.keyboard.press('Tab');
   await page.keyboard.type('50');
   await page.keyboard.press('Tab');
-  await expect(page.getByLabel('Share of the model’s own weights that is trained')).toHaveValue('50%');
+  await expect(page.getByLabel('Share of base model weights to train')).toHaveValue('50%');
   expect((await axe(page)).violations).toEqual([]);
   await opened.change({ language: 'de' });
-  await expect(page.getByRole('radio', { name: /^Geteilt/ })).toBeChecked();
+  await expect(page.getByRole('radio', { name: /^Split Learning/ })).toBeChecked();
   expect(opened.complaints).toEqual([]);
 });
 

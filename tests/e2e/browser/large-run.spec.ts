@@ -59,7 +59,7 @@ test('500 rounds and 50 hospitals keep the window responsive', { tag: '@release'
     // What came before belongs to loading the page.
     await page.evaluate(() => Reflect.get(window, 'longTasks').splice(0));
     const heaps = [await heapBytes()];
-    const ended = page.getByRole('button', { name: 'See result' });
+    const ended = page.getByRole('button', { name: 'View result' });
     while (!(await ended.isVisible())) {
       await page.waitForTimeout(2000);
       heaps.push(await heapBytes());

@@ -55,9 +55,8 @@ const fixed = new Set([
   'Model hash (SHA-256)',
   'Data hash (SHA-256)',
   'SHA-256',
-  'Exchanged, 0 bytes left',
-  'As it appears in your export; for a folder of letters, the file with its subfolder, as in “Ward 3/Letter 12.docx”. It is kept as a keyed hash, and shown nowhere.',
-  'Choose 2 to 4 runs in the list to compare them.',
+  'Enter the ID as it appears in your export. For a folder of letters, enter the file’s path, such as “Ward 3/Letter 12.docx”. The ID is stored only as a keyed hash.',
+  'Select 2 to 4 runs in the list to compare them.',
   'computational security: as strong as AES-256',
   'Someone with physical access to the server and special hardware could forge this report (TEE.fail, 2025). Against that, you rely on the operator and on your list of enrolled chips.',
 ]);
@@ -83,7 +82,7 @@ function truthsOf({ info, egress, runs, studies, datasets, hospital }: AppState)
     ...studies.flatMap((study) => (study.progress.test === null ? sentencesOfServer(study) : sentencesOfStudy(study))),
     ...sentencesOfTraffic(egress, info, hospital.egress),
     ...datasets.flatMap((sample) => sentencesOfSample(sample, runs)),
-    `${datasets.reduce((sum, { rows }) => sum + rows, 0).toLocaleString('en-US')} made-up sample rows · process idle`,
+    `${datasets.reduce((sum, { rows }) => sum + rows, 0).toLocaleString('en-US')} synthetic sample rows · isolated process idle`,
     ...registered.flatMap((dataset) => sentencesOfDataset(dataset, privacy)),
     ...sentencesOfInside(registered),
   ]);
@@ -152,12 +151,12 @@ test('every number of a withdrawal and its certificate is that of the record', a
     { language: 'en' },
   );
   const untrue = async () => (await sentencesWithNumbers(page)).filter((sentence) => !truths.has(sentence));
-  await page.getByRole('textbox', { name: 'Person key' }).fill('1042');
-  await page.getByRole('button', { name: 'See what it does' }).click();
-  await page.getByText('have already learned from them').waitFor();
+  await page.getByRole('textbox', { name: 'Patient ID' }).fill('1042');
+  await page.getByRole('button', { name: 'Preview effect' }).click();
+  await page.getByText('were already trained on these rows').waitFor();
   expect(await untrue()).toEqual([]);
-  await page.getByRole('button', { name: 'Remove and write certificate' }).click();
-  await page.getByText('Left out from now on').waitFor();
+  await page.getByRole('button', { name: 'Withdraw and issue certificate' }).click();
+  await page.getByText('Excluded from now on').waitFor();
   expect(await untrue()).toEqual([]);
 });
 

@@ -55,8 +55,8 @@ test('try my file', async ({ page }) => {
   await on('Use my own file…');
   const buffer = Buffer.from('letter,ward\nChest pain at rest.,cardiology\n');
   await (await chooser).setFiles({ name: 'letters.csv', mimeType: 'text/csv', buffer });
-  await on('I may use this file here, for a trial on this computer.');
-  await on('Start trial');
+  await on('I am authorised to use this file for a test run on this computer.');
+  await on('Start test run');
   await expect(page.getByRole('heading', { level: 1, name: 'Home' }).or(page.getByText('Simulation.'))).toBeVisible();
   expect(clicks()).toBe(3);
 });
@@ -64,18 +64,20 @@ test('try my file', async ({ page }) => {
 test('read who was helped', async ({ page }) => {
   await using _opened = await openScenario(page, home);
   const { on, clicks } = clicking(page);
-  await on('See result');
-  await expect(page.getByRole('row', { name: /^Ash .*made it better/ })).toBeVisible();
+  await on('View result');
+  await expect(page.getByRole('row', { name: /^Ash .*\bbetter\b/ })).toBeVisible();
   expect(clicks()).toBe(1);
 });
 
 test('find the worst mistakes', async ({ page }) => {
   await using _opened = await openScenario(page, home);
   const { on, clicks } = clicking(page);
-  await on('See result');
-  await on('Mistakes');
-  await on('Read the most confident mistakes');
-  await expect(page.getByText('It said “yes”, 99.1% sure. The correct answer is “no”.')).toBeVisible();
+  await on('View result');
+  await on('Errors');
+  await on('Show most confident errors');
+  await expect(
+    page.getByText('The model predicted “yes” with 99.1% confidence. The correct label is “no”.'),
+  ).toBeVisible();
   expect(clicks()).toBe(3);
 });
 
@@ -83,11 +85,11 @@ test('see a page whose script did not arrive the first time', async ({ page }) =
   await using _opened = await openScenario(page, home);
   const { on } = clicking(page);
   await page.route(/run-screen.*\.js$/, (route) => route.abort());
-  await on('See result');
-  await expect(page.getByText('This page stopped.').last()).toBeVisible();
+  await on('View result');
+  await expect(page.getByText('This page crashed.').last()).toBeVisible();
   await page.unrouteAll();
-  await on('Show it again');
-  await expect(page.getByText(/^Joining helped/).first()).toBeVisible();
+  await on('Reload');
+  await expect(page.getByText(/^Federated training did better/).first()).toBeVisible();
 });
 
 test('read the audit log without its signatures', async ({ page }) => {
@@ -95,9 +97,9 @@ test('read the audit log without its signatures', async ({ page }) => {
   const signed = (): AppState => withData({ audit: [...auditLines(), head] });
   await using _opened = await openScenario(page, { name: 'signed', place: '#/activity', state: signed });
   await expect(page.getByText('Dataset signed')).toBeVisible();
-  await expect(page.getByText('All before this was signed')).toHaveCount(0);
+  await expect(page.getByText('All earlier entries signed')).toHaveCount(0);
   await clicking(page).on('Show signatures');
-  await expect(page.getByText('All before this was signed')).toBeVisible();
+  await expect(page.getByText('All earlier entries signed')).toBeVisible();
 });
 
 test('join a study', async ({ page }) => {
@@ -105,9 +107,9 @@ test('join a study', async ({ page }) => {
   const { on, clicks } = clicking(page);
   await on('Open');
   await expect(page.getByRole('heading', { level: 1, name: invitedStudy().terms.title })).toBeVisible();
-  await on(/^I have confirmed the office’s key/);
-  await on(/^I may give this permission/);
-  await on('Agree and take part');
+  await on(/^I have confirmed this key/);
+  await on(/^I am authorised to give this permission/);
+  await on('Agree and join');
   await expect(page.getByText(/^Agreed\./).first()).toBeVisible();
   expect(clicks()).toBe(4);
 });
@@ -116,13 +118,13 @@ test('withdraw a person', async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 720 });
   await using _opened = await openScenario(page, home);
   const { on, clicks } = clicking(page);
-  await on('Data');
+  await on(/^Data/);
   await on(datasetEntry().card.title);
-  await on('Remove people or the dataset…');
-  await page.getByRole('textbox', { name: 'Person key' }).fill('1042');
-  await on('See what it does');
-  await expect(page.getByRole('button', { name: 'Remove and write certificate' })).toBeInViewport();
-  await on('Remove and write certificate');
-  await expect(page.getByText(/^Done at/)).toBeInViewport();
+  await on('Withdraw patients or dataset…');
+  await page.getByRole('textbox', { name: 'Patient ID' }).fill('1042');
+  await on('Preview effect');
+  await expect(page.getByRole('button', { name: 'Withdraw and issue certificate' })).toBeInViewport();
+  await on('Withdraw and issue certificate');
+  await expect(page.getByText(/^Withdrawal completed at/)).toBeInViewport();
   expect(clicks()).toBe(5);
 });

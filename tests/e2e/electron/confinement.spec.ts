@@ -30,8 +30,10 @@ test(
       expect(await tried('off')).toMatchObject({ here: allWork, inWorker: allWork });
 
       await page.evaluate(() => (window.location.hash = '#/trust/computer'));
-      await expect(page.getByText('Tested: the operating system refuses it a connection')).toBeVisible();
-      await expect(page.getByText('Tested: the operating system refuses it files')).toBeVisible();
+      await expect(page.getByText('A test confirmed that the isolated process cannot open connections')).toBeVisible();
+      await expect(
+        page.getByText('A test confirmed that the isolated process can open only its own files'),
+      ).toBeVisible();
 
       // Without the dead end that main sets, the process finds the way through Chromium and says so.
       await electron?.electron.evaluate(async ({ app }) => await app.setProxy({ mode: 'direct' }));

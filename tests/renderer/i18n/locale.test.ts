@@ -15,7 +15,7 @@ test('the pseudo-locale has English numbers', () => expect(formatFor('en-XA').co
 test('a number in a text is written as its language does', async () => {
   initI18n('en');
   const said = (): string => i18next.t('importing.identifiers.setAside', { count: 1204 });
-  expect(said()).toContain('1,204 rows');
+  expect(said()).toContain('1,204 ');
   await changeLocale('de');
-  expect(said()).toContain('1.204 Zeilen');
+  expect(said()).toContain('1.204 ');
 });

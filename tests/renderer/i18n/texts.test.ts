@@ -44,7 +44,12 @@ test('no text is empty or holds two spaces', () => {
 
 // These words make promises that nobody can keep.
 test('no text uses a word we never use', () => {
-  const never =
-    /HIPAA compliant|GDPR compliant|\banonymous\b|unbreakable|\btrusted\b|one-time pad(?! \(pre-shared\))|Something went wrong|Oops/i;
+  const never = /HIPAA compliant|GDPR compliant|\banonymous\b|unbreakable|\btrusted\b|Something went wrong|Oops/i;
   expect([...english].filter(([, text]) => never.test(text))).toEqual([]);
+});
+
+// The channel's keystream is not a one-time pad. Shielding has pads of its own, which are never shared.
+test('outside shielding, only a pre-shared pad is called a one-time pad', () => {
+  const unqualified = /(?<!pre-shared )one-time pad(?! \(pre-shared\))/i;
+  expect([...english].filter(([key, text]) => !key.startsWith('shielding.') && unqualified.test(text))).toEqual([]);
 });

@@ -46,9 +46,9 @@ describe('the figures of a run', () => {
 
   it('say what they rest on', () => {
     const figures = figuresOf(finished, null);
-    expect(figures.get('accuracy')).toMatch(/^97\.0% \| 582 of 600 test rows right · 95% interval 95–99%$/);
+    expect(figures.get('accuracy')).toMatch(/^97\.0% \| 582 of 600 test rows correct · 95% interval 95–99%$/);
     expect(figures.get('gain')).toMatch(
-      /^\+34\.0 \| 63\.0% alone → 97\.0% together · 95% interval \+29\.9 to \+38\.1$/,
+      /^\+34\.0 \| 63\.0% local-only → 97\.0% federated · 95% interval \+29\.9 to \+38\.1$/,
     );
     expect(figures.get('left')).toContain('0 bytes');
     expect(figures.get('time')).toMatch(/^96\u00a0s/);
@@ -57,8 +57,10 @@ describe('the figures of a run', () => {
   it('of one that is not finished say how far it is, and no result', () => {
     const run = summary({ state: 'stopped', roundsDone: 2 });
     const figures = figuresOf(run, record({ summary: run, points: [point(2, null, 0.8)] }));
-    expect(figures.get('accuracy')).toMatch(/^not yet \| 80\.0% of \d+ \(\d+–\d+%\) on held-out rows after round 2$/);
-    expect(figures.get('gain')).toMatch(/^not yet/);
+    expect(figures.get('accuracy')).toMatch(
+      /^pending \| 80\.0% of \d+ \(\d+–\d+%\) on the validation set after round 2$/,
+    );
+    expect(figures.get('gain')).toMatch(/^pending/);
     expect(figures.has('time')).toBe(false);
   });
 
@@ -135,7 +137,7 @@ describe('settings of runs side by side', () => {
 
   it('read as words', () => {
     expect(partitionWords('dirichlet:0.5', i18next.t, format)).toBe('different (Dirichlet, α 0.5)');
-    expect(partitionWords('iid', i18next.t, format)).toBe('alike: dealt at random');
+    expect(partitionWords('iid', i18next.t, format)).toBe('similar: rows assigned at random');
     expect([0.02, 0.015, 1, 5e-5].map((rate) => rateWords(rate, format))).toEqual(['0.02', '0.015', '1', '0.00005']);
   });
 });

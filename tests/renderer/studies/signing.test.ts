@@ -31,7 +31,7 @@ it('asks nothing twice, makes no second study of a title, and permits the terms 
   const open = async (study: string, digit: string) =>
     await datasetAccess(data, Date.now)({ dataset: 'questions', study, kind: 'join', termsHash: digit.repeat(64) });
 
-  await expect(open('pilot', 'a')).rejects.toThrow(/not for the terms of this invitation.*--sign/);
+  await expect(open('pilot', 'a')).rejects.toThrow(/does not cover the terms of this invitation.*--sign/);
   expect(sign(joining(`${pilotStudy.title.toUpperCase()}.`, 'a'))).toMatchObject([
     {
       kind: 'consent',

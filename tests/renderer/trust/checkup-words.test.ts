@@ -84,7 +84,7 @@ describe('the lines of a check-up', () => {
   it('show sizes and counts as people read them', async () => {
     await changeLocale('en');
     const { found } = checkWords(line('disk', 'caution'), sayWith(i18next.t), createFormat('en'));
-    expect(found).toBe('Only 1.4 GB is free where Cloister keeps its data.');
+    expect(found).toContain('Only 1.4 GB is free');
   });
 
   it('say how far a clock is off, and how far it may be', async () => {
@@ -93,9 +93,9 @@ describe('the lines of a check-up', () => {
       const off = { ...line('clock', 'proved', 'behind'), args: { host, offMs, limitMs: 60_000 } };
       return checkWords(off, sayWith(i18next.t), createFormat(locale)).found.replaceAll('\u00a0', ' ');
     };
-    expect(await words('en', 4000)).toBe('4 s behind study.example.org:7443; limit 60 s.');
-    expect(await words('en', 600_000)).toBe('10 min behind study.example.org:7443; limit 60 s.');
-    expect(await words('de', 4000)).toBe('Geht gegenüber study.example.org:7443 4 s nach; Grenze 60 s.');
+    expect(await words('en', 4000)).toBe('This clock is 4 s behind study.example.org:7443 (limit: 60 s).');
+    expect(await words('en', 600_000)).toBe('This clock is 10 min behind study.example.org:7443 (limit: 60 s).');
+    expect(await words('de', 4000)).toBe('Diese Uhr geht gegenüber study.example.org:7443 4 s nach (Grenze: 60 s).');
   });
 
   it('stand with what needs somebody first, else in their order', () => {

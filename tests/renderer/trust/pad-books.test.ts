@@ -59,7 +59,7 @@ it('says what a crash or a restored copy has cost, as the studies of the book to
   expect(lastLoss(padBook(), [study])).toBeNull();
   const loss = lastLoss(padBook(), [study, using]);
   expect(loss).toEqual({ code: 'pad-restored', atMs: 2000 });
-  expect(words(render(padBook(), { loss }))).toContain('restored from a backup or copied');
+  expect(words(render(padBook(), { loss }))).toContain('copied or restored from a backup');
   expect(words(render(padBook(), { loss: { code: 'pad-skipped', atMs: 1000 } }))).toContain('skipped after a crash');
 });
 
@@ -76,24 +76,26 @@ describe('a pad book', () => {
   it('says what is left and how many rounds that is', () => {
     const text = words(render(padBook(), { roundBytes: 1_126_000 }));
     expect(text).toContain('Pad book PB-3f9c01ab');
-    expect(text).toContain('Left to send: 20.6 of 32 GB, about 18,200 rounds at today’s size.');
-    expect(text).toContain('Left to receive: 20.7 of 32 GB.');
-    expect(text.indexOf('Left to send')).toBeLessThan(text.indexOf('Left to receive'));
+    expect(text).toContain(
+      'Remaining for sending: 20.6 of 32 GB, enough for about 18,200 rounds at the current message size.',
+    );
+    expect(text).toContain('Remaining for receiving: 20.7 of 32 GB.');
+    expect(text.indexOf('Remaining for sending')).toBeLessThan(text.indexOf('Remaining for receiving'));
   });
 
   it('leaves the rounds out where their size is not known', () => {
-    expect(words(render(padBook()))).toContain('Left to send: 20.6 of 32 GB. ');
+    expect(words(render(padBook()))).toContain('Remaining for sending: 20.6 of 32 GB. ');
   });
 
   it('leads with the smaller figure', () => {
     const text = words(render(padBook({ leftToReceive: 4e9 }), { roundBytes: 1e6 }));
-    expect(text).toContain('Left to receive: 4 of 32 GB, about 4,000 rounds');
-    expect(text.indexOf('Left to receive')).toBeLessThan(text.indexOf('Left to send'));
+    expect(text).toContain('Remaining for receiving: 4 of 32 GB, enough for about 4,000 rounds');
+    expect(text.indexOf('Remaining for receiving')).toBeLessThan(text.indexOf('Remaining for sending'));
   });
 
   it('has a meter for each way, with its number', () => {
     const markup = render(padBook()).replaceAll('\u00a0', ' ');
-    expect(markup).toContain('aria-label="Left to send"');
+    expect(markup).toContain('aria-label="Remaining for sending"');
     expect(markup).toContain('aria-valuetext="20.6 of 32 GB"');
     expect(markup.match(/role="meter/g)).toHaveLength(2);
     expect(markup).toContain('aria-valuetext="20.7 of 32 GB"');
@@ -102,15 +104,15 @@ describe('a pad book', () => {
   it('that is low says whom to ask', () => {
     const low = padBook({ state: 'low', leftToSend: 3.15e9 });
     expect(words(render(low, { roundBytes: 1_126_000 }))).toContain(
-      '3.2 GB left to send, about 2,790 rounds. Ask the study office for the next book; delivery in person takes days.',
+      'Only 3.2 GB remain for sending, enough for about 2,790 rounds. Ask the study office for a new pad book; delivery in person takes days.',
     );
-    expect(words(render({ ...low, leftToReceive: 1e9 }))).toContain('1 GB left to receive. Ask the study office');
+    expect(words(render({ ...low, leftToReceive: 1e9 }))).toContain('1 GB remain for receiving. Ask the study office');
   });
 
   it('that is used up says that sending has stopped, and offers the next where folders can be chosen', () => {
     const empty = padBook({ state: 'empty', leftToSend: 0 });
     expect(words(render(empty))).toContain(
-      'Pad book PB-3f9c01ab is used up. Sending has stopped. Cloister does not fall back to the keystream by itself.',
+      'Pad book PB-3f9c01ab is used up, so sending has stopped. Cloister does not switch to the one-time keystream automatically.',
     );
     expect(words(render(empty))).toContain('Add pad book…');
     expect(words(render(empty, { hasDialog: false }))).not.toContain('Add pad book…');
@@ -123,8 +125,8 @@ describe('a pad book', () => {
   });
 
   it('can be forgotten, but for one that lies in the data folder', () => {
-    expect(render(padBook())).toContain('aria-label="Forget pad book PB-3f9c01ab"');
-    expect(words(render(padBook({ canForget: false })))).not.toContain('Forget');
+    expect(render(padBook())).toContain('aria-label="Remove pad book PB-3f9c01ab from the list"');
+    expect(words(render(padBook({ canForget: false })))).not.toContain('Remove');
   });
 });
 
@@ -155,5 +157,5 @@ it('channels have the names and the properties that they have', () => {
 
 it('says how many steps a book lasts for, where hospitals train step by step', () => {
   const text = words(render(padBook({ leftToSend: 5e6 }), { roundBytes: 1e4, each: 'step' }));
-  expect(text).toContain('about 500 steps at today’s size');
+  expect(text).toContain('about 500 steps at the current message size');
 });

@@ -126,7 +126,7 @@ export const networkChecks = {
   },
   tls: {
     title: 'TLS inspection',
-    why: 'Many hospitals decrypt and re-sign TLS traffic. Except in Flower studies, Cloister adds its own end-to-end encryption to the server, which does not depend on TLS. The certificate must still be trusted, or the connection fails.',
+    why: 'Many hospitals decrypt and re-sign TLS traffic. Except in Flower studies, Cloister adds its own end-to-end encryption to the server, which does not depend on TLS. This computer must still trust the certificate, or the connection fails.',
     proved: {
       public:
         'The certificate of {{host}} is signed by {{signer}}, a public certificate authority, so there is no sign of TLS inspection.',
