@@ -8,7 +8,7 @@ import { metricsSchema, type Metrics } from '../../src-enclave/protocol/results/
 export const taskNames = {
   rqe: 'RQE: does one question entail the other',
   qtype: 'MedQuAD: type of a question',
-  ade: 'ADE corpus: does a sentence tell of an adverse drug effect',
+  ade: 'ADE corpus: does a sentence report an adverse drug effect',
   symptoms: 'Symptom2Disease: 24 conditions from symptoms',
   abstracts: 'Medical Abstracts: condition',
   pubmedqa: 'PubMedQA: yes, no or maybe',

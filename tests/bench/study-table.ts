@@ -10,7 +10,7 @@ import { meanScore, methodNames, studyScores, taskNames, type StudyCell, type St
 
 /** Of the paper's abstract, in our words. */
 const claims =
-  'The paper (arXiv 2401.09796) claims that both schemes keep the accuracy, and that SPF with LoRA improves it on downstream tasks.';
+  'The paper (arXiv 2401.09796) claims that both its methods preserve accuracy, and that SPF with LoRA improves it on downstream tasks.';
 
 function shown(all: readonly Metrics[]): string {
   const numbers = studyScores(all);
@@ -22,7 +22,7 @@ function shown(all: readonly Metrics[]): string {
 }
 
 const megabytes = (bytes: number | undefined): string => (bytes === undefined ? '' : (bytes / 1e6).toFixed(1));
-const mixOf = ({ partition }: StudyRow): string => (partition === 'iid' ? 'alike' : 'skewed');
+const mixOf = ({ partition }: StudyRow): string => (partition === 'iid' ? 'IID' : 'skewed');
 
 type Column = readonly [heading: string, cell: (row: StudyRow) => string];
 type Part = {
@@ -39,15 +39,15 @@ type Part = {
 
 const named: readonly Column[] = [
   ['Adapter', ({ method }) => methodNames[method]],
-  ['Hospitals', mixOf],
+  ['Label mix', mixOf],
 ];
 const titles: Readonly<Record<StudyCell, string>> = {
-  whole: 'One place',
-  steps: 'Together',
-  centralised: 'One place',
+  whole: 'Centralised',
+  steps: 'Synchronous',
+  centralised: 'Centralised',
   rounds: 'In rounds',
   split: 'Split',
-  localOnly: 'Alone',
+  localOnly: 'Local-only',
 };
 const scores = (...cells: readonly StudyCell[]): readonly Column[] =>
   cells.map((cell) => [titles[cell], (row) => shown(row.cells[cell])]);
@@ -61,14 +61,14 @@ function lost({ task, cells: { whole, steps } }: StudyRow): string {
 
 const parts: readonly Part[] = [
   {
-    heading: 'Where nobody chooses',
+    heading: 'Default settings',
     about:
-      'Four hospitals that train together step by step, as `cloister simulate` has it, and the same training with all rows in one place.',
+      'Synchronous training (FedSGD) of four hospitals is compared with centralised training on all their rows. The gap is the accuracy lost in points, or the increase in perplexity in per cent.',
     isShort: true,
     columns: [
       ...named,
       ...scores('whole', 'steps'),
-      ['Lost', lost],
+      ['Gap', lost],
       ['MB sent', ({ bytes }) => megabytes(bytes.steps)],
       ['Seeds', ({ cells }) => String(cells.steps.length)],
     ],
@@ -79,9 +79,9 @@ const parts: readonly Part[] = [
     ],
   },
   {
-    heading: 'Other ways, with three rounds and batches of 4',
+    heading: 'Other methods (three rounds, batch size 4)',
     about:
-      'Split: the server trains the layers behind a cut. In rounds: for hospitals that are not online together. Always “yes” gives 55.3 % on PubMedQA: it was not learned. One place with these settings is empty where only the defaults above were measured.',
+      'In split learning, the server trains the layers after the cut. In rounds (FedAvg), it averages the hospitals’ adapters. An empty cell was not measured. PubMedQA was not learned: always predicting “yes” gives 55.3 %.',
     isShort: false,
     columns: [
       ...named,
@@ -103,7 +103,7 @@ const rowsOf = ({ ways }: Part, rows: readonly StudyRow[]): readonly StudyRow[] 
   rows.filter(({ cells }) => ways.some((way) => cells[way].length > 0));
 const tasksOf = (rows: readonly StudyRow[]): readonly StudyRow['task'][] => [...new Set(rows.map(({ task }) => task))];
 const scale =
-  'Accuracy in per cent on the test rows, mean and deviation over seeds; perplexity where the task says so.';
+  'The tables show test accuracy in per cent (or perplexity, if stated), as the mean and standard deviation over seeds.';
 
 const line = (cells: readonly string[]): string => `| ${cells.join(' | ')} |`;
 function textTable(columns: readonly Column[], rows: readonly StudyRow[]): readonly string[] {
@@ -156,7 +156,7 @@ function cardOf(part: Part, task: StudyRow['task'], own: readonly StudyRow[], id
   return card({
     id: `task-${id}`,
     heading: `${part.heading}: ${taskNames[task]}`,
-    help: `Bars from above: ${part.bars.map(([cell]) => titles[cell].toLowerCase()).join(', ')}.`,
+    help: `Bars from top to bottom: ${part.bars.map(([cell]) => titles[cell].toLowerCase()).join(', ')}.`,
     content: html`${bars} ${tableUnder({ say: en }, table)}`,
   });
 }
@@ -174,7 +174,7 @@ export function studyPage(rows: readonly StudyRow[], facts: string): string {
     );
   });
   return renderPage({
-    title: 'Ways to train together',
+    title: 'Comparison of training methods',
     header: html`<header class="page-head">
       <p class="brand"><b>Cloister</b><span>${facts}</span></p>
     </header>`,
