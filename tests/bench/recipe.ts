@@ -1,4 +1,4 @@
-// The table of docs/accuracy.md: trains on public sets through the command line, and prints each result beside counting words.
+// The table of docs/accuracy.md: trains on public sets through the command line, and prints each result beside the baseline.
 // Usage: node tests/bench/recipe.ts DATA_FOLDER [--tasks cancer,rare] [--seeds 1,2,3] [--settings 'A;B'] [--with 'FLAGS'] [--rows N] [--test N]
 // Each of the settings is a command with its flags; `train` alone is the defaults. `study` deals the rows to four non-IID hospitals and
 // runs `serve` and `join` with secure aggregation. --with is added to all of them. --rows trains on so many
@@ -34,7 +34,7 @@ const { positionals, values } = parseArgs({
 const [dataFolder] = positionals;
 if (dataFolder === undefined) throw new Error('usage: node tests/bench/recipe.ts DATA_FOLDER');
 const scratch = mkdtempSync(join(tmpdir(), 'cloister-recipe-'));
-const [mostValidation, mostTest] = [250, Number(values.test)];
+const [maxValidation, maxTest] = [250, Number(values.test)];
 
 const rowNumbers = z.array(z.int());
 const splitSchema = z.object({
@@ -95,10 +95,10 @@ function kindsOfAnswers(): Data {
     2000,
     all.filter((one) => !isTest(one)),
   );
-  const heldOut = make(mostValidation + mostTest, all.filter(isTest));
+  const heldOut = make(maxValidation + maxTest, all.filter(isTest));
   const file = join(scratch, 'kinds.jsonl');
   writeFileSync(file, `${rows.join('\n')}\n`);
-  const split = { train, extra: [], val: heldOut.slice(0, mostValidation), test: heldOut.slice(mostValidation) };
+  const split = { train, extra: [], val: heldOut.slice(0, maxValidation), test: heldOut.slice(maxValidation) };
   return {
     file,
     flags: '--task pair --text question --pair passage --label same',
@@ -216,18 +216,19 @@ async function study(given: readonly string[], { file, flags, split }: Data, see
   });
   const terms = `--task ${task} --together steps --secure-aggregation --results pooled --seed ${seed}`;
   const startMs = performance.now();
-  const { view } = await runRealStudy({
+  const { view, saved } = await runRealStudy({
     folder,
     study: [...words(terms), '--labels', split.labels.join(), ...given],
     hospitals: Object.fromEntries(joining),
   });
   const { model, baseline } = view.counts?.[0]?.pooled ?? {};
-  return { model, baseline, seconds: (performance.now() - startMs) / 1000 };
+  const seconds = (performance.now() - startMs) / 1000;
+  return { model, baseline, seconds, adapter: resolve(folder, expectDefined(saved.at(-1), 'saved adapter')) };
 }
 
 async function here(args: readonly string[]) {
   const { federated, test, seconds } = await run(args);
-  return { model: federated ?? test, baseline: (federated ?? test)?.baseline, seconds };
+  return { model: federated ?? test, baseline: (federated ?? test)?.baseline, seconds, adapter: null };
 }
 
 const percent = (share: number | undefined): string => (share === undefined ? '' : (100 * share).toFixed(1));
@@ -256,18 +257,23 @@ for (const task of values.tasks.split(','))
       values.rows === undefined
         ? split.train
         : [...all.slice(start), ...all.slice(0, start)].slice(0, Number(values.rows));
-    const [val, test] = [split.val.slice(0, mostValidation), split.test.slice(0, mostTest)];
+    const [val, test] = [split.val.slice(0, maxValidation), split.test.slice(0, maxTest)];
     const splitFile = join(scratch, `${task}-${seed}.json`);
     writeFileSync(splitFile, JSON.stringify({ train, val, test, labels: split.labels }));
     for (const settings of values.settings.split(';')) {
       const out = join(mkdtempSync(join(scratch, 'run-')), 'run');
-      const data = ['--data', file, '--split', splitFile, ...words(flags), ...words(values.with)];
+      const data = ['--data', file, '--split', splitFile, ...words(flags)];
       const [command = '', ...given] = words(settings);
-      const { model, baseline, seconds } =
+      const { model, baseline, seconds, adapter } =
         command === 'study'
           ? await study([...given, ...words(values.with)], { file, flags, split: { ...split, train, val, test } }, seed)
-          : await here([command, ...given, ...data, '--seed', String(seed), '--out', out]);
+          : await here([command, ...given, ...data, ...words(values.with), '--seed', String(seed), '--out', out]);
       print([task, settings, seed, ...figures(model), ...figures(baseline), seconds.toFixed(0)]);
+      if (adapter === null) continue;
+      // Hospitals group their scores before pooling them, which lowers the AUROC. The test set is public here, so it can be exact.
+      const exact = await here(['evaluate', '--adapter', adapter, ...data]);
+      const cells = [...figures(exact.model), ...figures(undefined), exact.seconds.toFixed(0)];
+      print([task, 'evaluate the study’s model', seed, ...cells]);
     }
   }
 rmSync(scratch, { recursive: true, force: true });
