@@ -10,6 +10,9 @@ const steps = { leastRows: 4, passes: 3, fitted: [], rates: {}, restarts: 2 };
 const split = { cut: 2, format: 'int8', noise: 0.5 } as const;
 const privacy = { epsilon: 8, delta: 1e-5 };
 const masks = { rule: 'mean', secure: true } as const;
+const head = { steps: 60, rate: 1, penalty: 0, tensors: [] };
+const linear = { words: true, maxBytes: 1000, isFinal: true } as const;
+const startSeconds = 3 * 86_400;
 const termsWith = (more: Partial<StudyTerms>, recipe: Partial<StudyTerms['recipe']> = {}): StudyTerms => ({
   ...plain,
   ...more,
@@ -20,6 +23,18 @@ it.each([
   [termsWith({}), /Sent {6}each round: the mean loss .* the adapter .*\. All of this can be read by the server\. /],
   [termsWith({}, { privacy }), /the adapter .* \(ε\) covers this data[^]*ε 8, δ 0\.00001/],
   [termsWith({ steps, deadlineSeconds: 600 }), /each step: a gradient[^]*FedSGD[^]*after 10\smin, a step continues/],
+  [
+    termsWith({ steps: { ...steps, startSeconds }, deadlineSeconds: 600 }),
+    /present\. For the first step, .* 3\sd instead/,
+  ],
+  [
+    termsWith({ steps: { ...steps, head, linear, startSeconds }, deadlineSeconds: 600 }),
+    /present\. In the linear stage and for the first step, the server waits up to 3\sd instead/,
+  ],
+  [
+    termsWith({ steps: { ...steps, head, linear } }),
+    /linear stage only\. If that stage is abandoned, .* planned epochs: 3\nEpochs +the following applies only if/,
+  ],
   // 16 passes, of which two restarts repeat a third each and a longer last round adds one.
   [
     termsWith({ rounds: 3, steps: { ...steps, fitted: ['epochs'] } }),
@@ -51,6 +66,12 @@ it.each([
 ])('says what a study does, in both languages: %#', (terms, expected) => {
   expect(describeTerms(terms).join('\n')).toMatch(expected);
   for (const { says } of termRows(terms)) expect(inWords(says, 'de')).toMatch(/^[^{}]+$/);
+});
+
+it('says once what is sent only if the linear stage is abandoned', () => {
+  const lines = describeTerms(termsWith({ steps: { ...steps, head, linear }, aggregation: masks })).join('\n');
+  expect(lines.match(/sent only if the linear stage is abandoned/g)).toHaveLength(1);
+  expect(lines).toMatch(/is abandoned: before the first step: .*; each step: .*; in the first 60 steps: /);
 });
 
 const flower = { app: 'ab' };

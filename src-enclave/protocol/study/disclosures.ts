@@ -300,6 +300,15 @@ function stageOf({ kind }: Disclosure): DisclosureParagraph['stage'] {
   return kind === 'feasibility-counts' || kind === 'test-counts' || kind === 'own-test-counts' ? 'counts' : 'leaves';
 }
 
+/** Joins the contents. Those that are sent only if the linear stage is abandoned come last, and the condition is stated once. */
+function listContents(contents: readonly Sentence[]): Sentence {
+  const fallbacks = contents.filter(({ code }) => code === 'disclosures.ifAbandoned');
+  return clauses(
+    ...contents.filter((content) => !fallbacks.includes(content)),
+    fallbacks.length > 0 && ifAbandoned(clauses(...fallbacks.map(({ args }) => args?.['content']))),
+  );
+}
+
 /** Describes what is sent, who can read it, whether ε covers it and what it reveals. */
 export function describeDisclosures(terms: StudyTerms, discloser: Discloser): readonly DisclosureParagraph[] {
   const withAudience = disclosuresOf(terms, discloser).map((disclosure) => ({
@@ -310,7 +319,7 @@ export function describeDisclosures(terms: StudyTerms, discloser: Discloser): re
   const groups = groupBy(withAudience, ({ stage, audience }) => JSON.stringify([stage, audience]));
   return [...groups.values()].map((group) => {
     const { stage, audience } = expectDefined(group[0], 'disclosure');
-    const contents = clauses(...group.map(({ content }) => content));
+    const contents = listContents(group.map(({ content }) => content));
     return { stage, says: sentences(contents, audience, ...group.map(({ reveals }) => reveals)) };
   });
 }

@@ -141,12 +141,17 @@ function training({ recipe, rounds, steps }: StudyTerms): Rows {
   const drawn = dpSgd
     ? sentence('terms.dpSchedule', dpSgd)
     : recipe.privacy && recipe.hasSmallerBatches && sentence('terms.dpBatches', { epochs });
-  const course = steps
+  const isLinearOnly = steps?.linear?.isFinal === true;
+  const schedule = steps
     ? sentence('terms.inSteps', { each: drawn || sentence('terms.stepRows', { batch, passes: steps.passes }) })
     : sentence('terms.inRounds', { count: rounds, each: drawn || sentence('terms.roundRows', { batch, epochs }) });
+  const course = isLinearOnly ? sentence('terms.linear.course', { course: schedule }) : schedule;
   return [
     ['trains', sentence('terms.trains', { adapter: adapterSentence(recipe), task: recipe.task, course })],
-    ['passes', steps && !dpSgd && morePasses(recipe, steps, rounds)],
+    [
+      'passes',
+      steps && !dpSgd && sentences(isLinearOnly && sentence('terms.linear.passes'), morePasses(recipe, steps, rounds)),
+    ],
     [
       'first',
       steps?.linear
@@ -204,6 +209,9 @@ function aggregationRows({
 }: StudyTerms): Rows {
   const how = aggregationClauses(aggregation, steps ? 'steps' : 'rounds');
   const each = steps ? 'step' : 'round';
+  const firstWait =
+    steps?.startSeconds !== undefined &&
+    sentence(steps.linear ? 'terms.waits.linear' : 'terms.waits.firstStep', { time: steps.startSeconds });
   return [
     [
       'combined',
@@ -213,7 +221,9 @@ function aggregationRows({
     ],
     [
       'deadline',
-      time === null ? sentence(`terms.waitsForAll.${each}`) : sentence(`terms.waits.${each}`, { time, minimum }),
+      time === null
+        ? sentence(`terms.waitsForAll.${each}`)
+        : sentences(sentence(`terms.waits.${each}`, { time, minimum }), firstWait),
     ],
   ];
 }

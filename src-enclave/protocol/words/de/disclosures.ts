@@ -23,7 +23,7 @@ export const disclosures = {
     'Aus Gradienten weniger Zeilen lassen sich Text und Labels rekonstruieren. Die anderen Krankenhäuser können den mittleren Gradienten jedes Schritts berechnen',
   headGradient:
     'in den ersten {{steps}} Schritten: ein Gradient des Klassifikationskopfs über bis zu {{rows}} Ihrer Zeilen',
-  ifAbandoned: 'nur wenn die lineare Stufe abgebrochen wird, {{content}}',
+  ifAbandoned: 'das Folgende wird nur gesendet, wenn die lineare Stufe abgebrochen wird: {{content}}',
   headGradientReveals:
     'Ein Gradient des Kopfs zeigt, wie viele seiner Zeilen jedes Label haben. Hat nur eine Zeile ein Label, kann jemand, der diesen Text besitzt, sie wiedererkennen',
   validationMetrics:

@@ -60,6 +60,8 @@ export const terms = {
     headOnly:
       'die lineare Stufe passt den Kopf des Modells und seine Kalibrierung an die Zeilen aller Krankenhäuser an',
     isFinal: 'Diese Stufe liefert das endgültige Modell; es folgt kein Fine-Tuning',
+    course: 'nur die lineare Stufe. Wird sie abgebrochen, folgt stattdessen {{course}}',
+    passes: 'das Folgende gilt nur, wenn die lineare Stufe abgebrochen wird',
     thenSteps:
       'Danach folgt das Fine-Tuning. Dessen Adapter wird nur behalten, wenn er auf den Validierungsdatensätzen der Krankenhäuser besser abschneidet',
     abandoned:
@@ -82,6 +84,8 @@ export const terms = {
     round:
       'nach {{time, seconds}} endet eine Runde ohne die fehlenden Krankenhäuser, wenn mindestens {{minimum}} beigetragen haben',
     step: 'nach {{time, seconds}} wird ein Schritt ohne die fehlenden Krankenhäuser fortgesetzt, wenn mindestens {{minimum}} anwesend sind',
+    firstStep: 'Beim ersten Schritt wartet der Server stattdessen bis zu {{time, seconds}}',
+    linear: 'In der linearen Stufe und beim ersten Schritt wartet der Server stattdessen bis zu {{time, seconds}}',
   },
   waitsForAll: {
     round: 'keine: Eine Runde endet, wenn alle Krankenhäuser beigetragen haben',

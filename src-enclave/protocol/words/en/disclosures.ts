@@ -20,7 +20,7 @@ export const disclosures = {
   gradientReveals:
     'Text and labels can be reconstructed from gradients of few rows. The other hospitals can compute each step’s mean gradient',
   headGradient: 'in the first {{steps}} steps: a gradient of the classification head over up to {{rows}} of your rows',
-  ifAbandoned: 'only if the linear stage is abandoned, {{content}}',
+  ifAbandoned: 'the following is sent only if the linear stage is abandoned: {{content}}',
   headGradientReveals:
     'A gradient of the head shows how many of its rows have each label. If only one row has a label, a reader who has that text can recognise it',
   validationMetrics: 'each round: the size of your validation set, and the shared model’s loss and accuracy on it',

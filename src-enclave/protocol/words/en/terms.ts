@@ -59,6 +59,8 @@ export const terms = {
       'the linear stage fits the model’s head, word and character n-gram models, their calibration and a TF-IDF baseline on the rows of all hospitals',
     headOnly: 'the linear stage fits the model’s head and its calibration on the rows of all hospitals',
     isFinal: 'This stage produces the final model, and no fine-tuning follows',
+    course: 'the linear stage only. If that stage is abandoned, it is replaced by {{course}}',
+    passes: 'the following applies only if the linear stage is abandoned',
     thenSteps:
       'Fine-tuning follows. The fine-tuned adapter is kept only if it does better on the hospitals’ validation sets',
     abandoned:
@@ -81,6 +83,8 @@ export const terms = {
     round:
       'after {{time, seconds}}, a round ends without the missing hospitals, if at least {{minimum}} have contributed',
     step: 'after {{time, seconds}}, a step continues without the missing hospitals, if at least {{minimum}} are present',
+    firstStep: 'For the first step, the server waits up to {{time, seconds}} instead',
+    linear: 'In the linear stage and for the first step, the server waits up to {{time, seconds}} instead',
   },
   waitsForAll: {
     round: 'none: a round ends when all hospitals have contributed',
