@@ -21,6 +21,7 @@ import type { Invocation, GivenFlags } from './invocation.ts';
 import type { CliContext } from './cli-context.ts';
 import { compareWithLocalOnly, describeCompared } from './local-only-command.ts';
 import { describeMetrics } from './describe-event.ts';
+import { describePasses, describeRowsUsed } from './describe-rows-used.ts';
 import { probeGpu } from '../host/probes.ts';
 import { describeEgress } from './egress-command.ts';
 import { describeTerms } from './describe-terms.ts';
@@ -176,9 +177,6 @@ export function describeHospitalEvent(event: HospitalEvent, isSplit = false): st
       return `${allRoundsAreComplete(event.rounds)}. ${event.folder === null ? 'The model stays on the server; query it with cloister ask.' : `The adapter is in ${event.folder}.`}`;
   }
 }
-
-const describePasses = (passes: number): string =>
-  `${Number(passes.toFixed(1))} ${passes.toFixed(1) === '1.0' ? 'epoch' : 'epochs'}`;
 
 /** Returns the folder in which a hospital keeps its state for a study. A different study with the same title gets its own folder. */
 function stateFolder(
@@ -364,11 +362,7 @@ async function join(file: string, { flags: given, open, store }: WithDatasets, a
   const finished = last as Extract<HospitalEvent, { kind: 'finished' }> | null;
   if (finished === null) throw new TypeError('the enclave process ended without a result');
   const used = rowsUsed(terms, heard, terms.recipe.privacy !== undefined || options.epsilon !== null);
-  const passes = used.passes === null ? '' : ` (${describePasses(used.passes)})`;
-  const took =
-    split === undefined && !validates
-      ? `This hospital's data was used in ${used.rounds.length} of ${finished.rounds} rounds${passes}. `
-      : '';
+  const took = split === undefined && !validates ? `${describeRowsUsed(terms, used, finished.rounds)} ` : '';
   const sealed =
     terms.flower === undefined
       ? 'all encrypted'

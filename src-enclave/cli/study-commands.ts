@@ -124,7 +124,7 @@ async function proposalOf(
   { storeRoot }: CliContext,
 ): Promise<string> {
   const stepSeconds = terms.steps === undefined ? null : await secondsPerStep(terms, storeRoot);
-  return describeTrainingMode(proposal, proposal.line, stepSeconds);
+  return describeTrainingMode(proposal, proposal.line, stepSeconds, terms.steps?.linear?.isFinal);
 }
 
 const nextSteps = (

@@ -3,12 +3,17 @@
 import type { Proposal } from '../training/federated/recommend-mode.ts';
 import { formatBytes, formatCount, formatDuration } from './format.ts';
 
-/** @param stepSeconds A hospital's computing time per step on a computer like this one. Null if the run will report it itself. */
+/**
+ * @param stepSeconds A hospital's computing time per step on a computer like this one. Null if the run will report it itself.
+ * @param isLinearOnly True if the linear stage produces the final model, so that the proposal's steps are not expected to run.
+ */
 export function describeTrainingMode(
   { reason, steps, bytesEachWay, lineSeconds }: Proposal,
   megabitsPerSecond: number,
   stepSeconds: number | null,
+  isLinearOnly = false,
 ): string {
+  if (isLinearOnly) return 'The hospitals fit the model jointly in the linear stage, and no fine-tuning follows.';
   const line = `${formatDuration(lineSeconds)} at ${formatCount(megabitsPerSecond)} Mbit/s`;
   const computing =
     stepSeconds === null

@@ -155,8 +155,12 @@ export async function* simulate(
     yield* context.start(warnings);
     const finished = await context.finishedResult();
     if (finished) return yield finished;
+    const isLinearOnly = ready.recipe.federation?.steps?.linear?.isFinal;
     if (ready.proposal !== null)
-      yield* context.emit({ kind: 'status', message: describeTrainingMode(ready.proposal, options.line, null) });
+      yield* context.emit({
+        kind: 'status',
+        message: describeTrainingMode(ready.proposal, options.line, null, isLinearOnly),
+      });
     const simulation = new Simulation(context, options);
     const here = options.method === 'split' ? splitRounds : roundsOfHospitals;
     // With shielding, the hospitals run in this process, because it owns the accelerators.

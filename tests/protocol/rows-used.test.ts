@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { describeRowsUsed } from '../../src-enclave/cli/describe-rows-used.ts';
 import { isLinearRound } from '../../src-enclave/protocol/study/rows-used.ts';
 import type { StudyTerms } from '../../src-enclave/protocol/study/study.ts';
 
@@ -13,4 +14,10 @@ it.each<[Linear, number, readonly boolean[]]>([
 ])('knows from the terms which round is the linear stage alone: %j in %i rounds', (stage, rounds, expected) => {
   const terms = { rounds, steps: { linear: stage } };
   expect(expected.map((_, index) => isLinearRound(terms, index + 1))).toEqual(expected);
+});
+
+it('reports epochs only if the rows were used beyond the linear stage', () => {
+  const terms = { rounds: 1, steps: { linear: { ...linear, isFinal: true as const } } };
+  expect(describeRowsUsed(terms, { rounds: [1], passes: 0 }, 1)).toMatch(/1 of 1 rounds \(linear stage only\)\.$/);
+  expect(describeRowsUsed(terms, { rounds: [1], passes: 2 }, 1)).toMatch(/1 of 1 rounds \(2 epochs\)\.$/);
 });

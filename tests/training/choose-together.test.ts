@@ -38,6 +38,11 @@ describe('how hospitals train together', () => {
     expect(reasonFor(alike)).toContain('200 steps, 30.0 MB each way per hospital: 1 min 8 s at 10 Mbit/s');
   });
 
+  it('announces no steps if only the linear stage runs', () => {
+    const said = describeTrainingMode(proposeTogether({ ...builtIn, labelCounts: alike }), 10, null, true);
+    expect(said).toBe('The hospitals fit the model jointly in the linear stage, and no fine-tuning follows.');
+  });
+
   it('is in rounds where steps would keep the line busy for too long, sooner with alike labels', () => {
     const slow = { ...builtIn, megabitsPerSecond: 0.1 };
     expect(proposeTogether({ ...slow, labelCounts: alike })).toMatchObject({ together: 'rounds', reason: 'slow-line' });
