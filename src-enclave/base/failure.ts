@@ -146,10 +146,10 @@ export function asFailure(error: unknown, doing: string, next = 'run the same co
  * Runtime all need the same one, the Visual C++ runtime.
  */
 export function libraryRemedy(platform: string = process.platform): string {
-  const again = 'Cloister again, and check whether security software is blocking its files.';
+  const rest = 'Cloister, and check whether security software is blocking its files.';
   return platform === 'win32'
-    ? `Install Microsoft's Visual C++ runtime (vc_redist.x64.exe, 14.44 or newer). If it is already installed, install ${again}`
-    : `Install ${again}`;
+    ? `Install Microsoft's Visual C++ runtime (vc_redist.x64.exe, 14.44 or newer). If it is already installed, reinstall ${rest}`
+    : `Reinstall ${rest}`;
 }
 
 /** Returns the result of `work`. Any error that it throws is wrapped in a Failure with this code and message. */

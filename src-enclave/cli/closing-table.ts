@@ -141,8 +141,8 @@ export function alignColumns(rows: readonly (readonly string[])[]): readonly str
 
 function checkpointLine({ epoch, measure, score }: EpochScore): string {
   const figure =
-    measure === 'loss' ? `Loss ${formatScore(score)}` : `${caseWords.en.measures[measure]} ${formatPercent(score)}`;
-  return `${en.learning.checkpoint(epoch)} Validation score of the adapter alone at that epoch: ${figure}.`;
+    measure === 'loss' ? `loss ${formatScore(score)}` : caseWords.en.score[measure]({ score: formatPercent(score) });
+  return `${en.learning.checkpoint(epoch)} On the validation set, its adapter alone reached ${figure}.`;
 }
 
 function closingLines(result: RunResult): readonly string[] {

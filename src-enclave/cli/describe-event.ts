@@ -45,10 +45,10 @@ export function describeEvent(event: RunEvent): string | null {
     case 'started':
       return describePlan(event.plan, event.resumed);
     case 'evaluation': {
-      const who =
-        event.hospital === null ? settingTitle(event.setting) : `${settingTitle(event.setting)}, ${event.hospital}`;
+      const model = event.setting === 'train' ? 'Model' : settingTitle(event.setting);
+      const who = event.hospital === null ? model : `${model}, ${event.hospital}`;
       const round = event.round === null ? '' : event.round === 0 ? ' before training' : ` after round ${event.round}`;
-      return printable(`${who}${round}, ${event.split}: ${describeMetrics(event.metrics)}`);
+      return printable(`${who}${round}, ${event.split} set: ${describeMetrics(event.metrics)}`);
     }
     case 'round': {
       const loss = reportedLoss(event.loss);
@@ -89,7 +89,7 @@ export function createEventDescriber(): (event: RunEvent) => string | null {
     const model = isAfterEpoch
       ? `Adapter alone (${linearStage.words ? 'no word features, ' : ''}uncalibrated)`
       : `Linear model${linearStage.words ? ' with word features' : ''}`;
-    return printable(`${model}, validation: ${describeMetrics(event.metrics)}`);
+    return printable(`${model}, validation set: ${describeMetrics(event.metrics)}`);
   };
 }
 
@@ -108,7 +108,7 @@ export function describeMetrics(metrics: Metrics): string {
   const cases = rareFinding(metrics);
   if (cases !== null) {
     const area = typeof metrics.auroc === 'number' ? [`AUROC ${formatScore(metrics.auroc)}`] : [];
-    return [`“${cases.label}” ${sayCases(cases, 'en')}`, ...area, ...parts].join(', ');
+    return [`for “${cases.label}”, ${sayCases(cases, 'en')}`, ...area, ...parts].join(', ');
   }
   if (metrics.macroF1 !== undefined) parts.unshift(`macro-F1 ${formatPercent(metrics.macroF1)}`);
   if (metrics.microF1 !== undefined) parts.unshift(`micro-F1 ${formatPercent(metrics.microF1)}`);

@@ -45,7 +45,7 @@ function createPlainPresenter(context: Pick<CliContext, 'stdout' | 'nowMs'>): Pr
       const told = state
         ? `${settingTitle(state.setting)}: ${formatPercentDone(state)}, ${describeRate(state)}`
         : reading &&
-          `Reading: ${formatWholePercent(reading.done / reading.total)}, ${describeLeft(reading.secondsLeft)}`;
+          `Reading the texts: ${formatWholePercent(reading.done / reading.total)}, ${describeLeft(reading.secondsLeft)}`;
       if (told === null || context.nowMs() - lastStepLineMs < stepLineIntervalMs) return;
       lastStepLineMs = context.nowMs();
       write(told);

@@ -80,17 +80,17 @@ export async function checkLabels(
     if (study !== undefined) throw await unknownLabelsFailure(path, found, labels);
     const { isSafeToQuote, quoteIfSafe } = await import('./readers/safe-to-quote.ts');
     const name = unknownOf(unknown) ?? '';
-    const label = areGiven && isSafeToQuote(name) ? `the label "${name}"` : 'a label';
+    const label = areGiven && isSafeToQuote(name) ? `the label "${name}", which` : 'a label that';
     const all = areGiven ? ` (${quoteIfSafe(labels)})` : '';
     if (isForEvaluation)
       throw new Failure(
         'label-unknown',
-        `Row ${unknown.row} of ${path} (counted from 0) has ${label} that is not among the adapter's ` +
+        `Row ${unknown.row} of ${path} (counted from 0) has ${label} is not among the adapter's ` +
           `labels${all}. Correct the row, or choose the correct column with --label.`,
       );
     throw new Failure(
       'label-unknown',
-      `Row ${unknown.row} of ${path} (counted from 0, in the ${part} set) has ${label} that is not among the ` +
+      `Row ${unknown.row} of ${path} (counted from 0, in the ${part === 'train' ? 'training' : part} set) has ${label} is not among the ` +
         `${labels.length} known labels${all}. List every label with --labels, correct the row, or include every ` +
         'label in the training set.',
     );

@@ -27,5 +27,5 @@ it('a library that does not load gets a sentence, on Windows with the Visual C++
     message: `A library that Cloister needs cannot be loaded. ${libraryRemedy()}`,
   });
   expect(libraryRemedy('win32')).toContain('Visual C++ runtime');
-  expect(libraryRemedy('linux')).toMatch(/^Install Cloister again/);
+  expect(libraryRemedy('linux')).toMatch(/^Reinstall Cloister, /);
 });

@@ -101,7 +101,7 @@ describe('plain lines', () => {
     presenter.close();
     expect(context.stdout.lines.slice(linesOfPlan + 4)).toEqual([
       'Round 1 of 2: 2 hospitals, loss 0.400, 6.2 s',
-      'Federated after round 1, test: accuracy 90.0%, macro-F1 89.0%, loss 0.250',
+      'Federated after round 1, test set: accuracy 90.0%, macro-F1 89.0%, loss 0.250',
       'warning: Three texts were cut.',
       'Stopping.',
     ]);
@@ -162,7 +162,7 @@ describe('bars on a terminal', () => {
     presenter.close();
     const text = stripVTControlCharacters(context.stdout.text);
     expect(text).toMatch(/Training {4}█{12}░{12} {2}50 % {2}loss 0\.321, 2\.0 steps\/s, 3 s left/);
-    expect(text).toContain('Federated after round 1, test: accuracy 90.0%');
+    expect(text).toContain('Federated after round 1, test set: accuracy 90.0%');
     expect(text).toMatch(/96\.2%[\s\S]*Report {3}runs/);
   });
 

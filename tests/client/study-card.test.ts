@@ -50,6 +50,10 @@ it('names the hospitals of a study with differential privacy, but not their numb
   expect(card).toContain('(ε 8, δ 0.00001), which limits what it reveals about any one person, or any one row where');
 });
 
+it('says when the round was completed in readable UTC', () => {
+  expect(studyCard(terms, roundOf(0.5), view)).toContain('Completed at 22 Dec 2026, 23:49 UTC');
+});
+
 it('names a hospital whose rows were in an earlier round only, and nobody of a later one', () => {
   const alsoWith = (round: number, hospital: string): OfficeRound => {
     const { contributions, ...rest } = roundOf(0.5);

@@ -117,13 +117,13 @@ describe('in large type', () => {
       ['True positives', '0'],
       ['False positives', '0'],
     ]);
-    expect(large(cases(0, 90, 0, 110))).toEqual([['Macro F1', '35.5%']]);
+    expect(large(cases(0, 90, 0, 110))).toEqual([['Macro-F1', '35.5%']]);
     const skewed = of([
       [90, 0, 0],
       [5, 0, 0],
       [5, 0, 0],
     ]);
-    expect([measureOf(skewed), sayBriefly(skewed, 'en')]).toEqual(['macroF1', 'macro F1 31.6%']);
+    expect([measureOf(skewed), sayBriefly(skewed, 'en')]).toEqual(['macroF1', 'macro-F1 31.6%']);
     expect(sayBriefly(cases(9, 3, 1, 87, { folds: 5 }), 'en')).toBe(
       '9 of 12 cases found, 1 false positive, cross-validated',
     );

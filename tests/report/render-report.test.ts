@@ -322,7 +322,7 @@ describe('findMain', () => {
 
   it('says first that a model learned nothing, with what to change', () => {
     const page = finding(0.49, 0.4);
-    expect(page).toMatchObject({ verdict: 'guessing', figure: '48.6%', figureLabel: 'Macro F1' });
+    expect(page).toMatchObject({ verdict: 'guessing', figure: '48.6%', figureLabel: 'Macro-F1' });
     expect(page.sentence).toMatch(
       /^The model did not learn: \d+ of \d+ test rows are correct \(49\.0%\), and always predicting the most common label scores /u,
     );

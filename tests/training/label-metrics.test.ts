@@ -33,7 +33,7 @@ it('compares two models by micro-F1, and says which labels are rare or never fou
   expect(paired.score).toBe(labelMetrics([], worse).microF1);
   expect(paired.low).toBeGreaterThan(0.3);
   const lines = findingLines(findingOf({ test: metrics }), 'en');
-  expect(lines[0]).toMatch(/^Micro F1 is \d\d\.\d% on 200 test rows/);
+  expect(lines[0]).toMatch(/^Micro-F1 is \d\d\.\d% on 200 test rows/);
   expect(lines.at(-1)).toMatch(/1 of 2 labels .*\(Q90\)\. The model found no case of these labels: Q90\.$/);
   expect(findingOf({ test: { ...metrics, commonest: 0.9 } }).kind).toBe('guessing');
 });

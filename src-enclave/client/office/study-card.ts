@@ -5,6 +5,7 @@ import { reportedLoss } from '../../protocol/dp/dp-plan.ts';
 import type { StudyTerms } from '../../protocol/study/study.ts';
 import { isSecure } from '../../protocol/wire/aggregation-rule.ts';
 import { adapterName } from '../../report/adapter-name.ts';
+import { formatMoment } from '../../report/format.ts';
 import { termsHash } from '../../channel/invitation.ts';
 import { bullets, type CardContent, type CardSection } from '../../runs/release/model-card.ts';
 import { escaped } from '../../runs/release/privacy-statements.ts';
@@ -90,11 +91,16 @@ export const hospitalCardContent = (terms: StudyTerms, hospital: string): CardCo
 
 /** Returns the card content for the study office's copy of a round. */
 export function officeCardContent(terms: StudyTerms, round: OfficeRound, view: OfficeView): CardContent {
-  const content = fromTerms(terms, [`Adapter hash: \`${round.adapterHash}\``, `Completed at ${round.completedAt}`]);
+  const content = fromTerms(terms, [
+    `Adapter hash: \`${round.adapterHash}\``,
+    `Completed at ${formatMoment(round.completedAt)}`,
+  ]);
   const isLast = view.state === 'finished' && round.round === view.rounds;
   const refused = view.refusals
     .filter((refusal) => refusal.round === round.round)
-    .map(({ at, hospital, reason }) => `${at}, ${escaped(hospital ?? 'unknown sender')}: ${escaped(reason)}`);
+    .map(
+      ({ at, hospital, reason }) => `${formatMoment(at)}, ${escaped(hospital ?? 'unknown sender')}: ${escaped(reason)}`,
+    );
   return {
     ...content,
     introduction: [

@@ -18,7 +18,7 @@ export function CompareChart({ records }: { readonly records: readonly RunRecord
   const names = new Map(records.map(({ summary }) => [summary.id, words.name(summary)]));
   const results = useResultWords();
   const measures = new Set(records.map(measureOfRun));
-  // If the runs use different metrics, macro F1 is shown, because every classifier has it.
+  // If the runs use different metrics, macro-F1 is shown, because every classifier has it.
   const [measure = 'macroF1'] = measures.size === 1 ? measures : [];
   // Each run takes the place that a hospital has on the other charts, so it gets its own line.
   const lines = records.flatMap(({ summary, points }) =>

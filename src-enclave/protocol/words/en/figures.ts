@@ -12,12 +12,12 @@ export const numbers = {
 } as const;
 
 export const cases = {
-  measures: { accuracy: 'Accuracy', f1: 'F1 of the positive label', macroF1: 'Macro F1', microF1: 'Micro F1' },
+  measures: { accuracy: 'Accuracy', f1: 'F1 of the positive label', macroF1: 'Macro-F1', microF1: 'Micro-F1' },
   score: {
     accuracy: '{{score}} accuracy',
     f1: 'F1 {{score}}',
-    macroF1: 'macro F1 {{score}}',
-    microF1: 'micro F1 {{score}}',
+    macroF1: 'macro-F1 {{score}}',
+    microF1: 'micro-F1 {{score}}',
   },
   casesFound: 'True positives',
   falseAlarms: 'False positives',
@@ -53,7 +53,7 @@ export const cases = {
 } as const;
 
 export const labels = {
-  reached: 'Micro F1 is {{f1}} on {{rows}}, with {{recall}} recall and {{precision}} precision.',
+  reached: 'Micro-F1 is {{f1}} on {{rows}}, with {{recall}} recall and {{precision}} precision.',
   expect: 'On similar data, expect {{interval}} (95% confidence interval).',
   overlap: 'If partly overlapping spans count as correct, F1 is {{f1}}.',
   few: 'There are too few test rows for a reliable result.',
