@@ -203,7 +203,7 @@ describe('cloister join', () => {
 
   it.each([
     ['that is not there', 'nowhere', /Cannot read .*nowhere/],
-    ['that is no invitation', 'data.csv', /not a valid study invitation/],
+    ['that is no invitation', 'data.csv', /not a study invitation/],
   ])('refuses a file %s', async (_, name, message) => {
     expect(errorOf(await here(['join', join(folder, name)]))).toEqual(refusal('invitation-invalid', message));
   });
@@ -258,9 +258,7 @@ describe('cloister leave and place', () => {
     expect(errorOf(await here(join_))).toEqual(refusal('not-approved', /has left the study/));
 
     const state = join(folder, 'state-left');
-    expect(errorOf(await here(['place', 'list', state]))).toEqual(
-      refusal('data-folder-in-use', /Another server is using this state folder/),
-    );
+    expect(errorOf(await here(['place', 'list', state]))).toEqual(refusal('data-folder-in-use', /server is running/));
     await server.end('SIGTERM');
     const freed = await here(['place', 'free', state, '--hospital', 'ash']);
     expect(freed.lines.at(-1)).toMatchObject({ places: [{ hospital: 'ash', isTaken: false }, { hospital: 'birch' }] });

@@ -228,7 +228,7 @@ export const dataScenarios: readonly Scenario[] = [
   {
     name: 'dataset-permission',
     place: '#/data/discharge-letters-2021-24',
-    press: 'Grant permission…',
+    press: 'Give permission…',
     state: () => withData({ registered: [datasetEntry()] }),
   },
   ...trainingScenarios,

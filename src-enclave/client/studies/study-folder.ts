@@ -78,7 +78,7 @@ export class StudyFolder {
     return readInvitation(await this.invitationBytes());
   }
 
-  /** @throws Failure study-invalid. */
+  /** Returns the stored invitation. @throws Failure study-invalid if its file is missing. */
   async invitationBytes(): Promise<Uint8Array> {
     const bytes = await this.#read(files.invitation);
     if (bytes !== null) return bytes;

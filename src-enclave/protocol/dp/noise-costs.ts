@@ -22,7 +22,10 @@ const measured = [
 
 /** The minimum useful signal. Below it, runs ended near the majority-class baseline or lost half of their accuracy. */
 const minSignal = 200;
-/** The minimum signal from the people who have one label. Below it, the binary tasks in docs/privacy.md found few or no positives. */
+/**
+ * The minimum signal for one label: the number of people who have it, times `signalOf`. Below it, the binary tasks in docs/privacy.md
+ * found few or no positives.
+ */
 const minPositiveSignal = 50;
 
 export type NoisyRun = {

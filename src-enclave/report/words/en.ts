@@ -18,11 +18,6 @@ const points = (difference: number): string => {
   const size = number(Math.abs(difference) * 100, 1);
   return `${size} ${size === '1.0' ? 'point' : 'points'}`;
 };
-/** Lists up to five labels by name, and gives only their number if there are more. */
-const someOf = (labels: readonly string[]): string =>
-  labels.length > 5
-    ? `any of ${count(labels.length)} labels`
-    : new Intl.ListFormat('en', { type: 'disjunction' }).format(labels.map((label) => `“${label}”`));
 const hospitals = counted('hospital', 'hospitals');
 const rounds = counted('round', 'rounds');
 const masks: Readonly<Record<MaskMode, string>> = {
@@ -180,8 +175,11 @@ export const en = {
     right: 'Precision (PPV)',
     caption: 'Rows show true labels and columns show predicted labels',
     untested: (labels: readonly string[]) => {
+      if (labels.length > 5)
+        return `${count(labels.length)} labels do not occur in the test set, so their sensitivity is unknown.`;
+      const names = new Intl.ListFormat('en', { type: 'disjunction' }).format(labels.map((label) => `“${label}”`));
       const which = labels.length === 1 ? 'that label' : 'those labels';
-      return `No test row has ${someOf(labels)}, so the sensitivity for ${which} is unknown.`;
+      return `No test row has ${names}, so the sensitivity for ${which} is unknown.`;
     },
     truth: 'True label',
     predicted: 'Predicted',

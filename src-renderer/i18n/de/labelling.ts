@@ -21,6 +21,7 @@ export const labelling: Texts<typeof english> = {
   more: 'Weitere Labels',
   title: 'Label wählen',
   text: 'Geschwärzter Text',
+  card: 'Labeln',
   labels: 'Labels',
   none: 'Keines trifft zu',
   next: 'Weiter',

@@ -205,7 +205,10 @@ export const trust: Texts<typeof english> = {
     },
     folder: 'Ordner',
     side: 'Seite',
-    sides: { a: 'A: sendet mit der ersten Hälfte', b: 'B: sendet mit der zweiten Hälfte' },
+    sides: {
+      a: 'A: verschlüsselt Gesendetes mit der ersten Hälfte des Schlüsselbuchs',
+      b: 'B: verschlüsselt Gesendetes mit der zweiten Hälfte des Schlüsselbuchs',
+    },
     made: 'Erstellt',
     source: 'Quelle der Zufallsbytes',
     systemSource: 'der Zufallsgenerator des Betriebssystems',

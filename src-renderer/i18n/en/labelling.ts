@@ -20,6 +20,7 @@ export const labelling = defineTexts({
   more: 'Label more',
   title: 'Choose a label',
   text: 'Redacted text',
+  card: 'Labelling',
   labels: 'Labels',
   none: 'None applies',
   next: 'Next',

@@ -120,11 +120,11 @@ export const models = defineTexts({
     label: 'Suggested models',
     help: 'The built-in model supports English. You can enter any other hub model below.',
     titles: {
-      'granite-multilingual': 'Classifying texts in German, Spanish and 10 other languages',
-      'granite-english': 'Classifying English texts with a small, fast model',
-      'many-languages': 'Classifying texts in German, French and 48 other languages',
-      english: 'Classifying English texts with a larger model',
-      answers: 'Generating responses in English',
+      'granite-multilingual': 'For classifying texts in German, Spanish and 10 other languages',
+      'granite-english': 'For classifying English texts with a small, fast model',
+      'many-languages': 'For classifying texts in German, French and 48 other languages',
+      english: 'For classifying English texts with a larger model',
+      answers: 'For generating responses in English',
     },
     takes:
       '{{repo}}: {{download}} download. Training needs {{memory}} of memory and {{time}} per epoch of 1,000 texts on one core.',

@@ -17,8 +17,8 @@ export const runs = defineTexts({
   columns: {
     chosen: 'Compare',
     accuracy: 'Result',
-    gain: 'Gain over local-only',
-    exchanged: 'Data exchanged',
+    gain: 'Federated gain',
+    exchanged: 'Exchanged',
   },
   state: {
     preparing: 'Preparing',

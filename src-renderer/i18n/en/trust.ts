@@ -193,7 +193,10 @@ export const trust = defineTexts({
     },
     folder: 'Folder',
     side: 'Side',
-    sides: { a: 'A: sends with the first half', b: 'B: sends with the second half' },
+    sides: {
+      a: 'A: encrypts what it sends with the first half of the pad book',
+      b: 'B: encrypts what it sends with the second half of the pad book',
+    },
     made: 'Created',
     source: 'Source of random bytes',
     systemSource: 'the operating system’s random number generator',
