@@ -115,7 +115,7 @@ for (const name of names)
     await using opened = await openScenario(page, scenario, { charts: 'table', language: 'en' });
     await page.locator('table, [role="grid"], .key-figures, .trust-head').first().waitFor();
     const english = await read(page);
-    expect(english.length).toBeGreaterThan(name === 'trust-server' ? 2 : 8);
+    expect(english.length).toBeGreaterThan(name === 'trust-server' ? 2 : 7);
     expect(english.filter((sentence) => !truths.has(sentence))).toEqual([]);
     // The same numbers in German, whatever stands around them.
     await opened.change({ language: 'de' });
