@@ -33,13 +33,13 @@ export const en = {
     brand: 'Run report',
     simulated: 'Simulated run',
     inside: 'On this computer',
-    insideText: 'all training data and all models of this run',
+    insideText: 'all training data and all models of this run stayed here',
     gate: 'No network connection',
     outside: 'Outside',
     outsideText: 'this run sent nothing',
     /** The variant for shielded runs, whose accelerators may be on another computer. */
     shielded: {
-      insideText: 'all training data and all adapters of this run',
+      insideText: 'all training data and all adapters of this run stayed here',
       gate: 'Connected to accelerators',
       outsideText: 'the accelerators received only frozen model layers and values encrypted with one-time pads',
     },

@@ -95,7 +95,7 @@ export const help: Texts<typeof english> = {
     withdraw: {
       title: 'Patientendaten widerrufen',
       how: 'Mit „Patientendaten oder Datensätze widerrufen …“ widerrufen Sie die Daten einer Person, einer Liste von Personen, eines Datensatzes oder des ganzen Krankenhauses. Vor dem Bestätigen sehen Sie die Auswirkungen.',
-      when: 'Widerrufene Zeilen werden nie wieder verwendet. Eine Simulation auf diesem Computer stoppt vor ihrer nächsten Runde. Eine Studie stoppt je nach ihren Bedingungen oder läuft ab der nächsten Runde ohne diese Zeilen weiter.',
+      when: 'Widerrufene Zeilen werden nie wieder verwendet. Eine Simulation auf diesem Computer stoppt vor ihrer nächsten Runde. In einer Studie pausiert dieses Krankenhaus oder macht ab der nächsten Runde ohne diese Zeilen weiter, wie in Ihrem Eintrag zur Studie festgelegt.',
       certificate:
         'Eine signierte Bescheinigung nennt die Runden, in denen die Zeilen verwendet wurden. Ein Widerruf entfernt nicht, was ein Modell bereits gelernt hat.',
     },

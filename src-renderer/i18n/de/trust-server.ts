@@ -32,7 +32,7 @@ export const server: Texts<typeof english> = {
   closedText: 'Studie: {{title}}.',
   proved: 'Nachgewiesen',
   provedHelp: 'in der Reihenfolge der Prüfung; ein Fehlschlag beendet die Verbindung',
-  byAttestation: 'durch den Nachweis dieses Servers',
+  byAttestation: 'Der Attestierungsnachweis dieses Servers belegt Folgendes nicht.',
   details: 'Attestierungsnachweis',
   detailsHelp: 'mit den Feldnamen des Herstellers',
   validUntil: 'Gültig bis',

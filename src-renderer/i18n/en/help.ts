@@ -94,7 +94,7 @@ export const help = defineTexts({
     withdraw: {
       title: 'Withdrawing patients or data',
       how: '“Withdraw patients or data…” withdraws one patient, a list of patients, a dataset or the whole hospital. You can review the effect before you confirm.',
-      when: 'Withdrawn rows are never used again. A simulation on this computer stops before its next round. Depending on its terms, a study either stops or continues without those rows from the next round.',
+      when: 'Withdrawn rows are never used again. A simulation on this computer stops before its next round. In a study, this hospital either pauses or continues without those rows from the next round, as set in your record of the study.',
       certificate:
         'A signed certificate lists the rounds that used the rows. A withdrawal does not remove what a model has already learned.',
     },

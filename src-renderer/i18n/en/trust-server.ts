@@ -31,7 +31,7 @@ export const server = defineTexts({
   closedText: 'Study: {{title}}.',
   proved: 'Verified',
   provedHelp: 'in the order checked; any failure closes the connection',
-  byAttestation: 'by this server’s evidence',
+  byAttestation: 'This server’s attestation evidence does not prove the following.',
   details: 'Attestation evidence',
   detailsHelp: 'with the manufacturer’s field names',
   validUntil: 'Valid until',
