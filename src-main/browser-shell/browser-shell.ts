@@ -6,6 +6,7 @@ import { dirname, join } from 'node:path';
 import { Failure } from '../../src-enclave/base/failure.ts';
 import type { Fork } from '../../src-enclave/host/enclave-process.ts';
 import type { Shell } from '../services/shell.ts';
+import type { Downloads } from './downloads.ts';
 
 type ProductFiles = {
   readonly enclaveModule: string;
@@ -44,9 +45,11 @@ export type BrowserShellOptions = {
   readonly acceleratorModule: string;
   readonly probeModule?: string;
   readonly exportsFolder: string;
+  /** Offers saved files to the page. If it is absent, they are only kept in the exports folder. */
+  readonly downloads?: Downloads;
 };
 
-export function browserShell({ fork, exportsFolder, ...modules }: BrowserShellOptions): Shell {
+export function browserShell({ fork, exportsFolder, downloads, ...modules }: BrowserShellOptions): Shell {
   return {
     info: {
       shell: 'browser',
@@ -70,6 +73,7 @@ export function browserShell({ fork, exportsFolder, ...modules }: BrowserShellOp
       await mkdir(exportsFolder, { recursive: true, mode: 0o700 });
       return exportsFolder;
     },
+    deliver: (path) => downloads?.offer(path),
     printToPdf: null,
     notify: () => {},
     updater: null,

@@ -9,6 +9,7 @@ import { Failure } from '../../src-enclave/base/failure.ts';
 import { nodeFork } from '../../src-enclave/host/node-fork.ts';
 import { openAppServices, type AppServices } from '../services/app-services.ts';
 import { browserShell, productFiles } from './browser-shell.ts';
+import { Downloads } from './downloads.ts';
 import { openAddress } from './open-address.ts';
 import { parseShellOptions, usage, type ShellOptions } from './options.ts';
 import { startBrowserServer, type BrowserServer } from './server.ts';
@@ -80,12 +81,13 @@ async function start({ port, isOpening }: ShellOptions): Promise<void> {
   const root = resolve(dataRoot(process.env, process.platform, homedir()));
   const folders = dataFolders(root);
   const { rendererFolder, ...modules } = productFiles(import.meta.filename);
-  const shell = browserShell({ fork: nodeFork, ...modules, exportsFolder: folders.exports });
+  const downloads = new Downloads();
+  const shell = browserShell({ fork: nodeFork, ...modules, exportsFolder: folders.exports, downloads });
   const services = await openAppServices({ shell, dataRoot: root });
   const uploads = { folder: join(folders.downloads, 'uploads') };
   let server: BrowserServer;
   try {
-    server = await startBrowserServer({ services, rendererFolder, uploads, port });
+    server = await startBrowserServer({ services, rendererFolder, uploads, downloads, port });
   } catch (error) {
     await services.dispose();
     throw error;

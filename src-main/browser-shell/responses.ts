@@ -75,6 +75,24 @@ export function openEventStream(response: ServerResponse): void {
   });
 }
 
+/**
+ * Writes the headers of a download. The caller writes the body. The name is given as an ASCII fallback and in UTF-8 (RFC 6266, appendix D),
+ * where every character that is not an `attr-char` must be percent-encoded (RFC 8187, section 3.2.1).
+ */
+export function openAttachment(response: ServerResponse, name: string, sizeBytes: number | null): void {
+  const fallback = name.replaceAll(/[^\w .-]/g, '_');
+  const encoded = Buffer.from(name)
+    .toString('latin1')
+    .replaceAll(/[^\w.-]/g, (byte) => `%${Buffer.from(byte, 'latin1').toString('hex').toUpperCase()}`);
+  response.writeHead(200, {
+    ...commonHeaders,
+    'content-type': 'application/octet-stream',
+    'content-disposition': `attachment; filename="${fallback}"; filename*=UTF-8''${encoded}`,
+    'cache-control': 'no-store',
+    ...(sizeBytes === null ? {} : { 'content-length': sizeBytes }),
+  });
+}
+
 const style = `:root{color-scheme:light dark;font:16px/1.5 system-ui,sans-serif}main{max-width:34rem;margin:18vh auto 0;padding:0 1.5rem}h1{font-size:1.25rem}`;
 const styleHash = createHash('sha256').update(style).digest('base64');
 const plainPolicy = `default-src 'none'; style-src 'sha256-${styleHash}'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'`;

@@ -1,6 +1,6 @@
-// The browser shell's HTTP server. It serves the renderer's files, API calls, notifications and uploads, on the loopback address and to the
-// signed-in session only. Every request passes the header checks (guard.ts) and authentication (session-login.ts) before it is routed, and responses
-// never echo any part of a request.
+// The browser shell's HTTP server. It serves the renderer's files, API calls, notifications, uploads and downloads, on the loopback address
+// and to the signed-in session only. Every request passes the header checks (guard.ts) and authentication (session-login.ts) before it is
+// routed, and responses never echo any part of a request.
 
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
 import { hasCode } from '../../src-enclave/base/failure.ts';
@@ -8,6 +8,7 @@ import type { AppServices } from '../services/app-services.ts';
 import { readStaticFile } from '../static-files.ts';
 import { answer, sendJson, sendPage, type PlainPage } from './responses.ts';
 import { SessionAuth } from './session-login.ts';
+import { Downloads } from './downloads.ts';
 import { EventStreams, type EventStreamLimits } from './event-streams.ts';
 import { pathOf, refusalOf } from './guard.ts';
 import { readJson } from './read-json.ts';
@@ -21,6 +22,8 @@ export type BrowserServerOptions = {
   readonly services: AppServices;
   readonly rendererFolder: string;
   readonly uploads: UploadsOptions;
+  /** The saved files that the page may download. Pass the same object to `browserShell`. */
+  readonly downloads?: Downloads;
   /** The port to listen on, or 0 for any free port. */
   readonly port: number;
   readonly eventStreamLimits?: EventStreamLimits;
@@ -67,6 +70,7 @@ class BrowserRequests {
   readonly #door: SessionAuth;
   readonly #streams: EventStreams;
   readonly #uploads: Uploads;
+  readonly #downloads: Downloads;
   readonly #dispatchUpload: AppServices['dispatch'];
 
   constructor(options: BrowserServerOptions, port: number) {
@@ -75,6 +79,7 @@ class BrowserRequests {
     this.#door = new SessionAuth(port);
     this.#streams = new EventStreams(options.services, options.eventStreamLimits);
     this.#uploads = new Uploads(options.uploads);
+    this.#downloads = options.downloads ?? new Downloads();
     this.#dispatchUpload = createUploadDispatch(this.#uploads, options.services);
   }
 
@@ -113,8 +118,9 @@ class BrowserRequests {
       sendPage(response, 403, spentPage);
       return;
     }
-    // The open event streams belong to the previous session, which has just ended.
+    // The open event streams and the download tickets belong to the previous session, which has just ended.
     this.#streams.endAll();
+    this.#downloads.clear();
     answer(response, 303, { location: '/', 'set-cookie': cookie });
   }
 
@@ -124,10 +130,12 @@ class BrowserRequests {
     if (method === 'POST' && call !== undefined) await this.#call(request, response, call);
     else if (method === 'PUT' && upload !== null)
       await this.#receive(request, response, upload[1] ?? '', Number(upload[2]));
+    else if (method === 'GET' && path.startsWith('/download/'))
+      await this.#downloads.send(path.slice('/download/'.length), response);
     else if (method === 'GET' && path === '/events') {
       if (!this.#streams.open(response)) answer(response, 503, { 'retry-after': '5' });
     } else if (method === 'GET' || method === 'HEAD') {
-      const isApi = path === '/events' || path.startsWith('/call/') || path.startsWith('/upload/');
+      const isApi = path === '/events' || /^\/(call|upload|download)\//.test(path);
       if (isApi) answer(response, 405, {});
       else {
         const file = await readStaticFile(this.#options.rendererFolder, path);

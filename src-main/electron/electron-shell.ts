@@ -1,7 +1,7 @@
 // Implements `Shell` with Electron. Paths that the user chooses go only to the services, and system notifications and dialogs contain only
 // fixed text, never user content.
 
-import { app, dialog, Notification, safeStorage, type BrowserWindow } from 'electron';
+import { app, dialog, Notification, safeStorage, shell, type BrowserWindow } from 'electron';
 import type { Fork } from '../../src-enclave/host/enclave-process.ts';
 import type { ProxyLogin } from '../contract/settings.ts';
 import type { Shell } from '../services/shell.ts';
@@ -98,6 +98,9 @@ export function electronShell(options: ElectronShellOptions): Shell {
         buttonLabel: words().save,
         properties: ['openDirectory', 'createDirectory', 'dontAddToRecent'],
       }),
+    deliver: (path): undefined => {
+      shell.showItemInFolder(path);
+    },
     printToPdf,
     isFocused: () => window()?.isFocused() ?? false,
     notify: (what) => {

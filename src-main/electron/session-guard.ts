@@ -2,7 +2,7 @@
 // anything they did not create. This adds to the content security policy and does not replace it.
 
 import { join } from 'node:path';
-import { app, type Session, type WebContents } from 'electron';
+import { app, shell, type Session, type WebContents } from 'electron';
 import { isAllowedDownload, isAllowedNavigation, isAllowedPermission, isAllowedRequest } from './security.ts';
 
 /** A proxy setting that leads nowhere: it points at the discard port, where nothing listens. */
@@ -31,9 +31,14 @@ export async function guardSession(session: Session, hasDevTools: boolean): Prom
   );
   session.on('will-download', (event, item) => {
     const fileName = item.getFilename();
-    if (isAllowedDownload(item.getURL(), item.getMimeType(), fileName))
-      item.setSaveDialogOptions({ defaultPath: join(app.getPath('downloads'), fileName) });
-    else event.preventDefault();
+    if (!isAllowedDownload(item.getURL(), item.getMimeType(), fileName)) {
+      event.preventDefault();
+      return;
+    }
+    item.setSaveDialogOptions({ defaultPath: join(app.getPath('downloads'), fileName) });
+    item.once('done', (_event, state) => {
+      if (state === 'completed') shell.showItemInFolder(item.getSavePath());
+    });
   });
   // Traffic that bypasses the request handler, such as WebRTC connections, ends at this unreachable proxy.
   await session.setProxy(deadEnd);

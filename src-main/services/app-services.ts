@@ -27,6 +27,7 @@ import { openLog } from '../log/log.ts';
 import { AcceleratorProcesses } from './accelerators.ts';
 import { ActivityLog } from './activity-log.ts';
 import { rateLimitReports } from './bounded-reports.ts';
+import { deliverSaved } from './deliver-saved.ts';
 import { describeFailure } from './described-failures.ts';
 import { EgressMeter } from './egress-meter.ts';
 import { EnclaveSupervisor } from './enclave-supervisor.ts';
@@ -147,6 +148,7 @@ export async function openAppServices({ shell: given, dataRoot }: AppServicesOpt
   const predictions = new Predictions({
     predict: supervisor.client.models.predict,
     tickets,
+    deliver: (folder, saved) => deliverSaved(shell, folder, saved),
     describe: (error) => describe(error, 'models.predict'),
     onChanged: (state) => emit('models.predictionChanged', state),
   });

@@ -11,6 +11,7 @@ import type { ActivityEntry, AppContract, CheckLine, ChosenFile, Saved } from '.
 import type { ActivityLog } from './activity-log.ts';
 import { appInfo, checkupOfMain, isolationOf, versionLine } from './about.ts';
 import { auditedChanges, auditedToken } from './audited-settings.ts';
+import { deliverSaved } from './deliver-saved.ts';
 import type { EgressMeter } from './egress-meter.ts';
 import type { EnclaveSupervisor } from './enclave-supervisor.ts';
 import type { ModelJobs } from './model-jobs.ts';
@@ -59,9 +60,9 @@ export function createHandlers(parts: Parts): Handlers<AppContract> {
   const logged = async (changes: ReturnType<typeof auditedChanges>): Promise<void> => {
     for (const change of changes) await enclave.audit.settingChanged(change);
   };
-  const inSaveFolder = async <T>(save: (folder: string) => Promise<T>): Promise<T | null> => {
+  const inSaveFolder = async (save: (folder: string) => Promise<Saved>): Promise<Saved | null> => {
     const folder = await shell.chooseSaveFolder();
-    return folder === null ? null : await save(folder);
+    return folder === null ? null : deliverSaved(shell, folder, await save(folder));
   };
   /** Returns a ticket for the path that the user picks, or null if the user cancels. */
   const picked = async (choice: Promise<string | null>): Promise<ChosenFile | null> => {

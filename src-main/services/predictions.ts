@@ -8,6 +8,7 @@ import type { EnclaveContract } from '../../src-enclave/protocol/contracts/encla
 import type { PredictionProgress, PredictionRequest } from '../../src-enclave/protocol/results/predictions.ts';
 import type { FailureRecord } from '../../src-enclave/protocol/results/run-record.ts';
 import type { TriedModel } from '../../src-enclave/protocol/results/tried-models.ts';
+import type { Saved } from '../contract/index.ts';
 import type { PredictionState } from '../contract/predictions.ts';
 import type { Tickets } from './tickets.ts';
 
@@ -16,6 +17,7 @@ type Order = TriedModel & { readonly ticket: string; readonly request: Predictio
 type PredictionsOptions = {
   readonly predict: Client<EnclaveContract>['models']['predict'];
   readonly tickets: Tickets;
+  readonly deliver: (folder: string, saved: Saved) => Saved;
   readonly describe: (error: unknown) => FailureRecord;
   readonly onChanged: (state: PredictionState) => void;
 };
@@ -63,7 +65,7 @@ export class Predictions {
   }
 
   async #work({ ticket, ...order }: Order): Promise<void> {
-    const { tickets, predict } = this.#options;
+    const { tickets, predict, deliver } = this.#options;
     try {
       const result = await tickets.use(ticket, async ({ path, isOwned }) => {
         const answered = await predict({ ...order, path });
@@ -72,7 +74,7 @@ export class Predictions {
         return answered;
       });
       this.#order = null;
-      this.#change({ state: 'done', result });
+      this.#change({ state: 'done', result: { ...result, saved: deliver(order.folder, result.saved) } });
     } catch (error) {
       const failure = this.#options.describe(error);
       this.#change(failure.code === 'cancelled' ? { state: 'stopped' } : { state: 'failed', failure });

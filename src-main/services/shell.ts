@@ -33,6 +33,8 @@ export type Shell = {
   readonly chooseSource: (kind: 'file' | 'folder') => Promise<string | null>;
   /** Asks the user for a folder to save in, and returns null if the user cancels. The browser shell returns the app's exports folder. */
   readonly chooseSaveFolder: () => Promise<string | null>;
+  /** Hands a saved file or folder to the user. Electron shows it in its folder, and the browser shell returns a ticket to download it. */
+  readonly deliver: (path: string) => string | undefined;
   /** Prints an HTML page to a PDF file. Null if the shell cannot print. */
   readonly printToPdf: ((html: string, path: string) => Promise<void>) | null;
   /** Returns true if the app's window has focus, which makes a system notification redundant. Absent if the shell cannot tell. */

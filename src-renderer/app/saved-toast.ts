@@ -1,13 +1,15 @@
-// Shows a toast that tells the user where a file was saved.
+// Shows a toast that tells the user where a file was saved. In a browser, it also downloads the file.
 
 import i18next from 'i18next';
 import type { Saved } from '../../src-main/contract/index.ts';
 import { toasts } from '../components/toast.tsx';
+import { downloadSaved } from './download.ts';
 
 type SavedText = 'common.savedTo' | 'runs.exported.report' | 'settings.stored.sheetSaved' | 'trust.server.saved';
 
 /** @param saved Null if the user cancelled, or undefined if saving failed and the error was already shown. Neither shows a toast. */
 export function showSavedToast(saved: Saved | null | undefined, text: SavedText, timeoutMs = 0): void {
   if (saved === undefined || saved === null) return;
+  downloadSaved(saved);
   toasts.show({ message: i18next.t(text, { file: saved.fileName, folder: saved.folderName }), timeoutMs });
 }

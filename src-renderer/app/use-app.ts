@@ -7,6 +7,7 @@ import type { FailureRecord, RunRecord } from '../../src-main/contract/index.ts'
 import { api, listen, listenToLink } from './api.ts';
 import { createAppStore, type AppState } from './app-state.ts';
 import { startAppSync } from './app-sync.ts';
+import { downloadInOneTab } from './download.ts';
 
 export const appStore = createAppStore(Date.now());
 
@@ -25,6 +26,11 @@ function nextFrame(callback: () => void): void {
 }
 
 const sync = startAppSync({ store: appStore, api, listen, listenToLink, nextFrame, now: () => Date.now() });
+
+// Predictions finish in the background, so their file is downloaded whichever screen is open.
+listen('models.predictionChanged', ({ result }) => {
+  if (result !== null) downloadInOneTab(result.saved);
+});
 
 export const readAll = sync.readAll;
 

@@ -66,7 +66,7 @@ export const predicted = {
     shift: { similarity: 0.62, tokens: 540, trainedTokens: 608, hasOtherWords: true, hasOtherLength: false },
     notes: [],
   },
-  saved: { folderName: 'Documents', fileName: 'answers-new-letters.xlsx', checkedAccuracy: null },
+  saved: { folderName: 'Documents', fileName: 'answers-new-letters.xlsx', checkedAccuracy: null, download: 'ticket' },
 };
 
 function prediction(id: string, state: PredictionState['state']): PredictionState {

@@ -210,5 +210,7 @@ export const savedSchema = z.object({
   fileName: z.string(),
   /** The accuracy on the run's test set after loading the export back. Null if accuracy was not measured. */
   checkedAccuracy: z.number().nullable(),
+  /** The ticket with which the page downloads the file. The main process sets it, and only in the browser shell. */
+  download: z.string().optional(),
 });
 export type Saved = z.infer<typeof savedSchema>;

@@ -9,6 +9,7 @@ import { RadioGroup } from '../../components/radio-group.tsx';
 import { toasts } from '../../components/toast.tsx';
 import { api } from '../../app/api.ts';
 import { attempt } from '../../app/attempt.ts';
+import { downloadSaved } from '../../app/download.ts';
 import { showSavedToast } from '../../app/saved-toast.ts';
 import { useApp } from '../../app/use-app.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
@@ -43,6 +44,7 @@ export function ExportFormatDialog({ from, id, onClose }: Exportable & { readonl
     const saved = await attempt(api[from].exportAdapter({ id, ...choices[choice] }));
     onClose();
     if (!saved || from === 'studies' || choice !== 'adapter') return showSavedToast(saved, 'common.savedTo');
+    downloadSaved(saved);
     const { folderName: folder, checkedAccuracy } = saved;
     toasts.show({
       message:

@@ -8,6 +8,7 @@ import { ProgressLine } from '../../components/progress-line.tsx';
 import { SimpleTable } from '../../components/simple-table.tsx';
 import { api } from '../../app/api.ts';
 import { attempt } from '../../app/attempt.ts';
+import { downloadSaved } from '../../app/download.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { FailureNote } from './failure-text.tsx';
 
@@ -71,6 +72,13 @@ function Predicted({ summary, saved }: NonNullable<PredictionState['result']>): 
       <p role="status">
         <b className="med">{done}</b> {t('results.cases.saved', { file: saved.fileName, folder: saved.folderName })}
       </p>
+      {saved.download === undefined ? null : (
+        <div>
+          <Button icon="download" onPress={() => downloadSaved(saved)}>
+            {t('results.cases.downloadAgain')}
+          </Button>
+        </div>
+      )}
       {cautions.length === 0 ? null : <Note tone="caution">{cautions.join(' ')}</Note>}
       {labels.length === 0 ? null : (
         <SimpleTable

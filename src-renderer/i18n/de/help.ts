@@ -57,7 +57,7 @@ export const help: Texts<typeof english> = {
       report:
         '„Bericht für Kollegen …“ erstellt eine einseitige Zusammenfassung für das Kollegium und die Ethikkommission. Sie nennt Aufgabe, Daten, Ergebnisse, gesendete Daten, Widerrufe und was nicht nachgewiesen ist. Ein eigener Bericht enthält alle Zahlen, auf Englisch. Die Desktop-App kann beide als PDF speichern. Im Browser öffnen und drucken Sie den Bericht.',
       where:
-        'Die Desktop-App fragt nach dem Speicherort. Im Browser werden Exporte im Ordner „exports“ im Datenordner von Cloister gespeichert.',
+        'Die Desktop-App fragt nach dem Speicherort und zeigt den Export danach in seinem Ordner. Ein Browser lädt den Export herunter, einen Ordner als ZIP-Datei. Eine Kopie bleibt im Ordner „exports“ im Datenordner von Cloister.',
       simulated:
         'Dateien aus Simulationen sind im Namen und im Inhalt mit SIMULATED gekennzeichnet. Schützen Sie einen Adapter wie seine Trainingsdaten, denn er kann Informationen aus den Texten preisgeben.',
     },

@@ -79,6 +79,7 @@ export const results: Texts<typeof english> = {
     found: 'Richtig positiv',
     foundOf: '{{right}} von {{truly}}',
     saved: 'Gespeichert als {{file}} in {{folder}}.',
+    downloadAgain: 'Erneut herunterladen',
   },
   page: {
     menu: 'Bericht für Kollegen …',

@@ -56,7 +56,7 @@ export const help = defineTexts({
       report:
         '“Report for colleagues…” creates a one-page summary for colleagues and the ethics board. It covers the task, the data, the results, what was sent, withdrawals and what has not been verified. A separate report contains all the figures. The desktop app can save both as PDF. In a browser, open the report and print it.',
       where:
-        'The desktop app asks where to save an export. In a browser, exports are saved in the “exports” folder in Cloister’s data folder.',
+        'The desktop app asks where to save an export, and then shows it in its folder. A browser downloads the export, as a zip file if it is a folder. A copy stays in the “exports” folder in Cloister’s data folder.',
       simulated:
         'Files from simulations are marked SIMULATED in their names and contents. Protect an adapter as you protect its training data, because it may reveal information from the texts.',
     },

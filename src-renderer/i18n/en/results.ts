@@ -78,6 +78,7 @@ export const results = defineTexts({
     found: 'True positives',
     foundOf: '{{right}} of {{truly}}',
     saved: 'Saved as {{file}} in {{folder}}.',
+    downloadAgain: 'Download again',
   },
   page: {
     menu: 'Report for colleagues…',

@@ -99,6 +99,10 @@ type Shell = {
 
 async function openElectron(home: string): Promise<Shell> {
   const app = await launchElectronApp({ home });
+  // Saving must not open a file manager, which would outlive the test.
+  await app.electron.evaluate(({ shell }) => {
+    shell.showItemInFolder = () => {};
+  });
   return {
     page: app.page,
     electron: app,

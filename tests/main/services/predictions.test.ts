@@ -23,6 +23,7 @@ it('keeps a file that was stopped or has failed until its table is whole, and ta
       const failure = failures.shift();
       return await (failure === undefined ? Promise.resolve(predicted) : Promise.reject(failure));
     },
+    deliver: (place, saved) => ({ ...saved, download: join(place, saved.fileName) }),
     describe: (error) => describeFailure(error, []),
     onChanged: () => {},
   });
@@ -37,7 +38,8 @@ it('keeps a file that was stopped or has failed until its table is whole, and ta
   await expect.poll(() => predictions.state).toMatchObject({ state: 'failed', failure: { code: 'disk-full' } });
   expect(existsSync(path)).toBe(true);
   predictions.goOn();
-  await expect.poll(() => predictions.state).toMatchObject({ state: 'done', failure: null, result: predicted });
+  const result = { ...predicted, saved: { ...predicted.saved, download: join(folder, predicted.saved.fileName) } };
+  await expect.poll(() => predictions.state).toMatchObject({ state: 'done', failure: null, result });
   expect(asked).toEqual([1, 2, 3].map(() => ({ ...order, path })));
   expect(existsSync(path)).toBe(false);
 });
