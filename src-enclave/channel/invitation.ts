@@ -108,7 +108,7 @@ export type CheckedInvitation = {
 
 /**
  * Parses an invitation and verifies its signature.
- * @param officeKey The key that must have signed it. If null, the key in the file is used, and its fingerprint is shown to the user.
+ * @param officeKey The key that must have signed it. If null, the key in the file is used, and the user compares its confirmation code.
  * @throws Failure invitation-invalid.
  */
 export function readInvitation(bytes: Uint8Array, officeKey: string | null = null): CheckedInvitation {

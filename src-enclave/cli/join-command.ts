@@ -11,6 +11,7 @@ import type { HospitalEvent } from '../protocol/study/hospital-events.ts';
 import { fileChoiceNames, fileChoicesOf, type HospitalJob } from '../protocol/study/hospital-job.ts';
 import { fallbackDelta } from '../protocol/dp/dp-plan.ts';
 import type { TrainOptions } from '../protocol/options/run-options.ts';
+import { confirmationCode } from '../protocol/study/key-code.ts';
 import { isLinearRound, passesIn, rowsUsed } from '../protocol/study/rows-used.ts';
 import { isServerAddress } from '../protocol/study/study.ts';
 import { expectRegistered } from '../registry/permission.ts';
@@ -82,11 +83,12 @@ async function approve(checked: CheckedInvitation, folder: string, asked: Invoca
     `You       ${invitation.hospital}, connecting to ${invitation.server}; the invitation expires on ${localDate(invitation.expiresAt)}`,
     ...(await describeSoftware(folder, checked)),
     `Signed by ${officeKey}`,
+    `Code      ${confirmationCode(officeKey)} (compare this confirmation code with the study office)`,
     `Hash      ${termsHash}`,
   ]);
   const isTyped = await confirmByHash(
     termsHash,
-    'Check that the signing key matches the one that the study office gave you.',
+    'Check that all 40 digits of the code match those that the study office reads to you.',
     asked,
   );
   if (isTyped === true) return termsHash;

@@ -25,6 +25,7 @@ import { optionalText, readPolicy, requiredText, wholeNumber } from './read-flag
 import { localRecords } from './local-records.ts';
 import { planStudy } from './study-choices.ts';
 import { describeTrainingMode } from '../report/describe-training-mode.ts';
+import { confirmationCode } from '../protocol/study/key-code.ts';
 import { studyFiles, type InvitationBody, type StudyTerms } from '../protocol/study/study.ts';
 import { minHospitalsInSum, isSecure } from '../protocol/wire/aggregation-rule.ts';
 import { secondsPerStep } from '../studies/step-estimate.ts';
@@ -74,11 +75,13 @@ export async function makeStudy(path: string, asked: Invocation): Promise<void> 
   // Register the study so that the app lists it. If that fails, the user can still open its folder in the app.
   if (terms.flower === undefined) await rememberOffice(context.dataRoot, path).catch(() => undefined);
   const { officeKey } = folder;
+  const code = confirmationCode(officeKey);
   print(
     {
       folder: path,
       termsHash: termsHash(terms),
       officeKey,
+      confirmationCode: code,
       terms,
       ...files,
       ...(differences && { differences }),
@@ -96,6 +99,7 @@ export async function makeStudy(path: string, asked: Invocation): Promise<void> 
       '',
       `Hash of the terms   ${termsHash(terms)}`,
       `Study office key    ${officeKey}`,
+      `Confirmation code   ${code}`,
       `Created ${path}. Do not share this folder: ${studyFiles.officeKey} and ${studyFiles.secret} are secret.`,
       ...(files === null ? ['Next, run cloister invite for each hospital.'] : nextSteps(path, terms, files)),
     ],
@@ -133,7 +137,7 @@ const nextSteps = (
   { forOperator, invitations }: SentFiles,
 ): readonly string[] => [
   '',
-  'Send each party its file privately, and give the hospitals the study office key separately (by phone, for example):',
+  'Send each party its file privately, and read the confirmation code to each hospital (by phone, for example):',
   ...(forOperator === null ? [] : [`  ${forOperator}   the server’s operator runs: cloister serve FILE`]),
   ...invitations.map(
     (file) =>
@@ -174,12 +178,13 @@ export async function invite({ given, print }: Invocation): Promise<void> {
   if (existsSync(out)) throw new Failure('run-exists', `${out} already exists. Choose another name with --out.`);
   const { text, expiresAt } = invitationOf(folder, { ...place, hospital, ...(validates && { validates }) });
   const { officeKey } = readInvitation(Buffer.from(text));
+  const code = confirmationCode(officeKey);
   await writeFileAtomically(out, text, 0o600);
   if (validates) await awaitValidator(folder, hospital, expiresAt);
   const { server, policy } = place;
   if (terms.flower === undefined && (server !== folder.server || policy !== folder.policy))
     await writeForOperator(folder, server, policy);
-  print({ file: out, hospital, expiresAt, officeKey }, [
+  print({ file: out, hospital, expiresAt, officeKey, confirmationCode: code }, [
     `Created ${out} for ${hospital}. The invitation expires on ${localDate(expiresAt)} if it is not used.`,
     ...(isNamed
       ? []
@@ -187,6 +192,7 @@ export async function invite({ given, print }: Invocation): Promise<void> {
           `${hospital} is not named in the terms. They allow the study office to add hospitals, so the other hospitals need not approve again.`,
         ]),
     'The invitation contains a secret. Send it privately, to that hospital only.',
-    `Give the hospital the study office key separately (by phone, for example): ${officeKey}`,
+    `Read this confirmation code to the hospital (by phone, for example): ${code}`,
+    `The code is derived from the study office key, ${officeKey}`,
   ]);
 }

@@ -94,6 +94,7 @@ export type { ExportChoice } from '../../src-enclave/protocol/results/export-for
 export { minTermPeople } from '../../src-enclave/protocol/wire/linear-sums.ts';
 export { trainsEmbeddings, type StudyRecipe, type StudyTerms } from '../../src-enclave/protocol/study/study.ts';
 export * from '../../src-enclave/protocol/study/study-form.ts';
+export { confirmationCode } from '../../src-enclave/protocol/study/key-code.ts';
 export { padUseOf, type PadUse } from '../../src-enclave/protocol/study/pad-use.ts';
 export { likeSentence, type LikeTopic } from '../../src-enclave/protocol/study/like-topics.ts';
 export { isReadWhole } from '../../src-enclave/protocol/options/reading.ts';

@@ -9,6 +9,7 @@ import { z } from 'zod';
 import { dataFolders } from '../../src-enclave/base/data-root.ts';
 import { takeFolder } from '../../src-enclave/base/folder-lock.ts';
 import { readInvitation } from '../../src-enclave/channel/invitation.ts';
+import { confirmationCode } from '../../src-enclave/protocol/study/key-code.ts';
 import { listenAsAccelerator } from '../../src-enclave/engine/shielded/accelerator-server.ts';
 import { readEntries } from '../../src-enclave/ledger/read-chain.ts';
 import { alteredWire, flipBit } from '../support/altered-wire.ts';
@@ -346,7 +347,8 @@ describe('cloister study and invite', () => {
       hospital: 'birch',
       officeKey: made.lines[0]?.['officeKey'],
     });
-    const { invitation, termsHash } = readInvitation(readFileSync(join(folder, 'birch.cloister-study')));
+    const { invitation, termsHash, officeKey } = readInvitation(readFileSync(join(folder, 'birch.cloister-study')));
+    for (const { lines } of [made, invited]) expect(lines[0]?.['confirmationCode']).toBe(confirmationCode(officeKey));
     expect(termsHash).toBe(made.lines[0]?.['termsHash']);
     expect(Date.parse(invitation.expiresAt)).toBeGreaterThan(Date.now() + 13 * 86_400_000);
     expect(errorOf(await here(['invite', ...given, '--hospital', 'elm']))).toEqual(

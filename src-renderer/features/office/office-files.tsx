@@ -1,7 +1,7 @@
 // The study office's cards for the files to send to each recipient and for the study's server, which this computer may be able to run.
 
 import type { ReactElement } from 'react';
-import type { OfficeRecord } from '../../../src-main/contract/index.ts';
+import { confirmationCode, type OfficeRecord } from '../../../src-main/contract/index.ts';
 import { Button } from '../../components/button.tsx';
 import { Card } from '../../components/card.tsx';
 import { KeyValues } from '../../components/key-values.tsx';
@@ -40,7 +40,7 @@ export function OfficeFiles({ record }: { readonly record: OfficeRecord }): Reac
       }
       foot={
         <p>
-          {t('office.files.key')} <span className="mono">{study.officeKey}</span>
+          {t('office.files.key')} <span className="key-code mono">{confirmationCode(study.officeKey)}</span>
         </p>
       }
     >
@@ -121,6 +121,7 @@ export function OfficeServer({ record }: { readonly record: OfficeRecord }): Rea
         <KeyValues
           items={[
             { term: t('newStudy.fields.server'), value: study.server, isMono: true },
+            { term: t('studies.terms.code'), value: confirmationCode(study.officeKey), isMono: true },
             { term: t('office.facts.key'), value: study.officeKey, isMono: true },
             policy !== null && {
               term: t('office.facts.policy'),

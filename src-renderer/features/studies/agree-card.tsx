@@ -2,7 +2,7 @@
 // the button explains why it is blocked.
 
 import { useEffect, useState, type ReactElement } from 'react';
-import { countsAlone, noisyStudy, type StudyView } from '../../../src-main/contract/index.ts';
+import { confirmationCode, countsAlone, noisyStudy, type StudyView } from '../../../src-main/contract/index.ts';
 import { Button } from '../../components/button.tsx';
 import { Card } from '../../components/card.tsx';
 import { Checkbox } from '../../components/checkbox.tsx';
@@ -100,7 +100,7 @@ export function AgreeCard({ study }: { readonly study: StudyView }): ReactElemen
           <Checkbox
             isSelected={isKeyCompared}
             onChange={setKeyCompared}
-            help={<span className="mono">{study.officeKey}</span>}
+            help={<span className="key-code mono">{confirmationCode(study.officeKey)}</span>}
           >
             {t('studies.agree.keyCompared')}
           </Checkbox>

@@ -1,7 +1,7 @@
 // The tab with a study's terms, both as a plain-language summary and in the full form that is hashed.
 
 import type { ReactElement, ReactNode } from 'react';
-import type { StudyView } from '../../../src-main/contract/index.ts';
+import { confirmationCode, type StudyView } from '../../../src-main/contract/index.ts';
 import { Button } from '../../components/button.tsx';
 import { Card } from '../../components/card.tsx';
 import { Disclosure } from '../../components/disclosure.tsx';
@@ -125,6 +125,7 @@ function FullTerms({ study: { terms, termsHash, officeKey } }: { readonly study:
       <KeyValues
         items={[
           { term: t('studies.terms.hash'), value: termsHash, isMono: true },
+          { term: t('studies.terms.code'), value: confirmationCode(officeKey), isMono: true },
           { term: t('studies.terms.key'), value: officeKey, isMono: true },
         ]}
       />

@@ -117,7 +117,7 @@ export const office: Texts<typeof english> = {
     operator: 'Der Betreiber des Servers {{server}}. Er führt aus: cloister serve {{file}}',
     operatorAttested:
       'Der Betreiber des Servers {{server}}. Er führt in einer Confidential VM, die der Richtlinie entspricht, aus: cloister serve {{file}} --evidence tsm (nsm bei AWS Nitro)',
-    key: 'Die Krankenhäuser gleichen den Schlüssel der Studienleitung mit Ihnen ab, etwa telefonisch:',
+    key: 'Lesen Sie jedem Krankenhaus diesen Bestätigungscode vor, etwa am Telefon. Er belegt, dass die Einladung von Ihnen stammt.',
     save: 'Speichern …',
     saveAll: 'Alle speichern …',
     takePart: 'Als dieses Krankenhaus beitreten',

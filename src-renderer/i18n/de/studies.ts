@@ -115,6 +115,7 @@ export const studies: Texts<typeof english> = {
     policyCounts: 'freigegebene Programme: {{programs}}, eingetragene Chips: {{chips}}',
     until: 'Einladung gültig bis',
     hash: 'Prüfsumme der Bedingungen',
+    code: 'Bestätigungscode',
     key: 'Schlüssel der Studienleitung',
   },
   agree: {
@@ -147,7 +148,7 @@ export const studies: Texts<typeof english> = {
       'Diese Studie verschlüsselt Nachrichten mit einem One-Time-Pad. Vertrauen › Schlüsselbuch zeigt die Schlüsselbücher dieses Krankenhauses.',
     noPads:
       'Auf diesem Computer ist noch kein Schlüsselbuch. Fügen Sie das von der Studienleitung erhaltene unter Vertrauen › Schlüsselbuch hinzu.',
-    keyCompared: 'Ich habe diesen Schlüssel mit der Studienleitung abgeglichen, etwa telefonisch.',
+    keyCompared: 'Ich habe diesen Bestätigungscode mit der Studienleitung abgeglichen, etwa telefonisch.',
     mayAgree: 'Ich bin befugt, diese Erlaubnis zu erteilen. Ich kann sie jederzeit unter „Widerrufen“ zurücknehmen.',
     button: 'Zustimmen und teilnehmen',
     hash: 'Sie stimmen den Bedingungen mit dieser Prüfsumme zu:',

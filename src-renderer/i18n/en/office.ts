@@ -114,7 +114,7 @@ export const office = defineTexts({
     operator: 'The operator of the server at {{server}}, who runs: cloister serve {{file}}',
     operatorAttested:
       'The operator of the server at {{server}}, who runs this command in a confidential VM that the policy accepts: cloister serve {{file}} --evidence tsm (nsm on AWS Nitro)',
-    key: 'Hospitals will ask you to confirm the study office’s key, for example by phone:',
+    key: 'Read this confirmation code to each hospital, for example by phone. It shows them that the invitation is yours.',
     save: 'Save…',
     saveAll: 'Save all…',
     takePart: 'Join as this hospital',

@@ -106,6 +106,7 @@ export const studies = defineTexts({
     policyCounts: 'approved programs: {{programs}}, enrolled chips: {{chips}}',
     until: 'Invitation expires',
     hash: 'Hash of the terms',
+    code: 'Confirmation code',
     key: 'Study office key',
   },
   agree: {
@@ -137,7 +138,7 @@ export const studies = defineTexts({
     padHelp:
       'This study encrypts messages with a one-time pad (pre-shared). Trust › Pad book lists this hospital’s pad books.',
     noPads: 'This computer has no pad book yet. Under Trust › Pad book, add the one that the study office gave you.',
-    keyCompared: 'I have confirmed this key with the study office, for example by phone.',
+    keyCompared: 'I have confirmed this code with the study office, for example by phone.',
     mayAgree: 'I am authorised to give this permission. I can withdraw it at any time on the Withdraw tab.',
     button: 'Agree and join',
     hash: 'You agree to the terms with hash',

@@ -135,7 +135,7 @@ async function joinStudy(name: string, app: RunningApp, file: string, more: () =
     await see(page, 'Confused or disoriented during the stay');
     await more();
     await expect(page.getByLabel('Your name (as signature)')).toHaveValue('A. Steward');
-    await page.getByText('I have confirmed this key').click();
+    await page.getByText('I have confirmed this code').click();
     await page.getByText('I am authorised to give this permission').click();
     await press(page, 'Agree and join');
     await see(page, /^(?:Agreed|You have agreed)\./);

@@ -48,7 +48,7 @@ async function agree({ page, pick }: RunningApp): Promise<void> {
   await expect(page.getByText('The study uses 3 of 4 columns')).toBeVisible();
   // It can be reached, and says what it waits for.
   await expect(page.getByText('Tick both statements first.')).toBeVisible();
-  await page.getByText('I have confirmed this key').click();
+  await page.getByText('I have confirmed this code').click();
   await page.getByText('I am authorised to give this permission').click();
   await button.click();
 }
@@ -200,7 +200,7 @@ test('a hospital can join, look at the server and leave with the keyboard alone'
       await app.pick(file, async () => await page.keyboard.press('Enter'));
       await expect(page.getByRole('heading', { level: 1, name: 'Small' })).toBeFocused();
       // The sample is chosen already; both statements, then the button.
-      await tabTo(page, /I have confirmed this key/);
+      await tabTo(page, /I have confirmed this code/);
       await page.keyboard.press('Space');
       await tabTo(page, /I am authorised to give this permission/);
       await page.keyboard.press('Space');

@@ -107,7 +107,7 @@ test('join a study', async ({ page }) => {
   const { on, clicks } = clicking(page);
   await on('Open');
   await expect(page.getByRole('heading', { level: 1, name: invitedStudy().terms.title })).toBeVisible();
-  await on(/^I have confirmed this key/);
+  await on(/^I have confirmed this code/);
   await on(/^I am authorised to give this permission/);
   await on('Agree and join');
   await expect(page.getByText(/^Agreed\./).first()).toBeVisible();

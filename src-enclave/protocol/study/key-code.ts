@@ -1,0 +1,23 @@
+// Derives the confirmation code of a study office's key, which the office and a hospital compare by reading it aloud. The digits are
+// encoded as in Signal's safety numbers (libsignal, `DisplayableFingerprint`): every 5 bytes of a SHA-512 digest give 5 decimal digits.
+// The office and a hospital may run different releases, so the derivation must never change.
+
+import { sha512 } from '@noble/hashes/sha2.js';
+import { concatBytes, hexToBytes, utf8ToBytes } from '@noble/hashes/utils.js';
+
+/** Forty digits hold 132 bits. Signal shows thirty for each key and iterates the hash to make up for it, which is not needed here. */
+const groups = 8;
+const groupBytes = 5;
+
+/**
+ * Returns the confirmation code as eight groups of five digits, separated by spaces.
+ * @param officeKey The public key, as 64 hexadecimal digits.
+ */
+export function confirmationCode(officeKey: string): string {
+  if (!/^[\da-f]{64}$/i.test(officeKey)) throw new RangeError('officeKey must be 64 hexadecimal digits');
+  const digest = sha512(concatBytes(utf8ToBytes('cloister office key code 1'), hexToBytes(officeKey)));
+  return Array.from({ length: groups }, (_, group) => {
+    const bytes = digest.subarray(group * groupBytes, (group + 1) * groupBytes);
+    return String(bytes.reduce((value, byte) => value * 256 + byte, 0) % 100_000).padStart(5, '0');
+  }).join(' ');
+}
