@@ -1,9 +1,23 @@
 // Describes for the terminal how a study used a hospital's rows.
 
-import { isLinearRound, type RowsUsed } from '../protocol/study/rows-used.ts';
+import type { HospitalEvent } from '../protocol/study/hospital-events.ts';
+import { isLinearRound, passesIn, type RowsUsed } from '../protocol/study/rows-used.ts';
 
-export const describePasses = (passes: number): string =>
+const describePasses = (passes: number): string =>
   `${Number(passes.toFixed(1))} ${passes.toFixed(1) === '1.0' ? 'epoch' : 'epochs'}`;
+
+/** Describes what a hospital sent in a round of synchronous training, given its events so far. */
+export function describeSentSteps(
+  terms: Parameters<typeof isLinearRound>[0],
+  events: readonly HospitalEvent[],
+  round: number,
+): string {
+  // The round of the linear stage has steps only if that stage was abandoned.
+  if (isLinearRound(terms, round) && !events.some((event) => event.kind === 'step' && event.round === round))
+    return `Round ${round}: sent sums for the linear stage.`;
+  const passes = passesIn(events, round);
+  return `Round ${round}: sent gradients${passes === null ? '' : ` (${describePasses(passes)})`}.`;
+}
 
 /** @param completed The number of rounds that the study completed. */
 export function describeRowsUsed(

@@ -12,7 +12,7 @@ import { fileChoiceNames, fileChoicesOf, type HospitalJob } from '../protocol/st
 import { fallbackDelta } from '../protocol/dp/dp-plan.ts';
 import type { TrainOptions } from '../protocol/options/run-options.ts';
 import { confirmationCode } from '../protocol/study/key-code.ts';
-import { isLinearRound, passesIn, rowsUsed } from '../protocol/study/rows-used.ts';
+import { rowsUsed } from '../protocol/study/rows-used.ts';
 import { isServerAddress } from '../protocol/study/study.ts';
 import { expectRegistered } from '../registry/permission.ts';
 import { formatBytes, plural } from '../report/format.ts';
@@ -22,7 +22,7 @@ import type { Invocation, GivenFlags } from './invocation.ts';
 import type { CliContext } from './cli-context.ts';
 import { compareWithLocalOnly, describeCompared } from './local-only-command.ts';
 import { describeMetrics } from './describe-event.ts';
-import { describePasses, describeRowsUsed } from './describe-rows-used.ts';
+import { describeRowsUsed, describeSentSteps } from './describe-rows-used.ts';
 import { probeGpu } from '../host/probes.ts';
 import { describeEgress } from './egress-command.ts';
 import { describeTerms } from './describe-terms.ts';
@@ -30,6 +30,7 @@ import { hospitalEvidence } from './evidence-flags.ts';
 import { takePart } from './run-hospital-process.ts';
 import { optionalText, readOr } from './read-flags.ts';
 import { confineJoin } from './join-confinement.ts';
+import { createJoinProgress } from './join-progress.ts';
 import { agreeToSoftware, describeSoftware } from './join-software.ts';
 import { confirmByHash } from './types-hash.ts';
 import { parseTrainOptions } from './parse-options.ts';
@@ -171,6 +172,9 @@ export function describeHospitalEvent(event: HospitalEvent, isSplit = false): st
       return event.step === event.steps
         ? `Trained the local-only model for ${plural(event.steps, 'step', 'steps')}.`
         : null;
+    case 'texts-read':
+    case 'linear-sum':
+      return null;
     case 'compared':
       return describeCompared(event);
     case 'left':
@@ -329,11 +333,13 @@ async function join(file: string, { flags: given, open, store }: WithDatasets, a
     if (event.kind === 'finished' && validates) return `Validation complete. The adapter is in ${event.folder}.`;
     if (event.kind !== 'contributed' || terms.steps === undefined)
       return describeHospitalEvent(event, split !== undefined);
-    if (isLinearRound(terms, event.round)) return `Round ${event.round}: contributed to the linear stage.`;
-    const passes = passesIn(heard, event.round);
-    return `Round ${event.round}: sent gradients${passes === null ? '' : ` (${describePasses(passes)})`}.`;
+    return describeSentSteps(terms, heard, event.round);
   };
+  const progress = createJoinProgress();
   const show = (event: HospitalEvent, atMs: number): void => {
+    if (atMs >= startedMs) asked.say(progress(event, atMs));
+    // These events serve only the progress lines, and are not part of the `--json` output.
+    if (event.kind === 'texts-read' || event.kind === 'linear-sum') return;
     heard.push(event);
     if (event.kind === 'finished') last = event;
     const isPast = atMs < startedMs && transientEventKinds.has(event.kind);

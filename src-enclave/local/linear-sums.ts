@@ -3,8 +3,9 @@
 import { createHash } from 'node:crypto';
 import { expectDefined } from '../base/expect.ts';
 import type { Journal } from '../base/journal.ts';
-import type { LinearOptions } from '../federation/linear/linear-part.ts';
+import { isOfValidation, type LinearOptions } from '../federation/linear/linear-part.ts';
 import { sumRule, type SumTerms } from '../protocol/study/contributors.ts';
+import type { LinearProgress } from '../protocol/study/hospital-events.ts';
 import type { LinearTerms } from '../protocol/wire/linear-sums.ts';
 import type { Membership } from '../protocol/wire/masked-steps.ts';
 import { maxHeldWindows } from '../recipe/resolve.ts';
@@ -23,6 +24,7 @@ export type LinearHost<Event> = {
   readonly journal: Pick<Journal, 'read' | 'write'> | null;
   /** Tells the user about a long wait. */
   readonly status: (message: string) => Iterable<Event>;
+  readonly onProgress?: ((event: LinearProgress) => void) | undefined;
 };
 
 type Surroundings = {
@@ -44,11 +46,13 @@ function rowsToUse({ texts, aggregation }: Rows, hiddenSize: number): readonly E
 
 export function linearSums<Event>(
   rows: Rows,
-  { terms, validation, journal, status }: LinearHost<Event>,
+  { terms, validation, journal, status, onProgress }: LinearHost<Event>,
   surroundings: Surroundings,
 ): LinearOptions<Event> {
   const membership = expectDefined(surroundings.membership, 'membership');
   let site: LinearSite | null = null;
+  let sums = 0;
+  const onRead = (done: number, texts: number): void => onProgress?.({ kind: 'texts-read', done, texts });
   let fingerprint: Promise<string> | null = null;
   const fingerprintRows = async (): Promise<string> => {
     const hash = createHash('sha256');
@@ -73,7 +77,10 @@ export function linearSums<Event>(
         const termKey = Buffer.from(membership.shared, 'base64');
         site = new LinearSite({ ...labelSpace, train, validation, encoder, termKey });
       }
-      return await site.contribute(question, { signal }, takes);
+      const contribution = await site.contribute(question, { signal, onRead }, takes);
+      // Sums over the validation rows do not fit the linear models: they choose between models, also after later rounds.
+      if (!isOfValidation(question.query)) onProgress?.({ kind: 'linear-sum', sums: ++sums });
+      return contribution;
     },
   };
 }

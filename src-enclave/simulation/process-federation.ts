@@ -368,6 +368,8 @@ export class ProcessFederation {
       case 'count':
       case 'counts-sent':
       case 'alone-step':
+      case 'texts-read':
+      case 'linear-sum':
       case 'compared':
     }
     this.#hooks?.onEvent(this, hospital, event);

@@ -200,6 +200,7 @@ class HospitalRun {
     hasFarewell: boolean,
   ): AsyncGenerator<ParticipantEvent<LocalEvent>, NamedTensors, void> {
     const { hospital, terms, peersSecret = null } = this.#invitation;
+    const show = (event: HospitalEvent): void => this.#surroundings.emit(event, Date.now());
     const participant = new Participant<LocalEvent>({
       hasFarewell,
       id: hospital,
@@ -207,8 +208,7 @@ class HospitalRun {
       termsHash: termsHash(terms),
       expectedShapes: adapterShapes(this.#model),
       ...summingOf(terms, { journal: this.#folder.sums, peersSecret }),
-      train:
-        terms.steps === undefined ? this.#localTrainer() : stepAnswers(this.#model, this.#invitation, this.#folder),
+      train: terms.steps ? stepAnswers(this.#model, this.#invitation, this.#folder, show) : this.#localTrainer(),
     });
     return participant.run(signal);
   }

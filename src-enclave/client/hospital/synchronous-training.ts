@@ -3,7 +3,7 @@
 
 import { expectDefined } from '../../base/expect.ts';
 import type { Stepping } from '../../federation/step-part.ts';
-import type { HospitalEvent } from '../../protocol/study/hospital-events.ts';
+import type { HospitalEvent, LinearProgress } from '../../protocol/study/hospital-events.ts';
 import type { InvitationBody } from '../../protocol/study/study.ts';
 import type { HospitalFolder } from './hospital-folder.ts';
 import type { HospitalModel } from './hospital-model.ts';
@@ -16,6 +16,7 @@ export function stepAnswers(
   model: Pick<HospitalModel, 'train' | 'heldOut' | 'definition' | 'session' | 'frozen'>,
   invitation: Pick<InvitationBody, 'terms' | 'hospital' | 'membership'>,
   folder: Pick<HospitalFolder, 'path' | 'sums' | 'linear'>,
+  onProgress?: (event: LinearProgress) => void,
 ): Stepping<StepEvent> {
   const { train, heldOut, session, frozen } = model;
   const plan = expectDefined(invitation.terms.steps, 'steps');
@@ -33,6 +34,7 @@ export function stepAnswers(
       validation: heldOut,
       journal: folder.linear,
       status: (message) => [{ kind: 'status', message }],
+      onProgress,
     },
     report: (step, examples) => [
       { kind: 'step', ...step, ...(site.noise === null && { passes: examples / train.length }) },

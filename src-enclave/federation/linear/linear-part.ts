@@ -38,7 +38,7 @@ export type LinearOptions<Event> = {
   ) => AsyncGenerator<Event, Uint32Array, void>;
 };
 
-const isOfValidation = (query: LinearQuery): boolean => 'scoredBy' in query && query.scoredBy === null;
+export const isOfValidation = (query: LinearQuery): boolean => 'scoredBy' in query && query.scoredBy === null;
 
 export class LinearPart<Event> {
   readonly #options: LinearOptions<Event>;

@@ -102,6 +102,10 @@ export const hospitalEventSchema = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('left') }),
   /** The study has finished. `folder` holds the adapter, and is null if the server keeps the model. */
   z.object({ kind: z.literal('finished'), adapterHash: z.string(), rounds: round, folder: z.string().nullable() }),
+  /** In the linear stage: how many texts the frozen model has read. This event is not stored. */
+  z.object({ kind: z.literal('texts-read'), done: z.int().positive(), texts: z.int().positive() }),
+  /** In the linear stage: how many sums this hospital has computed on the current connection. This event is not stored. */
+  z.object({ kind: z.literal('linear-sum'), sums: z.int().positive() }),
   /** One step of the local-only training that follows the study for comparison. This event is not stored. */
   z.object({ kind: z.literal('alone-step'), step: z.int().positive(), steps: z.int().positive() }),
   /**
@@ -116,6 +120,7 @@ export const hospitalEventSchema = z.discriminatedUnion('kind', [
   }),
 ]);
 export type HospitalEvent = z.infer<typeof hospitalEventSchema>;
+export type LinearProgress = Extract<HospitalEvent, { kind: 'texts-read' | 'linear-sum' }>;
 
 /** An event with its time. Events from older versions were stored without a time. */
 export const timedEventSchema = z.object({ event: hospitalEventSchema, atMs: z.number() });

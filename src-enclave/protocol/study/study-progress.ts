@@ -125,6 +125,8 @@ function withHistory(progress: StudyProgress, { event, atMs }: TimedEvent): Stud
     case 'server-step':
     case 'counts-sent':
     case 'alone-step':
+    case 'texts-read':
+    case 'linear-sum':
     case 'status':
     case 'waiting':
       return progress;
@@ -216,6 +218,8 @@ function withLiveState(progress: StudyProgress, { event, atMs }: TimedEvent): St
     case 'finished':
     case 'count':
     case 'counts-sent':
+    case 'texts-read':
+    case 'linear-sum':
     case 'left':
     case 'compared':
       return progress;

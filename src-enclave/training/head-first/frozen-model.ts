@@ -86,6 +86,7 @@ export class FrozenModel {
       const read = await this.session.vectors(some, parameters, progress.signal);
       for (const [place, text] of some.entries()) vectors.set(text, expectDefined(read[place], 'vectors'));
       progress.onHeartbeat?.();
+      progress.onRead?.(start + some.length, missing.length);
     }
   }
 

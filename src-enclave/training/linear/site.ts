@@ -23,6 +23,8 @@ export type ProgressOptions = {
   readonly signal?: AbortSignal | undefined;
   /** A heartbeat that is called regularly during long work. */
   readonly onHeartbeat?: (() => void) | undefined;
+  /** Called while the encoder reads texts that it has not cached, with the number read so far and their total. */
+  readonly onRead?: ((done: number, texts: number) => void) | undefined;
 };
 
 type Texts = readonly EncodedText[];

@@ -323,6 +323,7 @@ export class StudyRuns {
   }
 
   #handleEvent(study: Study, event: HospitalEvent, atMs: number, isLive: boolean): void {
+    if (event.kind === 'texts-read' || event.kind === 'linear-sum') return; // Only `cloister join` shows these.
     study.progress = withEvent(study.progress, { event, atMs }, isLive);
     if (isLive) {
       const { title } = study.record.terms;
