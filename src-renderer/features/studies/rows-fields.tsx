@@ -55,7 +55,6 @@ const noColumns: ColumnChoice = { text: null, pair: null, label: null, answer: n
 export function useRows(study: StudyView): Rows {
   const { t } = useTexts();
   const { terms, termsHash } = study;
-  const fitsSample = useFitsSample(study);
   const [picked, setSource] = useState<string | null>(null);
   const [typed, setTyped] = useState<Partial<Signing>>({});
   const [table, setTable] = useState<Table | null>(null);
@@ -74,8 +73,8 @@ export function useRows(study: StudyView): Rows {
   const fitting = offered.filter(({ fit }) => fit.kind === 'fits');
   const signedFor = fitting.filter(({ isOfStudy }) => isOfStudy);
   const likely = signedFor.length > 0 ? signedFor : fitting;
-  const source =
-    picked ?? (likely.length === 1 ? likely[0]?.id : undefined) ?? (terms.isSimulated && fitsSample ? 'sample' : null);
+  // The sample is never preselected: matching labels such as “yes” and “no” do not show that the study is about the same subject.
+  const source = picked ?? (likely.length === 1 ? likely[0]?.id : undefined) ?? null;
   const chosen = fitting.find(({ id }) => id === source);
   const isPermitted = chosen?.fit.kind === 'fits' && chosen.fit.permission?.kind === 'permitted';
   const joining = chosen === undefined || isPermitted ? null : { ...known, card: chosen.card };

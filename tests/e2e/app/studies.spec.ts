@@ -199,7 +199,8 @@ test('a hospital can join, look at the server and leave with the keyboard alone'
       await tabTo(page, /Open invitation…/);
       await app.pick(file, async () => await page.keyboard.press('Enter'));
       await expect(page.getByRole('heading', { level: 1, name: 'Small' })).toBeFocused();
-      // The sample is chosen already; both statements, then the button.
+      await tabTo(page, /Built-in sample data/);
+      await page.keyboard.press('Space');
       await tabTo(page, /I have confirmed this code/);
       await page.keyboard.press('Space');
       await tabTo(page, /I am authorised to give this permission/);

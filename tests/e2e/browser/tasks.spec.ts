@@ -2,7 +2,7 @@
 // is called so. More clicks than today fail, so that a way does not grow longer unseen.
 
 import { expect, test, type Page } from '@playwright/test';
-import type { StudyView } from '../../../src-main/contract/index.ts';
+import { confirmationCode, type StudyView } from '../../../src-main/contract/index.ts';
 import { openScenario } from '../../support/app-pages.ts';
 import { scenarioRun } from '../../support/app-scenarios.ts';
 import type { AppState, Scenario } from '../../support/app-double.ts';
@@ -10,7 +10,7 @@ import { datasetEntry, withData } from '../../support/data-samples.ts';
 import { auditLines, certificate } from '../../support/governance-samples.ts';
 import { invitedStudy } from '../../support/study-views.ts';
 
-/** About what the sample answers, which is chosen already then. */
+/** A study with the same labels as the sample, which can therefore be chosen. */
 function invitation(): StudyView {
   const study = invitedStudy();
   const { terms } = study;
@@ -34,16 +34,18 @@ function clicking(page: Page) {
     clicks: () => clicks,
     on: async (name: string | RegExp): Promise<void> => {
       clicks += 1;
-      const named = (role: 'button' | 'link' | 'checkbox' | 'rowheader' | 'tab') =>
+      const named = (role: 'button' | 'link' | 'checkbox' | 'radio' | 'rowheader' | 'tab') =>
         page.getByRole(role, { name }).first();
       const target = named('button')
         .or(named('link'))
         .or(named('checkbox'))
+        .or(named('radio'))
         .or(named('rowheader'))
         .or(named('tab'))
         .first();
-      // The hidden input of a checkbox lies under its words.
-      await ((await target.getAttribute('type')) === 'checkbox' ? page.getByText(name).first() : target).click();
+      // The hidden input of a checkbox or a radio button lies under its words.
+      const type = await target.getAttribute('type');
+      await (type === 'checkbox' || type === 'radio' ? page.getByText(name).first() : target).click();
     },
   };
 }
@@ -107,11 +109,15 @@ test('join a study', async ({ page }) => {
   const { on, clicks } = clicking(page);
   await on('Open');
   await expect(page.getByRole('heading', { level: 1, name: invitedStudy().terms.title })).toBeVisible();
+  await expect(page.getByRole('radio', { name: /^Built-in sample data/ })).not.toBeChecked();
+  await expect(page.getByText('Choose the data first.')).toBeVisible();
+  await expect(page.getByText(confirmationCode(invitedStudy().officeKey)).first()).toBeVisible();
+  await on('Built-in sample data');
   await on(/^I have confirmed this code/);
   await on(/^I am authorised to give this permission/);
   await on('Agree and join');
   await expect(page.getByText(/^Agreed\./).first()).toBeVisible();
-  expect(clicks()).toBe(4);
+  expect(clicks()).toBe(5);
 });
 
 test('withdraw a person', async ({ page }) => {
