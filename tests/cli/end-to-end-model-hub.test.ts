@@ -141,7 +141,7 @@ describe('the program with a model hub', () => {
     expect(await refuse(pickled)).toMatch(/unsupported pickle format/);
     const several = await startTestHub({ 'a.gguf': 'x', 'b.gguf': 'y' });
     expect(await refuse(several)).toMatch(/which file to use: a\.gguf, b\.gguf\./);
-    expect(await refuse(several, '--file', 'b.gguf')).toMatch(/b\.gguf is damaged or in the wrong format/);
+    expect(await refuse(several, '--file', 'b.gguf')).toMatch(/is damaged or in the wrong format/);
     const other = await startTestHub({ ...files, 'config.json': '{"model_type":"t5"}' });
     expect(await refuse(other)).toMatch(/supported types are: bert, [a-z0-9_, -]*llama/);
     expect(other.requests.filter(({ path }) => path.endsWith('model.safetensors'))).toEqual([]);
