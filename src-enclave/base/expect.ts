@@ -12,7 +12,7 @@ export function expectFraction(value: number, name: string): number {
   return value;
 }
 
-/** Checks the length of a key, hash or id, which is the only property of it that can be checked. */
+/** Throws a RangeError unless a key, hash or ID has exactly `length` bytes. */
 export function expectBytes(bytes: Uint8Array, length: number, name: string): void {
   if (bytes.length !== length) throw new RangeError(`${name} must have ${length} bytes, got ${bytes.length}`);
 }

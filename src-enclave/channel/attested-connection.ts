@@ -25,7 +25,10 @@ const keepAliveIntervalMs = 5000;
 const nonceBytes = 32;
 /** The time limit for a handshake, and for the response to a request for fresh evidence. */
 export const handshakeMs = 30_000;
-/** The maximum amount of data waiting to be received. The layer above never lets this much accumulate. */
+/**
+ * The maximum number of bytes that have arrived but have not yet been read with `receive`. The transfer layer (transfers.ts) never lets
+ * this much accumulate.
+ */
 const maxQueuedBytes = 1 << 27;
 /** The largest payload for `send` that fits into a record of one mebibyte. */
 export const maxMessageBytes = chunkPayloadBytes - 1 - padOverheadBytes;
@@ -64,7 +67,10 @@ export async function runHandshake<Peer>(
 /** Sends and receives whole messages, encrypted and in order, over an established session. It owns the transport. */
 export class AttestedConnection<Peer> {
   readonly peer: Peer;
-  /** True if this side's pad book was behind its peer's, because it was restored or cloned. It then resumed from the larger mark. */
+  /**
+   * True if this side's saved position in the one-time pad was behind its peer's, because its pad book was restored or cloned. This side
+   * then resumed from the later position.
+   */
   hadForgottenPad = false;
   readonly #pipe: Transport;
   readonly #session: Session<Peer>;
@@ -292,7 +298,8 @@ export class AttestedConnection<Peer> {
     }
     this.hadForgottenPad = await marks.adopt(message.marks);
     await pad.eraseSkipped();
-    // If this side was far behind, the peer's position is already beyond the range that was just granted.
+    // If this side's saved pad offsets were far out of date, the peer is already beyond the range of the one-time pad that was just granted
+    // to it, and needs a new grant.
     await this.#grant();
   }
 }

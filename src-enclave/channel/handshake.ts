@@ -38,8 +38,8 @@ export function policyIdOf(file: Uint8Array): Uint8Array {
 }
 
 /**
- * The policy ID that a study office sends instead. The office verifies its server against its own policy file, even if the server has an
- * older one.
+ * The fixed ID that a study office sends in place of its attestation policy's hash. The office verifies its server against its own policy
+ * file, even if the server has an older one.
  */
 export const officePolicyId = policyIdOf(Buffer.from('cloister/1 study office'));
 

@@ -57,7 +57,9 @@ export function transferKeyOf(enrolmentSecret: Uint8Array): Uint8Array {
   return new Uint8Array(hkdfSync('sha256', enrolmentSecret, new Uint8Array(), 'cloister/1 transfer names', 32));
 }
 
-/** Derives the secret that the hospitals share from the office's private key, which the server does not have. */
+/**
+ * Derives a secret that all hospitals in a study share. It is derived from the study office's private key, which the server does not have.
+ */
 function peersSecretOf(office: KeyObject, study: string): string {
   const key = office.export({ format: 'der', type: 'pkcs8' });
   return Buffer.from(hkdfSync('sha256', key, new Uint8Array(), `cloister/1 hospitals ${study}`, 32)).toString('base64');

@@ -132,7 +132,8 @@ export async function inspectPadBook(folder: string): Promise<Book> {
 }
 
 /**
- * Decodes and validates the marks. The book arrived on a drive, so its content is not trusted.
+ * Decodes and validates the saved send and receive offsets into the one-time pad. The pad book arrived on a drive, so its content is not
+ * trusted.
  * @throws Failure run-invalid.
  */
 function decodeMarks({ bytes }: JournalEntry): Marks {
@@ -142,7 +143,7 @@ function decodeMarks({ bytes }: JournalEntry): Marks {
   return { send, receive };
 }
 
-/** Stores the marks (16 bytes) in a two-slot journal. */
+/** Stores the send and receive offsets into the one-time pad (16 bytes) in a crash-safe journal. */
 async function journalledMarks(folder: string): Promise<MarksStore> {
   const journal = await openJournal(folder, journalName);
   return {
@@ -176,8 +177,8 @@ export async function readPadBookStatus(folder: string): Promise<PadStatus> {
 }
 
 /**
- * Reads the marks without a lock. A process that uses the book may rewrite both journal slots during the read, so an invalid result is
- * retried.
+ * Reads the one-time pad's send and receive offsets without a lock. A process that uses the book may rewrite both journal slots during the
+ * read, so an invalid result is retried.
  */
 async function peekMarks(folder: string): Promise<Marks> {
   for (let look = 1; ; look++)
@@ -218,7 +219,7 @@ export class PadBook {
     try {
       const marks = await PadMarks.open(await journalledMarks(folder), { half: book.halfBytes, ...sizes });
       const file = await open(join(folder, padFile), 'r+');
-      // The previous process granted the peer at most one window, so only that range can still need erasing.
+      // The previous process let the peer use at most `sizes.window` pad bytes ahead, so only that range can still need erasing.
       const opened = new PadBook(book, marks, file, lock, Math.max(0, marks.receivedBelow - sizes.window));
       await opened.eraseSkipped();
       return opened;
@@ -255,7 +256,8 @@ export class PadBook {
     const bytes = Buffer.alloc(length);
     const { bytesRead } = await this.#file.read(bytes, 0, length, start);
     if (bytesRead !== length) throw damaged();
-    // Used bytes are zeros. If the marks were lost, this check stops a record from being sent with an all-zero pad.
+    // Used pad bytes are overwritten with zeros. If the saved pad offsets were lost, this check stops a record from being sent with an
+    // all-zero pad.
     if (length >= 32 && bytes.subarray(0, 32).every((byte) => byte === 0)) throw new ChannelError('pad-reused');
     await this.#file.write(Buffer.alloc(length), 0, length, start);
     return bytes;

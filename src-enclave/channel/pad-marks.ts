@@ -12,7 +12,10 @@ const count = z.int().nonnegative();
 const marksSchema = z.object({ send: count, receive: count });
 export type Marks = z.infer<typeof marksSchema>;
 
-/** Stores one side's marks. `write` resolves once they would survive a power cut. */
+/**
+ * Stores how far this end of the channel has used the one-time pad, for sending and for receiving. `write` resolves once these offsets
+ * would survive a power cut.
+ */
 export type MarksStore = {
   readonly read: () => Promise<Marks | null>;
   readonly write: (marks: Marks) => Promise<void>;
@@ -22,7 +25,10 @@ type MarksMessage = Marks & {
   readonly granted: number;
 };
 
-/** Validates the marks that the peer sent as JSON. Throws if they are malformed. */
+/**
+ * Validates the one-time pad offsets that the peer sent as JSON: its send and receive positions and the limit that it grants. Throws if
+ * they are malformed.
+ */
 export function readMarksMessage(value: unknown): MarksMessage {
   return marksSchema.extend({ granted: count }).parse(value);
 }
@@ -33,8 +39,8 @@ export type PadSizes = {
   /** The number of bytes that a sender reserves ahead at a time. */
   readonly block: number;
   /**
-   * The maximum number of bytes granted ahead to the peer. Whatever a connection leaves unused is discarded, so the grant starts small and
-   * grows with use.
+   * The maximum number of one-time pad bytes that the peer is allowed to use ahead of its position. Whatever a connection leaves unused is
+   * discarded, so this allowance starts small and grows with use.
    */
   readonly window: number;
 };
@@ -47,7 +53,7 @@ export class PadMarks {
   readonly #saving = createSerialQueue();
   readonly #sizes: PadSizes;
   #marks: Marks;
-  /** The offset of the next byte to send with. It is below the durable mark if bytes were reserved ahead. */
+  /** The offset of the next one-time pad byte to send with. It is below the saved send offset if bytes were reserved ahead. */
   #sendAt: number;
   #receiveAt: number;
   #receivedFrom: number;
@@ -93,13 +99,13 @@ export class PadMarks {
   }
 
   /**
-   * Takes the peer's marks and resumes from the larger ones.
+   * Compares the peer's one-time pad offsets with this side's and resumes from the larger ones.
    * @returns True if this side was behind, because its folder was restored from a backup or cloned.
    */
   async adopt(peer: MarksMessage): Promise<boolean> {
     const send = Math.max(this.#marks.send, peer.receive);
-    // The peer's receive mark is no indication, because it also covers unused grants. Its send mark is, because it sends only within ranges
-    // that this side granted.
+    // Only the peer's send offset shows that this side has lost state, because the peer sends only within ranges that this side granted.
+    // The peer's receive offset also covers grants that were never used.
     const hadForgotten = peer.send > this.#receivedFrom;
     await this.#save({ send });
     this.#sendAt = send;
@@ -136,7 +142,7 @@ export class PadMarks {
   accept(at: number, length: number): void {
     expectPeer(Number.isSafeInteger(at) && at >= this.#receiveAt, 'pad-reused');
     expectPeer(at + length <= this.#sizes.half, 'pad-empty');
-    // A grant is made durable before it is sent, so no genuine message can lie above the mark.
+    // The limit granted to the peer is saved before it is sent, so no genuine message can use pad bytes beyond the saved receive offset.
     expectPeer(at + length <= this.#marks.receive, 'pad-not-granted');
     this.#receiveAt = at + length;
   }
@@ -157,8 +163,8 @@ export class PadMarks {
   }
 
   /**
-   * Saves changes one at a time. Both directions advance concurrently, and a write for one must not reset the other's mark to an older
-   * value.
+   * Saves the pad offsets, one change at a time. Sending and receiving advance concurrently, and saving one offset must not reset the other
+   * to an older value.
    */
   async #save(change: Partial<Marks>): Promise<void> {
     await this.#saving(async () => {

@@ -31,8 +31,8 @@ const maxTransferBytes = 1 << 29;
 const maxQueuedBytes = 4096 * smallBytes;
 
 /**
- * Returns the size up to which messages are sent directly. In synchronous training this includes an adapter, because an offer would add a
- * round trip to every step.
+ * Returns the size up to which a message is sent at once, without first offering it to the receiver. In synchronous training the limit is
+ * raised to fit an adapter, up to one record, because an offer would add a round trip to every step.
  */
 export function directBytesOf({ steps, adapterBytes }: Pick<StudyTerms, 'steps' | 'adapterBytes'>): number {
   if (steps === undefined) return smallBytes;

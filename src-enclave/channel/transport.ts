@@ -10,7 +10,7 @@ import type { SealedClass } from '../protocol/study/hospital-events.ts';
 export type Transport = {
   /**
    * Resolves once the frame has been queued, and waits while the queue is full. Rejects with Failure `transport-closed`.
-   * @param use The category under which the bytes are counted when they leave.
+   * @param use The traffic class, such as `adapters` or `heartbeats`, under which the outgoing bytes are counted.
    */
   readonly send: (frame: Uint8Array, use?: SealedClass) => Promise<void>;
   /**

@@ -74,10 +74,10 @@ function patchWithFallback(owner: object, name: string, fallback: Fallback): voi
 let ask: ((wish: BrokerRequest, path: string) => BrokerReply) | undefined;
 
 /**
- * Asks the broker to do what this process was refused during a withdrawal, which clears hidden states and DP noise keys in runs wherever
- * they are. The broker removes them (`remove`) or leaves an empty marker file among the hidden states (`mark`).
+ * Asks the file broker in the parent process to delete a path (`remove`) or create an empty marker file (`mark`) that this confined process
+ * may not access. A withdrawal of data needs this to clear hidden states and DP noise keys in any run's folder.
  * @param refusal The error that this process got from the system.
- * @throws `refusal`, if there is no broker or it does not carry out the request.
+ * @throws `refusal`, if it is not a permission error, there is no broker, or the broker does not carry out the request.
  */
 export function orAtDoor(refusal: unknown, wish: 'remove' | 'mark', path: string): void {
   const handed = hasCode(refusal, 'EACCES', 'no-permission') ? ask?.(wish, path) : undefined;

@@ -20,8 +20,8 @@ const ruleFile =
     : '/etc/cloister/confinement';
 
 /**
- * Returns the confinement rule: `required`, `off`, or any other value for "confine if the system can". The administrator's file overrides
- * the environment variable, and means `required` if it is mistyped or unreadable.
+ * Returns the confinement rule: `required`, `off`, or any other value for "confine if the system can". If the administrator's file exists,
+ * it overrides CLOISTER_CONFINEMENT and means `required` unless it can be read and says `off`.
  */
 function confinementRule(): string {
   try {
@@ -71,8 +71,9 @@ export async function confine(places: Places, otherWay?: OtherWay): Promise<Conf
 }
 
 /**
- * Confines a relay, which keeps network access and therefore still may not read rows. The processes that it starts inherit its limits, so
- * `places` must include theirs. It never throws: if confinement is required and fails, those processes refuse to work.
+ * Confines a relay, the process that keeps network access and therefore may never read dataset rows. Its child processes inherit its
+ * limits, so `places` must include the paths that they need. It never throws: if confinement is required and fails, the children refuse to
+ * work.
  */
 export async function confineRelay(places: Places): Promise<void> {
   if (confinementRule() === 'off') return;

@@ -20,8 +20,8 @@ const profiles = [
 type Environment = Readonly<Record<string, string | undefined>>;
 
 /**
- * True if a rule blocks all outgoing traffic of the program. Any other field, apart from descriptive ones, would narrow the rule to certain
- * ports, addresses or network types.
+ * True if a firewall rule blocks all outgoing traffic of the program. Apart from descriptive fields, it may have only Action, Active, Dir
+ * and App, because any other would narrow it to certain ports, addresses or network types.
  */
 function blocksAll(rule: string, program: string, environment: Environment): boolean {
   const fields = rule

@@ -32,7 +32,10 @@ const right = {
 } as const;
 const ofFiles = right.execute | right.writeFile | right.readFile | right.truncate;
 const adding = right.writeFile | right.truncate | right.makeFile | right.removeFile | right.move | right.readFolder;
-/** The rights for each kind of path. None allows creating symbolic links or devices, and no kind that allows writing allows executing. */
+/**
+ * The Landlock access rights for each list of paths in `Places`. No list allows creating symbolic links or devices, and no list allows both
+ * writing and executing.
+ */
 const rightsOf: Readonly<Record<keyof Places, number>> = {
   reads: right.readFile | right.readFolder | right.execute,
   own: adding | right.readFile | right.makeFolder | right.removeFolder | right.makeSocket,

@@ -9,14 +9,20 @@ export function guardRows(): void {
   isGuarded = true;
 }
 
-/** Only `confine` calls this. Whether a failed confinement is acceptable is decided by `expectConfined`. */
+/**
+ * Allows this process to read dataset rows. Only `confine` calls this, and `expectConfined` decides whether a failed confinement is
+ * acceptable.
+ */
 export function releaseRows(): void {
   isGuarded = false;
 }
 
 export const mayReadRows = (): boolean => !isGuarded;
 
-/** @throws TypeError, because a command that reads rows without confining itself has a bug. */
+/**
+ * Checks that this process may read dataset rows.
+ * @throws TypeError if it called `guardRows` but not yet `confine`, which is a bug in the command.
+ */
 export function expectMayReadRows(): void {
   if (isGuarded) throw new TypeError('a process must confine itself before it reads rows');
 }

@@ -71,7 +71,7 @@ export type DatasetOptions = RowOptions & {
 
 export type { RowTexts } from './task-rows.ts';
 
-/** Makes the final decision on which rows go into which set. */
+/** Takes a proposed split and returns the final assignment of rows to the training, validation and test sets. */
 export type RowDivider = <Row extends RowTexts>(drawn: Parts<readonly Row[]>) => Parts<readonly Row[]>;
 
 /** The settings that apply in a study, where other hospitals hold the rest of the data. */

@@ -40,7 +40,10 @@ export async function findEnd(folder: string): Promise<FoundEnd> {
   return { end: { ...before.end, segment: newest, records: 0, sizeBytes: 0 }, tail, firstSegment };
 }
 
-/** Returns false if a record has an invalid signature. This matters because a removal that the key did not sign must not be carried out. */
+/**
+ * Returns false if a head or retention record has an invalid signature; other records are unsigned and pass. Old log segments must not be
+ * deleted because of a retention record that the device key did not sign.
+ */
 function hasValidSignature(record: AuditRecord, { chain, key }: Pick<ChainEnd, 'chain' | 'key'>): boolean {
   const { event } = record;
   if (event.kind === 'head') return verifierOf(key)(statementOf(chain, record), event.signature);

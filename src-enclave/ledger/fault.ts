@@ -10,9 +10,12 @@ export type FaultReason =
   | 'inserted'
   /** A signature is not by the device key, or a required head is missing. */
   | 'bad-signature'
-  /** The chain ends before a deposited head, so it was truncated or replaced with an older copy. */
+  /**
+   * The chain ends before the record named in a signed checkpoint that was deposited elsewhere, so it was truncated or replaced with an
+   * older copy.
+   */
   | 'older-than-deposited'
-  /** The deposited head belongs to another chain, so this one was started afresh. */
+  /** The signed checkpoint that was deposited elsewhere belongs to another chain, so this one was started afresh. */
   | 'other-chain';
 
 export type Fault = { readonly index: number; readonly reason: FaultReason };

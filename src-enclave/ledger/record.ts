@@ -38,8 +38,8 @@ const segmentStartSchema = z.strictObject({
   /** The device's public key, Ed25519, in hexadecimal. */
   key: hashSchema,
   /**
-   * The number of records after which a head follows in this segment. At most this many can be unsigned, plus those that opening the log
-   * adds.
+   * The number of records after which the device key signs the chain in this segment. At most this many can be unsigned, plus up to two
+   * that are added when the log is opened after a crash.
    */
   signEvery: z.int().min(1).max(maxUnsigned),
 });

@@ -17,7 +17,7 @@ export type Cursor = {
   readonly index: number;
   readonly hash: string;
   readonly unsigned: number;
-  /** The signing interval stated by the newest segment that has a first record. */
+  /** The number of records between signatures, as declared in the first record of the newest segment that has one. */
   readonly signEvery: number;
 };
 
@@ -151,7 +151,8 @@ export class SegmentWriter {
       await this.#file.write(Buffer.concat(placed.map(({ line }) => line)), sizeBytes);
       if (isCutting) await this.#file.truncate(cursor.sizeBytes);
     } catch (error) {
-      // Do not roll back over a torn line, because it must not vanish without an entry that records it.
+      // If this write was replacing a line that a crash left incomplete, do not roll it back. That line must not vanish without an entry
+      // that records it.
       if (!isCutting) await this.#undo(sizeBytes, error);
       throw error;
     }

@@ -83,7 +83,7 @@ class ChainWalk {
   #lastSigned: Signed | null = null;
   #retention: Retention | null = null;
   #depositedHash: string | null = null;
-  /** The last record of each segment, for comparing with what retention says. */
+  /** The last record of each segment, for checking a retention entry's statement of where the deleted segments ended. */
   readonly #ends = new Map<number, End>();
 
   constructor(folder: string, options: VerifyOptions) {

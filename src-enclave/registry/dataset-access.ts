@@ -35,7 +35,10 @@ type BegunRun = {
   /** The run's folder. Null if it has none. */
   readonly folder: string | null;
   readonly isResumed: boolean;
-  /** The run that this one replaces after a withdrawal. The certificate records the retraining once this run has finished. */
+  /**
+   * The run that this one replaces after a withdrawal of data. The withdrawal certificate records the retraining once this run has
+   * finished.
+   */
   readonly again?: Retraining | undefined;
 };
 
@@ -64,10 +67,10 @@ export type OpenDataset = {
    */
   goOnWithout(run: string): Promise<void>;
   /**
-   * Checks that an ongoing use is still permitted. It is cheap, so call it at every step.
-   * @param learning The DP-SGD steps that will have been taken after the next one, which are first written to the privacy account. With
-   * zero steps, the budget must cover all planned steps, and nothing is spent. Null means that the rows are about to be used without
-   * differential privacy, which any budget forbids. If it is omitted, only the permission is checked.
+   * Checks that the run may still use the dataset. It is cheap, so call it at every step.
+   * @param learning The run's total DP-SGD steps including the next one, which are charged to the privacy account before that step is
+   * taken. With zero steps, the budget must cover all planned steps, and nothing is spent. Null means that the rows are about to be used
+   * without differential privacy, which any budget forbids. If it is omitted, only the permission is checked.
    * @throws Failure not-permitted or people-withdrawn, with the reason in the message; disk-full if it cannot be logged.
    */
   expectPermitted(learning?: PrivacySpend | null): Promise<void>;
@@ -84,7 +87,10 @@ export type OpenDataset = {
   roundBegun(round: number): void;
   /** Records that a round that used the rows has been aggregated. `sha256` is the hash of the resulting adapter. */
   roundTrained(round: number, sha256: string): void;
-  /** For a hospital in a study, records the rounds logged in its folder and updates the withdrawal certificates that this confirms. */
+  /**
+   * For a hospital in a federated study, copies the rounds from its event log into the registry and updates the withdrawal certificates. It
+   * does nothing for a local run.
+   */
   catchUp(): Promise<void>;
   /** Records the end of the use. It is safe to call even if `begin` was never called. */
   end(how: UseEnd): Promise<void>;
@@ -170,7 +176,8 @@ async function openDataset(
   /** The steps that have been charged to the privacy account since the dataset was opened, by party. */
   const paid = new Map<string, number>();
   const spend = async (name: string, learning: PrivacySpend | null): Promise<void> => {
-    // Without differential privacy, time stands in for steps, so that a newly set budget is checked for every few seconds.
+    // A run without differential privacy has no steps to charge. It counts time intervals instead, so that it checks once per interval
+    // whether a privacy budget has been set.
     const [party, steps] =
       learning === null ? ['', Math.floor(nowMs() / budgetCheckIntervalMs)] : [learning.party, learning.steps];
     const before = paid.get(party);
@@ -190,7 +197,8 @@ async function openDataset(
     if (place?.kind !== 'join') return;
     await catchUp(place, datasets);
     await confirmedCertificates(data).catch((error: unknown) => {
-      // A confined relay cannot read the folder of a study that began after it started. The next reader of the certificates confirms them.
+      // The confined network process cannot read the folder of a study that began after the process started. The withdrawal certificates
+      // are then updated when they are next read.
       if (!hasCode(error, 'EACCES')) throw error;
     });
   };
@@ -208,7 +216,8 @@ async function openDataset(
       const name = isResumed || !isLearnedFrom ? wanted : await unusedName(wanted, data);
       expectNotStopped(data, name, request);
       rowsUsed ??= rowsOf(card) - rowsOf(await datasets.countRows(card, leftOut()));
-      // A study with several hospitals resumes with fewer rows, but a local run must end with bit-identical results.
+      // A federated study can resume with fewer rows after a withdrawal. A local run cannot, because it must give bit-identical results to
+      // an uninterrupted run.
       const before = isResumed && kind !== 'join' ? datasets.rowsUsedBy(name, dataset) : null;
       if (before !== null && before !== rowsUsed) {
         await withdrawSecrets({ run: name }, datasets);
@@ -227,7 +236,7 @@ async function openDataset(
       ask();
       const certificate = datasets.stoppedBy(name);
       if (certificate === null) return;
-      // Confirm in the certificate that the run had stopped, before resuming hides this.
+      // Update the withdrawal certificate first, while the run is still marked as stopped.
       await heard(name);
       await log.append({ ...audit('run.resumed', 'done', name), ids: { dataset, kind, certificate } });
       datasets.stopRun(name, null);
@@ -262,7 +271,7 @@ async function openDataset(
         await catchUp(place, datasets);
         if (kind !== 'join' && !isPermitted(ended)) await removeStates(place);
         datasets.endUse(ended, nowMs());
-        // A run that finishes deletes its secrets itself.
+        // A run that finishes deletes its own DP noise keys, so the deletion is only recorded here.
         if (how === 'done') datasets.setSecrets(ended, 'deleted');
         await deleteDueSecrets(data, nowMs());
       }

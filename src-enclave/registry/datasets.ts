@@ -42,7 +42,10 @@ const maxScannedRows = 5000;
 export type People = {
   /** The number of each person's rows that are still loaded, which is 0 after a withdrawal. */
   readonly rows: ReadonlyMap<number, number>;
-  /** Maps the shortened hash of a key as a spreadsheet cell stores it to the hash of the key as the cell displays it. */
+  /**
+   * For person IDs that a spreadsheet displays differently from how it stores them, maps the shortened hash of the stored value to the full
+   * hash of the displayed one.
+   */
   readonly byStored: ReadonlyMap<number, string>;
 };
 
@@ -52,15 +55,18 @@ type BegunUse = Omit<DatasetUse, 'models' | 'firstRound' | 'lastRound'> & {
   readonly again: Retraining | null;
 };
 
-/** Where a use keeps its files, and whether it ended normally. If it has not, its process is still running or was killed. */
+/**
+ * Describes a run that used a dataset: where it keeps its files and whether its end was recorded. If it was not, its process is still
+ * running or was killed.
+ */
 const usePlace = z.object({
   run: z.string(),
   study: z.string(),
   kind: datasetUseSchema.shape.kind,
-  /** Null if the use has no folder or predates the recording of folders. */
+  /** Null if the run has no folder, or began in a release that did not record folders. */
   folder: z.string().nullable(),
   hasEnded: yesOrNo,
-  /** True if the use began in a release in which datasets did not share privacy accounts. */
+  /** True if the run began in a release in which datasets about the same people did not yet share a privacy account. */
   hasOwnAccount: yesOrNo,
 });
 export type UsePlace = z.infer<typeof usePlace>;
@@ -209,7 +215,9 @@ export class DatasetRegistry {
     return { path, fileKey: Buffer.from(fileKey).toString('base64'), card, leftOut: [...leftOut] };
   }
 
-  /** Counts a version's rows and people that belong to the given hashes. It reads row marks, not the rows themselves. */
+  /**
+   * Counts a version's rows and people that match the given person hashes. It reads only the per-row hashes (row-marks.ts), not the texts.
+   */
   async countRows(
     card: DatasetCard,
     hashes: ReadonlySet<string>,
@@ -319,15 +327,18 @@ export class DatasetRegistry {
   }
 
   /**
-   * Sets the state of a run's secrets. Returns false and changes nothing if they are already deleted, because the folder may belong to
-   * another run by now.
+   * Records that a run's DP noise keys are due for deletion or have been deleted. Returns false and changes nothing if they are already
+   * deleted, because the folder may belong to another run by now.
    */
   setSecrets(run: string, secrets: 'due' | 'deleted'): boolean {
     const sql = `update dataset_use set secrets = ? where run = ? and secrets != 'deleted'`;
     return this.#vault.database.run(sql, [secrets, run]) > 0;
   }
 
-  /** Returns the uses whose folder may still hold a noise key. It is `due` if a withdrawal has not been able to delete it yet. */
+  /**
+   * Returns the runs whose folder may still hold a DP noise key. `secrets` is `due` if a withdrawal requires the key's deletion and this is
+   * not yet confirmed.
+   */
   usesWithSecrets(): readonly z.infer<typeof secretsRow>[] {
     const sql = `select run, dataset, version, study, secrets from dataset_use where secrets != 'deleted'`;
     return this.#vault.database.all(sql, [], secretsRow);

@@ -18,7 +18,7 @@ export type ReadableLog = Chain | AuditLog;
 
 type Descent = { readonly id: string; readonly isStudy: boolean; readonly ancestor: string; readonly rounds: number };
 
-/** Reads the entries that `logAncestors` writes. */
+/** Reads the audit log entries, written by `logAncestors`, that say which runs and studies started from an earlier run's adapter. */
 async function loggedDescents(chain: Chain): Promise<readonly Descent[]> {
   const descents: Descent[] = [];
   for await (const entries of everyEntry(chain))
@@ -32,7 +32,10 @@ async function loggedDescents(chain: Chain): Promise<readonly Descent[]> {
 
 const plannedParentSchema = z.object({ adapter: z.object({ from: z.string() }) });
 
-/** Returns the parent's hash prefix from a run's plan. Earlier releases did not log descent, so this is the only link for their runs. */
+/**
+ * Returns the hash prefix of the adapter that a run started from, as given in its plan.json, or null. Earlier releases did not write this
+ * to the audit log, so it is the only link for their runs.
+ */
 async function plannedParentHash(folder: string | null): Promise<string | null> {
   // The app's confined process cannot read the folder of a run that the command line made elsewhere.
   const plan = folder === null ? null : await readTextIfThere(join(folder, 'plan.json')).catch(() => null);
@@ -47,7 +50,10 @@ export const affectedUse = ({ run, study, firstRound, lastRound, models }: Datas
   models: models.map(({ sha256 }) => sha256),
 });
 
-/** Returns the entries that a certificate needs in addition to `affected`, each with the affected run that it builds on. */
+/**
+ * Returns the runs and studies that started, directly or indirectly, from an adapter of a run in `affected`, so that a withdrawal
+ * certificate can list them too. Each names the run that it builds on.
+ */
 export async function descendantsOf(
   affected: readonly Affected[],
   { datasets, log }: { readonly datasets: DatasetRegistry; readonly log: ReadableLog },
@@ -71,7 +77,8 @@ export async function descendantsOf(
       const hasEnded = datasets.placeOf(use.run)?.hasEnded === true;
       add({ ...affectedUse(use), buildsOn, ...(!hasEnded && { hasLaterModels: true }) });
     }
-    // The registry knows nothing about the models of a run on a file, or of a study that was only created here.
+    // Add the runs and studies that only the audit log knows, without model hashes: runs on an unregistered file, and studies that this
+    // computer created but did not train in.
     for (const { id, isStudy, rounds } of logged) {
       const [run, study] = isStudy ? [`study-${id}`, id] : [id, ''];
       add({ run, study, firstRound: 1, lastRound: Math.max(1, rounds), models: [], buildsOn });

@@ -29,7 +29,7 @@ type RequestedKey = {
 };
 
 type Found = {
-  /** The list positions of the keys whose rows were still being loaded until now. */
+  /** The positions, in the withdrawal's list of person IDs, of the people who have rows in this version and were not withdrawn before. */
   readonly places: readonly number[];
   readonly rows: number;
   /** The hashes that identify these people in this version only, not in every dataset. */

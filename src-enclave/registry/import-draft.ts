@@ -31,7 +31,10 @@ const draftSchema = z.strictObject({
   stagedBy: z.string().nullable(),
   /** The hash of the answers from which the split was computed. Null if there is no split yet. */
   splitBy: z.string().nullable(),
-  /** The creation time of the card with which the import is being registered. */
+  /**
+   * The creation time of the dataset card, set when registration begins. It identifies the card if the program ends before this draft is
+   * removed.
+   */
   signedAtMs: z.number().optional(),
   trial: runIdSchema.optional(),
 });

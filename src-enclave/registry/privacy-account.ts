@@ -28,7 +28,10 @@ const spentSchema = z.object({
 });
 const budgetSchema = z.object({ counts: z.object({ epsilon: z.int().positive(), delta: z.int().positive() }) });
 
-/** `planned` is the total number of steps that were planned at the time. Earlier releases did not record it. */
+/**
+ * A number of DP-SGD steps with the same noise multiplier and sampling rate. `planned` is the total number of steps that were planned at
+ * the time, which earlier releases did not record.
+ */
 type Phase = NoisySteps & { readonly planned?: number | undefined };
 type Party = { readonly phases: Phase[]; readonly sharesPeople: boolean };
 
@@ -45,7 +48,10 @@ class Spending {
   /** The most recent budget of each dataset. */
   readonly #budgets = new Map<string, WantedPrivacy>();
   readonly #learned = new Set<string>();
-  /** The runs that were resumed. A refusal proves that a run has not trained only if it occurs at the run's first start. */
+  /**
+   * The runs that were resumed. A run that the privacy budget refused counts as not having trained only if it was never resumed, because
+   * otherwise it may have trained before the refusal.
+   */
   readonly #resumed = new Set<string>();
   readonly #dataset: string;
   readonly sharedWith: readonly string[];

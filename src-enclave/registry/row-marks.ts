@@ -1,5 +1,6 @@
-// The marks of a dataset version: for each row, its part of the split and shortened hashes of its person and its text. They are written
-// at import, so that a relay and `dataset privacy` can count rows and compare datasets without reading any text.
+// Stores a "mark" for each row of a dataset version: whether it is a training, validation or test row, and shortened hashes of its person
+// and its text. Marks are written at import, so that the network process (relay) and `dataset privacy` can count rows and compare datasets
+// without reading any text.
 
 import { hash } from 'node:crypto';
 import { z } from 'zod';
@@ -11,7 +12,10 @@ import { readSealedWithFileKey } from '../storage/sealed-stream.ts';
 import type { Vault } from '../storage/vault.ts';
 import { rowsOfContent } from './stored-rows.ts';
 
-/** The hashes have 52 bits each (`shortHash`). `person` and `stored` correspond to the fields of `DatasetRow`. */
+/**
+ * One row's set in the split and its 52-bit hashes (`shortHash`). `person` is the hash of the person ID, and `stored` that of the value
+ * that a spreadsheet cell stores, if the cell displays the ID differently.
+ */
 export type RowMark = {
   readonly part: DatasetRow['part'];
   readonly person: number | null;
@@ -19,22 +23,25 @@ export type RowMark = {
   readonly text: number;
 };
 
-/** The file of one version together with its key, which opens no other file. */
+/** The path of a dataset version's encrypted rows, with a key that opens only that file. */
 export const sealedRowsSchema = z.strictObject({ path: z.string(), fileKey: z.base64(), contentSha256: z.string() });
 export type SealedRows = z.infer<typeof sealedRowsSchema>;
 
-/** Returns what `encodeMarks` yields, computed in another process that is confined. */
+/** Computes a version's per-row hashes (`encodeMarks`) in a separate, confined process, for a caller that may not read rows. */
 export type MarkElsewhere = (rows: SealedRows) => Promise<Uint8Array>;
 
 type Version = Pick<DatasetCard, 'contentSha256'>;
 
 const parts = ['train', 'validation', 'test'] as const;
-/** A mark is stored as four little-endian doubles: part, person, stored and text. */
+/** The size of one row's entry, which is four little-endian doubles: its set in the split and its `person`, `stored` and `text` hashes. */
 const markBytes = 32;
 const absent = -1;
 const marksInPiece = 2048;
 
-/** Reads the rows and yields their marks in pieces. @throws Failure dataset-damaged, dataset-missing. */
+/**
+ * Reads the rows and yields each one's set in the split and its hashes, encoded in chunks.
+ * @throws Failure dataset-damaged, dataset-missing.
+ */
 export async function* encodeMarks({ path, fileKey, contentSha256 }: SealedRows): AsyncGenerator<Uint8Array> {
   const rows = rowsOfContent({ contentSha256 }, readSealedWithFileKey(path, Buffer.from(fileKey, 'base64')));
   const shortened = (person: string | null | undefined): number => (person ? shortHash(person) : absent);
@@ -64,7 +71,7 @@ function* decodeMarks(bytes: Buffer): Generator<RowMark, void, void> {
     };
 }
 
-/** Keeps the marks of each version as a sealed file beside its rows, so that they are overwritten when the rows are erased. */
+/** Keeps each version's per-row hashes in an encrypted file beside its rows, so that they are overwritten when the rows are erased. */
 export class RowMarks {
   readonly #vault: Pick<Vault, 'database' | 'content'>;
   readonly #markElsewhere: MarkElsewhere | undefined;
@@ -76,8 +83,8 @@ export class RowMarks {
   }
 
   /**
-   * Returns the marks of all stored rows, including those of withdrawn people. They are written first if they are damaged or missing,
-   * as they are in a version that an earlier release imported.
+   * Returns the set in the split and the hashes of every stored row, including those of withdrawn people. Their file is written first if it
+   * is damaged or missing, as it is for a version that an earlier release imported.
    * @throws Failure dataset-damaged, dataset-missing, not-confined, disk-full.
    */
   async of(version: Version): Promise<Iterable<RowMark>> {
@@ -86,7 +93,10 @@ export class RowMarks {
     return decodeMarks(bytes ?? (await this.#read(await this.write(version))));
   }
 
-  /** Returns the hash of the new file. @throws Failure dataset-damaged, dataset-missing, not-confined, disk-full. */
+  /**
+   * Computes and stores a version's per-row hashes, and returns the SHA-256 of their file.
+   * @throws Failure dataset-damaged, dataset-missing, not-confined, disk-full.
+   */
   async write({ contentSha256 }: Version): Promise<string> {
     const { content, database } = this.#vault;
     const { path, fileKey } = await content.grantOf(contentSha256);

@@ -12,7 +12,7 @@ import { permissionFor } from './permission.ts';
 import type { Records } from './records.ts';
 import { foldersOfParties } from './run-traces.ts';
 
-/** Deletes the noise keys of a run or of a hospital's part in a study, including those of virtual hospitals. */
+/** Deletes the DP noise keys in the folder of a run or of a hospital in a study, including those of virtual hospitals. */
 export async function deleteNoiseKeys(folder: string): Promise<void> {
   for (const party of await foldersOfParties(folder)) {
     const path = join(party, noiseKeyFile);
@@ -34,7 +34,8 @@ export async function withdrawSecrets({ run }: Pick<UsePlace, 'run'>, datasets: 
     if (hasCode(error, 'EACCES', 'EPERM', 'EROFS', 'EBUSY', 'no-permission')) return;
     throw error;
   }
-  // A program that is still running may write another key before it notices.
+  // A run that is still active may write a new noise key before it notices the withdrawal, so the deletion is final only once the run has
+  // ended.
   if (hasEnded) datasets.setSecrets(run, 'deleted');
 }
 

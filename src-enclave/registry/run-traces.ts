@@ -17,7 +17,10 @@ import {
 import { eventsOfFolder } from '../storage/study-events.ts';
 import type { DatasetRegistry, UsePlace } from './datasets.ts';
 
-/** Returns true if a process is still running this use. If its folder is unknown, it counts as running until it has ended normally. */
+/**
+ * Returns true if a process is still executing this run. If the run's folder is unknown, it counts as active until its end has been
+ * recorded.
+ */
 export async function isRunActive({ folder, hasEnded }: UsePlace): Promise<boolean> {
   if (hasEnded || folder === null) return !hasEnded;
   return await isFolderTaken(folder).catch((error: unknown) => !hasCode(error, 'ENOENT', 'ENOTDIR'));
@@ -41,8 +44,8 @@ export function areStatesDeleted(use: UsePlace): boolean {
 }
 
 /**
- * Invalidates a use's hidden states after their rows were withdrawn. Local copies are deleted here, unless a running process will delete
- * them itself.
+ * Invalidates a run's split-learning hidden states after their rows were withdrawn. Local copies are deleted here, unless a running process
+ * will delete them itself.
  */
 export async function voidStates(use: UsePlace): Promise<void> {
   const states = statesOf(use);
@@ -64,7 +67,10 @@ export async function foldersOfParties(folder: string): Promise<readonly string[
   return [folder, ...parties.filter((one) => one.isDirectory()).map(({ name }) => join(federation, name))];
 }
 
-/** Records the rounds that a hospital's part in a study has logged. Returns true if the study may have continued since. */
+/**
+ * Copies the rounds of a federated study from this hospital's event log into the registry. Returns true if the log does not show the study
+ * as finished, and false for a local run.
+ */
 export async function catchUp({ run, kind, folder }: UsePlace, datasets: DatasetRegistry): Promise<boolean> {
   if (kind !== 'join' || folder === null) return false;
   const events = (await eventsOfFolder(folder)).map(({ event }) => event);

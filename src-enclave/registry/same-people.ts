@@ -5,7 +5,10 @@ import { z } from 'zod';
 import type { Vault } from '../storage/vault.ts';
 import type { DatasetRegistry } from './datasets.ts';
 
-/** Fewer identical texts may be a coincidence, because "No findings." appears in many files. */
+/**
+ * The number of identical texts from which two datasets count as being about the same people, unless one has fewer texts in all. A smaller
+ * overlap may be a coincidence, because "No findings." appears in many files.
+ */
 const minSharedTexts = 10;
 /** The number of person hashes, and of text hashes, that are kept after the rows are erased. */
 const marksKept = 256;
@@ -38,7 +41,10 @@ export function relatedIn(registry: Registry): Related {
   };
 }
 
-/** Saves a sample of a dataset's marks before its rows are erased, so that they are recognised if they are imported again. */
+/**
+ * Saves a sample of a dataset's person and text hashes before its rows are erased, so that the same data is recognised if it is imported
+ * again.
+ */
 export async function keepMarks(dataset: string, registry: Registry): Promise<void> {
   const marks = await marksOf(dataset, registry);
   const { database } = registry.vault;

@@ -41,7 +41,10 @@ async function updatedCertificate(certificate: Certificate, datasets: DatasetReg
     if (isAtIt || states?.some((one) => one.run === run && !one.isDeleted) === true) stopping.push(run);
     else if (place.kind !== 'join') await removeStates(place);
   }
-  /** The runs that may still have used the rows since the certificate was last signed. */
+  /**
+   * The runs for which the withdrawal certificate still has unconfirmed items. They may have used the withdrawn rows since it was last
+   * signed.
+   */
   const open = new Set(Object.values(unconfirmedOf(certificate)).flat());
   const notUndone: Certificate['notUndone'] = [];
   for (const used of certificate.notUndone) {

@@ -22,7 +22,7 @@ export type WithdrawalRequest =
 type Effect = WithdrawalEffect & {
   /** The runs that may not continue. Unlike `runsStopped`, this includes unfinished runs whose process was killed. */
   readonly runsBarred: readonly string[];
-  /** Every use of the affected rows. */
+  /** Every run that used the affected rows. */
   readonly touched: readonly UsePlace[];
   /** The split-learning studies whose server may hold hidden states of the affected rows. */
   readonly statesOut: readonly string[];
@@ -78,7 +78,10 @@ async function effectOnPeople(
   let rows = 0;
   for (const name of datasetsOf(request, datasets)) {
     const before = leftOutOf(vault, name);
-    /** The number of matching rows in the newest version that has any, because older versions can still be loaded. */
+    /**
+     * The number of matching rows in the newest version that has any. This need not be the latest version, because older ones can still be
+     * loaded.
+     */
     let newestRows = 0;
     /** The versions from which these people's rows were loaded until now. Runs on other versions did not train on them. */
     const versions = new Set<number>();
@@ -96,7 +99,8 @@ async function effectOnPeople(
     rows += newestRows;
     meant.push({ dataset: name, hasRows: (version) => versions.has(version) });
   }
-  // A local run always stops and has to be started again without these people. For a study with several hospitals, its record decides.
+  // A withdrawal always stops a local run, which has to be started again without these people. A federated study stops unless
+  // `onWithdrawal` in its governance record says otherwise.
   const stops = ({ study, kind }: UsePlace): boolean => {
     const record = records.find(study);
     return kind !== 'join' || record?.kind !== 'study' || record.onWithdrawal === 'stop';

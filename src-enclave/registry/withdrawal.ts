@@ -81,7 +81,8 @@ export async function withdraw(request: WithdrawalRequest, options: WithdrawalOp
     notUndone: [...notUndone],
     retrained: [],
   });
-  // Invalidate the hidden states before the certificate becomes readable, because their absence is what confirms it.
+  // Mark the split-learning hidden states as invalid before the certificate is stored. A missing marker is later read as confirmation that
+  // the server has deleted them.
   for (const use of touched) await voidStates(use);
   vault.database.transaction(() => {
     if (isOfPeople) {
@@ -132,7 +133,7 @@ export async function reissueCertificate(
 export type Retrainable = { readonly run: string; readonly kind: 'simulate' | 'train'; readonly folder: string };
 
 /**
- * Returns the runs that used withdrawn rows and that this computer can retrain. Parts of studies, test runs and runs that were already
+ * Returns the runs that used withdrawn rows and that this computer can retrain. Federated studies, test runs and runs that were already
  * retrained are excluded. The runs are in start order, so a parent comes before the runs based on it.
  * @param run Limits the result to this run; null for all.
  * @throws Failure record-missing, or run-missing if there is no such run.
@@ -174,7 +175,10 @@ export function certificateOf(vault: Pick<Vault, 'database'>, id: string): Signe
   return found;
 }
 
-/** Formats a certificate as a file. Fields follow the schema's order, which puts what was not found first. */
+/**
+ * Formats a withdrawal certificate as JSON. Fields follow the schema's order, so unmatched patient keys and datasets that could not be
+ * searched appear near the top.
+ */
 export const certificateText = (signed: SignedCertificate): string =>
   `${JSON.stringify(signedCertificateSchema.parse(signed), null, 2)}\n`;
 

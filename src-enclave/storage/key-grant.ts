@@ -1,6 +1,6 @@
 // Passes a key from one enclave process to another through a process that must not read it. Both sides create an ephemeral X25519 key pair
 // (RFC 7748), and the sender encrypts with AES-256-GCM under a key that HKDF-SHA256 derives from the shared secret and both public keys.
-// The receiver is not authenticated: the process in between started both, and could start others.
+// The receiver is not authenticated, because the forwarding process started both ends and could just as well start a receiver of its own.
 
 import {
   createCipheriv,

@@ -26,7 +26,8 @@ export const migrations: readonly Migration[] = [
   create table certificate (id text primary key, body text not null) without rowid;
 `,
   },
-  // When a use ended, and which withdrawal stops it. A running job checks the latter before each round.
+  // Adds the time at which a run's use of a dataset ended, and the withdrawal that stops the run. A running job checks for such a
+  // withdrawal before each round.
   {
     version: 3,
     sql: `
@@ -53,7 +54,8 @@ export const migrations: readonly Migration[] = [
     primary key (dataset, version)) without rowid;
 `,
   },
-  // Tables that preserve privacy accounts: the marks of erased rows and, in a backup, the accounts' audit log entries.
+  // Adds tables that preserve privacy accounts: the person and text hashes of erased datasets and, in a backup, the accounts' audit log
+  // entries.
   {
     version: 6,
     sql: `
@@ -80,8 +82,8 @@ export const migrations: readonly Migration[] = [
     foreign key (dataset, version) references dataset_version (dataset, version));
 `,
   },
-  // The sealed file that holds the marks of a version's rows (registry/row-marks.ts), and whether a run's folder may still hold
-  // secrets (registry/run-secrets.ts).
+  // Records which encrypted file holds a version's per-row hashes (registry/row-marks.ts), and whether a run's folder may still hold DP
+  // noise keys (registry/run-secrets.ts).
   {
     version: 9,
     sql: `

@@ -1,5 +1,5 @@
 // Manages the folder in which a hospital keeps the hidden states of a split-learning study. The folder also records that the server may
-// hold them, so it is removed or marked as served only once the server has confirmed that it holds none.
+// hold copies, so it is removed, or given the `served` file, only once the server has confirmed that it holds none.
 
 import { existsSync } from 'node:fs';
 import { readdir, rm } from 'node:fs/promises';
@@ -13,7 +13,7 @@ export const statesFiles = {
   /** The file that records the inputs that determine the hidden states. */
   madeFor: 'made-for',
   partSuffix: '.part',
-  /** The file that replaces the parts once the study is over. It lists their names, one per line. */
+  /** The file that replaces the `.part` files of hidden states once the study is over. It lists their names, one per line. */
   served: 'served',
   /** The marker file showing that rows behind the hidden states were withdrawn. */
   voided: 'voided',

@@ -53,7 +53,10 @@ export type Passphrase = { readonly passphrase: string; readonly otherReadings?:
 /** The means of unlocking a vault. A null `passphrase` selects the keystore. */
 export type Unlock = {
   readonly passphrase: string | null;
-  /** Alternative readings of the passphrase file. They are tried when unlocking, but never set as the passphrase. */
+  /**
+   * The passphrase as decoded from its file in other text encodings, or without trailing whitespace. These variants are tried when
+   * unlocking, but never set as the passphrase.
+   */
   readonly otherReadings?: readonly string[];
   readonly keystore: Keystore;
 };

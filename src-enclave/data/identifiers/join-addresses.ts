@@ -23,8 +23,8 @@ const door = String.raw`(?:${doorWords})\.? ?(?:n\.?[º°] ?)?(?:\d{1,4}(?:[.,]\
 const floor = String.raw`\d{1,2}\.? ?(?:[ºª°]|er|e|ème|st|nd|rd|th|\.)(?: (?:[A-Z](?!\p{L})|(?:izq|dcha|izda|dch)(?!\p{L})\.?|piso|planta|étage|floor|Stock|OG|links|rechts))+`;
 const doorBehind = new RegExp(`^(?:,? (?:${door}|${floor}|s/n(?!\\p{L})))+`, 'u');
 /**
- * With `figures`, matches door details. After a street, any short number or letter counts as one unless a sentence continues from it: "5-7,
- * 2º dcha", "87. 9F".
+ * Matches Spanish words that locate a flat, such as "dcha" (right) or "bajo" (ground floor). With `figures`, it extends a street address
+ * over details such as "5-7, 2º dcha" and "87. 9F".
  */
 const side = String.raw`(?:[Ii]zq(?:da|uierda)?|[Ii]z(?:da)?|[Dd]cha?|[Dd]erecha|[Dd]er|[Bb]ajo|[Pp]iso|sn|[Ss]\/[Nn](?:\.?º)?)(?![\p{L}\d])`;
 const figures = String.raw`(?:(?:[Nn](?:\.? ?[º°]|o)\.?|P) ?)?\d{1,4}(?!\d|[./:]\d{1,2}[./]|:\d)(?:\.? ?[ºª°]|\.?o(?!\p{Ll}{2}))?\p{L}?(?![\p{L}\d%])`;

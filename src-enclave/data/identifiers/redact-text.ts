@@ -8,8 +8,8 @@ import { identifierClasses, type Finding, type IdentifierClass } from './identif
 type MaskPolicy = Readonly<Record<string, MaskAction>>;
 
 /**
- * Generalises dates and ages and redacts everything else, which leaves what HIPAA Safe Harbor allows. A class that a policy does not list
- * is redacted.
+ * The default policy, which follows HIPAA Safe Harbor: detected dates and ages are generalised. Every class that a policy does not list is
+ * redacted.
  */
 export const defaultMaskPolicy: MaskPolicy = { date: 'generalise', age: 'generalise' };
 

@@ -9,12 +9,12 @@ import { RowSorter } from './row-sorter.ts';
 import { signatureBins } from './text-signatures.ts';
 
 export const parts = ['train', 'validation', 'test'] as const;
-/** The value in `place` for a row that is not kept. Other rows have their index into `parts`, 0 to 2. */
+/** The value in `place` for a row that is left out of the dataset. Other rows have 0, 1 or 2 for the training, validation or test set. */
 export const leftOut = 255;
 
 export type Arrangement = {
   readonly place: Uint8Array;
-  /** The number of distinct people in each part and overall. Null if no row has a person ID. */
+  /** The number of distinct people in the training, validation and test sets, and overall. Null if no row has a person ID. */
   readonly people: { readonly byPart: readonly number[]; readonly all: number } | null;
   readonly repeated: number;
   readonly dropped: number;
@@ -206,7 +206,10 @@ function placeByFile(split: FixedSplit, sourceRows: ArrayLike<number>, place: Ui
     if (place[row] !== leftOut) place[row] = partOf.get(sourceRows[row] ?? -1) ?? leftOut;
 }
 
-/** Assigns whole groups, largest first, each to the part that is furthest below its share of the group's label. */
+/**
+ * Assigns whole groups of rows, largest first, each to the set (training, validation or test) that is furthest below its share of the
+ * group's label.
+ */
 function placeByShare(
   index: RowIndex,
   groups: Groups,
@@ -229,7 +232,10 @@ function placeByShare(
   shuffle(order, random);
   const given = new Map<number, number[]>();
   const rows = [...totals.values()].reduce((sum, count) => sum + count, 0);
-  /** The rows assigned to each part over all labels. They break ties in favour of the emptier part, so that no part stays empty. */
+  /**
+   * The number of rows assigned so far to the training, validation and test sets, over all labels. Ties go to the set furthest below its
+   * share, so that no set stays empty.
+   */
   const overall = [0, 0, 0];
   const lacking = (part: number): number => (shares[part] ?? 0) * rows - (overall[part] ?? 0);
   for (const group of sorter.sort(order, (one) => 0xffffffff - (sizes[one] ?? 0))) {
@@ -262,7 +268,10 @@ function shuffle(rows: Uint32Array, random: Random): void {
   }
 }
 
-/** Groups of rows that must stay in the same part (union-find with path halving). A group is identified by its first row. */
+/**
+ * Groups of rows that must not be divided between the training, validation and test sets (union-find with path halving). A group is
+ * identified by its first row.
+ */
 class Groups {
   readonly #parent: Uint32Array;
 

@@ -35,7 +35,7 @@ type PlanOptions = {
 };
 
 /**
- * Decides for each staged row whether it is kept and in which part.
+ * Decides for each staged row whether it is kept, and whether it goes to the training, validation or test set.
  * @throws Failure option-invalid, data-missing or data-invalid if the split file cannot be used.
  */
 export async function planContent(options: PlanOptions): Promise<ContentPlan> {

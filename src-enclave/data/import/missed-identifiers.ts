@@ -22,8 +22,9 @@ export class MissedIdentifiers {
   }
 
   /**
-   * Looks up the marked words in the staged rows.
-   * @param ids The IDs from `answers.identifiers.sample.left`. Those whose text has changed since are ignored.
+   * Reads from the staged rows the words that a data steward marked as missed identifiers.
+   * @param ids The words' positions, from `answers.identifiers.sample.left`. A position is ignored if its text has changed since it was
+   * marked.
    * @throws Failure dataset-damaged, dataset-missing.
    */
   static async of(staged: Staged, ids: readonly string[], secret: Uint8Array): Promise<MissedIdentifiers> {

@@ -23,7 +23,7 @@ const stagedRowSchema = z.strictObject({
   stored: z.string().optional(),
   year: z.int().nullable(),
   group: z.string().nullable(),
-  /** The findings in `first`, `second` and `outcome`. */
+  /** The identifiers detected in the row's text (`first`), its second text (`second`) and its label or target (`outcome`). */
   findings: z.tuple([findingsSchema, findingsSchema, findingsSchema]),
 });
 export type StagedRow = z.infer<typeof stagedRowSchema>;

@@ -32,7 +32,8 @@ export async function sampleTexts(
       if (number === undefined) continue;
       for (const [field, name] of fields.entries()) {
         const { text, resumes } = decisions.shown(row, field);
-        // A short outcome is taken to be a class label and is not shown. A long one is free text.
+        // A target (`outcome`) of up to 60 characters is taken to be a class label and is not shown. A longer one is free text, which the
+        // steward should check too.
         if (text !== '' && (name !== 'outcome' || text.length > 60))
           texts.push({
             number,

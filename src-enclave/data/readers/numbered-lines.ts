@@ -108,14 +108,16 @@ function judge(line: string, columns: readonly string[], sample: readonly Source
   });
   const width = Math.max(...sample.map((row) => valueIn(row, text.name).length));
   const asLong = (length: number): number => sample.filter((row) => valueIn(row, text.name).length === length).length;
-  // If texts were cut between words, pieces one character shorter than the longest would be just as frequent.
+  // Texts were cut at a fixed width if pieces of the maximum length dominate. If they were cut between words, pieces one character shorter
+  // would be just as frequent.
   const isFixed =
     seams.filter(({ before }) => before.length === width).length > Math.max(1, seams.length / 2) ||
     (ids.length > 0 && width >= 100 && asLong(width) > 10 + 3 * asLong(width - 1));
   const lines = { ...found, width, isFixed };
   // In a large unsorted table, the sample may contain no two pieces of the same text.
   if (texts.length === 0) return ids.length > 0 && /LINE|line./.test(line) && sample.length >= 400 ? lines : null;
-  // Without a text ID, the numbers could count diagnoses or therapies, so the texts themselves must show signs of being cut.
+  // Without a text ID column, the line numbers could instead enumerate diagnoses or therapies, so the texts themselves must show signs of
+  // being cut.
   const cut = seams.filter(({ before, after }) => /\s$/.test(before) || /^[\s\p{Ll}]/u.test(after));
   if (ids.length === 0) return isFixed || (width >= 60 && cut.length >= seams.length * 0.3) ? lines : null;
   const varying = others.find(

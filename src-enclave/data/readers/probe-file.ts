@@ -176,7 +176,10 @@ function isBundle(text: string): boolean {
 /** True for an array of objects, or for objects that span several lines. */
 const isJsonList = (text: string): boolean => /^\s*(?:\[\s*(?:\{|\])|\{\s*[\r\n])/.test(text);
 
-/** Rejects a table that is stored as one object, whether by column or under a name. */
+/**
+ * Rejects a JSON file that is a single object containing only arrays or objects, such as a table stored by column, rather than a list of
+ * rows.
+ */
 function refuseOneObject(file: SourceFile, text: string): void {
   const parsed = text.trimStart().startsWith('{') ? parseJson(text) : null;
   if (parsed?.kind !== 'value' || member(parsed.value, 'messages') !== undefined) return;

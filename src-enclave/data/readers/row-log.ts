@@ -6,7 +6,7 @@ import { formatCount, invalid } from './source-failure.ts';
 import type { ReadSummary, RowError, RowErrorKind, SourceNote, SourceNoteCode } from './source-types.ts';
 import { noteOf } from '../../protocol/words/note-words.ts';
 
-// The number of bad rows from which their share is already checked before the end of the file.
+// Once this many rows are bad, the limit on their share is checked after each further one, without waiting for the end of the file.
 const earlyCheckBadRows = 1000;
 
 export class RowLog {

@@ -1,5 +1,5 @@
-// Decides whether a value from a file is safe to quote in a message. Column names and labels are, but a data row can be mistaken for a
-// header and a clinical letter for a label. A value is therefore quoted only if it is short and no identifier is detected in it.
+// Decides whether a value from a file is safe to quote in a message. Real column names and labels are safe, but a data row can be mistaken
+// for a header and a clinical letter for a label. A value is therefore quoted only if it is short and no identifier is detected in it.
 
 import { findIdentifiers } from '../identifiers/find-identifiers.ts';
 

@@ -21,7 +21,8 @@ const accentMarks = /[\u0300-\u036F]/;
 
 /**
  * Yields the records with their cells converted.
- * @param read The column that already holds text extracted from documents. A tag in it was visible on the page and is kept.
+ * @param read The name of the column whose text was already extracted from documents, or null. Markup in that column was visible in the
+ * document, so it is kept.
  */
 export async function* shownRecords(
   records: Records,

@@ -47,7 +47,7 @@ export type RowErrorKind =
   | 'annotation'
   | 'encoding';
 
-/** An unreadable row. `message` follows the file and line, and says what is wrong and what to do. */
+/** An unreadable row. `message` is shown after the file name and line number, and says what is wrong and what to do. */
 export type RowError = {
   readonly file: string;
   readonly line: number;

@@ -47,8 +47,8 @@ function columnsOf(header: readonly string[] | null, rows: readonly (readonly st
     return { names: Array.from({ length: Math.max(1, widest) }, (_, index) => numberedColumn(index)), renamed: 0 };
   // Laboratory systems end each line with a delimiter, so trailing columns without a name or values are dropped.
   const cells = header.slice(0, Math.max(1, extent(header), Math.min(header.length, widest)));
-  // R writes row numbers without a column name. But if the first name suggests an ID, the numbers may be that column, and the extra cell
-  // may come from a decimal comma.
+  // R writes a first column of row numbers that has no name, so rows have one cell more than the header. If the first header name suggests
+  // an ID, the numbers may instead be that ID, and the extra cell may come from a decimal comma.
   const isNumbered = /^(?:\w*(?:id|nr|no|num|number|nummer|key|index)|n°|nº|#)\.?$/i.test(header[0]?.trim() ?? '');
   const hasRowNumbers =
     rows.length > 0 &&

@@ -139,7 +139,10 @@ function german({ text, words }: Subject, index: number, word: Word): Span | nul
   return isNamed ? [start, end] : null;
 }
 
-/** Matches the kinds that denote a specific institution after any name. The other `englishKinds` need a proper name. */
+/**
+ * Matches English words such as "Hospital" and "Care Home", which denote a specific institution after any name. The other words in
+ * `englishKinds` count only after a proper name.
+ */
 const englishSure =
   /(?:Hospital|Hosp|Infirmary|Hospice|Med(?:ical|\.)? (?:Cent(?:er|re)|Ctr)|Health System|(?:Nursing|Care) Home)$/u;
 const englishKinds = wordSet(

@@ -21,8 +21,8 @@ const labelEndings = new Set('by par née geb gez geborene signé adressé adres
 const married = new Set(['épouse', 'ép', 'veuve', 'vve', 'divorcée']);
 const marriedName = /\p{Lu}[\p{L}'’-]+,? (?:ép\.|vve\.|\p{L}{3,}) $/u;
 /**
- * The maximum number of words in a chain. It bounds how much is re-read for each word, so that a text of only capitalised words does not
- * take quadratic time.
+ * The maximum number of consecutive capitalised words that are grouped as a possible name. It bounds how much is re-read for each word, so
+ * that a text of only capitalised words does not take quadratic time.
  */
 const maxChainWords = 16;
 

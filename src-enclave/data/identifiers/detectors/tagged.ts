@@ -21,8 +21,8 @@ export const listsOf = (word: Pick<Word, 'key'>): number => tagger().listsOf(wor
 export const isTown = (name: string, isSmall: boolean): boolean => tagger().isTown(name, isSmall);
 
 /**
- * Logit thresholds. A tag is confident from `sure` upwards, and `minRepeatLogit` suffices for a word that has a confident tag elsewhere in the
- * text.
+ * Logit thresholds. A tag is confident from `confidentLogit` upwards, and `minRepeatLogit` suffices for a word that has a confident tag
+ * elsewhere in the text.
  */
 const [confidentLogit, minRepeatLogit] = [1.5, -2.5];
 const minSentenceStartLogit = 2;

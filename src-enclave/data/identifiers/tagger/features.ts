@@ -21,7 +21,7 @@ const placeOf = (hash: number): number => (hash ^ (hash >>> 16)) & (tableSize - 
 
 const seed = (kind: number): number => Math.imul(kind + 1, 0x9e3779b1);
 
-/** The language as in `Subject`; 0 means unknown. */
+/** The text's language: 1 English, 2 German, 3 French, 4 Spanish, or 0 if unknown. */
 export type LanguageNumber = 0 | 1 | 2 | 3 | 4;
 
 export function shapeOf(word: Word): number {
@@ -32,7 +32,10 @@ export function shapeOf(word: Word): number {
   return hasJoint ? 6 : 7;
 }
 
-/** The mask of the list bits that are combined into one feature. The spelling dictionary's bit is only a feature on its own. */
+/**
+ * A bit mask of the word lists whose memberships are combined into one feature. It excludes the spelling dictionary, which is only a
+ * separate feature.
+ */
 const together = isSpelledBit - 1;
 
 /** Returns the context-free features of a word, which are the same at every occurrence in a given language. */

@@ -32,8 +32,8 @@ export function textOfCda(xml: string): ExtractedText | Embedded {
     if (end === xml.length) remarks.add('text-cut');
     part.lastIndex = end;
     if (body === 'nonXMLBody' && name === 'text') return embeddedIn(tag, content);
-    // A section's narrative must state what its entries encode (1.2.3), so an entry is a loss only if there is no narrative or it has an
-    // attachment.
+    // CDA requires a section's narrative to state what its coded entries contain (1.2.3). Skipping an entry is therefore reported only if
+    // there is no narrative or the entry has an attachment.
     if (name === 'entry' && (!hasNarrative || /representation=["']B64/.test(content)))
       remarks.add(/mediaType=["']image/.test(content) ? 'pictures' : 'parts-left-out');
     if (name !== 'title' && name !== 'text') continue;

@@ -24,7 +24,10 @@ export const checkBox = (isChecked: boolean): string => (isChecked ? 'â˜’' : 'â˜
 // oxlint-disable-next-line no-control-regex
 const unknownSigns = /[\0-\x08\x0E-\x1F\x7F-\x9F\uE000-\uF8FF\uFFFD]/g;
 
-/** The maximum nesting depth of parts. It is limited because a part's text is processed again for each enclosing part. */
+/**
+ * The maximum nesting depth of text boxes, footnotes and the like. It is limited because their text is processed again at each enclosing
+ * level.
+ */
 const maxPartDepth = 8;
 
 export class Page {

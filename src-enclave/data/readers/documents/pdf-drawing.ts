@@ -59,7 +59,9 @@ const identity: Matrix = [1, 0, 0, 1, 0, 0];
 const everywhere: Box = { left: -Infinity, bottom: -Infinity, right: Infinity, top: Infinity };
 /** The maximum length of a rectangle in the path array of PDF.js: a move, up to four lines and a close. */
 const maxRectanglePathLength = 16;
-/** A longer path array counts as round. A circle or a box with rounded corners needs four curves. */
+/**
+ * A shape whose PDF.js path array has more entries than this is treated as round. A circle or a box with rounded corners needs four curves.
+ */
 const roundPathLength = 30;
 
 const times = ([a, b, c, d, e, f]: Matrix, [g, h, i, j, k, l]: Matrix): Matrix => [

@@ -222,7 +222,7 @@ class RtfReader {
       Object.assign(group, plain);
       this.#divert((text) => (isHidden ? page.remarks.add('hidden-text') : page.aside(text)));
     } else if (word === 'listtext' || word === 'pntext')
-      // A separate page keeps an unknown bullet from causing a remark, since nothing is lost with it.
+      // The list label is read into a separate buffer, so that an unknown bullet character does not cause a warning about lost text.
       this.#divert((text) => page.label(meaningfulLabel(text)), new Page());
   }
 
