@@ -28,7 +28,10 @@ export type Letters = {
   readonly tokens: number;
 };
 
-/** Returns `count` letters of the sample for each lap. Letters repeat only after the whole sample has been used. */
+/**
+ * Returns `count` clinical letters from the built-in sample for each of `laps` benchmark runs. Letters repeat only after the whole sample
+ * has been used.
+ */
 export async function lettersOfLaps(model: string, count: number, laps: number): Promise<readonly Letters[]> {
   const all = Object.values((await loadSample('letters')).examples).flat();
   const checkpoint = openCheckpoint(model);

@@ -53,7 +53,10 @@ const tolerances: Readonly<Record<'float32' | ComputeMode, number>> = {
 
 /** For a language model with at least this many tokens per text, one warm-up step is enough. */
 const longTokens = 1024;
-/** PyTorch's threads spin for 200 ms before they sleep (KMP_DEFAULT_BLOCKTIME in LLVM's openmp/runtime/src/kmp.h). */
+/**
+ * The pause after a peer's step, so that its threads do not compete with the next measurement. PyTorch's threads spin for 200 ms before
+ * they sleep (KMP_DEFAULT_BLOCKTIME in LLVM's openmp/runtime/src/kmp.h).
+ */
 const peerSleepsAfterMs = 300;
 
 function computeModesOf({ arithmetic, graphics }: BenchOptions): readonly ('float32' | ComputeMode)[] {

@@ -43,8 +43,8 @@ function ranked(probe: IntegerProbe): Integers[] {
 }
 
 /**
- * Returns the cached ranking for this V8 version, or null if the probe has yet to run. An empty ranking is attributed to the CPU, so it
- * applies to every V8 version.
+ * Returns the cached ranking for this V8 version, or null if the probe has yet to run. If no integer arithmetic was faster under some other
+ * V8 version, the CPU is assumed to be the cause, and that empty ranking is reused.
  */
 function cachedRanking(known: z.output<typeof cacheSchema> | null): readonly Integers[] | null {
   const faster = known?.faster ?? {};

@@ -94,7 +94,8 @@ function keysOfJson(checkpoint: Checkpoint, { start }: TrainedTemplate): GgufKey
     ...common,
     scores: { floats: tokens.map((token) => -(rankOf.get(token) ?? merges.length)) },
     unknown_token_id: vocab[unknown ?? ''],
-    // llama.cpp adds the space after every special token. The scheme `first` adds it only if a text does not begin with one.
+    // With this key, llama.cpp adds a leading space even after a special token. The tokenizer's prepend scheme `first` adds none there, so
+    // it sets the key only if texts have no start token.
     add_space_prefix: /"Prepend"|"always"|"add_prefix_space":true/.test(steps) || (steps.includes('"first"') && !start),
   };
 }

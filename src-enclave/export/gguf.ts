@@ -74,7 +74,8 @@ function scaledPositions(config: LlamaConfig, architecture: string): Positions {
         'rope.scaling.attn_factor': { float: amplitude },
         'rope.scaling.original_context_length': config.maxPositions,
       },
-      // llama.cpp chooses between these by its context size, not by the text's length, so both hold the factors used in training.
+      // llama.cpp chooses between the short and the long RoPE factors by its context size, not by the text's length, so both tensors hold
+      // the factors used in training.
       tensors: [named('rope_factors_short'), named('rope_factors_long')],
     };
   if (amplitude === undefined && new Set(factors).size === 1)

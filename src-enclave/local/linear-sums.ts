@@ -20,7 +20,10 @@ type Rows = SumTerms & { readonly texts: readonly EncodedText[] };
 export type LinearHost<Event> = {
   readonly terms: LinearTerms;
   readonly validation: readonly EncodedText[];
-  /** Records the combination of hospitals and rows whose sums are exact. Null if the hospital cannot outlive its server. */
+  /**
+   * Stores a hash of the first combination of hospitals and rows that this hospital contributed to. No other combination gets exact sums,
+   * because subtracting two totals could reveal one hospital's or person's data. Null if the hospital runs in its server's process.
+   */
   readonly journal: Pick<Journal, 'read' | 'write'> | null;
   /** Tells the user about a long wait. */
   readonly status: (message: string) => Iterable<Event>;
@@ -38,7 +41,10 @@ type Surroundings = {
 export const validationShare = <Row>(rows: readonly Row[], hospital: number, hospitals: number): Row[] =>
   rows.filter((_, row) => row % hospitals === hospital);
 
-/** Returns an evenly spread subset of the training rows that respects the terms' row limit and whose vectors fit into memory. */
+/**
+ * Returns an evenly spaced subset of the training rows, small enough for the study's row limit and for their encoder vectors to fit into
+ * memory.
+ */
 function rowsToUse({ texts, aggregation }: Rows, hiddenSize: number): readonly EncodedText[] {
   const fitting = Math.floor((texts.length * maxHeldWindows({ hiddenSize })) / windowCount(texts));
   return evenlySpread(texts, Math.min(fitting, (aggregation !== 'fedavg' && aggregation.mostRows) || Infinity));

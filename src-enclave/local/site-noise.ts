@@ -4,7 +4,10 @@ import type { DistributedDpSgd } from '../federation/masked-part.ts';
 import type { PrivacySpend } from '../protocol/dp/dp-plan.ts';
 import type { DpSgdOptions } from '../training/dp/dp-sgd.ts';
 
-/** `steps` covers all rounds. `party` and `sharesPeople` identify the site in the privacy account. */
+/**
+ * One hospital's DP-SGD settings. `steps` covers all rounds, `party` identifies the hospital in the privacy account, and `sharesPeople` is
+ * true if one person may be in the rows of several hospitals.
+ */
 export type SiteNoise = Omit<DistributedDpSgd, 'journal'> & Pick<PrivacySpend, 'party' | 'sharesPeople'>;
 
 /** Returns the entry for the privacy account after `steps` DP-SGD steps. */

@@ -1,6 +1,6 @@
-// The training that one hospital does on its own rows: the gradient of a step (FedSGD) or a whole round (FedAvg).
-// Virtual and real hospitals both use it. They pass in where checkpoints are saved, where privacy is charged and how progress is
-// reported; everything that decides the numbers is here.
+// The training that one hospital does on its own rows: the gradient of a step (FedSGD) or a whole round (FedAvg). Simulated and real
+// hospitals share this code, so they compute the same results. Each passes in how to save checkpoints, charge the privacy budget and report
+// progress.
 
 import type { NamedTensors } from '../base/named-tensors.ts';
 import { flatParameters, splitParameters, type ParameterLayout } from '../engine/parameter-layout.ts';
@@ -42,26 +42,39 @@ type StepHost<Event> = {
   /** Returns the model before any training. It is given if the head is fitted first. */
   readonly frozen: (() => Promise<FrozenModel>) | undefined;
   /**
-   * The minimum batch size, which overrides a smaller request from the server. Under secure aggregation, the draw selects the rows instead.
+   * The minimum batch size, which overrides a smaller request from the server. It does not apply under secure aggregation, where the
+   * hospital selects a step's rows itself (`Draw` in step-gradients.ts).
    */
   readonly minRows: number;
   readonly sendsLabelCounts: boolean;
   /** Required for secure aggregation. */
   readonly membership: Membership | undefined;
-  /** Records the last DP-SGD step that was answered. Null if the site cannot outlive its server. */
+  /**
+   * Stores the last DP-SGD step that the hospital responded to, so that it cannot release a second result for that step after a restart.
+   * Null if the hospital runs in its server's process, as in a simulation.
+   */
   readonly journal: DistributedDpSgd['journal'];
-  /** Given if the terms have a linear stage. */
+  /**
+   * What the hospital needs for the linear stage, which fits linear models before fine-tuning. Undefined if the study has no such stage.
+   */
   readonly linear: LinearHost<Event> | undefined;
   /**
-   * Charges the privacy account of a virtual hospital, which has no disclosure gate to do so. It is called before every step and sum, with
-   * null if there is no differential privacy, and throws if the step is not permitted.
+   * Charges a simulated hospital's privacy budget; a real hospital checks its budget when it sends a message (disclosure-gate.ts). It is
+   * called before every training step and linear-stage sum, with null if no budget is spent, and throws if the computation is not
+   * permitted.
    */
   readonly charge?: (spent: PrivacySpend | null) => Promise<void>;
-  /** Called before the gradient is sent. `examples` is the number of rows or answer tokens behind it. */
+  /**
+   * Called before the gradient is sent. `examples` is the number of rows, response tokens or (under DP-SGD) people that it was computed
+   * from.
+   */
   readonly report: (step: AnsweredStep, examples: number) => AsyncIterable<Event> | Iterable<Event>;
 };
 
-/** Returns the site's side of synchronous training. The same request always gets the same gradient, bit for bit. */
+/**
+ * Returns the functions with which a hospital responds to the server in synchronous training. The same request always gets the same
+ * gradient, bit for bit.
+ */
 export function stepTrainer<Event>(site: Site, host: StepHost<Event>): Stepping<Event> {
   const { texts, numbers, noise } = site;
   const stream = site.hospitals.indexOf(site.name);
@@ -110,7 +123,10 @@ export function stepsPerRound({ texts, numbers, noise, rounds }: Site): number {
   return noise ? noise.steps / rounds : numbers.epochs * Trainer.stepsPerEpoch(texts.length, numbers.batch);
 }
 
-/** Returns the site's side of training in rounds. A round throws Failure not-permitted if ε was not planned for it. */
+/**
+ * Returns the function with which a hospital trains one round (FedAvg). That function throws Failure not-permitted for a round that the
+ * privacy budget was not planned for.
+ */
 export function roundTrainer<Event>(site: Site, layout: ParameterLayout, runRound: RunRound<Event>): Train<Event> {
   const { texts, classes, numbers, noise, rounds, aggregation } = site;
   const steps = stepsPerRound(site);

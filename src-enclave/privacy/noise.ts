@@ -1,6 +1,6 @@
 // The secret randomness of DP-SGD: the sampling of people and the Gaussian noise. It is generated from the run's secret key with AES-256 in
-// counter mode. A run that resumes after a crash therefore draws the same values, so comparing two responses to the same request reveals
-// nothing.
+// counter mode. A run that resumes after a crash therefore draws the same values, so a second response to the same request reveals nothing
+// more than the first.
 
 import { expectBytes } from '../base/expect.ts';
 import { createCipheriv, createHmac, randomBytes } from 'node:crypto';

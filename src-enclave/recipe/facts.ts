@@ -16,7 +16,10 @@ export type FederationOptions = {
   /** The speed of the slowest hospital's connection in Mbit/s. */
   readonly line: number;
   readonly split: Split | null;
-  /** True if messages are encrypted with pad books, which the sums of the linear stage would use up. */
+  /**
+   * True if messages are encrypted with one-time pads from a limited, pre-shared supply (a pad book). The linear stage is then skipped,
+   * because its messages would use up that supply.
+   */
   readonly hasPadBooks?: boolean;
 };
 
@@ -34,7 +37,10 @@ export type ModelFacts = {
   readonly hasLinearHead: boolean;
   /** True if training continues from the classifier that the model was published with. */
   readonly hasPublishedHead: boolean;
-  /** The learning rate and penalty that suit the model's vectors. It is null if they were not measured. */
+  /**
+   * The plan for the head-only training steps, with a learning rate and L2 penalty that suit the scale of the encoder's vectors. Null if
+   * that scale was not measured.
+   */
   readonly headSteps: HeadSteps | null;
   /** Returns the size of the trained tensors in float32. */
   readonly adapterBytes: (frozenLayers: number) => number;
@@ -42,7 +48,7 @@ export type ModelFacts = {
 
 type HospitalFacts = { readonly rows: number; readonly people: number; readonly labelCounts: readonly number[] };
 
-/** Facts about the training rows. The study office does not know them. */
+/** Facts about the training rows. They are unknown when a study is created, because the rows are at the hospitals. */
 export type DataFacts = {
   readonly rows: number;
   readonly people: number;

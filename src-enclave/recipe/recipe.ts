@@ -12,13 +12,19 @@ import type { Aggregation } from '../protocol/wire/aggregation-rule.ts';
 
 /** The settings of synchronous training (FedSGD). */
 export type StepsRecipe = {
-  /** The settings that the server still adapts to the row count after its first sum. The list is empty if the rows were known. */
+  /**
+   * The hyperparameters that the server adapts once it learns the hospitals' total row count. The list is empty if that count was known in
+   * advance.
+   */
   readonly fitted: readonly TrainingNumber[];
   /** True if training may run longer or end sooner, depending on the loss. */
   readonly isLengthOpen: boolean;
   /** The steps that fit the head before the adapter is trained, or null if both are trained from the first step. */
   readonly head: HeadSteps | null;
-  /** The linear stage, which replaces the head-only steps unless it is abandoned. Null if there is none. */
+  /**
+   * The settings of the linear stage, which fits linear models before fine-tuning. It replaces the `head` steps, which remain as its
+   * fallback. Null if there is no such stage.
+   */
   readonly linear: LinearTerms | null;
 };
 

@@ -26,8 +26,8 @@ export type Resolved = {
 };
 
 /**
- * Fills in everything that the user left open.
- * @param data Null if the rows are unknown. The batch size and the passes then stay open, and are fitted once the rows are counted.
+ * Chooses every training setting that the user did not set.
+ * @param data Null if the rows are unknown. The batch size and the epochs are then adapted later, once the rows are counted.
  */
 export function resolveRecipe(options: RecipeOptions, model: ModelFacts, data: DataFacts | null): Resolved {
   const inputs = { options, model, data };
@@ -71,7 +71,8 @@ export const canHoldVectors = (model: Pick<ModelFacts, 'hiddenSize'>, windows: n
   windows <= maxHeldWindows(model);
 
 function headFirstOf({ options, model, data }: Inputs): Recipe['headFirst'] {
-  // Fitting the head is not differentially private. In a federation with differential privacy, only the local-only comparison uses it.
+  // Fitting the head first is not differentially private, so centralised DP-SGD skips it. A federation with differential privacy keeps the
+  // setting only for its local-only comparison.
   if (options.epsilon !== null && options.federation === null) return null;
   if (!options.headFirst || !supports(options.task, 'head-first') || !model.hasLinearHead) return null;
   if (data !== null && !canHoldVectors(model, data.windows)) return null;
@@ -115,7 +116,7 @@ function privateSettings(inputs: Inputs): Partial<Recipe> {
   };
 }
 
-/** δ must suit the largest group of people that one party adds noise for. */
+/** Returns the default δ, based on the number of people at the largest hospital, or in all rows for centralised and split training. */
 function defaultDelta({ options: { federation }, data }: Inputs): number {
   if (data === null) return fallbackDelta;
   const parties = federation === null || federation.split ? [data] : data.hospitals;
@@ -145,7 +146,10 @@ function inRounds(
   return { ...federated, batch: fittingBatch(recipe.batch, (size) => rounds * recipe.epochs * meanSteps(rows, size)) };
 }
 
-/** If only the head is trained, the linear stage has fitted it already, and steps follow only if the user asks for them. */
+/**
+ * Returns the settings of the linear stage. If only the head is trained, this stage completes the training (`isFinal`), unless the user's
+ * options ask for fine-tuning or for several rounds.
+ */
 function linearStageOf(recipe: Recipe, { rounds }: FederationOptions, { options, model }: Inputs): LinearTerms {
   const words = recipe.headFirst?.words === true;
   const isHeadOnly = recipe.adapter === 'head' && recipe.sparse === undefined;
@@ -173,7 +177,7 @@ function inSteps(recipe: Recipe, federation: FederationOptions, inputs: Inputs):
     rounds,
     passes: Math.round(rounds * recipe.epochs),
     batch: recipe.batch,
-    // Under differential privacy nothing may depend on the rows.
+    // Under differential privacy, no hyperparameter is adapted to the row count.
     open: isPrivate ? [] : openNumbers(options),
     isLong,
     isMasked: isSecure(aggregation),

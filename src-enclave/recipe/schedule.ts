@@ -20,7 +20,7 @@ export function warmupOf({ warmup, federation }: Recipe): number {
   return warmup ?? (federation === null || federation.steps !== null ? warmupFraction : 0);
 }
 
-/** Returns the numbers that `trainerOptions` needs. */
+/** Returns the hyperparameters that `trainerOptions` needs, with the default warm-up filled in. */
 export const trainerNumbers = (recipe: Recipe): TrainerNumbers => ({ ...recipe, warmup: warmupOf(recipe) });
 
 /** Returns the coordinator's plan for synchronous training, or null for training in rounds. */

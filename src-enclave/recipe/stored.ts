@@ -1,5 +1,5 @@
-// Converts a recipe to and from the files that store it: plan.json and options.json of a run, and study.json of a study.
-// Released versions wrote these formats and hospitals approve the hash of the terms, so a field is left out wherever it was before.
+// Converts a recipe (the training settings) to and from the files that store it: plan.json and options.json of a run, and study.json of a
+// study. Fields that earlier releases omitted must stay omitted, because hospitals approve a study's terms by their hash.
 
 import { readingOf } from '../protocol/options/reading.ts';
 import { planOptions } from '../protocol/options/recorded.ts';
@@ -107,7 +107,8 @@ export function termsOfRecipe(recipe: Recipe, definition: ModelDefinition): Reci
   if (steps === null) return terms;
   const rateOf = tensorRates(definition, recipe);
   const rates = definition.layout.entries.map(({ name }) => [name, rateOf(name)] as const);
-  // The terms have no field for an adaptive training length. They express it by listing `epochs` as fitted.
+  // study.json has no field for a training length that depends on the loss. It is recorded by listing `epochs` among the hyperparameters
+  // that the server adapts (`fitted`).
   const length: TrainingNumber[] = steps.isLengthOpen && !steps.fitted.includes('epochs') ? ['epochs'] : [];
   return {
     ...terms,

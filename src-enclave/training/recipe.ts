@@ -31,7 +31,10 @@ export const maxGradientNorm = 1;
  */
 const maxPassesOverLongTexts = 6;
 
-/** Returns the numbers to train with after the linear stage. `isExtended` is true for long texts that it has not solved. */
+/**
+ * Returns the hyperparameters for fine-tuning after the linear stage. If `isExtended` (the texts are long and the linear model's loss
+ * stayed high), the epochs are set to reach the task's `enoughSteps`, up to `maxPassesOverLongTexts`; otherwise nothing changes.
+ */
 export function withPasses<Numbers extends TrainingNumbers>(
   numbers: Numbers,
   task: Task,

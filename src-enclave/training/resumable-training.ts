@@ -9,8 +9,8 @@ export type TimedStep = TrainingStep & { readonly seconds: number };
 export type Next = 'continue' | 'journal' | 'stop';
 
 /**
- * The longest time between snapshots. Sleep or log-off leaves a program about two seconds, less than one step on long documents, so
- * progress must be saved in advance.
+ * A snapshot is written after the first step that ends at least this long after the previous snapshot. Progress must be saved in advance,
+ * because sleep or log-off leaves a program about two seconds, less than one step on long documents.
  */
 const maxUnsavedMs = 10_000;
 
@@ -33,8 +33,8 @@ export type TrainingJournal = {
 
 /**
  * Trains to the end or until stopped, writing snapshots to the journal.
- * @param tell Reports a step. It runs before the snapshot is written, so a crash in between reports a step twice instead of never. Its time
- * is not counted in the step's.
+ * @param tell Reports a step. It runs before the snapshot is written, so a crash in between reports a step twice instead of never. The time
+ * that it takes is not counted in any step's duration.
  */
 export async function* trainResumably<Event>(
   trainer: Trainer,

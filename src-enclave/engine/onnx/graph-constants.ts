@@ -22,7 +22,10 @@ export class GraphConstants {
     return name;
   };
 
-  /** Returns the name of a list of dimensions. Fed lists are numbered in order, so that the model does not depend on their values. */
+  /**
+   * Returns the ONNX name of a list of dimensions. Unless sizes are fixed, the list becomes an input that is named by order of first use,
+   * so that the model does not depend on its values.
+   */
   readonly sizes = (values: readonly number[]): string => {
     if (this.#hasFixedSizes) return this.integers(values);
     const key = values.join();

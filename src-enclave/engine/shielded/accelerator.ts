@@ -110,8 +110,8 @@ export class Accelerator implements Multiplier {
   async multiply(id: number, rows: Uint8Array, answer: Uint8Array): Promise<void> {
     const answered = this.#await('answer', answer);
     this.#socket.write(encodeHead({ kind: 'multiply', matrix: id, inner: 0, outer: 0, byteLength: rows.length }));
-    // Also wait for the write: the operating system reads `rows` until it completes, however early a response arrives. The caller then
-    // reuses this memory, including for values that no one-time pad protects.
+    // Also wait for the write to finish, however early a response arrives, because the operating system reads `rows` until then. Otherwise
+    // the caller could reuse this memory for values without a one-time pad, and those would be sent to the accelerator.
     const written = new Promise<void>((resolve, reject) => {
       this.#socket.write(rows, (error) => (error == null ? resolve() : reject(lost())));
     });

@@ -8,7 +8,10 @@ import { drawPads } from './mask-stream.ts';
 import type { Multiplier, RingMatrix } from './multiplier.ts';
 import type { ShieldedMatrix } from './shielded-matrix.ts';
 
-/** The one-time pad R [rows, inner] for one exchange, and R·W [rows, outer], which may still be pending. A page is used only once. */
+/**
+ * A "page" holds the one-time pad R [rows, inner] for one outsourced product, and R·W [rows, outer], which may still be pending. Each page
+ * is used only once.
+ */
 export type PadPage = { readonly masks: Block; readonly products: Promise<Block>; readonly byteLength: number };
 
 /** The cost of shielding since the counters were last reset. */
@@ -105,15 +108,15 @@ export class Exchanger {
   beginPage(matrix: ShieldedMatrix, rows: number): PadPage {
     const masks = this.#draw(rows, matrix.inner);
     const products = this.#multiplyPads(matrix, rows, masks);
-    // The page's user will see any failure. If the run ends first, the failure no longer matters.
+    // A failure surfaces when `products` is awaited for the exchange. If the run ends before that, the failure no longer matters.
     products.catch(() => undefined);
     return { masks, products, byteLength: 4 * rows * (matrix.inner + matrix.outer) };
   }
 
-  /** Zeroes and frees a page once its pending product has been written. */
+  /** Zeroes and frees a one-time pad R and its product R·W, once that product has been computed. */
   burn({ masks, products }: PadPage): void {
     const burn = (...blocks: readonly Block[]): void => {
-      // Fill with 8-byte words, because shared memory is filled one element at a time.
+      // `fill` writes shared memory one element at a time, so 8-byte elements make it faster.
       for (const block of blocks) this.#kernels.doubles(block, block.byteLength / 8).fill(0);
       this.#kernels.give(...blocks);
     };

@@ -8,7 +8,7 @@ import type { Ring, RingMatrix } from './multiplier.ts';
 
 const rowsTogether = 512;
 
-/** Reinterprets bytes as the Float32Array that the machine takes as input, without changing any bits. */
+/** Reinterprets bytes as the Float32Array that the WebAssembly engine takes as input, without changing any bits. */
 function wordsOf(bytes: Uint8Array | Int8Array): Float32Array {
   const aligned = bytes.byteOffset % 4 === 0 ? bytes : new Uint8Array(bytes);
   return new Float32Array(aligned.buffer, aligned.byteOffset, aligned.length / 4);

@@ -1,16 +1,16 @@
-// Prepares the one-time pads for a program's exchanges ahead of use, so that their products with the matrices are computed while the
-// enclave does other work. Each page is used once and then overwritten. Pads exist only in memory
+// Prepares the one-time pads for a program's outsourced matrix products in advance, so that the pads are multiplied by the matrices while
+// the enclave does other work. Each pad is used once and then overwritten. Pads exist only in memory
 // (docs/decisions/0011-mask-books-stay-in-memory.md).
 
 import type { Exchanger, PadPage } from './exchanger.ts';
 import type { ShieldedMatrix } from './shielded-matrix.ts';
 
-/** The memory budget for pages that have been prepared but not yet used. */
+/** The memory budget for one-time pads, and their products, that have been prepared but not yet used. */
 const AHEAD_BYTES = 2 ** 26;
 
 export class PadQueue {
   readonly #exchanger: Exchanger;
-  /** The program's exchanges, in the order in which they run. */
+  /** The program's outsourced matrix products, in the order in which they run. */
   readonly #exchanges: readonly { readonly matrix: ShieldedMatrix; readonly rows: number }[];
   readonly #pages: PadPage[] = [];
   #begun = 0;
@@ -20,7 +20,7 @@ export class PadQueue {
     this.#exchanges = exchanges;
   }
 
-  /** Starts preparing pages until the unused ones take up `maxBytes` or every exchange has one. */
+  /** Starts preparing one-time pads until the unused ones take up `maxBytes` or every outsourced product has one. */
   fill(maxBytes = AHEAD_BYTES): void {
     let held = this.#pages.reduce((sum, { byteLength }) => sum + byteLength, 0);
     for (; held < maxBytes; this.#begun++) {
@@ -44,7 +44,7 @@ export class PadQueue {
     return page;
   }
 
-  /** Overwrites the unused pages and resets the book. Call this after every run, including a failed one. */
+  /** Overwrites the unused one-time pads and resets the queue. Call this after every run, including a failed one. */
   end(): void {
     for (const page of this.#pages.splice(0)) this.#exchanger.burn(page);
     this.#begun = 0;

@@ -101,7 +101,9 @@ export class RingProduct implements Ring {
     }
   }
 
-  /** Splits the rows into the column ranges that the tiles of a strip multiply, converted to the current form. */
+  /**
+   * Splits the rows into ranges of at most `MAX_SUM_TERMS` columns. For the int8 form, each range is also split into its four byte planes.
+   */
   #operands(rows: Uint8Array, count: number, inner: number): readonly Block[] {
     return pieces(inner, MAX_SUM_TERMS).map(({ from, length }) => {
       const words = this.#kernels.take(4 * count * length);

@@ -1,5 +1,5 @@
-// A segment is the part of a program that the enclave computes between two exchanges. Its inputs are named only by position, so layers that
-// differ only in their weights share one program, which is compiled once.
+// A segment is the part of a program that the enclave computes between two requests to the accelerator. Its inputs are named only by
+// position, so layers that differ only in their weights share one program, which is compiled once.
 
 import { expectDefined } from '../../base/expect.ts';
 import { Graph, type GraphNode, type Tensor } from '../../tensor/graph.ts';

@@ -8,7 +8,8 @@ export const weightsFileName = 'adapter_model.safetensors';
 export type AdapterContents = {
   readonly isGenerative: boolean;
   /**
-   * True if the adapter trains token embeddings. Training changes only those of tokens in the training texts, which reveals these tokens.
+   * True if the adapter trains token embeddings. Only the embeddings of tokens that occur in the training texts change, so the adapter
+   * reveals which tokens those are.
    */
   readonly hasEmbeddings: boolean;
   readonly hasWords: boolean;

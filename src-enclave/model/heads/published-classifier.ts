@@ -92,7 +92,10 @@ function hasPooler({ config, weights }: Checkpoint): boolean {
   return pooler !== null && weights.tensors.has(`${pooler}.weight`);
 }
 
-/** `pooling` overrides the default pooling, which `readsMean` selects: see `defaultPooling`. */
+/**
+ * If `pooling` is null, `defaultPooling` chooses it. `readsMean` lets that function prefer mean pooling to a pooler that is left over in an
+ * embedding model.
+ */
 export type PoolingChoice = { readonly pooling: SentencePooling | null; readonly readsMean: boolean };
 
 /** Returns the pooling of an encoder that declares none. Runs of the first release (`readsMean` false) use any pooler that exists. */

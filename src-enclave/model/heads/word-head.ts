@@ -33,12 +33,15 @@ export type SparseRow = { readonly places: Uint16Array | Int32Array; readonly va
 
 const splitWords = (text: string): readonly string[] => text.toLowerCase().match(wordPattern) ?? [];
 
-/** Hashes each word. The CRC starts from the number of the text, so the second text of a pair has terms of its own. */
+/** Hashes each word with CRC-32, seeded with the text's index, so that the same word gets different hashes in the two texts of a pair. */
 export function wordsOf(...texts: readonly string[]): Uint32Array {
   return Uint32Array.from(texts.flatMap((text, number) => splitWords(text).map((word) => crc32(word, number))));
 }
 
-/** Hashes the 4-grams and 5-grams of a word between two spaces. A word that is too short for one counts whole. */
+/**
+ * Hashes the character 4-grams and 5-grams of a word that is padded with a space on each side. If the padded word is shorter than an
+ * n-gram, it is hashed whole.
+ */
 function gramsOf(word: string, number: number): readonly number[] {
   const letters = Array.from(` ${word} `);
   return gramSizes.flatMap((size) =>

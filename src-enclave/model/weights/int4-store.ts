@@ -13,7 +13,7 @@ import { allocateFloats } from './float-buffer.ts';
 import { withInt8Rows } from './int8-store.ts';
 import type { WeightInfo, WeightStore } from './weight-store.ts';
 
-/** @param linears Names of the matrices that only products need. */
+/** @param linears The names of the linear layers' weight matrices. Those whose shape allows it are quantised to 4 bits. */
 export function withInt4Groups(store: WeightStore, linears: ReadonlySet<string>): WeightStore {
   const others = withInt8Rows(store);
   const isGrouped = (name: string): boolean => linears.has(name) && fitsGroups(store.tensors.get(name)?.shape ?? []);

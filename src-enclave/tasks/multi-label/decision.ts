@@ -60,8 +60,8 @@ function logisticWeights(points: readonly Point[], [ofFirst, ofSecond]: Two): Tw
 }
 
 /**
- * Returns each label's threshold: half of the F1 that the label counts towards. It uses the F1 expected from the probabilities, not the
- * observed one, so the threshold of a label with three positives does not overfit them.
+ * Returns each label's threshold: half of a weighted mean of micro-F1 and the label's own F1. Both are the F1 expected from the
+ * probabilities, not the observed one, so the threshold of a label with three positives does not overfit them.
  * @param probabilities Indexed by label, then by row.
  */
 function thresholdsOf(probabilities: readonly (readonly number[])[]): readonly number[] {

@@ -12,7 +12,8 @@ import { singleLabelEvaluator } from './evaluator.ts';
 
 function passageOf(model: TrainedModel, read: ReadCase, windowLogits: Float32Array, label: number): DecidingPassage {
   const { text, pair, encoded, isTruncated } = read;
-  // A text of one sequence is its own passage. If it was truncated, no passage is shown, because the model did not read all of it.
+  // A text that fits in one window is itself the passage that supports the prediction. If it was truncated, no passage is shown, because
+  // the model did not read all of it.
   if (encoded.windows === undefined) return { window: 0, text: isTruncated ? '' : (pair ?? text).trim() };
   const reader = { definition: model.session.definition, tokenizer: model.checkpoint.tokenizer(), reading: model };
   return decidingPassage(reader, { first: text, second: pair }, windowLogits, label);

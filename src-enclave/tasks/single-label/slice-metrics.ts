@@ -16,7 +16,7 @@ export function confidentPredictions(answers: readonly ScoredPrediction[]): Pick
 }
 
 /**
- * Returns the correct predictions of each group. Small groups are omitted, because their numbers could reveal information about
+ * Counts the rows and the correct predictions in each group. Small groups are omitted, because their counts could reveal information about
  * individuals.
  */
 export function byGroup(answers: readonly ScoredPrediction[]): Pick<Metrics, 'groups'> {

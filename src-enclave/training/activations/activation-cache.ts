@@ -28,7 +28,10 @@ const formatOf = ({ within, windows }: EncodedText): StateFormat => ((within ?? 
 class CachedStates implements CutStates {
   readonly cut: number;
   readonly #front: ModelSession;
-  /** Maps each text that is not cached yet to the others of the same part and padded length, which will be needed soon after it. */
+  /**
+   * Maps each text that is not cached yet to the uncached texts of the same set (see `openSession`) and padded length. They will be needed
+   * soon, so they are computed in the same batch.
+   */
   readonly #missing = new Map<EncodedText, Set<EncodedText>>();
   readonly #known = new WeakMap<EncodedText, Uint8Array>();
 
@@ -87,7 +90,10 @@ export function openSession(
   return new ModelSession(definition, executor, new CachedStates(new ModelSession(definition, executor), kept, parts));
 }
 
-/** Wraps a session's executor for other sessions to borrow. They must use the same `kept` layers and a subset of the same `parts`. */
+/**
+ * Wraps a session's executor so that other processes can use it together with its cached hidden states. They must freeze the same `kept`
+ * layers and use a subset of the texts in `parts`.
+ */
 export function executorToLend(
   { definition, states }: ModelSession,
   executor: Executor,

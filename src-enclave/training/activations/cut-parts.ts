@@ -1,4 +1,4 @@
-// The hospital's side of a split model: it computes hidden states in parts that are sent and stored one at a time. Each part also carries
+// Computes a hospital's hidden states for a split model, in chunks ("parts") that are sent and stored one at a time. Each part also carries
 // what the server needs to know about a text: its length, its labels and the tokens of its response, but never its input tokens.
 
 import { z } from 'zod';
@@ -12,7 +12,7 @@ import type { ModelSession } from '../model-session.ts';
 import { classTarget, classOf, type Target } from '../../model/objectives/objective.ts';
 import { addNoise, bytesPerToken, encodeStates, type StateFormat } from './state-bytes.ts';
 
-/** A part ends with the text that brings it to this size. */
+/** The target size in bytes of one chunk of hidden states. A chunk ends with the text that makes it reach this size. */
 const partBytes = 1 << 22;
 
 export const partAboutSchema = z.strictObject({
@@ -141,7 +141,10 @@ export async function computePart(
   return { about, records: texts.map((text) => expectDefined(records.get(text), 'record')) };
 }
 
-/** Returns the metadata of a text that the layers after the cut receive. */
+/**
+ * Returns what the server of a split model learns about a text besides its hidden states: its length, window lengths, labels and response
+ * tokens, but not its input tokens.
+ */
 export function withoutWords(text: EncodedText): CutText {
   const { ids, target, windows } = text;
   const answer = target.kind === 'completion' ? Array.from(ids).slice(target.start) : [];

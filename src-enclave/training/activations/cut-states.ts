@@ -26,8 +26,8 @@ export function readingWindows(readText: CutStates['read'], hiddenSize: number):
 }
 
 /**
- * States that are held by the executor's lender (shared-activations.ts). The input `textCountInput` tells it how many rows of a batch are
- * real texts.
+ * Hidden states that are cached by the process whose executor this session uses (shared-activations.ts). The input `textCountInput` tells
+ * that process how many rows of a batch are real texts.
  */
 export type BorrowedStates = { readonly cut: number; readonly read: null };
 export const textCountInput = 'textCount';

@@ -29,8 +29,8 @@ export function decidingPassage(
   const { windows } = cutIntoWindows(texts, tokenizer, config, reading);
   const classes = windowLogits.length / windows.length;
   const leads = windows.map(({ source }, place) => {
-    // A passage's own TF-IDF vector has norm 1, but within the whole text its norm is about the square root of its share, so it is scaled
-    // down.
+    // A passage's own TF-IDF vector has norm 1, but its part of the whole text's vector has a norm of about 1 / √windows. Its word-count
+    // logits are scaled down by that factor.
     const ofWords = words && wordLogits(words, [source]);
     const logits = Array.from(
       windowLogits.subarray(place * classes, (place + 1) * classes),

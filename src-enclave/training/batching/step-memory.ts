@@ -37,8 +37,8 @@ export function stepBytes(config: ModelConfig, tokens: number, learned = Math.mi
 }
 
 /**
- * Returns the memory budget of a step: at most `maxStepBytes`, a quarter of the computer's memory, and what the weights leave free in the
- * highest precision that fits.
+ * Returns the memory budget of a step, which is the smallest of three limits: `maxStepBytes`, a quarter of the computer's memory, and the
+ * memory left after loading the weights in the highest precision that fits.
  */
 export function stepMemoryBudget(config: ModelConfig, memory = memoryBytes()): number {
   const weights = layerWeights(config) + config.vocabSize * config.hiddenSize;

@@ -43,8 +43,9 @@ const neutralPassages = [
 ] as const;
 
 /**
- * Lengths are measured in spreads, the root mean square distance of the neutral passages from their mean, because encoders differ in
- * the scale of their vectors. A steeper head withstands more noise, but training then corrects a poor description more slowly.
+ * How much a logit rises when a vector moves one "spread" in its label's direction. A spread is the root mean square distance of the
+ * neutral passages' vectors from their mean, a unit that suits every encoder's scale. A larger value withstands more noise, but training
+ * then corrects a poor description more slowly.
  */
 const logitsPerSpread = 30;
 /** A window has a logit of zero when it lies this many spreads from the neutral mean in a label's direction. */

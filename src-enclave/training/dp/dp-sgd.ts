@@ -166,8 +166,8 @@ export class DpSgdGradients {
   async of(...asked: Parameters<ClippedSums['of']>): Promise<StepGradients> {
     const { key, noiseMultiplier, clipNorm } = this.#privacy;
     const { sum, people, loss, tokens } = await this.#sums.of(...asked);
-    // The noise is seeded by the sum. If a repeated step gives a different sum, it gets independent noise, so subtracting the two results
-    // does not cancel it.
+    // The noise is derived from the secret key, the step's name and a hash of the sum. If a repeated step gives a different sum, it gets
+    // independent noise, so subtracting the two results does not cancel the noise.
     const { normal } = secretDraws(key, `noise ${asked[1]} ${sha256Hex(bytesOf(sum))}`);
     addNoise(sum, { deviation: noiseMultiplier * clipNorm, people: this.#sums.expectedPeople }, normal);
     return { gradients: sum, loss: people === 0 ? 0 : loss / people, tokens };

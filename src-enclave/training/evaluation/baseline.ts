@@ -44,7 +44,10 @@ export function besideWords(
   };
 }
 
-/** Fits the baseline on these rows alone. It is never saved, so its terms are not redacted. @throws Failure cancelled. */
+/**
+ * Fits the word-count baseline on these training rows alone. It is never saved, so identifiers are not redacted from its vocabulary.
+ * @throws Failure cancelled.
+ */
 export async function fitOwnBaseline(
   { train, evaluator }: Pick<Rows, 'train' | 'evaluator'>,
   progress: ProgressOptions,

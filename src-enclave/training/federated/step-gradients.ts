@@ -31,8 +31,8 @@ export type Sampling = Pick<DpSchedule, 'sampleRate' | 'clipNorm'> & {
 /** How a hospital selects the rows of a step under secure aggregation, where it chooses them itself. */
 export type Draw =
   /**
-   * Takes `count` rows from position `from` in the sequence of epochs. Each epoch is shuffled by `order` and arranged in batches of about
-   * `pace` rows.
+   * Takes `count` rows from position `from` in the sequence of epochs. `order` names the random stream that shuffles each epoch, which is
+   * arranged in batches of about `pace` rows.
    */
   | {
       readonly kind: 'rows';

@@ -5,7 +5,7 @@ import type { Task, TrainingNumber } from '../../protocol/results/run-events.ts'
 import { minRowsInSum } from '../../protocol/wire/masked-steps.ts';
 import { trainingRecipe, warmupFraction, withPasses } from '../recipe.ts';
 
-/** The minimum batch of one hospital. A gradient of one or two rows would reveal them (docs/security.md). */
+/** The minimum batch size of one hospital. A gradient of only one or two rows would reveal their content (docs/security.md). */
 export const minRowsPerHospital = 4;
 /** At least two hospitals take part in each step. */
 const minBatch = 2 * minRowsPerHospital;
@@ -18,7 +18,7 @@ type ToTrain = {
   readonly passes: number;
   readonly batch: number;
   readonly open: readonly TrainingNumber[];
-  /** True if the texts are long, as in `trainingRecipe`. A server does not know this in advance. */
+  /** True if the texts are long documents, which get fewer epochs (see `trainingRecipe`). A server does not know this in advance. */
   readonly isLong?: boolean;
   readonly warmup?: number | undefined;
   /** True if the study uses secure aggregation. */

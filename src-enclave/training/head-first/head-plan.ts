@@ -13,15 +13,15 @@ const steps = 60;
  */
 const logitsInStep = 2.5;
 /**
- * Estimates the vectors' spread around their mean, for the L2 penalty. The spread is proportional to their norm, so its product with the
- * learning rate is constant.
+ * The assumed product of the learning rate and the spread of the encoder's vectors around their mean, from which the L2 penalty is derived.
+ * It is constant because the spread grows with the vectors' norm and the rate shrinks with it.
  */
 const spreadTimesRate = 0.08;
 const sampleTokens = 16;
 
 /**
- * Returns the plan. The learning rate is measured on synthetic tokens, not patient data, and rounded so that every computer gets the same
- * value.
+ * Returns the number of head-only steps, their learning rate and their L2 penalty. The rate is measured on synthetic tokens, not patient
+ * data, and rounded so that every computer gets the same value.
  */
 export async function planHeadSteps(session: ModelSession, initial: Float32Array): Promise<HeadSteps> {
   const { config, head, headParameterNames, virtualTokens } = session.definition;

@@ -11,7 +11,8 @@ import { priorShare } from './label-prior.ts';
 import { withPrefix, type Fit } from './sums.ts';
 
 /**
- * A fine-tuned adapter must beat the linear model by this many nats, because its blend is fitted on the same rows that it is evaluated on.
+ * A fine-tuned adapter must lower the linear model's summed validation loss by more than this many nats, because its blend is fitted on the
+ * same rows that it is evaluated on.
  */
 const costOfTuning = 1.5;
 /** With fewer positives than this in the validation set, a fine-tuned model keeps the threshold from cross-validation. */
@@ -74,7 +75,8 @@ export function* chooseModel(task: LinearTask, kept: KeptModel, tuned: NamedTens
   const rows = facts.counts.validationRows;
   const validation = validationOf(task, kept);
   const heldOut = validation.scoredWith(tuned);
-  // Fine-tuning calibrates the adapter's logits by themselves, so their weight is expected between the head's and 1.
+  // The prior weight of the adapter's logits. Fine-tuning tends to calibrate them, so the weight is expected between the linear head's
+  // scale and 1, and their geometric mean is used.
   const centre = validation.blendOf(facts.scales.map((scale) => (facts.isTuned ? scale : Math.sqrt(scale))));
   const before = rows > 0 && facts.hasLearned ? yield* validationLoss(kept, validation) : Infinity;
   const [fitted = { blend: centre, loss: 0 }] = rows > 0 ? yield* fitBlends(heldOut, [{ centre, precision: 1 }]) : [];

@@ -15,15 +15,18 @@ export type HeldOut = {
   readonly outputs: Outputs;
   /** The label prior of each output. */
   readonly prior: Float64Array;
-  /** The parts that score the training rows out of fold, or null for the validation rows. */
+  /** The linear models that score the training rows out of fold. Null if the held-out rows are the validation set. */
   readonly scoredBy: readonly LinearPart[] | null;
   readonly tensors: readonly (readonly [string, NamedTensor])[];
 };
 
-/** Coefficients of the shape [parts + 1, outputs]: the weight of each part's logit, and an offset. */
+/** Coefficients of the shape [models + 1, outputs]: the weight of each blended model's logit, followed by an offset. */
 export type Blend = Float64Array;
 
-/** The centre and precision of the Gaussian prior on a blend. A part whose weights are zero in `centre` stays out of the blend. */
+/**
+ * The mean and precision of the Gaussian prior on a blend's coefficients. A model whose weights are zero in `centre` stays out of the
+ * blend.
+ */
 export type BlendPrior = { readonly centre: Blend; readonly precision: number };
 
 const maxEvaluations = 14;
@@ -52,8 +55,9 @@ export function* evaluateBlends(heldOut: HeldOut, blends: readonly Blend[]): Fit
 }
 
 /**
- * Sets up the search for a blend. A search point has one shared number for each part and one for the label prior, followed by a deviation
- * for each coefficient. Weights are searched as logarithms, so they cannot become negative. With a softmax, the deviations stay zero.
+ * Sets up the optimisation of a blend. Its variables are one weight for each blended model and one for the label prior, shared by all
+ * labels, followed by a deviation for each coefficient. Weights are optimised as logarithms, so they cannot become negative. With a
+ * softmax, the deviations stay zero.
  */
 function blendSearch({ outputs, prior }: HeldOut, { centre, precision }: BlendPrior) {
   const count = prior.length;

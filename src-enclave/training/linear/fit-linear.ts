@@ -1,5 +1,6 @@
-// The linear stage of a classifier: the head, NB-weighted words and character n-grams, their blend, and its calibration. It is fitted against
-// sums only, so `train`, a simulation and a study get the same model from the same rows. docs/accuracy.md describes the recipe.
+// The linear stage of a classifier. It fits linear models on the encoder's vectors (the head), on words and on character n-grams (both with
+// naive Bayes weighting), then blends and calibrates them. It sees only totals over rows, so `train`, a simulation and a study get the same
+// model from the same rows (docs/accuracy.md).
 
 import { expectDefined } from '../../base/expect.ts';
 import type { NamedTensors } from '../../base/named-tensors.ts';
@@ -35,7 +36,7 @@ export type KeptFacts = {
   readonly isTuned: boolean;
   /** False if the model is no better than the label prior. */
   readonly hasLearned: boolean;
-  /** True if the linear model leaves much to learn, and there are enough rows for fine-tuning to learn it. */
+  /** True if the linear model's held-out loss is still high, and there are enough rows for fine-tuning to lower it (see `unsolved`). */
   readonly isUnsolved: boolean;
 };
 
@@ -51,7 +52,10 @@ export type LinearTask = Pick<Evaluator, 'labels' | 'fitDecision'> & {
 const maxLossShare = 0.95;
 /** The word models must lower the held-out loss by one nat for each of their two weights in the blend (Akaike's criterion). */
 const costOfWords = 2;
-/** A task is unsolved if the linear model's loss exceeds this fraction of the label prior's, and there are at least `minRows` rows. */
+/**
+ * The thresholds for `isUnsolved`: the linear model's held-out loss exceeds `lossShare` of the loss of predicting only the label
+ * frequencies, and there are at least `minRows` training rows.
+ */
 const unsolved = { lossShare: 0.5, minRows: 200 };
 const minRowsForDecision = 10;
 
@@ -69,7 +73,7 @@ const scaled = (outputs: Outputs, matrix: ArrayLike<number>, factors: ArrayLike<
     Float64Array.from(matrix, (value, at) => value * (factors[at % factors.length] ?? 0)),
   );
 
-/** Converts fitted word models to one word head. @param factors For each part, the weight of its logits by output. */
+/** Merges fitted word-count models into one word head. @param factors For each of these models, the weight of each of its logits. */
 export function asWordHead(
   outputs: Outputs,
   parts: readonly FittedPart[],
@@ -130,7 +134,10 @@ export function unblend({ outputs, prior }: HeldOut, blend: Blend) {
   };
 }
 
-/** Converts a decision for calibrated logits to one for the saved model's. */
+/**
+ * Converts a calibration that was fitted on scaled logits to one for the saved model's logits, by multiplying `scales` into it. Returns
+ * null if there is none or it was fitted on too few rows.
+ */
 export function withScales(decision: Decision | null | undefined, scales: readonly number[]): Decision | null {
   if (!decision || decision.rows < minRowsForDecision) return null;
   const labels = decision.labels?.map((label, at) => ({ ...label, scale: label.scale * (scales[at] ?? 1) }));
@@ -141,7 +148,7 @@ function outOfFold({ outputs, counts, parts }: FittedParts) {
   const { prior, loss } = priorOf(outputs, counts);
   const tensors = parts.flatMap((part) => part.tensors);
   const heldOut: HeldOut = { outputs, prior, scoredBy: parts.map(({ name }) => name), tensors };
-  /** Returns the blend that averages these parts and adds the given share of the prior. */
+  /** Returns the blend that averages the logits of the named linear models and adds the given fraction of the log label prior. */
   const meanOf = (names: readonly LinearPart[], share: number): Blend =>
     Float64Array.from([
       ...parts.flatMap(({ name }) => Array.from(prior, () => (names.includes(name) ? 1 / names.length : 0))),
@@ -169,7 +176,10 @@ export function* fitBaseline(task: Omit<LinearTask, 'headTensors'>): Fit<Baselin
 export type LinearStage = KeptModel & {
   /** The TF-IDF baseline, or null if no words were counted. */
   readonly baseline: Baseline | null;
-  /** The adapter that fine-tuning starts from: the model's own, unless its head has learned nothing. */
+  /**
+   * The parameters that fine-tuning starts from: the adapter with the fitted head, or the initial adapter if that head barely beats the
+   * label prior.
+   */
   readonly start: NamedTensors;
 };
 

@@ -1,5 +1,5 @@
-// Fits the linear models by logistic regression with balanced labels and an L2 penalty, on summed gradients. All models and their
-// cross-validation folds advance together, so that one sum serves a step of each.
+// Fits the linear models by logistic regression with balanced labels and an L2 penalty, on gradients that are summed over all sites. All
+// models and their cross-validation folds advance together, so that one request to the sites serves a step of each.
 
 import { expectDefined } from '../../base/expect.ts';
 import { vectorOf, type NamedTensor } from '../../base/named-tensors.ts';
@@ -12,8 +12,8 @@ import { isSoftmax, outputCount, type LabelSpace, type Outputs } from './outputs
 import { folds, sum, wideUnits, type Fit } from './sums.ts';
 
 /**
- * `penalty` multiplies half the squared norm of the weights, and is added to a loss that is summed over rows. Each evaluation costs one
- * sum.
+ * `penalty` multiplies half the squared norm of the weights, and is added to a loss that is summed over rows. `maxEvaluations` limits the
+ * evaluations of that loss, each of which needs one request to all sites.
  */
 export const settings = {
   head: { penalty: 0.3, maxEvaluations: 24 },
@@ -45,7 +45,7 @@ export type RowCounts = {
 
 export type FittedPart = {
   readonly name: LinearPart;
-  /** The part's vocabulary, or null for the head. */
+  /** The vocabulary of a word-count model, or null for the head on the encoder's vectors. */
   readonly vocabulary: KindVocabulary | null;
   /** The model fitted on all rows, with the shape [features + 1, outputs]. Its logits assume balanced labels. */
   readonly weights: Float32Array;
@@ -94,7 +94,7 @@ function standardised(mean: Float64Array, spread: number, count: number): Rescal
   };
 }
 
-/** Scales the features by their NB ratios. Without ratios, they are unchanged. */
+/** Scales the features by their naive Bayes log-count ratios. Without ratios, the features are unchanged. */
 function weighted(ratios: readonly Float32Array[] | undefined): Rescaling {
   const scale = (values: Float64Array, model: number): Float64Array => {
     const own = ratios?.[model] ?? new Float32Array(0);
@@ -143,7 +143,9 @@ function* describeParts(options: PartsOptions, models: number) {
   return { outputs, counts, parts };
 }
 
-/** Interleaves the models of a part into one matrix [features + 1, models × outputs]. */
+/**
+ * Interleaves the weights of one linear model's fits (on all rows, and without each fold) into one matrix [features + 1, fits × outputs].
+ */
 function matrixOf(part: Part, points: readonly Float64Array[], count: number): NamedTensor {
   const columns = points.length * count;
   const values = new Float32Array((part.width + 1) * columns);

@@ -11,15 +11,21 @@ const limits = {
   words: { terms: 30_000, weights: 200_000 },
   chars: { terms: 40_000, weights: 600_000 },
 } as const;
-/** One sum examines more buckets than the vocabulary has terms, because several rare terms can make a bucket look common. */
+/**
+ * The number of hash buckets that one request examines for each term that the vocabulary can hold. It exceeds 1 because several rare terms
+ * can make a bucket look common.
+ */
 const bucketsPerTerm = 1.5;
 
 const maxTerms = (kind: TermKind, outputs: number): number =>
   Math.min(limits[kind].terms, Math.floor(limits[kind].weights / outputs));
 
-/** Returns an upper bound for the size of any sum of the linear stage, and of the word heads that it publishes. */
+/**
+ * Returns an upper bound in bytes for a site's contribution to any sum of the linear stage, and for the word heads that the stage
+ * publishes.
+ */
 export function maxSumBytes({ outputs, width, words }: { outputs: number; width: number; words: boolean }): number {
-  // Two classes have one output and so more terms; the bound covers both.
+  // A task with two classes has only one output, which allows more terms. Using `outputs - 1` makes the bound cover that case too.
   const [ofWords = 0, ofChars = 0] = termKinds.map((kind) => (words ? maxTerms(kind, Math.max(1, outputs - 1)) : 0));
   const terms = ofWords + ofChars;
   const sizes = [

@@ -67,8 +67,8 @@ export function* minimise(start: Float64Array, maxEvaluations: number): Search {
 export type Position = { readonly point: Float64Array; readonly isOpen: boolean };
 
 /**
- * Advances all searches together, so that one sum serves all of them.
- * @param evaluate Returns an evaluation at the index of each open search.
+ * Advances all L-BFGS searches together, so that one request to the sites serves all of them.
+ * @param evaluate Returns an evaluation at the index of each search that has not ended.
  */
 export function* inLockstep<Question, Answer>(
   searches: readonly Search[],

@@ -38,7 +38,7 @@ type GradientSums = {
   readonly labelWeights: Float32Array;
   /** The fixed-point scale: the gradient is multiplied by this before it is rounded. */
   readonly units: number;
-  /** The summed loss of each model, as a wide integer. */
+  /** The summed loss of each model, in fixed point (`toWide` in sums.ts). */
   readonly losses: Float64Array;
   readonly gradient: Float64Array;
 };
@@ -65,7 +65,10 @@ export function addRowGradient(
   for (const [column, slope] of slopes.entries()) bias[column] = (bias[column] ?? 0) + Math.round(units * slope);
 }
 
-/** `scores` has the shape [parts + 1, outputs] and ends with ones, so that the last coefficients of a blend are its offsets. */
+/**
+ * `scores` holds the row's logits under each blended model, with the shape [models + 1, outputs]. It ends with ones, so that the last
+ * coefficients of a blend are its offsets.
+ */
 export type ScoredRow = Pick<SiteRow, 'targets'> & { readonly scores: Float64Array };
 
 function blended(scores: Float64Array, coefficients: Float32Array, count: number): Float64Array {
@@ -75,7 +78,7 @@ function blended(scores: Float64Array, coefficients: Float32Array, count: number
   return logits;
 }
 
-/** Returns the loss of a blend, followed by its gradient with respect to the coefficients, as wide integers. */
+/** Returns the loss of a blend, followed by its gradient with respect to the coefficients, in fixed point (`toWide` in sums.ts). */
 export function blendSums(outputs: Outputs, rows: readonly ScoredRow[], coefficients: Float32Array): Float64Array {
   const count = outputCount(outputs);
   const sums = new Float64Array(1 + coefficients.length);

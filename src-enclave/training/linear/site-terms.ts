@@ -1,6 +1,6 @@
-// A site's side of choosing the vocabulary. For any model that is saved or sent, terms are counted in redacted text only. In a study their
-// hashes are permuted with a key that the server does not have, so it cannot look up a rare word. Only the terms of the final vocabulary
-// are revealed to it.
+// Counts a site's terms (words and character n-grams) so that a vocabulary can be chosen. For any model that is saved or sent, only
+// redacted text is counted. In a study the terms' hashes are permuted with a key that the server does not have, so it cannot look up a rare
+// word, and it learns the real hashes only for the final vocabulary.
 
 import { createCipheriv, createHmac } from 'node:crypto';
 import { countTerms, termBits, termKinds, type TermKind } from '../../model/heads/word-head.ts';
@@ -31,7 +31,7 @@ export function keyedPermutation(key: Uint8Array | null): Permutation {
 
 export class SiteTerms {
   readonly #permutation: Permutation;
-  /** For each kind, the number of people who have each term. */
+  /** For words and for character n-grams, the number of people whose texts contain each term. */
   readonly #people: Readonly<Record<TermKind, Map<number, number>>> = { words: new Map(), chars: new Map() };
 
   constructor(key: Uint8Array | null) {
@@ -56,7 +56,7 @@ export class SiteTerms {
     return counts;
   }
 
-  /** Returns counts of the shape [buckets, termsInBucket]. */
+  /** Returns the number of people who use each term in the given hash buckets, with the shape [buckets, termsInBucket]. */
   inBuckets(kind: TermKind, buckets: Float32Array): Int32Array {
     const places = new Map(Array.from(buckets, (bucket, place) => [bucket, place]));
     const counts = new Int32Array(buckets.length * termsInBucket);

@@ -46,7 +46,10 @@ export type SiteOptions = LabelSpace & {
   readonly validation?: Texts;
   /** The frozen model. It is omitted if only word-count models are fitted. */
   readonly encoder?: Encoder;
-  /** The hospitals' shared secret, which keys the permutation of terms. A single site needs none. */
+  /**
+   * The secret that the hospitals share. It keys the permutation that hides word and n-gram hashes from the server. Training at a single
+   * site needs none.
+   */
   readonly termKey?: Uint8Array;
   /** Skips redaction. Only for models that are never saved or sent. */
   readonly keepsIdentifiers?: boolean;
@@ -100,7 +103,7 @@ export class LinearSite {
   }
 
   /**
-   * Returns this site's unmasked contribution to a sum.
+   * Returns this site's contribution to a sum in the clear, before secure aggregation is applied.
    * @param takes Selects the validation rows that count, by their index.
    * @throws Failure message-invalid for tensors that do not fit the query; cancelled.
    */
@@ -126,7 +129,8 @@ export class LinearSite {
       case 'reveal': {
         const terms = new SiteTerms(this.#options.termKey ?? null);
         this.#cache.delete('terms');
-        // The leading 1 counts the sites, all of which send the same hashes.
+        // Every site sends the same hashes, so the total is a multiple of them. The leading 1 adds up to the number of sites, which is that
+        // multiple.
         return { wide: [[1], ...query.kinds.map((kind) => terms.reveal(given(kind, 'kept')))] };
       }
       case 'ratios':
@@ -159,7 +163,7 @@ export class LinearSite {
   #terms(kinds: readonly TermKind[]): Promise<SiteTerms> {
     return this.#remembered('terms', kinds, async () => {
       const { train, termKey = null, keepsIdentifiers = false } = this.#options;
-      // The identifier check takes long to load, so it is loaded only here.
+      // The redaction module is slow to load, so it is imported only when it is needed.
       const redaction = keepsIdentifiers ? null : await import('../../data/identifiers/default-redaction.ts');
       const terms = new SiteTerms(termKey);
       await this.#each(byPerson(train), (own) => {
@@ -254,7 +258,7 @@ export class LinearSite {
   async #scoreValidation(outputs: Outputs, tensors: NamedTensors) {
     const { validation = [], classes, encoder } = this.#options;
     const count = outputCount(outputs);
-    // The sums over the training rows are over, so their features are freed.
+    // No more sums over the training rows follow, so their cached features are freed.
     this.#cache.clear();
     const words = wordHeadOf(underPrefix('words', tensors), classes);
     const logits = await encoder?.logits?.(underPrefix('adapter', tensors), validation, this.#progress);

@@ -16,7 +16,7 @@ export type Fit<Result> = Generator<SumRequest, Result, Uint32Array>;
 export type Sums = { readonly wide?: readonly Integers[]; readonly narrow?: readonly Integers[] };
 type Integers = ArrayLike<number>;
 
-/** The fixed-point scale at which real numbers are encoded as wide integers. */
+/** Real numbers are multiplied by this and rounded, so that they can be added up as integers. */
 export const wideUnits = 2 ** 16;
 export const toWide = (value: number): number => Math.round(value * wideUnits);
 
@@ -43,7 +43,7 @@ export function encodeSums({ wide = [], narrow = [] }: Sums): Uint32Array {
   return words;
 }
 
-/** Asks all sites for one sum, which has the given numbers of wide and narrow totals. */
+/** Asks all sites for their contributions and returns the totals: `wide` ones of two 32-bit words each, and `narrow` ones of one word. */
 export function* sum(
   query: LinearQuery,
   tensors: Iterable<readonly [string, NamedTensor]>,

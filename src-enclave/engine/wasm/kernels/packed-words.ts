@@ -5,7 +5,10 @@ import { lineBytes, stretchColumns } from '../sizes.ts';
 import { int, upTo, type KernelWriter, type Vector } from './writer.ts';
 
 export type Group = {
-  /** Byte offsets within the stretch: `head` for the line of factors and offsets (null if none), `lines` for the quantised values. */
+  /**
+   * Byte offsets within a stretch (32 packed columns): `head` for the group's factors and offsets (null if none), and `lines` for its
+   * quantised values.
+   */
   readonly head: number | null;
   readonly lines: readonly number[];
   /** The index of the group's first column pair within the stretch. */

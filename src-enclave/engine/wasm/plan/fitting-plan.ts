@@ -1,6 +1,6 @@
-// Skips the recomputation of activation checkpointing (tensor/checkpoints.ts) as far as memory allows. Checkpointing assumes an executor
-// that keeps every intermediate value, but this one keeps only a fraction. Ignoring a block's `after` node merges its recomputation with
-// the original.
+// Skips the recomputation of activation checkpointing (tensor/checkpoints.ts) as far as memory allows. Checkpointing assumes that every
+// intermediate value takes memory, but the WebAssembly executor stores only a fraction of them. Ignoring the `after` node that delays a
+// block's recomputation merges that recomputation with the forward pass.
 
 import { memoryBytes } from '../../../base/memory.ts';
 import type { Program } from '../../executor.ts';

@@ -1,4 +1,4 @@
-// The entry point of a machine's helper thread (machine.ts).
+// The entry point of a helper thread of the WebAssembly engine (machine.ts).
 
 import { parentPort, workerData } from 'node:worker_threads';
 import { Runner, type Command } from './runner.ts';

@@ -1,5 +1,5 @@
-// Finishes a run that began before the linear stage existed. Such a run stores only its fine-tuning and fits the rest again when it is
-// resumed, so it needs the earlier fit to end with the model that it would have had. No new run uses this folder.
+// Finishes a run that was started by a release without the linear stage. Such a run saves only its fine-tuning and refits its head and
+// word-count model when it resumes, so the earlier fitting code is kept to give it the same result. No new run uses this folder.
 
 import { expectDefined } from '../../../base/expect.ts';
 import { wordLogits, plusWords, type WordHead } from '../../../model/heads/word-head.ts';
