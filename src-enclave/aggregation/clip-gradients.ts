@@ -27,8 +27,8 @@ export function ratioToTypicalNorm(own: number, meanSquares: readonly number[]):
 }
 
 /**
- * Scales a gradient down by `clip / times` if its hospital's norms are more than `clip` times the typical norm. Returns zeros if
- * `suspicion` exceeds `hopeless * clip`.
+ * Multiplies a gradient by `clip / times` if `times`, the ratio of its hospital's norms to the typical norm, exceeds `clip`. If `suspicion`
+ * also exceeds `discardFactor * clip`, it returns zeros instead.
  */
 export function clipGradient(gradient: NamedTensors, times: number, clip: number, suspicion = times): NamedTensors {
   if (times <= clip) return gradient;

@@ -58,7 +58,7 @@ const releaseSchema = z.strictObject({
   version: z.string().regex(/^[\w.+-]{1,64}$/),
   /** The digest of Cloister's own files (see base/release.ts). */
   digest: z.string().regex(/^[0-9a-f]{64}$/),
-  /** The values in `accept` that an image of this release has as its measurements. */
+  /** The measurements of this release's images, as they appear in the policy's `accept` section. */
   measurements: hexList,
 });
 
@@ -272,6 +272,6 @@ export function readPolicyTrust(bytes: Uint8Array): NonNullable<PolicyTrust> {
   }
 }
 
-/** @throws PolicyFileError. */
+/** Returns true if the policy `text` has a higher version than `than`. Signatures are not checked. @throws PolicyFileError. */
 export const isNewerPolicy = (text: string, than: string): boolean =>
   describePolicy(Buffer.from(text)).version > describePolicy(Buffer.from(than)).version;

@@ -12,7 +12,9 @@ export const shareSchema = z.object({
   batch: z.int().positive(),
   /** The number of this hospital's gradients that were counted, over all rounds. */
   parts: z.int().nonnegative(),
-  /** The number of rows that the hospital must still contribute to keep pace with the others. */
+  /**
+   * The number of rows that this hospital must still compute gradients on, in order to get through its data at the same pace as the others.
+   */
   due: z.number(),
   /** For the current round: the number of examples behind its gradients, and the sum of their losses. */
   examples: z.int().nonnegative(),

@@ -85,7 +85,10 @@ const poolSchema = z.object({
   labels: z.array(z.int().nonnegative()),
   /** The hospitals whose rows were counted. An earlier release did not store them. */
   rowsOf: z.array(z.string()).optional(),
-  /** For the current round: the hospitals that were in at least one sum, the number of sums, and the total of their losses. */
+  /**
+   * For the current round: the hospitals that contributed to at least one step, the number of aggregated steps, and the total of their
+   * losses.
+   */
   counted: z.array(z.string()),
   sums: z.int().nonnegative(),
   lossSum: z.number(),
@@ -96,11 +99,12 @@ const count = z.int().nonnegative();
 
 export const linearStateSchema = z.object({
   /**
-   * `choosing`: the round's steps are finished and its model is being selected. `abandoned`: the fit failed, for example because a hospital
-   * dropped out, so the head is trained in steps.
+   * The progress of the linear stage, which fits linear models before fine-tuning. `choosing`: a round's steps are finished and its model
+   * is being selected. `abandoned`: the fit failed, for example because a hospital dropped out, so the head is trained by gradient steps
+   * instead.
    */
   stage: z.enum(['fitting', 'fitted', 'choosing', 'abandoned']),
-  /** The hospitals in the latest sums, sorted by name. */
+  /** The hospitals that take part in the latest secure aggregation of the linear stage or of model selection, sorted by name. */
   members: z.array(z.string()),
   /** Facts about the model that the coordinator's adapter holds. Null until the model is fitted. */
   facts: z
@@ -124,7 +128,10 @@ const steppingSchema = z.object({
   steps: z.int().nonnegative(),
   /** The number of steps in all earlier rounds. */
   before: z.int().nonnegative(),
-  /** The number of restarts with lower learning rates, and the step of the first round after which fine-tuning last started. */
+  /**
+   * `restarts` counts the restarts with lower learning rates. `begunAfter` is the step of the first round after which fine-tuning last
+   * started.
+   */
   restarts: z.int().nonnegative(),
   begunAfter: z.int().nonnegative(),
   /** The number of head-only steps at the start of the first round. */

@@ -151,7 +151,10 @@ export function describeSteps(state: CoordinatorState, hasAnswered: (id: string)
   });
 }
 
-/** Describes the sums of the linear stage, or those that choose the model of a round. */
+/**
+ * Returns the status while the coordinator aggregates the hospitals' statistics, either to fit the linear models or to select a round's
+ * model.
+ */
 export function describeLinearSums(
   state: CoordinatorState,
   completed: number,
@@ -177,7 +180,7 @@ export function describeWait({ hospitals, others, sinceMs, deadlineMs }: WaitNot
   return `for ${names} since ${isoTime(sinceMs)}; ${then}.`;
 }
 
-/** Returns what a server's note says, in whole sentences, or null if it only says that a wait is over. */
+/** Turns the server's notice about awaited or departed hospitals into sentences. Returns null if it only says that a wait is over. */
 export function describeWaitNote(note: WaitNote): string | null {
   const { hospitals, shortage, left = [] } = note;
   if (shortage) return describeShortage(shortage);

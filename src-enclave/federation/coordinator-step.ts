@@ -77,7 +77,7 @@ export type CoordinatorEvent =
 export type OutgoingFrame = {
   readonly to: string;
   readonly frame: Uint8Array;
-  /** Set if peers that use suite 1 of the channel do not know this message, so it must not be sent to them. */
+  /** Set for a message that hospitals on an earlier release (channel suite 1) do not understand. It must not be sent to them. */
   readonly isLater?: true;
 };
 

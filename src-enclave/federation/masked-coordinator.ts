@@ -147,7 +147,8 @@ export class MaskedCoordinator extends SteppingCoordinator {
     this.countSums(counted);
     this.#changePool({ counted: [], sums: 0, lossSum: 0 });
     const hospitals = counted.length > 0 ? counted : stepping.asked;
-    // The row count is unknown if the set of hospitals has changed. Counting again would reveal the row count of the hospitals that differ.
+    // The total row count is unknown if the set of hospitals has changed. A second total would reveal, by subtraction, the row count of the
+    // hospitals that joined or left.
     const isSameSet = hospitals.length === rowsOf.length && rowsOf.every((id) => hospitals.includes(id));
     return { hospitals: hospitals.length, examples: isSameSet ? rows : 0, loss: lossSum / Math.max(1, sums) };
   }

@@ -1,6 +1,7 @@
 // A hospital's side of synchronous training with secure aggregation, for one connection. It does not trust the server: its weight and its
-// DP-SGD noise follow from the terms and from values that the other hospitals sealed, and the rest of each request is bound into its masks.
-// If two sums differ by a hospital, every hospital samples different rows for them, so their difference does not isolate any contribution.
+// DP-SGD noise follow from the terms and from values that the other hospitals authenticated, and its masks depend on the rest of each
+// request. If two sums differ by a hospital, every hospital samples different rows for them, so their difference does not isolate any
+// contribution.
 
 import { createHmac } from 'node:crypto';
 import { z } from 'zod';
@@ -36,7 +37,7 @@ export type DistributedDpSgd = Sampling & {
   readonly noiseMultiplier: number;
   /** The planned number of steps. The hospital responds to no more than this, however often the server repeats a request. */
   readonly steps: number;
-  /** Records the last step that was answered. Null if the hospital cannot outlive its server. */
+  /** Stores the last step that was answered, so that the record survives a restart. Null in an in-process simulation. */
   readonly journal: Pick<Journal, 'read' | 'write'> | null;
 };
 
@@ -124,7 +125,10 @@ export class MaskedPart {
   readonly #own: Own;
   readonly #layout: ParameterLayout;
   readonly #masks: StepMasks;
-  /** For each mask context, the hash of the words that were masked with it. */
+  /**
+   * For each context that masks were derived from, the hash of the integers that they masked. It detects the reuse of masks on other
+   * values.
+   */
   readonly #maskedDigests = new Map<string, string>();
   #answered: z.infer<typeof answeredSchema> | null = null;
 
@@ -155,7 +159,7 @@ export class MaskedPart {
     const { members, isCount = false } = sum;
     const place = members.findIndex(({ id, key }) => id === this.#sender.participant && key === this.member.key);
     if (place < 0) return null;
-    // Cap the row counts, because a member that claims more than the terms allow would push the others' rows out of the sum.
+    // Cap the row counts, because a hospital that claims more rows than the terms allow would shrink the others' share of each batch.
     const { mostRows = Infinity } = this.#options;
     const rows = checkedRows(this.#masks, members, this.#options).map((claimed) => Math.min(claimed, mostRows));
     // `name` hashes everything that the response depends on. It excludes the keys, so it is the same after a restart.
@@ -185,8 +189,8 @@ export class MaskedPart {
   }
 
   /**
-   * Masks the words in place. Reusing masks on different words would reveal their difference, so in that case it throws `transport-closed`,
-   * and the words are sent after reconnecting with new keys.
+   * Masks the integers in place. Reusing masks on different values would reveal their difference, so in that case it throws
+   * `transport-closed`, and the values are sent after reconnecting with new keys.
    */
   #applyMasks(words: Uint32Array, members: StepSum['members'], context: string): void {
     const digest = sha256Hex(new Uint8Array(words.buffer));
@@ -203,9 +207,11 @@ export class MaskedPart {
     const { noise, hospitals, membership } = this.#options;
     const { part, batch, labelWeights, labelOffsets, isHeadOnly, sum } = question;
     if (noise !== null) return this.#dpSgdWork(question, name, noise);
-    // There is only one set of all hospitals. For any other set, rows are sampled secretly and independently for each request.
+    // Rows are selected deterministically only if the sum includes all hospitals of the study. For any other set they are sampled secretly
+    // for each request, so that subtracting two sums isolates no hospital.
     const isOfAll = sum.members.length === hospitals.length && sum.members.every(({ id }) => hospitals.includes(id));
-    // The linear stage may already have counted the rows of a different set of hospitals exactly.
+    // Row counts are randomised if the study has a linear stage, because that stage may already have revealed the exact total of a
+    // different set of hospitals.
     const isExact = isOfAll && !(sum.isCount && this.#own.hasLinearStage);
     const secret = isExact ? null : createHmac('sha256', membership.own).update(name).digest('hex');
     if (sum.isCount) return { draw: null, wordsOf: () => this.#counts(rows[place] ?? 0, secret) };
@@ -239,8 +245,8 @@ export class MaskedPart {
       wordsOf: async (gradient) => {
         const digest = sha256Hex(`${own} ${sha256Hex(bytesOf(gradient))}`);
         if (!(await this.#spend({ part, digest }, noise))) return null;
-        // Earlier releases derived the share from the number of all members. A different share must use different random numbers, because
-        // the same numbers at two scales would let the server subtract the noise.
+        // The seed includes this hospital's share of the noise variance, unless the share is the one that earlier releases used. Reusing
+        // the same random draws at two scales would let the server subtract the noise.
         const scale = share === 1 / (ids.length - 1) ? '' : ` ${share}`;
         const { normal } = secretDraws(await noise.key(), `share ${digest}${scale}`);
         return noisyWords(gradient, { ...noise, share }, normal);
@@ -267,7 +273,7 @@ type Asked = { readonly name: string; readonly place: number; readonly rows: rea
 
 type Work = {
   readonly draw: Draw | null;
-  /** Returns the words to mask, or null if this DP-SGD step was already used for a different request. */
+  /** Returns the integers to mask, or null if this DP-SGD step was already used for a different request. */
   readonly wordsOf: (gradient: Float32Array, loss: number) => Uint32Array | Promise<Uint32Array | null>;
 };
 

@@ -57,7 +57,10 @@ export type ParticipantOptions<TrainingEvent> = {
   readonly train: Train<TrainingEvent> | Stepping<TrainingEvent>;
   /** Given for training in rounds with secure aggregation. */
   readonly summing?: SummingOptions;
-  /** True if the coordinator acknowledges a farewell message, so that a refusal of the last contribution arrives before the end. */
+  /**
+   * True if the coordinator echoes a final `farewell` message. Waiting for that echo ensures that a refusal of the last contribution is not
+   * missed.
+   */
   readonly hasFarewell?: boolean;
 };
 
@@ -91,7 +94,7 @@ export type ParticipantEvent<TrainingEvent> =
 export type Conversation<TrainingEvent, Result> = (
   transport: Transport,
   signal: AbortSignal,
-  /** The channel's suite. Suite 1 supports fewer messages. */
+  /** The cipher suite of the connection. Peers on suite 1 run an earlier release and understand fewer messages. */
   suite?: 1 | 2,
 ) => AsyncGenerator<ParticipantEvent<TrainingEvent>, Result, void>;
 

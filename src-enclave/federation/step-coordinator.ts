@@ -112,7 +112,7 @@ export class StepCoordinator extends SteppingCoordinator {
     this.nextStep();
   }
 
-  /** Reports the same loss for every hospital, because the server knows only the pooled loss of the sums. */
+  /** Reports the same loss for every hospital, because secure aggregation in the linear stage reveals only their pooled loss. */
   protected countSums(members: readonly string[], loss: number): void {
     for (const { participant, rows } of this.state.stepping.shares)
       if (members.includes(participant)) this.#reportCounted(participant, rows, loss);

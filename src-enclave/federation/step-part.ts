@@ -104,7 +104,10 @@ export class StepPart {
     };
   }
 
-  /** With secure aggregation, returns what the hospital contributes to a round that has only the sums of the linear stage. */
+  /**
+   * Under secure aggregation, returns the row count to report as this hospital's contribution to a round that consists only of the linear
+   * stage. Returns null in every other case.
+   */
   countSums({ round, rounds, query }: MessageOf<'linear-question'>): Counted | null {
     const { rows, linear } = this.#stepping;
     const hasOwnRound = rounds > 1 || linear?.terms.isFinal === true;

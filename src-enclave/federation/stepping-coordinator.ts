@@ -101,7 +101,7 @@ export abstract class SteppingCoordinator extends LinearCoordinator {
   protected abstract openStep(step: number): void;
   /** Reports each hospital's participation in the round, resets the counters and returns the round's totals. */
   protected abstract closeRound(): RoundOutcome;
-  /** Reports that these hospitals took part in a round that consisted only of the linear stage's sums. */
+  /** Reports that these hospitals took part in a round that only fitted the linear models and had no gradient steps. */
   protected abstract countSums(members: readonly string[], loss: number): void;
   /** Returns true if the participant has responded to the current step. */
   protected abstract hasAnswered(participant: string): boolean;
@@ -212,8 +212,8 @@ export abstract class SteppingCoordinator extends LinearCoordinator {
   }
 
   /**
-   * Restarts with lower learning rates if training has collapsed. This happens only in the first round of fine-tuning, because others rely
-   * on the results that are published after it.
+   * Restarts with lower learning rates if training has collapsed. This happens only in the first round of fine-tuning, because a restart
+   * after that would discard results that have already been published.
    */
   #restartIfCollapsed(): void {
     const { round, stepping } = this.state;

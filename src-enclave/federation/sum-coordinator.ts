@@ -139,7 +139,8 @@ export class SumCoordinator extends CommonCoordinator<State> {
     this.state = heardFrom(this.state, participant);
     if (round !== this.state.round) return;
     if (this.#sum === null || attempt !== this.state.summing.attempt) {
-      // That attempt has been abandoned. A hospital that responds has trained, so it is ready for the next attempt.
+      // The response belongs to an abandoned attempt. Unless it is `forgotten`, it shows that the hospital has trained and is ready for the
+      // next attempt.
       if (answer.kind !== 'forgotten') this.#ready.add(participant);
       return;
     }

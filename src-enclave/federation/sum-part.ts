@@ -23,11 +23,11 @@ import { sumTensor, tensorOf } from './sum-tensor.ts';
 import { summandOf, type Trained } from './summand.ts';
 
 export type SummingOptions = SumRule & {
-  /** Persists the protocol state. If null, the state stays in memory, which suits a hospital that cannot outlive its server. */
+  /** Persists the protocol state. If null, the state stays in memory, which is enough for a hospital that runs in its server's process. */
   readonly journal: Pick<Journal, 'read' | 'write'> | null;
   /** The secret from the invitation that the hospitals share. Null if they all run in one process. */
   readonly peersSecret: string | null;
-  /** The terms' limit on the rows that a hospital counts for. */
+  /** The cap that the terms put on a hospital's weight in the average, as a number of rows. */
   readonly mostRows?: number | undefined;
   /** The hospital clips its own update to this multiple of the typical norm. Undefined disables clipping. */
   readonly clip: number | undefined;

@@ -1,5 +1,5 @@
 // Stores the message that a node has received but not yet answered, because a SuperLink delivers each message only once. It is kept until
-// the reply has arrived, so that a node that was killed sends the same reply after a restart, and only that reply counts.
+// the SuperLink has the reply, so that a node that was killed can send the same reply after a restart.
 
 import { readFile, rm } from 'node:fs/promises';
 import { z } from 'zod';

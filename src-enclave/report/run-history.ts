@@ -8,8 +8,8 @@ import type { RunEvent, RunPlan, RunResult } from '../protocol/results/run-event
 export type EventOf<Kind extends RunEvent['kind']> = Extract<RunEvent, { kind: Kind }>;
 
 /**
- * `afterStep` distinguishes the evaluations that a single training run makes at several steps. Everything else is evaluated once per round
- * and has 0.
+ * An evaluation event. `afterStep` distinguishes the evaluations that a single training run makes at several steps, and is 0 for models
+ * that are evaluated once per round.
  */
 export type EvaluationEvent = EventOf<'evaluation'> & { readonly afterStep: number };
 

@@ -10,8 +10,8 @@ import { applyMask } from './masks.ts';
 import { derive, pairSeed, privateKeyOf, publicKeyOf } from './sum-keys.ts';
 
 /**
- * The number of neighbours on each side of the ring of names that a hospital shares masks with. Any ring hides every sum except the total,
- * and more neighbours tolerate more colluding hospitals.
+ * Hospitals form a ring in name order, and each shares masks with this many neighbours on either side. One on each side already hides
+ * everything but the total from the server alone; more tolerate more colluding hospitals.
  */
 const neighboursPerSide = 4;
 /** A fixed nonce is safe, because each key encrypts only one message. */
@@ -54,9 +54,8 @@ export class StepMasks {
   }
 
   /**
-   * Masks the words in place.
-   * @param members Authenticated members, including this hospital.
-   * @param context It must never be reused with different words.
+   * Masks the 32-bit integers in place. @param members Authenticated members, including this hospital. @param context Determines the masks,
+   * so it must never be reused with different values.
    */
   hide(words: Uint32Array, members: Members, context: string): void {
     const { id, termsHash } = this.#owner;

@@ -50,8 +50,8 @@ export type NoiseShare = {
 
 /**
  * Returns the standard deviation of this hospital's noise, in fixed-point units. Rounding can move two sums apart by less than one unit per
- * value, so it is included in the sensitivity (Kairouz, Liu and Steinke, arXiv 2102.06387). Each hospital knows its own noise, so the
- * others' shares alone add up to the full amount.
+ * value, so it is included in the sensitivity (Kairouz, Liu and Steinke, arXiv 2102.06387). A hospital could subtract its own noise, so
+ * `share` is set such that the others' noise alone reaches the full amount.
  */
 function deviationOfShare({ noiseMultiplier, share }: NoiseShare, values: number): number {
   return (noiseMultiplier * (unitsInClipNorm + Math.sqrt(values))) / Math.sqrt(1 / share);

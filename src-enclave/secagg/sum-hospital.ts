@@ -33,13 +33,13 @@ export const sumMemorySchema = z.strictObject({
   /** The most recent attempt. */
   attempt: z.int().positive(),
   /**
-   * The requests answered in this attempt. Those stored by a release without the consistency check are dropped, because its sums used
-   * different secrets (`contextOf`).
+   * The requests answered in this attempt. Entries from a release without the consistency check (sum-view.ts) are dropped, because that
+   * release derived different secrets (`contextOf`).
    */
   answered: z.array(sumQuestionSchema).catch([]),
   /** The members of each sum that this hospital has helped to unmask in this round. */
   opened: z.array(z.array(z.string())),
-  /** The digest of the scaling and clipping parameters that its input to those sums was encoded with. */
+  /** The digest of the scaling and clipping parameters with which the hospital encoded its input to the sums in `opened`. */
   numbers: z.string().optional(),
 });
 export type SumMemory = z.infer<typeof sumMemorySchema>;
@@ -60,7 +60,7 @@ export class UnsafeQuestion extends Error {
 export type SummingHospital = SumRule & {
   readonly id: string;
   readonly study: string;
-  /** A secret that all hospitals share and the server does not have. It is empty if no attacker can come between them. */
+  /** A secret that all hospitals share and the server does not have. It is empty if the hospitals run in the same process as the server. */
   readonly peersSecret: Uint8Array;
   /** Returns the hospital's input, encoded for the number of parties and the parameters that the server stated. */
   readonly summand: (told: SumParameters) => Uint32Array;

@@ -22,8 +22,8 @@ export const closedSumSchema = z.object({
   /** The public keys of the hospitals in `joined`. */
   keys: z.record(z.string(), z.object({ mask: z.string(), own: z.string() })),
   /**
-   * The aggregate MAC of all hospitals in `counted`. It is absent in sums of a release without the consistency check, which are started
-   * again.
+   * The aggregate MAC of all hospitals in `counted`. A sum that was saved by a release without the consistency check (sum-view.ts) lacks it
+   * and starts again.
    */
   proof: z.string().optional(),
 });

@@ -1,6 +1,6 @@
-// Decides who may connect: the study office, or a hospital of the study with the device key that is enrolled for its place. Enrolling
-// requires the secret from an invitation. Only the handshake's finished messages prove that secret, so a key is stored after them and never
-// before.
+// Decides who may connect: the study office, or a hospital of the study with the device key that is enrolled under its name. Enrolling
+// requires the secret from an invitation. Only the handshake's `finished` messages prove that secret, so a key is stored after them and
+// never before.
 
 import { z } from 'zod';
 import type { Clock } from '../base/clock.ts';
@@ -38,7 +38,7 @@ type AdmissionOptions = {
 export class Admission {
   readonly #options: AdmissionOptions;
   readonly #devices: Map<string, string>;
-  /** When each hospital's place was last freed. Invitations issued before that time are void. */
+  /** When each hospital's enrolment was last reset by `free`. Invitations issued before that time are void. */
   #closed: ReadonlyMap<string, string>;
 
   constructor(options: AdmissionOptions) {
@@ -90,11 +90,11 @@ export class Admission {
     };
   }
 
-  /** Binds the hospital's place to this device. Call it only after the handshake has finished. */
+  /** Enrols this device as the hospital's only computer. Call it only after the handshake has finished. */
   enrol(hospital: string, deviceKey: string): void {
     const taken = this.#devices.get(hospital);
     if (taken === deviceKey) return;
-    // If two computers with the same invitation have both passed `check`, the first to enrol keeps the place.
+    // If two computers with the same invitation have both passed `check`, the first to enrol is kept and the second is refused.
     if (taken !== undefined) throw refused(`Another computer has just joined as ${hospital}.`);
     this.#options.database.enrol(hospital, deviceKey, new Date(this.#options.clock.now()));
     this.#devices.set(hospital, deviceKey);

@@ -14,7 +14,7 @@ import { decodeStates, type StateFormat } from '../training/activations/state-by
 
 export type Offer = { readonly key: Uint8Array; readonly parts: readonly string[] };
 
-/** Training examples without their words, together with access to their hidden states. */
+/** Training examples without their input tokens, together with access to their hidden states. */
 export type CutExamples = {
   readonly counts: ReadonlyMap<string, number>;
   readonly texts: readonly EncodedText[];

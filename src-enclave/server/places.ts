@@ -1,5 +1,5 @@
-// Lists and frees the hospitals' places in a study while its server is stopped. A place is freed if a hospital has a new computer, if an
-// invitation went astray, or if a hospital that left wants to return.
+// Lists and resets the hospitals' enrolments ("places") in a study while its server is stopped. An enrolment is reset, or freed, if a
+// hospital has a new computer, if an invitation went astray, or if a hospital that left wants to return.
 
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
@@ -12,7 +12,7 @@ export type Place = {
   /** True if a device is enrolled for this hospital. */
   readonly isTaken: boolean;
   readonly hasLeft: boolean;
-  /** When the place was last freed, in ISO 8601 UTC. Null if it never was. */
+  /** When the hospital's enrolment was last reset, in ISO 8601 UTC. Null if it never was. */
   readonly freedAt: string | null;
 };
 

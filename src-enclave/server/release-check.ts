@@ -1,5 +1,6 @@
-// Detects hospitals whose release is too old for secure aggregation in rounds, which needs the `agree` question. Nothing in their `join`
-// distinguishes them, so they would train a whole round before failing. The server therefore asks that question first.
+// Detects hospitals whose release is too old for secure aggregation in rounds, because it lacks the consistency check (the `agree`
+// request). Nothing in their `join` distinguishes them, so they would train a whole round before failing. The server therefore sends a
+// dummy `agree` request first.
 
 import type { StudyTerms } from '../protocol/study/study.ts';
 import { isSecure } from '../protocol/wire/aggregation-rule.ts';
@@ -16,8 +17,8 @@ function isJoin(frame: Uint8Array): boolean {
 }
 
 /**
- * Returns the question to send in reply to a hospital's `join`, or null if none is needed. An earlier release stops at it and says that the
- * versions differ. Later ones answer `forgotten`, which the coordinator ignores because no sum has this attempt.
+ * Returns the dummy request to send in reply to a hospital's `join`, or null if none is needed. An earlier release stops with a version
+ * error. Later ones answer `forgotten`, which the coordinator ignores because no sum has this attempt number.
  */
 export function releaseCheck({ steps, aggregation }: StudyTerms, frame: Uint8Array): Uint8Array | null {
   if (steps !== undefined || !isSecure(aggregation) || !isJoin(frame)) return null;

@@ -243,7 +243,8 @@ export class StudyCounts {
           sum.isOpen && (topic !== 'validation' || namedFor(this.#options.terms, topic).includes(hospital));
         const isWaiting = listener.topic === 'model' || isInSum || view.training === 'held';
         const next = listener.topic !== 'model' && isOwing ? 'own' : isWaiting ? 'wait' : 'over';
-        // A hospital that has finished does not wait for others that still owe their own figures, so it is shown the count as done.
+        // A hospital that has finished need not wait for others to send their individual results, so it is told that the collection is
+        // done.
         const own: CountView =
           model !== null
             ? { ...view, state: 'open', awaited: [hospital] }

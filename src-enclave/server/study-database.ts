@@ -25,7 +25,7 @@ const tables = `
   create table device (hospital text primary key, key text not null, enrolled_at text not null) without rowid;
 `;
 
-/** Added in version 2. It records when a hospital's place was freed, which voids the invitations issued before that. */
+/** Added in version 2. It records when a hospital's enrolment was reset, which voids the invitations issued before that. */
 const placeTable = 'create table place (hospital text primary key, closed_at text not null) without rowid;';
 
 /** Added in version 3. It lists all hospitals of the study and whether each has withdrawn. */
@@ -49,7 +49,7 @@ const placeRow = z.object({ hospital: z.string(), closed_at: z.string() });
 const hospitalRow = z.object({ name: z.string(), has_withdrawn: z.number() });
 const versionRow = z.object({ user_version: z.number() });
 
-/** The coordinator's state without the receipts, which have their own table. */
+/** The coordinator's state without `receipts`, the records of the current round's accepted contributions, which have their own table. */
 const storedStateSchema = coordinatorStateSchema.omit({ receipts: true });
 
 const guarded = databaseGuard({
@@ -191,7 +191,7 @@ export class StudyDatabase {
     this.#run('update hospital set has_withdrawn = ? where name = ?', [hasWithdrawn ? 1 : 0, hospital]);
   }
 
-  /** Returns when each hospital's place was last freed, in ISO 8601 UTC. */
+  /** Returns when each hospital's enrolment was last reset, in ISO 8601 UTC. */
   closedPlaces(): ReadonlyMap<string, string> {
     const rows = z.array(placeRow).parse(this.#database.prepare('select hospital, closed_at from place').all([]));
     return new Map(rows.map(({ hospital, closed_at }) => [hospital, closed_at]));

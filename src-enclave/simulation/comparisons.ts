@@ -28,7 +28,7 @@ type Party = {
   readonly stream: number;
   readonly train: readonly EncodedText[];
   readonly validation: readonly EncodedText[];
-  /** The maximum number of test rows to evaluate it on. */
+  /** The maximum number of test rows to evaluate this baseline model on. */
   readonly limit: number;
   /** The number of initial steps that are not reported, because the events of round 1 already contain them. */
   readonly alreadyReportedSteps: number;

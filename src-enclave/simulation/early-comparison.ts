@@ -17,7 +17,7 @@ export function worseThanLocalOnly(shared: Metrics, events: readonly RunEvent[])
   );
   if (own.length === 0) return null;
   const found = findingOf({ federated: shared, localOnly: meanMetrics(own) });
-  // These rows are compared only by accuracy, which says nothing about a rare label.
+  // No warning is given if the positive label is rare, because this comparison uses only accuracy, which says nothing about such a label.
   if (found.kind !== 'worse' || found.cases !== undefined) return null;
   const [together, alone] = [found.together, found.alone].map(({ share }) => formatPercent(share));
   return {

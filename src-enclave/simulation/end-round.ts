@@ -30,7 +30,7 @@ export async function* endRound(
     bytesDown: sumOf('bytesDown'),
     exchange: [...exchange],
   };
-  // This refuses a round that includes people who have since been withdrawn. Once it is recorded, the round stands whatever happens next.
+  // Recording fails if the round trained on people who have since been withdrawn. Once recorded, the round is final.
   await context.record(ended);
   prepared.registered?.roundTrained(round, adapterHash(adapter));
   state.shared = { round, adapter };

@@ -118,7 +118,8 @@ async function refusal(
       openRelay: (url, listener) => openRelay(url, listener, '', path),
       onEvent: (event) => {
         if (event.kind === 'verified' || event.kind === 'contributed') sent++;
-        // A hospital tries three times after an unauthenticated refusal, but for ever after a network error, so it is stopped here.
+        // A hospital retries for ever after a network error, but only three times after an unauthenticated refusal. Stop it once it has
+        // gone offline more often than that.
         if (event.kind === 'offline' && ++offline > 3) started.stop();
       },
     });

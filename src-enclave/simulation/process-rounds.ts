@@ -16,7 +16,7 @@ import { accountingParty } from '../runs/plan/plan-dp-sgd.ts';
 import { openSimulatedStudy } from './simulated-study.ts';
 import type { PrivacySpend } from '../protocol/dp/dp-plan.ts';
 
-/** The name under which this process takes its turn, to evaluate the shared adapter. */
+/** The name under which this process queues with the virtual hospitals for compute time, to evaluate the shared adapter. */
 const ownTurn = 'this computer';
 
 export const roundsOnProcesses: RunRounds = async function* (context, options, followRound) {
@@ -32,7 +32,8 @@ export const roundsOnProcesses: RunRounds = async function* (context, options, f
       grantTo: async (publicKey: string) => await registered.grantTo(publicKey),
       expectPermitted: async (learning: PrivacySpend | null) => {
         const spent = learning && { ...learning, ...accountingParty(prepared.plan, learning.party) };
-        // Under differential privacy, a request without steps checks only the permission.
+        // If the run uses differential privacy and the request names no DP-SGD steps, only the permission to use the dataset is checked and
+        // no budget is charged.
         await context.permit(spent ?? (prepared.plan.privacy ? undefined : null));
       },
     };

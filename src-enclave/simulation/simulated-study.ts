@@ -108,7 +108,8 @@ export async function openSimulatedStudy(
         storeRoot: options.storeRoot,
         threads: options.threads,
         ...prepared.computing,
-        // The engine is not lent with TensorFlow.js, which would compute on the thread that carries the messages.
+        // This process runs the model for the hospitals, except with TensorFlow.js, which would block the thread that carries their
+        // messages.
         ...(prepared.computing.engine !== 'tfjs' && { isEngineLent: true }),
         weights: options.weights,
         data: {

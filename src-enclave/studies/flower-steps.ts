@@ -120,7 +120,7 @@ export class FlowerSteps {
     for (const frame of frames) {
       const hospital = frame.length < 2048 ? joining(frame) : null;
       if (hospital !== null) {
-        // The SuperLink decides who may be a node. The first node to claim a hospital keeps that place for as long as it is online.
+        // The SuperLink decides who may be a node. The first node to claim a hospital's name keeps it for as long as that node is online.
         const [holder, held] = [...this.#lines].find(([, other]) => other.hospital === hospital) ?? [node, line];
         if (holder !== node && online.includes(holder)) return;
         held.hospital = null;

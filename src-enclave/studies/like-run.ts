@@ -1,5 +1,6 @@
-// Bases a new study on an earlier run (`study --like`). The run's settings become defaults for the study's flags, and its fitted
-// numbers are kept where they still apply. The finished terms are then compared with the run, so that nothing is dropped silently.
+// Bases a new study on an earlier run (`study --like`). The run's settings become defaults for the study's flags, and the hyperparameters
+// that were adapted to its data are kept where they still apply. The finished terms are then compared with the run, so that nothing is
+// dropped silently.
 
 import { isDeepStrictEqual } from 'node:util';
 import { Failure } from '../base/failure.ts';
@@ -38,7 +39,10 @@ export type LikeRun = EarlierRun & {
 const asText = (value: unknown): unknown =>
   Array.isArray(value) ? value.join(',') : typeof value === 'number' ? String(value) : value;
 
-/** Returns the run's options that are not at their defaults. A flag at its default would count as a choice of the office. */
+/**
+ * Returns the run's options that differ from their defaults. Passing a default value as a flag would make it look as if the study office
+ * had chosen it explicitly.
+ */
 function modelFlags({ plan, options }: EarlierRun): Flags {
   const { task, rank, spf, adapter, maxTokens, system, seed, warmup, weightDecay } = options;
   const defaults: Flags = {
@@ -177,7 +181,8 @@ function byTopic(recipe: Recipe): Partial<Record<LikeTopic, unknown>> {
   const { adapter, rank, alpha, dropout, targets, rslora, dora, biases, virtualTokens, projection, sparse, ...more } =
     rest;
   const { batch, hasSmallerBatches, learningRate, headLearningRate, headFirst, restarts, federation, ...last } = more;
-  // The pooling is copied whenever the model is the same, and the passes include the epochs.
+  // These fields are not compared: the pooling is copied whenever the model is the same, and the epochs are compared as part of the passes
+  // over the data.
   const { pooling: _pooling, readsMean: _readsMean, epochs: _epochs, ...other } = last;
   const fitted = privacy ? [] : (federation?.steps?.fitted ?? []);
   return {

@@ -1,5 +1,6 @@
-// A hospital's side of pooling counts over one connection. It uses SecAgg+, as for the adapters of a round (secagg/sum-hospital.ts). The
-// hospital writes its state to disk before it responds, so the server cannot unmask two sums that differ by a single hospital.
+// A hospital's side of adding up counts (row counts or test results) over one connection. It uses SecAgg+, as for the adapters of a round
+// (secagg/sum-hospital.ts). The hospital writes its state to disk before it responds, so the server cannot unmask two sums that differ by a
+// single hospital.
 
 import { Failure } from '../../base/failure.ts';
 import type { NamedTensors } from '../../base/named-tensors.ts';

@@ -1,6 +1,6 @@
-// The server's side of pooling one topic's counts. It tracks which hospitals have offered counts, runs SecAgg+ among them
-// (secagg/sum-server.ts) and stores the result. A sum in progress is held only in memory, so it starts again as a new attempt if a hospital
-// drops out too early or the server restarts.
+// The server's side of adding up one kind of counts, such as row counts or test results. It tracks which hospitals have offered counts,
+// runs SecAgg+ among them (secagg/sum-server.ts) and stores the result. A sum in progress is held only in memory, so it starts again as a
+// new attempt if a hospital drops out too early or the server restarts.
 
 import { z } from 'zod';
 import { termsHash } from '../../channel/invitation.ts';

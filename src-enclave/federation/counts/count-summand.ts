@@ -1,5 +1,6 @@
-// Computes a hospital's input to the secure aggregation of one topic's counts, and decides whether the counts may also be sent under the
-// hospital's name. Every request is checked against the terms, and the hospital's state is written to disk before it responds.
+// Computes a hospital's input to the secure aggregation of one kind of counts (a topic), and decides whether the counts may also be sent
+// unmasked under the hospital's name. Every request is checked against the terms, and the hospital's state is written to disk before it
+// responds.
 
 import { randomBytes } from 'node:crypto';
 import { z } from 'zod';
@@ -39,8 +40,8 @@ async function readMemory({ journal }: CountSummand): Promise<z.infer<typeof mem
 }
 
 /**
- * Returns the words that the hospital adds to the sum.
- * @param secret Seeds the random rounding. It is the same in every attempt, so that repeated requests cannot average the rounding away.
+ * Returns the 32-bit integers that the hospital contributes to secure aggregation. @param secret Seeds the random rounding. It is the same
+ * in every attempt, so that repeated requests cannot average the rounding away.
  */
 function summandOf({ invitation: { terms }, topic }: CountSummand, counts: Uint32Array, secret: string): Uint32Array {
   if (topic !== 'feasibility') return withMissingPartsRandomised(terms.recipe, counts, randomBytes);
@@ -69,7 +70,8 @@ export async function answerSumQuestion(
     study: `${termsHash(terms)} ${topic}`,
     peersSecret: Buffer.from(peersSecret, 'base64'),
     summand: () => summandOf(summand, counts, expectDefined(known, 'memory').root),
-    // The sum can be unmasked only if all its hospitals were sent the same list, so each hospital on the list has agreed to it.
+    // Binds the `named` list into the protocol: the sum can be unmasked only if all its hospitals were sent the same list. A listed
+    // hospital that does not allow individual results has refused above.
     start: named === undefined ? model : sha256OfJson([model, named]),
     digest: sha256Hex(counts.join(' ')),
   };
@@ -80,8 +82,8 @@ export async function answerSumQuestion(
 }
 
 /**
- * Returns whether the hospital's counts may be sent under its name. They may not if subtracting the per-hospital results from the pooled
- * ones could isolate too few hospitals.
+ * Returns whether the hospital's counts may be sent unmasked under its name. They may not if subtracting the per-hospital results from the
+ * pooled ones would reveal the total of too small a group of hospitals.
  */
 export async function mayLeaveByName(summand: CountSummand): Promise<boolean> {
   const { invitation, topic } = summand;

@@ -37,7 +37,10 @@ function partsOf([people = 0, ...both]: Uint32Array) {
   return { people, training: both.slice(0, both.length / 2), test: both.slice(both.length / 2) };
 }
 
-/** Returns true if any count is small. This includes the number of rows without a label, which follows by subtraction. */
+/**
+ * Returns true if any count is small enough to need suppression. That includes the number of rows that lack a given label, which follows by
+ * subtraction.
+ */
 function hasSmallCount(counts: Uint32Array): boolean {
   const { people, training, test } = partsOf(counts);
   const cells = [training, test].flatMap(([rows = 0, ...byLabel]) => [
@@ -48,8 +51,9 @@ function hasSmallCount(counts: Uint32Array): boolean {
 }
 
 /**
- * Returns what a hospital adds to the sum if the terms hide small counts. If one count is small, it and all counts by label are rounded to
- * multiples of `minShownCount`, up or down at random so that the total has no bias. One more word says whether they were rounded.
+ * Returns a hospital's input to the sum if the terms suppress small counts. If any count is small, the small totals and all per-label
+ * counts are rounded to multiples of `minShownCount`, up or down at random so that the sum is unbiased. A final 1 or 0 says whether they
+ * were rounded.
  */
 export function withoutSmallCounts(counts: Uint32Array, uniform: () => number): Uint32Array {
   if (!hasSmallCount(counts)) return Uint32Array.from([...counts, 0]);
@@ -71,7 +75,10 @@ function shownAs(sum: Uint32Array, isRounded: boolean, round: (count: number) =>
   return { training: partOf(training), test: partOf(test), people: shown(people), isRounded };
 }
 
-/** Returns what may be shown of a sum of exact counts. */
+/**
+ * Returns the feasibility counts to display for a sum of exact counts. If any count is small, all are rounded down and the small ones are
+ * suppressed.
+ */
 export const feasibilityOf = (sum: Uint32Array): Feasibility => shownAs(sum, hasSmallCount(sum), roundedDown);
 
 export function feasibilityIn({ counts }: Terms, sum: Uint32Array): Feasibility {

@@ -32,7 +32,10 @@ const sumNames = [
 ] as const;
 type SumName = (typeof sumNames)[number];
 
-/** Each sum takes two words: its integer part, and its fraction in units of 2⁻¹⁸. The fractions of 10,000 hospitals do not overflow. */
+/**
+ * Each sum takes two 32-bit integers: its integer part, and its fraction in units of 2⁻¹⁸. The fractions of 10,000 hospitals add up without
+ * overflow.
+ */
 const unitsInOne = 2 ** 18;
 const [minBins, maxBins, binsInAll] = [64, 4096, 65_536];
 
@@ -97,7 +100,7 @@ function labelCountsOf({ confusion, metrics }: Tested, hidden: ReadonlySet<numbe
   });
 }
 
-/** Returns the labels that occur in the test rows, but so rarely that their counts are small. */
+/** Returns the labels that occur in the test rows, but so rarely that their counts fall under small-cell suppression. */
 export function rareLabelsOf(tested: Tested | null | undefined): ReadonlySet<number> {
   const counts = tested ? labelCountsOf(tested, new Set()) : [];
   return new Set(counts.flatMap(([cases], label) => (isSmallCount(cases) ? label : [])));
@@ -145,9 +148,9 @@ export function testCounts(
 }
 
 /**
- * Returns the counts for secure aggregation, with random words in place of each model that this hospital has not tested. Zeros would reveal
- * the total of the other hospitals, which may be a single one. Random words make the total random, so a model's section is readable only if
- * every hospital contributes to it.
+ * Returns the counts for secure aggregation, with random integers in the section of each model that this hospital has not tested. Zeros
+ * would reveal the total of the other hospitals, which may be a single one. Random integers make the total random, so a model's section is
+ * readable only if every hospital in the sum contributes to it.
  */
 export function withMissingPartsRandomised(
   counted: Counted,

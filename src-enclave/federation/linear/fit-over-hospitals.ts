@@ -1,5 +1,6 @@
-// Runs a fit on the server. Each request of the fit is sent to a fixed set of hospitals, and the sum of their masked responses is passed
-// back to it. Nothing is persisted: a fit is deterministic, so after a restart it starts again and requests the same sums.
+// Runs a model fit on the server that needs only totals over the hospitals' rows. Each request of the fit is sent to a fixed set of
+// hospitals, and the sum of their masked responses is passed back to it. Nothing is persisted: a fit is deterministic, so after a restart
+// it starts again and requests the same sums.
 
 import { sha256OfJson } from '../../base/digest.ts';
 import type { NamedTensor, NamedTensors } from '../../base/named-tensors.ts';

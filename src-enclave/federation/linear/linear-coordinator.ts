@@ -1,5 +1,6 @@
-// The part of a synchronous-training coordinator that runs secure sums between steps. It runs the linear stage before the first step, and
-// after each round chooses between the fine-tuned adapter and the model kept so far. It always publishes a complete model.
+// The part of a synchronous-training coordinator that runs secure aggregation between steps. It fits linear models before the first step
+// (the linear stage), and after each round chooses between the fine-tuned adapter and the model kept so far. It always publishes a complete
+// model.
 
 import { expectDefined } from '../../base/expect.ts';
 import type { NamedTensors } from '../../base/named-tensors.ts';
@@ -49,7 +50,7 @@ export abstract class LinearCoordinator extends CommonCoordinator<SteppingState>
     return this.state.stepping.linear;
   }
 
-  /** True while the coordinator waits for sums and not for a step. */
+  /** True while the coordinator waits for the hospitals' inputs to the linear stage or to model selection, rather than for gradients. */
   protected get isSumming(): boolean {
     return this.linear?.stage === 'fitting' || this.linear?.stage === 'choosing';
   }
@@ -117,7 +118,8 @@ export abstract class LinearCoordinator extends CommonCoordinator<SteppingState>
     }
     if (rest.length < quorum && lost.every((id) => awaitedIn(this.state).includes(id) && !this.#declined.has(id)))
       return false;
-    // Repeating the sums without one hospital would reveal that hospital's contribution, so the stage is never repeated.
+    // Comparing a repeated fit with the first one would reveal the missing hospital's contribution, so the linear stage is abandoned
+    // instead.
     this.#abandon(lost);
     return true;
   }
@@ -172,8 +174,8 @@ export abstract class LinearCoordinator extends CommonCoordinator<SteppingState>
   }
 
   /**
-   * Restarts the deadline for a sum. The linear stage reads all training rows and cannot continue without a hospital, so its sums wait as
-   * long as the first step does.
+   * Restarts the deadline for the current request. Fitting the linear models reads all training rows and fails if any hospital drops out,
+   * so its requests get the same time limit as the first training step.
    */
   protected restartSumClock(): void {
     const waitMs = this.linear?.stage === 'fitting' ? this.linearPlan?.waitMs : null;

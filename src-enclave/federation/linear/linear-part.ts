@@ -1,5 +1,5 @@
-// A hospital's side of the sums of the linear stage, for one connection. These sums always use secure aggregation, even if the study's
-// gradients do not. The hospital verifies the server's list of participants instead of trusting it.
+// A hospital's side of fitting linear models across hospitals (the linear stage), for one connection. Its responses always use secure
+// aggregation, even if the study's gradients do not. The hospital verifies the server's list of participants instead of trusting it.
 
 import { createHmac } from 'node:crypto';
 import { sha256Hex, sha256OfJson } from '../../base/digest.ts';
@@ -27,7 +27,8 @@ export type LinearOptions<Event> = {
   /** Returns a fingerprint of the rows that the contributions are computed from. */
   readonly rowsSha256: () => Promise<string>;
   /**
-   * Records the only combination of hospitals and rows for which sums are answered exactly. Null if the hospital cannot outlive its server.
+   * Stores the one combination of participants and local rows for which this hospital contributes exact values. Null in an in-process
+   * simulation.
    */
   readonly journal: Pick<Journal, 'read' | 'write'> | null;
   /** Checks permission and computes the contribution. `takes` selects the validation rows that count; by default all do. */

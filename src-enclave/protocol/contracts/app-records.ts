@@ -156,7 +156,7 @@ export const isolationSchema = z.object({
   kind: z.enum(['utility-process', 'child-process']),
   processId: z.int().nullable(),
   isSeparateProcess: z.boolean(),
-  /** True if the process tried to open a file outside its own and the operating system refused. */
+  /** True if the operating system refused the process's test attempt to open a file that does not belong to it. */
   isSandboxed: z.boolean(),
   /** True if only an allow-list of environment variables reaches the process. */
   isEnvironmentScrubbed: z.boolean(),
@@ -170,7 +170,10 @@ export const isolationSchema = z.object({
 });
 export type Isolation = z.infer<typeof isolationSchema>;
 
-/** A summary of a pad book on this computer. It holds names and counts, never the pad bytes or the folder's path. */
+/**
+ * A summary of a pad book, which is a store of one-time pad bytes, on this computer. It holds names and counts, never the pad bytes or the
+ * folder's path.
+ */
 export const padBookSchema = z.object({
   id: z.string().regex(/^[0-9a-f]{32}$/),
   name: z.string(),
@@ -192,7 +195,10 @@ export const padBookSchema = z.object({
 });
 export type PadBookRecord = z.infer<typeof padBookSchema>;
 
-/** The time of one shielded training step with a local accelerator, compared with a plain step. The two are measured in turn. */
+/**
+ * The time of one shielded training step, in which a local accelerator computes the frozen layers under one-time pads, compared with a
+ * plain step. The two are measured in turn.
+ */
 export const shieldingCostSchema = z.object({
   measuredAtMs: z.number(),
   plainMs: z.number().nonnegative(),

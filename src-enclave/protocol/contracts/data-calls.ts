@@ -1,5 +1,5 @@
 // The calls on a hospital's stored data that the app contract and the enclave contract share. Each contract adds its own calls that name a
-// file: by path between the main process and the enclave, and by ticket between the renderer and the main process.
+// file: by path between the main process and the enclave, and by an opaque handle (`ticket`) between the renderer and the main process.
 
 import { z } from 'zod';
 import { invoke, notify } from './contract.ts';

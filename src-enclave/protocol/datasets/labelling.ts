@@ -60,7 +60,10 @@ export const labelledSchema = z.strictObject({
   /** The hash of the labelling: who gave which labels to which row. */
   sha256: z.string().length(64),
   by: z.array(z.strictObject({ name: labellerSchema, rows: count })),
-  /** The number of training rows that a model proposed. It is 0 once all training rows are done, because no selection remains. */
+  /**
+   * The number of training rows that a model chose for labelling (active learning). It is 0 once all training rows are done, because they
+   * are then no longer a biased selection.
+   */
   proposed: count,
   skipped: count,
   /** The number of rows of the source version that are not in this version. */

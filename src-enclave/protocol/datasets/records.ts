@@ -212,7 +212,10 @@ export const certificateSchema = z.strictObject({
       firstRound: z.int().positive().nullable(),
       lastRound: z.int().positive().nullable(),
       models: z.array(hash),
-      /** True if the study had not ended, so all its later models build on these. `models` lists only those known to this computer. */
+      /**
+       * True if the study had not ended, so that its later models also build on the withdrawn rows. `models` lists only those known to this
+       * computer.
+       */
       hasLaterModels: z.literal(true).exactOptional(),
       /** The run did not read the rows itself, but started from the adapter of this affected run or of one of its descendants. */
       buildsOn: z.string().exactOptional(),

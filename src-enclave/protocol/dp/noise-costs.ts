@@ -38,9 +38,13 @@ export type NoisyRun = {
   readonly hospitals: number;
 };
 
-/** Returns the signal that one person contributes. */
+/**
+ * Returns one person's signal-to-noise ratio: the inverse of the Gaussian noise multiplier for this ε, reduced if several hospitals add
+ * noise.
+ */
 function signalOf({ epsilon, noise, hospitals }: NoisyRun): number {
-  // For `each` (rounds), the noise accounts for a factor of hospitals ** 0.5. The rest is the loss from non-IID hospitals.
+  // If each hospital adds the full noise (training in rounds), that explains an exponent of 0.5. The rest of the 0.85 stands for the
+  // accuracy lost to non-IID data.
   const factors = { once: 1, shares: Math.sqrt(hospitals / Math.max(1, hospitals - 1)), each: hospitals ** 0.85 };
   return 1 / (gaussianNoise(epsilon, fallbackDelta) * factors[noise]);
 }

@@ -172,8 +172,8 @@ export function impliesRounds(choices: Choices, given: readonly string[]): boole
 }
 
 /**
- * Returns the rule from `--aggregate`. Synchronous training forces secure aggregation with differential privacy, because each hospital adds
- * only a share of the noise, and on Flower, which supports nothing else.
+ * Returns the rule from `--aggregate`. In synchronous training, secure aggregation is forced in two cases: with differential privacy,
+ * because each hospital adds only a share of the noise, and on Flower, which supports nothing else.
  */
 export function ruleOf({ aggregate = null, together, epsilon, flower = null }: Choices): AggregationRule | null {
   const needsMasks = together === 'steps' && (epsilon !== null || flower !== null);

@@ -66,13 +66,16 @@ type ResolvedTrainingOptions = {
   /** The hyperparameters that the user left unset, which may be adapted to the data (see training/recipe.ts). */
   readonly open: readonly TrainingNumber[];
   /**
-   * How often training may restart with lower learning rates when it learns nothing. Any number also means that the best checkpoint is
-   * kept. Null for runs from versions that did neither, which resume with their original behaviour.
+   * How often training may restart with lower learning rates when it learns nothing. Unless it is null, the best checkpoint is kept too.
+   * Null for runs from versions without either feature, which resume with their original behaviour.
    */
   readonly restarts: number | null;
   /** True if an encoder that was published as a sentence embedding model uses its mean pooling. False for runs from earlier versions. */
   readonly readsMean: boolean;
-  /** A new run has `auto` and records what that resolved to. Null means the default pooling, which runs of earlier releases keep. */
+  /**
+   * How an encoder's hidden states become one vector. A new run has `auto` and records what that resolved to. Null means the default
+   * pooling, which runs of earlier releases keep.
+   */
   readonly pooling: SentencePooling | 'auto' | null;
   /** True if long texts are read in full. False for runs from versions that truncated every text to one sequence. */
   readonly readsWhole: boolean;
@@ -81,7 +84,10 @@ type ResolvedTrainingOptions = {
    * earlier versions.
    */
   readonly headFirst: boolean;
-  /** False for runs from versions that fitted the head and the word counts differently (see training/head-first/earlier). */
+  /**
+   * True if the head and the word-count models are fitted by the current method (training/linear). False for runs from versions that used
+   * the one in training/head-first/earlier.
+   */
   readonly linearStage: boolean;
   /** True if a person's rows are either all trained on or all left out. False for runs from versions that sampled row by row. */
   readonly keepsPeople: boolean;

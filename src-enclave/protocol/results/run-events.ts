@@ -112,7 +112,10 @@ export const planSchema = z.object({
     ...readingFields,
     /** How identifiers were redacted. Absent if they were not, and in runs from versions that did not record it. */
     masking: maskingSchema.optional(),
-    /** True if, under DP-SGD, each person's part of the split and hospital depend on that person alone. */
+    /**
+     * True if a hash of the seed and the person assigns each person to the training, validation or test set and to a hospital. DP-SGD needs
+     * this so that removing one person moves nobody else.
+     */
     splitsByHash: z.literal(true).optional(),
   }),
   adapter: z.object({
@@ -152,7 +155,10 @@ export const planSchema = z.object({
     headFirst: z
       .object({
         words: z.boolean(),
-        /** True if the texts are long and get more epochs than planned when the linear stage leaves much to learn. */
+        /**
+         * True if the texts are long, and training may run more epochs than planned when the linear models that are fitted first leave a
+         * high loss.
+         */
         canExtend: z.literal(true).optional(),
       })
       .optional(),
@@ -178,7 +184,7 @@ export const planSchema = z.object({
       /** Present for synchronous training, and absent for training in rounds. */
       together: z.literal('steps').optional(),
       headSteps: headStepsSchema.optional(),
-      /** The settings of the linear stage, which replaces `headSteps`. */
+      /** The settings of the linear stage, which fits linear models before fine-tuning. It replaces `headSteps`. */
       linear: linearTermsSchema.optional(),
       /** Present if the server trains the upper layers of a split model. Absent if the hospitals train. */
       split: splitSchema.optional(),

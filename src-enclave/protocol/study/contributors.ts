@@ -1,5 +1,5 @@
-// The rules that protect a hospital in a sum: how many hospitals must be in it, who may be, and how much noise each adds. They follow
-// from the terms that the hospital approved. Nothing that the server says can weaken them.
+// The rules that protect a hospital in secure aggregation: how many hospitals must contribute to a sum, which ones may, and how much DP-SGD
+// noise each adds. They follow from the terms that the hospital approved, and nothing that the server says can weaken them.
 
 import { minHospitalsInSum, isSecure } from '../wire/aggregation-rule.ts';
 import { namedFor, type CountTopic } from './count-terms.ts';
@@ -13,7 +13,7 @@ export type SumTerms = Pick<
 /** The kind of sum. `training` covers the sums of synchronous steps, of rounds and of the linear stage. */
 type SumKind = 'training' | CountTopic;
 
-/** Returns the smallest number of hospitals whose sum may be opened. */
+/** Returns the minimum number of hospitals that must contribute before the server may learn their sum. */
 export function minContributors(terms: SumTerms, sum: SumKind): number {
   if (sum !== 'training') return Math.min(minHospitalsInSum, namedFor(terms, sum).length);
   return Math.max(terms.minimumHospitals, isSecure(terms.aggregation) ? minHospitalsInSum : 1);
@@ -43,7 +43,10 @@ export function allowsMembers({ only }: SumRule, members: readonly string[]): bo
   return only === undefined || among(members, only).length === members.length;
 }
 
-/** Returns true if subtracting one set's total from the other's would leave the total of too few hospitals. */
+/**
+ * Returns true if the two sets differ by at least one hospital but fewer than `fewest`, so that subtracting their totals would expose that
+ * small group.
+ */
 export function isolatesBySubtraction(left: readonly string[], right: readonly string[], fewest: number): boolean {
   const difference = left.length + right.length - 2 * among(left, right).length;
   return difference > 0 && difference < fewest;

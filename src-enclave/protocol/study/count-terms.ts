@@ -20,8 +20,9 @@ export const countTermsSchema = z.strictObject({
   /** Present if the study trains nothing and all hospitals validate this adapter. Its files are sent in place of the initial adapter. */
   given: z.strictObject({ name: z.string().min(1).max(400), isMasked: z.literal(true).optional() }).optional(),
   /**
-   * True if hospitals round small counts, group their scores, and check whose results are shown by name before they send anything. Absent
-   * in terms from earlier releases, under which hospitals send exact counts and the bin of every score.
+   * True if hospitals apply disclosure control before they send anything: they round small counts, replace scores by group means, and check
+   * that results shown by name expose no other hospital. Absent in terms from earlier releases, under which hospitals send exact counts and
+   * the histogram bin of every score.
    */
   hidesSmallCounts: z.literal(true).optional(),
 });

@@ -66,11 +66,17 @@ export const countViewSchema = z.object({
 });
 export type CountView = z.infer<typeof countViewSchema>;
 
-/** Returns the first count that is still waiting for hospitals or for the study office's decision. */
+/**
+ * Returns the first collection of counts, such as feasibility or test results, that is still waiting for hospitals or for the study
+ * office's decision.
+ */
 export const pendingCount = (counts: readonly CountView[] = []): CountView | undefined =>
   counts.find(({ state, training }) => state === 'open' || training === 'held');
 
-/** Returns the count that a hospital is waiting for. This includes a count that has no model to test yet, which a validator waits for. */
+/**
+ * Returns the collection of counts that a hospital is waiting for. A hospital that only validates also waits for one that has no model to
+ * test yet.
+ */
 export const countAwaited = (counts: readonly CountView[]): CountView | undefined =>
   pendingCount(counts) ?? counts.find(({ state }) => state === 'later');
 

@@ -1,6 +1,7 @@
 // The table of disclosures: everything that a hospital can send in a study, with what it reveals and who can read it. The terms, the ethics
-// board's page and the audit log are generated from it, and the hospital's disclosure gate (client/hospital/disclosure-gate.ts) sends
-// nothing that is not listed. Each entry follows from the approved terms alone, never from a message of the server.
+// board's page and the audit log are generated from it, and the hospital checks outgoing data against it
+// (client/hospital/disclosure-gate.ts) and sends nothing that is not listed. Each entry follows from the approved terms alone, never from a
+// message of the server.
 
 import { z } from 'zod';
 import { expectDefined } from '../../base/expect.ts';
@@ -209,7 +210,8 @@ const table: Readonly<Record<DisclosureKind, (study: Study) => Entry | false>> =
   'hidden-states': ({ mode, terms, hasNoise }) =>
     mode === 'split' && {
       ...clear('server'),
-      // The server adds the noise when it trains, so ε covers its model and not what it receives.
+      // In split training the server adds the DP-SGD noise, so ε covers the trained model but not the hidden states that the server
+      // receives.
       needs: hasNoise ? 'charge' : 'permission',
       content: sentence(hasNoise ? 'disclosures.statesByPerson' : 'disclosures.states', {
         layer: terms.recipe.split?.cut,

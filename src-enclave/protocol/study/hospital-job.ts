@@ -43,7 +43,10 @@ const localDataSchema = z.strictObject({
       z.strictObject({ kind: z.literal('ratio'), train: z.number(), validation: z.number(), test: z.number() }),
     ])
     .nullable(),
-  /** The same as a run's option of this name. If absent, the setting that this hospital began the study with is kept. */
+  /**
+   * True to assign people to the training, validation and test sets by hash, as DP-SGD requires (data/by-hash.ts). If absent, the setting
+   * that this hospital began the study with is kept.
+   */
   splitsByHash: z.literal(true).optional(),
   /** The indices of this hospital's training rows, when a simulation distributes one file. Null means all rows. */
   rows: z.array(z.int().nonnegative()).nullable(),
@@ -89,7 +92,10 @@ export const hospitalJobSchema = z.strictObject({
   engine: z.enum(['onnx', 'tfjs', 'cuda', 'dml', 'coreml', 'webgpu']).optional(),
   /** If absent, the arithmetic that suits this computer is chosen when the hospital begins the study. */
   arithmetic: arithmeticSchema.optional(),
-  /** True if the parent process computes for this one and so sees its numbers. It is for simulations, which already have the rows. */
+  /**
+   * True if the parent process runs the model for this one, and so sees its inputs and outputs. It is meant for simulations, whose parent
+   * process already has the rows.
+   */
   isEngineLent: z.literal(true).optional(),
   /**
    * The addresses of accelerators that compute the frozen layers and see only values under one-time pads. If absent, this process computes

@@ -25,7 +25,9 @@ export const officeOrderSchema = z.discriminatedUnion('kind', [
   z.strictObject({ kind: z.literal('resume') }),
   /** Ends the study, with the last completed round as its result. */
   z.strictObject({ kind: z.literal('end') }),
-  /** Frees a hospital's place for a new computer or for rejoining. Its earlier invitations become invalid. */
+  /**
+   * Unbinds a hospital from its enrolled computer, so that it can join from a new one or rejoin. Its earlier invitations become invalid.
+   */
   z.strictObject({ kind: z.literal('free'), hospital }),
   /** Installs a newer attestation policy, signed by the study office. Hospitals receive it from the server. */
   z.strictObject({ kind: z.literal('policy'), renewal: z.string().min(2).max(2_000_000) }),

@@ -15,7 +15,7 @@ import { countViewSchema } from './counts.ts';
 const count = z.int().nonnegative();
 const timeMs = z.number();
 
-/** A study's id at a hospital, derived from the study, the hospital's place in it and the terms. It is also the folder name. */
+/** A study's id at a hospital, derived from the study, the hospital's name in it and the terms. It is also the folder name. */
 export const studyIdSchema = z.string().regex(/^[a-z0-9][a-z0-9-]{0,149}$/);
 
 const columnSchema = z.string().max(300).nullable();
@@ -184,7 +184,7 @@ const studyProgressSchema = z.object({
     .nullable(),
   /** The progress of the local-only training, while it runs. */
   aloneStep: z.object({ step: count, steps: count }).nullable(),
-  /** The server's latest report on each count that this hospital contributes to. */
+  /** The server's latest report on each collection of counts, such as feasibility or test results, that this hospital contributes to. */
   counts: z.array(countViewSchema),
   /** When the server confirmed that this hospital has left. */
   leftToldAtMs: timeMs.nullable(),

@@ -92,7 +92,10 @@ const stepsSchema = z.strictObject({
   restarts: z.int().min(1).max(10).optional(),
   /** The head-only steps. If absent, the head is trained with the adapter from the start. Label weights need the counts from `restarts`. */
   head: headStepsSchema.optional(),
-  /** The linear stage. It replaces the steps in `head`, which run only if it has to be abandoned. */
+  /**
+   * The linear stage, which fits linear models before fine-tuning. It replaces the head-only steps in `head`, which run only if it has to
+   * be abandoned.
+   */
   linear: linearTermsSchema.optional(),
   /** The learning rates of the tensors that do not use the recipe's `learningRate`. */
   rates: z.record(line, z.number().positive()),
@@ -211,7 +214,7 @@ const invitationBodySchema = z.strictObject({
   hospital: nameInStudySchema,
   /** True if the invited hospital does not train and only tests the final model. */
   validates: z.literal(true).optional(),
-  /** When the invitation was issued. Freeing a hospital's place invalidates all invitations that were issued before. */
+  /** When the invitation was issued. It becomes invalid if the hospital's enrolment is reset (the `free` order) after this time. */
   issuedAt: z.iso.datetime(),
   expiresAt: z.iso.datetime(),
   nonce: base64Of(16),
@@ -237,7 +240,7 @@ export const invitationFileSchema = z.strictObject({
   signature: z.strictObject({ key: base64Of(32), value: base64Of(64) }),
 });
 
-/** A hospital's claim in the handshake: its device key, and which place in the study it takes. */
+/** A hospital's claim in the handshake: its device key, and the study and hospital name that it connects as. */
 export const claimSchema = z.strictObject({
   schema: z.literal(1),
   study: nameInStudySchema,

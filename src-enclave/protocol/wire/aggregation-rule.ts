@@ -64,7 +64,10 @@ function minContributions({ rule, hostile = 1 }: Pick<AggregationRule, 'rule' | 
   }
 }
 
-/** The minimum number of hospitals for secure aggregation. With two, each could subtract its own part from the sum. */
+/**
+ * The minimum number of hospitals for secure aggregation. With two, each could subtract its own contribution from the sum and learn the
+ * other's.
+ */
 export const minHospitalsInSum = 3;
 
 type AggregationSetting = {
@@ -102,7 +105,10 @@ export function aggregationProblem(aggregation: Aggregation, setting: Aggregatio
     : null;
 }
 
-/** True if the rule implies training in rounds when no mode was chosen. Of these rules, only plain `secure` also works in steps. */
+/**
+ * True if the rule selects training in rounds when the user chose no mode. Among such rules, only `secure` on its own also works in
+ * synchronous training.
+ */
 export function needsRounds({ rule, clip: _clip, mostRows: _mostRows, ...rest }: AggregationRule): boolean {
   return rule !== 'mean' || Object.keys(rest).length > 0;
 }

@@ -57,7 +57,7 @@ export const federationMessageSchema = z.discriminatedUnion('kind', [
     rows: examplesSchema.optional(),
     labels: labelsSchema,
     member: memberSchema.optional(),
-    /** The key for the sums of the linear stage, if the terms have one. */
+    /** The hospital's public key for secure aggregation in the linear stage, if the terms have such a stage. */
     linear: memberSchema.optional(),
   }),
   /**
@@ -76,7 +76,8 @@ export const federationMessageSchema = z.discriminatedUnion('kind', [
     repeated: z.array(z.string()),
   }),
   /**
-   * Participant → coordinator, with its masked integers attached. Without them, it declines because the sum could reveal a hospital's part.
+   * Participant → coordinator: the reply to a `linear-question`, with masked integers attached. Without them, the participant declines
+   * because the sum could reveal a hospital's contribution.
    */
   z.strictObject({ kind: z.literal('linear-answer'), ...senderShape, sum: hashSchema }),
   /**

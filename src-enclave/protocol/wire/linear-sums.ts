@@ -1,5 +1,6 @@
-// The sums that the linear stage is fitted against. Each query names one sum over the rows of all sites; training/linear/site.ts
-// computes a site's part of it. The terms of a study describe all of them (protocol/study/disclosures.ts).
+// The queries of the linear stage, which fits linear classifiers from totals alone. Each query names one sum over the rows of all sites
+// (hospitals), and training/linear/site.ts computes one site's contribution. The terms of a study describe all of these sums
+// (protocol/study/disclosures.ts).
 
 import { z } from 'zod';
 
@@ -13,7 +14,10 @@ export type LinearPart = (typeof linearParts)[number];
 const kinds = z.array(z.enum(['words', 'chars'])).max(2);
 /** With two classes the models have a single logit, and this is the index of the class that it scores. Null otherwise. */
 const positive = z.int().min(0).max(1).nullable();
-/** The linear models that score the training rows out of fold. If null, an adapter and its word head score the validation rows. */
+/**
+ * The linear models that score the training rows out of fold. If null, a fine-tuned adapter and its word-count model score the validation
+ * rows.
+ */
 const scoredBy = z.array(z.enum(linearParts)).max(linearParts.length).nullable();
 
 export const linearQuerySchema = z.discriminatedUnion('kind', [
@@ -47,7 +51,7 @@ export function isAboutWords(query: LinearQuery): boolean {
 
 /** The settings of the linear stage in a study's terms or a run's plan. */
 export const linearTermsSchema = z.strictObject({
-  /** If false, only the head is fitted and no sum concerns words. */
+  /** If false, only the classification head is fitted, and no word statistics are aggregated. */
   words: z.boolean(),
   /** True if the linear model is the final result, and no training steps follow. */
   isFinal: z.literal(true).optional(),

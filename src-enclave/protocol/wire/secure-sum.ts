@@ -75,7 +75,7 @@ export const sumAnswerSchema = z.discriminatedUnion('kind', [
     kind: z.literal('open'),
     shares: z.array(z.strictObject({ of: idSchema, share: base64Of(shareBytes) })).max(10_000),
   }),
-  /** The hospital has no record of this attempt, because its folder was lost or restored to an earlier state. */
+  /** The hospital cannot take part in this attempt, for example because its folder was lost or restored to an earlier state. */
   z.strictObject({ kind: z.literal('forgotten') }),
 ]);
 export type SumAnswer = z.infer<typeof sumAnswerSchema>;

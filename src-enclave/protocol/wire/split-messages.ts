@@ -82,13 +82,16 @@ export const splitMessageSchema = z.discriminatedUnion('kind', [
     loss: z.number(),
     evaluation: z.strictObject(metricsWithConfusion).nullable(),
   }),
-  /** Hospital → server, if it keeps the model: requests predictions for whole texts. The tensor `hidden` [tokens, width] is attached. */
+  /**
+   * Hospital → server, if the server keeps the model: requests predictions for whole texts. The tensor `hidden` [tokens, width] is
+   * attached.
+   */
   z.strictObject({ kind: z.literal('predict'), texts: z.array(cutTextSchema).min(1).max(maxBatchSize) }),
   /** Server → hospital, after a query: the number of other hospitals whose queries are being answered in turn with this one. */
   z.strictObject({ kind: z.literal('busy'), others: z.int().positive() }),
   /** Server → hospital: the reply to `predict`, with the tensors `logits` and `rowLosses` attached. */
   z.strictObject({ kind: z.literal('predicted') }),
-  /** Hospital → server, if it keeps the model: starts generation. The tensor `hidden` of the padded prompts is attached. */
+  /** Hospital → server, if the server keeps the model: starts generation. The tensor `hidden` of the padded prompts is attached. */
   z.strictObject({
     kind: z.literal('write'),
     prompts: z.array(z.int().positive().max(8192)).min(1).max(maxBatchSize),

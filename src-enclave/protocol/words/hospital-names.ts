@@ -1,5 +1,5 @@
-// Gives virtual hospitals the names of trees, which are easier to read than ids. Real hospitals are never given these names, so one of them
-// always indicates a simulation.
+// Gives virtual hospitals the names of trees, which are easier to read than ids. Only ids of the form `hospital-N` are replaced, and a tree
+// name does not prove that a run is a simulation.
 
 const trees = [
   'Ash',
@@ -22,7 +22,10 @@ export function hospitalNumber(id: string): number | null {
   return digits === undefined ? null : Number(digits);
 }
 
-/** Returns a display name: `hospital-2` is Birch. Beyond the twelfth it uses `numbered`, and other ids are returned unchanged. */
+/**
+ * Returns a display name: `hospital-2` is Birch. From `hospital-13` on, `numbered` supplies the name, and ids of another form are returned
+ * unchanged.
+ */
 export function hospitalName(id: string, numbered: (number: number) => string): string {
   const number = hospitalNumber(id);
   if (number === null) return id;

@@ -69,7 +69,7 @@ export function bytesCard(view: RunView): Html | null {
     ]),
   );
   const what = sentIn(view);
-  // Differential privacy also protects the text behind the gradients, so the warning is omitted with it.
+  // The warning that texts can be recovered is shown for hidden states, and for gradients without differential privacy.
   const isHidden = what === 'adapters' || (what === 'gradients' && view.plan.privacy !== undefined);
   const readable = isHidden ? [] : [say.readable[what]];
   return card({

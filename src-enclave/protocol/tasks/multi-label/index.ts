@@ -24,7 +24,7 @@ export const multiLabel: TaskSpec = {
       annotations: labelsIn(outcome).map((label) => ({ label: numberOf(label) })),
     }),
   },
-  // These features all assume exactly one label per row.
+  // The task does not support these features, because they all assume exactly one label per row.
   lacks: ['restarts', 'label-counts', 'published-classifier', 'mistakes'],
   summary: 'multi-label classification: any number of labels (ICD codes)',
   words: {
