@@ -58,7 +58,8 @@ export async function runAuditCommand(action: AuditAction, asked: Invocation): P
     }
     case 'head': {
       const out = optionalText(given, 'out');
-      // Never overwrite an older head: it can detect tampering that a newer one may miss.
+      // Never overwrite a saved head (the signed hash of the log's latest entry): an older one can detect tampering that a newer one may
+      // miss.
       expectNewFile(out);
       const made = await makeDeposit(folder, systemClock.now);
       if (made.kind === 'broken') return printBroken(made);

@@ -28,7 +28,10 @@ export type CommandPlaces = {
   readonly accelerators?: readonly string[];
 };
 
-/** Everything that a relay and its child processes need. It does not get the data folder as a whole. */
+/**
+ * The paths that a confined relay (the process that holds the network connection) and its child processes may access. The relay does not
+ * get the data folder as a whole.
+ */
 export type RelayPlaces = {
   readonly reads: readonly string[];
   readonly own: readonly string[];
@@ -43,7 +46,7 @@ export type CliContext = {
    * @throws Failure not-confined.
    */
   readonly confine?: (places: CommandPlaces) => Promise<void>;
-  /** Called instead of `confine` by a command that keeps the network. Such a command can never read rows. */
+  /** Confines a command that needs network access, which calls this instead of `confine`. Such a command can never read rows. */
   readonly confineRelay?: (places: RelayPlaces) => Promise<void>;
   readonly commands: CommandTable;
   readonly stdout: OutputStream;

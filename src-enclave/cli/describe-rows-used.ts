@@ -26,7 +26,8 @@ export function describeRowsUsed(
   completed: number,
 ): string {
   const used = `This hospital's data was used in ${rounds.length} of ${completed} rounds`;
-  // The linear stage has no epochs. If it was abandoned, the steps that replace it count as epochs of the same round.
+  // The linear stage (fitting a linear model before any fine-tuning) has no epochs. If it was abandoned, the gradient steps that replace it
+  // count as epochs of the same round.
   if (passes === 0 && rounds.length === 1 && rounds.every((round) => isLinearRound(terms, round)))
     return `${used} (linear stage only).`;
   return passes === null ? `${used}.` : `${used} (${describePasses(passes)}).`;

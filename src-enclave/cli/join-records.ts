@@ -41,7 +41,7 @@ export async function studyToJoin(
     return id;
   const approval = data.records.get(requirePermission(question, data).approval, 'approval');
   const study = data.records.get(id, 'study');
-  // Users repeat the same command after a stop, and that must not undo a withdrawal.
+  // Users rerun `join --sign` after a stop, and doing so must not renew a consent that was withdrawn.
   if (consentsForTerms(joining, study).some(({ withdrawnAtMs }) => withdrawnAtMs !== null))
     throw new Failure(
       'not-permitted',

@@ -16,7 +16,7 @@ export function describeCompared({ together, alone, hiding }: Compared): string 
   const said = sayFinding(found, 'en', 'own');
   if (said === null) return 'There is no result to compare.';
   const own = accuracyOf(alone);
-  // Some findings describe only the federated model. In that case the local-only result is added as a separate sentence.
+  // Some result sentences describe only the federated model. In that case the local-only result is added as a separate sentence.
   const cases = rareFinding(alone);
   const reached = cases === null ? own && `${resultNumbers('en').rightOf(own)} correct` : sayCases(cases, 'en');
   const beside = 'alone' in found || reached === null ? '' : ` Model trained on this hospital’s data only: ${reached}.`;

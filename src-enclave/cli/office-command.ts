@@ -102,7 +102,7 @@ export async function runOfficeCommand(action: OfficeAction, folder: string, ask
   );
   const { view, terms, report } = known;
   if (view === undefined || terms === undefined) throw new TypeError('the office process ended without a result');
-  // `follow` has already printed the feasibility counts.
+  // `cloister office follow` has already printed the feasibility counts, so they are left out here.
   const counts =
     order === null ? (view.counts ?? []).filter(({ topic }) => action !== 'follow' || topic !== 'feasibility') : [];
   print({ view, saved, ...(report !== undefined && { report }) }, [
@@ -122,6 +122,6 @@ function closingLines(
   if (order !== null && (pendingCount(view.counts) || (view.completed.length === 0 && view.state === 'finished')))
     return [view.sentence];
   if (order !== null) return [done[order.kind], view.sentence];
-  // `follow` has already printed each round, so it needs only the last line.
+  // `cloister office follow` has already printed each round, so only the last line of the description is shown for it.
   return describeStudy(view, saved).slice(action === 'follow' ? -1 : 0);
 }

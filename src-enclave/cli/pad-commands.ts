@@ -30,7 +30,10 @@ export function parseSize(text: string): number {
   throw new Failure('option-invalid', '--size must be from 1KB to 1TB, such as 200MB.');
 }
 
-/** Moves side b of a pad book to another folder: copies it, verifies the copy, and overwrites the original. */
+/**
+ * A pad book has two copies, `a` and `b`, one for each end of the channel. This moves `b` to another folder: it copies it, verifies the
+ * copy, and overwrites the original.
+ */
 async function split(folder: string, to: string): Promise<string> {
   const from = join(folder, 'b');
   const target = join(to, `${basename(folder)}-b`);

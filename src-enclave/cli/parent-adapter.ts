@@ -1,5 +1,5 @@
 // A run that starts from an earlier adapter (`--from`) inherits what that adapter has learned. The user is warned if this includes
-// withdrawn data, and the audit log records the descent so that later withdrawals reach the new run.
+// withdrawn data, and the audit log records which adapters the run builds on, so that later withdrawals reach the new run.
 
 import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
@@ -19,11 +19,17 @@ type Events = AsyncIterable<RunEvent>;
 export type Descent = {
   /** The folder of the new run. It is chosen here, because the run's name is read from it. */
   readonly out: string;
-  /** Passes on the events of the run. It logs the descent before the first training step. */
+  /**
+   * Wraps the run's event stream. When the run starts, it records in the audit log which earlier adapters the run builds on, and adds a
+   * warning if they learned from withdrawn data.
+   */
   readonly follow: (events: Events) => Events;
 };
 
-/** Returns null if the run has no parent adapter or is being resumed. @throws Failure from `withdrawalsOf`. */
+/**
+ * Prepares the audit entries and withdrawal warnings for a run that starts from an earlier adapter. Returns null if the run has no such
+ * adapter or is being resumed. @throws Failure from `withdrawalsOf`.
+ */
 export async function descentOf(options: Options, records: LocalRecords): Promise<Descent | null> {
   if (options.from === null || !['no', 'again'].includes(options.resume.kind)) return null;
   const parent = adapterFolder(resolve(options.from));

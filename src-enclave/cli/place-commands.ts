@@ -1,5 +1,5 @@
-// Implements `cloister place`, which lists the hospitals' places in a study and frees a place. The study office uses it while the server is
-// stopped.
+// Implements `cloister place`, which lists the hospitals' places (enrolment slots) in a study and frees one, so that its hospital can join
+// with a new invitation. The study office uses it while the server is stopped.
 
 import { freePlace, listPlaces, type Place } from '../server/places.ts';
 import type { Invocation } from './invocation.ts';

@@ -54,7 +54,8 @@ export const runCommands = {
 };
 
 /**
- * Returns a run's descent from its parent adapter, or null if there is none. The modules for this are loaded only for a run with `--from`.
+ * For a run that starts from an earlier adapter (`--from`), returns its output folder and an event wrapper that records the adapter in the
+ * audit log. Returns null for other runs, and loads the modules for this only with `--from`.
  */
 async function descentOfRun(
   options: RunOptions,

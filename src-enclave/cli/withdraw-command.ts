@@ -31,7 +31,8 @@ export async function runWithdrawal(asked: Invocation): Promise<ExitCode> {
   const prompter = isSure ? null : terminalPrompter(asked);
   if (!isSure && prompter === null)
     throw new Failure('option-invalid', 'A withdrawal cannot be undone. Pass --yes to confirm.');
-  // Only the network is closed off, because the run folders that must be cleared can be anywhere.
+  // Confinement blocks only network access here and leaves all files accessible, because the run folders that must be cleared can be
+  // anywhere.
   await context.confine?.({ named: null, own: ['/'] });
   return await withHospital(asked, {}, async (data) => {
     const request = await bestOf(requests, data);

@@ -1,5 +1,5 @@
-// The entry point of the process that host/marks-host.ts starts. It confines itself to one file of rows, and returns their marks (each
-// row's split and shortened hashes, see registry/row-marks.ts) but none of their text.
+// The entry point of the process that host/marks-host.ts starts. It confines itself to one file of rows, and returns for each row its split
+// and shortened hashes of its person and text (registry/row-marks.ts), but never the text itself.
 
 import { openParentPort } from '../base/enclave-port.ts';
 import { Failure } from '../base/failure.ts';

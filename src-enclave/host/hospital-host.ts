@@ -82,8 +82,8 @@ export type HospitalProcessOptions = {
    */
   readonly onBytes?: (up: number, down: number, use: SealedClass | null) => void;
   /**
-   * Receives the enclave's and the relay's counts of the bytes sent since the process started. It is called with each contribution, after
-   * each round and at the end. If the counts come with disclosures, those are sent only if this resolves.
+   * Receives the enclave's and the relay's counts of the bytes sent since the process started, with each contribution, after each round and
+   * at the end. If the call also lists disclosures to be logged, the enclave sends that data to the server only after the promise resolves.
    */
   readonly onCounted?: (counted: CountedBytes) => Promise<void>;
   readonly onOutput?: (line: string) => void;

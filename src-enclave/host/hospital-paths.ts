@@ -12,7 +12,7 @@ export function hospitalPlaces(job: HospitalJob): Required<Pick<Places, 'reads' 
   const { invitation, folder, storeRoot, padFolder, data } = job;
   // The model's name may be the path of a folder.
   const { model } = readInvitation(Buffer.from(invitation)).invitation.terms;
-  // The process can open every file of the stored data, but it is given the key of only one.
+  // The process can open every encrypted file in the vault, but it is given the decryption key of only one.
   const stored = data.dataset === null ? null : dataFolders(dirname(storeRoot)).vault;
   const split = data.split?.kind === 'file' ? data.split.path : null;
   return {

@@ -1,5 +1,5 @@
-// Computes the row marks of a dataset version (registry/row-marks.ts) in a confined process, for a command that may not read rows itself.
-// This is needed once for each version that an earlier release imported.
+// Computes each row's split and shortened hashes of its person and text (registry/row-marks.ts) in a confined process, for a command that
+// may not read rows itself. This is needed once for each dataset version that an earlier release imported.
 
 import { fileURLToPath } from 'node:url';
 import { z } from 'zod';

@@ -42,7 +42,8 @@ export async function startFromDescriptions(
   { checkpoint, definition, task, labels, initial }: Start,
 ): Promise<string[] | null> {
   if (!acceptsDescriptions({ task, adapter: definition.adapterConfig.kind }) || !isLinearProbe(definition)) return null;
-  // A description of "no", such as "no thrombosis" or "all others", resembles the positives or nothing in particular.
+  // In a yes/no task only the description of "yes" is used. A description of "no", such as "no thrombosis" or "all others", resembles
+  // either the positive texts or nothing in particular.
   const affirmative = hasLabelSets(task) ? null : affirmativeLabel(labels);
   const given = new Map(Object.entries(meanings));
   const descriptions = new Map<number, string>();

@@ -57,7 +57,7 @@ export class StudyPermit implements Permit {
         : { run, folder: resolve(folder), isResumed },
     );
     this.#dataset = dataset;
-    // The local-only model is trained without differential privacy, which a budget forbids.
+    // The local-only model is trained without differential privacy, so check now: a dataset with a privacy budget does not allow that.
     if (isCompared) await this.ask({ hasNews: false });
     if (isCompared || isResumed) return;
     await whileDoing(`creating ${folder}`, mkdir(folder, { recursive: true, mode: 0o700 }), 'join the study again');

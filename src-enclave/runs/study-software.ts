@@ -78,7 +78,7 @@ export async function approveSoftware(folder: string, invited: Invited, digest: 
 
 /** Checks before each connection that the policy accepts only approved software. @throws Failure software-not-approved. */
 export async function expectSoftwareApproved(folder: string, policy: string): Promise<void> {
-  // An unreadable policy may pass here, because no server can pass attestation under it.
+  // An unreadable policy is not rejected here. That is safe, because no server can pass attestation under it.
   const isAllowed = await isApproved(folder, Buffer.from(policy)).catch((error: unknown) => {
     if (error instanceof PolicyFileError) return true;
     throw error;

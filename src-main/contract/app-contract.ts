@@ -292,7 +292,7 @@ export const appContract = {
   trials: {
     look: invoke(z.object({ ticket, reading: trialReadingSchema }), trialViewSchema),
     lengths: invoke(trialTextsSchema.extend({ ticket }), textLengthsSchema),
-    /** Starts a test run. The ticket is redeemed only once the run has started. */
+    /** Starts a test run on a chosen file. The file's handle (`ticket`) stays valid if the start fails, so that the user can retry. */
     start: invoke(startTrialSchema.extend({ ticket }), id),
     /** Starts a test run on a dataset version that was labelled in the app. */
     onLabels: invoke(labelledTrialSchema, id),

@@ -28,8 +28,8 @@ const ofFile = triedModelSchema.extend({ ticket: z.string().max(100) });
 export const predictionCalls = {
   fileColumns: invoke(ofFile.extend({ reading: trialReadingSchema }), fileColumnsSchema),
   /**
-   * Asks where to save the output table and starts predicting. Returns false if the user cancels. The ticket is redeemed once the table is
-   * complete.
+   * Asks where to save the output table and starts predicting. Returns false if the user cancels. The input file's handle (`ticket`) stays
+   * valid until the table is complete, so that a stopped job can resume.
    */
   predict: invoke(ofFile.extend({ request: predictionRequestSchema }), z.boolean()),
   /** Resumes the last file after it was stopped, whether by `stopTrying` or by a failure. */

@@ -38,7 +38,7 @@ export const studyCalls = {
    */
   choose: invoke(z.object({ what: z.enum(['invitation', 'data']) }), chosenFileSchema.nullable()),
   open: invoke(z.object({ ticket }), studyViewSchema),
-  /** Returns the column names of a chosen table. The ticket remains valid. */
+  /** Returns the column names of a chosen table. The file's handle (`ticket`) is not used up by this call. */
   columns: invoke(z.object({ ticket }), z.array(z.string())),
   labels: invoke(study.extend({ ticket, columns: columnChoiceSchema }), columnLabelsSchema),
   /** Accepts the terms that the user read, identified by their hash. Null `data` selects the built-in sample, in a simulated study. */

@@ -1,9 +1,7 @@
-// The upload API, which only the browser shell serves. It lets a page without system dialogs hand over a model, an invitation or a table:
-// 1. `upload.begin` declares the files and their sizes.
-// 2. Each file is sent as the body of `PUT /upload/<id>/<index in the list>`. The response is 204, or an error whose reason `upload.end`
-// reports.
-// 3. `upload.end` returns a ticket, as `models.choose` does in Electron.
-// An upload that is aborted, interrupted or left idle is deleted.
+// The upload API, which only the browser shell serves. It lets a page without system dialogs hand over a model, an invitation or a table.
+// `upload.begin` declares the files and their sizes, and each file is then sent as the body of `PUT /upload/<id>/<index in the list>`,
+// which responds with 204 or with an error whose reason `upload.end` reports. `upload.end` returns an opaque file handle (a ticket), as
+// `models.choose` does in Electron. An upload that is aborted, interrupted or left idle is deleted.
 
 import { z } from 'zod';
 import { invoke } from '../../src-enclave/protocol/contracts/contract.ts';

@@ -20,7 +20,7 @@ const bridge: Bridge = {
 };
 
 contextBridge.exposeInMainWorld('cloister', bridge);
-// The page exchanges a dropped file for a ticket. The file's path goes only to the main process.
+// Lets the page exchange a dropped file for an opaque handle (a ticket). The file's path goes only to the main process.
 contextBridge.exposeInMainWorld('cloisterFiles', {
   ticket: (file: File): Promise<unknown> => ipcRenderer.invoke(dropChannel, webUtils.getPathForFile(file)),
 });

@@ -50,8 +50,8 @@ export type AppServices = {
   /** Subscribes to all of the contract's notifications. Returns a function that unsubscribes. */
   readonly listen: (listener: (name: string, payload: unknown) => void) => () => void;
   /**
-   * Issues a ticket for a file or folder that the user chose or uploaded. If `isOwned` is true, the app may move it and deletes it after
-   * use.
+   * Returns an opaque handle (a ticket) that the renderer uses instead of the path of a chosen or uploaded file or folder. If `isOwned` is
+   * true, the app may move the file and deletes it after use.
    */
   readonly issueTicket: (path: string, isOwned: boolean) => Promise<ChosenFile>;
   readonly settings: () => Settings;
@@ -181,7 +181,7 @@ export async function openAppServices({ shell: given, dataRoot }: AppServicesOpt
       return earlier;
     },
     countEgress: async (counted) => await supervisor.client.audit.countEgress(counted),
-    // Incoming traffic is a single encrypted stream, so the relay cannot classify it.
+    // The relay cannot classify incoming traffic, which is a single encrypted stream, so it is counted as `adapters`.
     onTraffic: (host, use, up, down) => egress.sealed(use ?? 'adapters', host, up, down),
     onOutput: bounded('study-output', 'line'),
     describe: (error) => describe(error, 'studies.run'),

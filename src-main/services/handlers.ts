@@ -64,12 +64,12 @@ export function createHandlers(parts: Parts): Handlers<AppContract> {
     const folder = await shell.chooseSaveFolder();
     return folder === null ? null : deliverSaved(shell, folder, await save(folder));
   };
-  /** Returns a ticket for the path that the user picks, or null if the user cancels. */
+  /** Returns an opaque handle (a ticket) for the path that the user picks, or null if the user cancels. */
   const picked = async (choice: Promise<string | null>): Promise<ChosenFile | null> => {
     const path = await choice;
     return path === null ? null : await tickets.issue(path, false);
   };
-  /** Redeems a ticket and reads its file. An uploaded copy is deleted afterwards. */
+  /** Reads the file behind a single-use file handle (`ticket`), which becomes invalid. An uploaded copy is deleted afterwards. */
   const readOnce = async <T>(ticket: string, read: (path: string) => Promise<T>): Promise<T> => {
     const { path, isOwned } = tickets.redeem(ticket);
     try {

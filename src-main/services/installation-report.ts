@@ -155,7 +155,7 @@ async function simulate(enclave: EnclaveHost) {
     const { state, hospitals, roundsDone, seconds, federated, failure } = await ended;
     if (state === 'failed' || federated === null)
       return failed(`The simulation failed (${failure?.code ?? 'unknown'}).`, fix);
-    // No accuracy is reported, because on texts truncated this much it would be alarmingly low.
+    // No accuracy is reported, because this quick simulation truncates the texts so much that it would be alarmingly low.
     return fine(
       `${hospitals} virtual hospitals trained for ${roundsDone} round in ${Math.round(seconds ?? 0)} s, and the adapter was evaluated on ${federated.examples} test rows.`,
     );

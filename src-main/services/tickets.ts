@@ -31,10 +31,7 @@ export class Tickets {
     };
   }
 
-  /**
-   * Returns a ticket's path without redeeming the ticket.
-   * @throws RemoteFailure ticket-unknown.
-   */
+  /** Returns the path behind a file handle (`ticket`) and leaves the handle valid. @throws RemoteFailure ticket-unknown. */
   peek(ticket: string): TicketedPath {
     const found = this.#paths.get(ticket);
     if (found === undefined)
@@ -42,7 +39,7 @@ export class Tickets {
     return found;
   }
 
-  /** @throws RemoteFailure ticket-unknown. */
+  /** Returns the path behind a file handle (`ticket`) and invalidates the handle. @throws RemoteFailure ticket-unknown. */
   redeem(ticket: string): TicketedPath {
     const found = this.peek(ticket);
     this.#paths.delete(ticket);
@@ -50,8 +47,8 @@ export class Tickets {
   }
 
   /**
-   * Runs `work` on a ticket's path and redeems the ticket only on success, so that the user can fix a problem and retry.
-   * @throws The same errors as `peek`, and whatever `work` throws.
+   * Runs `work` on the path behind a file handle (`ticket`). The handle is invalidated only on success, so that the user can fix a problem
+   * and retry. @throws The same errors as `peek`, and whatever `work` throws.
    */
   async use<T>(ticket: string, work: (file: TicketedPath) => Promise<T>): Promise<T> {
     const value = await work(this.peek(ticket));
@@ -59,7 +56,7 @@ export class Tickets {
     return value;
   }
 
-  /** Deletes the uploaded files of all tickets that were never redeemed. */
+  /** Deletes the uploaded files whose handles were never used. */
   async dispose(): Promise<void> {
     await Promise.all([...this.#paths].map(([ticket, found]) => this.#forget(ticket, found)));
   }

@@ -8,7 +8,9 @@ declare global {
   interface Window {
     /** Set by Electron's preload script. It is absent in a browser. */
     readonly cloister?: Bridge;
-    /** Also set by the preload script. It exchanges a file dropped on the window for a ticket. */
+    /**
+     * Set by Electron's preload script. It exchanges a file dropped on the window for an opaque handle, which calls take instead of a path.
+     */
     readonly cloisterFiles?: { readonly ticket: (file: File) => Promise<unknown> };
   }
 }

@@ -6,10 +6,10 @@ import type { AppState } from './app-state.ts';
 type Part = keyof AppState;
 
 export class LatestReads {
-  /** For each part with a read in progress, the notifications received since its latest read began. */
+  /** For each slice of the store that is being fetched, the notifications received since its latest fetch began. */
   readonly #noticed = new Map<Part, (() => void)[]>();
 
-  /** Fetches a part and stores the response, unless a newer read of that part has started in the meantime. */
+  /** Fetches one slice of the store and keeps the response, unless a newer fetch of that slice has started in the meantime. */
   async read<T>(part: Part, ask: () => Promise<T>, keep: (answer: T) => void): Promise<void> {
     const noticed: (() => void)[] = [];
     this.#noticed.set(part, noticed);

@@ -143,7 +143,7 @@ export const usePlace = create<PlaceStore>(() => ({ place: parsePlace(window.loc
 
 window.addEventListener('hashchange', () => usePlace.setState({ place: parsePlace(window.location.hash) }));
 
-/** Navigates to a place and adds an entry to the browser's history. */
+/** Navigates to a route and adds an entry to the browser's history. */
 export function go(place: Place): void {
   window.location.hash = formatPlace(place);
 }

@@ -1,4 +1,5 @@
-// Exchanges a dropped or picked file for a ticket. In Electron the preload script passes on its path; in a browser the file is uploaded.
+// Exchanges a dropped or picked file for an opaque handle (a ticket), which calls take instead of a path. In Electron the preload script
+// sends the file's path to the main process; in a browser the file is uploaded.
 
 import { chosenFileSchema, RemoteFailure, replySchema, type ChosenFile } from '../../src-main/contract/index.ts';
 import { uploadFiles } from './upload.ts';

@@ -1,5 +1,5 @@
-// Uploads files from the browser's file picker to the browser shell in exchange for a ticket (see src-main/contract/uploads.ts). It is not
-// used in Electron, where `models.choose` opens the system's dialog.
+// Uploads files from the browser's file picker to the browser shell, which returns an opaque handle for them (see
+// src-main/contract/uploads.ts). It is not used in Electron, where `models.choose` opens the system's dialog.
 
 import { createClient, RemoteFailure, type ChosenFile } from '../../src-main/contract/index.ts';
 import { uploadContract, type UploadKind } from '../../src-main/contract/uploads.ts';

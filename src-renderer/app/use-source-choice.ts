@@ -1,5 +1,5 @@
 // A hook with which the user chooses a file or folder, through the system's dialog in Electron or by uploading in a browser. The result is
-// a ticket, so the renderer never holds a path.
+// an opaque handle (a ticket), so the renderer never holds a path.
 
 import { useRef, useState } from 'react';
 import type { ChosenFile, FailureRecord } from '../../src-main/contract/index.ts';

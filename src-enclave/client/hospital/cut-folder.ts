@@ -34,7 +34,7 @@ export class CutFolder {
     this.#key = key;
   }
 
-  /** True if the server may hold hidden states that were voided, or that come from rows other than the current ones. */
+  /** True if the server may hold hidden states from rows that were withdrawn, or from rows other than the current ones. */
   static async isStale(folder: string, madeFor: string): Promise<boolean> {
     return areVoided(folder) || (maybeAtServer(folder) && (await readTextIfThere(join(folder, marker))) !== madeFor);
   }

@@ -59,8 +59,8 @@ export class DisclosureGate {
   }
 
   /**
-   * Returns a transport that sends only what passes the gate. It also checks each request from the server before the hospital starts to
-   * compute the response.
+   * Wraps a transport so that each outgoing frame is checked against the terms and the dataset's permission, and logged, before it is sent.
+   * Each request from the server is also checked before the hospital starts to compute the response.
    */
   guard(transport: Transport): Transport {
     const { terms, hasNoise } = this.#options;
@@ -82,7 +82,8 @@ export class DisclosureGate {
         if (question === null) return frame;
         this.#question = question;
         const asked = contentAskedFor(question, study);
-        // A step is so short that asking for permission twice would slow training down.
+        // For a synchronous training step, check only that the terms declare the response. The permission is checked when the response is
+        // sent, and checking it twice would slow training down.
         if (question.kind === 'step') this.#declared(asked);
         else await this.expectAllowed(asked);
         return frame;
@@ -152,7 +153,10 @@ export class DisclosureGate {
   }
 }
 
-/** Returns the gate for a process that leaves a study or queries its model. It lets nothing about the hospital's dataset through. */
+/**
+ * Returns the disclosure check for a process that leaves a study or queries its model. It lets nothing about the hospital's dataset be
+ * sent.
+ */
 export function gateWithoutRows(
   invitation: Pick<InvitationBody, 'terms' | 'hospital' | 'validates'>,
   log: GateOptions['log'],

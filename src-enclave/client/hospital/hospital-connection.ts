@@ -36,10 +36,10 @@ export type HospitalConnectionOptions<Event, Result = NamedTensors> = {
   readonly device: { readonly privateKey: KeyObject; readonly publicKey: KeyObject };
   /** The protocol to run once both sides are authenticated. It is restarted after a lost connection. */
   readonly takePart: Conversation<Event, Result>;
-  /** The gate through which everything that `takePart` sends must pass. */
+  /** Checks that everything `takePart` sends is declared in the terms and permitted, and records it in the audit log. */
   readonly gate: DisclosureGate;
   readonly connect: Connect;
-  /** Opens this side of the study's pad book. Null if the channel uses a keystream instead of one-time pads. */
+  /** Opens this hospital's copy of the study's one-time pad book. Null if the channel uses a keystream instead of one-time pads. */
   readonly openPad: (() => Promise<PadBook>) | null;
   readonly lastPolicyVersion: number;
   /** Allows a newer policy from the server to be accepted if `officeKey` has signed it. If absent, only the invitation's policy is used. */
@@ -147,7 +147,8 @@ export class HospitalConnection<Event, Result = NamedTensors> {
 
   /** Reports training progress to the server, if connected. */
   async reportProgress(note: ProgressNote): Promise<void> {
-    // The number of steps reveals the number of rows, so the report goes through the gate.
+    // The number of steps reveals the number of rows, so the report is sent only if the terms declare row counts, and is logged as a
+    // disclosure.
     await this.#options.gate.report(clear('row-count'), () => this.#note?.(note));
   }
 

@@ -82,8 +82,8 @@ export class HospitalCounts {
     const rows = { texts: model.test, lossRows: labelledCount(model.test, model.definition.head) };
     const groupsScores = terms.counts?.hidesSmallCounts === true;
     const rare = rareLabelsOf(groupsScores ? tested?.model : null);
-    // Rare labels are suppressed only if the hospital counts alone. If it is also part of a sum, labels suppressed in its named figures
-    // could be derived from the total, so a hospital with a rare label sends no named figures.
+    // Counts of rare labels are suppressed only if the hospital's counts go into no sum across hospitals. Otherwise the suppressed counts
+    // could be derived from the total, so a hospital with a rare label sends no figures under its own name.
     const isAlone = countsAlone(terms, this.#topic, hospital);
     const hidden = isAlone ? rare : new Set<number>();
     const counts = tested && testCounts(terms.recipe, rows, tested, { groupsScores, hidden });

@@ -246,7 +246,7 @@ class HospitalRun {
     const { terms } = this.#invitation;
     const { train, validation, inputsSha256 } = this.#model;
     const hasNoise = terms.recipe.privacy !== undefined;
-    // No validation states are sent in a simulation, where the run evaluates the shared set, or with DP, where each hospital evaluates.
+    // The validation set's hidden states are not sent in a simulation, which evaluates the model itself, or with DP, where hospitals do.
     const texts = { trained: train, heldOut: this.#job.evaluatesShared && !hasNoise ? validation : [] };
     const path = join(this.#folder.path, hiddenStatesFolder);
     const hash = termsHash(terms);

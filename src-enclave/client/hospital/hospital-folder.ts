@@ -173,7 +173,10 @@ export class HospitalFolder {
     return await this.#kept('mask-style.json', maskStyleSchema, () => (this.#isNew ? 'words' : 'padded'));
   }
 
-  /** Returns whether the rows of a file are split by hash, which applies only under DP-SGD. This is fixed when the study starts here. */
+  /**
+   * Returns whether a file's rows are assigned to the training, validation and test sets by a hash of the person, which applies only under
+   * DP-SGD. The choice is stored when the study first starts at this hospital.
+   */
   async splitsByHash(hasNoise: boolean): Promise<boolean> {
     return hasNoise && (await this.#kept('splits-by-hash.json', z.boolean(), () => this.#isNew));
   }

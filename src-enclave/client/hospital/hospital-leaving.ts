@@ -1,6 +1,6 @@
 // Tells the server that a hospital has left, so that no round waits for it. The server's attestation is checked as usual, and the process
 // retries until the server has stored the departure and, in a split study, deleted the hospital's hidden states. A hospital whose
-// permission has ended (`takesBack`) keeps its place and only has its hidden states deleted.
+// permission has ended (`takesBack`) stays enrolled and only has its hidden states deleted.
 
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';

@@ -37,8 +37,8 @@ export async function ownPrivacyIn(
           wantedPrivacySchema.nullable().parse(JSON.parse(text)),
         );
   if (kept !== undefined && (given === undefined || isDeepStrictEqual(given, kept))) return kept;
-  // Earlier versions stored the DP noise key but not ε. If a withdrawal has deleted the key, contributions without a loss still show that
-  // differential privacy was used.
+  // Earlier versions stored the DP noise key but not ε. If a withdrawal has deleted the key, an earlier model update that reported no
+  // training loss still shows that differential privacy was used.
   const hasHiddenLoss = async (): Promise<boolean> =>
     (await folder.earlierEvents()).some(
       ({ event }) => event.kind === 'contributed' && reportedLoss(event.loss) === null,

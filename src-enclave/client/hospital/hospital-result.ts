@@ -159,7 +159,8 @@ export class HospitalResult {
         tuned:
           shared === null && model.labels.length > 0 && !invitation.validates ? decided(asTrained(decision)) : null,
         baseline: untrained ?? baseline,
-        // Skipped with differential privacy, because the local-only model would learn from the training rows without it.
+        // The local-only model is skipped in a study with differential privacy, because it would be trained on the same rows without that
+        // protection.
         alone:
           counts?.alone && !invitation.validates && !this.#isPrivate
             ? await evaluateLocalOnly(this.#opened, this.#surroundings)

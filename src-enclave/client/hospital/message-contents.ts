@@ -67,7 +67,8 @@ const federation: Declarations<FederationMessage> = {
     ...sender,
     rows: clear('row-count'),
     labels: clear('label-counts'),
-    // The row count sealed in `member` is 0 with differential privacy. The one in `linear` is always 0.
+    // The `member` and `linear` fields each hold an encrypted row count. It is always 0 in `linear`, and 0 in `member` with differential
+    // privacy, so in those cases the field reveals nothing about patients.
     member: (_, { hasNoise }) => (hasNoise ? control : { kind: 'row-count', protection: 'sealed' }),
     linear: control,
   },
@@ -107,7 +108,7 @@ const federation: Declarations<FederationMessage> = {
 };
 
 const question = clear('question-states');
-/** An offer without a key only retracts the hidden states, so it is control data. */
+/** An offer of hidden states that has no key only tells the server to delete the earlier ones, so it reveals nothing about patients. */
 const offered = ({ key }: { readonly key: string }): Content =>
   key === noStatesKey ? control : clear('hidden-states');
 

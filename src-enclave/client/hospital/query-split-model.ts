@@ -48,7 +48,10 @@ export async function askServer(
     const model = await openStudyModel(terms, { ...job, weights: 'stored' });
     try {
       const initial = await model.initial();
-      /** The number of characters already passed on. After a lost connection the same response starts again, and these are skipped. */
+      /**
+       * The number of response characters already passed to the caller. After a lost connection the server sends the response from the
+       * start, and these characters are skipped.
+       */
       let told = 0;
       const connection = new HospitalConnection<never, void>({
         ...hospitalLink(invitation, job, folder, connect),

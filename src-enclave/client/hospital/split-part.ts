@@ -104,11 +104,10 @@ export async function* takeSplitPart(
 }
 
 /**
- * Makes the server stop training on this hospital's hidden states and delete them, while the hospital keeps its place. It does so by
- * offering a single part that does not exist in place of all earlier parts; the server requests that part once it has deleted the others.
- * Servers of every release behave this way, and then wait as if the hospital had not sent anything yet. Yields the last round that learned
- * from the states.
- * @throws Failure transport-closed, message-invalid.
+ * Makes the server stop training on this hospital's hidden states and delete them, while the hospital stays enrolled. Hidden states are
+ * uploaded in parts, and this replaces the list of parts with a single one that does not exist; the server requests that part once it has
+ * deleted the others. Servers of every release behave this way, and then wait as if the hospital had not sent anything yet. Yields the last
+ * round that learned from the states. @throws Failure transport-closed, message-invalid.
  */
 export async function* takeBack(
   transport: Transport,
@@ -116,7 +115,8 @@ export async function* takeBack(
   signal?: AbortSignal,
 ): AsyncGenerator<ParticipantEvent<never>, void, void> {
   const nothing = encodeSplitMessage({ kind: 'offer', planHash: termsHash, key: noStatesKey, parts: ['0'.repeat(64)] });
-  // The offer is sent twice. The last result, if any, follows the first reply, so the second reply shows that nothing more will come.
+  // The offer is sent twice to detect the end of the server's messages. The last round's result, if there is one, arrives between the
+  // server's two replies.
   await transport.send(nothing);
   await transport.send(nothing);
   let last: Extract<SplitMessage, { kind: 'result' }> | null = null;

@@ -110,7 +110,8 @@ export function officeCardContent(terms: StudyTerms, round: OfficeRound, view: O
         : `This is the adapter after round ${round.round}. The study’s result is the adapter from the final round.`,
       'The hospitals evaluate the adapter, because the study office has no data.',
     ],
-    // Refusals count as derived from rows (`fromRows`), because their reason can quote a number that a hospital sent.
+    // The messages that the server rejected are listed under `fromRows` (content derived from patient rows), because a rejection's reason
+    // can quote a number that a hospital sent.
     sections: [
       whoTookPart(round, view),
       { title: 'Rejected messages', fromRows: bullets(refused) },

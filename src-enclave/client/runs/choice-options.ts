@@ -77,7 +77,8 @@ export function optionsOf(
   const { kind: method, isMasked, ...ofMethod } = { isMasked: false, ...chosen };
   const masks = isMasked && same.hospitals >= minHospitalsInSum && { together: 'steps', aggregate: 'secure' };
   const federation = { ...ofMethod, ...masks, method, partition: partitions[data], budget: budgetSeconds };
-  // For 'different' the partition is left unset, because the sample letters already differ enough when each stays with its own hospital.
+  // If the user wants hospitals with different data, `partition` does not count as chosen: the sample letters already differ enough when
+  // each stays with its own hospital.
   const given = data === 'different' ? named : [...named, 'partition'];
   return resolveRunOptions(kind, simulateSchema.parse({ ...same, ...federation, ...place }), {
     ...surroundings,

@@ -113,10 +113,7 @@ export class RunManager {
     return this.#active !== null && this.#active.release === null;
   }
 
-  /**
-   * Returns the choices of a run that is not working. A paused run counts as not working.
-   * @throws Failure run-missing, run-busy.
-   */
+  /** Returns the user's settings for a run, unless it is in progress and not paused. @throws Failure run-missing, run-busy. */
   expectIdle(id: string): RunChoice {
     const { stored } = this.#expect(id);
     if (this.#active?.id === id && this.isWorking)

@@ -14,7 +14,10 @@ import { studyFolder } from './study-folder.ts';
 
 type Source = { readonly study: StudyRecord; readonly adapter: string; readonly dataRoot: string };
 
-/** Rebuilds the lineage for an adapter of an earlier release. The terms say nothing about an adapter that the study only validated. */
+/**
+ * Rebuilds the training history of an adapter saved by an earlier release, from the study's terms. Returns undefined if the study only
+ * validated an external adapter, because the terms do not say how that was trained.
+ */
 async function lineageFromTerms({ study, dataRoot }: Source): Promise<Lineage | undefined> {
   const { id, terms, hospital, agreement } = study;
   if (terms.counts?.given !== undefined) return undefined;

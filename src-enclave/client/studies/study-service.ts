@@ -142,7 +142,7 @@ export function createStudyService(options: StudyServiceOptions): StudyService {
           () => true,
           () => false,
         );
-        // A study that has been agreed to keeps the invitation with which its place was taken.
+        // Once the hospital has agreed to a study, the stored invitation is replaced only if it is unreadable.
         if (!isWhole || (await folder.agreement()) === null) await folder.keepInvitation(bytes);
       } catch (error) {
         throw asFailure(error, 'saving the invitation', 'open it again');
@@ -326,7 +326,7 @@ function tableOf({ path, columns }: ChosenTable): Table {
   return { path, fileName: basename(path), columns };
 }
 
-/** Moves a file that was uploaded for this into the folder of the study. */
+/** Moves an uploaded data file into the study's folder, and returns the table with its new path. */
 async function keepOwn(folder: string, table: Table): Promise<Table> {
   const path = join(folder, `data${extname(table.path).toLowerCase()}`);
   await move(table.path, path);

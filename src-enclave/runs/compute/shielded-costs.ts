@@ -23,7 +23,11 @@ import { innerExecutor } from './shielded-engine.ts';
 import { defineModel, initialParameters, openNamedModel } from '../run-model.ts';
 import { kindOf } from '../../tasks/index.ts';
 
-/** The variants to measure. With `ready`, the one-time pads are prepared before the step, and that time is reported separately. */
+/**
+ * The variants to measure. `plain` is unshielded, `book` uses one accelerator and prepares the one-time pads in a local thread, and
+ * `two-accelerators` gives that work to a second accelerator. `ready` is like `book`, but the pads are prepared before the step and that
+ * time is reported separately.
+ */
 export type CostKind = 'plain' | 'ready' | 'book' | 'two-accelerators';
 
 type StepCost = ShieldingCosts & {

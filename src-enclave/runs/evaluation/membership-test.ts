@@ -33,13 +33,17 @@ export type MembershipTest = {
   readonly allowed: number | null;
 };
 
-/** Returns the highest share of right guesses that the guarantee of the whole lineage allows, or null if there is no guarantee. */
+/**
+ * Returns the highest membership inference accuracy that differential privacy allows for this run together with the adapters it builds on,
+ * or null if they have no such guarantee.
+ */
 async function allowedGuesses(folder: string): Promise<number | null> {
   const lineage = readLineage(folder);
   const guarantee = guaranteeOf(lineage);
   if (guarantee === null) return null;
   if (lineage.length === 1) return (await readRunPlan(folder)).privacy?.rightGuesses ?? null;
-  // The record has only ε and δ of the parents, so this is the general bound (Kairouz et al. 2015, arXiv 1311.0776).
+  // For earlier adapters the provenance record has only ε and δ, so the general (ε, δ) bound is used (Kairouz et al. 2015, arXiv
+  // 1311.0776).
   return 1 - (1 - guarantee.delta) / (1 + Math.exp(guarantee.epsilon));
 }
 

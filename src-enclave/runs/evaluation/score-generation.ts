@@ -23,7 +23,8 @@ export async function textsToAnswer(
 ): Promise<readonly EncodedText[]> {
   if (definition.head.kind !== 'languageModel' || count === 0) return [];
   const chosen = { ...dataset, examples: { train: [], validation: [], test: evenlySpread(examples, count) } };
-  // Adapters from earlier releases, which halved every row, are prompted with the length limit that they were trained with.
+  // An adapter that was trained without the `whole` setting, as in earlier releases, keeps the token limit that it was trained with. Others
+  // accept prompts as long as the model allows.
   const maxTokens = Math.max(reading.maxTokens, reading.whole ? maxPromptTokens(definition) : 0);
   const whole = { ...readingOf(reading), maxTokens };
   return (await encodeRows(chosen, checkpoint.tokenizer(), checkpoint.config, whole)).test.texts;

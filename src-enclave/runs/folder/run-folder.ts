@@ -190,7 +190,10 @@ function changed(path: string, what: string): Failure {
 const hasOtherRedactionVersion = (saved: RunPlan, { data }: RunPlan): boolean =>
   data.masking !== undefined && !('dataset' in data.fields) && data.masking.version !== saved.data.masking?.version;
 
-/** Returns a canonical form of a plan for comparison. A plan that does not record its starting classifier had a new one. */
+/**
+ * Returns a canonical form of a plan for comparison. A plan of an earlier release that does not record its classification head is treated
+ * like one that started with a new head.
+ */
 function comparable({ adapter: { classifier, ...all }, ...plan }: RunPlan): string {
   // Plans of earlier releases lack these fields. options.json already ensures that they do not change.
   const { rslora: _rslora, biases: _biases, projection: _projection, ...adapter } = all;

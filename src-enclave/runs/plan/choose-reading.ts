@@ -65,7 +65,10 @@ export function chooseReading({ task, maxTokens, readsWhole, stepBytes, system }
   return withSystem(reading, task, system);
 }
 
-/** Returns the reading with this system prompt, if one is given. @throws Failure option-invalid if the task has no system prompt. */
+/**
+ * Returns the text encoding settings with this system prompt added, if one is given. @throws Failure option-invalid if the task has no
+ * system prompt.
+ */
 export function withSystem(reading: Reading, task: Task, system: string | null | undefined): Reading {
   if (system === null || system === undefined) return reading;
   expectSupport(task, 'system-prompt');
@@ -73,8 +76,8 @@ export function withSystem(reading: Reading, task: Task, system: string | null |
 }
 
 /**
- * Returns the reading for a classifier. If the user's limit fits the model's context, each text is one sequence; otherwise windows are
- * used.
+ * Returns a classifier's text encoding settings. If the user's token limit fits the model's context, each text is one sequence; otherwise
+ * texts are read in windows.
  */
 function forLabels(window: number, maxTokens: number | null, { config, virtualTokens }: Model): Reading {
   const room = config.maxPositions - virtualTokens;
@@ -83,8 +86,8 @@ function forLabels(window: number, maxTokens: number | null, { config, virtualTo
 }
 
 /**
- * Returns the reading for inference with a saved model, which is the one that it was trained with. A published classifier reads whole
- * texts, in windows of up to 512 tokens.
+ * Returns the text encoding settings for inference, which are those that the saved model was trained with. A published classifier reads
+ * whole texts, in windows of up to 512 tokens.
  */
 export function readingForInference(
   {
@@ -104,7 +107,7 @@ export function readingForInference(
   return reading;
 }
 
-/** @throws Failure option-invalid when a sequence of this reading does not fit the model's positions. */
+/** @throws Failure option-invalid if one sequence with these token limits would exceed the model's context length. */
 export function expectRoom({ config, virtualTokens }: Model, { maxTokens, window }: Reading): void {
   const room = config.maxPositions - virtualTokens;
   if (room < 8)

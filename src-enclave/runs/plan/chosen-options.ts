@@ -60,7 +60,7 @@ export async function chosenOptions<T extends Options>(options: T): Promise<{ op
     kept['split'] = { kind: 'file', path: splitBeside(options.data) };
   if (options.resume.kind !== 'again') return { options: { run: newRunId(path), ...options, ...kept }, resumed: path };
   const { run: _run, again: _again, ...same } = kept;
-  // A retrained parent takes the place of the original one.
+  // When a run is repeated after a withdrawal, `--from` names the retrained version of its starting adapter and overrides the saved path.
   const parent = options.from === null ? {} : { from: options.from };
   return { options: withPlace({ ...options, ...same, ...parent }, command), resumed: null };
 }

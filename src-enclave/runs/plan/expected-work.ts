@@ -77,7 +77,7 @@ export function shapeOfPlan({ data, training, federation }: RunPlan, isLocal: bo
     // A plan does not say how long its texts are, but the recipe gives a single pass only to long ones.
     isLong: data.window !== undefined && Math.round(passes) === 1,
     isHeadFirst: training.headFirst !== undefined,
-    // A plan does not say how many layers its model has.
+    // A plan does not record the model's number of layers, so a split model is assumed to train a third of them.
     trainedShare: cut === undefined ? 1 : 1 / 3,
     passes,
     folds: training.folds ?? 0,

@@ -9,7 +9,10 @@ export function trainingHospitals({ federation }: RunPlan): NonNullable<RunPlan[
   return isTogether ? null : federation.hospitals;
 }
 
-/** Returns the number of steps that the optimiser of an average row takes over the whole run: its hospital's, or the single shared one. */
+/**
+ * Returns the number of optimiser steps in the whole run. If each hospital has its own optimiser, this is the mean over the hospitals,
+ * weighted by their rows.
+ */
 export function stepsOf(plan: RunPlan): number {
   const { data, federation, training } = plan;
   const rounds = federation?.rounds ?? 1;

@@ -39,7 +39,10 @@ type PredictorChoice = Pick<
   readonly system?: string | null;
 };
 
-/** Returns the reading used in training, except that a generative model accepts prompts as long as it can hold, as with `generate`. */
+/**
+ * Returns the text encoding settings used in training, except that a generative model accepts prompts as long as it can hold, as with
+ * `generate`.
+ */
 export function askedReading(task: Task, model: Parameters<typeof readingForInference>[0]): Reading {
   const { sidecar: trained, definition } = model;
   if (!writes(task) || (trained !== null && trained.whole !== true)) return readingForInference(model);

@@ -49,7 +49,8 @@ export function trainingOfStudy(terms: StudyTerms, own: HospitalPart | null): Tr
     ...(registered && { run: registered.run }),
     study: { id: terms.id, termsHash: termsHash(terms) },
     privacy,
-    // Nobody knows whether the data of the other hospitals has a person column.
+    // The unit of the privacy guarantee is never recorded as a person, because it is not known whether the other hospitals' data has a
+    // person column.
     unit: own?.unit === 'row' ? 'row' : 'unknown',
     isTestRun: false,
     ...(from !== undefined && { from }),

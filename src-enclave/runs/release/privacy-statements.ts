@@ -16,7 +16,10 @@ export const plainText = (markdown: string): string => markdown.replaceAll(/\\(.
 
 const quoted = (files: readonly string[]): string => files.map((name) => `\`${name}\``).join(', ');
 
-/** Returns the guarantee that may be claimed for an adapter with all of its files, or null if there is none. */
+/**
+ * Returns the adapter's differential privacy guarantee. Returns null if it has none, or if any of its files was computed from rows without
+ * differential privacy.
+ */
 const claimOf = ({ provenance, filesWithoutNoise }: AdapterFacts): Guarantee | null =>
   filesWithoutNoise.length === 0 ? guaranteeOf(provenance.lineage) : null;
 
@@ -51,7 +54,7 @@ function whyNotClaimed({ provenance: { lineage }, filesWithoutNoise }: AdapterFa
   return `The last training used differential privacy, but the model builds on the earlier adapter ${parent}, ${why}. No privacy guarantee holds for the model.`;
 }
 
-/** Says which guarantee holds for the model, or why none does and what follows from that. */
+/** States the model's differential privacy guarantee, or why it has none and what follows from that. */
 export function guaranteeStatement(facts: AdapterFacts): string {
   const claim = claimOf(facts);
   if (claim !== null) return claimed(claim, facts.provenance.lineage);

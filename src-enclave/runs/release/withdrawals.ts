@@ -1,4 +1,5 @@
-// Finds the withdrawals that concern an adapter, and logs which runs build on it so that later withdrawals can follow.
+// Finds the withdrawals that concern an adapter, and logs which runs build on it, so that later withdrawals can be traced to those runs
+// too.
 
 import { everyEntry } from '../../ledger/audit-chain.ts';
 import type { AuditLog } from '../../ledger/audit-log.ts';
@@ -37,8 +38,8 @@ export function certificatesConcerning(
 }
 
 /**
- * Returns the certificate ids of the withdrawals in the audit log, or null if the log shows that no withdrawal can be stored on this
- * computer. Retention never removes the newest withdrawal from the log.
+ * Returns the certificate ids of the withdrawals in the audit log, or null if the log shows that this computer holds no withdrawal
+ * certificates. Pruning the log never removes its newest withdrawal.
  */
 async function loggedWithdrawals(log: AuditLog): Promise<readonly string[] | null> {
   return await log.use(async (chain) => {
@@ -48,11 +49,11 @@ async function loggedWithdrawals(log: AuditLog): Promise<readonly string[] | nul
       for (const { event } of entries) {
         if (event.kind !== 'event') continue;
         const isWithdrawal = event.action === 'records.withdrawn';
-        // A restored backup brings its own certificates.
+        // A restored backup may contain withdrawal certificates that this audit log does not mention.
         mayBeStored ||= isWithdrawal || event.action === 'data.restored';
         if (isWithdrawal) certificates.push(...[event.ids?.['certificate'] ?? []].flat());
       }
-    // Retention may have removed the entry of a restoration.
+    // If old entries were pruned, one of them may have recorded the restoration of a backup, so certificates may exist.
     const [first] = await chain.entries({ limit: 1 });
     return mayBeStored || (first?.index ?? 1) > 1 ? certificates : null;
   });

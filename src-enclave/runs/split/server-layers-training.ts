@@ -81,8 +81,8 @@ export async function openServerLayers(
     const found = entry === null ? null : readTrainingPosition(entry.bytes);
     const isOfRound = (step: number): boolean => step >= before && step <= before + steps;
     const none = new Float32Array(layout.length);
-    // If hospitals joined or left, the optimiser keeps its moment estimates. With DP-SGD they are reset, because steps that are repeated
-    // would otherwise count twice.
+    // If hospitals joined or left, the optimiser keeps its moment estimates. With DP-SGD they are reset, because they would carry over
+    // gradients of steps that are then repeated, which would cost privacy twice.
     const known = before === 0 || noise ? undefined : found?.snapshot;
     const { firstMoment, secondMoment } = known ?? { firstMoment: none, secondMoment: none };
     const fresh = async (): Promise<TrainerSnapshot> => {

@@ -52,7 +52,8 @@ export function formsOf({ answers, suggestions }: ImportView, hospital: string):
     minimise: given.minimise ?? importAnswerSchemas.minimise.parse({}),
     identifiers: answers.identifiers ?? {
       sitePatterns: [],
-      // Redacting must never take more effort than keeping, so findings are redacted unless the data steward decides otherwise.
+      // Identifiers that were found are redacted by default, so that redacting them never takes the data steward more effort than keeping
+      // them.
       decisions: suggestions.identifiers?.decisions ?? {},
       findings: {},
       sample: null,

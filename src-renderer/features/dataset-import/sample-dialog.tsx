@@ -15,9 +15,9 @@ import { useTexts } from '../../i18n/use-texts.ts';
 
 type SampleDialogProps = {
   readonly id: string;
-  /** The progress and marks from earlier reviews. */
+  /** How many texts were read in earlier reviews, and which missed identifiers were marked in them. */
   readonly known: ReadSample;
-  /** Called with the updated progress and marks. */
+  /** Called with the updated number of texts read and the missed identifiers that were marked. */
   readonly onClose: (sample: ReadSample) => void;
 };
 

@@ -1,5 +1,5 @@
-// Pure functions that determine what the boundary bar shows: the data on this computer and what has been sent over the network. They return
-// keys and numbers rather than text.
+// Pure functions that determine what the status bar (the boundary bar) shows: the data on this computer and what has been sent over the
+// network. They return i18n keys and numbers rather than text.
 
 import type {
   Dataset,
@@ -67,8 +67,8 @@ type OutsideWords =
   | { readonly kind: 'unknown' }
   | { readonly kind: 'nothing' }
   /**
-   * `sent` is the total that studies have sent. `states` means that it includes hidden states, from which anyone who decrypts them can
-   * recover text.
+   * `sent` is the total number of bytes that studies have sent. The kind is `states` if that includes hidden states, from which anyone who
+   * decrypts them can recover text.
    */
   | { readonly kind: 'sealed' | 'states'; readonly sent: number }
   | { readonly kind: 'hub'; readonly received: number; readonly sent: number; readonly host: string };

@@ -1,5 +1,5 @@
-// Lets the user choose a model's files. Electron's dialog yields a ticket, whereas a browser's picker yields files to upload. The renderer
-// learns names and sizes, never a path.
+// Lets the user choose a model's files. Electron's dialog yields an opaque file handle, whereas a browser's picker yields files to upload.
+// The renderer learns names and sizes, never a path.
 
 import type { ReactElement } from 'react';
 import { FileTrigger } from 'react-aria-components/FileTrigger';

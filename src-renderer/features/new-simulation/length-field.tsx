@@ -17,7 +17,7 @@ type LengthFieldProps = {
 export function LengthField({ value, onChange, lengths }: LengthFieldProps): ReactElement {
   const { t, format } = useTexts();
   const cut = lengths === null ? null : cutBy(lengths, value);
-  // A non-zero loss is shown as at least 1%, never as 0%.
+  // The share that the token limit cuts off is shown as at least 1%, so that it never rounds to 0%.
   const share = (part: number): string => format.percent(Math.max(0.01, part), 0);
   return (
     <div className="stack">

@@ -1,5 +1,5 @@
-// Lists a study's hospitals for the study office, with actions to continue without one, invite it again or free its place for a new
-// computer.
+// Lists a study's hospitals for the study office, with actions to continue without one, invite it again or reset its enrolment so that it
+// can join from a new computer.
 
 import { useState, type ReactElement } from 'react';
 import { namesInStudy, type OfficeHospital, type OfficeRecord } from '../../../src-main/contract/index.ts';

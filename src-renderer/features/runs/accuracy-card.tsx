@@ -48,7 +48,7 @@ export const AccuracyCard = memo(function AccuracyCard({ record, roundNow }: Acc
   const write = (value: number): string => (isGeneration ? format.perplexity(value) : format.percent(value));
   const rows = plan?.data.validation ?? 0;
   const alone = scoreBy(measure, summary.localOnly);
-  // These scores come from the test set, like the headline result. The lines normally come from the validation set.
+  // The reference lines show scores on the test set, like the headline result. The curves by round normally show the validation set.
   const tested = mainMetrics(summary);
   const result = scoreBy(measure, tested);
   const counted = scoreBy(measure, tested?.baseline);

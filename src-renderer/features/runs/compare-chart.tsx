@@ -20,7 +20,7 @@ export function CompareChart({ records }: { readonly records: readonly RunRecord
   const measures = new Set(records.map(measureOfRun));
   // If the runs use different metrics, macro-F1 is shown, because every classifier has it.
   const [measure = 'macroF1'] = measures.size === 1 ? measures : [];
-  // Each run takes the place that a hospital has on the other charts, so it gets its own line.
+  // Each run is passed to the chart as if it were a hospital, so that it gets its own line.
   const lines = records.flatMap(({ summary, points }) =>
     runLines(points, measure)
       .filter(({ hospital }) => hospital === null)

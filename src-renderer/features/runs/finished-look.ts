@@ -19,7 +19,7 @@ export const findingTones: Readonly<Record<Finding['kind'], NoteTone>> = {
   unlearned: 'caution',
 };
 
-/** Returns the tag style of a result. A green tick requires a result that the numbers support; merely finishing does not earn one. */
+/** Returns the tag style of a result. A finished run gets no green tick if its result is poor, missing or based on too few test rows. */
 export function finishedLook(finding: Pick<Finding, 'kind'>): {
   readonly tone: TagTone;
   readonly verdict?: VerdictKind;

@@ -241,7 +241,7 @@ function RoundsChart({ study }: { readonly study: StudyView }): ReactElement | n
   const results = useResultWords();
   const measure = measureOfStudy(study);
   const isShare = measure !== 'loss';
-  // This score comes from the test set, like the headline result. The lines come from the validation set.
+  // This score comes from the test set, like the headline result. The chart's curves by round come from the validation set.
   const result = isShare ? valueBy(measure, study.progress.test) : null;
   const { x, series } = studyLines(study, measure, {
     own: t('studies.progress.own'),
