@@ -20,7 +20,9 @@ const termsWith = (more: Partial<StudyTerms>, recipe: Partial<StudyTerms['recipe
 });
 
 it.each([
-  [termsWith({}), /Sent {6}each round: the mean loss .* the adapter .*\. All of this can be read by the server\. /],
+  [termsWith({}), /the mean loss [^\n]* can be read by the server and the study office\n/],
+  [termsWith({}), /each round: the adapter [^\n]* can be read by the server\. /],
+  [termsWith({ steps }), /Office {4}receives [^\n]* any mean loss that it sent/],
   [termsWith({}, { privacy }), /the adapter .* \(ε\) covers this data[^]*ε 8, δ 0\.00001/],
   [termsWith({ steps, deadlineSeconds: 600 }), /each step: a gradient[^]*FedSGD[^]*after 10\smin, a step continues/],
   [

@@ -155,7 +155,9 @@ const table: Readonly<Record<DisclosureKind, (study: Study) => Entry | false>> =
   },
 
   'training-loss': ({ mode, hasNoise, isSecure: isSummed }) =>
-    mode === 'rounds' && !hasNoise && !isSummed && { ...clear('server'), content: sentence('disclosures.loss') },
+    mode === 'rounds' &&
+    !hasNoise &&
+    !isSummed && { ...clear('server', 'office'), content: sentence('disclosures.loss') },
 
   adapter: (study) => {
     // With secure aggregation, one sum holds everything that a round reports.

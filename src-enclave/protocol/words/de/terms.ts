@@ -108,7 +108,8 @@ export const terms = {
   officeGets: 'bekommt den gemeinsamen Adapter jeder Runde und erfährt, {{whose}} und auf wen gewartet wird',
   officeCounts: 'erfährt, {{whose}} und auf wen gewartet wird',
   allGave: 'mit wie vielen Zeilen alle Krankenhäuser zusammen trainiert haben,',
-  eachGave: 'mit wie vielen Zeilen jedes Krankenhaus trainiert hat,',
+  eachGave:
+    'mit wie vielen Zeilen jedes Krankenhaus trainiert hat, welchen mittleren Verlust es gegebenenfalls gesendet hat,',
   alone:
     'eine Runde kann mit dem Update eines einzigen Krankenhauses enden, das alle anderen dann unverändert erhalten',
   wordTable:

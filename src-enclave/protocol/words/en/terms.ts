@@ -108,7 +108,7 @@ export const terms = {
     'receives the combined adapter of each round, and sees {{whose}} and which hospitals the study is waiting for',
   officeCounts: 'sees {{whose}} and which hospitals the study is waiting for',
   allGave: 'how many rows all hospitals trained on in total',
-  eachGave: 'how many rows each hospital trained on',
+  eachGave: 'how many rows each hospital trained on, any mean loss that it sent,',
   alone: 'a round can end with only one hospital’s update, which all the others then receive unchanged',
   wordTable: 'the word embeddings are trained, so anyone who has the adapter can tell which words were in the texts',
   noNoise:
