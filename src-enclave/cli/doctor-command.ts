@@ -16,7 +16,7 @@ const checkTimeoutMs = 10_000;
 
 const flagsSchema = z.object({
   server: z.string().trim().min(1, '--server must be an address').optional(),
-  state: z.string().trim().min(1, '--state must be a folder').optional(),
+  state: z.string().trim().min(1, '--state is empty; pass the path of a folder').optional(),
 });
 
 /**

@@ -99,8 +99,8 @@ export class FleetClient {
   }
 
   /**
-   * Sends a signed request and decodes the response. @throws FleetRefusal; Failure server-unreachable, transport-closed, message-invalid,
-   * enrolment-refused.
+   * Sends a request with a signed timestamp (the body is not signed), and decodes the response.
+   * @throws FleetRefusal; Failure server-unreachable, transport-closed, message-invalid, enrolment-refused.
    */
   async call<T>(
     { path, asked, answered, schema, use }: Call<T>,

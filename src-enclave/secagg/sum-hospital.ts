@@ -28,7 +28,7 @@ export const sumMemorySchema = z.strictObject({
   round: z.int().positive(),
   /** The 32-byte seed from which all secrets of the round are derived. */
   root: z.base64(),
-  /** The digest of the hospital's input. */
+  /** A digest of the local data behind the hospital's summand. It shows whether that data has changed within the round. */
   digest: z.string(),
   /** The most recent attempt. */
   attempt: z.int().positive(),

@@ -15,14 +15,14 @@ const moment = new Date(2026, 0, 14, 14, 30, 3);
 const iso = moment.toISOString();
 const local = '14 Jan 2026, 14:30:03';
 
-async function expectLocalUnlessJson(...args: readonly string[]): Promise<void> {
+async function printedTimes(...args: readonly string[]) {
   const [human, json] = [fakeContext(), fakeContext()];
   expect([await runProgram(args, human), await runProgram([...args, '--json'], json)]).toEqual([0, 0]);
-  expect(human.stdout.text).toContain(local);
-  expect(human.stdout.text).not.toMatch(/\d{4}-\d\d-\d\dT/);
-  expect(json.stdout.text).toContain(iso);
-  expect(json.stdout.text).not.toContain(local);
+  const timesIn = (text: string) => ({ local: text.includes(local), iso: /\d{4}-\d\d-\d\dT/.test(text) });
+  return { human: timesIn(human.stdout.text), json: timesIn(json.stdout.text) };
 }
+
+const localUnlessJson = { human: { local: true, iso: false }, json: { local: false, iso: true } };
 
 it('formats ISO times and milliseconds, and leaves other text unchanged', () => {
   expect([localTime(iso), localTime(moment.getTime()), localDate(iso)]).toEqual([local, local, '14 Jan 2026']);
@@ -34,12 +34,12 @@ it('cloister status prints local times, and ISO times with --json', async () => 
   const folder = temporaryFolder();
   const status = { role: 'server', sentence: `Waiting for ash since ${iso}.`, isFinished: false } as const;
   writeFileSync(join(folder, statusFileName), statusFileText(process.pid, moment, status));
-  await expectLocalUnlessJson('status', folder);
+  expect(await printedTimes('status', folder)).toEqual(localUnlessJson);
 });
 
 it('cloister audit show prints local times, and ISO times with --json', async () => {
   const folder = join(temporaryFolder(), 'ledger');
   const chain = await openAuditChain(folder, { nowMs: () => moment.getTime() });
   await chain.close();
-  await expectLocalUnlessJson('audit', 'show', '--state', folder);
+  expect(await printedTimes('audit', 'show', '--state', folder)).toEqual(localUnlessJson);
 });

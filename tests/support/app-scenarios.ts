@@ -389,12 +389,7 @@ export const scenarios: readonly Scenario[] = [
       failures: { 'audit.entries': unreadable, 'audit.verify': unreadable },
     }),
   },
-  {
-    name: 'activity-empty',
-    place: '#/activity',
-    press: 'App activity',
-    state: () => ({ ...emptyState(), activity: [] }),
-  },
+  { name: 'activity-empty', place: '#/activity', press: 'App activity', state: emptyState },
   ...settingsScenarios,
   { name: 'help-guide', place: '#/help/guide', state: emptyState },
   { name: 'help-errors', place: '#/help/errors/CL-MOD-103', state: emptyState },

@@ -289,12 +289,8 @@ function identifiersRules({ answers, facts }: ImportState): readonly ImportProbl
   const sample = sampleState({ answers, facts });
   if (reading.textsWithFindings > 0 && sample !== null) {
     if (sample.read < sample.wanted) tell('sample-unread', { read: sample.read, wanted: sample.wanted });
-    if (sample.textsLeft > 0)
-      tell('sample-left', {
-        texts: sample.textsLeft,
-        read: sample.read,
-        percent: Math.ceil(100 * sample.upperBoundShare),
-      });
+    const percent = Math.ceil(100 * sample.upperBoundShare);
+    if (sample.textsLeft > 0) tell('sample-left', { texts: sample.textsLeft, read: sample.read, percent });
   }
   const undecided = undecidedClasses({ answers, facts });
   if (undecided.length > 0) block('undecided', { classes: undecided.join(', ') });

@@ -47,10 +47,10 @@ export function OfficeRounds({ rounds }: { readonly rounds: readonly OfficeRound
     },
   ];
   // In some studies the server never learns the number of rows or the loss.
-  const emptyColumns = [
+  const emptyColumns = new Set([
     ...(rounds.every(({ examples }) => examples === 0) ? ['examples'] : []),
     ...(rounds.every(({ loss }) => reportedLoss(loss) === null) ? ['loss'] : []),
-  ];
+  ]);
   return (
     <Card title={t('common.rounds')} help={t('office.rounds.help')} padding={rounds.length === 0 ? 'normal' : 'none'}>
       {rounds.length === 0 ? (
@@ -60,7 +60,7 @@ export function OfficeRounds({ rounds }: { readonly rounds: readonly OfficeRound
           label={t('common.rounds')}
           rows={rounds.toReversed()}
           rowKey={roundKey}
-          columns={columns.filter(({ id }) => !emptyColumns.includes(id))}
+          columns={columns.filter(({ id }) => !emptyColumns.has(id))}
         />
       )}
     </Card>

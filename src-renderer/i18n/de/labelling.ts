@@ -21,7 +21,6 @@ export const labelling: Texts<typeof english> = {
   more: 'Weitere Labels',
   title: 'Label wählen',
   text: 'Geschwärzter Text',
-  card: 'Labeln',
   labels: 'Labels',
   none: 'Keines trifft zu',
   next: 'Weiter',
@@ -43,6 +42,7 @@ export const labelling: Texts<typeof english> = {
   },
   measured: 'AUROC {{auroc}} an {{aside}} zurückgehaltenen Texten ({{before}} mit der Hälfte der Labels).',
   card: {
+    title: 'Labeln',
     unlabelled: 'Noch keine Labels',
     unkept: 'Neue Labels sind noch in keiner Datensatzversion.',
     model: 'Labels von einem Modell',

@@ -90,7 +90,7 @@ export const runs: Texts<typeof english> = {
     record: 'Laufdetails',
   },
   charts: {
-    lossCaption: 'Vorhersagefehler im Validierungsdatensatz; niedriger ist besser',
+    lossCaption: 'Vorhersagefehler auf zurückgehaltenen Zeilen; niedriger ist besser',
     bytes: 'Byte je Runde',
     bytesCaption: 'Zwischen virtuellen Krankenhäusern und Server; keine Daten verließen diesen Computer',
     up: 'von Krankenhäusern',

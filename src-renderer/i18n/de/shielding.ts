@@ -52,7 +52,7 @@ export const shielding: Texts<typeof english> = {
     },
     results: {
       title: 'Kann Ergebnisse nicht unbemerkt verändern',
-      text: 'Jedes Ergebnis wird geprüft. Ein falsches Ergebnis beendet den Lauf, und das Audit-Protokoll nennt die Schicht. Die Wahrscheinlichkeit, es zu übersehen, beträgt 1 zu 2⁶⁴.',
+      text: 'Jedes Ergebnis wird geprüft. Ein falsches Ergebnis beendet den Lauf und wird im Audit-Protokoll vermerkt. Die Wahrscheinlichkeit, es zu übersehen, beträgt höchstens 1 zu 2⁶⁴.',
     },
     shapes: {
       title: 'Sieht Größen, Anzahlen und Zeitpunkte',

@@ -12,7 +12,7 @@ export const joining = defineTexts({
   noNoise: 'The model for this hospital only is trained without differential privacy, because it is not shared.',
   button: 'Compare with this hospital only',
   again: 'Compare again',
-  preparing: 'Loading the data and the model',
+  preparing: 'Loading the data and the model for the comparison',
   training: 'Training on this hospital’s data only',
   testing: 'Evaluating both models on the test set',
   step: 'step {{step}} of {{steps}}',

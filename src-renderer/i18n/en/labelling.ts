@@ -20,7 +20,6 @@ export const labelling = defineTexts({
   more: 'Label more',
   title: 'Choose a label',
   text: 'Redacted text',
-  card: 'Labelling',
   labels: 'Labels',
   none: 'None applies',
   next: 'Next',
@@ -42,6 +41,7 @@ export const labelling = defineTexts({
   },
   measured: 'AUROC {{auroc}} on {{aside}} held-out texts ({{before}} with half the labels).',
   card: {
+    title: 'Labelling',
     unlabelled: 'No labels yet',
     unkept: 'New labels are not yet in a dataset version.',
     model: 'Model-labelled',

@@ -89,7 +89,7 @@ export const runs = defineTexts({
     record: 'Run details',
   },
   charts: {
-    lossCaption: 'Prediction error on the validation set; lower is better',
+    lossCaption: 'Prediction error on held-out rows; lower is better',
     bytes: 'Bytes per round',
     bytesCaption: 'Between the virtual hospitals and their server; no data left this computer',
     up: 'from hospitals',

@@ -51,7 +51,7 @@ export const shielding = defineTexts({
     },
     results: {
       title: 'Cannot alter results undetected',
-      text: 'Every result is verified. A wrong result stops the run, and the audit log names the layer. The chance of missing a wrong result is 1 in 2⁶⁴.',
+      text: 'Every result is verified. A wrong result stops the run and is recorded in the audit log. The chance of missing a wrong result is at most 1 in 2⁶⁴.',
     },
     shapes: {
       title: 'Can see sizes, counts and timing',

@@ -268,9 +268,8 @@ describe('a download is refused:', () => {
   it.each(['model.safetensors', 'config.json'])('%s with other bytes than listed', async (name) => {
     const hub = await startTestHub(files, { corrupts: new Set([name]) });
     const folder = temporaryFolder();
-    await expect(download(hub, folder)).rejects.toThrow(
-      failing('hub-hash-mismatch', new RegExp(`^${name} does not match`)),
-    );
+    const mismatch = failing('hub-hash-mismatch', new RegExp(`^${name} does not match`));
+    await expect(download(hub, folder)).rejects.toThrow(mismatch);
     expect(readdirSync(join(folder, commit)).filter((file) => file.startsWith(name))).toEqual([]);
   });
 

@@ -12,7 +12,7 @@ export type Letter = {
   readonly y: number;
   readonly width: number;
   readonly size: number;
-  /** The angle of its line, in degrees. */
+  /** The angle of the line of text that the character is in, in degrees. */
   readonly angle: number;
   /** The fill colour. Null if it cannot be determined, as for outlines and patterns. */
   readonly colour: string | null;

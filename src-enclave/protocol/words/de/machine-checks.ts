@@ -33,7 +33,8 @@ export const machineChecks = {
     why: 'Außer bei simulierten Studien und Flower-Studien prüft Cloister vor dem Senden von Daten einen signierten Nachweis der Serversoftware (Attestierung).',
     proved: 'Cloister akzeptiert ein Test-Attestierungsdokument vom {{day}} und hält es nicht für ein echtes.',
     caution: 'Das Test-Attestierungsdokument wird mit Warnungen akzeptiert.',
-    failed: 'Cloister bewertet das Test-Attestierungsdokument falsch. Sie können keiner Studie beitreten.',
+    failed:
+      'Cloister bewertet das Test-Attestierungsdokument falsch. Treten Sie keiner Studie bei, bis das behoben ist.',
     'not-checked': 'Der Selbsttest der Attestierung wurde nicht ausgeführt.',
     fix: 'Bitte installieren Sie Cloister neu und prüfen Sie, ob Sicherheitssoftware Dateien im Ordner „assets“ blockiert oder verändert.',
   },

@@ -33,7 +33,7 @@ export const machineChecks = {
     why: 'Unless a study is simulated or uses Flower, Cloister checks signed evidence of the server’s software (attestation) before it sends data.',
     proved: 'Cloister accepts a test attestation document from {{day}}, and does not mistake it for a genuine one.',
     caution: 'The test attestation document is accepted with warnings.',
-    failed: 'Cloister evaluates the test attestation document incorrectly. You cannot join a study.',
+    failed: 'Cloister evaluates the test attestation document incorrectly. Do not join a study until this is fixed.',
     'not-checked': 'The attestation self-test was not run.',
     fix: 'Please reinstall Cloister, and check whether security software blocks or modifies files in its “assets” folder.',
   },
