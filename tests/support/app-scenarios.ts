@@ -154,6 +154,8 @@ function endedJob(change: Partial<Job>): Job {
 
 const unreadable = { code: 'no-permission', detail: 'The audit log cannot be read.' };
 
+const withoutActivity = () => ({ ...emptyState(), activity: [] });
+
 export const scenarios: readonly Scenario[] = [
   { name: 'welcome', place: '#/welcome', state: emptyState },
   { name: 'home-idle', place: '#/home', state: () => withRuns(finished(ids[0], 3_600_000)) },
@@ -384,12 +386,9 @@ export const scenarios: readonly Scenario[] = [
   {
     name: 'activity-error',
     place: '#/activity',
-    state: () => ({
-      ...emptyState(),
-      failures: { 'audit.entries': unreadable, 'audit.verify': unreadable },
-    }),
+    state: () => ({ ...emptyState(), failures: { 'audit.entries': unreadable, 'audit.verify': unreadable } }),
   },
-  { name: 'activity-empty', place: '#/activity', press: 'App activity', state: emptyState },
+  { name: 'activity-empty', place: '#/activity', press: 'App activity', state: withoutActivity },
   ...settingsScenarios,
   { name: 'help-guide', place: '#/help/guide', state: emptyState },
   { name: 'help-errors', place: '#/help/errors/CL-MOD-103', state: emptyState },
