@@ -144,5 +144,12 @@ it.each(Object.entries(modes))('%s sends only what its terms disclose', async (_
   for (const { round: _round, topic: _topic, ...entry } of logged)
     expect(approved).toContainEqual(expect.objectContaining(entry));
   const printed = describeTerms(terms, reader).join('\n');
-  for (const { content } of approved) expect(printed).toContain(inWords(content));
+  // A line states this condition once, before all the items that depend on it.
+  const condition = 'the following is sent only if the linear stage is abandoned: ';
+  const conditional = printed
+    .split('\n')
+    .flatMap((line) => line.split(condition).slice(1))
+    .join('\n');
+  for (const content of approved.map((entry) => inWords(entry.content)))
+    expect(content.startsWith(condition) ? conditional : printed).toContain(content.replace(condition, ''));
 });
