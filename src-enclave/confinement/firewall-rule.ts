@@ -1,6 +1,6 @@
 // Checks whether the Windows firewall is set to block a program's outgoing connections. The firewall does not filter loopback, so a test
 // connection would prove nothing; its registry settings are read instead, which is weaker evidence. The keys and the rule grammar follow
-// [MS-GPFAS] 2.2.2 and 2.2.3.
+// [MS-GPFAS] 2.2.2 and 2.2.3. Intune's settings have the names of Microsoft's Firewall CSP, and are stored under the local key, in `Mdm`.
 
 import { basename } from 'node:path';
 import { enclaveProgram } from '../base/enclave-program.ts';
@@ -11,6 +11,7 @@ type FirewallRule = NonNullable<Confinement['firewall']>;
 
 const localKey = String.raw`SYSTEM\CurrentControlSet\Services\SharedAccess\Parameters\FirewallPolicy`;
 const policyKey = String.raw`SOFTWARE\Policies\Microsoft\WindowsFirewall`;
+const intuneKey = `${localKey}\\Mdm`;
 const profiles = [
   { local: 'DomainProfile', policy: 'DomainProfile' },
   { local: 'StandardProfile', policy: 'PrivateProfile' },
@@ -35,14 +36,22 @@ function blocksAll(rule: string, program: string, environment: Environment): boo
 }
 
 export function firewallRule(readKey: ReadKey, program: string, environment: Environment): FirewallRule {
-  const [isLocal, isByPolicy] = [localKey, policyKey].map((key) =>
+  const withRule = [localKey, policyKey, intuneKey].filter((key) =>
     [...readKey(`${key}\\FirewallRules`).values()].some((rule) => blocksAll(String(rule), program, environment)),
   );
-  if (!isLocal && !isByPolicy) return 'none';
+  if (withRule.length === 0) return 'none';
+  // Either policy overrides the local setting. If the two disagree, the one that disables the rule is assumed to win.
   const isApplied = profiles.every((profile) => {
-    const policy = readKey(`${policyKey}\\${profile.policy}`);
-    const enabled = policy.get('enablefirewall') ?? readKey(`${localKey}\\${profile.local}`).get('enablefirewall');
-    return enabled !== 0 && (isByPolicy || policy.get('allowlocalpolicymerge') !== 0);
+    const policies = [
+      { key: policyKey, values: readKey(`${policyKey}\\${profile.policy}`) },
+      { key: intuneKey, values: readKey(`${intuneKey}\\${profile.local}`) },
+    ];
+    const managed = policies.flatMap(({ values }) => values.get('enablefirewall') ?? []);
+    const switches = managed.length > 0 ? managed : [readKey(`${localKey}\\${profile.local}`).get('enablefirewall')];
+    return (
+      !switches.includes(0) &&
+      policies.every(({ key, values }) => withRule.includes(key) || values.get('allowlocalpolicymerge') !== 0)
+    );
   });
   return isApplied ? 'set' : 'not-applied';
 }

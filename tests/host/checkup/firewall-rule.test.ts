@@ -18,6 +18,7 @@ function found(keys: Keys): string {
 const local = (text = rule): Keys => ({ 'FirewallPolicy/FirewallRules': { other: 'v2.33|Action=Allow|', text } });
 const byPolicy: Keys = { 'WindowsFirewall/FirewallRules': { rule } };
 const ignoringLocal: Keys = { 'WindowsFirewall/DomainProfile': { allowlocalpolicymerge: 0 } };
+const intune = (values: Keys[string]): Keys => ({ 'Mdm/StandardProfile': values });
 const off: Keys = { 'FirewallPolicy/StandardProfile': { enablefirewall: 0 } };
 
 it.each([
@@ -41,6 +42,15 @@ it.each([
   ],
   ['a policy that ignores local rules', { ...local(), ...ignoringLocal }, 'not-applied'],
   ['such a policy with a rule of its own', { ...byPolicy, ...ignoringLocal }, 'set'],
+  ['a firewall that Intune switches off', { ...local(), ...intune({ enablefirewall: 0 }) }, 'not-applied'],
+  ['one that Intune switches on', { ...local(), ...off, ...intune({ enablefirewall: 1 }) }, 'set'],
+  [
+    'one that Group Policy switches on and Intune off',
+    { ...byPolicy, 'WindowsFirewall/PrivateProfile': { enablefirewall: 1 }, ...intune({ enablefirewall: 0 }) },
+    'not-applied',
+  ],
+  ['Intune ignoring local rules', { ...local(), ...intune({ allowlocalpolicymerge: 0 }) }, 'not-applied'],
+  ['Intune with a rule of its own', { 'Mdm/FirewallRules': { rule }, ...intune({ allowlocalpolicymerge: 0 }) }, 'set'],
 ])('reads %s', (_, keys, wanted) => {
   expect(found(keys)).toBe(wanted);
 });

@@ -240,7 +240,7 @@ export const networkChecks = {
       'unconfined-kernel': 'Bitte verwenden Sie Linux 5.19 oder neuer, mit seccomp-Filtern und Landlock.',
       'firewall-set': 'Es ist nichts zu ändern: Mehr kann Cloister unter Windows nicht sperren.',
       'firewall-not-applied':
-        'Bitte schalten Sie die Firewall für alle Profile ein und verteilen Sie die Regel für cloister-enclave.exe per Gruppenrichtlinie (docs/deploying.md).',
+        'Bitte schalten Sie die Firewall für alle Profile ein und verteilen Sie die Regel für cloister-enclave.exe per Gruppenrichtlinie oder Intune (docs/deploying.md).',
       'firewall-none':
         'Bitte installieren Sie Cloister für alle Benutzer oder sperren Sie cloister-enclave.exe in der Firewall (docs/deploying.md).',
       required:

@@ -230,7 +230,7 @@ export const networkChecks = {
       'unconfined-kernel': 'Please use Linux 5.19 or newer, with seccomp filters and Landlock enabled.',
       'firewall-set': 'No change is needed: Cloister cannot restrict the process further on Windows.',
       'firewall-not-applied':
-        'Please turn on the firewall for all profiles, and deploy the rule for cloister-enclave.exe by Group Policy (docs/deploying.md).',
+        'Please turn on the firewall for all profiles, and deploy the rule for cloister-enclave.exe by Group Policy or Intune (docs/deploying.md).',
       'firewall-none':
         'Please install Cloister for all users, or block cloister-enclave.exe in the firewall (docs/deploying.md).',
       required:
