@@ -1,8 +1,9 @@
 // Determines which paths a confined process can still access: those that every Cloister process needs to run, and those that its job names.
 
-import { lstatSync, readdirSync, readFileSync, realpathSync, statSync, type Stats } from 'node:fs';
+import { closeSync, lstatSync, openSync, readdirSync, readFileSync, realpathSync, statSync, type Stats } from 'node:fs';
 import { basename, delimiter, dirname, join, resolve } from 'node:path';
 import { assetPath } from '../base/assets.ts';
+import { hasCode } from '../base/failure.ts';
 import { jsonOrNull } from '../base/json.ts';
 
 /** The system's programs, libraries and configuration. */
@@ -39,6 +40,17 @@ function orElse<T>(otherwise: T, look: () => T): T {
 const statOf = (path: string): Stats | undefined => orElse(undefined, () => statSync(path, { throwIfNoEntry: false }));
 export const entriesOf = (folder: string): readonly string[] =>
   orElse([], () => readdirSync(folder)).map((name) => join(folder, name));
+
+/** True unless opening the path is forbidden. Only files and folders are tried, because opening a pipe or a device has side effects. */
+export function mayOpen(path: string): boolean {
+  const stat = statOf(path);
+  try {
+    if (stat?.isFile() === true || stat?.isDirectory() === true) closeSync(openSync(path, 'r'));
+    return true;
+  } catch (error) {
+    return !hasCode(error, 'EACCES');
+  }
+}
 
 /**
  * Returns the paths that any process needs: the system, this installation and its packages, Node or Electron, and drivers named in the

@@ -11,7 +11,7 @@ import { closeNetwork, relayFamilies } from './seccomp.ts';
 import { ownFirewallRule } from './firewall-rule.ts';
 import { hasLibc, openLibc } from './libc.ts';
 import { listenOnLoopback, type OtherWay } from './network-self-test.ts';
-import { networkPlaces, programPlaces, withLinked } from './allowed-paths.ts';
+import { mayOpen, networkPlaces, programPlaces, withLinked } from './allowed-paths.ts';
 import { releaseRows } from './row-guard.ts';
 
 const ruleFile =
@@ -32,6 +32,7 @@ function confinementRule(): string {
   }
 }
 
+/** @throws Failure not-confined if a path that should stay readable does not. */
 async function close(places: Places, families?: readonly number[]): Promise<Confinement['obstacle']> {
   if (!hasLibc) return 'system';
   const libc = await openLibc().catch(() => null);
@@ -39,18 +40,24 @@ async function close(places: Places, families?: readonly number[]): Promise<Conf
   const program = programPlaces();
   const reads = [...program.reads, ...(places.reads ?? []).flatMap(withLinked)];
   const own = [...program.own, ...(places.own ?? []).flatMap(withLinked)];
+  const needed = [...(places.reads ?? []), ...(places.own ?? [])].filter(mayOpen);
   try {
     closeNetwork(libc, families);
     await closeFiles(libc, { ...places, reads, own });
-    return null;
   } catch {
     return 'kernel';
   }
+  if (needed.every(mayOpen)) return null;
+  throw new Failure(
+    'not-confined',
+    'The sandbox blocks a file or folder that this job needs, because its file system does not work with Landlock. Keep the data, the model and the results on a local Linux disk.',
+  );
 }
 
 /**
- * Confines this process and reports the outcome. It never throws: whatever could not be closed is stated in the result.
+ * Confines this process and reports the outcome. Whatever could not be closed is stated in the result.
  * @param otherWay A route to the network other than Node's sockets, which is tested too.
+ * @throws Failure not-confined if one of `places` became unreadable.
  */
 export async function confine(places: Places, otherWay?: OtherWay): Promise<Confinement> {
   const rule = confinementRule();
@@ -72,8 +79,8 @@ export async function confine(places: Places, otherWay?: OtherWay): Promise<Conf
 
 /**
  * Confines a relay, the process that keeps network access and therefore may never read dataset rows. Its child processes inherit its
- * limits, so `places` must include the paths that they need. It never throws: if confinement is required and fails, the children refuse to
- * work.
+ * limits, so `places` must include the paths that they need. If confinement is required and fails, the children refuse to work.
+ * @throws Failure not-confined if one of `places` became unreadable.
  */
 export async function confineRelay(places: Places): Promise<void> {
   if (confinementRule() === 'off') return;

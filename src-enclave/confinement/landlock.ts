@@ -62,6 +62,8 @@ export async function closeFiles(libc: Libc, places: Places, version = landlockV
   try {
     for (const kind of ['reads', 'own', 'writableFolders', 'tidies', 'lists'] as const)
       for (const path of places[kind] ?? []) {
+        // The descriptor is never closed. A rule belongs to an inode, and 9p, through which WSL2 mounts /mnt/c, creates a new inode at each
+        // look-up unless the path is held open (landlock-lsm/linux#45).
         const place = openOrNull(path);
         if (place === null) continue;
         const rights = rightsOf[kind] & known & (fstatSync(place).isDirectory() ? known : ofFiles);
@@ -72,7 +74,6 @@ export async function closeFiles(libc: Libc, places: Places, version = landlockV
         } catch {
           // A pipe accepts no rule and needs none. Any other path whose rule fails stays inaccessible.
         }
-        closeSync(place);
       }
     if (version < 8)
       await onEveryPoolThread(libc, async () => {

@@ -31,15 +31,17 @@ const saidOf = async (found: unknown) => await checkConfinement(async () => conf
 
 describe.runIf(hasLibc)('a process that confines itself', () => {
   it('is refused a socket and a file outside, on all its threads', async () => {
-    const { found, ...threads } = await tried('', 'required');
+    const { found, held, ...threads } = await tried('', 'required');
+    // On 9p, a rule lasts only while its path is held open.
+    expect(held).toContainEqual(expect.stringMatching(/places\/own$/));
     expect(threads).toEqual({ here: allRefused, inWorker: allRefused });
     expect(await saidOf(found)).toMatchObject({ state: 'ok' });
     expect(() => expectConfined(confinementSchema.parse(found))).not.toThrow();
   });
 
   it('has both with confinement off, and says so', async () => {
-    const { found, ...threads } = await tried('', 'off');
-    expect(threads).toEqual({ here: allWork, inWorker: allWork });
+    const { found, here, inWorker } = await tried('', 'off');
+    expect({ here, inWorker }).toEqual({ here: allWork, inWorker: allWork });
     expect(found).toEqual({ isNetworkClosed: false, areFilesClosed: false, obstacle: 'off', isRequired: false });
     expect(await saidOf(found)).toMatchObject({ state: 'caution', found: expect.stringContaining('turned off') });
   });
@@ -53,6 +55,10 @@ describe.runIf(hasLibc)('a process that confines itself', () => {
     expect(here).toEqual({ ...allWork, socket: 'EACCES' });
     expect(await saidOf(found)).toMatchObject({ state: 'caution', found: expect.stringContaining('no Landlock') });
     expect(() => expectConfined(confinementSchema.parse(found))).not.toThrow();
+  });
+
+  it('names the cause if a path that it needs has become unreadable', async () => {
+    expect(await tried('landlock_add_rule')).toEqual({ found: 'not-confined' });
   });
 
   it('trains nothing on a kernel without the means, where an administrator asks for them', async () => {

@@ -2,17 +2,18 @@
 // worker. Arguments: its data folder, a folder outside with a file `letter`, the port of the test's listener, and what kernel to play.
 
 import { once } from 'node:events';
-import { readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, readlinkSync, writeFileSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { connect } from 'node:net';
 import { join } from 'node:path';
 import { isMainThread, parentPort, Worker, workerData } from 'node:worker_threads';
 import { confineEnclave } from '../../src-enclave/client/confined.ts';
 import { openParentPort } from '../../src-enclave/base/enclave-port.ts';
+import { confine } from '../../src-enclave/confinement/confine.ts';
 import { closeFiles } from '../../src-enclave/confinement/landlock.ts';
 import { closeNetwork } from '../../src-enclave/confinement/seccomp.ts';
 import { fixedMemory, openLibc } from '../../src-enclave/confinement/libc.ts';
-import { programPlaces } from '../../src-enclave/confinement/allowed-paths.ts';
+import { entriesOf, programPlaces } from '../../src-enclave/confinement/allowed-paths.ts';
 
 const args: readonly string[] = isMainThread ? process.argv.slice(2) : workerData;
 const [own = '', outside = '', port = '', kernel = ''] = args;
@@ -25,6 +26,11 @@ async function outcome(work: () => unknown): Promise<string> {
     return String(Reflect.get(Object(error), 'code'));
   }
 }
+
+const heldPaths = (): readonly string[] =>
+  entriesOf('/proc/self/fd')
+    .filter((link) => existsSync(link))
+    .map((link) => readlinkSync(link));
 
 async function tried(): Promise<object> {
   const letter = join(outside, 'letter');
@@ -43,7 +49,7 @@ async function tried(): Promise<object> {
 }
 
 /** A seccomp filter that answers the call with ENOSYS, as a kernel without it does. */
-async function lack(name: 'seccomp' | 'landlock_create_ruleset'): Promise<void> {
+async function lack(name: 'seccomp' | 'landlock_create_ruleset' | 'landlock_add_rule'): Promise<void> {
   const { call, numberOf, addressOf } = await openLibc();
   const words = [4, 0, 0, 0, 0x20, 0, 0x0100_0015, numberOf(name), 0x06, 0x0005_0026, 0x06, 0x7fff_0000];
   const memory = fixedMemory(4 * words.length);
@@ -51,6 +57,12 @@ async function lack(name: 'seccomp' | 'landlock_create_ruleset'): Promise<void> 
   memory.writeBigUInt64LE(addressOf(memory) + 16n, 8);
   call('prctl', 38, 1);
   call('seccomp', 1, 1, memory);
+}
+
+/** Returns what `confine` says if its rules have no effect, as on a file system that Landlock cannot follow. */
+async function withoutRules(): Promise<string> {
+  await lack('landlock_add_rule');
+  return await outcome(() => confine({ reads: [join(outside, 'letter')] }));
 }
 
 async function confined(): Promise<unknown> {
@@ -65,7 +77,10 @@ async function confined(): Promise<unknown> {
 if (isMainThread) {
   const parent = openParentPort();
   parent?.onMessage(() => {});
-  const found = await confined();
-  const [inWorker] = await once(new Worker(new URL(import.meta.url), { workerData: args }), 'message');
-  parent?.send({ found, here: await tried(), inWorker });
+  if (kernel === 'landlock_add_rule') parent?.send({ found: await withoutRules() });
+  else {
+    const found = await confined();
+    const [inWorker] = await once(new Worker(new URL(import.meta.url), { workerData: args }), 'message');
+    parent?.send({ found, here: await tried(), inWorker, held: heldPaths() });
+  }
 } else parentPort?.postMessage(await tried());
