@@ -5,6 +5,7 @@ import { describeLabelCounts, suppressed } from '../data/label-summary.ts';
 import { isSafeToQuote } from '../data/readers/safe-to-quote.ts';
 import { openDoubts } from '../protocol/datasets/plausibility.ts';
 import type { ImportView } from '../protocol/datasets/import-view.ts';
+import { shorten } from '../report/format.ts';
 import type { ImportSession } from './import-session.ts';
 import { printable } from './invocation.ts';
 import type { Prompter } from './prompter.ts';
@@ -18,10 +19,7 @@ export function describeLabels({ facts }: ImportView): readonly string[] {
   return describeLabelCounts(suppressed({ labels, others: all.length - labels.length })).map(printable);
 }
 
-function shortened(text: string): string {
-  const line = text.replaceAll(/\s+/g, ' ');
-  return printable(line.length > maxTextLength ? `${line.slice(0, maxTextLength)}…` : line);
-}
+const shortened = (text: string): string => printable(shorten(text.replaceAll(/\s+/g, ' '), maxTextLength));
 
 /**
  * Shows the labels and three redacted rows, and then asks the questions of the identifiers step.

@@ -15,10 +15,10 @@ import type { SamplePage, SampleRequest } from '../protocol/datasets/import-view
 import { sampleState } from '../protocol/datasets/text-sample.ts';
 import { rowsOf } from './card-facts.ts';
 import { auditEventOf, type HospitalData } from './hospital-data.ts';
-import { cardToLabel, keepLabels } from './labelled-versions.ts';
+import { numberedRows, cardToLabel, keepLabels } from './labelled-versions.ts';
 import { copyDescription } from './labelling-descriptions.ts';
 import { leftOutOf } from './left-out.ts';
-import { isAmong, type LeftOut } from './stored-rows.ts';
+import type { LeftOut } from './stored-rows.ts';
 
 /** @throws Failure option-invalid if the dataset is already signed, and the failures of `cardToLabel`. */
 function unsignedCard(data: HospitalData, dataset: string, atMs: number): DatasetCard {
@@ -29,15 +29,11 @@ function unsignedCard(data: HospitalData, dataset: string, atMs: number): Datase
 
 /** Yields the stored rows in the form of staged rows. They have no findings, because the import has redacted those already. */
 async function* asStaged(
-  { datasets }: HospitalData,
+  data: HospitalData,
   card: DatasetCard,
   leftOut: LeftOut = new Set(),
 ): AsyncGenerator<StagedRow & Pick<DatasetRow, 'part' | 'sourceRow'>, void, undefined> {
-  let row = -1;
-  for await (const stored of datasets.rows(card)) {
-    row++;
-    if (!isAmong(stored, leftOut)) yield { ...stored, row, findings: [[], [], []] };
-  }
+  for await (const stored of numberedRows(data, card, leftOut)) yield { ...stored, findings: [[], [], []] };
 }
 
 /** Returns the sample's seed and the number of rows that it is drawn from, which excludes those of withdrawn people. */

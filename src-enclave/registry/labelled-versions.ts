@@ -14,11 +14,24 @@ import { GivenLabels, hasNewLabels, labelsSha256, type GivenLabel } from './give
 import type { HospitalData } from './hospital-data.ts';
 import { leftOutOf } from './left-out.ts';
 import { requireLocalUse } from './permission.ts';
-import { isAmong } from './stored-rows.ts';
+import { isAmong, type LeftOut } from './stored-rows.ts';
 
 type Registry = Pick<HospitalData, 'vault' | 'datasets' | 'records'>;
 export type UnlabelledCard = DatasetCard & { readonly toLabel: ToLabel };
 export type PooledRow = DatasetRow & { readonly row: number };
+
+/** Yields a version's rows with their numbers, without those of the people in `leftOut`. @throws Failure dataset-damaged. */
+export async function* numberedRows(
+  { datasets }: Pick<Registry, 'datasets'>,
+  card: DatasetCard,
+  leftOut: LeftOut,
+): AsyncGenerator<PooledRow> {
+  let row = -1;
+  for await (const stored of datasets.rows(card)) {
+    row++;
+    if (!isAmong(stored, leftOut)) yield { ...stored, row };
+  }
+}
 
 /**
  * Returns the version whose rows are being labelled, if that is permitted.
@@ -52,13 +65,12 @@ export async function poolOf(registry: Registry, card: DatasetCard, answered: Re
   const leftOut = leftOutOf(registry.vault, card.dataset);
   const share = (unlabelledPoolSize + answered.size) / rowsOf(card);
   const drawn: { readonly lot: number; readonly row: PooledRow }[] = [];
-  let [row, rows] = [-1, 0];
-  for await (const stored of registry.datasets.rows(card)) {
-    row++;
-    if (isAmong(stored, leftOut)) continue;
+  let rows = 0;
+  for await (const stored of numberedRows(registry, card, leftOut)) {
+    const { row } = stored;
     rows++;
     const lot = createHash('sha256').update(`${card.contentSha256} ${row}`).digest().readUInt32BE() / 2 ** 32;
-    if (lot < share || answered.has(row)) drawn.push({ lot, row: { ...stored, row } });
+    if (lot < share || answered.has(row)) drawn.push({ lot, row: stored });
   }
   return { rows, pool: drawn.toSorted((a, b) => a.lot - b.lot).map((one) => one.row) };
 }

@@ -10,7 +10,7 @@ import { outcomeOf, statedIn } from '../protocol/tasks/fields/index.ts';
 import { typedValue } from '../protocol/tasks/fields/typed-value.ts';
 import { eraseWithdrawnLabels, GivenLabels } from './given-labels.ts';
 import type { HospitalData } from './hospital-data.ts';
-import { registerLabelled, type PooledRow } from './labelled-versions.ts';
+import { numberedRows, registerLabelled, type PooledRow } from './labelled-versions.ts';
 import { leftOutOf } from './left-out.ts';
 import { requireLocalUse } from './permission.ts';
 import { isAmong } from './stored-rows.ts';
@@ -37,14 +37,8 @@ export function formCard(data: Registry, dataset: string, atMs: number, expected
 }
 
 /** Yields a version's rows, without those of withdrawn people. @throws Failure dataset-damaged. */
-export async function* currentRows({ vault, datasets }: Registry, card: DatasetCard): AsyncGenerator<PooledRow> {
-  const leftOut = leftOutOf(vault, card.dataset);
-  let row = -1;
-  for await (const stored of datasets.rows(card)) {
-    row++;
-    if (!isAmong(stored, leftOut)) yield { ...stored, row };
-  }
-}
+export const currentRows = (data: Registry, card: DatasetCard): AsyncGenerator<PooledRow> =>
+  numberedRows(data, card, leftOutOf(data.vault, card.dataset));
 
 const noRow = (): Failure => new Failure('option-invalid', 'This letter is no longer in the dataset. Skip it.');
 

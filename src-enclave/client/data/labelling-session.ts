@@ -12,6 +12,7 @@ import { hasLabelSets } from '../../protocol/tasks/index.ts';
 import { GivenLabels, type GivenLabel } from '../../registry/given-labels.ts';
 import type { HospitalData } from '../../registry/hospital-data.ts';
 import {
+  numberedRows,
   cardToLabel,
   hasEnoughLabels,
   poolOf,
@@ -20,7 +21,6 @@ import {
 } from '../../registry/labelled-versions.ts';
 import { descriptionOf, saveDescription } from '../../registry/labelling-descriptions.ts';
 import { leftOutOf } from '../../registry/left-out.ts';
-import { isAmong } from '../../registry/stored-rows.ts';
 import { ActiveLearner } from '../../runs/labelling/follower.ts';
 import { checkpointsAround } from '../../runs/labelling/learning-curve.ts';
 import type { TextReader } from '../../runs/labelling/text-reader.ts';
@@ -61,7 +61,7 @@ export class LabellingSession {
     this.#store = new GivenLabels(options.data.vault, card);
     this.follower = new ActiveLearner({
       pool,
-      allRows: pool.length < rows ? () => this.#allRows() : undefined,
+      allRows: pool.length < rows ? () => numberedRows(options.data, opened.card, opened.leftOut) : undefined,
       answered: { has: (row) => this.#labels.has(row) || this.#shown?.one.row === row },
       labels: card.toLabel.labels,
       isMultiLabel: hasLabelSets(card.task),
@@ -209,15 +209,6 @@ export class LabellingSession {
 
   #rowOf(row: number): PooledRow {
     return expectDefined(this.#rows.get(row), 'row');
-  }
-
-  async *#allRows(): AsyncGenerator<PooledRow> {
-    const { card, leftOut } = this.#opened;
-    let row = -1;
-    for await (const stored of this.#options.data.datasets.rows(card)) {
-      row++;
-      if (!isAmong(stored, leftOut)) yield { ...stored, row };
-    }
   }
 
   /** Reads the stored labels, and returns true if they differ from those in memory. */

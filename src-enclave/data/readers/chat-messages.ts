@@ -6,7 +6,7 @@ import { conversationText, holdsRoleLine, responseText, type Message, type Role 
 import { isMarkColumn, isTurnLearned } from './chat-marks.ts';
 import { isObject, listOf, member, parseJson, textAt } from './json-value.ts';
 import { maximumMessages } from './limits.ts';
-import type { ReadContext } from './read-context.ts';
+import { selectedColumns, type ReadContext } from './read-context.ts';
 import type { ReadOptions } from './source-types.ts';
 
 const roles: ReadonlyMap<string, Role> = new Map([
@@ -57,7 +57,7 @@ type Chat = {
  * has `messages` or a chat column was requested; otherwise the row's other columns can still be read.
  */
 export function chatOf(row: object, { options, log }: Pick<ReadContext, 'options' | 'log'>): Chat | string | null {
-  const asked = options.named ?? options.columns ?? [];
+  const asked = selectedColumns(options);
   const chat = read(row, options);
   if (typeof chat === 'string')
     return typeof member(row, 'messages') === 'object' || asked.some((name) => madeColumns.has(name)) ? chat : null;

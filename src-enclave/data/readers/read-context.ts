@@ -3,7 +3,7 @@
 import { cutAtLineEnd, guardLines } from './text-lines.ts';
 import { decodeText } from './encoding.ts';
 import type { ReadProgress } from './read-progress.ts';
-import type { RowLog } from './row-log.ts';
+import { RowLog } from './row-log.ts';
 import { formatCount } from './source-failure.ts';
 import { readBytes } from './source-file.ts';
 import type { SourceFile } from './source-file.ts';
@@ -18,6 +18,17 @@ export type ReadContext = {
 };
 
 export type Records = AsyncGenerator<SourceRecord, void, undefined>;
+
+/** Returns a context for a preliminary pass, which reports neither progress nor notes. */
+export const quietly = (context: ReadContext, sampleBytes = context.sampleBytes): ReadContext => ({
+  ...context,
+  sampleBytes,
+  progress: context.progress.unseen(),
+  log: new RowLog('skip', Infinity),
+});
+
+/** Returns the selected columns, beginning with the text. It is empty while a source is only inspected or previewed. */
+export const selectedColumns = ({ named, columns }: ReadOptions): readonly string[] => named ?? columns ?? [];
 
 /** Records whether the text contained a NUL, so that rows are searched for one only then, and whether it ended with a line break. */
 type NulWatch = { hasNul: boolean; isEnded?: boolean };

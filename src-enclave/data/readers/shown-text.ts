@@ -7,13 +7,12 @@ import { isUtf8 } from 'node:buffer';
 import { encode } from 'iconv-lite';
 
 import { conversationText, isConversation, messagesIn } from '../conversation.ts';
-import { quietly } from './annotations/annotators.ts';
 import { hasNumberedClasses, isRowExcluded } from './chat-marks.ts';
 import { holdsTurns } from './chat-messages.ts';
 import { findColumn } from './column-names.ts';
 import { shownOfMarkup } from './documents/marked-up-text.ts';
 import { isRtf } from './documents/rtf-text.ts';
-import type { ReadContext, Records } from './read-context.ts';
+import { selectedColumns, quietly, type ReadContext, type Records } from './read-context.ts';
 import type { RowLog } from './row-log.ts';
 
 /** Matches markers for a missing value. "None" and "null" are excluded because they can be words; "null" is German for zero. */
@@ -44,7 +43,7 @@ export async function* shownRecords(
     names.set(name, shown);
     return shown;
   };
-  const asked = options.named ?? options.columns ?? [];
+  const asked = selectedColumns(options);
   let response: string | undefined;
   let unmarked: readonly string[] | undefined;
   for await (const record of records(context)) {

@@ -2,9 +2,8 @@
 // decodes escaped or encoded cells. Any other table passes through unchanged.
 
 import { joinLines, linesIn } from './numbered-lines.ts';
-import type { ReadContext, Records } from './read-context.ts';
+import { quietly, type ReadContext, type Records } from './read-context.ts';
 import { filledForms, isOfRedcap } from './redcap-rows.ts';
-import { RowLog } from './row-log.ts';
 import type { SourceRecord } from './source-types.ts';
 import { WrittenCells } from './escaped-cells.ts';
 
@@ -12,11 +11,10 @@ const [maxSampleBytes, maxSampleRows] = [1_000_000, 2000];
 
 /** @param read Reads the table's rows from the start on every call. */
 export async function* exportedRecords(read: (context: ReadContext) => Records, context: ReadContext): Records {
-  const quietly = (sampleBytes: number): Records =>
-    read({ ...context, sampleBytes, progress: context.progress.unseen(), log: new RowLog('skip', Infinity) });
   // The sample is read separately and only when needed, so that a preview and the full import make the same decisions.
   let beginning: Promise<readonly SourceRecord[]> | null = null;
-  const sample = async (): Promise<readonly SourceRecord[]> => await (beginning ??= firstOf(quietly(maxSampleBytes)));
+  const sample = async (): Promise<readonly SourceRecord[]> =>
+    await (beginning ??= firstOf(read(quietly(context, maxSampleBytes))));
   const rows = read(context);
   try {
     const first = await rows.next();
@@ -24,7 +22,7 @@ export async function* exportedRecords(read: (context: ReadContext) => Records, 
     const columns = [...first.value.fields.keys()];
     const lines = await linesIn(columns, sample, context);
     let records = following(first.value, rows);
-    if (lines !== null) records = joinLines(records, quietly(context.sampleBytes), lines, context);
+    if (lines !== null) records = joinLines(records, read(quietly(context)), lines, context);
     else if (isOfRedcap(columns)) records = filledForms(records, await sample(), context);
     const cells = new WrittenCells(sample, context.log);
     for await (const record of records)

@@ -3,6 +3,7 @@
 
 import { meanOf, sumBy } from '../../base/sums.ts';
 import { caseFigures } from '../../protocol/results/case-figures.ts';
+import { intervalFromVariance } from '../../protocol/results/confidence-intervals.ts';
 import { findingLabel } from '../../protocol/results/decision.ts';
 import { contenders, type Figures, type Pooled } from '../../protocol/study/counts.ts';
 import { specOf } from '../../protocol/tasks/index.ts';
@@ -28,12 +29,11 @@ function ofTwoLabels({ sum, byLabel, histograms: [histogram] }: ReadCounts): Par
   const sought = byLabel[place];
   if (sought === undefined || histogram === undefined) return {};
   const { area = 0, variance = 0 } = histogramAuroc(histogram) ?? {};
-  const margin = 1.96 * Math.sqrt(variance);
+  const aurocInterval = intervalFromVariance(area, variance);
   return {
     finding: caseFigures({ ...sought, others: sum('rows') - sought.cases }),
     calibration: calibrationOf(place === 1 ? histogram : mirrored(histogram)),
-    // There is no confidence interval if the variance is zero, for example when the ranking is perfect.
-    ...(margin > 0 && { aurocInterval: { low: Math.max(0, area - margin), high: Math.min(1, area + margin) } }),
+    ...(aurocInterval && { aurocInterval }),
   };
 }
 

@@ -15,7 +15,7 @@ export type Difference = Interval & { readonly difference: number };
 export type Pairs = { readonly onlyFirst: number; readonly onlySecond: number; readonly examples: number };
 
 /** The 97.5% quantile of the standard normal distribution. */
-const z = 1.959964;
+export const z95 = 1.959964;
 
 /** The minimum number of test rows for a verdict. With 50 rows and 50% accuracy, the interval is ±14 percentage points. */
 export const minTestRowsForVerdict = 50;
@@ -27,18 +27,24 @@ export const confidentThreshold = 0.9;
 /** Returns Wilson's score interval for a proportion. With no rows the interval is [0, 1]. */
 export function intervalOf({ share, examples }: MeasuredShare): Interval {
   if (examples <= 0) return { low: 0, high: 1 };
-  const weight = z ** 2 / examples;
+  const weight = z95 ** 2 / examples;
   const middle = (share + weight / 2) / (1 + weight);
-  const half = (z * Math.sqrt((share * (1 - share)) / examples + weight / (4 * examples))) / (1 + weight);
+  const half = (z95 * Math.sqrt((share * (1 - share)) / examples + weight / (4 * examples))) / (1 + weight);
   // Make sure that a proportion of 0 or 1 lies within its interval despite rounding errors.
   return { low: Math.max(0, Math.min(share, middle - half)), high: Math.min(1, Math.max(share, middle + half)) };
+}
+
+/** Returns the 95% interval of an AUROC with a known variance. There is none if the variance is zero, as it is for a perfect ranking. */
+export function intervalFromVariance(area: number, variance: number): Interval | null {
+  const margin = 1.96 * Math.sqrt(variance);
+  return margin > 0 ? { low: Math.max(0, area - margin), high: Math.min(1, area + margin) } : null;
 }
 
 /** Returns half the width of the 95% interval of an AUROC (Hanley and McNeil, Radiology 143, 1982, equation 1). */
 export function aurocMargin(area: number, positives: number, negatives: number): number {
   const [two, both] = [area / (2 - area), (2 * area ** 2) / (1 + area)];
   const spread = area * (1 - area) + (positives - 1) * (two - area ** 2) + (negatives - 1) * (both - area ** 2);
-  return z * Math.sqrt(spread / (positives * negatives));
+  return z95 * Math.sqrt(spread / (positives * negatives));
 }
 
 /**

@@ -3,7 +3,7 @@
 
 import { z } from 'zod';
 import { groupBy } from '../../base/group-by.ts';
-import { intervalOf } from './confidence-intervals.ts';
+import { z95, intervalOf } from './confidence-intervals.ts';
 
 export const agreementSchema = z.object({
   /** The number of rows that both annotators labelled. */
@@ -14,9 +14,6 @@ export const agreementSchema = z.object({
   kappa: z.object({ value: z.number(), low: z.number(), high: z.number() }).nullable(),
 });
 export type Agreement = z.infer<typeof agreementSchema>;
-
-/** The 97.5% quantile of the standard normal distribution. */
-const quantile = 1.959964;
 
 /** @param pairs The two annotators' categories for each row. @returns Null if there are no rows. */
 export function cohensKappa<Category>(pairs: readonly (readonly [Category, Category])[]): Agreement | null {
@@ -38,7 +35,7 @@ export function cohensKappa<Category>(pairs: readonly (readonly [Category, Categ
   // The variance is zero if the annotators always agree, or if one of them uses a single label. An interval of width zero would claim
   // certainty, so these cases transform Wilson's interval of the raw agreement instead.
   const wilson = intervalOf({ share: observed, examples: n });
-  const margin = (quantile * Math.sqrt(Math.max(0, spread) / n)) / (1 - chance);
+  const margin = (z95 * Math.sqrt(Math.max(0, spread) / n)) / (1 - chance);
   const [low, high] = spread < 1e-12 ? [kappaAt(wilson.low), kappaAt(wilson.high)] : [value - margin, value + margin];
   return { n, observed, kappa: { value, low: Math.max(-1, low), high: Math.min(1, high) } };
 }

@@ -2,7 +2,7 @@
 
 import { sumBy } from '../../base/sums.ts';
 import { histogramAuroc } from '../../federation/counts/score-histogram.ts';
-import type { Interval } from '../../protocol/results/confidence-intervals.ts';
+import { intervalFromVariance, type Interval } from '../../protocol/results/confidence-intervals.ts';
 import { calibrationBinCount, type ExactCurves } from '../../protocol/results/exact-curves.ts';
 import type { CaseFigures } from '../../protocol/results/metrics.ts';
 import type { Figures } from '../../protocol/study/counts.ts';
@@ -83,6 +83,5 @@ export function aurocIntervalOf({ aurocInterval, auroc, finding }: Figures): Int
   if (points === undefined || typeof auroc !== 'number') return null;
   const gains = (side: 0 | 1): number[] =>
     points.map((point, at) => point[side] - (points[at - 1]?.[side] ?? 0)).toReversed();
-  const margin = 1.96 * Math.sqrt(histogramAuroc({ cases: gains(0), others: gains(1) })?.variance ?? 0);
-  return margin > 0 ? { low: Math.max(0, auroc - margin), high: Math.min(1, auroc + margin) } : null;
+  return intervalFromVariance(auroc, histogramAuroc({ cases: gains(0), others: gains(1) })?.variance ?? 0);
 }

@@ -3,12 +3,10 @@
 
 import { meanOf, sumBy } from '../../base/sums.ts';
 import { minCasesForAdvice, negligibleGain, type LabelGain } from '../../protocol/datasets/labelling.ts';
-import type { Difference, Interval } from '../../protocol/results/confidence-intervals.ts';
+import { z95, type Difference, type Interval } from '../../protocol/results/confidence-intervals.ts';
 import type { ProgressOptions } from '../../training/linear/site.ts';
 import { fitLabelModel, type LabelledText, type LabelShape } from './label-model.ts';
 
-/** The 97.5% quantile of the standard normal distribution. */
-const z = 1.959964;
 /** The model counts as not learning if its AUROC is significantly below this. */
 const minAuroc = 0.7;
 /** The shares of the training labels that the curve's points are fitted on. */
@@ -36,7 +34,7 @@ export function aurocInterval(auroc: number, positives: number, negatives: numbe
     let [inside, outside] = [auroc, limit];
     for (let step = 0; step < 40; step++) {
       const middle = (inside + outside) / 2;
-      if ((middle - auroc) ** 2 <= z ** 2 * variance(middle)) inside = middle;
+      if ((middle - auroc) ** 2 <= z95 ** 2 * variance(middle)) inside = middle;
       else outside = middle;
     }
     return inside;
@@ -76,7 +74,7 @@ function meanOver(labels: readonly Measured[]): Measured {
 /** Returns the difference between two AUROCs on the same rows, with DeLong's paired 95% interval. */
 export function pairedGain(later: Measured, earlier: Measured): Difference {
   const difference = later.auroc - earlier.auroc;
-  const margin = z * Math.sqrt(sumBy(later.influences, (one, row) => (one - (earlier.influences[row] ?? 0)) ** 2));
+  const margin = z95 * Math.sqrt(sumBy(later.influences, (one, row) => (one - (earlier.influences[row] ?? 0)) ** 2));
   return { difference, low: difference - margin, high: difference + margin };
 }
 

@@ -1,6 +1,7 @@
 // The helpers that the readers of annotation formats share: counting what is left out, and finding which columns were selected.
 
 import { findColumn } from '../column-names.ts';
+import { selectedColumns } from '../read-context.ts';
 import type { RowLog } from '../row-log.ts';
 import type { ReadOptions, SourceNoteCode } from '../source-types.ts';
 
@@ -8,9 +9,6 @@ import type { ReadOptions, SourceNoteCode } from '../source-types.ts';
 export function noteAnnotations(log: RowLog, code: SourceNoteCode, count = 1): void {
   if (count > 0) log.note(code, count);
 }
-
-/** Returns the selected columns, beginning with the text. It is empty while a source is only inspected or previewed. */
-export const selectedColumns = ({ named, columns }: ReadOptions): readonly string[] => named ?? columns ?? [];
 
 /** Returns those of `names` that are selected, in the order of the selection. */
 export const selectedAmong = (names: readonly string[], options: ReadOptions): readonly string[] =>

@@ -8,8 +8,7 @@ import { sha256Hex } from '../../../base/digest.ts';
 import { writtenSpans } from '../../../protocol/tasks/spans/span-cell.ts';
 import { listOf, parseJson } from '../json-value.ts';
 import { maximumKnownIds } from '../limits.ts';
-import type { ReadContext, Records } from '../read-context.ts';
-import { RowLog } from '../row-log.ts';
+import { quietly, type ReadContext, type Records } from '../read-context.ts';
 import { formatCount, invalid } from '../source-failure.ts';
 import type { SourceRecord } from '../source-types.ts';
 import { selectedAmong } from './annotation-notes.ts';
@@ -19,14 +18,6 @@ type Read = (context: ReadContext) => Records;
 type Copy = { readonly key: string; readonly answers: readonly string[]; readonly record: SourceRecord };
 /** Reads all copies from the start on every call. */
 export type Copies = (context: ReadContext) => AsyncIterable<Copy>;
-
-/** Returns a context for a preliminary pass, which reports neither progress nor notes. */
-export const quietly = (context: ReadContext, sampleBytes = context.sampleBytes): ReadContext => ({
-  ...context,
-  sampleBytes,
-  progress: context.progress.unseen(),
-  log: new RowLog('skip', Infinity),
-});
 
 /** Returns a cell in a form that does not depend on the order or the IDs of its annotations. It is empty if there are none. */
 function canonical(cell: string): string {

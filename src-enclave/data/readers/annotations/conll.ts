@@ -5,13 +5,12 @@
 import { spansCell } from '../../../protocol/tasks/spans/span-cell.ts';
 import type { TextRange } from '../../../protocol/tasks/spans/words.ts';
 import { numberedColumn } from '../column-names.ts';
-import { readText, type ReadContext, type Records } from '../read-context.ts';
+import { quietly, readText, type ReadContext, type Records } from '../read-context.ts';
 import { invalid } from '../source-failure.ts';
 import type { SourceFile } from '../source-file.ts';
 import type { Encoding } from '../source-types.ts';
 import { splitLines } from '../text-lines.ts';
 import { noteAnnotations, selectedAmong } from './annotation-notes.ts';
-import { quietly } from './annotators.ts';
 import { cellsOf, conllLayout, isDocumentStart, miscColumn, tagAt, type ConllLayout } from './conll-layout.ts';
 import { noteSpanColumns } from './document-layers.ts';
 import { isTag, spansOfTags } from './token-tags.ts';

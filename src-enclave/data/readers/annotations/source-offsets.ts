@@ -4,10 +4,9 @@
 import { offsetUnits, placedSpans, type OffsetUnit } from '../../../protocol/tasks/spans/offset-units.ts';
 import { isConfirmed, spansCell, writtenSpans, type WrittenSpan } from '../../../protocol/tasks/spans/span-cell.ts';
 import { wordsIn } from '../../../protocol/tasks/spans/words.ts';
-import type { ReadContext, Records } from '../read-context.ts';
+import { quietly, type ReadContext, type Records } from '../read-context.ts';
 import type { SourceRecord } from '../source-types.ts';
 import { selectedAmong } from './annotation-notes.ts';
-import { quietly } from './annotators.ts';
 
 type Read = (context: ReadContext) => Records;
 type Row = { readonly column: string; readonly text: string; readonly spans: readonly WrittenSpan[] };

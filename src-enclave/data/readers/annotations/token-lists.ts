@@ -8,10 +8,10 @@ import { listOf, member, parseJson } from '../json-value.ts';
 import { maximumLineBytes } from '../limits.ts';
 import { openParquet } from '../parquet.ts';
 import type { ProbedFile } from '../probe-file.ts';
-import type { ReadContext, Records } from '../read-context.ts';
+import { selectedColumns, type ReadContext, type Records } from '../read-context.ts';
 import { invalid } from '../source-failure.ts';
 import { openSourceFile, readRange } from '../source-file.ts';
-import { selectedAmong, selectedColumns } from './annotation-notes.ts';
+import { selectedAmong } from './annotation-notes.ts';
 import { isTag, spansOfTags, tokenColumns } from './token-tags.ts';
 
 type Table = ProbedFile & { readonly infoPath?: string | null };

@@ -1,8 +1,7 @@
 // Converts the JSON exports of annotation tools to plain rows, leaving out what the annotators rejected. doccano's rows need no conversion.
 
-import type { ReadContext } from '../read-context.ts';
-import { RowLog } from '../row-log.ts';
-import { noteAnnotations, selectedColumns } from './annotation-notes.ts';
+import { selectedColumns, quietly, type ReadContext } from '../read-context.ts';
+import { noteAnnotations } from './annotation-notes.ts';
 import { isLabelStudioTask, labelStudioRow, spanControlsOf } from './label-studio.ts';
 import { isProdigyTask, prodigyRow } from './prodigy.ts';
 
@@ -13,16 +12,14 @@ type Objects = AsyncIterable<{ readonly line: number; readonly value: object }>;
  * @param read Reads the file's objects from the start on every call.
  */
 export async function* annotatedObjects(read: (context: ReadContext) => Objects, context: ReadContext): Objects {
-  const { log, options, progress } = context;
+  const { log, options } = context;
   // If the user selects Prodigy's `answer` column, accept and reject are the labels, so rejected tasks must be kept.
   const learnsAnswer = selectedColumns(options).includes('answer');
   let spanControls: ReadonlySet<string> | null = null;
   for await (const { line, value } of read(context)) {
     let row: object | null = value;
     if (isLabelStudioTask(value)) {
-      spanControls ??= await controlsIn(
-        read({ ...context, progress: progress.unseen(), log: new RowLog('skip', Infinity) }),
-      );
+      spanControls ??= await controlsIn(read(quietly(context)));
       row = labelStudioRow(value, spanControls, log);
     } else if (!learnsAnswer && isProdigyTask(value)) row = prodigyRow(value, log);
     if (row !== null) yield { line, value: row };
