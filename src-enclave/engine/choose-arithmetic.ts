@@ -23,6 +23,9 @@ const tolerances: Readonly<Record<Integers, number>> = { int16: 0.002, int8: 0.1
  */
 const maxRoundingShift = 0.15;
 
+/** True if V8 uses AVX2 for the int16 kernels (wasm/kernels/compile.ts). They then keep up with float32 even where they do not beat it. */
+export const hasVectorisedInt16 = process.arch === 'x64' && Number.parseFloat(process.versions.v8) >= 13.6;
+
 const cacheSchema = z.object({
   /** The faster arithmetics, keyed by V8 version. V8 compiles the int16 kernels, and the app and the CLI use different versions. */
   faster: z.record(z.string(), z.array(integersSchema)),

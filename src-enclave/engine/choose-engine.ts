@@ -24,12 +24,20 @@ export type Computing = { readonly engine: EngineKind; readonly arithmetic: Arit
 /** The setting for computations that must give the same result on every computer. */
 export const plainComputing: Computing = { engine: 'onnx', arithmetic: 'float32' };
 
-/** Creates the executor for an engine and arithmetic. GPU and int16 executors fall back to float32 on the CPU if they fail. */
-export function createExecutor({ engine, arithmetic }: Computing, weights: WeightSource, threads: number): Executor {
+/**
+ * Creates the executor for an engine and arithmetic. GPU and int16 executors fall back to float32 on the CPU if they fail.
+ * @param stepBytes The memory that an int16 training step should stay within.
+ */
+export function createExecutor(
+  { engine, arithmetic }: Computing,
+  weights: WeightSource,
+  threads: number,
+  stepBytes?: number,
+): Executor {
   if (engine === 'tfjs') return new TfjsExecutor(weights, { threads });
   const plain = (): Executor => new OnnxExecutor(weights, { threads });
   if (engine !== 'onnx') return new FallbackExecutor(new OnnxExecutor(weights, { threads, provider: engine }), plain);
-  const executor = cpuExecutor(arithmetic, weights, { threads });
+  const executor = cpuExecutor(arithmetic, weights, { threads, stepBytes });
   return arithmetic === 'int16' ? new FallbackExecutor(executor, plain) : executor;
 }
 

@@ -3,13 +3,13 @@
 import type { Arithmetic } from '../protocol/results/run-events.ts';
 import type { Executor, WeightSource } from './executor.ts';
 import { OnnxExecutor, type OnnxExecutorOptions } from './onnx/onnx-executor.ts';
-import { WasmExecutor } from './wasm/wasm-executor.ts';
+import { WasmExecutor, type WasmExecutorOptions } from './wasm/wasm-executor.ts';
 
-/** @param options The int16 executor uses only `threads`. */
+/** @param options The int16 executor uses only `threads` and `stepBytes`. */
 export function cpuExecutor(
   arithmetic: Arithmetic,
   weights: WeightSource,
-  options: Omit<OnnxExecutorOptions, 'arithmetic' | 'provider'>,
+  options: Omit<OnnxExecutorOptions, 'arithmetic' | 'provider'> & Pick<WasmExecutorOptions, 'stepBytes'>,
 ): Executor {
   return arithmetic === 'int16'
     ? new WasmExecutor(weights, options)

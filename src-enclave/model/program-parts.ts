@@ -1,8 +1,9 @@
 // Helpers that complete a model's programs: a loss over a large vocabulary, removal of padding, and gradients.
 
 import { expectDefined } from '../base/expect.ts';
+import { parametersOf, withCheckpoints } from '../engine/checkpointed-program.ts';
 import type { Program } from '../engine/executor.ts';
-import { activationBytes, checkpointedGradients } from '../tensor/checkpoints.ts';
+import { activationBytes } from '../tensor/checkpoints.ts';
 import { gradients } from '../tensor/gradient.ts';
 import type { Graph, Tensor } from '../tensor/graph.ts';
 import { operators } from '../tensor/operators.ts';
@@ -45,15 +46,8 @@ export function withoutPadding(program: Program, { packed, ...grid }: Grid): Pro
 export function withGradients(program: Program): Program {
   const { graph } = program;
   const loss = expectDefined(program.outputs.get('loss'), 'loss');
-  const parameters = program.layout.entries.map(({ name, shape }) => graph.parameter(name, shape));
-  if (activationBytes(graph, loss, parameters) <= maxActivationBytes)
-    return { ...program, gradients: gradients(graph, loss, parameters) };
-  const names = [...program.outputs.keys()];
-  const lean = checkpointedGradients(graph, [...program.outputs.values()], loss, parameters);
-  return {
-    ...program,
-    graph: lean.graph,
-    outputs: new Map(names.map((name, index) => [name, expectDefined(lean.outputs[index], name)])),
-    gradients: lean.outputs.slice(names.length),
-  };
+  const parameters = parametersOf(program);
+  return activationBytes(graph, loss, parameters) <= maxActivationBytes
+    ? { ...program, gradients: gradients(graph, loss, parameters) }
+    : withCheckpoints(program, loss);
 }

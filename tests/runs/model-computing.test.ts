@@ -1,5 +1,5 @@
 import { expect, it, onTestFinished } from 'vitest';
-import { fasterIntegers } from '../../src-enclave/engine/choose-arithmetic.ts';
+import { fasterIntegers, hasVectorisedInt16 } from '../../src-enclave/engine/choose-arithmetic.ts';
 import { withChangedTensors } from '../../src-enclave/model/weights/changed-store.ts';
 import { weightBytes } from '../../src-enclave/model/weights/weight-bytes.ts';
 import type { WeightFormat } from '../../src-enclave/model/weights/weight-store.ts';
@@ -46,6 +46,12 @@ it('16 bits are for a model of any size, and come first for one that is held in 
   expect(await chooseArithmetic(withMatrix(1000, 'F16'), place)).toBe('int8');
   expect(await chooseArithmetic(withMatrix(1000, 'INT4_GROUPS'), place)).toBe('int16');
   expect(await chooseArithmetic({ ...withMatrix(3e6, 'F16'), path: '/elsewhere' }, place)).toBe('int16');
+  const slower = { ...place, storeRoot: temporaryFolder() };
+  await fasterIntegers(slower.storeRoot, async () => await Promise.resolve({ int16: { distance: 0, ratio: 1 } }));
+  expect(await chooseArithmetic(withMatrix(1024, 'Q4_K'), slower)).toBe(hasVectorisedInt16 ? 'int16' : 'float32');
+  expect(await chooseArithmetic(withMatrix(1024, 'Q4_K'), slower, ['int8'])).toBe('float32');
+  for (const format of ['BF16', 'Q8_0'] as const)
+    expect(await chooseArithmetic(withMatrix(1024, format), slower)).toBe('float32');
   const bytes = (format: WeightFormat): number[] =>
     (['int16', 'float32'] as const).map((way) => weightBytes(withMatrix(1024, format).weights, way) / 1024 ** 2);
   expect((['BF16', 'Q4_0', 'Q4_K', 'Q6_K'] as const).map(bytes)).toEqual([

@@ -12,7 +12,7 @@ import { sharedFloats } from '../parameter-layout.ts';
 import { withWeightPieces } from '../weight-pieces.ts';
 import { ownBuffersOf } from './pack-matrix.ts';
 import type { BankedMatrix } from './packed-matrix.ts';
-import { fittingPlan } from './plan/fitting-plan.ts';
+import { fittingPlan, planWithin } from './plan/fitting-plan.ts';
 import { makePlan } from './plan/make-plan.ts';
 import { translate, type Translated } from './plan/translate.ts';
 import type { Source } from './plan/values.ts';
@@ -20,10 +20,16 @@ import type { WasmAnswer, WasmOptions, WasmRequest } from './worker.ts';
 
 const workerFile = ownModule(import.meta.url, './worker.ts', 'wasm-worker');
 
+export type WasmExecutorOptions = WasmOptions & {
+  /** A training step that would need more memory recomputes some of its layers instead. The results are the same. */
+  readonly stepBytes?: number | undefined;
+};
+
 export class WasmExecutor implements Executor {
   readonly name = `WebAssembly on V8 ${process.versions.v8.split('.', 2).join('.')}`;
   readonly #weights: WeightSource;
   readonly #threads: number;
+  readonly #stepBytes: number | undefined;
   readonly #thread: EngineThread<WasmRequest, WasmAnswer>;
   readonly #sent = new Set<string>();
   readonly #matrices = new Map<string, BankedMatrix>();
@@ -31,7 +37,8 @@ export class WasmExecutor implements Executor {
   #gradients = sharedFloats(0);
   #nextId = 0;
 
-  constructor(weights: WeightSource, { threads, bankBytes }: WasmOptions) {
+  constructor(weights: WeightSource, { threads, bankBytes, stepBytes }: WasmExecutorOptions) {
+    this.#stepBytes = stepBytes;
     this.#weights = weights;
     this.#threads = expectPositiveInteger(threads, 'threads');
     this.#thread = new EngineThread(workerFile, 'kernels', { threads, bankBytes });
@@ -62,7 +69,11 @@ export class WasmExecutor implements Executor {
     });
     const id = this.#nextId++;
     const planOf = ({ values, results }: Translated) => makePlan(values, results, this.#threads, this.#matrices);
-    await this.#thread.ask({ kind: 'load', id, plan: fittingPlan(program, planOf(translated), planOf) });
+    const plan =
+      this.#stepBytes === undefined
+        ? fittingPlan(program, planOf(translated), planOf)
+        : planWithin(program, planOf(translated), planOf, this.#stepBytes);
+    await this.#thread.ask({ kind: 'load', id, plan });
     return this.#compiled(id, {
       inputs: given.flatMap(({ source, shape }) => (source.kind === 'input' ? [{ name: source.name, shape }] : [])),
       outputs: [...program.outputs.keys()],

@@ -3,7 +3,7 @@
 // chosen, by running sample texts in both float32 and int8.
 
 import { memoryBytes } from '../../base/memory.ts';
-import { toleratesInt8, fasterIntegers } from '../../engine/choose-arithmetic.ts';
+import { toleratesInt8, fasterIntegers, hasVectorisedInt16 } from '../../engine/choose-arithmetic.ts';
 import { resolveComputing, type Computing, type ComputingChoice } from '../../engine/choose-engine.ts';
 import { OnnxExecutor } from '../../engine/onnx/onnx-executor.ts';
 import type { Checkpoint } from '../../model/checkpoint.ts';
@@ -86,6 +86,9 @@ export async function chooseArithmetic(
   // Only int16 generates text fast, and multiplies group-quantised weights without converting them to float32 or quantising them again.
   const isGrouped = [...checkpoint.weights.tensors.values()].some(({ format }) => groupingOfFormat(format) !== null);
   if (faster.includes('int16') && (isGrouped || !isEncoder(checkpoint.config))) return 'int16';
+  // ONNX Runtime expands formats such as Q4_K to float32, which takes up to six times the memory.
+  const isExpanded = weightBytes(checkpoint.weights, 'float32') > 3 * weightBytes(checkpoint.weights, 'int16');
+  if (isExpanded && hasVectorisedInt16 && among.includes('int16')) return 'int16';
   for (const integers of faster) if (await suits(integers)) return integers;
   return 'float32';
 }

@@ -1,12 +1,14 @@
 // Of the blocks that activation checkpointing computes again, the kernels keep as many as there is room for.
 
-import { expect, it } from 'vitest';
+import { expect, it, onTestFinished } from 'vitest';
 import type { Program } from '../../../src-enclave/engine/executor.ts';
-import { fittingPlan } from '../../../src-enclave/engine/wasm/plan/fitting-plan.ts';
+import { noWeights } from '../../../src-enclave/engine/self-test.ts';
+import { fittingPlan, planWithin } from '../../../src-enclave/engine/wasm/plan/fitting-plan.ts';
 import { makePlan } from '../../../src-enclave/engine/wasm/plan/make-plan.ts';
 import { translate, type Translated } from '../../../src-enclave/engine/wasm/plan/translate.ts';
+import { WasmExecutor } from '../../../src-enclave/engine/wasm/wasm-executor.ts';
 import { checkpointedGradients } from '../../../src-enclave/tensor/checkpoints.ts';
-import { earlierKeys } from '../../../src-enclave/tensor/operators.ts';
+import { earlierKeys, operators } from '../../../src-enclave/tensor/operators.ts';
 import { operatorProgram } from '../../support/programs.ts';
 
 const planOf = ({ values, results }: Translated) => makePlan(values, results, 1, new Map());
@@ -25,8 +27,8 @@ function programs(tokens: number): { readonly whole: Program; readonly lean: Pro
     },
   });
   const { graph, outputs } = checkpointedGradients(program.graph, [loss], loss, [program.graph.parameter('x', shape)]);
-  const whole = { ...program, outputs: new Map() };
-  return { whole, lean: { ...whole, graph, gradients: outputs.slice(1) } };
+  const whole = { ...program, outputs: new Map([['loss', loss]]) };
+  return { whole, lean: { ...whole, graph, outputs: new Map(), gradients: outputs.slice(1) } };
 }
 
 it('computes the less twice the more room there is, and nothing where all fits', () => {
@@ -39,6 +41,30 @@ it('computes the less twice the more room there is, and nothing where all fits',
     return steps.filter((step) => step.kind === 'attention' && step.backward === null).length;
   });
   expect(passes).toEqual([15, 12, 8]);
+});
+
+it('adds checkpoints to a step that does not fit, unless its gradients are not those of its loss', () => {
+  const { whole } = programs(512);
+  const plan = planOf(translate(whole));
+  const room = 0.7 * plan.arenaBytes;
+  expect(planWithin(whole, plan, planOf, plan.arenaBytes)).toBe(plan);
+  expect(planWithin(whole, plan, planOf, room).arenaBytes).toBeLessThanOrEqual(room);
+  const scaled = { ...whole, gradients: whole.gradients.map((gradient) => operators(whole.graph).mul(gradient, 0.5)) };
+  expect(planWithin(scaled, plan, planOf, room)).toBe(plan);
+});
+
+it('gives the same bits with any memory for a step', async () => {
+  const { whole } = programs(128);
+  const parameters = Float32Array.from({ length: whole.layout.length }, (_, index) => Math.sin(index));
+  const results = [];
+  for (const stepBytes of [undefined, 0.7 * planOf(translate(whole)).arenaBytes, 0]) {
+    const executor = new WasmExecutor(noWeights, { threads: 2, stepBytes });
+    onTestFinished(async () => await executor.dispose());
+    const compiled = await executor.compile(whole);
+    results.push(await compiled.run({ inputs: new Map(), parameters, dropout: { seed: 0, step: 0 } }));
+  }
+  expect(results[0]?.gradients.some((value) => value !== 0)).toBe(true);
+  expect(results.slice(1)).toEqual([results[0], results[0]]);
 });
 
 it('needs memory in line with the length of a text', () => {

@@ -12,6 +12,7 @@ import { openCompiler, type CompileKernel, type KernelDesign } from '../kernels/
 import type { Plan } from '../plan/steps.ts';
 import { lineBytes, zerosAddress } from '../sizes.ts';
 import { hasFailed, Runner, startProgress, type Command } from './runner.ts';
+import { encodeSteps } from './stored-plans.ts';
 
 const pageBytes = 65_536;
 /** One page less than the maximum, so that no address reaches 2³². */
@@ -109,7 +110,8 @@ export class Machine {
   }
 
   load(id: number, { kernels, steps, ...plan }: Plan): void {
-    this.#order({ kind: 'plan', plan: id, steps, kernels: kernels.map((design) => this.#kernel(design)) });
+    const numbers = kernels.map((design) => this.#kernel(design));
+    this.#order({ kind: 'plan', plan: id, steps: encodeSteps(steps), kernels: numbers });
     this.#plans.set(id, plan);
   }
 

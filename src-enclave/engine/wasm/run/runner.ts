@@ -3,6 +3,7 @@
 
 import { expectDefined } from '../../../base/expect.ts';
 import type { Step } from '../plan/steps.ts';
+import { DecodedSteps } from './stored-plans.ts';
 import { doTask } from './tasks.ts';
 import { startOf, type Kernel, type RunContext } from './thread-state.ts';
 
@@ -13,7 +14,8 @@ export type Command =
   | {
       readonly kind: 'plan';
       readonly plan: number;
-      readonly steps: readonly Step[];
+      /** See `encodeSteps`. */
+      readonly steps: Uint8Array;
       readonly kernels: readonly number[];
     }
   | { readonly kind: 'release'; readonly plan: number }
@@ -82,7 +84,8 @@ export class Runner {
   readonly #thread: number;
   readonly #banks: WebAssembly.Memory[] = [];
   readonly #kernels: Kernel[] = [];
-  readonly #plans = new Map<number, { readonly steps: readonly Step[]; readonly kernels: readonly Kernel[] }>();
+  readonly #plans = new Map<number, { readonly steps: Uint8Array; readonly kernels: readonly Kernel[] }>();
+  readonly #decoded = new DecodedSteps();
 
   constructor(memory: WebAssembly.Memory, thread: number) {
     this.#memory = memory;
@@ -107,6 +110,7 @@ export class Runner {
         return;
       }
       case 'release':
+        this.#decoded.forget(expectDefined(this.#plans.get(order.plan), 'plan').steps);
         this.#plans.delete(order.plan);
         return;
       case 'run': {
@@ -122,7 +126,7 @@ export class Runner {
             scratch,
             dropout,
           },
-          steps,
+          this.#decoded.of(steps),
           progress,
           this.#thread,
           scratches.length,
