@@ -7,6 +7,11 @@
 #
 # MACHINE is a folder. What MACHINE/study holds becomes its study disk; the TPM and state.img (vdc) are made there.
 # A hospital's home.img is its vdd. The guest reaches nothing but that one port. Ctrl-C is a power cut.
+#
+# These variables emulate other hardware, on which the disks have other names. IMAGE and STUDY_DISK may be .vhd, .vhdx, .vmdk or .qcow2.
+#   CARD             QEMU's name of the network card, such as e1000e or vmxnet3
+#   BOOT_BUS, BUS    the controller of the boot disk and of the other disks: virtio, virtio-scsi, pvscsi, nvme or ahci
+#   STUDY_DISK       a disk made by disk.ts, instead of MACHINE/study
 set -euo pipefail
 case "${2:-} $#" in
   'key 2') ;;
@@ -17,6 +22,7 @@ esac
 [[ ${4:-0} =~ ^[0-9]+$ ]] || { echo 'error: PORT must be a number.' >&2 && exit 2; }
 root=$(realpath "$(dirname "$0")/../..")
 image=$(realpath -e "${3:-.}")
+study=${STUDY_DISK:+$(realpath -e "$STUDY_DISK")}
 mkdir -p "$1/tpm"
 cd "$1"
 [ -e tpm/tpm2-00.permall ] || swtpm_setup --tpm2 --tpmstate tpm --pcr-banks sha256 >/dev/null
@@ -35,17 +41,35 @@ if [ "$2" = key ]; then
   exit
 fi
 
-tar --format=ustar --dereference -cf study.tar -C study .
+disks=()
+# attach NAME BUS FILE DRIVE_OPTIONS [DEVICE_OPTIONS]: adds a disk with a controller of its own.
+attach() {
+  local format=raw device
+  case $3 in
+    *.vhd) format=vpc ;;
+    *.vhdx | *.vmdk | *.qcow2) format=${3##*.} ;;
+  esac
+  case $2 in
+    virtio) device=virtio-blk-pci ;;
+    nvme) device=nvme,serial=$1 ;;
+    ahci) disks+=(-device "ahci,id=$1-bus") device=ide-hd,bus=$1-bus.0 ;;
+    virtio-scsi | pvscsi) disks+=(-device "$2,id=$1-bus") device=scsi-hd,bus=$1-bus.0 ;;
+    *) echo 'error: A bus must be virtio, virtio-scsi, pvscsi, nvme or ahci.' >&2 && exit 2 ;;
+  esac
+  disks+=(-drive "if=none,id=$1,format=$format,file=${3//,/,,}$4" -device "$device,drive=$1${5:-}")
+}
+[ -n "$study" ] || tar --format=ustar --dereference -cf study.tar -C study .
 [ -e state.img ] || truncate -s 1G state.img
-home=()
-[ ! -e home.img ] || home=(-drive if=none,id=home,format=raw,file=home.img -device virtio-blk-pci,drive=home)
+# snapshot=on leaves the file unchanged. Unlike readonly=on, it works with every controller.
+attach boot "${BOOT_BUS:-virtio}" "$image" ,snapshot=on ,bootindex=0
+attach study "${BUS:-virtio}" "${study:-study.tar}" ,snapshot=on
+attach state "${BUS:-virtio}" state.img ''
+[ ! -e home.img ] || attach home "${BUS:-virtio}" home.img ''
 start_tpm --ctrl type=unixio,path=tpm.sock
 # romfile= leaves out the network card's option ROM, which PCR 2 would show.
 qemu-system-x86_64 -machine q35 -accel tcg -cpu Westmere -m 2G -nodefaults -display none -no-reboot -serial stdio \
   -bios /usr/share/ovmf/OVMF.fd \
   -chardev socket,id=tpm,path=tpm.sock -tpmdev emulator,id=tpm,chardev=tpm -device tpm-tis,tpmdev=tpm \
-  -drive "if=none,id=boot,format=raw,readonly=on,file=${image//,/,,}" -device virtio-blk-pci,drive=boot,bootindex=0 \
-  -drive if=none,id=study,format=raw,readonly=on,file=study.tar -device virtio-blk-pci,drive=study \
-  -drive if=none,id=state,format=raw,file=state.img -device virtio-blk-pci,drive=state "${home[@]}" \
-  -netdev "user,id=net,restrict=on,ipv6=off,$forward" -device virtio-net-pci,netdev=net,romfile= </dev/null &
+  "${disks[@]}" \
+  -netdev "user,id=net,restrict=on,ipv6=off,$forward" -device "${CARD:-virtio-net-pci},netdev=net,romfile=" </dev/null &
 wait $!

@@ -27,8 +27,11 @@ import { commandConfig } from '../configs.ts';
 import { bootDisk } from './boot-disk.ts';
 import { makeInitrd } from './initrd.ts';
 
-/** Depends on the newest kernel of its line. 6.7 is the first with configfs-tsm. */
-const kernelLine = 'linux-image-6.12-cloud-amd64';
+/**
+ * Depends on the newest kernel of its line. 6.7 is the first with configfs-tsm. Debian's cloud kernel has the same support for SEV-SNP,
+ * TDX and TPMs, but lacks the drivers of most physical network cards.
+ */
+const kernelLine = 'linux-image-6.12-amd64';
 const otherPackages =
   'systemd-boot-efi libc6 libgcc-s1 libstdc++6 e2fsprogs libext2fs2 libcom-err2 libblkid1 libuuid1'.split(' ');
 /** no_timer_check: on a busy host the kernel takes its timer for broken. */
@@ -66,8 +69,12 @@ async function buildImage(out: string, given: GivenFlags, work: string): Promise
   const debian = join(work, 'debian');
   mkdirSync(debian);
   for (const name of debs) execFileSync('dpkg-deb', ['-x', join(packages, name), debian]);
+  const paths = globSync('{boot,etc,lib,sbin,usr/lib}/**/*', { cwd: debian });
+  // A name is the end of a path, or a pattern with `*`.
   const find = (name: string): string => {
-    const [path, other] = globSync(`{boot,etc,lib,sbin,usr/lib}/**/${name}`, { cwd: debian });
+    const [path, other] = name.includes('*')
+      ? globSync(name, { cwd: debian })
+      : paths.filter((candidate) => candidate.endsWith(`/${name}`));
     if (path !== undefined && other === undefined) return path;
     const needed = [`the kernel of ${kernelLine}`, ...otherPackages].join(', ');
     throw new Failure(
@@ -75,7 +82,7 @@ async function buildImage(out: string, given: GivenFlags, work: string): Promise
       `The packages in ${packages} have not exactly one ${name}. They must be: ${needed}.`,
     );
   };
-  const kernel = readFileSync(join(debian, find('vmlinuz-*')));
+  const kernel = readFileSync(join(debian, find('boot/vmlinuz-*')));
   const stub = readFileSync(join(debian, find('linuxx64.efi.stub')));
   await bundle(join(work, 'bundle'));
   const initrd = makeInitrd(join(work, 'bundle'), debian, find);

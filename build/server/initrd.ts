@@ -1,17 +1,16 @@
-// The file system of the image: Node, the bundled command line, the libraries that they load and a few drivers. It is a list, not a
+// The file system of the image: Node, the bundled command line, the libraries that they load and the drivers. It is a list, not a
 // distribution: no shell, no login and no package manager is in it. Owner, times and order are fixed, so equal files give equal bits.
 
 import { execFileSync } from 'node:child_process';
 import { globSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { constants, zstdCompressSync } from 'node:zlib';
+import { allDrivers, dependenciesFileName } from '../../src-enclave/image/guest/drivers.ts';
 import { roundUp } from '../../src-enclave/image/pe.ts';
 import { rootFolder } from '../configs.ts';
 
 const nodeLibraries = 'libc.so.6 libdl.so.2 libm.so.6 libpthread.so.0 librt.so.1 libgcc_s.so.1 libstdc++.so.6';
 const mke2fsLibraries = 'libext2fs.so.2 libe2p.so.2 libcom_err.so.2 libblkid.so.1 libuuid.so.1';
-/** With those that they depend on. sev-guest needs AES-GCM, and asks for it only when it starts. */
-const drivers = 'virtio_blk virtio_net aesni-intel xts ghash-generic gcm dm-crypt sev-guest tdx-guest'.split(' ');
 /** What the bundle leaves outside. */
 const packages = [
   'onnxruntime-node/{package.json,dist,bin/napi-v6/linux/x64/{libonnxruntime.so.1,onnxruntime_binding.node}}',
@@ -51,17 +50,19 @@ function cpio(entries: ReadonlyMap<string, Entry>): Buffer {
 
 const pathsUnder = (folder: string): readonly string[] => readdirSync(folder, { recursive: true, encoding: 'utf8' });
 
-/** Each after those that it depends on. */
-function modulesOf(debian: string, find: (name: string) => string): ReadonlyMap<string, Buffer> {
-  const modules = new Map<string, Buffer>();
+type Module = { readonly content: Buffer; readonly dependencies: readonly string[] };
+
+/** Returns the image's drivers and all modules that they depend on, by name. */
+function modulesOf(debian: string, find: (name: string) => string): ReadonlyMap<string, Module> {
+  const modules = new Map<string, Module>();
   const add = (name: string): void => {
     if (modules.has(name)) return;
-    const module = execFileSync('xz', ['-dc', join(debian, find(`${name}.ko.xz`))], { maxBuffer: 1 << 26 });
-    const needed = /\0depends=([^\0]*)/.exec(module.toString('latin1'))?.[1] ?? '';
-    for (const other of needed.split(',').filter(Boolean)) add(other);
-    modules.set(name, module);
+    const content = execFileSync('xz', ['-dc', join(debian, find(`${name}.ko.xz`))], { maxBuffer: 1 << 26 });
+    const dependencies = (/\0depends=([^\0]*)/.exec(content.toString('latin1'))?.[1] ?? '').split(',').filter(Boolean);
+    modules.set(name, { content, dependencies });
+    for (const other of dependencies) add(other);
   };
-  for (const name of drivers) add(name);
+  for (const name of allDrivers) add(name);
   return modules;
 }
 
@@ -90,8 +91,10 @@ export function makeInitrd(bundle: string, debian: string, find: (name: string) 
   put('lib64/ld-linux-x86-64.so.2', 'program', ofDebian('x86_64-linux-gnu/ld-linux-x86-64.so.2'));
   for (const name of `${nodeLibraries} ${mke2fsLibraries}`.split(' '))
     put(`lib/x86_64-linux-gnu/${name}`, 'file', ofDebian(name));
-  for (const [index, [name, module]] of [...modulesOf(debian, find)].entries())
-    put(`modules/${String(index).padStart(2, '0')}-${name}.ko`, 'file', module);
+  const modules = [...modulesOf(debian, find)];
+  for (const [name, { content }] of modules) put(`modules/${name}.ko`, 'file', content);
+  const dependencies = Object.fromEntries(modules.map(([name, module]) => [name, module.dependencies]));
+  put(`modules/${dependenciesFileName}`, 'file', JSON.stringify(dependencies));
   copy(bundle, 'cloister/dist');
   for (const path of ['package.json', 'LICENSE', 'NOTICE', 'assets']) copy(join(rootFolder, path), `cloister/${path}`);
   for (const path of globSync(packages, { cwd: installed }))

@@ -1,27 +1,21 @@
-// docs/server.md, command by command: the image under QEMU's software emulation with OVMF and swtpm, on loopback. It takes about ten
-// minutes of one core, and the packages that the page names.
+// docs/server.md, command by command: the image under QEMU's software emulation with OVMF and swtpm, on loopback, and then on the devices
+// and disk formats of docs/server-platforms.md. It takes about fifteen minutes of one core, and the packages that the page names.
 
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
-import { cpSync, existsSync, globSync, mkdirSync, readFileSync, symlinkSync } from 'node:fs';
-import { createServer } from 'node:net';
+import { cpSync, existsSync, globSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { sha256OfFile } from '../../src-enclave/base/digest.ts';
 import { ownRelease } from '../../src-enclave/base/release.ts';
+import { freePort } from '../support/free-port.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 
 const root = join(import.meta.dirname, '../..');
-const hasTools = ['qemu-system-x86_64', 'swtpm'].every((name) => spawnSync(name, ['--version']).status === 0);
+const has = (...programs: readonly string[]): boolean =>
+  spawnSync('bash', ['-c', 'PATH=$PATH:/usr/sbin; type "$@"', '-', ...programs]).status === 0;
+const hasTools = has('qemu-system-x86_64', 'swtpm');
 const hospitals = ['ash', 'birch', 'cedar'];
-
-async function freePort(): Promise<number> {
-  const server = createServer().listen(0, '127.0.0.1');
-  await once(server, 'listening');
-  const address = server.address();
-  server.close();
-  return typeof address === 'object' && address !== null ? address.port : 0;
-}
 
 /** Until the first command that fails. Whatever it started ends with the test. */
 async function run(script: string, cwd: string): Promise<void> {
@@ -38,18 +32,21 @@ async function run(script: string, cwd: string): Promise<void> {
   expect(code, readFileSync(join(cwd, 'shell.log'), 'utf8').slice(-4000)).toBe(0);
 }
 
-/** The commands that every study needs, up to step 5, and those from one mark of the page to the next. */
-async function follow(from: string, to: string): Promise<{ folder: string; text: (name: string) => string }> {
+const page = readFileSync(join(root, 'docs/server.md'), 'utf8');
+const commandsOf = (text: string): string =>
+  [...text.matchAll(/^```sh\n(.*?)^```/gms)].map(([, block]) => block).join('');
+const section = (from: string, to: string): string => commandsOf(page.slice(page.indexOf(from), page.indexOf(to)));
+
+/** Runs the commands that every study needs, up to step 5, and then the given ones. */
+async function follow(more: string): Promise<{ folder: string; text: (name: string) => string }> {
   const folder = temporaryFolder();
-  const page = readFileSync(join(root, 'docs/server.md'), 'utf8');
-  const part = page.slice(0, page.indexOf('**6. ')) + page.slice(page.indexOf(from), page.indexOf(to));
-  const commands = [...part.matchAll(/^```sh\n(.*?)^```/gms)].map(([, block]) => block).join('');
+  const commands = section('# Running a server', '**6. ') + more;
   await run(commands.replaceAll(/(?<!10\.0\.2\.100:)7443/g, String(await freePort())), folder);
   return { folder, text: (name) => readFileSync(join(folder, name), 'utf8') };
 }
 
 it.skipIf(!hasTools)('three hospitals refuse a changed image, and finish a study with the true one', async () => {
-  const { folder, text } = await follow('**6. ', '## A hospital in the image');
+  const { folder, text } = await follow(section('**6. ', '## A hospital in the image'));
   const image = JSON.parse(text('image/image.json'));
 
   expect(text('server.log')).toContain(`release ${ownRelease().digest}`);
@@ -82,8 +79,90 @@ it.skipIf(!hasTools)('three hospitals refuse a changed image, and finish a study
 });
 
 it.skipIf(!hasTools)('a hospital in the image is admitted, and trains', async () => {
-  const { folder, text } = await follow('## A hospital in the image', '## The image');
+  const { folder, text } = await follow(section('## A hospital in the image', '## The image'));
   expect(text('attested.log')).toContain('state is kept in memory only');
   expect(text('ward.log')).toMatch(/no enclave is attested: tpm2.*was used in 1 of 1 rounds/s);
   expect(existsSync(join(folder, 'elm-result/elm/adapter_model.safetensors'))).toBe(true);
 });
+
+const platforms = [
+  { format: 'tar.gz', bootBus: 'virtio-scsi', bus: 'virtio-scsi', card: 'virtio-net-pci', address: 'dhcp' },
+  { format: 'vhd', bootBus: 'nvme', bus: 'nvme', card: 'e1000e', address: 'dhcp' },
+  // Debian's OVMF cannot boot from PVSCSI.
+  { format: 'vmdk', bootBus: 'ahci', bus: 'pvscsi', card: 'vmxnet3', address: 'dhcp' },
+  { format: 'vhdx', bootBus: 'ahci', bus: 'ahci', card: 'e1000', address: '10.0.2.15/24' },
+];
+
+/** Boots the image from converted disks. The office connects only if the server's quote satisfies the one policy. */
+const bootOn = ({ format, bootBus, bus, card, address }: (typeof platforms)[number]): string => `
+echo '{"serve": "pairs.cloister-server", "evidence": "tpm", "address": "${address}", "stateDisk": "auto"}' > server/study/machine.json
+convert() { # SOURCE, NAME
+  node "$checkout/build/server/disk.ts" $1 $2.${format}
+  disk=$2.${format}
+  if [ ${format} = tar.gz ]; then mkdir $2 && tar -xf $disk -C $2 && disk=$2/disk.raw; fi
+}
+convert server/study study
+export STUDY_DISK=$disk BOOT_BUS=${bootBus} BUS=${bus} CARD=${card}
+convert image/cloister.img boot
+start $disk ${format}.log
+cloister office show pilot > ${format}.office
+stop
+head -c 80 server/state.img > ${format}.header
+`;
+
+it.skipIf(!has('qemu-system-x86_64', 'swtpm', 'qemu-img'))(
+  'platforms: one policy and one state serve every disk format, controller and network card',
+  async () => {
+    const { text } = await follow(platforms.map(bootOn).join(''));
+    for (const { format, bus, address } of platforms) {
+      const [log, disk] = [text(`${format}.log`), bus === 'nvme' ? String.raw`nvme\dn1` : 'sd[a-c]'];
+      expect(log).toMatch(new RegExp(`The study disk is ${disk}.*state is stored on ${disk},`, 's'));
+      expect(log).toContain(`has the address ${address === 'dhcp' ? '10.0.2.15/24' : address}`);
+      expect(text(`${format}.office`)).toMatch(/ash.*birch.*cedar/s);
+      expect(text(`${format}.header`)).toBe(text('tar.gz.header'));
+    }
+    expect(text('tar.gz.header')).toMatch(/^cloister state 1/);
+  },
+);
+
+// QEMU's DHCP server has neither Google's /32 nor short leases, so the guest's code meets dnsmasq in network namespaces of its own.
+it.skipIf(!has('dnsmasq', 'ip', 'unshare'))(
+  'platforms: the card with a link gets a /32 address with classless routes, and follows a renewed lease',
+  async () => {
+    const folder = temporaryFolder();
+    const guest = `const { connect } = await import(process.env.checkout + "/src-enclave/image/guest/network.ts");
+      await connect({ address: "dhcp" }, console.log);`;
+    writeFileSync(
+      join(folder, 'inside.sh'),
+      `mount -t sysfs sysfs /sys
+      mount -t tmpfs tmpfs /run
+      ip netns add router
+      ip link add eth0 type veth peer name unplugged netns router
+      ip link add eth1 type veth peer name lan netns router
+      ip -n router address add 192.0.2.1/24 dev lan
+      ip -n router link set lan up
+      options() { printf 'option:%s\\n' netmask,255.255.255.255 T1,5 mtu,$2 classless-static-route,$1/32,0.0.0.0,0.0.0.0/0,$1 > options; }
+      record() { # MTU, FILE
+        for attempt in $(seq 120); do [ $(cat /sys/class/net/eth1/mtu) = $1 ] || sleep 0.5; done
+        { ip -4 -o address show eth1; ip route; ip -o link; } > $2
+      }
+      options 192.0.2.1 1460
+      ip netns exec router dnsmasq --no-daemon --conf-file=/dev/null --port=0 --no-ping --interface=lan --dhcp-leasefile=leases \\
+        --dhcp-range=192.0.2.50,192.0.2.50,2m --dhcp-optsfile="$PWD/options" 2> dnsmasq.log &
+      router=$!
+      node --input-type=module -e '${guest}' &
+      record 1460 first
+      options 192.0.2.2 1400
+      kill -HUP $router
+      record 1400 renewed`,
+    );
+    await run('unshare --map-root-user --net --mount --pid --fork --kill-child bash -ex inside.sh', folder);
+    const text = (name: string): string => readFileSync(join(folder, name), 'utf8');
+
+    expect(text('first')).toMatch(/inet 192\.0\.2\.50\/32.*default via 192\.0\.2\.1 dev eth1.*eth1@.* mtu 1460/s);
+    expect(text('first')).toMatch(/eth0@\w+: <BROADCAST>/);
+    expect(text('renewed')).toMatch(/inet 192\.0\.2\.50\/32.*default via 192\.0\.2\.2 dev eth1.*eth1@.* mtu 1400/s);
+    expect(text('renewed')).not.toContain('192.0.2.1 ');
+    expect(text('dnsmasq.log').match(/DHCPOFFER/g)).toHaveLength(1);
+  },
+);

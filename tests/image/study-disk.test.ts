@@ -82,7 +82,9 @@ describe('machine.json', () => {
     [{ ...server, collateral: ['../state/study/study.db'] }, /must be the name of a file/],
     [{ ...server, evidence: 'tsm', stateDisk: 'vdc' }, /must keep its state in memory/],
     [{ ...hospital, flags: { state: '/home' } }, /state/],
-    [{ ...hospital, address: 'dhcp' }, /address/],
+    [{ ...hospital, address: '10.0.2.15' }, /address must be dhcp or an IPv4 address/],
+    [{ ...server, address: 'dhcp', gateway: '10.0.2.2' }, /Remove gateway/],
+    [{ ...server, mac: 'eth0' }, /mac/],
   ])('is refused in words: %j', (machine, sentence) => {
     expect(() => command(machine)).toThrow(sentence);
   });

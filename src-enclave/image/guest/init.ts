@@ -3,16 +3,18 @@
 
 import { spawn } from 'node:child_process';
 import { cpSync, existsSync, lchownSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { join, parse } from 'node:path';
-import { setTimeout as pause } from 'node:timers/promises';
+import { basename, join, parse } from 'node:path';
 import { asError, Failure, orFail } from '../../base/failure.ts';
 import { ownRelease } from '../../base/release.ts';
 import { defaultTpm } from '../../server/evidence/provider.ts';
 import { tpmKeyOf } from '../../server/evidence/tpm.ts';
-import { bringUp, inheritDacOverride, loadModule, mount, mountFlags, powerOff, unmount } from './linux.ts';
+import { attachedDisks, findHomeDisk, findStateDisk, findStudyDisk } from './disks.ts';
+import { dependenciesFileName, loadDrivers, type Dependencies } from './drivers.ts';
+import { inheritDacOverride, loadModule, mount, mountFlags, powerOff, unmount } from './linux.ts';
 import { commandOf, machineFileName, readMachineFile, studyFileOf, type Machine } from './machine-file.ts';
-import { diskBytes, openStateDisk } from './state-disk.ts';
-import { listArchive, unpack } from './tar.ts';
+import { connect } from './network.ts';
+import { openStateDisk } from './state-disk.ts';
+import { unpack } from './tar.ts';
 
 const nobody = 65_534;
 const forKernel = mountFlags.noSetuid | mountFlags.noDevices | mountFlags.noPrograms;
@@ -24,36 +26,31 @@ const maxStarts = 5;
 
 const say = (line: string): void => void process.stdout.write(`${line}\n`);
 
+/**
+ * True in an SEV-SNP or TDX guest. The kernel learns both from the processor, so the host cannot hide them (Linux, arch/x86/coco).
+ */
+const isConfidential = (): boolean =>
+  existsSync('/sys/devices/platform/sev-guest') || /\btdx_guest\b/.test(readFileSync('/proc/cpuinfo', 'utf8'));
+
 function prepareSystem(): void {
   mount('proc', '/proc', 'proc', forKernel);
   mount('sysfs', '/sys', 'sysfs', forKernel);
   mount('devtmpfs', '/dev', 'devtmpfs', mountFlags.noSetuid | mountFlags.noPrograms);
   for (const folder of ['/tmp', '/study']) mount('tmpfs', folder, 'tmpfs', forData);
-  for (const name of readdirSync('/modules').sort()) loadModule(join('/modules', name));
+  const dependencies: Dependencies = JSON.parse(readFileSync(join('/modules', dependenciesFileName), 'utf8'));
+  loadDrivers(dependencies, isConfidential(), (name) => loadModule(`/modules/${name}.ko`));
   mount('configfs', '/sys/kernel/config', 'configfs', forKernel);
   const settings = { modules_disabled: '1', kexec_load_disabled: '1', sysrq: '0' };
   for (const [name, value] of Object.entries(settings)) writeFileSync(`/proc/sys/kernel/${name}`, value);
 }
 
-/**
- * Finds and unpacks the study disk. It retries because some drivers detect their disks shortly after boot.
- * @throws Failure option-invalid.
- */
+/** @throws Failure option-invalid. */
 async function readStudyDisk(): Promise<Machine> {
-  for (let attempt = 0; attempt < 5; attempt++) {
-    const disks = readdirSync('/sys/block').filter((name) => diskBytes(name) > 0);
-    const disk = disks.find((name) => listArchive(`/dev/${name}`).some((entry) => entry.name === machineFileName));
-    if (disk !== undefined) {
-      unpack(`/dev/${disk}`, '/study');
-      chownToNobody('/study');
-      return readMachineFile(readFileSync(join('/study', machineFileName)));
-    }
-    await pause(1000);
-  }
-  throw new Failure(
-    'option-invalid',
-    `No attached disk is a tar archive that contains ${machineFileName}. Attach the study disk.`,
-  );
+  const disk = await findStudyDisk(attachedDisks);
+  say(`The study disk is ${basename(disk)}.`);
+  unpack(disk, '/study');
+  chownToNobody('/study');
+  return readMachineFile(readFileSync(join('/study', machineFileName)));
 }
 
 function chownToNobody(folder: string): void {
@@ -72,9 +69,10 @@ async function openState(machine: Machine): Promise<void> {
     mount('tmpfs', '/state', 'tmpfs', forData, 'mode=700');
     say('The study’s state is kept in memory only and will be lost when this machine stops.');
   } else {
-    mount(await openStateDisk(machine.stateDisk, studyFile), '/state', 'ext4', forData);
+    const disk = await findStateDisk(attachedDisks, machine.stateDisk);
+    mount(await openStateDisk(disk, studyFile), '/state', 'ext4', forData);
     say(
-      `The study’s state is stored on ${machine.stateDisk}, encrypted with a key that the TPM releases only to this image.`,
+      `The study’s state is stored on ${basename(disk)}, encrypted with a key that the TPM releases only to this image.`,
     );
   }
   chownToNobody('/state');
@@ -100,9 +98,10 @@ async function cloister(args: readonly string[], home: string): Promise<number |
  * inside.
  */
 async function joinStudy(machine: Extract<Machine, { join: string }>): Promise<void> {
-  const { homeDisk, nameserver } = machine;
-  orFail('option-invalid', `The home disk ${homeDisk} is missing or has no ext4 file system.`, () =>
-    mount(`/dev/${homeDisk}`, '/home', 'ext4', forData),
+  const { nameserver } = machine;
+  const disk = await findHomeDisk(attachedDisks, machine.homeDisk);
+  orFail('option-invalid', `The home disk ${basename(disk)} has no ext4 file system.`, () =>
+    mount(disk, '/home', 'ext4', forData),
   );
   chownToNobody('/home');
   if (nameserver !== undefined) writeFileSync('/tmp/resolv.conf', `nameserver ${nameserver}\n`);
@@ -122,10 +121,7 @@ async function run(): Promise<void> {
   if (existsSync(defaultTpm)) say(`TPM attestation key: ${await tpmKeyOf(defaultTpm)}`);
   const machine = await readStudyDisk();
   await openState(machine);
-  if (!existsSync('/sys/class/net/eth0'))
-    throw new Failure('option-invalid', 'This machine has no virtio network card.');
-  bringUp('lo', '127.0.0.1/8');
-  bringUp('eth0', machine.address, machine.gateway);
+  await connect(machine, say);
   if (machine.evidence === 'tsm') inheritDacOverride();
   else if (existsSync(defaultTpm)) lchownSync(defaultTpm, nobody, nobody);
   if ('join' in machine) return await joinStudy(machine);

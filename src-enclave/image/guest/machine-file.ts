@@ -9,12 +9,15 @@ import { flagOf } from '../../protocol/options/option.ts';
 export const machineFileName = 'machine.json';
 
 const file = z.string().regex(/^[\p{L}\p{N}_][\p{L}\p{N}_. -]*$/u, 'must be the name of a file on the study disk');
-const disk = z.string().regex(/^[a-z][a-z0-9]*$/, 'must be the name of a disk, such as vdc');
+const disk = z.string().regex(/^[a-z][a-z0-9]*$/, 'must be auto or the name of a disk, such as vdc');
 const value = z.union([z.string().regex(/^\P{Cc}+$/u), z.number()]);
+const addressRule = 'must be dhcp or an IPv4 address such as 10.0.2.15/24';
 
 const common = {
-  address: z.cidrv4(),
+  address: z.union([z.literal('dhcp'), z.cidrv4(addressRule)], addressRule),
   gateway: z.ipv4().optional(),
+  /** The network card to use. If omitted, the first card with a link is used. */
+  mac: z.mac().optional(),
   evidence: z.enum(['tpm', 'tsm']),
   collateral: z.array(file).optional(),
   /** The disk for the encrypted state. If omitted, the state is kept in memory. */
@@ -65,6 +68,8 @@ export function readMachineFile(bytes: Uint8Array): Machine {
       'option-invalid',
       'A confidential VM must keep its state in memory, because its TPM belongs to the host, which could read the disk key. Remove stateDisk.',
     );
+  if (machine.address === 'dhcp' && machine.gateway !== undefined)
+    throw new Failure('option-invalid', 'With DHCP, the gateway comes from the lease. Remove gateway.');
   return machine;
 }
 

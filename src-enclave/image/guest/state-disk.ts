@@ -4,37 +4,24 @@
 
 import { execFileSync } from 'node:child_process';
 import { createHash, hkdfSync } from 'node:crypto';
-import { existsSync, readFileSync } from 'node:fs';
+import { basename } from 'node:path';
 import { Failure } from '../../base/failure.ts';
 import { defaultTpm } from '../../server/evidence/provider.ts';
 import { sealedKey } from '../../server/evidence/tpm.ts';
 import { imagePcrs } from '../unified-image.ts';
+import { diskBytes, sectorBytes } from './disks.ts';
 import { mapDevice } from './linux.ts';
 import { claimDisk, headerSectors, writeHeader } from './state-header.ts';
 
-const sectorBytes = 512;
 const minDiskBytes = 1 << 26;
-
-/**
- * Returns the size of a disk in bytes.
- * @throws Failure option-invalid if the machine has no such disk.
- */
-export function diskBytes(name: string): number {
-  const size = `/sys/block/${name}/size`;
-  if (existsSync(size)) return Number(readFileSync(size, 'utf8')) * sectorBytes;
-  throw new Failure(
-    'option-invalid',
-    `This machine has no disk named ${name}. Attach the disk, or specify a different name.`,
-  );
-}
 
 /**
  * Opens the encrypted state disk. Only a blank disk is ever formatted.
  * @returns The device that holds the file system.
  * @throws Failure.
  */
-export async function openStateDisk(name: string, studyFile: Uint8Array): Promise<string> {
-  const [disk, bytes] = [`/dev/${name}`, diskBytes(name)];
+export async function openStateDisk(disk: string, studyFile: Uint8Array): Promise<string> {
+  const [name, bytes] = [basename(disk), diskBytes(disk)];
   if (bytes < minDiskBytes) throw new Failure('option-invalid', `The state disk ${name} must be at least 64 MiB.`);
   const { salt, check } = claimDisk(disk);
   const secret = await sealedKey(defaultTpm, imagePcrs, createHash('sha256').update(studyFile).digest());

@@ -14,6 +14,9 @@ const blankBytes = 1 << 20;
 
 const isZero = (bytes: Buffer): boolean => bytes.equals(Buffer.alloc(bytes.length));
 
+export const isBlank = (disk: string): boolean => isZero(readAt(disk, 0, blankBytes));
+export const hasHeader = (disk: string): boolean => readAt(disk, 0, mark.length).equals(mark);
+
 export function writeHeader(disk: string, salt: Buffer, check: Buffer = Buffer.alloc(32)): void {
   writeFileSync(disk, Buffer.concat([mark, salt, check]), { flag: 'r+', flush: true });
 }
@@ -23,8 +26,8 @@ export function writeHeader(disk: string, salt: Buffer, check: Buffer = Buffer.a
  * @throws Failure option-invalid if the disk holds something else.
  */
 export function claimDisk(disk: string): { readonly salt: Buffer; readonly check: Buffer | null } {
-  if (isZero(readAt(disk, 0, blankBytes))) writeHeader(disk, randomBytes(32));
-  if (!readAt(disk, 0, mark.length).equals(mark))
+  if (isBlank(disk)) writeHeader(disk, randomBytes(32));
+  if (!hasHeader(disk))
     throw new Failure(
       'option-invalid',
       `${disk} is neither blank nor a Cloister state disk, and was not changed. Attach a blank disk.`,
