@@ -99,7 +99,8 @@ describe('a DHCP reply', () => {
         for (const [offset, value] of damage) packet[offset] = value;
         const read = readReply(packet, request);
         const { address, routes } = read === null || read.kind === 'nak' ? settings : read.settings;
-        return [address, ...routes.map(({ to }) => to)].every((text) => /^\d+(\.\d+){3}\/([12]?\d|3[012])$/.test(text));
+        for (const network of [address, ...routes.map(({ to }) => to)])
+          expect(network).toMatch(/^\d+(\.\d+){3}\/([12]?\d|3[012])$/);
       }),
       { numRuns: 2000 },
     );

@@ -4,7 +4,7 @@
 import { spawn } from 'node:child_process';
 import { cpSync, existsSync, lchownSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename, join, parse } from 'node:path';
-import { asError, Failure, orFail } from '../../base/failure.ts';
+import { asError, orFail } from '../../base/failure.ts';
 import { ownRelease } from '../../base/release.ts';
 import { defaultTpm } from '../../server/evidence/provider.ts';
 import { tpmKeyOf } from '../../server/evidence/tpm.ts';

@@ -43,9 +43,9 @@ async function chooseCard(mac: string | undefined, say: Say): Promise<string> {
   const candidates = (): readonly string[] =>
     listCards().filter((card) => mac === undefined || attributeOf(card, 'address') === mac.toLowerCase());
   for (let waited = 0; ; waited++) {
-    const raised = candidates().filter(switchOn);
+    const raised = new Set(candidates().filter(switchOn));
     await pause(1000);
-    const cards = candidates().filter((card) => raised.includes(card));
+    const cards = candidates().filter((card) => raised.has(card));
     const chosen = cards.find((card) => attributeOf(card, 'carrier') === '1');
     if (chosen !== undefined) {
       for (const card of cards) if (card !== chosen) setLink(card, 'down');
