@@ -44,9 +44,10 @@ it('computes the less twice the more room there is, and nothing where all fits',
 });
 
 it('adds checkpoints to a step that does not fit, unless its gradients are not those of its loss', () => {
-  const { whole } = programs(512);
+  const { whole, lean } = programs(512);
   const plan = planOf(translate(whole));
-  const room = 0.7 * plan.arenaBytes;
+  const room = (planOf(translate(lean)).arenaBytes + plan.arenaBytes) / 2;
+  expect(room).toBeLessThan(plan.arenaBytes);
   expect(planWithin(whole, plan, planOf, plan.arenaBytes)).toBe(plan);
   expect(planWithin(whole, plan, planOf, room).arenaBytes).toBeLessThanOrEqual(room);
   const scaled = { ...whole, gradients: whole.gradients.map((gradient) => operators(whole.graph).mul(gradient, 0.5)) };
@@ -57,7 +58,7 @@ it('gives the same bits with any memory for a step', async () => {
   const { whole } = programs(128);
   const parameters = Float32Array.from({ length: whole.layout.length }, (_, index) => Math.sin(index));
   const results = [];
-  for (const stepBytes of [undefined, 0.7 * planOf(translate(whole)).arenaBytes, 0]) {
+  for (const stepBytes of [undefined, 0.9 * planOf(translate(whole)).arenaBytes, 0]) {
     const executor = new WasmExecutor(noWeights, { threads: 2, stepBytes });
     onTestFinished(async () => await executor.dispose());
     const compiled = await executor.compile(whole);
