@@ -8,6 +8,7 @@ export const failureCodes = [
   'adapter-invalid',
   'adapter-mismatch',
   'attestation-refused',
+  'attestation-required',
   'cancelled',
   'channel-refused',
   'clock-wrong',

@@ -1,13 +1,18 @@
 // Creates and verifies a hospital's evidence: a signature over the handshake's report data by its enrolled device key (Ed25519). It
 // identifies the participant but says nothing about its hardware.
 
-import { createPublicKey, sign, verify, type KeyObject } from 'node:crypto';
+import { createPrivateKey, createPublicKey, sign, verify, type KeyObject } from 'node:crypto';
 import { ChannelError } from './errors.ts';
 
 const keyBytes = 32;
 const signatureBytes = 64;
 /** The DER prefix that precedes the 32 key bytes in an Ed25519 SubjectPublicKeyInfo (RFC 8410). */
 const prefix = Buffer.from('302a300506032b6570032100', 'hex');
+/** The DER prefix that precedes the 32 bytes of an Ed25519 private key (RFC 8410). */
+const privatePrefix = Buffer.from('302e020100300506032b657004220420', 'hex');
+
+export const ed25519PrivateKey = (seed: Uint8Array): KeyObject =>
+  createPrivateKey({ key: Buffer.concat([privatePrefix, seed]), format: 'der', type: 'pkcs8' });
 
 export function devicePublicBytes(key: KeyObject): Uint8Array {
   return new Uint8Array(key.export({ format: 'der', type: 'spki' }).subarray(prefix.length));

@@ -2,16 +2,12 @@
 // certifies a signing key for each hospital and includes it in the invitation. A server that holds one invitation, for example because a
 // hospital runs it, can therefore speak for that hospital only.
 
-import { createPrivateKey, createPublicKey, hkdfSync, sign, verify, type KeyObject } from 'node:crypto';
+import { createPublicKey, hkdfSync, sign, verify, type KeyObject } from 'node:crypto';
 import type { Membership } from '../protocol/wire/masked-steps.ts';
-import { devicePublicBytes, ed25519PublicKey, makeDeviceEvidence } from './device-evidence.ts';
+import { devicePublicBytes, ed25519PrivateKey, ed25519PublicKey, makeDeviceEvidence } from './device-evidence.ts';
 
-/** The DER prefix that precedes the 32 bytes of an Ed25519 private key (RFC 8410). */
-const privatePrefix = Buffer.from('302e020100300506032b657004220420', 'hex');
 const [keyBytes, signatureBytes] = [32, 64];
 
-const signerOf = (seed: Uint8Array): KeyObject =>
-  createPrivateKey({ key: Buffer.concat([privatePrefix, seed]), format: 'der', type: 'pkcs8' });
 const base64 = (bytes: Uint8Array): string => Buffer.from(bytes).toString('base64');
 const certified = (hospital: string, signer: Uint8Array): Buffer =>
   Buffer.from(`cloister/1 member ${JSON.stringify([hospital, base64(signer)])}`);
@@ -22,7 +18,7 @@ export function membershipOf(office: KeyObject, hospital: string): Membership {
   const derive = (purpose: string): Uint8Array =>
     new Uint8Array(hkdfSync('sha256', officeBytes, new Uint8Array(), `cloister/1 ${purpose}`, 32));
   const seed = derive(`member ${hospital}`);
-  const signer = devicePublicBytes(createPublicKey(signerOf(seed)));
+  const signer = devicePublicBytes(createPublicKey(ed25519PrivateKey(seed)));
   return {
     shared: base64(derive('members')),
     own: base64(seed),
@@ -33,7 +29,7 @@ export function membershipOf(office: KeyObject, hospital: string): Membership {
 
 /** Signs a statement. The proof consists of the public signing key, the signature and the key's certificate, in base64. */
 export function signAsMember({ own, certificate }: Membership, statement: string): string {
-  const signer = signerOf(Buffer.from(own, 'base64'));
+  const signer = ed25519PrivateKey(Buffer.from(own, 'base64'));
   const signed = makeDeviceEvidence(signer, createPublicKey(signer), Buffer.from(statement));
   return base64(Buffer.concat([signed, Buffer.from(certificate, 'base64')]));
 }

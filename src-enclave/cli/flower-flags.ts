@@ -4,6 +4,7 @@
 import { sha256Hex } from '../base/digest.ts';
 import { Failure } from '../base/failure.ts';
 import type { InvitationBody, StudyTerms } from '../protocol/study/study.ts';
+import { noPolicy } from '../protocol/study/unattested.ts';
 import type { GivenFlags } from './invocation.ts';
 import { readOr } from './read-flags.ts';
 
@@ -39,5 +40,5 @@ export function superLinkFlags(
       'A remote SuperLink requires TLS, or anyone on the network path could read the adapters. Start it with --ssl-certfile and --ssl-keyfile, and pass its https:// address.',
     );
   const authority = given['authority'] === undefined ? {} : { authority: fileOf(given, 'authority').toString('utf8') };
-  return { server, policy: '{}', ...authority };
+  return { server, policy: noPolicy, ...authority };
 }

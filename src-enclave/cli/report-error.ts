@@ -36,7 +36,8 @@ export function reportError(
 
 function exitCodeOf(error: unknown): ExitCode {
   if (!(error instanceof Failure)) return exitCodes.bug;
-  if (['not-permitted', 'people-withdrawn', 'not-confined'].includes(error.code)) return exitCodes.policyRefuses;
+  if (['not-permitted', 'people-withdrawn', 'not-confined', 'attestation-required'].includes(error.code))
+    return exitCodes.policyRefuses;
   return error.code === 'cancelled' ? exitCodes.cancelled : exitCodes.badInput;
 }
 

@@ -47,8 +47,10 @@ const defaultDeadline = { rounds: 86_400, steps: 600, start: 3 * 86_400 } as con
 type Machine = Pick<CliContext, 'cores' | 'storeRoot'>;
 type Chosen = z.output<typeof studySchema>;
 
-function minimumOf({ minimum, simulated }: Chosen, aggregation: Aggregation, hospitals: number): number {
-  const least = minimum ?? Math.min(isSecure(aggregation) ? minHospitalsInSum : 2, hospitals);
+function minimumOf(chosen: Chosen, aggregation: Aggregation, hospitals: number): number {
+  const { minimum, simulated, unattested, epsilon } = chosen;
+  const usual = isSecure(aggregation) ? minHospitalsInSum : 2;
+  const least = minimum ?? (unattested && epsilon === null ? hospitals : Math.min(usual, hospitals));
   if (least > 1 || hospitals === 1 || simulated) return least;
   throw new Failure(
     'option-invalid',
@@ -58,17 +60,20 @@ function minimumOf({ minimum, simulated }: Chosen, aggregation: Aggregation, hos
 
 /**
  * Translates `--secure-aggregation` into the `secure` option of `--aggregate`. On Flower it also defaults to synchronous training, the only
- * mode that supports secure aggregation there.
+ * mode that supports secure aggregation there. `--unattested` implies secure aggregation and has the same default, because in that mode one
+ * hospital's invitation is not enough to impersonate the others.
  */
 function withSecure({ secureAggregation, ...given }: GivenFlags): GivenFlags {
-  if (secureAggregation !== true) return given;
-  const { aggregate, flower } = given;
-  const words = typeof aggregate === 'string' ? `${aggregate},secure` : 'secure';
-  return { ...(flower !== undefined && { together: 'steps' }), ...given, aggregate: words };
+  const { aggregate, flower, unattested, cut, channel } = given;
+  if (secureAggregation !== true && unattested !== true) return given;
+  const words = typeof aggregate === 'string' ? aggregate.split(',').filter((word) => word.trim() !== 'secure') : [];
+  const isInSteps = flower !== undefined || (unattested === true && cut === undefined && channel !== 'pad');
+  return { ...(isInSteps && { together: 'steps' }), ...given, aggregate: [...words, 'secure'].join(',') };
 }
 
 /** Reads the training flags as `cloister train` does, with one pass in each round unless differential privacy needs more. */
-function trainingOf(given: GivenFlags, { task, model, epsilon, delta }: Chosen, context: Machine): TrainOptions {
+function trainingOf(given: GivenFlags, chosen: Chosen, context: Machine): TrainOptions {
+  const { task, model, epsilon, delta, unattested } = chosen;
   const own = Object.entries(given).filter(
     ([name]) => name in adapterOptions || name in trainingOptions || name === 'words',
   );
@@ -77,7 +82,9 @@ function trainingOf(given: GivenFlags, { task, model, epsilon, delta }: Chosen, 
     { ...context, datasetTask: task },
   );
   const arePassesOpen = given['rounds'] === undefined && given['epochs'] === undefined;
-  return { ...asked, epsilon, delta, open: arePassesOpen ? ['epochs', ...asked.open] : asked.open };
+  // An unattested server could use the sums about words to look up a rare one.
+  const words = asked.words && !unattested;
+  return { ...asked, epsilon, delta, words, open: arePassesOpen ? ['epochs', ...asked.open] : asked.open };
 }
 
 function federationOf(given: GivenFlags, chosen: Chosen): FederationOptions {
@@ -171,7 +178,8 @@ export async function planStudy(
     ...(chosen.meanings !== null && { meanings: meaningsOf(chosen.meanings, labels) }),
     isSimulated: chosen.simulated,
     hospitals,
-    ...(chosen.closed || cut !== null ? {} : { mayAddHospitals: true as const }),
+    ...(chosen.unattested && { unattested: true as const }),
+    ...(chosen.closed || chosen.unattested || cut !== null ? {} : { mayAddHospitals: true as const }),
     ...(chosen.attestedHospitals && { attestsHospitals: true as const }),
     minimumHospitals: minimumOf(chosen, federation.aggregation, hospitals.length),
     channel,

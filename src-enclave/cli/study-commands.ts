@@ -15,6 +15,7 @@ import {
   writeFilesToSend,
   type OfficeFolder,
   type SentFiles,
+  type ServerTerms,
 } from '../server/office-folder.ts';
 import { createStudy } from '../studies/create-study.ts';
 import { rememberOffice } from '../host/known-offices.ts';
@@ -27,6 +28,7 @@ import { planStudy } from './study-choices.ts';
 import { describeTrainingMode } from '../report/describe-training-mode.ts';
 import { confirmationCode } from '../protocol/study/key-code.ts';
 import { studyFiles, type InvitationBody, type StudyTerms } from '../protocol/study/study.ts';
+import { noPolicy } from '../protocol/study/unattested.ts';
 import { minHospitalsInSum, isSecure } from '../protocol/wire/aggregation-rule.ts';
 import { secondsPerStep } from '../studies/step-estimate.ts';
 import { superLinkFlags } from './flower-flags.ts';
@@ -42,22 +44,19 @@ import { describeNameProblem, identifierOf, nameProblem, tidyName } from '../pro
 type Place = Pick<InvitationBody, 'server' | 'policy' | 'authority'> & { readonly days: number };
 
 /** Reads the server's address and policy for the invitations. Returns null without `--server`, in which case invitations are made later. */
-function placeFlags(
-  given: GivenFlags,
-  terms: Pick<StudyTerms, 'isSimulated' | 'flower' | 'attestsHospitals'>,
-): Place | null {
-  const { isSimulated, flower } = terms;
+function placeFlags(given: GivenFlags, terms: ServerTerms & Pick<StudyTerms, 'flower'>): Place | null {
+  const { isSimulated, flower, unattested } = terms;
   const server = optionalText(given, 'server');
   if (server === null) return null;
   const days = wholeNumber(given, 'days') ?? 14;
   if (flower !== undefined) return { ...superLinkFlags(given, server), days };
   const named = optionalText(given, 'policy');
-  if (named === null && !isSimulated)
+  if (named === null && !isSimulated && !unattested)
     throw new Failure(
       'option-invalid',
-      '--server requires --policy, which defines the attestation evidence that hospitals accept from the server.',
+      '--server requires --policy, which defines the attestation evidence that hospitals accept from the server. For a server that cannot be attested, see --unattested.',
     );
-  const policy = named === null ? testPolicy(new Date()) : readPolicy(named);
+  const policy = named !== null ? readPolicy(named) : unattested ? noPolicy : testPolicy(new Date());
   expectUsable(terms, server, policy);
   return { server, policy, days };
 }
@@ -157,8 +156,8 @@ function invitedPlace(given: GivenFlags, { terms, server: known, policy: kept }:
   const days = wholeNumber(given, 'days') ?? 14;
   if (terms.flower !== undefined) return { ...superLinkFlags(given, server), days };
   const named = optionalText(given, 'policy');
-  if (named === null && kept === null) throw new Failure('option-invalid', '--policy is required.');
-  const policy = named === null ? (kept ?? '') : readPolicy(named);
+  const policy = named !== null ? readPolicy(named) : terms.unattested ? noPolicy : kept;
+  if (policy === null) throw new Failure('option-invalid', '--policy is required.');
   expectUsable(terms, server, policy);
   return { server, policy, days };
 }

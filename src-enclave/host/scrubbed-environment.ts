@@ -11,6 +11,7 @@ const allowed: ReadonlySet<string> = new Set([
   'LANG',
   'LANGUAGE',
   'TZ',
+  'CLOISTER_ATTESTATION',
   'CLOISTER_CONFINEMENT',
   'ProgramData',
   // On Linux, the Secret Service is reached over the session bus.

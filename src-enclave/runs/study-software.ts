@@ -12,6 +12,7 @@ import { ownRelease, type Release } from '../base/release.ts';
 import type { CheckedInvitation } from '../channel/invitation.ts';
 import { readRenewal } from '../channel/policy-renewal.ts';
 import type { StudySoftware } from '../protocol/study/study-record.ts';
+import { lacksEvidence } from '../protocol/study/unattested.ts';
 
 /** The file that holds the newest policy that the study office has sent through the server. */
 export const renewalFile = 'policy-renewal.json';
@@ -39,11 +40,11 @@ async function isApproved(folder: string, policy: Uint8Array): Promise<boolean> 
 let own: Release | undefined;
 
 /**
- * Describes the software that the current policy accepts. Returns null for a Flower study, whose server is not attested, and for an
+ * Describes the software that the current policy accepts. Returns null for a study whose server is not attested, and for an
  * unreadable policy, which the server's attestation check then reports.
  */
 export async function softwareOfStudy(folder: string, invited: Invited): Promise<StudySoftware | null> {
-  if (invited.invitation.terms.flower !== undefined) return null;
+  if (lacksEvidence(invited.invitation.terms)) return null;
   try {
     const policy = await policyIn(folder, invited);
     const { releases, hasUnnamed } = acceptedSoftware(policy);

@@ -23,6 +23,7 @@ import { serverFileSuffix, writeServerFile } from './server-file.ts';
 import { readStudyFiles } from './study-files.ts';
 import { policyFacts } from './study-policy.ts';
 import { everyoneIn } from '../protocol/study/count-terms.ts';
+import { noPolicy } from '../protocol/study/unattested.ts';
 import { hospitalNameIn } from '../protocol/words/hospital-names.ts';
 
 const dayMs = 86_400_000;
@@ -82,9 +83,12 @@ export function testPolicy(now: Date): string {
   return `${JSON.stringify({ schema: 1, policy, signatures: [] })}\n`;
 }
 
+/** The terms of a study, or the choices from which they will be made. */
+export type ServerTerms = Pick<StudyTerms, 'isSimulated' | 'attestsHospitals'> & { readonly unattested?: unknown };
+
 /** Rejects settings that every hospital would refuse. @throws Failure option-invalid for the address, policy-refused for the policy. */
 export function expectUsable(
-  { isSimulated, attestsHospitals }: Pick<StudyTerms, 'isSimulated' | 'attestsHospitals'>,
+  { isSimulated, attestsHospitals, unattested }: ServerTerms,
   server: string,
   policy: string,
 ): void {
@@ -93,6 +97,13 @@ export function expectUsable(
       'option-invalid',
       '--server must be the address of the server, such as wss://study.example.org:7443.',
     );
+  if (unattested !== undefined) {
+    if (policy === noPolicy) return;
+    throw new Failure(
+      'policy-refused',
+      'This study’s server is not attested, so it cannot be checked against an attestation policy. To require attestation, create a study without --unattested.',
+    );
+  }
   const { policy: accepted, validUntilMs } = policyFacts(Buffer.from(policy));
   if (validUntilMs < Date.now())
     throw new Failure(

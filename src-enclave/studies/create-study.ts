@@ -6,10 +6,12 @@ import { join } from 'node:path';
 import { writeFileAtomically } from '../base/atomic-file.ts';
 import { Failure } from '../base/failure.ts';
 import { elementCount, type NamedTensors } from '../base/named-tensors.ts';
+import { serverKeyOf } from '../channel/server-identity.ts';
 import { splitParameters } from '../engine/parameter-layout.ts';
 import { adapterHash } from '../federation/adapter-hash.ts';
 import { writeSafetensorsFile } from '../model/weights/safetensors-file.ts';
 import { studyFiles, termsSchema, type StudyTerms } from '../protocol/study/study.ts';
+import { unattestedProblem } from '../protocol/study/unattested.ts';
 import { encodeTensorFrame, largestFrameBytes, largestHeaderBytes } from '../protocol/wire/tensor-frame.ts';
 import type { ModelDefinition } from '../model/model-definition.ts';
 import { maxStepBytes } from '../training/batching/step-memory.ts';
@@ -34,8 +36,10 @@ import { withPlainSession } from '../local/open-model.ts';
 
 export type StudyChoices = Omit<
   StudyTerms,
-  'schema' | 'model' | 'initialAdapter' | 'adapterBytes' | 'steps' | 'recipe' | 'rounds' | 'aggregation'
+  'schema' | 'model' | 'initialAdapter' | 'adapterBytes' | 'steps' | 'recipe' | 'rounds' | 'aggregation' | 'unattested'
 > & {
+  /** True if the server is not attested. Its key is created with the study. */
+  readonly unattested?: true;
   readonly recipe: Recipe;
   /** The folder of an earlier adapter that training starts from. */
   readonly from?: string;
@@ -80,7 +84,8 @@ export async function createStudy(
   choices: StudyChoices,
   release?: StudyRelease,
 ): Promise<StudyTerms> {
-  const { model: name, licence, storeRoot, recipe, from: earlier, startSeconds, ...others } = choices;
+  const { model: name, licence, storeRoot, recipe, from: earlier, startSeconds, unattested, ...others } = choices;
+  const secret = randomBytes(32);
   const checkpoint = await openNamedModel(storeRoot, name);
   try {
     const definition = defineRecipeModel(checkpoint, recipe);
@@ -110,10 +115,13 @@ export async function createStudy(
         ...(describedLabels && { describedLabels }),
       },
       ...(steps && { steps: { ...steps, ...(startSeconds !== undefined && { startSeconds }) } }),
+      ...(unattested && { unattested: { serverKey: serverKeyOf(secret) } }),
       model: { name, sha256: checkpoint.sha256(), licence },
       initialAdapter: adapterHash(adapter),
       adapterBytes: encodeTensorFrame(null, adapter).length,
     };
+    const problem = unattestedProblem(terms);
+    if (problem !== null) throw new Failure('option-invalid', problem);
     const checked = termsSchema.safeParse(terms);
     if (!checked.success)
       throw new Failure(
@@ -122,7 +130,7 @@ export async function createStudy(
         { cause: checked.error },
       );
     if (folder === null) return terms;
-    const write = async (): Promise<void> => await writeStudy(folder, terms, adapter);
+    const write = async (): Promise<void> => await writeStudy(folder, terms, adapter, secret);
     const passedOn = validated ?? earlier;
     if (passedOn === undefined) await makeNewFolder(folder).then(write);
     else await releaseToStudy(passedOn, { folder, terms, write }, release);
@@ -144,11 +152,16 @@ export function expectSendable({ layout }: Pick<ModelDefinition, 'layout'>): voi
 }
 
 /** Writes a study's files into a new folder. @throws Failure disk-full, no-permission. */
-export async function writeStudy(folder: string, terms: StudyTerms, adapter: NamedTensors): Promise<void> {
+export async function writeStudy(
+  folder: string,
+  terms: StudyTerms,
+  adapter: NamedTensors,
+  secret = randomBytes(32),
+): Promise<void> {
   await writeSafetensorsFile(join(folder, studyFiles.initialAdapter), adapter);
   const office = generateKeyPairSync('ed25519').privateKey.export({ type: 'pkcs8', format: 'pem' });
   await writeFileAtomically(join(folder, studyFiles.officeKey), office, 0o600);
-  await writeFileAtomically(join(folder, studyFiles.secret), `${randomBytes(32).toString('hex')}\n`, 0o600);
+  await writeFileAtomically(join(folder, studyFiles.secret), `${secret.toString('hex')}\n`, 0o600);
   // The terms are written last, because the folder counts as a study only once they exist.
   await writeFileAtomically(join(folder, studyFiles.terms), `${JSON.stringify(terms, null, 2)}\n`);
 }

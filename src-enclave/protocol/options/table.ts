@@ -321,7 +321,7 @@ export const studyOptions = {
     'use secure aggregation, so that the server sees only the total of all hospitals’ updates; same as --aggregate secure. Trains in rounds unless you pass --together steps',
   ),
   minimum: whole(1, 10_000, 'minimum number of hospitals that must contribute for a round to end at its deadline', {
-    otherwise: '2; 3 with --secure-aggregation',
+    otherwise: '2; 3 with --secure-aggregation; all with --unattested, unless you pass --epsilon',
   }),
   deadline: parsed(
     '<seconds>',
@@ -351,6 +351,9 @@ export const studyOptions = {
   }),
   licence: text('<text>', 'licence of the model', { otherwise: 'Apache-2.0 for the built-in model' }),
   simulated: toggle('use simulated attestation, which does not verify the server; for testing only'),
+  unattested: toggle(
+    'run a real study on an ordinary server that is not attested; implies --secure-aggregation and --closed, and needs at least three hospitals (docs/unattested.md)',
+  ),
   flower: text('<fab>', 'run the study on a Flower SuperLink with this Flower app bundle (docs/flower.md)'),
 };
 

@@ -5,6 +5,7 @@ import { LabelSpelling } from '../datasets/label-spelling.ts';
 import { epsilonSchema } from '../dp/dp-plan.ts';
 import { adapterKindSchema, taskSchema } from '../results/run-events.ts';
 import { formSchema } from '../tasks/fields/form.ts';
+import { isLinearExtractor } from '../tasks/fields/options.ts';
 import { hasFields, specOf, writes } from '../tasks/index.ts';
 import { minHospitalsInSum } from '../wire/aggregation-rule.ts';
 import { isServerAddress, termsSchema } from './study.ts';
@@ -50,8 +51,8 @@ export const studyFormSchema = z.strictObject({
   together: z.enum(['steps', 'rounds']),
   hasMasks: z.boolean(),
   epsilon: epsilonSchema.nullable(),
-  /** Where the server runs: on this computer, elsewhere without attestation (`simulated`), or elsewhere with attestation. */
-  serving: z.enum(['here', 'simulated', 'attested']),
+  /** The server of a simulated study runs on this computer (`here`) or elsewhere. That of a real study is `attested` or `unattested`. */
+  serving: z.enum(['here', 'simulated', 'attested', 'unattested']),
   server: z.string().max(300),
   /** The text of the attestation policy that an attested server is checked against. */
   policy: z.string().max(1_000_000).nullable(),
@@ -78,6 +79,7 @@ const problemCodes = [
   'plainAddress',
   'portTaken',
   'noPolicy',
+  'needsAttestation',
 ] as const;
 
 /** A validation problem in one field of the form. `what` is the label or name at fault. */
@@ -115,7 +117,9 @@ type Found = readonly [FormProblem['field'], FormProblem['code'], found: boolean
 
 /** Returns the first problem of each field, in the order of the form. */
 export function problemsOfForm(form: StudyForm): readonly FormProblem[] {
-  const { task, hasMasks, serving } = form;
+  const { task, serving } = form;
+  const isUnattested = serving === 'unattested';
+  const hasMasks = form.hasMasks || isUnattested;
   const labels = labelsOfForm(form);
   const names = labels.map(({ name }) => name);
   const spelling = new LabelSpelling();
@@ -138,6 +142,9 @@ export function problemsOfForm(form: StudyForm): readonly FormProblem[] {
     ...(wrong && wrongIn ? [[wrongIn, wrong.code, wrong.what] as const] : []),
     ['hospitals', 'fewHospitals', hospitals.length < 2],
     ['hospitals', 'fewForMasks', hasMasks && hospitals.length < minHospitalsInSum],
+    ['validators', 'fewForMasks', isUnattested && validators.length > 0 && validators.length < minHospitalsInSum],
+    ['model', 'needsAttestation', isUnattested && isLinearExtractor(form)],
+    ['results', 'needsAttestation', isUnattested && form.results === 'by-hospital'],
     ['results', 'needsResults', form.results === 'none' && (validators.length > 0 || form.compareAlone)],
     ['results', 'aloneHasNoNoise', form.compareAlone && form.epsilon !== null],
     ['epsilon', 'noiseNeedsMasks', form.epsilon !== null && form.together === 'steps' && !hasMasks],
@@ -173,6 +180,7 @@ export function flagsOfForm(form: StudyForm): Readonly<Record<string, string | t
     ...(writes(task) && results !== 'none' && jsonFields !== '' && { jsonFields }),
     ...(form.hasMasks && { secureAggregation: true }),
     ...(epsilon !== null && { epsilon: String(epsilon) }),
-    ...(form.serving !== 'attested' && { simulated: true }),
+    ...((form.serving === 'here' || form.serving === 'simulated') && { simulated: true }),
+    ...(form.serving === 'unattested' && { unattested: true }),
   };
 }

@@ -91,7 +91,7 @@ export const studyRecordSchema = z.object({
   invitedUntil: z.string(),
   /** Null if the policy cannot be read. The server check then reports why. */
   policy: policySummarySchema.nullable(),
-  /** Absent for a study on Flower, and if the policy cannot be read. */
+  /** Absent if the server is not attested, and if the policy cannot be read. */
   software: studySoftwareSchema.optional(),
   agreement: z
     .object({

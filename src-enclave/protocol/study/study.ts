@@ -15,6 +15,7 @@ import { hasFields, supports } from '../tasks/index.ts';
 import { shortageSchema } from './shortage.ts';
 import { countsProblem, countTermsSchema, everyoneIn, nameInStudySchema } from './count-terms.ts';
 import { namesProblem } from './real-names.ts';
+import { unattestedProblem } from './unattested.ts';
 
 export { nameInStudySchema };
 
@@ -102,52 +103,56 @@ const stepsSchema = z.strictObject({
   rates: z.record(line, z.number().positive()),
 });
 
-export const termsSchema = z
-  .strictObject({
-    schema: z.literal(1),
-    id: nameInStudySchema,
-    title: line,
-    office: line,
-    purpose: z.string().trim().min(1).max(4000),
-    /** A description of each label, so that all hospitals apply it the same way. Absent if the study office gave none. */
-    meanings: z.record(line, line).optional(),
-    isSimulated: z.boolean(),
-    model: z.strictObject({
-      // A name may be a path, so UNC paths are rejected: to open one, Windows would connect to another computer and identify the user.
-      name: line.refine((name) => !/^[\\/]{2}/.test(name), 'must not be a network path'),
-      sha256: hash,
-      licence: line,
-    }),
-    recipe: recipeSchema,
-    /** The identifiers of the hospitals that can take part. Each can be claimed once. */
-    hospitals: z.array(nameInStudySchema).min(1).max(10_000),
-    /** The real names of hospitals and validators, by identifier. Absent if all are known by their identifiers. See `hospitalNameIn`. */
-    names: z.record(nameInStudySchema, line).optional(),
-    /** True if the study office may invite further hospitals. Absent in closed studies. */
-    mayAddHospitals: z.literal(true).optional(),
-    /** True if the server admits only hospitals that pass attestation against the policy's `hospitals` section. */
-    attestsHospitals: z.literal(true).optional(),
-    /** Present for synchronous training (FedSGD). If absent, the hospitals train in rounds (FedAvg). */
-    steps: stepsSchema.optional(),
-    /** The counts that the hospitals add up. If absent, there are none. */
-    counts: countTermsSchema.optional(),
-    /** The minimum number of contributions for a round to end at its deadline. */
-    minimumHospitals: z.int().positive(),
-    rounds: z.int().min(1).max(1000),
-    /** The time allowed for a round from its announcement, or for a step. If null, it ends only when all hospitals have contributed. */
-    deadlineSeconds: z.number().positive().max(31_536_000).nullable(),
-    /** The aggregation rule. `fedavg` is the plain weighted mean. */
-    aggregation: aggregationSchema,
-    channel: z.enum(['keystream', 'pad']),
-    /**
-     * Present if the study runs on a Flower SuperLink, which is not attested. `app` is the SHA-256 of the app bundle that its server runs.
-     */
-    flower: z.strictObject({ app: hash }).optional(),
-    /** The `adapterHash` of the adapter that round 1 starts from. */
-    initialAdapter: hash,
-    /** The size of an adapter on the wire, for the reader of the terms. */
-    adapterBytes: z.int().positive(),
-  })
+const termFieldsSchema = z.strictObject({
+  schema: z.literal(1),
+  id: nameInStudySchema,
+  title: line,
+  office: line,
+  purpose: z.string().trim().min(1).max(4000),
+  /** A description of each label, so that all hospitals apply it the same way. Absent if the study office gave none. */
+  meanings: z.record(line, line).optional(),
+  isSimulated: z.boolean(),
+  model: z.strictObject({
+    // A name may be a path, so UNC paths are rejected: to open one, Windows would connect to another computer and identify the user.
+    name: line.refine((name) => !/^[\\/]{2}/.test(name), 'must not be a network path'),
+    sha256: hash,
+    licence: line,
+  }),
+  recipe: recipeSchema,
+  /** The identifiers of the hospitals that can take part. Each can be claimed once. */
+  hospitals: z.array(nameInStudySchema).min(1).max(10_000),
+  /** The real names of hospitals and validators, by identifier. Absent if all are known by their identifiers. See `hospitalNameIn`. */
+  names: z.record(nameInStudySchema, line).optional(),
+  /** True if the study office may invite further hospitals. Absent in closed studies. */
+  mayAddHospitals: z.literal(true).optional(),
+  /** True if the server admits only hospitals that pass attestation against the policy's `hospitals` section. */
+  attestsHospitals: z.literal(true).optional(),
+  /** Present for synchronous training (FedSGD). If absent, the hospitals train in rounds (FedAvg). */
+  steps: stepsSchema.optional(),
+  /** The counts that the hospitals add up. If absent, there are none. */
+  counts: countTermsSchema.optional(),
+  /** The minimum number of contributions for a round to end at its deadline. */
+  minimumHospitals: z.int().positive(),
+  rounds: z.int().min(1).max(1000),
+  /** The time allowed for a round from its announcement, or for a step. If null, it ends only when all hospitals have contributed. */
+  deadlineSeconds: z.number().positive().max(31_536_000).nullable(),
+  /** The aggregation rule. `fedavg` is the plain weighted mean. */
+  aggregation: aggregationSchema,
+  channel: z.enum(['keystream', 'pad']),
+  /**
+   * Present if the study runs on a Flower SuperLink, which is not attested. `app` is the SHA-256 of the app bundle that its server runs.
+   */
+  flower: z.strictObject({ app: hash }).optional(),
+  /** Present if Cloister's own server runs a real study without attestation. `serverKey` is the Ed25519 key that identifies it. */
+  unattested: z.strictObject({ serverKey: hash }).optional(),
+  /** The `adapterHash` of the adapter that round 1 starts from. */
+  initialAdapter: hash,
+  /** The size of an adapter on the wire, for the reader of the terms. */
+  adapterBytes: z.int().positive(),
+});
+export type StudyTerms = z.infer<typeof termFieldsSchema>;
+
+export const termsSchema = termFieldsSchema
   .refine((terms) => new Set(terms.hospitals).size === terms.hospitals.length, 'hospital names must be unique')
   .refine(
     (terms) => terms.minimumHospitals <= terms.hospitals.length,
@@ -208,6 +213,10 @@ export const termsSchema = z
     const message = countsProblem(terms);
     if (message !== null) context.addIssue({ code: 'custom', path: ['counts'], message });
   })
+  .superRefine((terms, context) => {
+    const message = unattestedProblem(terms);
+    if (message !== null) context.addIssue({ code: 'custom', path: ['unattested'], message });
+  })
   .superRefine(({ aggregation, minimumHospitals, recipe, steps }, context) => {
     const message = aggregationProblem(aggregation, {
       contributions: minimumHospitals,
@@ -219,7 +228,6 @@ export const termsSchema = z
     });
     if (message !== null) context.addIssue({ code: 'custom', path: ['aggregation'], message });
   });
-export type StudyTerms = z.infer<typeof termsSchema>;
 
 const invitationBodySchema = z.strictObject({
   schema: z.literal(1),
