@@ -51,6 +51,9 @@ export function openRelay(
 ): Relay {
   const through = proxy === '' ? null : readProxyAddress(proxy);
   if (through?.kind === 'unusable') return closedRelay(listener, unusableProxy);
+  // The signal ends a pending connection to the proxy when the relay closes. Node also listens for the errors of a socket that has a
+  // signal. The agent does not once the proxy has hung up, so an interrupted TLS handshake would otherwise be an uncaught error.
+  const closed = new AbortController();
   const socket = new WebSocket(server, {
     maxPayload: maxWireBytes,
     perMessageDeflate: false,
@@ -58,7 +61,7 @@ export function openRelay(
     followRedirects: false,
     ...(server.startsWith('wss:') ? knownAuthorities() : {}),
     ...(localSocket === undefined ? {} : { createConnection: () => connect(localSocket) }),
-    ...(through === null ? {} : { agent: new HttpsProxyAgent(through.url) }),
+    ...(through === null ? {} : { agent: new HttpsProxyAgent(through.url, { signal: closed.signal }) }),
   });
   socket.binaryType = 'nodebuffer';
   let clockSkewMs: number | null = null;
@@ -95,6 +98,7 @@ export function openRelay(
     fault ??= explainUnreachable(error, server, through !== null);
   });
   socket.on('close', (_code, reason) => {
+    closed.abort();
     if (silence !== null) clearTimeout(silence);
     const told = reason.toString('utf8');
     const code = fault?.code ?? (/^[a-z][a-z-]{0,40}$/.test(told) ? told : 'transport-closed');

@@ -69,13 +69,21 @@ describe.each([
   });
 });
 
-it('a tunnel never sends its login to an https proxy without TLS', async () => {
-  const heard: Buffer[] = [];
-  const proxy = createServer((socket) => socket.once('data', (bytes: Buffer) => heard.push(bytes) && socket.destroy()));
-  onTestFinished(() => void proxy.close());
-  await once(proxy.listen(0, '127.0.0.1'), 'listening');
-  const { port } = z.object({ port: z.int() }).parse(proxy.address());
-  expect(await outcome(openTunnel, 'http://127.0.0.1:1', `https://anna:s3cret@127.0.0.1:${port}`)).not.toBe('opened');
-  // 22 begins a TLS handshake record (RFC 8446, 5.1).
-  expect(heard.map((bytes) => bytes[0])).toEqual([22]);
-});
+it.each([
+  ['a tunnel', openTunnel, 'http://127.0.0.1:1'],
+  ['a relay', openRelay, 'ws://127.0.0.1:1'],
+])(
+  '%s sends no login without TLS, and survives an https proxy that drops the handshake',
+  async (_what, open, server) => {
+    const heard: Buffer[] = [];
+    const proxy = createServer((socket) =>
+      socket.once('data', (bytes: Buffer) => heard.push(bytes) && socket.destroy()),
+    );
+    onTestFinished(() => void proxy.close());
+    await once(proxy.listen(0, '127.0.0.1'), 'listening');
+    const { port } = z.object({ port: z.int() }).parse(proxy.address());
+    expect(await outcome(open, server, `https://anna:s3cret@127.0.0.1:${port}`)).toMatch(/^server-unreachable/);
+    // 22 begins a TLS handshake record (RFC 8446, 5.1).
+    expect(heard.map((bytes) => bytes[0])).toEqual([22]);
+  },
+);
