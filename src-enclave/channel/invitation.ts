@@ -93,8 +93,9 @@ export function makeInvitation(
     nonce,
     enrolmentSecret,
     ...(isSecure(terms.aggregation) && !terms.steps && { peersSecret: peersSecretOf(office, terms.id) }),
-    ...(terms.steps &&
-      (isSecure(terms.aggregation) || terms.steps.linear) && { membership: membershipOf(office, hospital) }),
+    ...((terms.unattested ?? (terms.steps && (isSecure(terms.aggregation) || terms.steps.linear))) && {
+      membership: membershipOf(office, hospital),
+    }),
   };
   const value = sign(null, Buffer.from(canonicalJson(invitation)), office).toString('base64');
   const key = Buffer.from(devicePublicBytes(createPublicKey(office))).toString('base64');

@@ -134,6 +134,8 @@ Examples:
       the server sees only the sum of all gradients; with --epsilon, each hospital adds part of the noise
   $ cloister study pilots/pairs … --server wss://study.example.org:7443 --policy policy.json
       also create the invitations and the server file in pilots/pairs/send
+  $ cloister study pilots/pairs … --hospitals ash,birch,cedar --server wss://study.example.org --unattested
+      create a real study for an ordinary server that is not attested
 `;
 
 export const inviteExamples = `
@@ -144,7 +146,7 @@ Examples:
 export const serveExamples = `
 Examples:
   $ cloister serve pairs.cloister-server
-      serve from the study office's server file; a real study also requires --evidence
+      serve from the study office's server file; an attested server also requires --evidence
   $ cloister serve --study pilots/pairs --policy policy.json --listen 0.0.0.0:7443 --state state --evidence tsm --collateral collateral.json
       serve from a confidential virtual machine
   $ cloister serve --study pilots/pairs --policy policy.json --listen 127.0.0.1:7443 --state state --evidence simulated

@@ -5,6 +5,7 @@ import { readFileSync } from 'node:fs';
 import { join as joinPath } from 'node:path';
 import { z } from 'zod';
 import { Failure } from '../base/failure.ts';
+import { expectServerAllowed } from '../channel/attestation-rule.ts';
 import { readInvitation, type CheckedInvitation } from '../channel/invitation.ts';
 import { allRoundsAreComplete, describeWaitNote } from '../federation/coordinator-status.ts';
 import type { HospitalEvent } from '../protocol/study/hospital-events.ts';
@@ -31,7 +32,7 @@ import { takePart } from './run-hospital-process.ts';
 import { optionalText, readOr } from './read-flags.ts';
 import { confineJoin } from './join-confinement.ts';
 import { createJoinProgress } from './join-progress.ts';
-import { agreeToSoftware, describeSoftware } from './join-software.ts';
+import { agreeToSoftware, describeProof, describeSoftware } from './join-software.ts';
 import { confirmByHash } from './types-hash.ts';
 import { parseTrainOptions } from './parse-options.ts';
 import { withDatasets, type WithDatasets } from './run-datasets.ts';
@@ -120,10 +121,7 @@ export function describeHospitalEvent(event: HospitalEvent, isSplit = false): st
     case 'connecting':
       return `Connecting to ${event.server}.`;
     case 'verified':
-      if (event.proof.class === 'simulated') return 'SIMULATED server: it is not attested.';
-      return event.proof.class === 'hardware' || event.proof.class === 'delegated'
-        ? `The server passed attestation${event.isAgain ? ' again' : ''}: ${event.proof.kind} (${event.proof.class}).`
-        : `The server meets the policy, but no enclave is attested: ${event.proof.kind} (${event.proof.class}).`;
+      return describeProof(event.proof, event.isAgain);
     case 'offline':
       return `Offline: ${event.message} Retrying in ${Math.round(event.retryInMs / 1000)} s; no progress is lost.`;
     case 'announced':
@@ -260,8 +258,10 @@ async function join(file: string, { flags: given, open, store }: WithDatasets, a
   const { checked, terms, link } = joinedStudy(file, given, context);
   const { termsHash } = checked;
   const { hospital, validates } = checked.invitation;
+  const isComparing = given['alone'] === true;
+  if (!isComparing) expectServerAllowed(terms);
   const approved = await approve(checked, link.folder, asked);
-  const evidence = given['alone'] === true ? {} : await hospitalEvidence(terms, given);
+  const evidence = isComparing ? {} : await hospitalEvidence(terms, given);
   const { task, labels, split } = terms.recipe;
   const ownFlags = Object.fromEntries(
     [...fileChoiceNames, ...placeFlags].flatMap((name) => (given[name] === undefined ? [] : [[name, given[name]]])),
@@ -287,7 +287,6 @@ async function join(file: string, { flags: given, open, store }: WithDatasets, a
     );
   if (given['showOwn'] === true && terms.counts?.results !== 'by-hospital')
     throw new Failure('option-invalid', 'This study’s terms do not include per-hospital results. Remove --show-own.');
-  const isComparing = given['alone'] === true;
   const part = { folder: link.folder, terms, hospital, termsHash, isCompared: isComparing };
   const studyOf = async (name: string): Promise<string> =>
     await (await import('./join-records.ts')).studyToJoin(await store(), name, { terms, termsHash }, asked);
@@ -380,6 +379,7 @@ async function join(file: string, { flags: given, open, store }: WithDatasets, a
       study: terms.id,
       hospital,
       simulated: terms.isSimulated,
+      ...(terms.unattested && { unattested: true }),
       termsHash,
       adapterHash: finished.adapterHash,
       adapter: finished.folder,

@@ -7,11 +7,21 @@ import { dataFolders } from '../base/data-root.ts';
 import { Failure } from '../base/failure.ts';
 import type { CheckedInvitation } from '../channel/invitation.ts';
 import { openAuditLog } from '../ledger/audit-log.ts';
+import type { ServerProof } from '../protocol/study/hospital-events.ts';
 import { saySoftware } from '../protocol/words/software-words.ts';
 import { approveSoftware, softwareOfStudy } from '../runs/study-software.ts';
 import type { Invocation } from './invocation.ts';
 import { optionalText } from './read-flags.ts';
 import { confirmByHash } from './types-hash.ts';
+
+/** Says what the check of the server has established. */
+export function describeProof({ kind, class: backing }: ServerProof, isAgain: boolean): string {
+  if (backing === 'simulated') return 'SIMULATED server: it is not attested.';
+  if (backing === 'unattested') return 'The server has the key that the terms name. It is not attested.';
+  return backing === 'hardware' || backing === 'delegated'
+    ? `The server passed attestation${isAgain ? ' again' : ''}: ${kind} (${backing}).`
+    : `The server meets the policy, but no enclave is attested: ${kind} (${backing}).`;
+}
 
 /** Returns the line about the server's software that is shown with the terms. */
 export async function describeSoftware(folder: string, checked: CheckedInvitation): Promise<readonly string[]> {

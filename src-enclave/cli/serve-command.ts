@@ -42,8 +42,7 @@ export async function serve(file: string | null, { given, context, tell, print }
     files,
     policyBytes,
     state: optionalText(given, 'state') ?? (file === null ? requiredText(given, 'state') : `${files.terms.id}-server`),
-    evidence:
-      optionalText(given, 'evidence') ?? (files.terms.isSimulated ? 'simulated' : requiredText(given, 'evidence')),
+    evidence: optionalText(given, 'evidence') ?? (files.terms.isSimulated ? 'simulated' : null),
     provider: providerOptionsOf(given),
     address: addressOf(given, files),
     metricsAddress: optionalText(given, 'metrics') === null ? null : requiredAddress(given, 'metrics'),
@@ -61,9 +60,10 @@ export async function serve(file: string | null, { given, context, tell, print }
       port: address.port,
       study: terms.id,
       simulated: terms.isSimulated,
+      ...(terms.unattested && { unattested: true }),
       metricsPort: serving.metricsAddress?.port ?? null,
     },
-    `${terms.isSimulated ? 'SIMULATED. ' : ''}Serving ${terms.title} at ${formatHostPort(address)}. Press Ctrl-C to stop; progress is saved.`,
+    `${terms.isSimulated ? 'SIMULATED. ' : ''}Serving ${terms.title} at ${formatHostPort(address)}${terms.unattested ? ', without attestation' : ''}. Press Ctrl-C to stop; progress is saved.`,
   );
   const watch = watchInterrupts(context, () => logger.info('stopping'));
   await new Promise<void>((resolve) => {

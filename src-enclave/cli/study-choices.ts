@@ -60,8 +60,7 @@ function minimumOf(chosen: Chosen, aggregation: Aggregation, hospitals: number):
 
 /**
  * Translates `--secure-aggregation` into the `secure` option of `--aggregate`. On Flower it also defaults to synchronous training, the only
- * mode that supports secure aggregation there. `--unattested` implies secure aggregation and has the same default, because in that mode one
- * hospital's invitation is not enough to impersonate the others.
+ * mode that supports secure aggregation there. `--unattested` implies secure aggregation and has the same default.
  */
 function withSecure({ secureAggregation, ...given }: GivenFlags): GivenFlags {
   const { aggregate, flower, unattested, cut, channel } = given;

@@ -93,6 +93,9 @@ export async function makeStudy(path: string, asked: Invocation): Promise<void> 
       ...reason,
       ...(differences === null ? [] : ['', inWords(likeSentence(differences), 'en')]),
       ...secureAggregationHint(terms),
+      ...(terms.unattested
+        ? ['', 'Give the server’s operator only the server file, never this folder or the hospitals’ invitations.']
+        : []),
       ...(warnings.length === 0
         ? []
         : ['', 'The server’s operator and all hospitals will receive the earlier adapter.']),

@@ -95,6 +95,13 @@ export function describeWithdrawal(certificate: Certificate, out: string | null)
           `Already trained on the withdrawn data: ${runs.join('; ')}. The withdrawal does not remove what these models have learned.`,
         ]
       : []),
+    ...notUndone.flatMap(({ run, hasUnattestedServer }) =>
+      hasUnattestedServer
+        ? [
+            `The server of ${run} is not attested. Its operator may have kept totals and models that include the withdrawn data.`,
+          ]
+        : [],
+    ),
     ...(runs.length === 0 && certificate.people !== 0 ? ['No run had used the withdrawn data.'] : []),
     `Certificate ${id}${out === null ? ` was issued. Export it with cloister consent certificate ${id} --out FILE` : ` was saved to ${out}`}.`,
   ];

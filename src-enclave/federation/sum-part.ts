@@ -3,6 +3,7 @@
 
 import { randomBytes } from 'node:crypto';
 import { sha256Hex } from '../base/digest.ts';
+import { expectDefined } from '../base/expect.ts';
 import { Failure } from '../base/failure.ts';
 import type { Journal } from '../base/journal.ts';
 import { parseJsonBytes } from '../base/json.ts';
@@ -10,6 +11,7 @@ import type { NamedTensors } from '../base/named-tensors.ts';
 import { encodeFrame, type FederationMessage, type Sender } from '../protocol/wire/federation-messages.ts';
 import { sumRule, type SumRule, type SumTerms } from '../protocol/study/contributors.ts';
 import { isSecure } from '../protocol/wire/aggregation-rule.ts';
+import type { Membership } from '../protocol/wire/masked-steps.ts';
 import { maskedCopy } from '../secagg/masks.ts';
 import {
   sumMemorySchema,
@@ -31,6 +33,8 @@ export type SummingOptions = SumRule & {
   readonly mostRows?: number | undefined;
   /** The hospital clips its own update to this multiple of the typical norm. Undefined disables clipping. */
   readonly clip: number | undefined;
+  /** The hospital's credentials, if the server is not attested. */
+  readonly membership?: Membership | undefined;
 };
 
 /** The options for hospitals that run in the same process as their server. */
@@ -39,11 +43,12 @@ export const inOneProcess = { journal: null, peersSecret: null };
 /** Returns the options for secure aggregation, or an empty object if the study does not use it. */
 export function summingOf(
   terms: SumTerms,
-  { journal, peersSecret }: Pick<SummingOptions, 'journal' | 'peersSecret'>,
+  { journal, peersSecret, membership }: Pick<SummingOptions, 'journal' | 'peersSecret' | 'membership'>,
 ): { readonly summing?: SummingOptions } {
   if (!isSecure(terms.aggregation)) return {};
   const { clip, mostRows } = terms.aggregation;
-  return { summing: { ...sumRule(terms, 'training'), journal, peersSecret, clip, mostRows } };
+  const signer = terms.unattested && expectDefined(membership, 'membership');
+  return { summing: { ...sumRule(terms, 'training'), journal, peersSecret, clip, mostRows, membership: signer } };
 }
 
 type Kept = Trained & {
@@ -80,7 +85,7 @@ export class SumPart {
     readonly sent: Trained | null;
   }> {
     const sender = this.#sender;
-    const { journal, peersSecret, fewest, only, clip, mostRows: maxRows = Infinity } = this.#options;
+    const { journal, peersSecret, membership, fewest, only, clip, mostRows: maxRows = Infinity } = this.#options;
     const trained = this.#trained;
     const frameOf = (answer: Extract<FederationMessage, { kind: 'sum-answer' }>['answer'], words: Uint32Array | null) =>
       encodeFrame(
@@ -93,6 +98,7 @@ export class SumPart {
       id: sender.participant,
       study: sender.planHash,
       peersSecret: Buffer.from(peersSecret ?? '', 'base64'),
+      membership,
       fewest,
       only,
       digest: trained.digest,
@@ -105,6 +111,8 @@ export class SumPart {
       },
     };
     try {
+      // The journal holds only the latest round, so an unattested server could escape its checks by replaying an earlier one.
+      if (membership && round < (known?.round ?? 0)) throw new UnsafeQuestion('returned to an earlier round');
       const { memory, answer, part } = respond(hospital, { round, attempt, question }, known, randomBytes);
       this.#memory = memory;
       await journal?.write([Buffer.from(JSON.stringify(memory))]);

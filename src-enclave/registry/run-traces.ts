@@ -67,6 +67,14 @@ export async function foldersOfParties(folder: string): Promise<readonly string[
   return [folder, ...parties.filter((one) => one.isDirectory()).map(({ name }) => join(federation, name))];
 }
 
+/** Returns true if this hospital's event log shows that it connected to an unattested server. */
+export async function hasUnattestedServer({ kind, folder }: UsePlace): Promise<boolean> {
+  if (kind !== 'join' || folder === null) return false;
+  return (await eventsOfFolder(folder)).some(
+    ({ event }) => event.kind === 'verified' && event.proof.class === 'unattested',
+  );
+}
+
 /**
  * Copies the rounds of a federated study from this hospital's event log into the registry. Returns true if the log does not show the study
  * as finished, and false for a local run.

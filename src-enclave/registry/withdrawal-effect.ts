@@ -11,7 +11,7 @@ import { affectedUse, descendantsOf, type ReadableLog } from './descendants.ts';
 import { PeopleSearch } from './find-people.ts';
 import { leftOutOf } from './left-out.ts';
 import type { Records } from './records.ts';
-import { catchUp, hasStatesAtServer, isRunActive } from './run-traces.ts';
+import { catchUp, hasStatesAtServer, hasUnattestedServer, isRunActive } from './run-traces.ts';
 
 export type WithdrawalRequest =
   /** `keys` are person keys as the hospital writes them. A null `dataset` means all datasets, including future ones. */
@@ -128,6 +128,7 @@ async function effectOnRuns(
     new Set<string>(),
     new Set<string>(),
   ];
+  const unattested = new Set<string>();
   const touched: UsePlace[] = [];
   const notUndone: Certificate['notUndone'] = [];
   for (const { dataset, hasRows } of meant) {
@@ -136,6 +137,7 @@ async function effectOnRuns(
     for (const use of datasets.placesOf(dataset).filter(({ run }) => runs.has(run))) {
       touched.push(use);
       if (await catchUp(use, datasets)) unfinished.add(use.run);
+      if (await hasUnattestedServer(use)) unattested.add(use.run);
       const isOut = hasStatesAtServer(use);
       if (isOut) statesOut.add(use.run);
       if (!stops(use) || (use.hasEnded && !isOut)) continue;
@@ -143,7 +145,11 @@ async function effectOnRuns(
       if (isOut || (await isRunActive(use))) stopped.add(use.run);
     }
     for (const use of uses())
-      notUndone.push({ ...affectedUse(use), ...(unfinished.has(use.run) && { hasLaterModels: true }) });
+      notUndone.push({
+        ...affectedUse(use),
+        ...(unfinished.has(use.run) && { hasLaterModels: true }),
+        ...(unattested.has(use.run) && { hasUnattestedServer: true }),
+      });
   }
   return { runsStopped: [...stopped], runsBarred: [...barred], notUndone, touched, statesOut: [...statesOut] };
 }

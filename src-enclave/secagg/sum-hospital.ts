@@ -6,8 +6,10 @@ import { createCipheriv } from 'node:crypto';
 import { z } from 'zod';
 import { canonicalJson } from '../base/digest.ts';
 import { expectDefined } from '../base/expect.ts';
+import { isSignedByMember, signAsMember } from '../channel/membership.ts';
 import { allowsMembers, isolatesBySubtraction, type SumRule } from '../protocol/study/contributors.ts';
-import { sumQuestionSchema, type SumAnswer, type SumQuestion } from '../protocol/wire/secure-sum.ts';
+import type { Membership } from '../protocol/wire/masked-steps.ts';
+import { sumQuestionSchema, type PublicKeys, type SumAnswer, type SumQuestion } from '../protocol/wire/secure-sum.ts';
 import type { UnmaskedInput } from './masks.ts';
 import { byCodeUnit, holdersOf, isConnected, ringOf, thresholdOf } from './neighbours.ts';
 import {
@@ -62,6 +64,8 @@ export type SummingHospital = SumRule & {
   readonly study: string;
   /** A secret that all hospitals share and the server does not have. It is empty if the hospitals run in the same process as the server. */
   readonly peersSecret: Uint8Array;
+  /** Given if the server is not attested. Its operator may be one of the hospitals and know `peersSecret`, so keys are also signed. */
+  readonly membership?: Membership | undefined;
   /** Returns the hospital's input, encoded for the number of parties and the parameters that the server stated. */
   readonly summand: (told: SumParameters) => Uint32Array;
   /** The hash of the adapter that the round started from. It must be the same at all hospitals. */
@@ -144,7 +148,7 @@ function answerOf(
 ): { readonly answer: SumAnswer; readonly part?: UnmaskedInput } {
   switch (question.kind) {
     case 'keys':
-      return { answer: { kind: 'keys', keys: publicKeysOf(secrets, { ...hospital, context }) } };
+      return { answer: { kind: 'keys', keys: ownKeys(hospital, secrets, context) } };
     case 'shares':
       return { answer: { kind: 'shares', boxes: boxesFor(hospital, question, secrets, context) } };
     case 'masked': {
@@ -179,6 +183,25 @@ function questionOf<Kind extends SumQuestion['kind']>({ answered }: SumMemory, k
   return expectDefined(answered.find(isOfKind), kind);
 }
 
+const keysStatement = ({ seal, mask, own }: PublicKeys, context: string): string =>
+  JSON.stringify(['sum keys', context, seal, mask, own]);
+
+function ownKeys(hospital: SummingHospital, secrets: SumSecrets, context: string): PublicKeys {
+  const keys = publicKeysOf(secrets, { ...hospital, context });
+  const { membership } = hospital;
+  return membership ? { ...keys, signature: signAsMember(membership, keysStatement(keys, context)) } : keys;
+}
+
+function isAuthentic(
+  { peersSecret, membership }: SummingHospital,
+  { id, keys }: Of<'shares'>['neighbours'][number],
+  context: string,
+): boolean {
+  if (!areGenuine(keys, { id, context, peersSecret })) return false;
+  if (membership === undefined) return true;
+  return keys.signature !== undefined && isSignedByMember(membership, id, keysStatement(keys, context), keys.signature);
+}
+
 function boxesFor(
   hospital: SummingHospital,
   question: Of<'shares'>,
@@ -188,9 +211,9 @@ function boxesFor(
   const { id, fewest } = hospital;
   const { ring, neighbours } = question;
   const own = neighbours.find((neighbour) => neighbour.id === id);
-  if (own === undefined || canonicalJson(own.keys) !== canonicalJson(publicKeysOf(secrets, { ...hospital, context })))
+  if (own === undefined || canonicalJson(own.keys) !== canonicalJson(ownKeys(hospital, secrets, context)))
     throw new UnsafeQuestion('listed the wrong keys for this hospital');
-  if (!neighbours.every((neighbour) => areGenuine(neighbour.keys, { ...hospital, id: neighbour.id, context })))
+  if (!neighbours.every((neighbour) => isAuthentic(hospital, neighbour, context)))
     throw new UnsafeQuestion('listed keys that do not belong to any hospital in this study');
   const keys = neighbours.flatMap(({ keys: { seal, mask } }) => [seal, mask]);
   if (new Set(ring).size < ring.length || new Set(keys).size < keys.length)
@@ -230,11 +253,12 @@ function isAmong(ids: readonly string[], all: readonly string[]): boolean {
 
 function partOf(
   hospital: SummingHospital,
-  { boxes, absent, mostRows, usual }: Of<'masked'>,
-  { neighbours, ring }: Of<'shares'>,
+  masked: Of<'masked'>,
+  shares: Of<'shares'>,
   secrets: SumSecrets,
   context: string,
 ): UnmaskedInput {
+  const [{ boxes, absent, mostRows, usual }, { neighbours, ring }] = [masked, shares];
   const partners = boxes.map(({ from }) => from);
   const known = new Map(neighbours.map(({ id, keys }) => [id, keys.mask]));
   const due = [...known.keys()].filter((id) => id !== hospital.id && !absent.includes(id));
@@ -243,8 +267,12 @@ function partOf(
   const parties = ring.length - absent.length;
   if (parties < hospital.fewest || partners.length + 1 < thresholdOf(neighbours.length)) throw tooFew(hospital.fewest);
   const maskKey = privateKeyOf(secrets.mask);
+  // An operator who knows `peersSecret` can forge the consistency check. If the sum needs all hospitals, pairwise masks are never recovered,
+  // so they can depend on the whole view, and the sum is random unless everybody received the same.
+  const needsAll = hospital.membership !== undefined && hospital.fewest === hospital.only?.length;
+  const maskContext = needsAll ? viewOf(hospital, shares, masked, context) : context;
   const withPartners = partners.map((id) => ({
-    seed: pairSeed(maskKey, expectDefined(known.get(id), id), context),
+    seed: pairSeed(maskKey, expectDefined(known.get(id), id), maskContext),
     sign: signOf(hospital.id, id),
   }));
   const own = { seed: derive(secrets.own, `mask of one ${context}`), sign: 1 } as const;

@@ -9,13 +9,16 @@ import { asFailure, Failure } from '../base/failure.ts';
 import { takeFolder } from '../base/folder-lock.ts';
 import { encodeEvidence } from '../channel/evidence-message.ts';
 import { expectPrimitives } from '../channel/self-test.ts';
+import { serverSigner } from '../channel/server-identity.ts';
 import type { StudyTerms } from '../protocol/study/study.ts';
+import { noPolicy } from '../protocol/study/unattested.ts';
 import type { ServerLayersWork } from './server-layers.ts';
 import { type ProviderOptions } from './evidence/provider.ts';
 import { listen, type Address } from './listen.ts';
 import type { ServerLog } from './server-log.ts';
 import { readNamedFile, type StudyFiles } from './study-files.ts';
 import { StudyServer } from './study-server.ts';
+import type { StudyServerOptions } from './study-server-options.ts';
 import { statusFileName, statusFileText } from '../protocol/contracts/status-file.ts';
 import { openProvider } from './evidence/open-provider.ts';
 import { everyoneIn } from '../protocol/study/count-terms.ts';
@@ -27,7 +30,8 @@ type ServeOptions = {
   readonly files: StudyFiles;
   readonly policyBytes: Uint8Array;
   readonly state: string;
-  readonly evidence: string;
+  /** The name of the evidence provider. Null for an unattested server. */
+  readonly evidence: string | null;
   readonly provider: ProviderOptions;
   readonly address: Address;
   readonly metricsAddress: Address | null;
@@ -59,23 +63,40 @@ export function listeningAddress(server: string, isSimulated: boolean): Address 
   return { host: isHere ? hostname.replaceAll(/[[\]]/g, '') : '0.0.0.0', port: port === '' ? usual : Number(port) };
 }
 
-/** @throws Failure for any problem that the operator can fix. */
-export async function serveStudy(options: ServeOptions): Promise<Serving> {
-  expectPrimitives();
-  const { files, policyBytes, state, log } = options;
-  const { terms, initialAdapter, studySecret, officeKey } = files;
-  if (terms.isSimulated !== (options.evidence === 'simulated'))
+/** Returns the function with which the server authenticates itself in each handshake. @throws Failure option-invalid. */
+async function evidenceMaker({
+  files,
+  policyBytes,
+  evidence,
+  provider: providerOptions,
+}: ServeOptions): Promise<StudyServerOptions['makeEvidence']> {
+  const { terms, studySecret } = files;
+  if (terms.unattested) {
+    if (evidence === null && Buffer.from(noPolicy).equals(policyBytes)) return serverSigner(studySecret);
+    throw new Failure('option-invalid', 'This study’s server is not attested. Remove --evidence and --policy.');
+  }
+  if (evidence === null) throw new Failure('option-invalid', '--evidence is required.');
+  if (terms.isSimulated !== (evidence === 'simulated'))
     throw new Failure(
       'option-invalid',
       terms.isSimulated
         ? 'This study uses simulated attestation. Start its server with --evidence simulated.'
         : 'This study requires hardware attestation, so --evidence simulated is not allowed.',
     );
+  const provider = await openProvider(evidence, providerOptions);
+  return async (reportData) => encodeEvidence(await provider.make(reportData));
+}
+
+/** @throws Failure for any problem that the operator can fix. */
+export async function serveStudy(options: ServeOptions): Promise<Serving> {
+  expectPrimitives();
+  const { files, policyBytes, state, log } = options;
+  const { terms, initialAdapter, studySecret, officeKey } = files;
   const tls = options.tls && {
     cert: readNamedFile(options.tls.cert, 'a TLS certificate'),
     key: readNamedFile(options.tls.key, 'the TLS certificate’s private key'),
   };
-  const provider = await openProvider(options.evidence, options.provider);
+  const makeEvidence = await evidenceMaker(options);
   try {
     mkdirSync(state, { recursive: true, mode: 0o700 });
   } catch (error) {
@@ -93,7 +114,7 @@ export async function serveStudy(options: ServeOptions): Promise<Serving> {
       officeKey,
       folder: state,
       padsFolder: options.pads,
-      makeEvidence: async (reportData) => encodeEvidence(await provider.make(reportData)),
+      makeEvidence,
       clock: systemClock,
       log,
       serverLayers,

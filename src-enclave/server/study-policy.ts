@@ -5,12 +5,13 @@ import { describePolicy, PolicyFileError } from '../attestation/policy-file.ts';
 import { Failure } from '../base/failure.ts';
 import { readRenewal } from '../channel/policy-renewal.ts';
 import type { OfficeView } from '../protocol/study/office.ts';
+import type { StudyTerms } from '../protocol/study/study.ts';
 import type { StudyHistory } from './study-history.ts';
 
 type StudyPolicyOptions = {
   /** The content of the policy file that the server was started with. */
   readonly policyBytes: Uint8Array;
-  readonly study: string;
+  readonly terms: Pick<StudyTerms, 'id' | 'unattested'>;
   readonly officeKey: string | null;
   readonly history: StudyHistory;
 };
@@ -37,7 +38,12 @@ export class StudyPolicy {
     this.#bytes = options.policyBytes;
     const kept = options.history.policyRenewal();
     if (kept !== null) this.#take(kept);
-    policyFacts(this.#bytes);
+    this.#facts();
+  }
+
+  /** Returns null for an unattested server, which has no policy. */
+  #facts(): ReturnType<typeof policyFacts> | null {
+    return this.#options.terms.unattested ? null : policyFacts(this.#bytes);
   }
 
   get bytes(): Uint8Array {
@@ -49,12 +55,12 @@ export class StudyPolicy {
   }
 
   get version(): number {
-    return policyFacts(this.#bytes).version;
+    return this.#facts()?.version ?? 0;
   }
 
   get summary(): OfficeView['policy'] {
-    const { version, validUntilMs } = policyFacts(this.#bytes);
-    return { version, validUntil: new Date(validUntilMs).toISOString() };
+    const facts = this.#facts();
+    return facts && { version: facts.version, validUntil: new Date(facts.validUntilMs).toISOString() };
   }
 
   /** Adopts and stores a renewed policy. @throws Failure policy-refused if it is not newer, or is not signed by the study office. */
@@ -69,9 +75,9 @@ export class StudyPolicy {
   }
 
   #take(renewal: string): boolean {
-    const { officeKey, study } = this.#options;
-    const text = officeKey === null ? null : readRenewal(Buffer.from(renewal), study, officeKey);
-    if (text === null) return false;
+    const { officeKey, terms } = this.#options;
+    const text = officeKey === null ? null : readRenewal(Buffer.from(renewal), terms.id, officeKey);
+    if (text === null || this.#facts() === null) return false;
     const bytes = Buffer.from(text);
     if (policyFacts(bytes).version <= this.version) return false;
     this.#bytes = bytes;

@@ -59,7 +59,7 @@ export class StudyServer {
     this.#database = database;
     const { terms, studySecret, officeKey = null, clock, folder, log, initialAdapter, policyBytes } = options;
     this.#admission = new Admission({ terms, studySecret, officeKey, clock, database });
-    this.#policy = new StudyPolicy({ policyBytes, study: terms.id, officeKey, history: database.history });
+    this.#policy = new StudyPolicy({ policyBytes, terms, officeKey, history: database.history });
     this.#presence = new Presence(clock);
     this.#saving = new Saving({ folder, neededBytes: 2 * terms.adapterBytes + 1_000_000, clock, log });
     this.#rounds = new DurableRounds({

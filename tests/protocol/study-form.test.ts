@@ -28,6 +28,9 @@ it.each<[Partial<StudyForm>, string]>([
   [{ server: 'ws://here:99999' }, 'server badAddress '],
   [{ server: 'wss://here:7443' }, 'server plainAddress '],
   [{ serving: 'attested' }, 'policy noPolicy '],
+  [{ serving: 'unattested', hasMasks: false, hospitals: 'ash, birch' }, 'hospitals fewForMasks '],
+  [{ serving: 'unattested', validators: 'elm', results: 'pooled' }, 'validators fewForMasks '],
+  [{ serving: 'unattested', results: 'by-hospital' }, 'results needsAttestation '],
 ])('a form with %j is told what to change', (change, said) => {
   expect(problemsOfForm(studyForm(change)).map((problem) => Object.values(problem).join(' '))).toEqual([said]);
 });

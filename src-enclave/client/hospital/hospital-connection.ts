@@ -4,7 +4,7 @@
 import { randomBytes, type KeyObject } from 'node:crypto';
 import { setTimeout as pause } from 'node:timers/promises';
 import { isNewerPolicy } from '../../attestation/policy-file.ts';
-import type { Check, VerifiedEvidence } from '../../attestation/proved.ts';
+import type { Check } from '../../attestation/proved.ts';
 import type { Clock } from '../../base/clock.ts';
 import { Failure, isAbort } from '../../base/failure.ts';
 import { parseJsonBytes } from '../../base/json.ts';
@@ -24,7 +24,7 @@ import { waitNoteSchema, type InvitationBody, type ProgressNote, type WaitNote }
 import type { DisclosureGate } from './disclosure-gate.ts';
 import { clear } from './message-contents.ts';
 import { isNetworkFailure, type Connected } from './relay-pipe.ts';
-import { serverCheck, ServerRefused, type SeenEvidence } from './server-check.ts';
+import { serverCheck, ServerRefused, type SeenEvidence, type VerifiedServer } from './server-check.ts';
 
 const firstRetryMs = 500;
 const maxRetryMs = 30_000;
@@ -47,7 +47,7 @@ export type HospitalConnectionOptions<Event, Result = NamedTensors> = {
   /** Called before each connection with the current policy. It throws if the policy's software has not been approved. */
   readonly expectApproved?: (policy: string) => Promise<void>;
   readonly onChecked?: (seen: SeenEvidence) => Promise<void>;
-  readonly onVerifiedAgain?: (proved: VerifiedEvidence) => Promise<void>;
+  readonly onVerifiedAgain?: (proved: VerifiedServer) => Promise<void>;
   readonly onWaiting?: (note: WaitNote) => void;
   /** The interval at which the server must pass attestation again. */
   readonly reattestEveryMs: number;
@@ -61,7 +61,7 @@ export type HospitalConnectionOptions<Event, Result = NamedTensors> = {
 
 export type HospitalConnectionEvent<Event> =
   | { readonly kind: 'connecting'; readonly server: string }
-  | { readonly kind: 'verified'; readonly proved: VerifiedEvidence; readonly isAgain: boolean }
+  | { readonly kind: 'verified'; readonly proved: VerifiedServer; readonly isAgain: boolean }
   | { readonly kind: 'refused'; readonly code: string; readonly checks: readonly Check[] }
   | {
       readonly kind: 'offline';
@@ -213,7 +213,7 @@ export class HospitalConnection<Event, Result = NamedTensors> {
     const { pipe, clockSkewMs, prove } = await connect(invitation.server, signal);
     let pad: PadBook | null = null;
     try {
-      const handshake = new ClientHandshake<VerifiedEvidence>(
+      const handshake = new ClientHandshake<VerifiedServer>(
         {
           policyId: policyIdOf(Buffer.from(policy, 'utf8')),
           makeEvidence: async (reportData) =>
@@ -286,9 +286,9 @@ export class HospitalConnection<Event, Result = NamedTensors> {
   /** Performs the handshake. If the server needs a different protocol suite, remembers it for the next attempt. */
   async #handshake(
     pipe: Transport,
-    handshake: ClientHandshake<VerifiedEvidence>,
+    handshake: ClientHandshake<VerifiedServer>,
     signal: AbortSignal,
-  ): Promise<Session<VerifiedEvidence>> {
+  ): Promise<Session<VerifiedServer>> {
     try {
       return await runHandshake(pipe, handshake, signal);
     } catch (error) {

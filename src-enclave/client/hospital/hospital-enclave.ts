@@ -29,7 +29,7 @@ import { CutFolder, cutKeyOf } from './cut-folder.ts';
 import { DisclosureGate, type GateOptions } from './disclosure-gate.ts';
 import type { HospitalFolder } from './hospital-folder.ts';
 import { adapterShapes, type HospitalModel } from './hospital-model.ts';
-import { hospitalLink, padBookLasts, toHospitalEvent, verified } from './hospital-link.ts';
+import { expectConnectable, hospitalLink, padBookLasts, toHospitalEvent, verified } from './hospital-link.ts';
 import { HospitalConnection, type Connect, type HospitalConnectionEvent } from './hospital-connection.ts';
 import { HospitalStatusFile } from './hospital-status-file.ts';
 import { hospitalSite, plannedLearning, effectivePrivacy } from './hospital-site.ts';
@@ -58,8 +58,7 @@ type LocalEvent = Extract<HospitalEvent, { kind: 'step' | 'evaluation' | 'status
 /** @throws Failure if the user must decide something; the signal's reason if it is stopped. */
 export async function runHospital(job: HospitalJob, surroundings: HospitalSurroundings): Promise<void> {
   await whileOpen(job, surroundings, {
-    // Checks the connection settings before the data and the model are opened.
-    expect: (invitation, folder) => void hospitalLink(invitation, job, folder, surroundings.connect),
+    expect: (invitation, folder) => expectConnectable(invitation, job, folder, surroundings.connect),
     work: async (opened) => {
       await new HospitalRun(opened, surroundings).run().catch(async (error: unknown) => {
         // The study was called off, so it will not resume.
@@ -199,7 +198,7 @@ class HospitalRun {
     signal: AbortSignal,
     hasFarewell: boolean,
   ): AsyncGenerator<ParticipantEvent<LocalEvent>, NamedTensors, void> {
-    const { hospital, terms, peersSecret = null } = this.#invitation;
+    const { hospital, terms, peersSecret = null, membership } = this.#invitation;
     const show = (event: HospitalEvent): void => this.#surroundings.emit(event, Date.now());
     const participant = new Participant<LocalEvent>({
       hasFarewell,
@@ -207,7 +206,7 @@ class HospitalRun {
       transport,
       termsHash: termsHash(terms),
       expectedShapes: adapterShapes(this.#model),
-      ...summingOf(terms, { journal: this.#folder.sums, peersSecret }),
+      ...summingOf(terms, { journal: this.#folder.sums, peersSecret, membership }),
       train: terms.steps ? stepAnswers(this.#model, this.#invitation, this.#folder, show) : this.#localTrainer(),
     });
     return participant.run(signal);

@@ -1,12 +1,12 @@
 // Builds the settings that every connection from a hospital to its study needs, whichever protocol runs over it: the invitation, the device
 // key, the policy and the pad book.
 
-import type { VerifiedEvidence } from '../../attestation/proved.ts';
 import { systemClock } from '../../base/clock.ts';
 import { Failure } from '../../base/failure.ts';
+import { expectServerAllowed } from '../../channel/attestation-rule.ts';
 import { readPadBookStatus, PadBook } from '../../channel/pad-book.ts';
 import type { HospitalEvent } from '../../protocol/study/hospital-events.ts';
-import type { LeavingJob } from '../../protocol/study/hospital-job.ts';
+import type { HospitalJob, LeavingJob } from '../../protocol/study/hospital-job.ts';
 import { padUseOf } from '../../protocol/study/pad-use.ts';
 import type { InvitationBody, StudyTerms } from '../../protocol/study/study.ts';
 import { formatBytes, formatCount } from '../../report/format.ts';
@@ -14,6 +14,7 @@ import { expectSoftwareApproved } from '../../runs/study-software.ts';
 import type { FlowerLink } from './flower-link.ts';
 import type { HospitalFolder } from './hospital-folder.ts';
 import type { Connect, HospitalConnectionEvent, HospitalConnectionOptions } from './hospital-connection.ts';
+import type { VerifiedServer } from './server-check.ts';
 
 /** @throws Failure pad-unusable if the study requires a pad book and the job names none. */
 export function hospitalLink(
@@ -35,11 +36,13 @@ export function hospitalLink(
   return {
     invitation: {
       ...invitation,
-      // The address may be overridden without a signature, because the server there must still pass attestation.
+      // The address may be overridden without a signature, because the server there must still pass attestation or hold the server's key.
       server: server ?? invitation.server,
       policy: folder.policy(invitation),
     },
-    renewal: { officeKey: folder.officeKey, keep: async (text) => await folder.keepRenewal(text) },
+    ...(!invitation.terms.unattested && {
+      renewal: { officeKey: folder.officeKey, keep: async (text: string) => await folder.keepRenewal(text) },
+    }),
     expectApproved: async (policy) => await expectSoftwareApproved(folder.path, policy),
     device: folder.device,
     connect,
@@ -50,6 +53,18 @@ export function hospitalLink(
     clock: systemClock,
     ...(invitation.terms.flower === undefined ? {} : overFlower(invitation, folder.path, connect)),
   };
+}
+
+/** Checks, before the data and the model are opened, that the hospital may connect and has what it needs to. @throws Failure. */
+export function expectConnectable(
+  invitation: InvitationBody,
+  job: HospitalJob,
+  folder: HospitalFolder,
+  connect: Connect,
+): void {
+  // A virtual hospital, which is assigned its rows, connects only to a server of its own simulation.
+  if (job.data.rows === null) expectServerAllowed(invitation.terms);
+  hospitalLink(invitation, job, folder, connect);
 }
 
 /**
@@ -103,7 +118,7 @@ export function toHospitalEvent(event: LinkEvent): HospitalEvent {
 }
 
 export function verified(
-  { kind, class: evidenceClass, facts, validUntilMs, checks }: VerifiedEvidence,
+  { kind, class: evidenceClass, facts, validUntilMs, checks }: VerifiedServer,
   isAgain: boolean,
 ): HospitalEvent {
   const proof = { kind, class: evidenceClass, facts, validUntilMs, checks: checks.map((check) => ({ ...check })) };

@@ -23,7 +23,7 @@ export function describeStanding(progress: StudyProgress, { hospital: id, terms 
   if (link.state === 'offline' && !isWorking)
     return `${hospital} has been offline since ${isoTime(link.sinceMs)}: ${link.failure?.detail} Cloister will reconnect automatically, and no progress is lost.`;
   if (phase === 'idle' || (link.state === 'checking' && !isWorking))
-    return `${hospital} has been connecting to the server and checking its attestation since ${isoTime(link.sinceMs)}.`;
+    return `${hospital} has been connecting to the server and checking its ${terms.unattested ? 'identity' : 'attestation'} since ${isoTime(link.sinceMs)}.`;
   const count = countAwaited(counts);
   if (count !== undefined) return sayCountStatus(count, 'en');
   const place = `Round ${round} of ${terms.rounds}`;

@@ -1,5 +1,5 @@
 // Verifies the server's attestation evidence before a hospital sends any of its data. The evidence must satisfy the policy at the current
-// time, and must be bound to this connection.
+// time, and must be bound to this connection. If the terms say that the server is not attested, only its identity is verified.
 
 import { verifyEvidenceFile } from '../../attestation/evidence-file.ts';
 import { bindingFor } from '../../attestation/connection-binding.ts';
@@ -9,6 +9,7 @@ import type { Check, CheckId, VerifiedEvidence } from '../../attestation/proved.
 import type { Clock } from '../../base/clock.ts';
 import { Failure, type FailureCode } from '../../base/failure.ts';
 import { decodeEvidence } from '../../channel/evidence-message.ts';
+import { isSignedByServer } from '../../channel/server-identity.ts';
 import { clockToleranceMs, type InvitationBody, type StudyTerms } from '../../protocol/study/study.ts';
 
 const minutes = (milliseconds: number): string => {
@@ -55,11 +56,30 @@ export class ServerRefused extends Failure {
   }
 }
 
+/** The result for a server that has shown only that it holds the key named in the terms. */
+type IdentifiedServer = Omit<VerifiedEvidence, 'kind' | 'class'> & {
+  readonly kind: 'server-key';
+  readonly class: 'unattested';
+};
+export type VerifiedServer = VerifiedEvidence | IdentifiedServer;
+
 type ServerCheck = (
   evidence: Uint8Array,
   reportData: Uint8Array,
   clockSkewMs: number | null,
-) => Promise<VerifiedEvidence>;
+) => Promise<VerifiedServer>;
+
+function identityCheck(serverKey: string): ServerCheck {
+  return async (message, reportData) => {
+    if (!isSignedByServer(serverKey, message, reportData))
+      throw new Failure(
+        'attestation-refused',
+        'The server at this address does not have the key that the study’s terms name, so no data was sent. Check the address with the study office.',
+      );
+    const facts = { serverKey };
+    return await Promise.resolve({ kind: 'server-key', class: 'unattested', facts, validUntilMs: null, checks: [] });
+  };
+}
 
 const nothing = 'This hospital sends no data to a server that does not pass attestation.';
 
@@ -96,6 +116,7 @@ export function serverCheck(
   clock: Clock,
   onSeen: (seen: SeenEvidence) => Promise<void>,
 ): ServerCheck {
+  if (terms.unattested) return identityCheck(terms.unattested.serverKey);
   const policyBytes = Buffer.from(policyText, 'utf8');
   return async (message, reportData, clockSkewMs) => {
     const atMs = clock.now();

@@ -5,7 +5,6 @@ import { createPublicKey, type KeyObject } from 'node:crypto';
 import { systemClock } from '../../base/clock.ts';
 import { Failure } from '../../base/failure.ts';
 import type { NamedTensors } from '../../base/named-tensors.ts';
-import type { VerifiedEvidence } from '../../attestation/proved.ts';
 import { AttestedConnection, handshakeMs, runHandshake } from '../../channel/attested-connection.ts';
 import { makeDeviceEvidence } from '../../channel/device-evidence.ts';
 import { ClientHandshake, officePolicyId } from '../../channel/handshake.ts';
@@ -20,7 +19,7 @@ import {
 import { decodeTensorFrame, encodeTensorFrame } from '../../protocol/wire/tensor-frame.ts';
 import type { OfficeFolder } from '../../server/office-folder.ts';
 import type { Connect } from '../hospital/hospital-connection.ts';
-import { serverCheck } from '../hospital/server-check.ts';
+import { serverCheck, type VerifiedServer } from '../hospital/server-check.ts';
 
 const reattestEveryMs = 30 * 60_000;
 
@@ -51,7 +50,7 @@ export async function openOfficeLink(
   const { pipe, clockSkewMs } = await connect(server, signal);
   try {
     const withinMs = AbortSignal.any([signal, AbortSignal.timeout(handshakeMs)]);
-    const handshake = new ClientHandshake<VerifiedEvidence>({
+    const handshake = new ClientHandshake<VerifiedServer>({
       policyId: officePolicyId,
       makeEvidence: async (reportData) => await Promise.resolve(claimOf(terms.id, office, reportData)),
       verifyPeer: async (evidence, reportData) => await check(evidence, reportData, clockSkewMs),

@@ -10,6 +10,7 @@ import { termsHash } from '../../channel/invitation.ts';
 import { bullets, type CardContent, type CardSection } from '../../runs/release/model-card.ts';
 import { escaped } from '../../runs/release/privacy-statements.ts';
 import { hospitalNameIn, withHospitalNames } from '../../protocol/words/hospital-names.ts';
+import { inWords, sentence } from '../../protocol/words/sentence.ts';
 
 /** Names every hospital whose rows are in this adapter, which builds on all earlier rounds. */
 function whoTookPart(last: OfficeRound, view: OfficeView): CardSection {
@@ -81,6 +82,7 @@ function fromTerms(terms: StudyTerms, moreParts: readonly string[]): CardContent
       `Purpose: ${escaped(purpose)}. Study office: ${escaped(office)}.`,
       whatWasSent(terms),
       ...(isSimulated ? ['The server was not attested.'] : []),
+      ...(terms.unattested ? [inWords(sentence('terms.unattested.notice'))] : []),
     ],
     sections: [{ title: 'Model details', lines: bullets([...parts, ...moreParts]) }],
   };

@@ -21,7 +21,7 @@ import { withoutSmallCounts } from './row-counts.ts';
 import { countedIn, withMissingPartsRandomised } from './test-counts.ts';
 
 export type CountSummand = {
-  readonly invitation: Pick<InvitationBody, 'terms' | 'hospital' | 'peersSecret'>;
+  readonly invitation: Pick<InvitationBody, 'terms' | 'hospital' | 'peersSecret' | 'membership'>;
   readonly topic: CountTopic;
   /** The hash of the model that was tested. It must be the same at all hospitals. */
   readonly model: string;
@@ -69,6 +69,7 @@ export async function answerSumQuestion(
     id: hospital,
     study: `${termsHash(terms)} ${topic}`,
     peersSecret: Buffer.from(peersSecret, 'base64'),
+    membership: terms.unattested && expectDefined(invitation.membership, 'membership'),
     summand: () => summandOf(summand, counts, expectDefined(known, 'memory').root),
     // Binds the `named` list into the protocol: the sum can be unmasked only if all its hospitals were sent the same list. A listed
     // hospital that does not allow individual results has refused above.

@@ -217,6 +217,8 @@ export const certificateSchema = z.strictObject({
        * computer.
        */
       hasLaterModels: z.literal(true).exactOptional(),
+      /** True if the study's server was not attested, so that its operator may have kept totals and models that include the rows. */
+      hasUnattestedServer: z.literal(true).exactOptional(),
       /** The run did not read the rows itself, but started from the adapter of this affected run or of one of its descendants. */
       buildsOn: z.string().exactOptional(),
     }),

@@ -23,7 +23,7 @@ const trainingSchema = z.object({
   datasets: z.array(datasetSchema).max(16),
   /** The name of the run in withdrawal certificates. Only a run on a registered dataset has one. */
   run: name.optional(),
-  study: z.object({ id: name, termsHash: z.string().max(64) }).optional(),
+  study: z.object({ id: name, termsHash: z.string().max(64), isUnattested: z.literal(true).optional() }).optional(),
   /** Null without differential privacy. */
   privacy: wantedPrivacySchema.nullable(),
   unit: privacyUnitSchema,

@@ -7,7 +7,7 @@ import type { StudyTerms } from './study.ts';
 
 export type SumTerms = Pick<
   StudyTerms,
-  'hospitals' | 'mayAddHospitals' | 'minimumHospitals' | 'aggregation' | 'counts'
+  'hospitals' | 'mayAddHospitals' | 'minimumHospitals' | 'aggregation' | 'counts' | 'unattested'
 >;
 
 /** The kind of sum. `training` covers the sums of synchronous steps, of rounds and of the linear stage. */
@@ -15,9 +15,14 @@ type SumKind = 'training' | CountTopic;
 
 /** Returns the minimum number of hospitals that must contribute before the server may learn their sum. */
 export function minContributors(terms: SumTerms, sum: SumKind): number {
-  if (sum !== 'training') return Math.min(minHospitalsInSum, namedFor(terms, sum).length);
+  // Counts have no noise, so an unattested server could subtract a total without one hospital from another total with it.
+  if (sum !== 'training') return Math.min(terms.unattested ? Infinity : minHospitalsInSum, namedFor(terms, sum).length);
   return Math.max(terms.minimumHospitals, isSecure(terms.aggregation) ? minHospitalsInSum : 1);
 }
+
+/** True if the study's server is not attested and no sum may leave out a hospital. */
+export const needsAllHospitals = ({ unattested, minimumHospitals, hospitals }: SumTerms): boolean =>
+  unattested !== undefined && minimumHospitals === hospitals.length;
 
 export type SumRule = {
   /** The minimum number of contributors. The hospital does not take part in a smaller sum. */

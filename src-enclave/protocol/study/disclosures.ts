@@ -296,7 +296,8 @@ export function disclosuresOf(terms: StudyTerms, discloser: Discloser): readonly
   const study = { ...discloser, terms, mode, isSecure: isSecure(terms.aggregation) };
   return disclosureKinds.flatMap((kind) => {
     const entry = table[kind](study);
-    if (!entry) return [];
+    // Whatever role an invitation gives a hospital, an unattested server reads nothing of its data alone.
+    if (!entry || (terms.unattested && entry.protection === 'clear' && kind !== 'presence')) return [];
     // A study on Flower has no study office that could connect.
     const readers = entry.readers.filter((reader) => reader !== 'office' || terms.flower === undefined);
     return [{ kind, needs: 'permission', coveredByEpsilon: false, ...entry, readers }];

@@ -15,7 +15,7 @@ import { hasFields, supports } from '../tasks/index.ts';
 import { shortageSchema } from './shortage.ts';
 import { countsProblem, countTermsSchema, everyoneIn, nameInStudySchema } from './count-terms.ts';
 import { namesProblem } from './real-names.ts';
-import { unattestedProblem } from './unattested.ts';
+import { noPolicy, unattestedProblem } from './unattested.ts';
 
 export { nameInStudySchema };
 
@@ -252,7 +252,7 @@ const invitationBodySchema = z.strictObject({
    * of counts.
    */
   peersSecret: base64Of(32).optional(),
-  /** The credentials that replace `peersSecret` for secure aggregation in synchronous training. */
+  /** The credentials that replace `peersSecret` for secure aggregation in synchronous training, and add to it on an unattested server. */
   membership: membershipSchema.optional(),
   /** The text of the attestation policy file, exactly as both sides hash it. */
   policy: z.string().min(2).max(1_000_000),
@@ -262,7 +262,10 @@ const invitationBodySchema = z.strictObject({
 export type InvitationBody = z.infer<typeof invitationBodySchema>;
 
 export const invitationFileSchema = z.strictObject({
-  invitation: invitationBodySchema,
+  invitation: invitationBodySchema.refine(
+    ({ terms, policy }) => terms.unattested === undefined || policy === noPolicy,
+    'an attestation policy cannot be enforced on an unattested server',
+  ),
   /** The study office's Ed25519 signature of the invitation's canonical JSON. */
   signature: z.strictObject({ key: base64Of(32), value: base64Of(64) }),
 });

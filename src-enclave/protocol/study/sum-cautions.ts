@@ -6,7 +6,7 @@ import { specOf } from '../tasks/index.ts';
 import { isSecure } from '../wire/aggregation-rule.ts';
 import { minRowsInSum } from '../wire/masked-steps.ts';
 import { sentence, type Sentence } from '../words/sentence.ts';
-import { minContributors } from './contributors.ts';
+import { minContributors, needsAllHospitals } from './contributors.ts';
 import { countsAlone, minTestRows, minShownCount as smallest } from './count-terms.ts';
 import type { StudyTerms } from './study.ts';
 
@@ -35,10 +35,13 @@ export function sumCautions(terms: StudyTerms, privacy: WantedPrivacy | undefine
   const hasSums = trains && hasTrainingSums(terms);
   const hasScores = hasResults && ['class', 'labels'].includes(specOf(recipe.task).target.kind);
   const hides = counts?.hidesSmallCounts === true;
+  const needsAll = needsAllHospitals(terms);
   return given([
-    hasSums && steps && sentence(recipe.privacy ? 'contributors.officeAndNoise' : 'contributors.office'),
-    ((hasSums && !steps) || hasCountSums) && sentence('contributors.invitation'),
-    trains && (hasSums || hasCountSums) && sentence('contributors.difference'),
+    hasSums &&
+      (steps ?? needsAll) &&
+      sentence(steps && recipe.privacy ? 'contributors.officeAndNoise' : 'contributors.office'),
+    ((hasSums && !steps && !needsAll) || (hasCountSums && !terms.unattested)) && sentence('contributors.invitation'),
+    trains && !needsAll && (hasSums || hasCountSums) && sentence('contributors.difference'),
     hasFeasibility && sentence(hides ? 'counts.terms.rounded' : 'counts.terms.exact', { smallest }),
     hasScores && sentence(hides ? 'counts.terms.grouped' : 'counts.terms.listsRows', { smallest }),
     hides &&

@@ -13,7 +13,7 @@ import type { Catalogue } from '../words/en/index.ts';
 import { clauses, sentence, sentences, type Argument, type Sentence } from '../words/sentence.ts';
 import { describeDisclosures } from './disclosures.ts';
 import { maxHeadRows, trainsEmbeddings, type InvitationBody, type StudyRecipe, type StudyTerms } from './study.ts';
-import { minContributors } from './contributors.ts';
+import { minContributors, needsAllHospitals } from './contributors.ts';
 import { countsAlone, countTopics, namedFor } from './count-terms.ts';
 import { sumCautions } from './sum-cautions.ts';
 import { hospitalNameIn } from '../words/hospital-names.ts';
@@ -34,6 +34,7 @@ const namesOf = (terms: StudyTerms, ids: readonly string[]): string[] => ids.map
 const validatorTopics: ReadonlySet<TermRow['topic']> = new Set([
   'purpose',
   'hospitals',
+  'server',
   'model',
   'labels',
   'texts',
@@ -64,6 +65,7 @@ export function termRows(terms: StudyTerms, privacy = terms.recipe.privacy, read
         terms.attestsHospitals && sentence('terms.attested'),
       ),
     ],
+    ...unattestedRows(terms, privacy !== undefined && !reader.validates),
     ['model', sentence('terms.model', model)],
     [
       'labels',
@@ -110,8 +112,23 @@ export function termRows(terms: StudyTerms, privacy = terms.recipe.privacy, read
   return (reader.validates || given ? tested : rows).flatMap(([topic, says]) => (says ? [{ topic, says }] : []));
 }
 
+/** Says what the operator of an unattested server can see and do. */
+function unattestedRows(terms: StudyTerms, hasNoise: boolean): Rows {
+  const { unattested, counts } = terms;
+  if (unattested === undefined) return [];
+  const minimum = Math.min(minContributors(terms, 'training'), counts?.validators?.length ?? Infinity);
+  return [
+    ['server', sentence('terms.unattested.server', unattested)],
+    ['server', sentence('terms.unattested.sees', { minimum })],
+    ['server', sentence('terms.unattested.can')],
+    ['server', !hasNoise && sentence('terms.unattested.probes')],
+    ['server', sentence('terms.unattested.independent')],
+  ];
+}
+
 /** Says what protects a hospital's updates from the server's operator. */
-function protection({ aggregation, flower, isSimulated }: StudyTerms, hasNoise: boolean): Sentence {
+function protection({ aggregation, flower, isSimulated, unattested }: StudyTerms, hasNoise: boolean): Sentence {
+  if (unattested) return sentence('terms.unattested.restsOn');
   if (isSecure(aggregation)) return sentence('terms.restsOnMasks');
   if (flower) return sentence(hasNoise ? 'terms.flowerNoise' : 'terms.flowerNone');
   return sentence(isSimulated ? 'terms.restsOnOperator' : 'terms.restsOnEvidence');
@@ -230,14 +247,8 @@ function morePasses(
   return sentences(most > passes && sentence('terms.maxPasses', { most }), sentence('terms.ownPasses'));
 }
 
-function aggregationRows({
-  recipe,
-  steps,
-  flower,
-  aggregation,
-  deadlineSeconds: time,
-  minimumHospitals: minimum,
-}: StudyTerms): Rows {
+function aggregationRows(terms: StudyTerms): Rows {
+  const { recipe, steps, flower, aggregation, deadlineSeconds: time, minimumHospitals: minimum } = terms;
   if (linearForm(recipe))
     return [
       [
@@ -261,9 +272,11 @@ function aggregationRows({
     ],
     [
       'deadline',
-      time === null
-        ? sentence(`terms.waitsForAll.${each}`)
-        : sentences(sentence(`terms.waits.${each}`, { time, minimum }), firstWait),
+      needsAllHospitals(terms)
+        ? sentence('terms.unattested.waitsForAll')
+        : time === null
+          ? sentence(`terms.waitsForAll.${each}`)
+          : sentences(sentence(`terms.waits.${each}`, { time, minimum }), firstWait),
     ],
   ];
 }

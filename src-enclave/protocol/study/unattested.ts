@@ -30,6 +30,9 @@ export function unattestedProblem(terms: StudyTerms): string | null {
     aggregation !== 'fedavg' &&
       (aggregation.rule !== 'mean' || aggregation.adjustsLosses) &&
       'cannot use an aggregation rule that needs each hospital’s update or label counts. Change --aggregate',
+    isSecure(aggregation) &&
+      aggregation.mostRows !== undefined &&
+      'cannot use most-rows, because a hospital could then change its rows without the others drawing new ones, which would expose the change. Change --aggregate',
     terms.mayAddHospitals &&
       'cannot add hospitals later, because the totals before and after would reveal the new hospital’s part',
     minimumHospitals < hospitals.length &&

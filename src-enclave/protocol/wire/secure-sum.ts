@@ -20,6 +20,8 @@ const publicKeysSchema = z.strictObject({
    * A MAC under the hospitals' shared secret, which the server lacks. It shows that a hospital of the study made these keys for this sum.
    */
   proof: base64Of(32),
+  /** With an unattested server: the hospital's certified signature on these keys, which no other hospital can make. */
+  signature: base64Of(160).optional(),
 });
 export type PublicKeys = z.infer<typeof publicKeysSchema>;
 

@@ -88,7 +88,7 @@ function factsOf(known: Known): PaperFacts {
   return {
     title: terms.title,
     affiliation: terms.office,
-    notice: terms.isSimulated ? 'simulatedStudy' : null,
+    notice: terms.isSimulated ? 'simulatedStudy' : terms.unattested ? 'unattested' : null,
     task: recipe.task,
     labels: recipe.labels,
     baseModel: terms.model,

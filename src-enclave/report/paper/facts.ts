@@ -75,7 +75,7 @@ export type StudyFacts = {
 export type PaperFacts = {
   readonly title: string;
   readonly affiliation: string;
-  readonly notice: 'simulatedStudy' | 'simulation' | 'trial' | null;
+  readonly notice: 'simulatedStudy' | 'unattested' | 'simulation' | 'trial' | null;
   readonly task: Task;
   readonly labels: readonly string[];
   readonly baseModel: { readonly name: string; readonly sha256: string };

@@ -1,5 +1,6 @@
 // The German text of the page for colleagues.
 
+import { unattested } from '../../protocol/words/de/unattested.ts';
 import { attackAccuracyPercent } from '../../protocol/dp/dp-plan.ts';
 import { hasPair, specOf } from '../../protocol/tasks/index.ts';
 import { adapterName } from '../adapter-name.ts';
@@ -96,11 +97,13 @@ export const de: PageWords = {
             ? 'Die Attestierung des Servers war simuliert. Es ist nicht nachgewiesen, dass er in einer echten Enklave lief.'
             : 'Die Krankenhäuser waren simuliert. Hardware, Netzwerke und die Isolation der Krankenhäuser wurden nicht geprüft.',
         ]
-      : server !== null && server.class !== 'hardware'
-        ? [
-            'Der Server wurde nicht direkt durch Hardware attestiert. Es ist nicht nachgewiesen, dass er in einer echten Enklave lief.',
-          ]
-        : []),
+      : server?.class === 'unattested'
+        ? [unattested.notice]
+        : server !== null && server.class !== 'hardware'
+          ? [
+              'Der Server wurde nicht direkt durch Hardware attestiert. Es ist nicht nachgewiesen, dass er in einer echten Enklave lief.',
+            ]
+          : []),
     ...(left?.isFlower === true
       ? ['Der Flower-Server ist nicht attestiert. Seine Hardware und Software wurden daher nicht geprüft.']
       : []),

@@ -1,5 +1,6 @@
 // The English text of the page for colleagues.
 
+import { unattested } from '../../protocol/words/en/unattested.ts';
 import { attackAccuracyPercent } from '../../protocol/dp/dp-plan.ts';
 import { hasPair, specOf } from '../../protocol/tasks/index.ts';
 import { adapterName } from '../adapter-name.ts';
@@ -94,9 +95,11 @@ export const en: PageWords = {
             ? 'The server’s attestation was simulated, so there is no evidence that it ran in a genuine enclave.'
             : 'The hospitals were simulated. Hardware, networking and isolation between hospitals were not tested.',
         ]
-      : server !== null && server.class !== 'hardware'
-        ? ['The server was not attested directly by hardware, so it is not proven that it ran in a genuine enclave.']
-        : []),
+      : server?.class === 'unattested'
+        ? [unattested.notice]
+        : server !== null && server.class !== 'hardware'
+          ? ['The server was not attested directly by hardware, so it is not proven that it ran in a genuine enclave.']
+          : []),
     ...(left?.isFlower === true
       ? ['The Flower server is not attested, so its hardware and software were not verified.']
       : []),

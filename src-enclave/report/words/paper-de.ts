@@ -1,5 +1,6 @@
 // The German text of a report for a journal.
 
+import { unattested } from '../../protocol/words/de/unattested.ts';
 import type { PaperWords } from './paper-en.ts';
 import { methodsDe } from './paper-methods-de.ts';
 
@@ -12,6 +13,7 @@ export const de: PaperWords = {
   checklist: (table) =>
     `${table} zeigt, welcher Abschnitt für die einzelnen Punkte der TRIPOD+AI-Checkliste vorgesehen ist (Collins et al. 2024).`,
   notices: {
+    unattested: unattested.notice,
     simulatedStudy: 'SIMULIERTE Studie: Ihr Server war nicht attestiert.',
     simulation: 'SIMULIERTE Föderation: Die Krankenhäuser waren virtuell und liefen auf einem Computer.',
     trial: 'Testlauf: Für diese Nutzung der Daten ist keine Genehmigung erfasst.',

@@ -1,6 +1,7 @@
 // The English text of a report for a journal. The checklist items are paraphrased; the TRIPOD+AI checklist itself has the authoritative
 // wording. A citation must name the first author and the year as in ../paper/references.ts.
 
+import { unattested } from '../../protocol/words/en/unattested.ts';
 import type { Item, Part } from '../paper/items.ts';
 import { methodsEn } from './paper-methods-en.ts';
 
@@ -13,6 +14,7 @@ export const en = {
   checklist: (table: string) =>
     `${table} shows which section is meant to cover each item of the TRIPOD+AI checklist (Collins et al. 2024).`,
   notices: {
+    unattested: unattested.notice,
     simulatedStudy: 'SIMULATED study: its server was not attested.',
     simulation: 'SIMULATED federation: the hospitals were virtual and ran on one computer.',
     trial: 'Test run: no approval is recorded for this use of the data.',

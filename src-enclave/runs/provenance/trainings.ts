@@ -47,7 +47,7 @@ export function trainingOfStudy(terms: StudyTerms, own: HospitalPart | null): Tr
       ...(registered ? [{ kind: 'registered', name: registered.dataset } as const] : []),
     ],
     ...(registered && { run: registered.run }),
-    study: { id: terms.id, termsHash: termsHash(terms) },
+    study: { id: terms.id, termsHash: termsHash(terms), ...(terms.unattested && { isUnattested: true }) },
     privacy,
     // The unit of the privacy guarantee is never recorded as a person, because it is not known whether the other hospitals' data has a
     // person column.

@@ -61,7 +61,8 @@ function describeTraining({ kind, datasets, study, privacy }: Training): string 
     .map((one) => (one.kind === 'registered' ? `the dataset ${escaped(one.name)}` : datasetNames[one.kind]))
     .join(', including ');
   const where = study ? `in the study ${escaped(study.id)}` : kind === 'simulate' ? 'in a simulation' : 'at one site';
-  return `trained ${where} on ${data}, ${privacy === null ? 'without' : 'with'} differential privacy`;
+  const server = study?.isUnattested ? ', on a server that was not attested' : '';
+  return `trained ${where} on ${data}, ${privacy === null ? 'without' : 'with'} differential privacy${server}`;
 }
 
 const describeLineage = (lineage: Lineage): readonly string[] =>

@@ -11,11 +11,13 @@ import { systemClock } from '../../../src-enclave/base/clock.ts';
 import { expectDefined } from '../../../src-enclave/base/expect.ts';
 import { encodeEvidence } from '../../../src-enclave/channel/evidence-message.ts';
 import { termsHash } from '../../../src-enclave/channel/invitation.ts';
+import { serverSigner } from '../../../src-enclave/channel/server-identity.ts';
 import { TransferTransport } from '../../../src-enclave/channel/transfers.ts';
 import { memoryTransport } from '../../../src-enclave/channel/transport.ts';
 import type { Connect } from '../../../src-enclave/client/hospital/hospital-connection.ts';
 import { runHospital } from '../../../src-enclave/client/hospital/hospital-enclave.ts';
 import { runOffice } from '../../../src-enclave/client/office/office-run.ts';
+import { loadDataset } from '../../../src-enclave/data/task-data.ts';
 import { arraysOf, framesOf } from '../../../src-enclave/flower/carried-frames.ts';
 import { FlowerNode } from '../../../src-enclave/flower/flower-node.ts';
 import { readRequestContent } from '../../../src-enclave/flower/records.ts';
@@ -50,7 +52,7 @@ export type StudyToRecord = {
 type Server = { readonly connectAs: (hospital: string) => Connect; readonly log: readonly unknown[] };
 
 /** The hospital on whose behalf the current code runs. */
-const acting = new AsyncLocalStorage<string>();
+export const acting = new AsyncLocalStorage<string>();
 
 /** Notes and Flower's replies are not frames, so they are recorded as frames of the kinds `progress` and `flower-reply`. */
 function recordFrames(): readonly { readonly hospital: string; readonly frame: Uint8Array }[] {
@@ -94,7 +96,9 @@ async function openOwnServer(folder: string, files: StudyFiles): Promise<Server>
     policyBytes: readFileSync(join(folder, 'study/policy.json')),
     folder: state,
     padsFolder: null,
-    makeEvidence: async (reportData) => encodeEvidence(await provider.make(reportData)),
+    makeEvidence: files.terms.unattested
+      ? serverSigner(files.studySecret)
+      : async (reportData) => encodeEvidence(await provider.make(reportData)),
     clock: systemClock,
     log: (...entry) => void log.push(entry),
     serverLayers,
@@ -174,11 +178,13 @@ async function followAsOffice(folder: string, connect: Connect, signal: AbortSig
   return news;
 }
 
-export async function recordStudy({ folder, flags, rowsOf, ash, ...options }: StudyToRecord) {
+/** Creates the study and starts its server. `sent` grows as the hospitals take part. */
+export async function openRecordedStudy({ folder, flags, rowsOf, ash, ...options }: StudyToRecord) {
   const split = { kind: 'ratio', train: 0.6, validation: 0.1, test: 0.3, ...options.split };
   const model = await writeTinyModel(join(folder, 'tiny'));
   writeFileSync(join(folder, 'app.fab'), flowerBundle);
-  const about = '--title Wards --office Office --purpose Test --simulated --licence none --threads 1';
+  const isReal = flags.includes('--unattested');
+  const about = `--title Wards --office Office --purpose Test${isReal ? '' : ' --simulated'} --licence none --threads 1`;
   const server = `--server ${flags.includes('--flower') ? 'http' : 'ws'}://127.0.0.1:1`;
   const task = `--task classification --labels north,south --model ${model}`;
   const made = await cliHere(
@@ -219,9 +225,23 @@ export async function recordStudy({ folder, flags, rowsOf, ash, ...options }: St
       ...(hospital === 'ash' && ash),
     });
     const unregistered = async () => await Promise.reject(new TypeError('there is no registered dataset'));
-    await runHospital(job, {
+    // A real study needs a registered dataset. Its store is replaced here by the file, with a permission that always holds.
+    const registered = {
+      openData: async () =>
+        await loadDataset({
+          path: data,
+          task: 'classification',
+          text: 'note',
+          label: 'ward',
+          person: 'patient',
+          split: `${split.train}/${split.validation}/${split.test}`,
+          seed: 1,
+        }),
+      expectPermitted: async () => await Promise.resolve(),
+    };
+    await runHospital(isReal ? { ...job, data: { ...job.data, data: null, dataset: 'wards' } } : job, {
       connect: connectAs(hospital),
-      data: { openData: unregistered, expectPermitted: unregistered },
+      data: isReal ? registered : { openData: unregistered, expectPermitted: unregistered },
       emit: (event) => void events.push(event),
       log: async (disclosures) => await Promise.resolve(void logged.push(...disclosures)),
       takeTurn: async () => await Promise.resolve(() => undefined),
@@ -232,9 +252,21 @@ export async function recordStudy({ folder, flags, rowsOf, ash, ...options }: St
       { events, logged, frames: sent.flatMap((one) => (one.hospital === hospital ? [one.frame] : [])) },
     ] as const;
   };
+  return {
+    terms,
+    sent,
+    serverLog,
+    stop,
+    join: async (hospital: string) => await acting.run(hospital, takePart, hospital),
+    follow: async () => await followAsOffice(folder, connectAs('office'), stop.signal),
+  };
+}
+
+export async function recordStudy(study: StudyToRecord) {
+  const { terms, serverLog, join: joinAs, follow } = await openRecordedStudy(study);
   const [officeNews, ...hospitals] = await Promise.all([
-    terms.flower ? [] : followAsOffice(folder, connectAs('office'), stop.signal),
-    ...everyoneIn(terms).map(async (hospital) => await acting.run(hospital, takePart, hospital)),
+    terms.flower ? [] : follow(),
+    ...everyoneIn(terms).map(joinAs),
   ]);
   return { terms, hospitals: new Map(hospitals), serverLog, officeNews };
 }

@@ -1,8 +1,12 @@
 // German text for the study terms that a hospital reads before it joins.
 
+import { unattested } from './unattested.ts';
+
 export const terms = {
+  unattested,
   topics: {
     office: 'Studienleitung',
+    server: 'Server',
     purpose: 'Zweck',
     hospitals: 'Krankenhäuser',
     model: 'Modell',

@@ -1,9 +1,13 @@
 // The English text of a study's terms (see protocol/study/term-rows.ts). A topic heading has at most nine letters, which is the width of
 // the terminal's column.
 
+import { unattested } from './unattested.ts';
+
 export const terms = {
+  unattested,
   topics: {
     office: 'Office',
+    server: 'Server',
     purpose: 'Purpose',
     hospitals: 'Hospitals',
     model: 'Model',
