@@ -52,7 +52,7 @@ it('creates a real, closed, synchronous study in which every sum needs all hospi
     refusal(4, 'not-permitted', 'registered datasets'),
   );
   vi.stubEnv('CLOISTER_ATTESTATION', 'required');
-  expect(await run(`${joining} --dataset notes`)).toMatchObject(refusal(4, 'attestation-required'));
+  expect(await run(`${joining} --data notes.csv`)).toMatchObject(refusal(4, 'attestation-required'));
 });
 
 it.each([

@@ -169,7 +169,10 @@ it.each([
   const seen = totalOf(gradients());
   const sharedWith = (words: Uint32Array): number => words.filter((word, at) => word === seen[at]).length / seen.length;
   expect(sharedWith(totalOf(plain))).toBeCloseTo(share, 2);
-  if (share === 0) expect(sharedWith(expectDefined(plain[0], 'gradient'))).toBeCloseTo(0, 2);
+  // The total differs from the first hospital's gradient wherever that is not zero.
+  expect(
+    expectDefined(plain[0], 'gradient').filter((word, at) => word !== 0 && word === seen[at]).length / seen.length,
+  ).toBeLessThan(0.01);
 });
 
 describe('in rounds', () => {

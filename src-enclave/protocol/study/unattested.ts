@@ -2,8 +2,8 @@
 // the hospitals can protect by their own checks. The conditions are part of the terms' schema: a hospital refuses an invitation that breaks
 // one of them, whoever signed it.
 
-import { isSecure, minHospitalsInSum } from '../wire/aggregation-rule.ts';
-import type { StudyTerms } from './study.ts';
+import { isSecure, minHospitalsInSum, type Aggregation } from '../wire/aggregation-rule.ts';
+import type { CountTerms } from './count-terms.ts';
 
 /** What an invitation has in place of an attestation policy if its server is not attested, as on Flower. */
 export const noPolicy = '{}';
@@ -13,8 +13,20 @@ type Server = { readonly unattested?: unknown; readonly flower?: unknown };
 /** True if the server presents no attestation evidence, not even simulated evidence. */
 export const lacksEvidence = ({ unattested, flower }: Server): boolean => (unattested ?? flower) !== undefined;
 
+type Terms = Server & {
+  readonly isSimulated: boolean;
+  readonly attestsHospitals?: true | undefined;
+  readonly mayAddHospitals?: true | undefined;
+  readonly hospitals: readonly string[];
+  readonly minimumHospitals: number;
+  readonly aggregation: Aggregation;
+  readonly recipe: { readonly split?: unknown; readonly privacy?: unknown };
+  readonly steps?: { readonly linear?: { readonly words: boolean } | undefined } | undefined;
+  readonly counts?: CountTerms | undefined;
+};
+
 /** Returns why the terms are not allowed on an unattested server. Returns null if they are, or if the study has another kind of server. */
-export function unattestedProblem(terms: StudyTerms): string | null {
+export function unattestedProblem(terms: Terms): string | null {
   if (terms.unattested === undefined) return null;
   const { hospitals, minimumHospitals, aggregation, recipe, steps, counts } = terms;
   const reasons = [
