@@ -1,10 +1,9 @@
-// A hook for a labelling session. It shows only state that the enclave has confirmed, which is on disk by then. Key presses are queued, and
-// one meant for a row that is no longer current is dropped, so that nobody labels a text they have not seen.
+// A hook for a labelling session. It shows only state that the enclave has confirmed, which is on disk by then.
 
-import { useEffect, useRef, useState } from 'react';
+import { useEffect } from 'react';
 import type { FailureRecord, LabelAnswer, LabellingView } from '../../../src-main/contract/index.ts';
 import { api, listen } from '../../app/api.ts';
-import { failureOf } from '../../app/failures.ts';
+import { useKeyQueue } from './use-key-queue.ts';
 
 type Shown = NonNullable<LabellingView['shown']>;
 
@@ -24,21 +23,7 @@ export type Labelling = {
 };
 
 export function useLabelling(dataset: string): Labelling {
-  const [view, setView] = useState<LabellingView | null>(null);
-  const [failure, setFailure] = useState<FailureRecord | null>(null);
-  const newest = useRef<LabellingView | null>(null);
-  const queue = useRef(Promise.resolve());
-  const inTurn = (call: () => Promise<LabellingView> | null): void => {
-    queue.current = queue.current.then(async () => {
-      try {
-        newest.current = (await call()) ?? newest.current;
-        setView(newest.current);
-        setFailure(null);
-      } catch (error) {
-        setFailure(failureOf(error));
-      }
-    });
-  };
+  const { view, failure, inTurn, forShownRow, inBackground, settled } = useKeyQueue<LabellingView>();
   const retry = (): void => inTurn(async () => await api.labelling.show({ dataset }));
   useEffect(() => {
     retry();
@@ -47,36 +32,28 @@ export function useLabelling(dataset: string): Labelling {
     const stop = listen('labelling.progress', ({ dataset: of }) => {
       if (of !== dataset || isQueued) return;
       isQueued = true;
-      queue.current = queue.current.then(async () => {
+      inBackground(async () => {
         isQueued = false;
-        if (!isMounted) return;
-        newest.current = await api.labelling.show({ dataset }).catch(() => newest.current);
-        setView(newest.current);
+        return isMounted ? await api.labelling.show({ dataset }) : null;
       });
     });
     return () => {
       isMounted = false;
       stop();
-      queue.current = queue.current.then(async () => await api.labelling.close()).catch(() => undefined);
+      inBackground(async () => await api.labelling.close().then(() => null));
     };
   }, [dataset]);
   return {
     view,
     failure,
-    answer: (of) => {
-      const row = view?.shown?.row;
-      inTurn(() => {
-        const shown = newest.current?.shown ?? null;
-        return shown === null || shown.row !== row ? null : api.labelling.answer({ dataset, row, ...of(shown) });
-      });
-    },
+    answer: (of) => forShownRow(async (shown) => await api.labelling.answer({ dataset, row: shown.row, ...of(shown) })),
     undo: () => inTurn(async () => await api.labelling.undo({ dataset })),
     describe: async (description) => {
       inTurn(async () => await api.labelling.describe({ dataset, description }));
-      await queue.current;
+      await settled();
     },
     choose: (row) => inTurn(async () => await api.labelling.choose({ dataset, row })),
     retry,
-    settled: async () => await queue.current,
+    settled,
   };
 }

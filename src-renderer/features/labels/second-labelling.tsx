@@ -1,16 +1,16 @@
 // The page on which a second annotator labels a sample, with the keys of the labelling screen. It shows neither the first label nor the
-// row's number. Key presses are queued, and one meant for a row that is no longer current is dropped.
+// row's number.
 
-import { useEffect, useRef, useState, type ReactElement } from 'react';
-import { hasLabelSets, type FailureRecord, type SecondSample } from '../../../src-main/contract/index.ts';
+import { useEffect, useRef, type ReactElement } from 'react';
+import { hasLabelSets, type SecondSample } from '../../../src-main/contract/index.ts';
 import { Button } from '../../components/button.tsx';
 import { Card } from '../../components/card.tsx';
 import { PageHeader, type Crumb } from '../../components/page-header.tsx';
 import { api } from '../../app/api.ts';
 import { succeeds } from '../../app/attempt.ts';
-import { failureOf } from '../../app/failures.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { LabelKeys } from '../labelling/label-keys.tsx';
+import { useKeyQueue } from '../labelling/use-key-queue.ts';
 import { FailureNote } from '../models/failure-text.tsx';
 import type { Review } from './review.ts';
 import '../labelling/labelling.css';
@@ -28,23 +28,8 @@ export function SecondLabelling({
 }: SecondLabellingProps): ReactElement {
   const { t, format } = useTexts();
   const { dataset } = card;
-  const [view, setView] = useState<SecondSample | null>(null);
-  const [failure, setFailure] = useState<FailureRecord | null>(null);
-  const queue = useRef(Promise.resolve<SecondSample | null>(null));
+  const { view, failure, inTurn, forShownRow, settled } = useKeyQueue<SecondSample>();
   const letter = useRef<HTMLDivElement>(null);
-  const inTurn = (call: (newest: SecondSample | null) => Promise<SecondSample> | null): void => {
-    queue.current = queue.current.then(async (newest) => {
-      try {
-        const current = (await call(newest)) ?? newest;
-        setView(current);
-        setFailure(null);
-        return current;
-      } catch (error) {
-        setFailure(failureOf(error));
-        return newest;
-      }
-    });
-  };
   useEffect(() => inTurn(async () => await api.labels.showSample({ dataset })), [dataset]);
   useEffect(() => {
     letter.current?.scrollTo(0, 0);
@@ -52,7 +37,7 @@ export function SecondLabelling({
     letter.current?.focus({ preventScroll: true });
   }, [view?.shown?.row]);
   const finish = async (): Promise<void> => {
-    await queue.current;
+    await settled();
     if (await succeeds(api.labels.finishSample({ dataset }))) onLeave();
   };
   const isDone = view?.shown === null;
@@ -63,7 +48,7 @@ export function SecondLabelling({
         breadcrumb={breadcrumb}
         actions={
           <>
-            <Button onPress={() => void queue.current.then(onLeave)}>{t('labels.sample.later')}</Button>
+            <Button onPress={() => void settled().then(onLeave)}>{t('labels.sample.later')}</Button>
             <Button variant={isDone ? 'primary' : undefined} onPress={() => void finish()}>
               {t(isDone ? 'labels.sample.finish' : 'labels.sample.finishEarly')}
             </Button>
@@ -92,11 +77,9 @@ export function SecondLabelling({
               by={view.by}
               undo={() => inTurn(async () => await api.labels.undoSample({ dataset }))}
               answer={(of) =>
-                inTurn((newest) => {
-                  const shown = newest?.shown ?? null;
-                  if (shown === null || shown.row !== view.shown?.row) return null;
+                forShownRow(async (shown) => {
                   const { state, labels } = of(shown);
-                  return api.labels.answerSample({ dataset, row: shown.row, state, labels });
+                  return await api.labels.answerSample({ dataset, row: shown.row, state, labels });
                 })
               }
             />
