@@ -1,9 +1,9 @@
 // Loads a report in the app's language, and provides the saver of its texts.
 
-import { useEffect, useState } from 'react';
+import { useState } from 'react';
 import type { FailureRecord, Paper, PaperSubject } from '../../../src-main/contract/index.ts';
 import { api } from '../../app/api.ts';
-import { failureOf } from '../../app/failures.ts';
+import { useCallResult } from '../../app/use-call-result.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { TextSaver } from './text-saver.ts';
 
@@ -25,18 +25,10 @@ type Loaded = { readonly paper: Paper | null; readonly failure: FailureRecord | 
 export function usePaper(subject: PaperSubject): Loaded & { readonly saver: TextSaver; readonly retry: () => void } {
   const { language } = useTexts();
   const saver = saverOf(subject);
-  const [loaded, setLoaded] = useState<Loaded>({ paper: null, failure: null });
   const [attempts, setAttempts] = useState(0);
-  useEffect(() => {
-    let isCurrent = true;
-    const take = (next: Loaded): void => (isCurrent ? setLoaded(next) : undefined);
-    saver
-      .flush()
-      .then(async () => take({ paper: await api.papers.get({ subject, language }), failure: null }))
-      .catch((error: unknown) => take({ paper: null, failure: failureOf(error) }));
-    return () => {
-      isCurrent = false;
-    };
-  }, [saver, language, attempts]);
-  return { ...loaded, saver, retry: () => setAttempts(attempts + 1) };
+  const { answer: paper, failure } = useCallResult(async () => {
+    await saver.flush();
+    return await api.papers.get({ subject, language });
+  }, `${subject.of} ${subject.id} ${language} ${attempts}`);
+  return { paper, failure, saver, retry: () => setAttempts(attempts + 1) };
 }
