@@ -14,6 +14,7 @@ type OfficeStatusProps = { readonly record: OfficeRecord; readonly action: React
 
 export function OfficeStatusLine({ record, action }: OfficeStatusProps): ReactElement {
   const { t, format } = useTexts();
+  const terms = record.study?.terms ?? {};
   const words = (sentence: OfficeSentence): string => {
     switch (sentence.key) {
       case 'busy':
@@ -26,7 +27,7 @@ export function OfficeStatusLine({ record, action }: OfficeStatusProps): ReactEl
         return t('office.status.waits', {
           round: format.count(sentence.round),
           rounds: format.count(sentence.rounds),
-          names: format.list(sentence.names.map((id) => hospitalNameIn(record.study?.terms ?? {}, id))),
+          names: format.list(sentence.names.map((id) => hospitalNameIn(terms, id))),
         });
       case 'finished':
         return t('office.status.finished', { round: format.count(sentence.round) });
@@ -41,14 +42,13 @@ export function OfficeStatusLine({ record, action }: OfficeStatusProps): ReactEl
         return t(`office.status.${sentence.key}`);
     }
   };
-  const { state, failure } = record;
-  const view = withHospitalNames(record.study?.terms ?? {}, record.view);
+  const { state, failure, view } = record;
   if (state === 'failed' && failure !== null)
     return <FailurePanel failure={failure} onRetry={() => void tryAgain(record.id)} />;
-  const count = leadingCount({ ...record, view });
-  if (count !== undefined) return <CountStatus id={record.id} count={count} />;
+  const count = leadingCount(record);
+  if (count !== undefined) return <CountStatus id={record.id} count={withHospitalNames(terms, count)} />;
   if (state === 'connected' && view?.shortage && view.trouble === null)
-    return <ShortageLine shortage={view.shortage} action={action} />;
+    return <ShortageLine shortage={withHospitalNames(terms, view.shortage)} action={action} />;
   const { tone, first, second } = officeStatus(record);
   return (
     <StatusLine
