@@ -74,7 +74,7 @@ function withOffice(state: 'waiting' | 'finished', counts: CountView[]): AppStat
 }
 
 const withStudy = (study: StudyView): AppState => ({ ...emptyState(), studies: [{ ...study, terms }] });
-const [office, study] = ['#/office/0123456789abcdef', `#/studies/${id}`];
+const [office, study] = ['#/studies/0123456789abcdef', `#/studies/${id}`];
 
 export const countScenarios: readonly Scenario[] = [
   { name: 'office-feasibility', place: office, state: () => withOffice('waiting', [feasibility('held')]) },

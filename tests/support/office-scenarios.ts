@@ -133,7 +133,7 @@ const withOffice = (change: Partial<OfficeRecord> = {}): AppState => ({
   ...emptyState(),
   offices: [officeRecord(change)],
 });
-const place = '#/office/0123456789abcdef';
+const place = '#/studies/0123456789abcdef';
 
 export const officeScenarios: readonly Scenario[] = [
   { name: 'office', place, state: () => withOffice() },

@@ -83,7 +83,7 @@ function NewStudy({
   const make = async (): Promise<void> => {
     const { id } = await api.office.make(form);
     if (dataset !== undefined) changeDraft(id, { source: datasetSource(dataset) });
-    go({ kind: 'office', id });
+    go({ kind: 'study', id, tab: null });
   };
   const breadcrumb = [{ label: t('studies.title'), href: formatPlace({ kind: 'studies' }) }];
   const failed = failure && (

@@ -20,7 +20,7 @@ export async function openOffice(): Promise<void> {
   const record = await attempt(api.office.open({ ticket: chosen.ticket }));
   if (record === undefined) return;
   toasts.show({ message: i18next.t('office.list.opened', { title: record.study?.title ?? record.folderName }) });
-  go({ kind: 'office', id: record.id });
+  go({ kind: 'study', id: record.id, tab: null });
 }
 
 /** @param hospital The name of the hospital that the order concerns, for the confirmation. */

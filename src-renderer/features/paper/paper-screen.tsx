@@ -78,7 +78,7 @@ export function PaperScreen({ subject }: { readonly subject: PaperSubject }): Re
   const { paper, failure, saver, retry } = usePaper(subject);
   const { of, id } = subject;
   const expires = useApp(({ runs }) => of === 'run' && runs?.some((run) => run.id === id && run.trial !== null));
-  const back = formatPlace(of === 'study' ? { kind: of, id, tab: null } : { kind: of, id });
+  const back = formatPlace(of === 'run' ? { kind: of, id } : { kind: 'study', id, tab: null });
   const blocksOf = (blocks: readonly PaperBlock[]): ReactElement[] =>
     blocks.map((block, at) => <Block key={at} block={block} saver={saver} />);
   return (
