@@ -116,7 +116,7 @@ export const officeCalls = {
   /** Sends a command to the study's server, and resolves when the server has carried it out. */
   order: invoke(office.extend({ wish: officeActionSchema }), z.void()),
   renewPolicy: invoke(office.extend({ ticket }), z.void()),
-  /** Creates an invitation in the study's `send` folder. */
+  /** Creates an invitation in the study's `send` folder. `hospital` is a name or an identifier. */
   invite: invoke(
     office.extend({ hospital: z.string().trim().min(1).max(128), validates: z.boolean().optional() }),
     savedSchema,

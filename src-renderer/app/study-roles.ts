@@ -46,6 +46,6 @@ export function findStudy(all: readonly StudyRoles[], id: string): StudyRoles | 
   return all.find(({ study, office }) => study?.id === id || office?.id === id);
 }
 
-/** Returns a hospital's real name, or its identifier if the terms are not known yet. */
-export const hospitalNameOf = ({ terms }: Pick<StudyRoles, 'terms'>, id: string): string =>
-  hospitalNameIn(terms ?? {}, id);
+/** Returns a hospital's real name, or its identifier if no name is known. Only the office knows the names of hospitals added later. */
+export const hospitalNameOf = ({ terms, office }: StudyRoles, id: string): string =>
+  hospitalNameIn({ names: office?.names ?? terms?.names }, id);

@@ -90,6 +90,7 @@ export function officeOf(
   const hospitals = terms.hospitals.map((name) => hospital(name, 'connected'));
   return officeRecord({
     study: known && { ...known, study: terms.id, title: terms.title, isSimulated: terms.isSimulated, terms, officeKey },
+    names: terms.names,
     view: { ...view, rounds: terms.rounds, hospitals, refusals: [], ...shown },
     ...change,
   });

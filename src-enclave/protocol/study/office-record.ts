@@ -13,6 +13,8 @@ export const officeRecordSchema = z.object({
   folderName: z.string(),
   /** Null if the study's folder has not been read yet or cannot be read. */
   study: officeStudySchema.nullable(),
+  /** The hospitals' real names by identifier: those in the terms, and those of hospitals that were invited later in the app. */
+  names: z.record(z.string(), z.string()).optional(),
   /** The server's latest report. Null until the server has sent one. */
   view: officeViewSchema.nullable(),
   /** `stopped`: the app's network connection was switched off. `over`: the study has ended and all its adapters have been saved. */

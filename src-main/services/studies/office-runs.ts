@@ -19,6 +19,7 @@ import type { StudyDraft, StudyForm } from '../../../src-enclave/protocol/study/
 import type { Saved } from '../../contract/index.ts';
 import { freeName } from '../../../src-enclave/host/save-place.ts';
 import type { Shell } from '../shell.ts';
+import { invitedHospital, readNames, writeNames } from './added-hospitals.ts';
 import { OfficeServer } from './office-server.ts';
 
 type OfficeRunsOptions = {
@@ -197,9 +198,10 @@ export class OfficeRuns {
   }
 
   /** Creates an invitation in the study's `send` folder. */
-  async invite(id: string, hospital: string, validates = false): Promise<Saved> {
+  async invite(id: string, typed: string, validates = false): Promise<Saved> {
     const office = await this.#find(id);
     const { folder } = office;
+    const { hospital, newName } = invitedHospital(office.record, typed);
     let file: string | null = null;
     await this.#run(
       folder,
@@ -210,6 +212,10 @@ export class OfficeRuns {
     ).ended;
     const made = file as string | null;
     if (made === null) throw new TypeError('the office process returned no invitation');
+    if (newName !== undefined) {
+      this.#change(office, { names: { ...office.record.names, [hospital]: newName } });
+      await writeNames(folder, office.record.names ?? {});
+    }
     this.#change(office, { files: await filesIn(folder) });
     // A study that had ended now waits for the invited hospital, so the office follows it again.
     if (office.record.state === 'over' && office.process === null) this.#start(office);
@@ -240,7 +246,8 @@ export class OfficeRuns {
 
   /** Starts the study's server, if this computer runs it, and then the office process. */
   async #begin(office: Office): Promise<void> {
-    this.#change(office, { files: await filesIn(office.folder) });
+    const [files, names] = await Promise.all([filesIn(office.folder), readNames(office.folder)]);
+    this.#change(office, { files, names: { ...names, ...office.record.names } });
     if (!this.#isOver) await office.server.resume();
     if (!this.#isOver && office.process === null && this.#offices.has(office.record.id)) this.#start(office);
   }
@@ -324,7 +331,10 @@ export class OfficeRuns {
   #handleEvent(office: Office, news: OfficeNews): void {
     switch (news.kind) {
       case 'study':
-        return this.#change(office, { study: news.study });
+        return this.#change(office, {
+          study: news.study,
+          names: { ...office.record.names, ...news.study.terms.names },
+        });
       case 'view':
         return this.#change(office, { view: news.view, state: 'connected', failure: null });
       case 'offline':

@@ -2,19 +2,30 @@
 // hospitals use the same cards.
 
 import type { ReactElement } from 'react';
-import { describeCount, withHospitalNames, type CountView, type StudyView } from '../../../src-main/contract/index.ts';
+import {
+  describeCount,
+  withHospitalNames,
+  type CountView,
+  type OfficeRecord,
+  type StudyView,
+} from '../../../src-main/contract/index.ts';
 import { Card } from '../../components/card.tsx';
 import { SimpleTable } from '../../components/simple-table.tsx';
 import { useTexts } from '../../i18n/use-texts.ts';
 
-type CountCardsProps = { readonly counts: readonly CountView[]; readonly terms: StudyView['terms'] };
+type CountCardsProps = {
+  readonly counts: readonly CountView[];
+  readonly terms: StudyView['terms'];
+  /** The hospitals' names, if more are known than the terms list. */
+  readonly names?: OfficeRecord['names'];
+};
 
 const order: readonly CountView['topic'][] = ['results', 'validation', 'feasibility'];
 
 /** Counts that are still being collected get no card, because the status line reports them. */
-export function CountCards({ counts, terms }: CountCardsProps): ReactElement {
+export function CountCards({ counts, terms, names = terms.names }: CountCardsProps): ReactElement {
   const { language } = useTexts();
-  const named = withHospitalNames(terms, counts);
+  const named = withHospitalNames({ names }, counts);
   const cards = order.flatMap((topic) =>
     named
       .filter((count) => count.topic === topic && count.training !== 'called-off')

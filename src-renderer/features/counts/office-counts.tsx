@@ -4,7 +4,6 @@
 import { useState, type ReactElement } from 'react';
 import {
   isCalledOff,
-  namesInStudy,
   pendingCount,
   sayCountStatus,
   type CountView,
@@ -78,7 +77,7 @@ export function OfficeCounts({ record }: { readonly record: OfficeRecord }): Rea
   const hasEnded = view.state === 'finished' && !isCalledOff(view.counts);
   return (
     <>
-      <CountCards counts={view.counts ?? []} terms={study.terms} />
+      <CountCards counts={view.counts ?? []} terms={study.terms} names={record.names} />
       {hasEnded ? (
         <div>
           <WriteReportButton subject={{ of: 'office', id }} />
@@ -94,14 +93,14 @@ export function OfficeCounts({ record }: { readonly record: OfficeRecord }): Rea
 function InviteValidator({ id }: { readonly id: string }): ReactElement {
   const { t } = useTexts();
   const [name, setName] = useState('');
-  const [hospital = ''] = namesInStudy(name.replaceAll(/[,;]/g, ' '));
+  const hospital = name.trim();
   const make = async (): Promise<void> => {
     if (hospital !== '' && (await invite(id, hospital, true))) setName('');
   };
   return (
     <Disclosure title={t('counts.invite.title')}>
       <Form onSubmit={() => void make()}>
-        <TextField label={t('counts.invite.name')} value={name} onChange={setName} />
+        <TextField label={t('counts.invite.name')} value={name} onChange={setName} maxLength={120} />
         <div>
           <Button
             type="submit"

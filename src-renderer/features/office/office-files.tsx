@@ -56,8 +56,7 @@ export function OfficeFiles({ record }: { readonly record: OfficeRecord }): Reac
             isWrapping: true,
             cell: (file) => {
               const hospital = hospitalOf(file);
-              if (hospital !== null)
-                return t('office.files.hospital', { hospital: hospitalNameIn(study.terms, hospital) });
+              if (hospital !== null) return t('office.files.hospital', { hospital: hospitalNameIn(record, hospital) });
               return t(study.isSimulated ? 'office.files.operator' : 'office.files.operatorAttested', {
                 file,
                 server: study.server,

@@ -1,12 +1,7 @@
 // The study office's controls on the Hospitals tab: the menu for one hospital, and the form to invite another.
 
 import { useState, type ReactElement } from 'react';
-import {
-  hospitalNameIn,
-  namesInStudy,
-  type OfficeHospital,
-  type OfficeRecord,
-} from '../../../src-main/contract/index.ts';
+import { hospitalNameIn, type OfficeHospital, type OfficeRecord } from '../../../src-main/contract/index.ts';
 import { Button } from '../../components/button.tsx';
 import { Card } from '../../components/card.tsx';
 import { Form } from '../../components/form.tsx';
@@ -20,10 +15,11 @@ type HospitalMenuProps = {
   readonly row: Pick<OfficeHospital, 'hospital'> & Partial<OfficeHospital>;
 };
 
-export function HospitalMenu({ record: { id, state, study }, row }: HospitalMenuProps): ReactElement {
+export function HospitalMenu({ record, row }: HospitalMenuProps): ReactElement {
   const { t } = useTexts();
+  const { id, state } = record;
   const { hospital, isAwaited = false, validates } = row;
-  const name = hospitalNameIn(study?.terms ?? {}, hospital);
+  const name = hospitalNameIn(record, hospital);
   return (
     <MenuButton
       icon="more"
@@ -46,7 +42,7 @@ export function HospitalMenu({ record: { id, state, study }, row }: HospitalMenu
 export function InviteAnother({ record }: { readonly record: OfficeRecord }): ReactElement | null {
   const { t } = useTexts();
   const [name, setName] = useState('');
-  const [hospital = ''] = namesInStudy(name.replaceAll(/[,;]/g, ' '));
+  const hospital = name.trim();
   if (record.study?.mayAddHospitals !== true || record.view?.state === 'finished') return null;
   const make = async (): Promise<void> => {
     if (hospital !== '' && (await invite(record.id, hospital))) setName('');
@@ -54,7 +50,7 @@ export function InviteAnother({ record }: { readonly record: OfficeRecord }): Re
   return (
     <Card title={t('office.add.title')} help={t('office.add.help')}>
       <Form onSubmit={() => void make()}>
-        <TextField label={t('office.add.name')} value={name} onChange={setName} />
+        <TextField label={t('office.add.name')} value={name} onChange={setName} maxLength={120} />
         <div>
           <Button
             type="submit"

@@ -24,7 +24,7 @@ export function OfficeRefusals({ record }: { readonly record: OfficeRecord }): R
             header: t('common.who'),
             isRowHeader: true,
             cell: ({ hospital }) =>
-              hospital === null ? t('office.refusals.somebody') : hospitalNameIn(record.study?.terms ?? {}, hospital),
+              hospital === null ? t('office.refusals.somebody') : hospitalNameIn(record, hospital),
           },
           {
             id: 'why',

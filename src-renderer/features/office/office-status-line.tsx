@@ -14,7 +14,6 @@ type OfficeStatusProps = { readonly record: OfficeRecord; readonly action: React
 
 export function OfficeStatusLine({ record, action }: OfficeStatusProps): ReactElement {
   const { t, format } = useTexts();
-  const terms = record.study?.terms ?? {};
   const words = (sentence: OfficeSentence): string => {
     switch (sentence.key) {
       case 'busy':
@@ -27,7 +26,7 @@ export function OfficeStatusLine({ record, action }: OfficeStatusProps): ReactEl
         return t('office.status.waits', {
           round: format.count(sentence.round),
           rounds: format.count(sentence.rounds),
-          names: format.list(sentence.names.map((id) => hospitalNameIn(terms, id))),
+          names: format.list(sentence.names.map((id) => hospitalNameIn(record, id))),
         });
       case 'finished':
         return t('office.status.finished', { round: format.count(sentence.round) });
@@ -46,9 +45,9 @@ export function OfficeStatusLine({ record, action }: OfficeStatusProps): ReactEl
   if (state === 'failed' && failure !== null)
     return <FailurePanel failure={failure} onRetry={() => void tryAgain(record.id)} />;
   const count = leadingCount(record);
-  if (count !== undefined) return <CountStatus id={record.id} count={withHospitalNames(terms, count)} />;
+  if (count !== undefined) return <CountStatus id={record.id} count={withHospitalNames(record, count)} />;
   if (state === 'connected' && view?.shortage && view.trouble === null)
-    return <ShortageLine shortage={withHospitalNames(terms, view.shortage)} action={action} />;
+    return <ShortageLine shortage={withHospitalNames(record, view.shortage)} action={action} />;
   const { tone, first, second } = officeStatus(record);
   return (
     <StatusLine

@@ -25,7 +25,7 @@ import { measureOfStudy, roundsDone } from './study-numbers.ts';
 type StudyLiveProps = { readonly roles: StudyRoles; readonly isOnHome?: boolean };
 
 export function StudyLive({ roles, isOnHome = false }: StudyLiveProps): ReactElement {
-  const { terms, office } = roles;
+  const { office } = roles;
   const study = roles.study?.agreement ? roles.study : null;
   const view = office?.view ?? null;
   // The status is updated first. React renders the memoised results and rounds afterwards, in interruptible slices.
@@ -55,7 +55,7 @@ export function StudyLive({ roles, isOnHome = false }: StudyLiveProps): ReactEle
         <RoundsChart id={trainer.id} terms={trainer.terms} rounds={rounds} test={trainer.progress.test} />
       )}
       <RoundsCard
-        terms={terms}
+        names={office?.names}
         recorded={rounds}
         reported={view?.completed}
         measure={trainer === null ? 'loss' : measureOfStudy(trainer)}

@@ -2,26 +2,31 @@
 // columns for which either has values.
 
 import { memo, type ReactElement } from 'react';
-import { reportedLoss, type OfficeRound, type StudyRound, type StudyTerms } from '../../../src-main/contract/index.ts';
+import {
+  hospitalNameIn,
+  reportedLoss,
+  type OfficeRound,
+  type StudyRound,
+  type StudyTerms,
+} from '../../../src-main/contract/index.ts';
 import { Card } from '../../components/card.tsx';
 import { SimpleTable } from '../../components/simple-table.tsx';
 import { filledColumns, type DataColumn } from '../../components/table-rows.ts';
 import { useResultWords } from '../../app/result-words.ts';
-import { hospitalNameOf } from '../../app/study-roles.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { valueBy, type StudyMeasure } from '../studies/study-numbers.ts';
 
 type Row = { readonly round: number; readonly here: StudyRound | undefined; readonly server: OfficeRound | undefined };
 
 type RoundsCardProps = {
-  readonly terms: StudyTerms | null;
+  readonly names: StudyTerms['names'];
   readonly recorded: readonly StudyRound[] | undefined;
   readonly reported: readonly OfficeRound[] | undefined;
   readonly measure: StudyMeasure;
 };
 
 /** It is memoised, because its rows change once per round while the page updates at every step. */
-export const RoundsCard = memo(({ terms, recorded, reported, measure }: RoundsCardProps): ReactElement | null => {
+export const RoundsCard = memo(({ names, recorded, reported, measure }: RoundsCardProps): ReactElement | null => {
   const { t, format } = useTexts();
   const results = useResultWords();
   const byHospital = new Map(recorded?.map((one) => [one.round, one]));
@@ -62,7 +67,7 @@ export const RoundsCard = memo(({ terms, recorded, reported, measure }: RoundsCa
         (server?.contributions ?? [])
           .map(({ hospital, examples }) =>
             t('office.rounds.share', {
-              hospital: hospitalNameOf({ terms }, hospital),
+              hospital: hospitalNameIn({ names }, hospital),
               examples: format.count(examples),
             }),
           )

@@ -97,7 +97,7 @@ export const office: Texts<typeof english> = {
     title: 'Ein weiteres Krankenhaus einladen',
     help: 'Die Bedingungen erlauben weitere Krankenhäuser; die übrigen müssen nicht erneut zustimmen.',
     name: 'Name des Krankenhauses',
-    nameHelp: 'Geben Sie den Namen in lateinischen Buchstaben ein.',
+    nameHelp: 'Geben Sie den Namen des Krankenhauses ein.',
     button: 'Einladung erstellen',
   },
   rounds: {

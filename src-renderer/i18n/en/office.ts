@@ -94,7 +94,7 @@ export const office = defineTexts({
     title: 'Invite another hospital',
     help: 'The terms allow you to add hospitals, so the others do not need to agree again.',
     name: 'Hospital name',
-    nameHelp: 'Enter the name in Latin letters.',
+    nameHelp: 'Enter the hospital’s name.',
     button: 'Create invitation',
   },
   rounds: {

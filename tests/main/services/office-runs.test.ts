@@ -100,11 +100,18 @@ it('makes a study of a form, and is its server whenever the app is open', async 
   );
   const forOperator = await first.ticket(join(first.home, 'offices/wards/send/wards.cloister-server'));
   await expect(first.api.studies.open({ ticket: forOperator })).rejects.toThrow('for the server’s operator');
+  for (const hospital of ['St. Mary’s Hospital', 'st-marys-hospital'])
+    expect(await first.api.office.invite({ id, hospital })).toMatchObject({
+      fileName: 'st-marys-hospital.cloister-study',
+    });
+  for (const hospital of ['St Marys Hospital', 'KÖLN', '…'])
+    await expect(first.api.office.invite({ id, hospital })).rejects.toMatchObject({ code: 'option-invalid' });
   await first.dispose();
 
   const { api } = await openApp(first.home);
   const shown = async () => (await api.office.list())[0];
   await expect.poll(shown).toMatchObject({ state: 'connected', serving: { state: 'listening' } });
+  expect((await shown())?.names).toMatchObject({ koln: 'Köln', 'st-marys-hospital': 'St. Mary’s Hospital' });
   await api.studies.closeGate();
   expect(await shown()).toMatchObject({ state: 'stopped', serving: null });
 });
