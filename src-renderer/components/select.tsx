@@ -13,7 +13,13 @@ import { present } from './present.ts';
 import '../styles/field.css';
 import '../styles/overlay.css';
 
-type SelectOption<Id extends string> = { readonly id: Id; readonly label: string; readonly help?: string };
+type SelectOption<Id extends string> = {
+  readonly id: Id;
+  readonly label: string;
+  readonly help?: string;
+  /** Disables the option. The reason is shown instead of the help text. */
+  readonly blockedReason?: string | undefined;
+};
 
 type SelectProps<Id extends string> = {
   readonly label: string;
@@ -53,14 +59,16 @@ export function Select<Id extends string>(props: SelectProps<Id>): ReactElement 
       <FieldFoot help={help} error={error} />
       <Popover className="popover" offset={4}>
         <ListBox className="list-box">
-          {options.map(({ id, label: name, help: optionHelp }) => (
-            <ListBoxItem key={id} id={id} textValue={name} className="option">
+          {options.map(({ id, label: name, blockedReason, help: usualHelp }) => (
+            <ListBoxItem key={id} id={id} textValue={name} className="option" isDisabled={blockedReason !== undefined}>
               {({ isSelected }) => (
                 <>
                   {isSelected ? <Icon name="check" size={14} /> : null}
                   <span className="option-text">
                     {name}
-                    {optionHelp === undefined ? null : <span className="option-help">{optionHelp}</span>}
+                    {(blockedReason ?? usualHelp) === undefined ? null : (
+                      <span className="option-help">{blockedReason ?? usualHelp}</span>
+                    )}
                   </span>
                 </>
               )}

@@ -5,6 +5,7 @@ import { emptyState, pictureNowMs, type AppState, type Scenario } from './app-do
 import { countScenarios } from './count-scenarios.ts';
 import { findingScenarios } from './finding-scenarios.ts';
 import { joiningScenarios } from './joining-scenarios.ts';
+import { unattestedScenarios } from './unattested-scenarios.ts';
 import { consent } from './governance-samples.ts';
 import { datasetEntry, dayMs, triageStudy, withData } from './data-samples.ts';
 import {
@@ -186,6 +187,7 @@ export const studyScenarios: readonly Scenario[] = [
   ...findingScenarios,
   ...countScenarios,
   ...joiningScenarios,
+  ...unattestedScenarios,
   { name: 'study-compared', place: `#/studies/${id}`, state: () => withStudies(comparedStudy()) },
   { name: 'study-invited-noise', place: `#/studies/${id}`, state: () => withStudies(noisyStudy()) },
   { name: 'study-invited-words', place: `#/studies/${id}`, state: () => withStudies(wordCountingStudy()) },

@@ -32,9 +32,13 @@ export function isAvailable(
   const study = studyOf(place, studies);
   switch (action) {
     case 'check-server':
-      return study !== null && (study.progress.link.state === 'open' || study.state === 'failed');
+      return (
+        study !== null && !study.terms.unattested && (study.progress.link.state === 'open' || study.state === 'failed')
+      );
     case 'save-evidence':
-      return study !== null && (study.progress.proof !== null || study.progress.refusal !== null);
+      return (
+        study !== null && !study.terms.unattested && (study.progress.proof !== null || study.progress.refusal !== null)
+      );
     case 'close-gate':
       return studies.some(({ isRunning }) => isRunning);
     case 'start-simulation':

@@ -18,6 +18,7 @@ import { SimulatedStudyBanner } from '../studies/simulated-banner.tsx';
 import { StudyActions } from '../studies/study-actions.tsx';
 import { StudyLive } from '../studies/study-live.tsx';
 import { StudyTag } from '../studies/study-tag.tsx';
+import { UnattestedTag } from '../studies/unattested.tsx';
 import { AlsoGoingOn } from './other-activity.tsx';
 import { IdleHome } from './idle-home.tsx';
 import { LiveRun } from './live-run.tsx';
@@ -53,7 +54,11 @@ function HomeOfStudy({ study }: { readonly study: StudyView }): ReactElement {
       <PageHeader
         title={study.terms.title}
         help={study.terms.office}
-        tag={<StudyTag roles={roles} />}
+        tag={
+          <>
+            <StudyTag roles={roles} /> <UnattestedTag terms={study.terms} />
+          </>
+        }
         actions={
           <>
             <StudyActions roles={roles} />

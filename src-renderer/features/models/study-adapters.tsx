@@ -10,6 +10,7 @@ import { SimulatedTag } from '../../components/tag.tsx';
 import { formatPlace } from '../../app/places.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { roundsDone } from '../studies/study-numbers.ts';
+import { UnattestedTag } from '../studies/unattested.tsx';
 import { hasOwnAdapter } from './tried-choice.ts';
 import { UseModelButton } from './use-model-button.tsx';
 import { askHowToExport } from '../frame/run-dialogs.tsx';
@@ -66,7 +67,7 @@ export function StudyAdapters({ studies }: { readonly studies: readonly StudyVie
             id: 'attestation',
             header: t('common.attestation'),
             priority: 2,
-            cell: ({ terms }) => (terms.isSimulated ? <SimulatedTag /> : ''),
+            cell: ({ terms }) => (terms.isSimulated ? <SimulatedTag /> : <UnattestedTag terms={terms} />),
           },
           { id: 'actions', header: t('common.actions'), isHeaderHidden: true, align: 'end', cell: actions },
         ]}

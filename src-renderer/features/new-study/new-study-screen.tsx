@@ -45,15 +45,23 @@ export function NewStudyScreen({ from }: Pick<Extract<Place, { kind: 'new-study'
   const { card = null, toLabel } = registered.find((entry) => entry.card.dataset === name) ?? {};
   const description = toLabel?.description;
   const finding = description === undefined ? null : { description, purpose: t('newStudy.purposeOf', { description }) };
-  return <NewStudy first={firstForm({ run, plan, card, finding, records, offices, models })} dataset={card?.dataset} />;
+  return (
+    <NewStudy
+      first={firstForm({ run, plan, card, finding, records, offices, models })}
+      dataset={card?.dataset}
+      isSplit={plan?.federation?.split !== undefined}
+    />
+  );
 }
 
 function NewStudy({
   first,
   dataset,
+  isSplit,
 }: {
   readonly first: StudyForm;
   readonly dataset: string | undefined;
+  readonly isSplit: boolean;
 }): ReactElement {
   const { t, language } = useTexts();
   const [changed, setChanged] = useState<Partial<StudyForm>>({});
@@ -65,7 +73,13 @@ function NewStudy({
   const [isPending, setPending] = useState(false);
   const form = { ...first, ...changed };
   const problems = found === null ? [] : [...problemsOfForm(form), ...found];
-  const words = ({ code, what }: FormProblem): string => t(`newStudy.problems.${code}`, { what });
+  const words = ({ field, code, what }: FormProblem): string => {
+    if (code === 'needsAttestation')
+      return t(field === 'model' ? 'newStudy.blocked.extractor' : 'newStudy.blocked.byHospital');
+    if (code === 'fewForMasks' && form.serving === 'unattested')
+      return t(field === 'validators' ? 'newStudy.blocked.fewValidators' : 'newStudy.blocked.fewHospitals');
+    return t(`newStudy.problems.${code}`, { what });
+  };
   const act = async (work: () => Promise<void>): Promise<void> => {
     setPending(true);
     setFailure(null);
@@ -133,9 +147,9 @@ function NewStudy({
       )}
       <AboutCard {...fields} />
       <LearnedCard {...fields} />
+      <ServerCard {...fields} isSplit={isSplit && form.like !== null} />
       <HospitalsCard {...fields} />
       <ProtectionCard {...fields} />
-      <ServerCard {...fields} />
       {problems.length === 0 ? null : (
         <Note tone="danger" title={t('newStudy.toChange')} isAlert>
           <ul>

@@ -18,9 +18,11 @@ import { Checkbox } from '../../components/checkbox.tsx';
 import { Disclosure } from '../../components/disclosure.tsx';
 import { FilePick } from '../../components/file-pick.tsx';
 import { IconButton } from '../../components/icon-button.tsx';
+import { Note } from '../../components/note.tsx';
 import { NumberField } from '../../components/number-field.tsx';
 import { RadioGroup } from '../../components/radio-group.tsx';
 import { Select } from '../../components/select.tsx';
+import { Tag } from '../../components/tag.tsx';
 import { TextArea } from '../../components/text-area.tsx';
 import { TextField, type TextFieldProps } from '../../components/text-field.tsx';
 import { Verdict } from '../../components/verdict.tsx';
@@ -107,7 +109,14 @@ export function LearnedCard(props: FieldsProps): ReactElement {
                 ...(isLinearExtractor({ task: form.task, model }) && withoutTuning),
               })
             }
-            options={models.map(({ name }) => ({ id: name, label: name }))}
+            options={models.map(({ name }) => ({
+              id: name,
+              label: name,
+              blockedReason:
+                form.serving === 'unattested' && isLinearExtractor({ task: form.task, model: name })
+                  ? t('newStudy.blocked.extractor')
+                  : undefined,
+            }))}
             help={form.licence === null ? undefined : t('newStudy.modelHelp')}
             error={errorOf('model')}
           />
@@ -224,6 +233,8 @@ export function HospitalsCard(props: FieldsProps): ReactElement {
           options={(['pooled', 'by-hospital', 'none'] as const).map((id) => ({
             id,
             label: t(`newStudy.results.${id}`),
+            blockedReason:
+              form.serving === 'unattested' && id === 'by-hospital' ? t('newStudy.blocked.byHospital') : undefined,
           }))}
         />
         <Checkbox isSelected={form.compareAlone} onChange={(compareAlone) => onChange({ compareAlone })}>
@@ -246,6 +257,7 @@ export function HospitalsCard(props: FieldsProps): ReactElement {
 export function ProtectionCard({ form, onChange, errorOf }: FieldsProps): ReactElement {
   const { t } = useTexts();
   const { task, adapter, together } = form;
+  const isUnattested = form.serving === 'unattested';
   const error = errorOf('epsilon');
   const hospitals = Math.max(2, typedNames(form.hospitals).length);
   return (
@@ -254,12 +266,13 @@ export function ProtectionCard({ form, onChange, errorOf }: FieldsProps): ReactE
         <RadioGroup
           label={t('newStudy.fields.hasMasks')}
           layout="cards"
-          value={form.hasMasks ? 'masks' : 'sealed'}
+          value={form.hasMasks || isUnattested ? 'masks' : 'sealed'}
           onChange={(id) => onChange({ hasMasks: id === 'masks' })}
           options={(['masks', 'sealed'] as const).map((id) => ({
             id,
             title: t(`newStudy.${id}`),
             help: t(`newStudy.${id}Help`),
+            blockedReason: isUnattested && id === 'sealed' ? t('newStudy.blocked.sealed') : undefined,
           }))}
         />
         {isLinearExtractor(form) ? (
@@ -286,7 +299,8 @@ export function ProtectionCard({ form, onChange, errorOf }: FieldsProps): ReactE
 
 const maxPolicyBytes = 1_000_000;
 
-export function ServerCard(props: FieldsProps): ReactElement {
+/** @param props `isSplit` is true if the study takes over split training from a simulation. */
+export function ServerCard(props: FieldsProps & { readonly isSplit: boolean }): ReactElement {
   const { form, onChange, errorOf } = props;
   const { t } = useTexts();
   const field = useField(props);
@@ -302,18 +316,21 @@ export function ServerCard(props: FieldsProps): ReactElement {
   };
   return (
     <Card title={t('common.server')}>
-      <div className="stack loose">
+      <div className="stack loose study-server">
         <RadioGroup
           label={t('newStudy.fields.serving')}
           layout="cards"
           value={form.serving}
           onChange={choose}
-          options={(['here', 'simulated', 'attested'] as const).map((id) => ({
+          options={(['attested', 'unattested', 'here', 'simulated'] as const).map((id) => ({
+            tag: id === 'attested' ? <Tag tone="accent">{t('newStudy.recommended')}</Tag> : undefined,
+            blockedReason: props.isSplit && id === 'unattested' ? t('newStudy.blocked.split') : undefined,
             id,
             title: t(`newStudy.${id}`),
             help: t(`newStudy.${id}Help`),
           }))}
         />
+        {form.serving === 'unattested' ? <Note tone="caution">{t('newStudy.unattestedNeeds')}</Note> : null}
         <TextField
           {...field('server')}
           isMono

@@ -57,10 +57,13 @@ export function OfficeFiles({ record }: { readonly record: OfficeRecord }): Reac
             cell: (file) => {
               const hospital = hospitalOf(file);
               if (hospital !== null) return t('office.files.hospital', { hospital: hospitalNameIn(record, hospital) });
-              return t(study.isSimulated ? 'office.files.operator' : 'office.files.operatorAttested', {
-                file,
-                server: study.server,
-              });
+              return t(
+                `office.files.operator${study.terms.unattested ? 'Unattested' : study.isSimulated ? '' : 'Attested'}`,
+                {
+                  file,
+                  server: study.server,
+                },
+              );
             },
           },
           {
@@ -123,13 +126,14 @@ export function OfficeServer({ record }: { readonly record: OfficeRecord }): Rea
             { term: t('newStudy.fields.server'), value: study.server, isMono: true },
             { term: t('studies.terms.code'), value: confirmationCode(study.officeKey), isMono: true },
             { term: t('office.facts.key'), value: study.officeKey, isMono: true },
-            policy !== null && {
-              term: t('office.facts.policy'),
-              value: t('office.facts.policyValue', {
-                version: format.count(policy.version),
-                date: format.dateOf(Date.parse(policy.validUntil)),
-              }),
-            },
+            policy !== null &&
+              !study.terms.unattested && {
+                term: t('office.facts.policy'),
+                value: t('office.facts.policyValue', {
+                  version: format.count(policy.version),
+                  date: format.dateOf(Date.parse(policy.validUntil)),
+                }),
+              },
           ]}
         />
       </div>

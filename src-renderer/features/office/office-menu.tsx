@@ -39,7 +39,9 @@ export function OfficeMenu({ record }: { readonly record: OfficeRecord }): React
           { id: 'pause', label: t('office.actions.pause'), isDisabled: !canSteer || view.state !== 'running' },
           { id: 'wait', label: t('office.actions.wait'), isDisabled: !canSteer },
           { id: 'end', label: t('office.actions.end'), isDisabled: !canSteer || !hasResult },
-          { id: 'policy', label: t('office.actions.policy'), isDisabled: state !== 'connected' },
+          ...(record.study?.terms.unattested
+            ? []
+            : [{ id: 'policy', label: t('office.actions.policy'), isDisabled: state !== 'connected' }]),
           { separator: true },
           { id: 'remove', label: t('common.removeFromTheList') },
         ]}

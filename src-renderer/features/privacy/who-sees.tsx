@@ -26,10 +26,10 @@ type Seen = {
 };
 
 export function seenBy(terms: Terms): Seen {
-  const { recipe, steps, isSimulated, flower } = terms;
+  const { recipe, steps, isSimulated, flower, unattested } = terms;
   const keepsModel = recipe.split?.keepsModel === true;
   return {
-    operator: isSimulated || flower !== undefined ? 'operatorAll' : 'operatorSealed',
+    operator: isSimulated || flower !== undefined || unattested !== undefined ? 'operatorAll' : 'operatorSealed',
     others: keepsModel
       ? 'othersKept'
       : recipe.split !== undefined

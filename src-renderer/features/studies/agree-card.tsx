@@ -64,6 +64,12 @@ export function AgreeCard({ study }: { readonly study: StudyView }): ReactElemen
     toasts.show({ message: t(study.validates ? 'counts.agreed' : 'studies.agree.done', { rows: count }) });
     go({ kind: 'study', id, tab: 'progress' });
   };
+  if (study.isForbidden)
+    return (
+      <Note tone="danger" title={t('studies.forbidden.title')}>
+        {t('studies.forbidden.text')}
+      </Note>
+    );
   if (hasExpired)
     return (
       <Note tone="caution">

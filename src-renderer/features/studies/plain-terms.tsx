@@ -18,6 +18,7 @@ import { useTexts } from '../../i18n/use-texts.ts';
 import { correctGuessesPerHundred } from '../privacy/epsilon-choice.tsx';
 import { canWorkOutOthers } from '../privacy/who-sees.tsx';
 import { useCountSentences, type TermsReader } from '../counts/study-count-words.ts';
+import { UnattestedNote } from './unattested.tsx';
 
 /** The maximum number of label definitions shown. More would push the agreement form off the screen. */
 const meaningsShown = 8;
@@ -32,7 +33,7 @@ export function PlainTerms({
 }): ReactElement {
   const { t, format, language } = useTexts();
   const { terms, hidingEpsilon: epsilon, software } = study;
-  const { recipe, steps, hospitals, isSimulated, flower } = terms;
+  const { recipe, steps, hospitals, isSimulated, flower, unattested } = terms;
   const meanings = labelMeanings(terms);
   const leaves = ((): string => {
     if (recipe.split !== undefined) return t('studies.plain.leavesSplit');
@@ -69,8 +70,8 @@ export function PlainTerms({
     ...(study.validates ? [] : trained),
     ...(recipe.form?.fields.some(({ type }) => type === 'date') ? [t('forms.datesRead')] : []),
     ...counted,
-    // For a simulated study, the banner already says that its server is not attested.
-    ...(isSimulated ? [] : [t(flower === undefined ? 'studies.plain.proves' : 'studies.plain.flower')]),
+    // A simulated study's banner and the note above these sentences already say that the server is not attested.
+    ...(isSimulated || unattested ? [] : [t(flower === undefined ? 'studies.plain.proves' : 'studies.plain.flower')]),
     ...(isSimulated || software === undefined
       ? []
       : [t('studies.software.runs', { software: saySoftware(software, language) })]),
@@ -92,6 +93,7 @@ export function PlainTerms({
           />
         )}
         {meanings.length > meaningsShown ? <p className="t2 sm">{t('studies.plain.moreMeanings')}</p> : null}
+        <UnattestedNote study={study} />
         <ul className="sentences">
           {sentences.map((sentence) => (
             <li key={sentence}>{sentence}</li>

@@ -23,6 +23,7 @@ import { StudyActions } from './study-actions.tsx';
 import { StudyLive } from './study-live.tsx';
 import { SimulatedStudyBanner } from './simulated-banner.tsx';
 import { TermsTab } from './terms-tab.tsx';
+import { UnattestedTag } from './unattested.tsx';
 import './studies.css';
 
 /** @param id The ID of the hospital's study or of the office. */
@@ -67,7 +68,11 @@ export function StudyScreen({ id, tab }: { readonly id: string; readonly tab: St
         title={title}
         breadcrumb={breadcrumb}
         help={office === null ? terms?.office : t('office.help', { folder: office.folderName })}
-        tag={<StudyTag roles={roles} />}
+        tag={
+          <>
+            <StudyTag roles={roles} /> <UnattestedTag terms={terms} />
+          </>
+        }
         actions={<StudyActions roles={roles} />}
       />
       <Tabs

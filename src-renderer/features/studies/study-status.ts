@@ -34,7 +34,11 @@ export function studyStatus(study: StudyView, nowMs: number): StudyStatus {
         second: [say('leftSince', { since: { kind: 'date', ms: study.leftAtMs ?? nowMs } })],
       };
     case 'paused':
-      return { tone: 'paused', first: say('paused'), second: study.validates ? [] : [say('pausedNext')] };
+      return {
+        tone: 'paused',
+        first: say('paused'),
+        second: study.validates ? [] : [say(needsEveryone(study.terms) ? 'pausedAll' : 'pausedNext')],
+      };
     case 'finished':
       return finished(study);
     case 'failed':
@@ -84,6 +88,9 @@ function finished({ progress, terms }: StudyView): StudyStatus {
     second: [say('finishedDetail', { detail: { kind: 'findingDetail', finding } }), next],
   };
 }
+
+const needsEveryone = ({ minimumHospitals, hospitals, mayAddHospitals }: StudyView['terms']): boolean =>
+  minimumHospitals === hospitals.length && mayAddHospitals !== true;
 
 /** Returns true if, at its speed so far, this round's training will finish before the round's deadline. */
 function isInTime({ step, steps, phaseSinceMs, deadlineMs }: StudyView['progress'], nowMs: number): boolean {

@@ -41,20 +41,22 @@ export function TermsTab({
 function useInvitationDetails(study: StudyView): KeyValueList {
   const { t, format } = useTexts();
   const { terms, hospital, server, policy, invitedUntil } = study;
-  const { flower } = terms;
+  const { flower, unattested } = terms;
   const policyWords =
     flower !== undefined
       ? t('studies.terms.flowerPolicy')
-      : policy === null
-        ? t('studies.terms.policyUnknown')
-        : `${t(policy.allowsSimulated ? 'studies.terms.policySimulated' : 'studies.terms.policyHardware', {
-            name: policy.name,
-            version: format.count(policy.version),
-            until: format.dateOf(Date.parse(policy.validUntil)),
-          })}; ${t('studies.terms.policyCounts', {
-            programs: format.count(policy.measurements),
-            chips: format.count(policy.chips),
-          })}`;
+      : unattested
+        ? t('studies.unattested.policy')
+        : policy === null
+          ? t('studies.terms.policyUnknown')
+          : `${t(policy.allowsSimulated ? 'studies.terms.policySimulated' : 'studies.terms.policyHardware', {
+              name: policy.name,
+              version: format.count(policy.version),
+              until: format.dateOf(Date.parse(policy.validUntil)),
+            })}; ${t('studies.terms.policyCounts', {
+              programs: format.count(policy.measurements),
+              chips: format.count(policy.chips),
+            })}`;
   return [
     { term: t('studies.terms.you'), value: hospitalNameIn(terms, hospital) },
     { term: t('studies.terms.server'), value: server, isMono: true },

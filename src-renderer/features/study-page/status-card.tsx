@@ -69,7 +69,7 @@ function Suggestion({ roles: { study, office } }: { readonly roles: StudyRoles }
   if (state !== 'running' || progress.link.state !== 'open') return null;
   return (
     <Button size="sm" variant="quiet" onPress={() => go({ kind: 'trust', tab: 'server' })}>
-      {t('studies.actions.trust')}
+      {t(terms.unattested ? 'studies.unattested.view' : 'studies.actions.trust')}
     </Button>
   );
 }

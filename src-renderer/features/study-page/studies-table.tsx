@@ -9,6 +9,7 @@ import { hospitalNameOf, type StudyRoles } from '../../app/study-roles.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { roundsDone } from '../studies/study-numbers.ts';
 import { stateKey, StudyTag } from '../studies/study-tag.tsx';
+import { UnattestedTag } from '../studies/unattested.tsx';
 import { nextSteps } from './next-steps.ts';
 
 const keyOf = ({ id }: StudyRoles): string => id;
@@ -44,7 +45,9 @@ export function StudiesTable({ studies }: { readonly studies: readonly StudyRole
             <Tag tone="simulated" verdict="simulated">
               {t('components.simulatedMark')}
             </Tag>
-          ) : null}
+          ) : (
+            <UnattestedTag terms={terms} />
+          )}
         </span>
       ),
     },

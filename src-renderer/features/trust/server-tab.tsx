@@ -19,6 +19,7 @@ import { classOf, factLines, kindOf, openSteps, provedSteps, type ProofClass } f
 import { ServerRefused } from './server-refused.tsx';
 import { TrustHead } from './trust-head.tsx';
 import { TwoSides } from './two-sides.tsx';
+import { UnattestedServer } from './unattested-server.tsx';
 
 export function ServerTab(): ReactElement {
   const { t } = useTexts();
@@ -71,6 +72,7 @@ function ServerOf({ study }: { readonly study: StudyView }): ReactElement {
   const { proof, refusal, link } = progress;
   const notProved = useNotProved(study);
   if (refusal !== null) return <ServerRefused study={study} />;
+  if (terms.unattested) return <UnattestedServer study={study} />;
   const isOpen = link.state === 'open';
   const actions = (
     <span className="row">

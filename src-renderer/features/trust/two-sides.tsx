@@ -72,7 +72,7 @@ function Channel({ study, name }: { readonly study: StudyView; readonly name: st
 }
 
 type ServerWords = {
-  readonly look: 'absent' | 'simulated' | 'proved';
+  readonly look: 'absent' | 'simulated' | 'unattested' | 'proved';
   readonly name: string;
   readonly detail: string;
   readonly more: string;
@@ -91,6 +91,9 @@ function useServerWords(study: StudyView | null): ServerWords {
   const { host } = new URL(study.server);
   if (proof === null)
     return { look: 'absent', name: t('common.server'), detail: host, more: t('trust.server.outsideMore') };
+  const more = t(`trust.server.${serverRole(study)}`);
+  if (study.terms.unattested)
+    return { look: 'unattested', name: t('common.server'), detail: t('studies.unattested.tag'), more };
   const isSimulated = classOf(proof) === 'simulated';
   return {
     look: isSimulated ? 'simulated' : 'proved',
@@ -101,7 +104,7 @@ function useServerWords(study: StudyView | null): ServerWords {
           class: t(`trust.server.classWords.${classOf(proof)}`),
           maker: t(`trust.server.makers.${kindOf(proof)}`),
         }),
-    more: t(`trust.server.${serverRole(study)}`),
+    more,
   };
 }
 

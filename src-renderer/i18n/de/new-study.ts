@@ -33,7 +33,7 @@ export const newStudy: Texts<typeof english> = {
     together: 'Trainingsmodus',
     hasMasks: 'Was der Server sieht',
     epsilon: 'Differential Privacy',
-    serving: 'Serverbetreiber',
+    serving: 'Art des Servers',
     server: 'Serveradresse',
     policy: 'Datei mit der Attestierungsrichtlinie',
   },
@@ -65,12 +65,28 @@ export const newStudy: Texts<typeof english> = {
     'Sichere Aggregation: Der Server sieht nur die Summe aller Krankenhäuser. Dafür sind mindestens drei nötig.',
   sealed: 'Das Update jedes Krankenhauses',
   sealedHelp: 'Updates werden verschlüsselt übertragen; der Server kann sie lesen.',
-  here: 'Dieser Computer',
-  hereHelp: 'Simuliert: Der Server ist nicht attestiert. Für öffentliche oder erfundene Daten.',
-  simulated: 'Ein Betreiber, nicht attestiert',
-  simulatedHelp: 'Ein simulierter Server auf einem beliebigen Computer, zum Testen.',
-  attested: 'Ein Betreiber, attestiert',
-  attestedHelp: 'Die Hardware des Servers weist nach, welche Software er ausführt. Für Patientendaten.',
+  attested: 'Echte Studie, attestierter Server',
+  attestedHelp: 'Die Hardware des Servers weist nach, welche Software er ausführt.',
+  recommended: 'Empfohlen',
+  unattested: 'Echte Studie, gewöhnlicher Server',
+  unattestedHelp:
+    'Der Server ist nicht attestiert. Sein Betreiber sieht die Summen aller Krankenhäuser und das Modell.',
+  unattestedNeeds:
+    'Dafür sind sichere Aggregation, mindestens drei Krankenhäuser und ein von der Studienleitung unabhängiger Betreiber nötig. Sie können später keine Krankenhäuser hinzufügen. Ohne Differential Privacy kann die Studie nicht weitergehen, wenn eines sie verlässt. Die IT eines Krankenhauses kann solche Studien verbieten.',
+  here: 'Simuliert, auf diesem Computer',
+  hereHelp: 'Cloister führt den Server aus, ohne Attestierung. Für öffentliche oder erfundene Daten.',
+  simulated: 'Simuliert, auf einem anderen Computer',
+  simulatedHelp: 'Ein Betreiber führt den Server aus, ohne Attestierung. Für öffentliche oder erfundene Daten.',
+  blocked: {
+    sealed: 'Ein nicht attestierter Server darf das Update eines einzelnen Krankenhauses nicht sehen.',
+    byHospital: 'Ein nicht attestierter Server darf die Ergebnisse eines einzelnen Krankenhauses nicht sehen.',
+    extractor:
+      'Dieses Modell extrahiert mit Worthäufigkeiten, in denen ein nicht attestierter Server einen Namen nachschlagen könnte. Wählen Sie ein generatives Modell.',
+    split:
+      'Ihre Simulation verwendet Split Learning, aus dem ein nicht attestierter Server Texte rekonstruieren könnte.',
+    fewHospitals: 'Ein nicht attestierter Server braucht mindestens drei trainierende Krankenhäuser.',
+    fewValidators: 'Ein nicht attestierter Server braucht mindestens drei nur validierende Krankenhäuser oder keines.',
+  },
   addressHere:
     '127.0.0.1 ist nur von diesem Computer aus erreichbar. Für andere Computer geben Sie seinen Netzwerknamen ein.',
   address: 'Fragen Sie den Serverbetreiber. Beispiel: wss://study.example.org:7443.',

@@ -114,6 +114,8 @@ export const office: Texts<typeof english> = {
     for: 'Empfänger',
     hospital: '{{hospital}}; dort unter „Studien“ zu öffnen',
     operator: 'Der Betreiber des Servers {{server}}. Er führt aus: cloister serve {{file}}',
+    operatorUnattested:
+      'Der Betreiber des Servers unter {{server}}. Er darf keine andere Datei erhalten und führt aus: cloister serve {{file}} (für wss:// mit --tls-cert und --tls-key, oder mit --listen hinter einem TLS-Proxy)',
     operatorAttested:
       'Der Betreiber des Servers {{server}}. Er führt in einer Confidential VM, die der Richtlinie entspricht, aus: cloister serve {{file}} --evidence tsm (nsm bei AWS Nitro)',
     key: 'Lesen Sie jedem Krankenhaus diesen Bestätigungscode vor, etwa am Telefon. Er belegt, dass die Einladung von Ihnen stammt.',

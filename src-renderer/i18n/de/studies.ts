@@ -2,6 +2,7 @@
 
 import type { studies as english } from '../en/studies.ts';
 import type { Texts } from '../texts.ts';
+import { unattested } from './unattested.ts';
 
 export const studies: Texts<typeof english> = {
   title: 'Studien',
@@ -45,6 +46,7 @@ export const studies: Texts<typeof english> = {
     title: 'Simulierte Studie.',
     text: 'Ihr Server ist nicht attestiert: Nichts belegt, welche Software er ausführt. Verwenden Sie nur öffentliche oder erfundene Daten.',
   },
+  ...unattested,
   actions: {
     see: 'Studie anzeigen',
     trust: 'Attestierung des Servers anzeigen',
@@ -263,6 +265,7 @@ export const studies: Texts<typeof english> = {
     left: 'Dieses Krankenhaus hat die Studie verlassen.',
     leftSince: 'Ausgetreten am {{since}}. Es werden keine Daten mehr gesendet.',
     paused: 'Angehalten. Dieses Krankenhaus bleibt in der Studie.',
+    pausedAll: 'Die Studie braucht jedes Krankenhaus und wartet, bis Sie fortsetzen.',
     pausedNext:
       'Die anderen Krankenhäuser fahren fort. Eine Runde, deren Frist abläuft, wird ohne dieses Krankenhaus abgeschlossen.',
     preparing: 'Vorbereitung: {{rows}} Zeilen werden im isolierten Prozess gelesen.',

@@ -20,6 +20,11 @@ export const server: Texts<typeof english> = {
     simulated: 'Simuliert. Der Server ist nicht attestiert.',
     transparency: 'Die Software steht in einem öffentlichen Transparenzprotokoll. Die Hardware ist nicht attestiert.',
   },
+  unattested: {
+    headline: 'Hardware und Software des Servers sind nicht geprüft.',
+    checked:
+      'Am {{time}} hat der Server gezeigt, dass er den Schlüssel aus den Bedingungen besitzt. Das identifiziert den Server und beweist sonst nichts.',
+  },
   checked_one:
     'Die Attestierung prüft signierte Nachweise über Hardware und Software eines Servers. Geprüft {{time}} auf diesem Computer, für diese Verbindung: {{proved}} Prüfung bestanden.',
   checked_other:

@@ -111,6 +111,8 @@ export const office = defineTexts({
     for: 'Recipient',
     hospital: '{{hospital}}, to open under Studies',
     operator: 'The operator of the server at {{server}}, who runs: cloister serve {{file}}',
+    operatorUnattested:
+      'The operator of the server at {{server}}, who must get no other file, and runs: cloister serve {{file}} (for wss://, with --tls-cert and --tls-key, or with --listen behind a TLS proxy)',
     operatorAttested:
       'The operator of the server at {{server}}, who runs this command in a confidential VM that the policy accepts: cloister serve {{file}} --evidence tsm (nsm on AWS Nitro)',
     key: 'Read this confirmation code to each hospital, for example by phone. It shows them that the invitation is yours.',

@@ -1,6 +1,7 @@
 // The English texts for a hospital's studies: their terms, agreeing, progress and leaving.
 
 import { defineTexts } from '../texts.ts';
+import { unattested } from './unattested.ts';
 
 export const studies = defineTexts({
   title: 'Studies',
@@ -38,6 +39,7 @@ export const studies = defineTexts({
     title: 'Simulated study.',
     text: 'Its server is not attested: nothing shows which software it runs. Use only public or made-up data.',
   },
+  ...unattested,
   actions: {
     see: 'View study',
     trust: 'View server attestation',
@@ -253,6 +255,7 @@ export const studies = defineTexts({
     left: 'This hospital has left the study.',
     leftSince: 'Left on {{since}}. No more data is sent.',
     paused: 'Paused. This hospital remains in the study.',
+    pausedAll: 'The study needs every hospital, so it waits until you resume.',
     pausedNext: 'The other hospitals continue. A round that reaches its deadline is completed without this hospital.',
     preparing: 'Preparing: reading {{rows}} rows in the isolated process.',
     preparingSince: 'Since {{since}} ({{sofar}}).',

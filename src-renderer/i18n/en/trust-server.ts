@@ -19,6 +19,11 @@ export const server = defineTexts({
     simulated: 'Simulated. The server is not attested.',
     transparency: 'The software is in a public transparency log. The hardware is not attested.',
   },
+  unattested: {
+    headline: 'The server’s hardware and software are not verified.',
+    checked:
+      'On {{time}}, the server showed that it holds the key named in the terms. That identifies the server, and proves nothing else.',
+  },
   checked_one:
     'Attestation checks signed evidence of the hardware and software that a server runs on. Checked {{time}} on this computer, for this connection: {{proved}} check passed.',
   checked_other:

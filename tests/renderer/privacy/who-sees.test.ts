@@ -3,6 +3,7 @@ import { describeServerView, inWords } from '../../../src-main/contract/index.ts
 import { correctGuessesPerHundred } from '../../../src-renderer/features/privacy/epsilon-choice.tsx';
 import { seenBy } from '../../../src-renderer/features/privacy/who-sees.tsx';
 import { hardwareStudy, invitedStudy, keptStudy, noisyStudy, sendingStudy } from '../../support/study-views.ts';
+import { unattested } from '../../support/unattested-scenarios.ts';
 
 it('says of each way to train together what the server’s operator, the other hospitals and the office see', () => {
   const of = (study: ReturnType<typeof hardwareStudy>) => Object.values(seenBy(study.terms));
@@ -10,6 +11,7 @@ it('says of each way to train together what the server’s operator, the other h
   expect(of(invitedStudy())).toEqual(['operatorAll', 'othersRounds', 'officeCounts']);
   expect(of(noisyStudy())).toEqual(['operatorAll', 'othersRounds', 'officeSums']);
   expect(of(sendingStudy())).toEqual(['operatorSealed', 'othersSplit', 'officeCounts']);
+  expect(of(unattested(hardwareStudy()))).toEqual(['operatorAll', 'othersRounds', 'officeSums']);
   expect(of(keptStudy())).toEqual(['operatorAll', 'othersKept', 'officeKept']);
 });
 

@@ -1,0 +1,38 @@
+// What the app shows for a real study whose server is not attested: a badge, and what the server's operator can see and do.
+
+import type { ReactElement } from 'react';
+import type { StudyTerms, StudyView } from '../../../src-main/contract/index.ts';
+import { Note } from '../../components/note.tsx';
+import { Tag } from '../../components/tag.tsx';
+import { useTexts } from '../../i18n/use-texts.ts';
+
+export function UnattestedTag({ terms }: { readonly terms: StudyTerms | null }): ReactElement | null {
+  const { t } = useTexts();
+  if (terms?.unattested === undefined) return null;
+  return (
+    <Tag tone="caution" verdict="caution">
+      {t('studies.unattested.tag')}
+    </Tag>
+  );
+}
+
+type NoteProps = { readonly study: Pick<StudyView, 'terms' | 'hidingEpsilon' | 'validates'> };
+
+/** Summarises the terms' rows about the server, which `termRows` words in full. */
+export function UnattestedNote({ study: { terms, hidingEpsilon, validates } }: NoteProps): ReactElement | null {
+  const { t } = useTexts();
+  if (terms.unattested === undefined) return null;
+  // Differential privacy does not cover the counts that a validating hospital sends.
+  const hasNoise = hidingEpsilon !== null && !validates;
+  return (
+    <Note tone="caution" title={t('studies.unattested.title')}>
+      {t('studies.unattested.text')}
+      <ul className="sentences">
+        <li>{t('studies.unattested.sees')}</li>
+        <li>{t('studies.unattested.can')}</li>
+        {hasNoise ? null : <li>{t('studies.unattested.probes')}</li>}
+        <li>{t('studies.unattested.independent')}</li>
+      </ul>
+    </Note>
+  );
+}

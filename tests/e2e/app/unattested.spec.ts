@@ -1,0 +1,150 @@
+// A real study on a server that is not attested: it is created in the app, signed by three hospitals with registered datasets, and run on
+// a server that is started with the command that the app shows.
+
+import { spawn } from 'node:child_process';
+import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import type { Page } from '@playwright/test';
+import { builtProgram } from '../../support/built-programs.ts';
+import { freePort } from '../../support/free-port.ts';
+import { inFloat32 } from '../../support/in-float32.ts';
+import {
+  importFile,
+  openStewardData,
+  passphrase,
+  pilotApproval,
+  pilotStudy,
+  questionAnswers,
+} from '../../support/steward.ts';
+import { hasDelirium, writeUnlabelledLetters } from '../../support/unlabelled-letters.ts';
+import { expect, test, withApp, type RunningApp } from './app-fixture.ts';
+import { choose } from './permission-form.ts';
+
+const title = 'Delirium';
+const falseClaims = /SIMULATED|Simulated study|made-up|must pass attestation|server attestation|Server enclave/;
+
+let folder = '';
+test.beforeAll(async () => {
+  folder = await mkdtemp(join(tmpdir(), 'cloister-unattested-'));
+  writeUnlabelledLetters(join(folder, 'letters.csv'), 180);
+});
+test.afterAll(async () => await rm(folder, { recursive: true, force: true }));
+
+const press = async (page: Page, name: string): Promise<void> =>
+  await page.getByRole('button', { name, exact: true }).click();
+const visit = async (page: Page, place: string): Promise<unknown> =>
+  await page.evaluate((hash) => (window.location.hash = hash), place);
+
+/** Opens the app of a hospital whose steward has registered 60 labelled letters. */
+async function withHospital(place: number, work: (app: RunningApp) => Promise<void>): Promise<void> {
+  const prepare = async (home: string): Promise<void> => {
+    await inFloat32(home);
+    const [, ...letters] = (await readFile(join(folder, 'letters.csv'), 'utf8')).split('\n');
+    const rows = letters.slice(60 * place, 60 * place + 60).map((row) => `${row},${hasDelirium(row) ? 'yes' : 'no'}`);
+    const file = join(folder, `labelled-${place}.csv`);
+    await writeFile(file, ['patient_id,letter,delirium', ...rows].join('\n'));
+    const data = await openStewardData(home);
+    for (const record of [{ ...pilotStudy, title }, pilotApproval]) data.records.add(record, Date.now());
+    const answers = questionAnswers({
+      task: {
+        task: 'classification',
+        dataset: 'letters',
+        title: 'Letters',
+        noun: 'letter',
+        description: '',
+        licence: '',
+      },
+      fields: { columns: { patient_id: 'person', letter: 'text', delirium: 'answer' } },
+    });
+    await importFile(data, file, answers);
+    data.close();
+  };
+  await withApp(
+    async (app) => {
+      await app.api.settings.change({ onCloseDuringRun: 'pause' });
+      await app.api.vault.unlock({ passphrase });
+      await work(app);
+    },
+    { prepare },
+  );
+}
+
+async function createStudy({ page }: RunningApp, server: string): Promise<void> {
+  await visit(page, '#/new-study');
+  await page.getByText('Each hospital’s update', { exact: true }).click();
+  await page.getByText('Real study, ordinary server').click();
+  await expect(page.getByRole('radio', { name: /^Only the total/ })).toBeChecked();
+  await expect(page.getByText('An unattested server must not see a single hospital’s update.')).toBeVisible();
+  await page.getByRole('button', { name: /Test results for the study office/ }).click();
+  await expect(page.getByRole('option', { name: /each hospital that agrees/ })).toBeDisabled();
+  await page.keyboard.press('Escape');
+  const typed = {
+    Title: title,
+    'Study office': 'Northfield University',
+    Purpose: 'To find patients who had a delirium.',
+    'Label 1': 'no',
+    'Label 2': 'yes',
+    'Training hospitals': 'ash\nbirch',
+    'Server address': server,
+  };
+  for (const [label, text] of Object.entries(typed)) await page.getByLabel(label, { exact: true }).fill(text);
+  await choose(page, /Training method/, /head/i);
+  await page.getByText('Count rows and labels first').click();
+  await press(page, 'Review terms');
+  await expect(page.getByText('An unattested server needs at least three training hospitals.').first()).toBeVisible();
+  await page.getByLabel('Training hospitals', { exact: true }).fill('ash\nbirch\ncedar');
+  await press(page, 'Review terms');
+  await expect(page.getByText('The operator can stop the study').first()).toBeVisible();
+  await press(page, 'Create study');
+  await expect(page.getByText('cloister serve delirium.cloister-server')).toBeVisible();
+  await expect(page.getByRole('main')).not.toContainText(/--evidence|Start server/);
+}
+
+async function sign(app: RunningApp, invitation: string): Promise<void> {
+  const { page } = app;
+  await visit(page, '#/studies');
+  await app.pick(invitation, async () => await press(page, 'Open invitation…'));
+  await expect(page.getByText('The server is not attested.').first()).toBeVisible();
+  await expect(page.getByText('The operator sees the totals of all hospitals').first()).toBeVisible();
+  await expect(page.getByLabel('Your name (as signature)')).toHaveValue('A. Steward');
+  await expect(page.locator('body')).not.toContainText(falseClaims);
+  await expect(page.getByText('Your own file')).toHaveCount(0);
+  for (const statement of await page.getByText(/^I have confirmed this code|^I am authorised/).all())
+    await statement.click();
+  await press(page, 'Agree and join');
+  await expect(page.getByText(/^Agreed\./).first()).toBeVisible();
+}
+
+test('a real study on an unattested server is created, signed and run', { tag: '@release' }, async () => {
+  test.setTimeout(600_000);
+  const address = `127.0.0.1:${await freePort()}`;
+  await withHospital(0, async (ash) => {
+    const { page } = ash;
+    await createStudy(ash, `ws://${address}`);
+    const sent = (file: string): string => join(ash.home, 'offices', 'delirium', 'send', file);
+    const command = [builtProgram('cloister'), 'serve', sent('delirium.cloister-server'), '--listen', address];
+    const server = spawn(process.execPath, command, { cwd: folder, stdio: 'ignore' });
+    try {
+      await sign(ash, sent('ash.cloister-study'));
+      await withHospital(1, async (birch) => {
+        await sign(birch, sent('birch.cloister-study'));
+        await withHospital(2, async (cedar) => {
+          await sign(cedar, sent('cedar.cloister-study'));
+          for (const app of [cedar, birch, ash]) {
+            await expect(app.page.getByText(/^Test results$/).first()).toBeVisible({ timeout: 300_000 });
+            await expect(app.page.locator('body')).not.toContainText(falseClaims);
+          }
+        });
+      });
+      await expect(page).not.toHaveTitle(falseClaims);
+      const [study] = await ash.api.studies.list();
+      expect(study).toMatchObject({ terms: { isSimulated: false }, progress: { proof: { class: 'unattested' } } });
+      await visit(page, '#/trust/server');
+      await expect(page.getByText('holds the key named in the terms')).toBeVisible();
+      await expect(page.locator('body')).not.toContainText(falseClaims);
+    } finally {
+      server.kill('SIGKILL');
+    }
+  });
+});

@@ -1,0 +1,45 @@
+// Made-up states of a real study whose server is not attested.
+
+import type { StudyView } from '../../src-main/contract/index.ts';
+import { emptyState, type AppState, type Scenario } from './app-double.ts';
+import { officeOf } from './office-scenarios.ts';
+import { invitedStudy, studyView } from './study-views.ts';
+
+const serverKey = '7d'.repeat(32);
+
+export function unattested({ terms, progress, ...study }: StudyView): StudyView {
+  const { proof } = progress;
+  return {
+    ...study,
+    policy: null,
+    terms: {
+      ...terms,
+      isSimulated: false,
+      unattested: { serverKey },
+      aggregation: { rule: 'mean', secure: true },
+      minimumHospitals: terms.hospitals.length,
+    },
+    progress: {
+      ...progress,
+      proof: proof && { ...proof, kind: 'server-key', class: 'unattested', facts: { serverKey }, checks: [] },
+    },
+  };
+}
+
+const withStudy = (study: StudyView): AppState => ({ ...emptyState(), studies: [unattested(study)] });
+const place = `#/studies/${studyView().id}`;
+
+export const unattestedScenarios: readonly Scenario[] = [
+  { name: 'unattested-invited', place, state: () => withStudy(invitedStudy()) },
+  { name: 'unattested-forbidden', place, state: () => withStudy({ ...invitedStudy(), isForbidden: true }) },
+  { name: 'unattested-list', place: '#/studies', state: () => withStudy(studyView()) },
+  { name: 'unattested-trust', place: '#/trust/server', state: () => withStudy(studyView()) },
+  {
+    name: 'unattested-office',
+    place: '#/studies/0123456789abcdef',
+    state: () => ({
+      ...emptyState(),
+      offices: [officeOf(unattested(studyView()), {}, { state: 'offline', view: null })],
+    }),
+  },
+];
