@@ -72,6 +72,7 @@ export const publicCodes = {
   'people-withdrawn': 'CL-REC-104',
   'attestation-refused': 'CL-ATT-101',
   'policy-refused': 'CL-ATT-102',
+  'attestation-required': 'CL-ATT-104',
   'software-not-approved': 'CL-ATT-120',
   'clock-wrong': 'CL-ATT-103',
   'server-root': 'CL-ATT-201',

@@ -24,8 +24,6 @@ export type Place =
   | { readonly kind: 'withdraw'; readonly dataset: string | null }
   | { readonly kind: 'studies' }
   | { readonly kind: 'study'; readonly id: string; readonly tab: StudyTab | null }
-  /** A study for which this computer is the study office. */
-  | { readonly kind: 'office'; readonly id: string }
   /** `from` names the dataset or run that prefills the form. */
   | { readonly kind: 'new-study'; readonly from: { readonly dataset: string } | { readonly run: string } | null }
   | { readonly kind: 'paper'; readonly subject: PaperSubject }
@@ -77,10 +75,9 @@ export function parsePlace(hash: string): Place {
       return second === '' ? { kind: first } : { kind: first, dataset: second };
     case 'import-trial':
       return second === '' ? { kind: 'data' } : { kind: 'import-trial', run: second };
+    case 'office':
     case 'studies':
       return second === '' ? { kind: 'studies' } : { kind: 'study', id: second, tab: oneOf(studyTabs, third) };
-    case 'office':
-      return second === '' ? { kind: 'studies' } : { kind: 'office', id: second };
     case 'new-study':
       return { kind: first, from: third === undefined ? null : second === 'run' ? { run: third } : { dataset: third } };
     case 'runs':
@@ -122,8 +119,6 @@ export function formatPlace(place: Place): string {
         return ['import-trial', place.run];
       case 'new-simulation':
         return ['new-simulation', ...(place.dataset === undefined ? [] : [place.dataset])];
-      case 'office':
-        return ['office', place.id];
       case 'new-study':
         return ['new-study', ...Object.entries(place.from ?? {}).flat()];
       case 'run':

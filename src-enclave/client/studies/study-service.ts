@@ -9,6 +9,7 @@ import { describePolicy } from '../../attestation/policy-file.ts';
 import { dataFolders } from '../../base/data-root.ts';
 import { asFailure, Failure, hasCode, orFail } from '../../base/failure.ts';
 import { move } from '../../base/move.ts';
+import { expectServerAllowed, isServerForbidden } from '../../channel/attestation-rule.ts';
 import { readInvitation, type CheckedInvitation } from '../../channel/invitation.ts';
 import { decodeEvidence } from '../../channel/evidence-message.ts';
 import { labelsOfColumn } from '../../data/labels-of-column.ts';
@@ -164,6 +165,7 @@ export function createStudyService(options: StudyServiceOptions): StudyService {
       const folder = new StudyFolder(dataRoot, id);
       const { invitation, termsHash: offered } = await folder.invitation();
       const { terms } = invitation;
+      expectServerAllowed(terms);
       if (termsHash !== offered)
         throw new Failure('not-approved', 'The study’s terms differ from those that you reviewed. Review them again.');
       if ((await folder.leftAtMs()) !== null)
@@ -351,6 +353,7 @@ function toRecord(
     termsHash,
     invitedUntil: expiresAt,
     policy: summaryOf(policy),
+    ...(isServerForbidden(terms) && { isForbidden: true }),
     agreement: agreement && {
       atMs: agreement.atMs,
       registered: agreement.data !== null && 'dataset' in agreement.data ? agreement.data : null,

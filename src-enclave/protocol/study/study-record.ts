@@ -93,6 +93,8 @@ export const studyRecordSchema = z.object({
   policy: policySummarySchema.nullable(),
   /** Absent if the server is not attested, and if the policy cannot be read. */
   software: studySoftwareSchema.optional(),
+  /** True if the hospital's IT department forbids this study, because its server is not attested. */
+  isForbidden: z.literal(true).optional(),
   agreement: z
     .object({
       atMs: timeMs,

@@ -62,7 +62,6 @@ function itemOf(place: Place): ItemId | null {
       return 'models';
     case 'study':
     case 'new-study':
-    case 'office':
     case 'withdraw':
       return 'studies';
     case 'dataset':

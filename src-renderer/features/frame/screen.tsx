@@ -30,7 +30,6 @@ const WithdrawScreen = lazy(async () => ({
 }));
 const StudiesScreen = lazy(async () => ({ default: (await import('../studies/studies-screen.tsx')).StudiesScreen }));
 const StudyScreen = lazy(async () => ({ default: (await import('../studies/study-screen.tsx')).StudyScreen }));
-const OfficeScreen = lazy(async () => ({ default: (await import('../office/office-screen.tsx')).OfficeScreen }));
 const NewStudyScreen = lazy(async () => ({
   default: (await import('../new-study/new-study-screen.tsx')).NewStudyScreen,
 }));
@@ -94,8 +93,6 @@ function screenOf(place: Place): ReactNode {
       return <StudyScreen id={place.id} tab={place.tab} key={place.id} />;
     case 'new-study':
       return <NewStudyScreen from={place.from} />;
-    case 'office':
-      return <OfficeScreen id={place.id} key={place.id} />;
     case 'paper':
       return <PaperScreen subject={place.subject} key={`${place.subject.of} ${place.subject.id}`} />;
     case 'activity':
@@ -122,8 +119,6 @@ function keyOf(place: Place): string {
       return `run ${place.id}`;
     case 'study':
       return `study ${place.id}`;
-    case 'office':
-      return `office ${place.id}`;
     case 'dataset':
       return `dataset ${place.name}`;
     case 'import':

@@ -25,7 +25,6 @@ export const app: Texts<typeof english> = {
     settings: 'Einstellungen',
     help: 'Hilfe',
     study: 'Studie',
-    office: 'Studienleitung',
     'new-study': 'Neue Studie',
     run: 'Lauf {{run}}',
     compare: 'Läufe vergleichen',

@@ -273,6 +273,10 @@ export const errors: Texts<typeof english> = {
     title: 'Der Server hat die Attestierung (die Prüfung seiner Hardware und Software) nicht bestanden.',
     todo: 'Es wurden keine Daten gesendet. Die Details nennen die fehlgeschlagene Prüfung. Melden Sie diese der Studienleitung.',
   },
+  'attestation-required': {
+    title: 'Ihre IT erlaubt auf diesem Computer nur Studien mit attestiertem Server.',
+    todo: 'Bitten Sie die Studienleitung um einen attestierten Server, oder wenden Sie sich an Ihre IT.',
+  },
   'policy-refused': {
     title: 'Die Attestierungsrichtlinie kann nicht verwendet werden.',
     todo: 'Bitten Sie die Studienleitung um eine neue Einladung. Wenn Sie die Studie leiten, wählen Sie eine gültige Richtlinie mit höherer Versionsnummer.',

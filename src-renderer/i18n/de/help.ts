@@ -88,7 +88,7 @@ export const help: Texts<typeof english> = {
       title: 'Studien zwischen Krankenhäusern',
       join: 'Öffnen Sie unter „Studien“ die Einladung der Studienleitung. Dabei wird nichts gesendet. Der Reiter „Bedingungen“ zeigt, was trainiert wird, was gesendet wird und wer teilnimmt.',
       agree:
-        'Wählen Sie Ihre Daten und stimmen Sie den Bedingungen zu. Bevor Daten gesendet werden und danach regelmäßig muss der Server die Attestierung bestehen: eine Prüfung signierter Nachweise über seine Hardware und Software. Simulierte Server und Flower-Server sind nicht attestiert.',
+        'Wählen Sie Ihre Daten und stimmen Sie den Bedingungen zu. Bevor Daten gesendet werden und danach regelmäßig muss der Server die Attestierung bestehen: eine Prüfung signierter Nachweise über seine Hardware und Software. Gewöhnliche, simulierte und Flower-Server sind nicht attestiert.',
       left: 'Der isolierte Prozess und das Netzwerk-Relay zählen die gesendeten Bytes unabhängig voneinander. Das Audit-Protokoll enthält beide Zählungen für jede Studie, und die Summen bleiben über Neustarts erhalten.',
       gate: '„Trennen“ im Menü „Vertrauen“ schließt sofort alle Verbindungen von Studien.',
     },
@@ -186,7 +186,7 @@ export const help: Texts<typeof english> = {
     },
     server: {
       title: 'Der Server einer Studie muss die Attestierung bestehen.',
-      text: 'Die Hardware des Servers muss signiert nachweisen, dass die in der Richtlinie genannte Software läuft. Cloister prüft das bei jeder Verbindung und in regelmäßigen Abständen. Simulierte Server und Flower-Server sind nicht attestiert; die Studienbedingungen weisen darauf hin.',
+      text: 'Die Hardware des Servers muss signiert nachweisen, dass die in der Richtlinie genannte Software läuft. Cloister prüft das bei jeder Verbindung und in regelmäßigen Abständen. Gewöhnliche, simulierte und Flower-Server sind nicht attestiert; die Studienbedingungen weisen darauf hin.',
     },
   },
   notHolds: {

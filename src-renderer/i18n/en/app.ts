@@ -24,7 +24,6 @@ export const app = defineTexts({
     settings: 'Settings',
     help: 'Help',
     study: 'Study',
-    office: 'Study office',
     'new-study': 'New study',
     run: 'Run {{run}}',
     compare: 'Compare runs',

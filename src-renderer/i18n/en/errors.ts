@@ -272,6 +272,10 @@ export const errors = defineTexts({
     title: 'The server failed attestation (the check of its hardware and software).',
     todo: 'No data was sent. The details show which check failed. Report it to the study office.',
   },
+  'attestation-required': {
+    title: 'Your IT department allows only studies with an attested server on this computer.',
+    todo: 'Ask the study office for an attested server, or contact your IT department.',
+  },
   'policy-refused': {
     title: 'The attestation policy cannot be used.',
     todo: 'Ask the study office for a new invitation. If you are the study office, choose a valid policy with a higher version number.',

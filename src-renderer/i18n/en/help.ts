@@ -87,7 +87,7 @@ export const help = defineTexts({
       title: 'Studies between hospitals',
       join: 'Under Studies, open the invitation from the study office. Opening it sends nothing. The “Terms” tab shows what will be trained, what will be sent and who takes part.',
       agree:
-        'Choose your data and accept the terms. Before any data is sent, and regularly afterwards, the server must pass attestation: a check of signed evidence of its hardware and software. Simulated servers and Flower servers are not attested.',
+        'Choose your data and accept the terms. Before any data is sent, and regularly afterwards, the server must pass attestation: a check of signed evidence of its hardware and software. Ordinary, simulated and Flower servers are not attested.',
       left: 'The isolated process and the network relay each count the bytes sent. The audit log records both counts for each study, and the totals are kept across restarts.',
       gate: '“Disconnect” in the Trust menu closes all study connections immediately.',
     },
@@ -184,7 +184,7 @@ export const help = defineTexts({
     },
     server: {
       title: 'A study’s server must pass attestation.',
-      text: 'The server’s hardware must provide signed evidence that it runs the software listed in the study’s policy. Cloister checks this for each connection and at regular intervals. Simulated servers and Flower servers are not attested, and the study’s terms say so.',
+      text: 'The server’s hardware must provide signed evidence that it runs the software listed in the study’s policy. Cloister checks this for each connection and at regular intervals. Ordinary, simulated and Flower servers are not attested, and the study’s terms say so.',
     },
   },
   notHolds: {
