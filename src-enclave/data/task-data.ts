@@ -108,6 +108,8 @@ export type TaskDataset = {
   /** Notes from reading the data. They hold counts, line numbers and at most labels that are safe to show, never a text. */
   readonly notes: readonly DataNote[];
   readonly form?: Form;
+  /** The form as its schema alone defines it. Absent if it was inferred from the rows. */
+  readonly declaredForm?: Form;
   /** The redaction that was applied. Absent if identifiers were not searched for. */
   readonly masking?: Masking;
   /** Reads the texts again. It is set if the examples hold no texts because they exceeded `maxCharacters`. */

@@ -22,8 +22,8 @@ import type { FixedSplit } from './split.ts';
 import { noteOf } from '../protocol/words/note-words.ts';
 import type { LabelHints } from './label-columns.ts';
 import { readLabelSets, type LabelTable } from './label-sets.ts';
-import { readFilledForms } from './forms/read-form.ts';
-import { maskingFor, type Form } from '../protocol/tasks/fields/form.ts';
+import { readFilledForms, type TableForm } from './forms/read-form.ts';
+import { maskingFor } from '../protocol/tasks/fields/form.ts';
 
 const { count } = formatIn('en');
 
@@ -51,7 +51,7 @@ export type RowOptions = {
   /** For a multi-label task, what is known about the form of the labels. */
   readonly labelHints?: LabelHints | undefined;
   /** For structured extraction, the form whose fields are read from their columns. */
-  readonly form?: Form | undefined;
+  readonly tableForm?: TableForm | undefined;
   readonly seed: number;
   /** If set, identifiers are redacted in this style, with the same default policy as in an import. */
   readonly masks?: MaskStyle | null;
@@ -100,7 +100,7 @@ export async function readRows(
     masks &&
     (await import('./identifiers/default-redaction.ts')).editedAs.bind(
       null,
-      maskingFor(options.form, { style: masks }),
+      maskingFor(options.tableForm?.form, { style: masks }),
     );
   const masked = (raw: Raw): Raw => (mask === null ? raw : redactRow(raw, mask, task));
   const bare = (raw: Raw): Raw => ({
@@ -141,16 +141,18 @@ export async function readRows(
   const { withoutText, withoutLabel } = dropped;
   const findings = await check.notes();
   if (withoutText + withoutLabel > 0 && draw.seen === 0) {
+    const outcome = options.tableForm ? 'the form' : `"${columns.outcome}"`;
     const why =
       withoutText > 0 && withoutLabel > 0
-        ? `text and label never occur in the same row: "${columns.first}" is empty in ${count(withoutText)} rows, and "${columns.outcome}" in the other ${count(withoutLabel)}`
-        : `${withoutLabel > 0 ? `"${columns.outcome}"` : `"${columns.first}"${hasAnswers ? ` or "${columns.outcome}"` : ''}`} is empty in all rows`;
+        ? `text and label never occur in the same row: "${columns.first}" is empty in ${count(withoutText)} rows, and ${outcome} in the other ${count(withoutLabel)}`
+        : `${withoutLabel > 0 ? outcome : `"${columns.first}"${hasAnswers ? ` or ${outcome}` : ''}`} is empty in all rows`;
     throw new Failure(
       'data-empty',
       [`${path} has no usable rows: ${why}.`, ...[...notes, ...findings].map(({ message }) => message)].join(' '),
     );
   }
-  if (withoutText + withoutLabel > 0)
+  // `loadForms` has its own note on forms that are not filled in.
+  if (withoutText > 0 || (withoutLabel > 0 && !options.tableForm))
     notes.push(
       noteOf('rows-incomplete', {
         left: withoutText + withoutLabel,
@@ -169,7 +171,7 @@ export async function readRows(
 }
 
 async function* rawsOf(
-  { path, reading = {}, task, labelTable: table, labelHints, form }: RowOptions,
+  { path, reading = {}, task, labelTable: table, labelHints, tableForm }: RowOptions,
   columns: Columns,
   controls: Watching,
   notes: DataNote[],
@@ -189,8 +191,8 @@ async function* rawsOf(
   const sets = { ...labelHints, name: columns.outcome, columns: [columns.outcome], table, check };
   const records = hasLabelSets(task)
     ? readLabelSets(path, options, { ...controls, onFinish }, sets, notes)
-    : form
-      ? readFilledForms(path, options, { ...controls, onFinish }, form)
+    : tableForm
+      ? readFilledForms(path, options, { ...controls, onFinish }, tableForm)
       : readRecords(path, options, { ...controls, onFinish });
   for await (const record of records) {
     const { fields, row } = record;

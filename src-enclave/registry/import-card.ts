@@ -33,6 +33,7 @@ export function cardOfImport(
     task: task.task,
     labels: [...written.labels],
     ...(reading.form && { form: reading.form }),
+    ...(reading.declaredForm && { declaredForm: reading.declaredForm }),
     contentSha256: written.sealed.sha256,
     contentBytes: written.sealed.bytes,
     createdAtMs: atMs,

@@ -15,6 +15,7 @@ import {
   type DatasetRow,
 } from '../protocol/datasets/dataset.ts';
 import { maskingOfReport } from '../protocol/datasets/masking.ts';
+import { unfilled } from '../protocol/tasks/fields/index.ts';
 import { specOf } from '../protocol/tasks/index.ts';
 import { noteOf } from '../protocol/words/note-words.ts';
 import { readSealedWithFileKey } from '../storage/sealed-stream.ts';
@@ -61,7 +62,7 @@ export async function loadGranted({ path, fileKey, card, leftOut }: DatasetGrant
 
 /** @throws Failure dataset-damaged, or data-empty if no training rows remain. */
 export async function taskDatasetOf(
-  card: DatasetGrant['card'],
+  card: DatasetGrant['card'] & Pick<DatasetCard, 'declaredForm'>,
   rows: AsyncIterable<DatasetRow>,
   leftOut: LeftOut,
 ): Promise<TaskDataset> {
@@ -70,10 +71,14 @@ export async function taskDatasetOf(
   const examples: Record<DatasetRow['part'], Example[]> = { train: [], validation: [], test: [] };
   // Earlier releases imported without the check. A signed dataset always opens, so its findings are only warnings here.
   const check = new PlausibilityCheck(card.task, { known: card.labelled && card.labels });
-  let row = -1;
+  let [row, withoutLabel] = [-1, 0];
   for await (const kept of rows) {
     row++;
     if (isAmong(kept, leftOut)) continue;
+    if (card.form && kept.outcome === unfilled) {
+      withoutLabel++;
+      continue;
+    }
     check.add(kept);
     const { part, first, second, outcome, person, group } = kept;
     examples[part].push({
@@ -86,19 +91,26 @@ export async function taskDatasetOf(
     });
   }
   if (examples.train.length === 0)
-    throw new Failure('data-empty', `${card.title} has no training rows left. Import a version with more rows.`);
+    throw new Failure(
+      'data-empty',
+      withoutLabel > 0
+        ? `No training row of ${card.title} has a form that is filled in. Review its forms in the app first.`
+        : `${card.title} has no training rows left. Import a version with more rows.`,
+    );
   return {
     name: `${card.dataset} version ${card.version}`,
     sha256: card.contentSha256,
     task: card.task,
     labels: card.labels,
     ...(card.form && { form: card.form }),
+    ...(card.declaredForm && { declaredForm: card.declaredForm }),
     examples,
     partitions: new Map(),
-    rowsDropped: { withoutText: 0, withoutLabel: 0, outsideSplit: 0 },
+    rowsDropped: { withoutText: 0, withoutLabel, outsideSplit: 0 },
     notes: [
       ...misreadWarning(card),
       ...(await check.notes()),
+      ...(withoutLabel > 0 ? [noteOf('forms-unfilled', { count: withoutLabel })] : []),
       ...(isActivelySampled(card) ? [noteOf('labels-proposed')] : []),
       ...(card.isModelLabelled ? [noteOf('model-labelled')] : []),
     ],

@@ -68,7 +68,7 @@ type FileChoices = Pick<
       | 'splitsByHash'
   ]?: TrainOptions[Field] | undefined;
 } & {
-  readonly form?: DatasetOptions['form'];
+  readonly form?: TaskDataset['form'];
   readonly maskStyle?: MaskStyle | undefined;
   /** A hospital's share of the rows, if a simulation distributes the file. */
   readonly rows?: readonly number[] | null;
@@ -115,10 +115,10 @@ export async function openChosenData(
   if (task !== choices.task)
     throw new Failure('option-invalid', `The dataset ${title} is for the task ${task}, not ${choices.task}.`);
   const labels = reading.labels ?? choices.labels ?? undefined;
-  return {
-    dataset: withLabels(inForm(await registered.read(), choices.form), labels, reading.study?.labelOf),
-    registered,
-  };
+  const stored = await registered.read();
+  // Differential privacy does not cover a form, so its decimal places must not come from the rows.
+  const form = choices.form ?? (choices.splitsByHash && stored.declaredForm);
+  return { dataset: withLabels(inForm(stored, form), labels, reading.study?.labelOf), registered };
 }
 
 /**

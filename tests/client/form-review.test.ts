@@ -21,6 +21,7 @@ const grams = { name: 'weight_kg', type: 'number', unit: 'g', decimals: 0 } as c
 /** Gives each letter's weight in grams. It is unsure of the letters that state none. */
 const extractor: Extractor = {
   form: { fields: [grams] },
+  batchSize: 200,
   fill: async (texts) =>
     await Promise.resolve(
       texts.map((text) => {

@@ -160,7 +160,7 @@ it('imports forms only with their dates kept, and stores no text value that reda
   }
 });
 
-it('gives a simulation and a study the extractor of one site, and pools its results by field', async () => {
+it('gives a simulation and a study the extractor of one site, pools its results by field, and validates it', async () => {
   const { folder, write, here, read } = setUp();
   const trained = testOf(await here(`train ${data} --schema dictionary.csv --out trained`));
   expect(await here(`simulate ${data} --schema dictionary.csv --hospitals 3 --out simulated`)).toMatchObject({
@@ -172,7 +172,8 @@ it('gives a simulation and a study the extractor of one site, and pools its resu
       `${name}.json`,
       JSON.stringify({ train: range(20 * at, 20 * at + 20), val: [], test: range(60 + 10 * at, 70 + 10 * at) }),
     );
-    return [name, `--data letters.jsonl --text text --split ${name}.json --threads 1`.split(' ')] as const;
+    const rows = `--data ${join(folder, 'letters.jsonl')} --text text --split ${join(folder, `${name}.json`)}`;
+    return [name, `${rows} --threads 1`.split(' ')] as const;
   });
   const study = '--task fields --schema dictionary.csv --secure-aggregation --results pooled'.split(' ');
   const { view, saved } = await runRealStudy({ folder, study, hospitals: Object.fromEntries(hospitals) });
@@ -188,4 +189,14 @@ it('gives a simulation and a study the extractor of one site, and pools its resu
     ({ kind }) => kind,
   );
   expect(kinds).toEqual(['row-count', 'presence', 'linear-sums', 'word-sums', 'test-counts']);
+
+  const validated = await runRealStudy({
+    folder: temporaryFolder(),
+    study: ['--validate', join(folder, saved[0] ?? ''), '--secure-aggregation', '--results', 'pooled'],
+    hospitals: Object.fromEntries(hospitals),
+  });
+  expect(validated.view.counts?.[0]?.pooled?.model).toMatchObject({
+    examples: 90,
+    form: { right: 90, fields: { length: 5 } },
+  });
 });

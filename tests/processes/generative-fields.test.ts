@@ -94,9 +94,8 @@ it('trains with differential privacy and no linear baseline, and simulates hospi
   });
 });
 
-it('trains in a study with secure aggregation, pools its results, and validates its model in another', async () => {
-  const { folder, write, here, read } = await setUp();
-  const hospitals = Object.fromEntries(
+const hospitalsIn = ({ folder, write }: Awaited<ReturnType<typeof setUp>>) =>
+  Object.fromEntries(
     ['ash', 'birch', 'cedar'].map((name, at) => {
       const split = { train: range(9 * at, 9 * at + 9), val: [], test: range(30 + 6 * at, 36 + 6 * at) };
       write(`${name}.json`, JSON.stringify(split));
@@ -104,6 +103,25 @@ it('trains in a study with secure aggregation, pools its results, and validates 
       return [name, `${rows} --threads 1`.split(' ')];
     }),
   );
+
+it('trains with differential privacy in a study, and pools its results without a linear baseline', async () => {
+  const set = await setUp();
+  const { folder, read } = set;
+  const how = '--licence MIT --secure-aggregation --results pooled --together steps --epochs 1 --epsilon 8';
+  const study = `--task fields --model ${join(folder, 'tiny')} --schema form.json ${how}`.split(' ');
+  const { view, saved } = await runRealStudy({ folder, study, hospitals: hospitalsIn(set) });
+  expect(JSON.parse(read('study/study.json'))).toMatchObject({ recipe: { privacy: { epsilon: 8 } } });
+  expect(read(`${saved[0]}/README.md`)).toContain('trained with differential privacy (ε 8');
+  const { form } = view.counts?.[0]?.pooled?.model ?? {};
+  expect(form?.fields).toHaveLength(3);
+  expect(form?.baseline).toBeUndefined();
+  expect(read('study/results/report.html')).not.toContain('Linear extractor');
+});
+
+it('trains in a study with secure aggregation, pools its results, and validates its model in another', async () => {
+  const set = await setUp();
+  const { folder, here, read } = set;
+  const hospitals = hospitalsIn(set);
   const common = '--licence MIT --secure-aggregation --results pooled';
   const study = `--task fields --model ${join(folder, 'tiny')} --schema form.json --together steps --epochs 1 ${common}`;
   const { view, saved } = await runRealStudy({ folder, study: study.split(' '), hospitals });

@@ -2,8 +2,8 @@
 
 import type { Metrics, StudyView } from '../../src-main/contract/index.ts';
 import type { AppState, Scenario } from './app-double.ts';
-import { datasetEntry, withData } from './data-samples.ts';
-import { surgeryForm as form } from './filled-forms.ts';
+import { answered, datasetEntry, importView, withData } from './data-samples.ts';
+import { surgeryDictionary, surgeryForm as form } from './filled-forms.ts';
 import { finishedStudy, invitedStudy, studyRound } from './study-views.ts';
 
 const labels = form.fields.map(({ name }) => name);
@@ -44,7 +44,20 @@ function withForms(study?: StudyView): AppState {
 const [dataset, { id }] = [datasetEntry().card.dataset, finishedStudy()];
 const finished = (): AppState => withForms(finishedStudy());
 
+function importing(): AppState {
+  const answers = {
+    ...answered,
+    ...(answered.task && { task: { ...answered.task, task: task.task } }),
+    fields: {
+      columns: Object.fromEntries(Object.entries(answered.fields?.columns ?? {}).filter(([, use]) => use !== 'answer')),
+      schema: { name: 'HipRegistry_DataDictionary.csv', text: surgeryDictionary },
+    },
+  };
+  return withData({ imports: [importView(answers, {})] });
+}
+
 export const formScenarios: readonly Scenario[] = [
+  { name: 'forms-import', place: '#/import/import-0123456789ab/fields', state: importing },
   { name: 'forms-dataset', place: `#/data/${dataset}`, state: withForms },
   { name: 'forms-training', place: `#/new-simulation/${dataset}`, state: withForms },
   { name: 'forms-new-study', place: `#/new-study/dataset/${dataset}`, state: withForms },

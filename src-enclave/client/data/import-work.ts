@@ -12,6 +12,7 @@ import type { Imports } from '../../registry/imports.ts';
 import type { TryTraining } from '../../registry/training-sample.ts';
 import { sanitiseFailure } from '../sanitise-errors.ts';
 import { Failure } from '../../base/failure.ts';
+import { columnsInSchema } from '../../data/forms/read-schema.ts';
 
 type ImportWorkOptions = {
   /** @throws Failure vault-locked. */
@@ -67,13 +68,21 @@ export class ImportWork {
         'option-invalid',
         'The app cannot join a separate table of labels. Use cloister import on the command line.',
       );
+    const { schema, columns: uses = {} } = answers.fields ?? {};
+    if (typeof schema === 'string')
+      throw new Failure('option-invalid', 'The app does not read a schema from a path. Choose the file in the wizard.');
     return await this.#inTurn(async () => {
-      await this.#end(id);
       const imports = this.#options.imports();
+      const columns = (await imports.view(id)).facts.source?.columns.map(({ name }) => name) ?? [];
+      const others = columns.filter((name) => uses[name] === 'text' || uses[name] === 'person');
+      // An invalid schema is refused before anything is stored or stopped.
+      const schemaColumns = schema && columnsInSchema(schema, columns, others);
+      await this.#end(id);
       let view = await imports.view(id);
       for (const step of importStepIds)
         if (isGiven(answers, step)) view = await imports.answer(id, step, answers[step]);
-      return this.#begin(view, async (controls) => await imports.work(id, controls));
+      const begun = this.#begin(view, async (controls) => await imports.work(id, controls));
+      return { ...begun, ...(schemaColumns && { schemaColumns }) };
     });
   }
 

@@ -1,11 +1,11 @@
-// Fills the forms of a dataset's letters with a trained model, so that a person can review them. It uses only the task's predictions, so it
+// Fills the forms of a dataset's letters with a model, so that a person can review them. It uses only the task's predictions, so it
 // works with every extractor. No text stays in memory between calls.
 
 import { expectDefined } from '../../base/expect.ts';
 import { Failure } from '../../base/failure.ts';
 import { cellOf } from '../../data/forms/in-form.ts';
 import { findColumn } from '../../data/readers/column-names.ts';
-import { formsPerBatch, type FormQueue, type FormToReview } from '../../protocol/contracts/form-review-calls.ts';
+import type { FormQueue, FormToReview } from '../../protocol/contracts/form-review-calls.ts';
 import { importerOf } from '../../protocol/datasets/dataset.ts';
 import type { FilledValue } from '../../protocol/results/filled-form.ts';
 import { fieldFailure, isSameValue, type Field, type FieldValue, type Form } from '../../protocol/tasks/fields/form.ts';
@@ -22,6 +22,8 @@ import { filledForm } from './try-it.ts';
 /** Fills a form from each text. A text that the model cannot read gets null. */
 export type Extractor = {
   readonly form: Form;
+  /** The number of letters that are filled and sorted at a time. */
+  readonly batchSize: number;
   readonly fill: (texts: readonly string[]) => Promise<readonly (readonly FilledValue[] | null)[]>;
 };
 
@@ -30,6 +32,8 @@ export function extractorOf(model: Predictor, signal: AbortSignal): Extractor {
   if (model.form === undefined) throw new Failure('option-invalid', 'This model does not fill forms.');
   return {
     form: model.form,
+    // A generative model takes seconds for each letter, and the reviewer waits for the whole batch.
+    batchSize: model.extractor === 'generative' ? 16 : 200,
     fill: async (texts) => {
       const cases = texts.map((text) => ({ text, pair: null }));
       // Stored rows are already redacted.
@@ -91,9 +95,9 @@ export async function formQueue(
   const open: PooledRow[] = [];
   for await (const stored of currentRows(data, card)) {
     if (stored.row >= start && !given.has(stored.row) && !earlier.has(stored.row)) open.push(stored);
-    if (open.length > formsPerBatch) break;
+    if (open.length > extractor.batchSize) break;
   }
-  const batch = open.slice(0, formsPerBatch);
+  const batch = open.slice(0, extractor.batchSize);
   const least = (await valuesOf(extractor, card, batch)).map(([first]) => certaintyOf(expectDefined(first, 'value')));
   return {
     version: card.version,
@@ -101,7 +105,7 @@ export async function formQueue(
       .map(({ row }, at) => ({ row, certainty: least[at] ?? 0 }))
       .toSorted((a, b) => a.certainty - b.certainty)
       .map(({ row }) => row),
-    next: open[formsPerBatch]?.row ?? null,
+    next: open[extractor.batchSize]?.row ?? null,
     by: [...given.values()].at(-1)?.by ?? importerOf(card),
   };
 }

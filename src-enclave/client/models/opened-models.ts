@@ -7,6 +7,9 @@ import { Failure } from '../../base/failure.ts';
 import { createSerialQueue } from '../../base/serial-queue.ts';
 import { readDecision } from '../../model/adapters/decision-file.ts';
 import type { TriedModel } from '../../protocol/results/tried-models.ts';
+import type { Form } from '../../protocol/tasks/fields/form.ts';
+import { writes } from '../../protocol/tasks/index.ts';
+import { describedSidecar } from '../../runs/fields/described-form.ts';
 import { askedReading, openPredictor, type Predictor } from '../../runs/predict/predictor.ts';
 import { readProfile } from '../../runs/predict/text-profile.ts';
 import { initialParameters } from '../../runs/run-model.ts';
@@ -19,9 +22,12 @@ import type { StudyAdapter } from '../studies/study-service.ts';
 export type OpenedModel = Predictor & {
   /** The adapter's parameters before any training. */
   readonly initial: Float32Array;
-  /** The run that trained the model, or null if it comes from a study. */
+  /** The run that trained the model, or null if it comes from a study or is untrained. */
   readonly run: StoredRun | null;
 };
+
+/** A published generative model that fills a form from the descriptions of its fields. */
+type DescribedModel = { readonly model: string; readonly form: Form };
 
 type OpenedModels = {
   /**
@@ -29,7 +35,7 @@ type OpenedModels = {
    * @param work Its signal aborts when the user stops it or a run needs the memory.
    * @throws Failure run-missing, run-busy, run-nothing-to-export, study-invalid, or any failure from opening a model.
    */
-  use<T>(tried: TriedModel, work: (model: OpenedModel, signal: AbortSignal) => Promise<T>): Promise<T>;
+  use<T>(tried: TriedModel | DescribedModel, work: (model: OpenedModel, signal: AbortSignal) => Promise<T>): Promise<T>;
   stop(): void;
   /** Aborts the current work, as `stop` does, and also closes the open model. */
   release(): Promise<void>;
@@ -43,14 +49,12 @@ export type OpenedModelsOptions = {
   readonly studyAdapter: (id: string) => Promise<StudyAdapter>;
 };
 
-async function openStudyModel(
-  { folder, isMasked }: StudyAdapter,
+async function openSaved(
+  chosen: Pick<Parameters<typeof openPredictor>[0], 'adapter' | 'model' | 'maskIdentifiers'>,
   { cores, modelsFolder }: ChoiceSurroundings,
 ): Promise<OpenedModel> {
   const model = await openPredictor({
-    adapter: folder,
-    maskIdentifiers: isMasked,
-    model: null,
+    ...chosen,
     weights: 'stored',
     engine: 'auto',
     arithmetic: 'auto',
@@ -58,6 +62,28 @@ async function openStudyModel(
     threads: cores,
   });
   return { ...model, initial: initialParameters(model.session.definition, 0, model.checkpoint), run: null };
+}
+
+/** @throws Failure model-unsupported if the model is not generative. */
+async function openDescribed(
+  { model: name, form }: DescribedModel,
+  surroundings: ChoiceSurroundings,
+): Promise<OpenedModel> {
+  const model = await openSaved({ adapter: null, model: name }, surroundings);
+  try {
+    const { definition } = model.session;
+    if (!writes(model.task))
+      throw new Failure(
+        'model-unsupported',
+        `${name} is not a generative model, so it cannot fill a form without training.`,
+      );
+    const sidecar = describedSidecar(form, model.checkpoint, definition);
+    const { task, labels } = sidecar;
+    return { ...model, task, labels, ...askedReading(task, { sidecar, published: null, definition }) };
+  } catch (error) {
+    await model.dispose();
+    throw error;
+  }
 }
 
 /** Returns the modification time of an adapter's weights, which a study rewrites after each round. */
@@ -96,20 +122,29 @@ export function openedModels({ files, surroundings, runs, studyAdapter }: Opened
       dispose: async () => await run.dispose(),
     };
   };
-  const opened = async ({ id, from }: TriedModel): Promise<OpenedModel> => {
+  const cached = async (key: string, openModel: () => Promise<OpenedModel>): Promise<OpenedModel> => {
+    if (open?.key === key) return open.model;
+    await close();
+    const model = await openModel();
+    open = { key, model };
+    return model;
+  };
+  const opened = async (tried: TriedModel | DescribedModel): Promise<OpenedModel> => {
     // An active run takes priority, because two models would both take memory and slow each other down.
     if (runs().isWorking)
       throw new Failure('run-busy', 'A run is in progress. Wait until it ends, or pause or stop it, then try again.');
+    if ('form' in tried)
+      return await cached(JSON.stringify(tried), async () => await openDescribed(tried, surroundings));
+    const { id, from } = tried;
     const adapter = from === 'study' ? await studyAdapter(id) : null;
     const { roundsDone } = adapter === null ? runs().summary(id) : { roundsDone: await writtenAtMs(adapter.folder) };
     // The decision is part of the cache key, because its threshold may have been moved.
     const decision = readDecision(adapter?.folder ?? join(files.folder(id), 'adapter'));
-    const key = JSON.stringify([from, id, roundsDone, decision]);
-    if (open?.key === key) return open.model;
-    await close();
-    const model = adapter === null ? await ofRun(id) : await openStudyModel(adapter, surroundings);
-    open = { key, model };
-    return model;
+    return await cached(JSON.stringify([from, id, roundsDone, decision]), async () =>
+      adapter === null
+        ? await ofRun(id)
+        : await openSaved({ adapter: adapter.folder, model: null, maskIdentifiers: adapter.isMasked }, surroundings),
+    );
   };
   return {
     use: async (tried, work) =>

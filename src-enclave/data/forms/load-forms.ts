@@ -8,20 +8,33 @@ import { loadDataset, type DatasetOptions, type TaskDataset } from '../task-data
 import type { Watching } from '../task-rows.ts';
 import { readForm, type FormChoice } from './read-form.ts';
 
+const stateNothing = 'If a letter states none of the fields, write "not stated" in one of its cells.';
+
 /** @throws Failure as `readForm` and `loadDataset` do. */
 export async function loadForms(options: DatasetOptions & FormChoice, controls: Watching): Promise<TaskDataset> {
   const { path, reading, text, person } = options;
   if (options.labels !== undefined && options.form === undefined)
     throw new Failure('option-invalid', 'Structured extraction does not use --labels. Name the fields with --label.');
   const named = person === undefined ? [text] : [text, person];
-  const { form, notes } = await readForm(options, { path, options: { ...reading, named }, signal: controls.signal });
+  const table = { path, options: { ...reading, named }, text, person, signal: controls.signal };
+  const read = await readForm(options, table);
+  const { declared, notes } = read;
+  // Differential privacy does not cover a form, so its decimal places must not come from the rows.
+  const form = options.splitsByHash === true && declared ? declared : read.form;
   const labels = form.fields.map(({ name }) => name);
-  const dataset = await loadDataset({ ...options, form, labels, label: formColumn }, controls);
+  const dataset = await loadDataset({ ...options, tableForm: { ...read, form }, labels, label: formColumn }, controls);
+  const count = dataset.rowsDropped.withoutLabel;
   const { masking } = dataset;
   return {
     ...dataset,
     form,
-    notes: [...notes, ...dataset.notes, ...(masking && hasDates(form) ? [noteOf('dates-kept')] : [])],
+    ...(declared && { declaredForm: declared }),
+    notes: [
+      ...notes,
+      ...dataset.notes,
+      ...(count > 0 ? [noteOf('forms-unfilled', { count }, stateNothing)] : []),
+      ...(masking && hasDates(form) ? [noteOf('dates-kept')] : []),
+    ],
     ...(masking && { masking: maskingFor(form, masking) }),
   };
 }

@@ -139,7 +139,9 @@ async function readInto(lines: SealedLines, options: ReadSourceOptions): Promise
     onValues: (explained) => labelValues.push(...explained),
   };
   const choice = { label: labelSource.columns, schema: options.fields.schema };
-  const { form } = hasFields(task.task) ? await readForm(choice, { ...options, options: reading }) : {};
+  const table = { ...options, options: reading, text: columns.first, person: columns.person };
+  const form = hasFields(task.task) ? await readForm(choice, table) : null;
+  notes.push(...(form?.notes ?? []));
   const records =
     hasLabelSets(task.task) && !isToLabel
       ? readLabelSets(options.path, reading, controls, labelSource, notes)
@@ -161,7 +163,8 @@ async function readInto(lines: SealedLines, options: ReadSourceOptions): Promise
     const year = yearOf(field(columns.date));
     const { years, longestText } = minimise;
     if (first === '') tally.withoutText++;
-    else if (outcome === '' && !isToLabel) tally.withoutLabel++;
+    // A form that is not filled in is kept, so that it can be filled in a review.
+    else if (outcome === '' && !isToLabel && !form) tally.withoutLabel++;
     else if (years !== null && (year === null || year < years.from || year > years.to)) tally.outsideWindow++;
     else if (longestText !== null && first.length > longestText) tally.outsideWindow++;
     else {
@@ -191,7 +194,8 @@ async function readInto(lines: SealedLines, options: ReadSourceOptions): Promise
   return {
     ...tally.facts(summary, [...notes, ...outcomes.notes]),
     ...(labelValues.length > 0 && { labelValues }),
-    ...(form && { form }),
+    ...(form && { form: form.form }),
+    ...(form?.declared && { declaredForm: form.declared }),
   };
 }
 

@@ -6,9 +6,10 @@ import { rm } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { Failure } from '../../base/failure.ts';
 import { vectorOf, type NamedTensor, type NamedTensors } from '../../base/named-tensors.ts';
+import { sumBy } from '../../base/sums.ts';
 import type { TermWeights, WordHead } from '../heads/word-head.ts';
 import { floatTensors, readSafetensorsFile, writeSafetensorsFile } from '../weights/safetensors-file.ts';
-import { choicesOf, type Form } from '../../protocol/tasks/fields/form.ts';
+import { columnsOf, type Form } from '../../protocol/tasks/fields/form.ts';
 
 export const wordFileName = 'word_head.safetensors';
 
@@ -25,14 +26,14 @@ export const wordPairsStatement = `**\`${wordFileName}\` was made by an earlier 
 export const earlierWordsWarning = (words: WordHead | null): readonly string[] =>
   words?.chars === null ? [wordPairsStatement.replaceAll(/[*`]/g, '')] : [];
 
-/** Returns the number of columns of a task's word head. A form has one for each field, or for each of the field's choices. */
+/** Returns the number of columns of a task's word head. */
 export const wordColumns = ({
   labels,
   form,
 }: {
   readonly labels: readonly string[];
   readonly form?: Form | undefined;
-}): number => form?.fields.reduce((columns, field) => columns + (choicesOf(field)?.length ?? 1), 0) ?? labels.length;
+}): number => (form ? sumBy(form.fields, columnsOf) : labels.length);
 
 export function wordTensors({ bias, chars, ...words }: WordHead): NamedTensors {
   const entries = (prefix: string, { terms, idf, weight }: TermWeights): [string, NamedTensor][] => [

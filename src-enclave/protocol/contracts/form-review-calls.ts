@@ -12,8 +12,12 @@ const count = z.int().nonnegative();
 /** A row is identified by its position in one version of a dataset. */
 const place = { dataset: datasetIdSchema, version: z.int().positive(), row: count };
 
-/** The number of letters that are filled and sorted at a time. */
-export const formsPerBatch = 200;
+/** The model that fills the forms: a trained one, or a published generative model that reads only the fields' descriptions. */
+const fillerSchema = z.union([
+  triedModelSchema,
+  z.strictObject({ model: z.string().regex(/^[A-Za-z0-9][A-Za-z0-9._-]{0,99}$/) }),
+]);
+export type FormFiller = z.infer<typeof fillerSchema>;
 
 const formQueueSchema = z.object({
   version: place.version,
@@ -50,8 +54,8 @@ export type ReviewedForm = z.infer<typeof reviewedFormSchema>;
 
 export const formReviewCalls = {
   /** Fills the forms of the next rows that nobody has reviewed, from the row `start` on. */
-  formQueue: invoke(triedModelSchema.extend({ dataset: datasetIdSchema, start: count }), formQueueSchema),
-  showForm: invoke(triedModelSchema.extend(place), formToReviewSchema),
+  formQueue: invoke(z.object({ filler: fillerSchema, dataset: datasetIdSchema, start: count }), formQueueSchema),
+  showForm: invoke(z.object({ filler: fillerSchema, ...place }), formToReviewSchema),
   /** The form is on disk when this call returns. `labelling.keep` adds it to the dataset's next version. */
   saveForm: invoke(reviewedFormSchema, z.void()),
 } as const;

@@ -76,7 +76,7 @@ export const datasetRowSchema = z.strictObject({
   first: z.string(),
   /** The second text of a `pair` task, or the context of a `context` task. Null for other tasks. */
   second: z.string().nullable(),
-  /** The label, or the target text for `generation`. Empty in a version that has yet to be labelled. */
+  /** The label, or the target text for `generation`. Empty in a version that has yet to be labelled, and for a form that is not filled in. */
   outcome: z.string(),
   /** The keyed hash of the patient key, as 64 hexadecimal digits. Null if the source has no patient key. */
   person: hash.nullable(),
@@ -163,6 +163,8 @@ export const datasetCardSchema = z.strictObject({
   labels: z.array(z.string()).max(1000),
   /** The form of a structured extraction. Its fields are the labels. */
   form: formSchema.optional(),
+  /** The form as its schema alone defines it. Absent if it was inferred from the rows, which rules out differential privacy. */
+  declaredForm: formSchema.optional(),
   /** The SHA-256 of the rows, serialised in order as canonical JSON lines. */
   contentSha256: hash,
   contentBytes: count,

@@ -67,6 +67,7 @@ const readingFactsSchema = z.object({
   /** The values of coded label columns that need a meaning. While one of them has none, no row is usable. */
   labelValues: z.array(valueQuestionSchema).optional(),
   form: formSchema.optional(),
+  declaredForm: formSchema.optional(),
   /** The number of distinct people. Null if the source has no patient key. */
   people: count.nullable(),
   years: z.object({ from: z.int(), to: z.int() }).nullable(),

@@ -15,7 +15,7 @@ import { openQuestions } from '../tasks/multi-label/label-values.ts';
 import { labelValuesSchema } from '../tasks/multi-label/value-schemas.ts';
 import { encodings, hiddenRowsChoices, sourceKinds } from './source-kinds.ts';
 import { findingIdSchema, readSampleSchema, sampleState } from './text-sample.ts';
-import { hasDates } from '../tasks/fields/form.ts';
+import { hasDates, schemaFileSchema } from '../tasks/fields/form.ts';
 
 const line = z.string().trim().min(1).max(300);
 const count = z.int().nonnegative();
@@ -54,8 +54,8 @@ const fieldsAnswers = z.strictObject({
   labelValues: labelValuesSchema.optional(),
   /** The names of the positions of multi-hot vectors. */
   labelNames: z.array(line).max(1000).optional(),
-  /** For structured extraction: the path of a JSON Schema or a REDCap data dictionary. By default the types are inferred. */
-  schema: z.string().min(1).optional(),
+  /** For structured extraction: a JSON Schema or a REDCap data dictionary, or its path. By default the types are inferred. */
+  schema: z.union([z.string().min(1), schemaFileSchema]).optional(),
   /** Present if no column has labels and people will label the rows in the app. */
   toLabel: toLabelSchema.optional(),
   /** True if a model produced the labels. */
@@ -217,7 +217,8 @@ function fieldsRules({ answers, facts }: ImportState): readonly ImportProblem[] 
   if (positions && names && (names.length !== positions || new Set(names).size < positions))
     block('label-names', { positions });
   const isJoined = hasLabelSets(task) && answers.fields?.labelTable !== undefined;
-  const hasAnswer = isJoined || namesOf('answer').length > 0;
+  const hasAnswer =
+    isJoined || (hasFields(task) && answers.fields?.schema !== undefined) || namesOf('answer').length > 0;
   const unanswered = answerProblem(task, hasAnswer, answers.fields?.toLabel);
   if (unanswered !== null) block(unanswered[0], unanswered[1]);
   for (const use of ['pair', 'answer', 'person', 'date', 'group'])
@@ -246,7 +247,7 @@ function minimiseRules({ answers, facts }: ImportState): readonly ImportProblem[
   if (reading.withoutLabel > read / 2)
     block('answer-empty', { percent: Math.round((100 * reading.withoutLabel) / read) });
   if (reading.rows === 0) block('nothing-left');
-  else if (!writes(task) && answers.fields?.toLabel === undefined) {
+  else if (!writes(task) && !reading.form && answers.fields?.toLabel === undefined) {
     if (reading.labels === null) block('too-many-answers', { most: maxLabels });
     else if (reading.labels.length < (specOf(task).target.kind === 'class' ? 2 : 1)) block('one-answer');
     else if (specOf(task).target.kind === 'class' && areListClasses(reading.labels.map(({ label }) => label)))

@@ -32,6 +32,8 @@ export const importViewSchema = z.object({
   answers: importAnswersSchema,
   suggestions: importAnswersSchema,
   facts: importFactsSchema,
+  /** The columns that are fields of the schema. Only the response to an answer with a schema has them. */
+  schemaColumns: z.array(z.string()).optional(),
   problems: z.array(importProblemSchema),
   progress: importProgressSchema.nullable(),
   /** The most recent failure, if any. The answers are kept after a failure. */

@@ -7,7 +7,11 @@ import type { Form } from '../../protocol/tasks/fields/form.ts';
 import { chooseReading } from '../plan/choose-reading.ts';
 
 /** Returns the settings that an untrained adapter for this form would have been saved with. */
-export function describedSidecar(form: Form, checkpoint: Checkpoint, model: ModelDefinition): LoadedAdapter['sidecar'] {
+export function describedSidecar(
+  form: Form,
+  checkpoint: Checkpoint,
+  model: ModelDefinition,
+): NonNullable<LoadedAdapter['sidecar']> {
   return {
     schema: 1,
     task: 'fields',

@@ -10,7 +10,7 @@ import { noteOf, type DataNote } from '../../protocol/words/note-words.ts';
 /** The minimum number of people per label. A rarer label could identify them. */
 const minPeople = 5;
 
-type Chosen = Pick<TrainOptions, 'splitsByHash' | 'labels' | 'split' | 'data' | 'dataset' | 'schema'>;
+type Chosen = Pick<TrainOptions, 'splitsByHash' | 'labels' | 'split' | 'data' | 'dataset'>;
 
 async function areNamed({ labels, split, data, dataset }: Chosen): Promise<boolean> {
   // The built-in samples are synthetic, so their labels need no protection.
@@ -21,17 +21,17 @@ async function areNamed({ labels, split, data, dataset }: Chosen): Promise<boole
 
 /**
  * Returns a note if a DP-SGD run derives its labels from the rows, and null otherwise.
- * @throws Failure option-invalid if too few people have one of those labels.
+ * @throws Failure option-invalid if too few people have one of those labels, or if a form was inferred from the rows.
  */
 export async function unprotectedLabelsNote(
   options: Chosen,
-  { labels, examples, form }: TaskDataset,
+  { labels, examples, form, declaredForm }: TaskDataset,
 ): Promise<DataNote | null> {
   if (options.splitsByHash && form) {
-    if (options.schema !== null || options.dataset !== null) return noteOf('form-outside-noise');
+    if (declaredForm !== undefined) return null;
     throw new Failure(
       'option-invalid',
-      'Differential privacy does not cover the model’s form, so a form that is inferred from the rows could reveal their values. Define the form with --schema.',
+      `Differential privacy does not cover the model’s form, so a form that is inferred from the rows could reveal their values. ${options.dataset === null ? 'Define the form with --schema' : 'Import the table again with a schema'}.`,
     );
   }
   if (!options.splitsByHash || labels.length === 0 || (await areNamed(options))) return null;

@@ -25,9 +25,6 @@ export type Candidate = {
 /** Candidates share groups of features, because the phrases of a letter overlap. */
 export type Candidates = { readonly groups: readonly (readonly number[])[]; readonly all: readonly Candidate[] };
 
-/** A field has one column of weights, or one for each of its choices. */
-export const columnsOf = (field: Field): number => choicesOf(field)?.length ?? 1;
-
 /** A repeated feature has a smaller penalty, so the model relies on it first when there are few letters. */
 const thrice = (one: number): readonly number[] => [one, one, one];
 

@@ -6,9 +6,9 @@ import { expectDefined } from '../../base/expect.ts';
 import { sumBy } from '../../base/sums.ts';
 import { placeOf, type WordHead } from '../../model/heads/word-head.ts';
 import { comparable } from '../../protocol/tasks/fields/comparable.ts';
-import { isSameValue, reviewBelow } from '../../protocol/tasks/fields/form.ts';
+import { columnsOf, isSameValue, reviewBelow } from '../../protocol/tasks/fields/form.ts';
 import type { Extracted, Field, FieldValue, Form } from '../../protocol/tasks/fields/form.ts';
-import { candidatesOf, columnsOf, type Candidate, type Candidates } from './candidates.ts';
+import { candidatesOf, type Candidate, type Candidates } from './candidates.ts';
 import { Letter, nameOf } from './letter.ts';
 import { wordColumns } from '../../model/adapters/word-file.ts';
 
@@ -113,19 +113,22 @@ function chosen({ all }: Candidates, probabilities: Float64Array): Extracted {
 /** The result for one field. `loss` is null if the true value is unknown, or if the letter does not offer it. */
 export type Filled = Extracted & { readonly loss: number | null };
 
-/** Returns a function that fills the form from a letter. Without a word head, all weights are zero. */
+/**
+ * Returns a function that fills the form from a letter. Without a word head, all weights are zero. A caller that already has the fields'
+ * candidates passes them as `offered`.
+ */
 export function linearExtractor(
   form: Form,
   head: WordHead | null,
-): (letter: Letter, truth?: readonly FieldValue[]) => readonly Filled[] {
+): (letter: Letter, truth?: readonly FieldValue[], offered?: readonly Candidates[]) => readonly Filled[] {
   const { terms = new Float32Array(0), weight = [], bias = [] } = head ?? {};
   const matrix = new Float32Array((terms.length + 1) * widthOf(form));
   matrix.set(weight);
   matrix.set(bias, weight.length);
   const weights = weightsByField(form, matrix);
-  return (letter, truth) =>
+  return (letter, truth, offered) =>
     form.fields.map((field, at) => {
-      const candidates = candidatesOf(field, letter);
+      const candidates = offered?.[at] ?? candidatesOf(field, letter);
       const probabilities = probabilitiesOf(scorable(candidates, terms), expectDefined(weights[at], 'weights'));
       const places = truth === undefined ? [] : placesOfValue(field, candidates, truth[at] ?? null);
       return { ...chosen(candidates, probabilities), loss: places.length === 0 ? null : lossOf(probabilities, places) };
@@ -139,11 +142,11 @@ const keywordReach = 40;
  * The baseline of the linear extractor, which needs no training. It takes the first number, date or word after the field's name, the first
  * option that the letter spells out, and "yes" if the letter names a yes/no field.
  */
-export function byKeyword(field: Field, letter: Letter): FieldValue {
+export function byKeyword(field: Field, letter: Letter, offered?: Candidates): FieldValue {
   const names = letter.tokens.filter(nameOf(field).names);
   if (field.type === 'boolean') return names.length > 0;
   const follows = (start: number): boolean => names.some(({ end }) => start >= end && start - end <= keywordReach);
-  const found = candidatesOf(field, letter).all.find(
+  const found = (offered ?? candidatesOf(field, letter)).all.find(
     ({ quote, value }) =>
       quote !== null &&
       (field.type === 'category'

@@ -2,11 +2,10 @@
 
 import { sumBy } from '../../base/sums.ts';
 import type { WordHead } from '../../model/heads/word-head.ts';
-import type { Form } from '../../protocol/tasks/fields/form.ts';
+import { columnsOf, type Form } from '../../protocol/tasks/fields/form.ts';
 import type { EncodedText } from '../batching/encode.ts';
 import { evenlySpread } from '../evaluation/evaluation.ts';
 import { LinearSite, type ProgressOptions } from '../linear/site.ts';
-import { columnsOf } from './candidates.ts';
 import { fitExtractor } from './fit-extractor.ts';
 
 const maxCandidateBytes = 1e9;

@@ -15,7 +15,7 @@ import { candidatesOf, type Candidate } from './candidates.ts';
 import { Letter } from './letter.ts';
 
 type Offer = Pick<Candidate, 'value' | 'quote' | 'doubt'>;
-type Window = FormQuestion<Offer>;
+type Window = Required<FormQuestion<Offer>>;
 
 /** Adapters are trained on this wording, so it must not change. It comes before the letter, where a batch computes it only once. */
 function instructionsOf({ fields }: Form): string {
@@ -72,7 +72,8 @@ export function formWindows({ form, tokenizer, maxTokens, encodePrompt }: Prompt
     const prompt = encodePrompt(instructions + text.slice(range.start, range.end));
     if (prompt.length < maxTokens) {
       const window = { prompt, letter: text, candidates: offers.map((within) => within(range)) };
-      if (prompt.length + longestResponse(constraintOf(window)) <= maxTokens) return [window];
+      const constraint = constraintOf(window);
+      if (prompt.length + longestResponse(constraint) <= maxTokens) return [{ ...window, constraint }];
     }
     if (range.end - range.start >= 2 * minWindowCharacters) return halves(text, range).flatMap(cover);
     throw new Failure(
@@ -97,7 +98,7 @@ function targetsOf(field: Field, value: FieldValue, offers: readonly (readonly O
 /** Encodes a letter with its values as one training text, so that its windows count as one row for batches and for differential privacy. */
 export function encodeForm(prompting: Prompting, text: string, values: readonly FieldValue[]): FreshText {
   const { fields } = prompting.form;
-  const [windows, constraintOf] = [formWindows(prompting, text), formConstraint(prompting.tokenizer, fields)];
+  const windows = formWindows(prompting, text);
   const targets = fields.map((field, at) =>
     targetsOf(
       field,
@@ -107,7 +108,7 @@ export function encodeForm(prompting: Prompting, text: string, values: readonly 
   );
   const parts = windows.map((window, at) =>
     encodeFilledForm(
-      constraintOf(window),
+      window.constraint,
       targets.map((each) => each[at] ?? null),
     ),
   );

@@ -20,6 +20,8 @@ export type FormQuestion<Candidate extends Offered> = {
   readonly letter: string;
   /** The candidates of each field. Of those that are written alike, the first is returned. "Not stated" is always allowed too. */
   readonly candidates: readonly (readonly Candidate[])[];
+  /** The result of `formConstraint` for this question, if the caller already has it. */
+  readonly constraint?: Constrained;
 };
 
 /** `candidate` is null for "not stated". */
@@ -95,7 +97,9 @@ export async function fillForms<Candidate extends Offered>(
   questions: readonly FormQuestion<Candidate>[],
   progress: ProgressOptions = {},
 ): Promise<readonly (readonly FieldResponse<Candidate>[])[]> {
-  const chosen = await chooseOptions(writer, questions.map(formConstraint(writer.tokenizer, fields)), progress);
+  const constraintOf = formConstraint(writer.tokenizer, fields);
+  const constraints = questions.map((question) => question.constraint ?? constraintOf(question));
+  const chosen = await chooseOptions(writer, constraints, progress);
   return chosen.map((choices, row) =>
     choices.map(({ option, confidence }, at) => ({
       candidate: questions[row]?.candidates[at]?.[option - 1] ?? null,

@@ -18,6 +18,7 @@ import { ImportFrame } from './import-frame.tsx';
 import { LabelNamesCard, LabelValuesCard } from './label-values-card.tsx';
 import { PreviewDialog } from './preview-dialog.tsx';
 import { useProblemWords } from './problem-words.ts';
+import { SchemaCard } from './schema-card.tsx';
 import type { PageProps } from './page-props.ts';
 
 /** The column in which the folder reader puts each file's name. */
@@ -98,6 +99,7 @@ export function FieldsPage({ view, forms, change, next, isSaving, frame }: PageP
           {t('importing.fields.noPerson')}
         </Note>
       )}
+      <SchemaCard view={view} forms={forms} change={change} />
       <LabelSource forms={forms} change={change} />
       <Card label={t('importing.fields.table')} padding="none">
         <ColumnsTable

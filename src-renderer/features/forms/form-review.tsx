@@ -16,7 +16,12 @@ import { Loading } from '../frame/loading.tsx';
 import { FailureNote } from '../models/failure-text.tsx';
 import { FormEditor } from './form-editor.tsx';
 
-type FormReviewProps = { readonly tried: TriedModel; readonly dataset: string; readonly onLeave: () => void };
+/** `tried` is a trained model, or the name of a generative model that reads only the fields' descriptions. */
+type FormReviewProps = {
+  readonly tried: TriedModel | { readonly model: string };
+  readonly dataset: string;
+  readonly onLeave: () => void;
+};
 
 export function FormReview({ tried, dataset, onLeave }: FormReviewProps): ReactElement {
   const { t, format } = useTexts();
@@ -28,14 +33,15 @@ export function FormReview({ tried, dataset, onLeave }: FormReviewProps): ReactE
     ({ registered }) => registered?.find(({ card }) => card.dataset === dataset)?.hasNewLabels,
   );
   const { answer: queue, failure } = useCallResult(
-    async () => await api.models.formQueue({ ...tried, dataset, start }),
+    async () => await api.models.formQueue({ filler: tried, dataset, start }),
     String(start),
   );
   useEffect(() => () => void api.models.stopTrying().catch(() => undefined), []);
   const finish = async (): Promise<void> => {
     setKeeping(true);
-    if (await succeeds(api.labelling.keep({ dataset }))) go({ kind: 'dataset', name: dataset });
-    setKeeping(false);
+    if (!(await succeeds(api.labelling.keep({ dataset })))) return setKeeping(false);
+    onLeave();
+    go({ kind: 'dataset', name: dataset });
   };
   const startAt = (row: number): void => {
     setStart(row);
@@ -89,7 +95,7 @@ export function FormReview({ tried, dataset, onLeave }: FormReviewProps): ReactE
 }
 
 type LetterProps = Pick<FormQueue, 'by'> & {
-  readonly tried: TriedModel;
+  readonly tried: FormReviewProps['tried'];
   readonly place: { readonly dataset: string; readonly version: number; readonly row: number };
   readonly onNext: () => void;
   readonly onPrevious: (() => void) | undefined;
@@ -97,7 +103,7 @@ type LetterProps = Pick<FormQueue, 'by'> & {
 
 function Letter({ tried, place, by, onNext, onPrevious }: LetterProps): ReactElement {
   const { t } = useTexts();
-  const { answer: form, failure } = useCallResult(async () => await api.models.showForm({ ...tried, ...place }));
+  const { answer: form, failure } = useCallResult(async () => await api.models.showForm({ filler: tried, ...place }));
   const moves = (
     <>
       <Button onPress={onNext}>{t('forms.review.skip')}</Button>

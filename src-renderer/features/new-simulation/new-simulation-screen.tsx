@@ -6,6 +6,7 @@ import { zodResolver } from '@hookform/resolvers/zod';
 import { Controller, useForm } from 'react-hook-form';
 import {
   isActivelySampled,
+  isLinearExtractor,
   simulationChoiceSchema,
   trainingChoiceSchema,
   type ChosenRun,
@@ -13,6 +14,7 @@ import {
 } from '../../../src-main/contract/index.ts';
 import { Button } from '../../components/button.tsx';
 import { Disclosure } from '../../components/disclosure.tsx';
+import { Note } from '../../components/note.tsx';
 import { PageHeader } from '../../components/page-header.tsx';
 import { api } from '../../app/api.ts';
 import { attempt } from '../../app/attempt.ts';
@@ -40,8 +42,8 @@ import { TimeAhead } from './duration-estimate.tsx';
 import { useTextLengths } from './use-text-lengths.ts';
 import './new-simulation.css';
 
-/** The settings that are hidden for structured extraction, whose linear extractor has no use for them. */
-const withoutTuning = { method: initial.method, data: 'alike', maxTokens: null, epsilon: null } as const;
+/** The settings that are hidden for structured extraction. */
+const withoutTuning = { method: initial.method, data: 'alike', maxTokens: null, adapter: 'lora' } as const;
 
 /** @param chosen The dataset to preselect, if the user came from its page. */
 export function NewSimulationScreen({ chosen }: { readonly chosen: string | null }): ReactElement {
@@ -60,7 +62,7 @@ export function NewSimulationScreen({ chosen }: { readonly chosen: string | null
   // The sample dataset is always used for a simulation, because its purpose is to demonstrate training across hospitals.
   const isSimulation = (fields.dataset ?? null) === null || ownKind === 'simulate';
   const runOf = (typed: SimulationChoice): ChosenRun => {
-    const asked = isForm ? { ...typed, ...withoutTuning } : typed;
+    const asked = isForm ? { ...typed, ...withoutTuning, ...(isLinear && { epsilon: null }) } : typed;
     return isSimulation
       ? asked
       : trainingChoiceSchema.strip().parse({ ...asked, kind: 'train', crossValidates: folds.crossValidates });
@@ -84,6 +86,8 @@ export function NewSimulationScreen({ chosen }: { readonly chosen: string | null
   const lengths = useTextLengths(data.dataset, fields.model ?? initial.model);
   const own = useApp(({ registered }) => registered?.find(({ card }) => card.dataset === data.dataset)?.card);
   const isForm = own?.form !== undefined;
+  const isLinear = isLinearExtractor({ task: own?.task ?? null, model: fields.model ?? initial.model });
+  const needsSchema = isForm && !isLinear && (fields.epsilon ?? null) !== null && own.declaredForm === undefined;
   const testRows = own?.rows.test ?? 0;
   const isPlain = !isSimulation && !isForm && (fields.epsilon ?? null) === null && !(own && isActivelySampled(own));
   const folds = useFolds(isPlain, lengths, testRows);
@@ -92,13 +96,13 @@ export function NewSimulationScreen({ chosen }: { readonly chosen: string | null
   const cutProblem = useCutProblem(fields.method ?? initial.method, model);
   const blockedReason = isBusy
     ? t('runs.newSimulation.busy')
-    : (refusal ?? (isSimulation && !isForm ? cutProblem : undefined));
+    : (refusal ?? (needsSchema ? t('forms.needsSchema') : isSimulation && !isForm ? cutProblem : undefined));
   const submit = handleSubmit(start);
   const setEpsilon = (epsilon: number | null): void => {
     const [hadNoise, hasNoise] = [(fields.epsilon ?? null) !== null, epsilon !== null];
     // Differential privacy works best with few trainable parameters, so it switches the adapter to the head only. A generative model has no
     // head to train.
-    if (hadNoise !== hasNoise && own?.labels.length !== 0 && fields.adapter === (hasNoise ? 'lora' : 'head'))
+    if (hadNoise !== hasNoise && !isForm && own?.labels.length !== 0 && fields.adapter === (hasNoise ? 'lora' : 'head'))
       setValue('adapter', hasNoise ? 'head' : 'lora');
     setValue('epsilon', epsilon);
   };
@@ -108,7 +112,7 @@ export function NewSimulationScreen({ chosen }: { readonly chosen: string | null
     <DifferentialPrivacyCard
       dataset={data.dataset}
       hospitals={isSimulation ? hospitals : 1}
-      adapter={adapter}
+      adapter={isForm ? withoutTuning.adapter : adapter}
       method={isSimulation ? (fields.method ?? initial.method) : null}
       value={fields.epsilon ?? null}
       onChange={setEpsilon}
@@ -141,14 +145,15 @@ export function NewSimulationScreen({ chosen }: { readonly chosen: string | null
       />
       {data.dataset === null ? null : <KindChoice value={ownKind} onChange={setOwnKind} />}
       <FoldsChoice {...folds} />
-      <BasicFields control={control} isSimulation={isSimulation} hasRounds={!isForm} />
-      {isForm ? (
+      <BasicFields control={control} isSimulation={isSimulation} hasRounds={!isLinear} />
+      {isLinear ? (
         <p className="t2">
           {t('forms.extractor')} {t('forms.noPrivacy')}
         </p>
       ) : data.dataset === null ? null : (
         people
       )}
+      {needsSchema && <Note tone="caution">{t('forms.needsSchema')}</Note>}
       {isForm ? (
         isSimulation && <CompareFields control={control} />
       ) : (

@@ -11,6 +11,15 @@ export const forms = defineTexts({
   datesRead: 'The form has a date field, so the dates in your texts are read before redaction.',
   schema: 'Form definition',
   schemaHelp: 'Choose a JSON Schema or a REDCap data dictionary.',
+  schemaOptional: 'Without one, the types of the fields are inferred from their columns.',
+  schemaRefused: 'This file was not used.',
+  removeSchema: 'Remove definition',
+  noColumns:
+    'No column is a field of this form, so all forms start empty. You can fill them in a review after the import.',
+  needsSchema:
+    'This dataset’s form was inferred from its rows, and differential privacy does not cover it. Import the table again with a form definition.',
+  published:
+    'All hospitals will see these fields. Differential privacy does not cover types or options that were inferred from your rows.',
   schemaTooLarge: 'This file was not used, because it is larger than {{size}}. Remove the fields that you do not need.',
   letter: 'Text with highlighted passages',
   value: 'Value',
@@ -20,6 +29,8 @@ export const forms = defineTexts({
     title: 'Review forms',
     help: 'Check the model’s values against the letters. Saved forms become labels.',
     noDataset: 'Import a table for structured extraction on the Data page first.',
+    described: 'A generative model proposes values from the fields’ descriptions alone. Saved forms become labels.',
+    noModel: 'Add a generative model on the Models page, or train a model and choose “Use this model”.',
     start: 'Start review',
     filling: 'Filling the forms',
     position: 'Letter {{at}} of {{rows}}, least certain first',

@@ -1,12 +1,16 @@
 // Structured extraction in the app: a table is imported and trained on, its forms are reviewed, and a study is created and joined.
 
+import { execFileSync } from 'node:child_process';
 import { mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parse } from 'csv-parse/sync';
 import { asJsonLines, filledLetters } from '../../support/filled-forms.ts';
 import { freePort } from '../../support/free-port.ts';
+import { goldenJson } from '../../support/golden.ts';
+import { writeRandomModel } from '../../support/random-model.ts';
 import { passphrase } from '../../support/steward.ts';
+import { tinyQwen2 } from '../../support/tiny-chats.ts';
 import { expect, openDialog, test, withApp, type RunningApp } from './app-fixture.ts';
 import { choose, fillPermission } from './permission-form.ts';
 import { untilState } from './tiny-runs.ts';
@@ -29,7 +33,7 @@ const see = async ({ page }: RunningApp, text: string | RegExp): Promise<void> =
 const open = async ({ page }: RunningApp, place: string): Promise<void> =>
   void (await page.evaluate((hash) => (window.location.hash = hash), place));
 
-async function importTable(app: RunningApp): Promise<void> {
+async function importTable(app: RunningApp, chooseFields: () => Promise<void>): Promise<void> {
   const { page } = app;
   await open(app, '#/data');
   await press(app, 'Import dataset…');
@@ -39,7 +43,7 @@ async function importTable(app: RunningApp): Promise<void> {
   await app.pick(file, async () => await press(app, 'Choose file…'));
   await page.getByText('Structured extraction').click();
   await press(app, 'Choose columns');
-  for (const name of fields) await choose(page, new RegExp(`Use of ${name}`), 'Label or response');
+  await chooseFields();
   await press(app, 'Check for identifiers');
   await press(app, 'Continue to approval');
   await fillPermission(page, 'Hip registry');
@@ -56,7 +60,6 @@ async function importTable(app: RunningApp): Promise<void> {
 /** Starts a run from the open form, and opens its results. */
 async function train(app: RunningApp, button: string): Promise<string> {
   const before = new Set((await app.api.runs.list()).map(({ id }) => id));
-  await see(app, 'fits a linear extractor');
   await press(app, button);
   await expect.poll(async () => (await app.api.runs.list()).length).toBe(before.size + 1);
   const id = (await app.api.runs.list()).find((run) => !before.has(run.id))?.id ?? '';
@@ -128,8 +131,11 @@ test('a form is learned from a table, reviewed, and brought to a study', { tag: 
     page.setDefaultTimeout(30_000);
     // The study is still running when the app ends.
     await app.api.settings.change({ onCloseDuringRun: 'pause' });
-    await importTable(app);
+    await importTable(app, async () => {
+      for (const name of fields) await choose(page, new RegExp(`Use of ${name}`), 'Label or response');
+    });
     await open(app, '#/new-simulation/hips');
+    await see(app, 'fits a linear extractor');
     const id = await train(app, 'Start training');
     await expect(page.getByRole('rowheader', { name: /^weight_kg/ })).toBeVisible();
     await press(app, 'Write the report');
@@ -144,3 +150,65 @@ test('a form is learned from a table, reviewed, and brought to a study', { tag: 
     await createAndJoin(app);
   });
 });
+
+async function addWriter(home: string): Promise<void> {
+  const path = join(folder, 'tiny-writer');
+  await writeRandomModel(path, tinyQwen2, goldenJson('tokenizers', 'tiny_qwen_style.tokenizer.json'));
+  const cli = join(import.meta.dirname, '../../../src-enclave/cli/main.ts');
+  execFileSync(process.execPath, [cli, 'model', 'add', path], { env: { ...process.env, CLOISTER_HOME: home } });
+}
+
+async function chooseSchema({ page }: RunningApp, unit: string): Promise<void> {
+  const properties = {
+    weight_kg: { type: 'number', unit },
+    side: { enum: ['left', 'right'] },
+    drug: { type: 'string' },
+  };
+  const buffer = Buffer.from(JSON.stringify({ properties }));
+  await page.locator('input[type="file"]').setInputFiles({ name: 'form.json', mimeType: 'application/json', buffer });
+}
+
+test(
+  'a generative model fills forms from a schema, and is trained with differential privacy',
+  { tag: '@release' },
+  async () => {
+    test.setTimeout(420_000);
+    await withApp(
+      async (app) => {
+        const { page } = app;
+        page.setDefaultTimeout(30_000);
+        await importTable(app, async () => {
+          await chooseSchema(app, 'stone');
+          await see(app, 'The field "weight_kg" has the unknown unit "stone"');
+          await chooseSchema(app, 'kg');
+          await expect(page.getByRole('button', { name: /Use of side/ })).toContainText('Label or response');
+        });
+        await open(app, '#/data/hips');
+        await press(app, 'Start review');
+        await see(app, 'Letter 1 of 16');
+        await page.getByLabel('weight_kg (number in kg)').fill('99,5');
+        await page.keyboard.press('Control+Enter');
+        await see(app, 'Letter 2 of 16');
+        await press(app, 'Create dataset version');
+        await see(app, 'Reviewed forms in this version: 1.');
+
+        await open(app, '#/new-simulation/hips');
+        await choose(page, /Base model/, 'tiny-writer');
+        await choose(page, /No differential privacy/, 'ε 8');
+        const id = await train(app, 'Start training');
+        const plan: unknown = JSON.parse(await readFile(join(app.home, 'runs', id, 'plan.json'), 'utf8'));
+        // The rows have one decimal place, which the model must not reveal.
+        const form = { fields: [{ decimals: 2 }, { type: 'category' }, { type: 'text' }] };
+        expect(plan).toMatchObject({
+          privacy: { epsilon: 8 },
+          adapter: { kind: 'lora' },
+          data: { extractor: 'generative', form },
+        });
+        await press(app, 'Use this model');
+        await press(app, 'Start review');
+        await expect(page.getByLabel('weight_kg (number in kg)')).toBeVisible();
+      },
+      { prepare: addWriter },
+    );
+  },
+);

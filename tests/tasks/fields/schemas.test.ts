@@ -134,3 +134,48 @@ it('does not decode a stored category again if its labels look like codes', asyn
   expect(new Set(valuesOf(dataset))).toEqual(new Set(['1', '2', '3']));
   expect(valuesOf(inForm(dataset))).toEqual(valuesOf(dataset));
 });
+
+const loaded = async (lines: readonly string[], more: object) =>
+  await loadForms(
+    { path: written('t.csv', lines.join('\n')), task: 'fields', text: 'letter', split: '80/0/20', seed: 1, ...more },
+    {},
+  );
+const rowsOf = (count: number, row: (at: number) => string): string[] =>
+  Array.from({ length: count }, (_, at) => row(at));
+
+it('infers an option only if five people have it', async () => {
+  const lines = ['letter,id,ward', ...rowsOf(30, (at) => `Bed ${at},p${at >> 1},${at < 8 ? 'hospice' : 'surgery'}`)];
+  expect((await loaded(lines, { label: 'ward' })).form?.fields[0]?.type).toBe('category');
+  expect((await loaded(lines, { label: 'ward', person: 'id' })).form?.fields[0]?.type).toBe('text');
+});
+
+it('takes a unit from the letters only if they agree on it', async () => {
+  const row = (at: number): string =>
+    `Weight ${at < 3 ? '154 lb' : `${70 + at} kg`}. Dose ${at + 2} ${at % 2 ? 'mg' : 'ml'}.,${at < 3 ? 69.9 : 70 + at},${at + 2}`;
+  const { form } = await loaded(['letter,weight,dose', ...rowsOf(20, row)], { label: 'weight,dose' });
+  expect(form?.fields).toEqual([
+    { name: 'weight', type: 'number', unit: 'kg', decimals: 1 },
+    { name: 'dose', type: 'number', decimals: 0 },
+  ]);
+});
+
+it('takes no decimal places from the rows with differential privacy', async () => {
+  const lines = ['letter,size', ...rowsOf(40, (at) => `Size ${at}.125,${at}.125`)];
+  const schema = written('form.json', { properties: { size: { type: 'number' } } });
+  expect((await loaded(lines, { schema })).form?.fields).toMatchObject([{ decimals: 3 }]);
+  expect((await loaded(lines, { schema, splitsByHash: true })).form?.fields).toMatchObject([{ decimals: 2 }]);
+});
+
+it('leaves out empty forms, unless a cell says "not stated" or the form is short', async () => {
+  const lines = [
+    'letter,a,b,c',
+    ...rowsOf(20, (at) => `Bed ${at},${at < 4 ? ',,' : at < 6 ? ',not stated,' : `${at},2,3`}`),
+  ];
+  const [long, short] = [await loaded(lines, { label: 'a,b,c' }), await loaded(lines, { label: 'a,b' })];
+  expect([long, short].map(({ examples }) => Object.values(examples).flat().length)).toEqual([16, 20]);
+  expect(long.notes).toMatchObject([{ code: 'forms-unfilled', args: { count: 4 } }]);
+  const schema = written('form.json', {
+    properties: Object.fromEntries(['a', 'b', 'c'].map((name) => [name, { type: 'integer' }])),
+  });
+  await expect(loaded(lines.slice(0, 5), { schema })).rejects.toThrow('the form is empty in all rows');
+});

@@ -1,22 +1,11 @@
 // The names of months, holidays and weekdays in English, French, German and Spanish, with the abbreviations used in letters. Chinese dates
 // use numbers and are handled in ./dates.ts.
 
+import { monthSpellings } from '../../../base/month-names.ts';
+
 const words = (text: string): readonly string[] => text.trim().split(/\s+/u);
 
-const spelt = words(`
-january jan janvier janv jany januar jänner jän enero ene
-february feb februar febr feby feber février févr fév fev fevr fevrier febrero
-march mar mars märz mär mrz maerz marzo
-april apr avril avr abril abr
-may mai mayo
-june jun juin juni junio
-july jul juillet juil juli julio
-august aug augt août aou aout agosto ago
-september sep sept septr sepbre septbre septembre septiembre setiembre
-october oct octr octbre octobre obre oktober okt octubre
-november nov novr novbre novembre noviembre nbre
-december dec decr decbre decembre décembre déc dezember dez diciembre dic dicbre dbre
-`);
+const spelt = monthSpellings.flat();
 
 /** Month names with one letter omitted or two letters swapped: "Febuary", "Spetember", "juilet". */
 const misspeltMonths: ReadonlySet<string> = new Set(

@@ -5,17 +5,17 @@ import { dateOrderIn, findDates, type DateOrder } from './dates.ts';
 import { comparable } from './comparable.ts';
 import { fieldFailure, maxDecimals, type Field, type FieldValue } from './form.ts';
 import { decimalMarkIn, findNumbers, numberReader, type DecimalMark, type NumberMention } from './numbers.ts';
-import { unitInName } from './units.ts';
+import { parseUnit, unitInName } from './units.ts';
 
 const notStated = /^(?:|-|–|na|n\/a|nan|null|not stated|k\. ?a\.|nicht angegeben)$/i;
 const yes = /^(?:1(?:\.0)?|y|yes|true|j|ja|wahr)$/i;
 const no = /^(?:0(?:\.0)?|n|no|false|nein|falsch)$/i;
 
 /**
- * A column of words is a category if it has at most this many values, and each occurs at least `minRowsPerOption` times. The options are
+ * A column of words is a category if it has at most this many values, and each occurs for at least `minPeople` people. The options are
  * stored in models and study terms, so a rarer value could identify a patient.
  */
-const [maxInferredOptions, minRowsPerOption] = [20, 5];
+const [maxInferredOptions, minPeople] = [20, 5];
 const maxTextLength = 200;
 
 export const statedCells = (cells: readonly string[]): readonly string[] =>
@@ -39,38 +39,74 @@ function numbersIn(cell: string, { mark }: Notation): readonly NumberMention[] {
 const datesIn = (cell: string, { order }: Notation) =>
   findDates(cell, order).filter(({ start, end }) => start === 0 && /^(?:$|[T ]\d\d?:\d\d)/.test(cell.slice(end)));
 
-/** Returns the largest number of decimal places in a column of numbers, or null if it has no numbers. */
-export function decimalsIn(cells: readonly string[]): number | null {
-  const notation = notationOf(cells);
-  const places = cells.flatMap((cell) =>
-    numbersIn(cell, notation).map(({ value }) => String(Number(value.toFixed(maxDecimals))).split('.')[1]?.length ?? 0),
-  );
+function mostDecimals(numbers: readonly NumberMention[]): number | null {
+  const places = numbers.map(({ value }) => String(Number(value.toFixed(maxDecimals))).split('.')[1]?.length ?? 0);
   return places.length === 0 ? null : places.reduce((most, one) => Math.max(most, one));
 }
 
+/** Returns the largest number of decimal places in a column of numbers, or null if it has no numbers. */
+export function decimalsIn(cells: readonly string[]): number | null {
+  const notation = notationOf(cells);
+  return mostDecimals(cells.flatMap((cell) => numbersIn(cell, notation)));
+}
+
+/** What else is known about a cell's row. A row without a patient ID counts as one person. */
+export type CellRow = { readonly person?: string | undefined; readonly letter?: string | undefined };
+
+const peopleIn = (rows: readonly CellRow[]): number => new Set(rows.map(({ person }, at) => person || at)).size;
+
+/** Returns the unit that the letters write after a column's values, if at least half of them have one and nearly all of those agree. */
+function unitInLetters(
+  rows: readonly (CellRow & { readonly numbers: readonly NumberMention[] })[],
+): string | undefined {
+  const read = rows.filter(({ letter }) => letter !== undefined);
+  const found = read.flatMap(({ letter = '', numbers: [own], person }) => {
+    const mention = findNumbers(letter).find(({ value, end, unitEnd }) => value === own?.value && unitEnd > end);
+    const written = letter.slice(mention?.end ?? 0, mention?.unitEnd ?? 0).replace(/^[\s‐‑–-]+/u, '');
+    const unit = parseUnit(written);
+    return unit ? { person, written, size: `${unit.dimension} ${unit.factor.toPrecision(6)}` } : [];
+  });
+  const [usual = []] = [...groupBy(found, ({ size }) => size).values()].toSorted((a, b) => b.length - a.length);
+  if (peopleIn(usual) < minPeople || 2 * usual.length < read.length || usual.length < 0.8 * found.length)
+    return undefined;
+  return [...groupBy(usual, ({ written }) => written)].toSorted(([, a], [, b]) => b.length - a.length)[0]?.[0];
+}
+
 /**
- * Infers a field from the stated cells of its column. If most of them are numbers or dates, that is the type, and `cellReader` then
- * refuses the others.
+ * Infers a field from its column. If most of the stated cells are numbers or dates, that is the type, and `cellReader` then refuses the
+ * others.
  * @throws Failure data-invalid if the column is empty.
  */
-export function inferField(name: string, cells: readonly string[]): Field {
+export function inferField(name: string, column: readonly string[], rows: readonly CellRow[] = []): Field {
+  const stated = column
+    .map((cell, at) => ({ ...rows[at], cell: cell.trim() }))
+    .filter(({ cell }) => !notStated.test(cell));
+  const cells = stated.map(({ cell }) => cell);
   if (cells.length === 0)
-    throw fieldFailure(name, 'is empty in every row, so its type is unknown. Remove it from --label.', 'data-invalid');
-  const notation = notationOf(cells);
-  const isMostly = (fits: (cell: string) => boolean): boolean => 2 * cells.filter(fits).length >= cells.length;
-  if (cells.every((cell) => yes.test(cell) || no.test(cell))) return { name, type: 'boolean' };
-  if (isMostly((cell) => datesIn(cell, notation).length > 0)) return { name, type: 'date' };
-  if (isMostly((cell) => numbersIn(cell, notation).length > 0)) {
-    const [written] = cells.flatMap((cell) =>
-      numbersIn(cell, notation).flatMap(({ unit, end }) => (unit ? cell.slice(end).trim() : [])),
+    throw fieldFailure(
+      name,
+      'is empty in every row, so its type is unknown. Leave it out, or define it in a schema.',
+      'data-invalid',
     );
-    const unit = unitInName(name) ?? written;
-    return { name, type: 'number', ...(unit !== undefined && { unit }), decimals: decimalsIn(cells) ?? 0 };
+  if (cells.every((cell) => yes.test(cell) || no.test(cell))) return { name, type: 'boolean' };
+  const notation = notationOf(cells);
+  if (2 * cells.filter((cell) => datesIn(cell, notation).length > 0).length >= cells.length)
+    return { name, type: 'date' };
+  const numeric = stated
+    .map((row) => ({ ...row, numbers: numbersIn(row.cell, notation) }))
+    .filter(({ numbers }) => numbers.length > 0);
+  if (2 * numeric.length >= cells.length) {
+    const [written] = numeric.flatMap(({ cell, numbers }) =>
+      numbers.flatMap(({ unit, end }) => (unit ? cell.slice(end).trim() : [])),
+    );
+    const unit = unitInName(name) ?? written ?? unitInLetters(numeric);
+    const decimals = mostDecimals(numeric.flatMap(({ numbers }) => numbers)) ?? 0;
+    return { name, type: 'number', ...(unit !== undefined && { unit }), decimals };
   }
-  const groups = [...groupBy(cells, comparable).values()];
-  if (groups.length > maxInferredOptions || groups.some(({ length }) => length < minRowsPerOption))
+  const groups = [...groupBy(stated, ({ cell }) => comparable(cell)).values()];
+  if (groups.length > maxInferredOptions || groups.some((group) => peopleIn(group) < minPeople))
     return { name, type: 'text' };
-  const labels = groups.map(([first = '']) => first);
+  const labels = groups.map(([first]) => first?.cell ?? '');
   return { name, type: 'category', options: labels.toSorted((a, b) => (a < b ? -1 : 1)).map((label) => ({ label })) };
 }
 

@@ -1,6 +1,7 @@
 // Finds the complete dates in a text, in digits or with an English, German, French or Spanish month. A date such as 03/04/2021 is read in
 // the order that the text's other dates use. If they do not settle it, both readings are returned with a doubt.
 
+import { monthSpellings } from '../../../base/month-names.ts';
 import type { Doubt } from './form.ts';
 
 export type DateOrder = 'day first' | 'month first';
@@ -15,22 +16,7 @@ export type DateMention = {
   readonly reading: string;
 };
 
-const months = [
-  'january jan januar jänner janvier janv enero ene',
-  'february feb februar février févr febrero',
-  'march mar märz mär mrz maerz mars marzo',
-  'april apr avril avr abril abr',
-  'may mai mayo',
-  'june jun juni juin junio',
-  'july jul juli juillet juil julio',
-  'august aug août agosto ago',
-  'september sep sept septembre septiembre',
-  'october oct oktober okt octobre octubre',
-  'november nov novembre noviembre',
-  'december dec dezember dez décembre déc diciembre dic',
-].map((names) => names.split(' '));
-
-const [month, day] = [String.raw`(${months.flat().join('|')})\.?`, String.raw`(\d{1,2})(?:st|nd|rd|th|er|\.)?`];
+const [month, day] = [String.raw`(${monthSpellings.flat().join('|')})\.?`, String.raw`(\d{1,2})(?:st|nd|rd|th|er|\.)?`];
 const patterns = {
   iso: /(?<![\d./-])(\d{4})([-/.])(\d{1,2})\2(\d{1,2})(?!\d)/gu,
   digits: /(?<!\d[./]?)(\d{1,2})([-/.])[^\S\n]?(\d{1,2})\2(?:[^\S\n]?(\d{4})|(\d{2}))(?!\2?\d)/gu,
@@ -41,7 +27,7 @@ const patterns = {
   monthFirst: new RegExp(String.raw`(?<!\p{L})${month}\s*${day}(?:,\s*|\s+)(\d{4})(?!\d)`, 'giu'),
 };
 
-const monthOf = (name = ''): number => 1 + months.findIndex((names) => names.includes(name.toLowerCase()));
+const monthOf = (name = ''): number => 1 + monthSpellings.findIndex((names) => names.includes(name.toLowerCase()));
 
 function isoDate(year: number, ofYear: number, ofMonth: number): string | null {
   const date = new Date(Date.UTC(year, ofYear - 1, ofMonth));

@@ -56,6 +56,10 @@ export const formSchema = z.strictObject({
 });
 export type Form = z.infer<typeof formSchema>;
 
+/** A JSON Schema or a REDCap data dictionary that the app has read. */
+export const schemaFileSchema = z.strictObject({ name: z.string().max(400), text: z.string().max(500_000) });
+export type SchemaFile = z.infer<typeof schemaFileSchema>;
+
 /** A number in the field's unit, a date as YYYY-MM-DD, an option's label, yes or no, or a text. Null means "not stated". */
 export type FieldValue = number | string | boolean | null;
 
@@ -93,6 +97,9 @@ export function choicesOf(field: Field): readonly (string | boolean)[] | null {
   if (field.type === 'boolean') return [true, false];
   return field.type === 'category' ? field.options.map(({ label }) => label) : null;
 }
+
+/** The linear extractor has one column of weights for a field, or one for each of its choices. */
+export const columnsOf = (field: Field): number => choicesOf(field)?.length ?? 1;
 
 export const hasDates = (form: Form | undefined): boolean => form?.fields.some(({ type }) => type === 'date') === true;
 

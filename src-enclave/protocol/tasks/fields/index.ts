@@ -14,6 +14,9 @@ type Stated = readonly (readonly [name: string, value: FieldValue, isQuoted?: bo
 
 export const outcomeOf = (values: Stated): string => JSON.stringify(values.filter(([, value]) => value !== null));
 
+/** The outcome of a row whose form nobody has filled in. Unlike a form that states nothing, it is neither learned nor tested. */
+export const unfilled = '';
+
 const isEntry = (entry: unknown): entry is Stated[number] => Array.isArray(entry) && typeof entry[0] === 'string';
 
 /** True for an outcome that holds a form's values. They are not redacted, so they are not shown. */
@@ -32,12 +35,14 @@ export const fields: TaskSpec = {
     read: (cell) => cell,
     labelsIn: (outcome) => statedIn(outcome).map(([name]) => name),
     redacted: (outcome, text) =>
-      outcomeOf(
-        statedIn(outcome).map(([name, value, isQuoted = false]) => {
-          const isGone = isQuoted && !comparable(text).includes(comparable(String(value)));
-          return [name, isGone ? '[NOT IN TEXT]' : value, isQuoted];
-        }),
-      ),
+      outcome === unfilled
+        ? unfilled
+        : outcomeOf(
+            statedIn(outcome).map(([name, value, isQuoted = false]) => {
+              const isGone = isQuoted && !comparable(text).includes(comparable(String(value)));
+              return [name, isGone ? '[NOT IN TEXT]' : value, isQuoted];
+            }),
+          ),
     // The form fixes the names of the fields.
     renamed: (outcome) => outcome,
     numbered: (outcome, numberOf) => ({

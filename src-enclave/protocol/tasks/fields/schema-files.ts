@@ -174,7 +174,7 @@ export function declaredByDictionary([first, ...rows]: readonly DictionaryRow[],
   if (first === undefined || cellOf(first, 'name') === '' || cellOf(first, 'type') === '')
     throw new Failure(
       'option-invalid',
-      `${file} is neither a JSON Schema nor a REDCap data dictionary, which has the columns "Variable / Field Name" and "Field Type". Choose another file for --schema.`,
+      `${file} is neither a JSON Schema nor a REDCap data dictionary, which has the columns "Variable / Field Name" and "Field Type". Choose another file.`,
     );
   const fields = rows.filter((row) => cellOf(row, 'type') !== 'descriptive').map(fieldOfRow);
   return { fields, recordId: cellOf(first, 'name'), isProject: true };

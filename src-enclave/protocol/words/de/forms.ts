@@ -96,6 +96,6 @@ export const formNotes = {
     '{{count}} Trainingszeilen haben ein leeres Formular und werden als „nichts angegeben“ gelernt. Entfernen Sie die, die niemand ausgefüllt hat.',
   'dates-kept':
     'Das Formular hat ein Datumsfeld, daher werden Datumsangaben nicht geschwärzt. Der lineare Extraktor speichert kein Datum, ein generatives Modell kann sich aber Datumsangaben merken.',
-  'form-outside-noise':
-    'Differential Privacy deckt das Formular nicht ab, das im Modell gespeichert wird. Dezimalstellen und Optionen, die kein Schema festlegt, stammen aus den Zeilen.',
+  'forms-unfilled_one': '{{count}} Zeile wird weggelassen, weil niemand ihr Formular ausgefüllt hat.',
+  'forms-unfilled_other': '{{count}} Zeilen werden weggelassen, weil niemand ihre Formulare ausgefüllt hat.',
 };

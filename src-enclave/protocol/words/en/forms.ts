@@ -93,6 +93,6 @@ export const formNotes = {
     '{{count}} training rows have an empty form, and are learned as stating nothing. Remove those that nobody has filled in.',
   'dates-kept':
     'The form has a date field, so dates are not redacted. The linear extractor stores no date, but a generative model may memorise dates.',
-  'form-outside-noise':
-    'Differential privacy does not cover the form, which the model stores. Decimal places and options that no schema defines come from the rows.',
+  'forms-unfilled_one': '{{count}} row is left out, because nobody has filled in its form.',
+  'forms-unfilled_other': '{{count}} rows are left out, because nobody has filled in their forms.',
 };

@@ -1,0 +1,53 @@
+// Lets the user define the form of a structured extraction with a schema. The columns that are its fields become the label columns.
+
+import { useState, type ReactElement } from 'react';
+import { hasFields } from '../../../src-main/contract/index.ts';
+import { Button } from '../../components/button.tsx';
+import { Card } from '../../components/card.tsx';
+import { Note } from '../../components/note.tsx';
+import { api } from '../../app/api.ts';
+import { failureOf } from '../../app/failures.ts';
+import { useTexts } from '../../i18n/use-texts.ts';
+import { SchemaPick } from '../forms/schema-pick.tsx';
+import type { PageProps } from './page-props.ts';
+
+export function SchemaCard({ view, forms, change }: Pick<PageProps, 'view' | 'forms' | 'change'>): ReactElement | null {
+  const { t } = useTexts();
+  const [error, setError] = useState<string>();
+  if (!hasFields(forms.task.task)) return null;
+  const { schema, ...fields } = forms.fields;
+  const take = async (picked: NonNullable<typeof schema>): Promise<void> => {
+    try {
+      const answers = { fields: { ...fields, schema: picked } };
+      const { schemaColumns = [] } = await api.imports.answer({ id: view.id, answers });
+      const others = Object.entries(fields.columns).filter(([, use]) => use !== 'answer');
+      const columns = Object.fromEntries([...others, ...schemaColumns.map((name) => [name, 'answer'] as const)]);
+      change({ fields: { ...answers.fields, columns } });
+      setError(undefined);
+    } catch (refusal) {
+      setError(`${t('forms.schemaRefused')} ${failureOf(refusal).detail}`);
+    }
+  };
+  return (
+    <Card label={t('forms.schema')}>
+      <div className="stack">
+        <SchemaPick
+          help={`${t('forms.schemaHelp')} ${t('forms.schemaOptional')}`}
+          chosen={typeof schema === 'object' ? schema.name : undefined}
+          error={error}
+          onPick={(picked) => void take(picked)}
+        />
+        {schema !== undefined && !Object.values(fields.columns).includes('answer') && (
+          <Note>{t('forms.noColumns')}</Note>
+        )}
+        {schema !== undefined && (
+          <div className="row">
+            <Button size="sm" onPress={() => change({ fields })}>
+              {t('forms.removeSchema')}
+            </Button>
+          </div>
+        )}
+      </div>
+    </Card>
+  );
+}
