@@ -191,36 +191,87 @@ function isNegated(tokens: readonly Token[], at: number): boolean {
   return has(negationBefore, at - 6, at) || has(negationAfter, at + 1, at + 1 + (stop < 0 ? 3 : stop));
 }
 
-function ofChoices(field: Field, choices: readonly (string | boolean)[], { tokens }: Letter): Candidates {
+/**
+ * Returns how a letter writes an option from the token `at` on, or null if it does not. Letters also extend an option, by an ending as in
+ * "IIB" and "linksseitig", or by a prefix as in "pT2".
+ */
+function spellingAt({ text, tokens }: Letter, at: number, option: Letter): 'exact' | 'extended' | null {
+  let isExact = true;
+  for (const [next, own] of option.tokens.entries()) {
+    const token = tokens[at + next];
+    if (token?.word === own.word) continue;
+    if (!token?.word || !own.isWord) return null;
+    isExact = false;
+    const [written, wanted] = [text.slice(token.start, token.end), option.text.slice(own.start, own.end)];
+    const hasPrefix = next === 0 && written.replace(/^\p{Ll}{1,2}(?=\p{Lu})/u, '') === wanted;
+    const hasEnding =
+      next === option.tokens.length - 1 &&
+      (wanted.length > 3 ? token.word.startsWith(own.word) : written.slice(0, -1) === wanted);
+    if (!hasPrefix && !hasEnding) return null;
+  }
+  return option.tokens.length === 0 ? null : isExact ? 'exact' : 'extended';
+}
+
+/**
+ * Lists the places where a letter spells out an option. They all use the first column of weights, so that what the model learns from
+ * "stage II" and "NYHA II" holds for the other options too.
+ */
+function ofSpellings(field: Field, letter: Letter, groups: (readonly number[])[]): readonly Candidate[] {
   const { names } = nameOf(field);
-  const spellings = choices.map((choice) => (typeof choice === 'string' ? new Letter(choice).tokens : []));
+  const { tokens } = letter;
+  const labels = field.type === 'category' ? field.options.map(({ label }) => label) : [];
+  const options = labels.toSorted((a, b) => b.length - a.length).map((label) => new Letter(label));
+  const again = counter();
+  return tokens.flatMap((token, at) => {
+    // The longest option wins, because "III" also reads as "II" with an ending.
+    const option = options.find((one) => spellingAt(letter, at, one) !== null);
+    if (option === undefined) return [];
+    const next = at + option.tokens.length;
+    const before = tokens.slice(Math.max(0, at - 4), at).filter(({ sentence }) => sentence === token.sentence);
+    const own = [
+      ...thrice(feature('option', spellingAt(letter, at, option) ?? '')),
+      ...(isNegated(tokens, at) ? [feature('option negated')] : []),
+      ...(before.some(names) ? thrice(feature('option named')) : []),
+      ...stemFeatures('option left', [tokens[at - 1]]).flatMap(thrice),
+      ...stemFeatures('option right', [tokens[next]]),
+      ...stemFeatures('option before', before),
+      ...stemFeatures('option after', tokens.slice(next, next + 3)),
+      feature('option again', again('any')),
+    ];
+    const quote = { start: token.start, end: tokens[next - 1]?.end ?? token.end };
+    return { value: option.text, quote, doubt: null, groups: [groups.push(own) - 1], column: 0 };
+  });
+}
+
+function ofChoices(field: Field, choices: readonly (string | boolean)[], letter: Letter): Candidates {
+  const { names } = nameOf(field);
+  const { tokens } = letter;
   // A choice may also rest on no word at all, as when a form says "no" for whatever a letter does not mention.
-  const groups: (readonly number[])[] = [thrice(feature('silent')), thrice(feature('spelt out'))];
-  const all = choices.map((value, column): Candidate => ({ value, quote: null, doubt: null, groups: [0], column }));
+  const groups: (readonly number[])[] = [thrice(feature('silent'))];
+  const all = [
+    ...choices.map((value, column): Candidate => ({ value, quote: null, doubt: null, groups: [0], column })),
+    ...ofSpellings(field, letter, groups),
+  ];
   const met = new Set<string>();
   for (const [at, token] of tokens.entries()) {
-    const spelt = spellings.map(
-      (own) => own.length > 0 && own.every(({ word }, next) => tokens[at + next]?.word === word),
-    );
-    if (token.word === '' || !(token.isWord || spelt.includes(true))) continue;
+    if (token.word === '' || !token.isWord) continue;
     const negation = isNegated(tokens, at) ? 'negated' : 'affirmed';
     const isNear = tokens.slice(Math.max(0, at - 4), at).some(names);
-    const key = `${token.word} ${negation} ${isNear} ${spelt.join()}`;
+    const key = `${token.word} ${negation} ${isNear}`;
     if (met.has(key)) continue;
     met.add(key);
     groups.push([
-      ...(token.isWord ? [feature('word', token.word), ...thrice(feature(negation, token.stem))] : []),
+      feature('word', token.word),
+      ...thrice(feature(negation, token.stem)),
       ...(names(token) ? thrice(feature('names field', negation)) : []),
       ...(isNear ? [feature('after name')] : []),
       ...stemFeatures('word left', [tokens[at - 1]]),
       ...stemFeatures('word right', [tokens[at + 1]]),
       feature('word place', Math.floor(Math.log2(met.size))),
     ]);
-    for (const [column, value] of choices.entries()) {
-      const last = spelt[column] ? tokens[at + (spellings[column]?.length ?? 1) - 1] : token;
-      const own = spelt[column] ? [groups.length - 1, 1] : [groups.length - 1];
-      all.push({ value, quote: { start: token.start, end: last?.end ?? token.end }, doubt: null, groups: own, column });
-    }
+    const quote = { start: token.start, end: token.end };
+    for (const [column, value] of choices.entries())
+      all.push({ value, quote, doubt: null, groups: [groups.length - 1], column });
   }
   return { groups, all };
 }

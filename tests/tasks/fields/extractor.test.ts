@@ -30,6 +30,28 @@ it('fills a form with every type of field, and marks what is not an exact value'
   expect(fill('Nothing to report.').slice(0, 2)).toMatchObject([{ value: null, quote: null }, { value: null }]);
 });
 
+it('reads an option with a prefix or an ending, and tells it from the same word elsewhere', async () => {
+  const stages = ['I', 'II', 'III', 'IV'];
+  const form: Form = {
+    fields: [
+      { name: 'uicc', type: 'category', options: stages.map((label) => ({ label })) },
+      { name: 'tumour', type: 'category', options: ['T1', 'T2', 'T3'].map((label) => ({ label })) },
+    ],
+  };
+  // No training letter has stage IV or T3.
+  const texts = Array.from({ length: 24 }, (_, row) => {
+    const values = [stages[row % 3] ?? '', `T${1 + (row % 2)}`];
+    const text = `NYHA ${stages[(row >> 2) % 3]}. Stadium ${values[0]}${row % 4 === 0 ? 'A' : ''}, p${values[1]}N0.`;
+    return { ids: [row], typeIds: [], target: { kind: 'labels', labels: [] } as const, filled: { text, values } };
+  });
+  const extract = linearExtractor(form, await fitAtSite(form, texts, {}));
+  const text = 'NYHA II. Stadium IVB, ypT3N0.';
+  expect(extract(new Letter(text)).map(({ value, quote }) => [value, text.slice(quote?.start, quote?.end)])).toEqual([
+    ['IV', 'IVB'],
+    ['T3', 'ypT3'],
+  ]);
+});
+
 it('keeps a word only if five people have it, and never a detected name', async () => {
   const form: Form = { fields: [{ name: 'pain', type: 'boolean' }] };
   const texts = Array.from({ length: 12 }, (_, row) => ({
