@@ -58,7 +58,7 @@ function describe({
           row.preparingMs === 0 ? '' : milliseconds(row.preparingMs),
         ]),
   ]);
-  const heads = ['Mode', 'time', 'vs plain', 'products', 'sent', 'received', 'masking', 'waiting', 'ahead'];
+  const heads = ['Mode', 'time', 'vs plain', 'requests', 'sent', 'received', 'masking', 'waiting', 'ahead'];
   return [
     `${model}, ${batch} texts of ${tokens} tokens, median of ${steps} interleaved steps, ${threads} threads`,
     `Accelerator: ${accelerator}, a process on this computer`,

@@ -3,6 +3,7 @@
 
 import { parseHostPort } from '../base/host-port.ts';
 import { listenAsAccelerator } from '../engine/shielded/accelerator-server.ts';
+import { sharingThreads } from '../engine/shielded/multiplier.ts';
 import { openParentPort } from '../base/enclave-port.ts';
 import { relayAccelerator } from '../host/accelerator-relay.ts';
 
@@ -12,7 +13,7 @@ port?.onClose(() => process.exit(0));
 try {
   if (address === undefined) throw new TypeError('the accelerator process needs an address to listen on');
   const remote = parseHostPort(elsewhere);
-  if (remote === null) await listenAsAccelerator(address, Math.max(1, Number(threads) || 1));
+  if (remote === null) await listenAsAccelerator(address, sharingThreads(Number(threads) || 1));
   else await relayAccelerator(address, remote);
   port?.send('listening');
 } catch (error) {

@@ -1,6 +1,7 @@
 // The accelerator's side of shielded computation. It stores public matrices and multiplies them by whatever it is sent. It reads no files
 // and opens no outgoing connections.
 
+import { on } from 'node:events';
 import { createServer, type Server, type Socket } from 'node:net';
 import { expectDefined } from '../../base/expect.ts';
 import {
@@ -12,10 +13,13 @@ import {
   type FrameHead,
   type FrameKind,
 } from './accelerator-wire.ts';
+import { freeWhole } from './free-whole.ts';
 import { openRing } from './ring-choice.ts';
 
 /** Connections are limited because anyone who can reach the port may connect, and each connection gets its own engine. */
 const MAX_CONNECTIONS = 16;
+/** How many chunks of at most 64 KiB are read ahead, so that the next request arrives while a product is computed. */
+const CHUNKS_AHEAD = 32;
 
 /** A received frame. `bytes` is null if the header is not a valid request. */
 type Frame = { readonly head: FrameHead; readonly bytes: Uint8Array<ArrayBuffer> | null };
@@ -42,7 +46,8 @@ async function* framesOf(socket: Socket, isRequest: (head: FrameHead) => boolean
   const headBytes = new Uint8Array(HEAD_BYTES);
   let head: FrameHead | null = null;
   let [target, filled] = [headBytes, 0];
-  for await (const piece of socket) {
+  if (!socket.readable) return;
+  for await (const [piece] of on(socket, 'data', { close: ['end', 'close'], highWaterMark: CHUNKS_AHEAD })) {
     if (!(piece instanceof Uint8Array)) throw new TypeError('expected bytes from the socket');
     for (let at = 0; at < piece.length;) {
       const count = Math.min(piece.length - at, target.length - filled);
@@ -59,6 +64,7 @@ async function* framesOf(socket: Socket, isRequest: (head: FrameHead) => boolean
       yield { head, bytes: target };
       [head, target, filled] = [null, headBytes, 0];
     }
+    freeWhole(piece);
   }
 }
 
@@ -71,7 +77,9 @@ async function serve(socket: Socket, threads: number): Promise<void> {
     if (kind !== 'multiply' || sizes === undefined) return false;
     return byteLength % (4 * sizes.inner) === 0 && (byteLength / sizes.inner) * sizes.outer <= MAX_FRAME_BYTES;
   };
-  const take = reused();
+  /** Two buffers take turns, so that one result is sent while the next is computed. */
+  let [take, takeNext] = [reused(), reused()];
+  let sending = Promise.resolve();
   /** Sends a frame. Resolves once the operating system has taken the bytes, after which their memory can be reused. */
   const send = async (kind: FrameKind, bytes: Uint8Array): Promise<void> => {
     socket.write(encodeHead({ kind, matrix: 0, inner: 0, outer: 0, byteLength: bytes.length }));
@@ -86,18 +94,26 @@ async function serve(socket: Socket, threads: number): Promise<void> {
       if (bytes === null) return await send('refused', Buffer.from('The request is not valid in this protocol.'));
       if (head.kind === 'load') {
         const { inner, outer } = head;
-        ring.load(head.matrix, { values: new Int8Array(bytes.buffer, bytes.byteOffset, bytes.length), inner, outer });
+        await ring.load(head.matrix, {
+          values: new Int8Array(bytes.buffer, bytes.byteOffset, bytes.length),
+          inner,
+          outer,
+        });
         matrices.set(head.matrix, { inner, outer });
         await send('loaded', new Uint8Array());
       } else {
         const { inner, outer } = expectDefined(matrices.get(head.matrix), 'matrix');
         const answer = take((bytes.length / inner) * outer);
         await ring.multiply(head.matrix, bytes, answer);
-        await send('answer', answer);
+        await sending;
+        sending = send('answer', answer);
+        // A failure surfaces at the next product. If there is none, it no longer matters.
+        sending.catch(() => undefined);
+        [take, takeNext] = [takeNext, take];
       }
     }
   } finally {
-    socket.end();
+    socket.destroySoon();
     await ring.dispose();
   }
 }

@@ -31,7 +31,7 @@ export class HalfWordProduct implements Ring {
     return new HalfWordProduct(await Machine.open(threads), threads);
   }
 
-  load(id: number, matrix: RingMatrix): void {
+  async load(id: number, matrix: RingMatrix): Promise<void> {
     this.#matrices.set(id, { ...matrix, values: matrix.values.slice() });
   }
 

@@ -6,7 +6,7 @@ import type { Exchanger, PadPage } from './exchanger.ts';
 import type { ShieldedMatrix } from './shielded-matrix.ts';
 
 /** The memory budget for one-time pads, and their products, that have been prepared but not yet used. */
-const AHEAD_BYTES = 2 ** 26;
+const AHEAD_BYTES = 2 ** 24;
 
 export class PadQueue {
   readonly #exchanger: Exchanger;

@@ -4,10 +4,13 @@
 import { env, listSupportedBackends } from 'onnxruntime-node';
 import { Failure } from '../../base/failure.ts';
 import { HalfWordProduct } from './half-word-product.ts';
-import type { Ring, RingMatrix } from './multiplier.ts';
+import type { Ring } from './multiplier.ts';
 import { RingProduct } from './ring-product.ts';
 
 export type RingCandidate = Omit<Ring, 'name'>;
+
+/** The ID of the test matrices. It is safe to use, because a later `load` with the same ID replaces the matrix. */
+const testId = 0;
 
 /**
  * Opens the fastest exact implementation.
@@ -18,31 +21,42 @@ export async function openRing(threads: number, where: 'processor' | 'any'): Pro
   // A missing GPU is expected and should not be logged. Real errors are also thrown.
   if (where === 'any') env.logLevel = 'fatal';
   // WebGPU supports neither int8 nor float64 products.
-  const providers = listSupportedBackends().flatMap(({ name }) => (name === 'webgpu' ? [] : [name]));
-  const chosen = where === 'any' ? providers : ['cpu'];
+  const devices = listSupportedBackends().filter(({ name }) => where === 'any' && name !== 'webgpu' && name !== 'cpu');
   return await fastestExact<Ring>([
-    ...chosen.flatMap((provider) =>
-      (['int8', 'float64'] as const).map((form) => async () => await RingProduct.create(provider, form, threads)),
+    async () => await openProcessorRing(threads),
+    ...devices.flatMap(({ name }) =>
+      (['int8', 'float64'] as const).map((form) => async () => await RingProduct.create(name, form, threads)),
     ),
-    async () => await HalfWordProduct.create(threads),
   ]);
+}
+
+/** A CPU that multiplies bytes exactly is several times faster with them. That is not timed, because other load can reverse the result. */
+async function openProcessorRing(threads: number): Promise<Ring> {
+  return await fastestExact<Ring>([async () => await RingProduct.create('cpu', 'int8', threads)]).catch(
+    async () =>
+      await fastestExact<Ring>([
+        async () => await RingProduct.create('cpu', 'float64', threads),
+        async () => await HalfWordProduct.create(threads),
+      ]),
+  );
 }
 
 /** Returns the fastest exact candidate, skipping those that fail to open. @throws Failure engine-failed if none is exact. */
 export async function fastestExact<Candidate extends RingCandidate>(
   candidates: readonly (() => Promise<Candidate>)[],
 ): Promise<Candidate> {
-  let best: { readonly candidate: Candidate; readonly milliseconds: number } | null = null;
+  const exact: Candidate[] = [];
   for (const open of candidates) {
     const candidate = await open().catch(() => null);
     if (candidate === null) continue;
-    const milliseconds = (await isExact(candidate)) ? await timeOf(candidate) : Infinity;
-    if (milliseconds < (best?.milliseconds ?? Infinity)) {
-      await best?.candidate.dispose();
-      best = { candidate, milliseconds };
-    } else await candidate.dispose();
+    if (await isExact(candidate)) exact.push(candidate);
+    else await candidate.dispose();
   }
-  if (best !== null) return best.candidate;
+  const times: number[] = [];
+  for (const candidate of exact) times.push(exact.length > 1 ? await timeOf(candidate) : 0);
+  const best = exact[times.indexOf(Math.min(...times))];
+  for (const candidate of exact) if (candidate !== best) await candidate.dispose();
+  if (best !== undefined) return best;
   throw new Failure(
     'engine-failed',
     'This computer cannot serve as an accelerator, because its engine does not multiply integers exactly. Use another computer.',
@@ -60,7 +74,8 @@ async function isExact(candidate: RingCandidate): Promise<boolean> {
   const x = Int32Array.from({ length: rows * inner }, (_, i) =>
     i < 4 * inner ? (i < 2 * inner ? -1 : 2 ** 31) : (words[(i * 3 + Math.floor(i / 5)) % words.length] ?? 0),
   );
-  const answer = await product(candidate, x, { values, inner, outer });
+  await candidate.load(testId, { values, inner, outer });
+  const answer = await product(candidate, x, rows * outer);
   return answer.every((value, i) => {
     const [row, column] = [Math.floor(i / outer), i % outer];
     let sum = 0;
@@ -74,19 +89,18 @@ async function isExact(candidate: RingCandidate): Promise<boolean> {
 async function timeOf(candidate: RingCandidate): Promise<number> {
   const [rows, inner, outer] = [256, 384, 768];
   const [x, values] = [new Int32Array(rows * inner).fill(1 << 30), new Int8Array(inner * outer).fill(99)];
+  await candidate.load(testId, { values, inner, outer });
   let best = Infinity;
   for (let trial = 0; trial < 8; trial++) {
     const startedMs = performance.now();
-    await product(candidate, x, { values, inner, outer });
+    await product(candidate, x, rows * outer);
     best = Math.min(best, performance.now() - startedMs);
   }
   return best;
 }
 
-async function product(candidate: RingCandidate, x: Int32Array, matrix: RingMatrix): Promise<Int32Array> {
-  // ID 0 is safe to use, because a later `load` with the same ID replaces this matrix.
-  candidate.load(0, matrix);
-  const answer = new Int32Array((x.length / matrix.inner) * matrix.outer);
-  await candidate.multiply(0, new Uint8Array(x.buffer), new Uint8Array(answer.buffer));
+async function product(candidate: RingCandidate, x: Int32Array, length: number): Promise<Int32Array> {
+  const answer = new Int32Array(length);
+  await candidate.multiply(testId, new Uint8Array(x.buffer), new Uint8Array(answer.buffer));
   return answer;
 }

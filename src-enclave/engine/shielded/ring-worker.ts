@@ -13,7 +13,7 @@ const product = openRing(threads, 'processor');
 
 async function handleRequest(request: ThreadRequest): Promise<void> {
   const ring = await product;
-  if (request.kind === 'load') ring.load(request.id, request.matrix);
+  if (request.kind === 'load') await ring.load(request.id, request.matrix);
   else await ring.multiply(request.id, request.rows, request.answer);
 }
 

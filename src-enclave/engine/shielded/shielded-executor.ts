@@ -1,11 +1,11 @@
 // Runs a program with its frozen linear layers outsourced to an accelerator, which sees the activations only under one-time pads. This is
 // model slicing, method 1 of arXiv 2401.09796, in exact arithmetic. Everything else runs on an executor inside the enclave.
 
+import { setImmediate } from 'node:timers/promises';
 import { elementCount } from '../../base/named-tensors.ts';
 import { expectDefined } from '../../base/expect.ts';
 import { throwIfCancelled } from '../../base/failure.ts';
 import type { Tensor } from '../../tensor/graph.ts';
-import { dropoutMask } from '../dropout.ts';
 import type { CompiledProgram, Executor, Program, RunInputs, RunOutputs, WeightSource } from '../executor.ts';
 import { sharedFloats } from '../parameter-layout.ts';
 import type { Block } from '../block-heap.ts';
@@ -31,12 +31,22 @@ type ShieldedProgram = CompiledProgram & {
   prepare(): Promise<void>;
 };
 
-type ReadyExchange = Exchange & { readonly matrix: ShieldedMatrix; readonly rows: number };
+/** A request for `rows` rows of an exchange, starting at row `from`. */
+type ReadyExchange = Exchange & { readonly matrix: ShieldedMatrix; readonly from: number; readonly rows: number };
 type ReadyStage = Omit<Stage, 'exchanges'> & {
   readonly compiled: CompiledProgram | null;
   readonly exchanges: readonly ReadyExchange[];
 };
 type Values = Float32Array | Int32Array;
+
+/** A product is requested in parts, so that the enclave protects and verifies some rows while the accelerator multiplies others. */
+const [maxParts, minPartRows] = [2, 96];
+
+function partsOf(all: number): readonly { readonly from: number; readonly rows: number }[] {
+  const count = Math.max(1, Math.min(maxParts, Math.floor(all / minPartRows)));
+  const start = (part: number): number => Math.floor((all * part) / count);
+  return Array.from({ length: count }, (_, part) => ({ from: start(part), rows: start(part + 1) - start(part) }));
+}
 
 export class ShieldedExecutor implements Executor {
   readonly name: string;
@@ -85,8 +95,10 @@ export class ShieldedExecutor implements Executor {
         this.#segments.set(segment.key, compiled);
       }
       const exchanges: ReadyExchange[] = [];
-      for (const exchange of stage.exchanges)
-        exchanges.push({ ...exchange, matrix: await this.#matrix(exchange), rows: exchange.x.shape[0] ?? 0 });
+      for (const exchange of stage.exchanges) {
+        const matrix = await this.#matrix(exchange);
+        exchanges.push(...partsOf(exchange.x.shape[0] ?? 0).map((part) => ({ ...exchange, matrix, ...part })));
+      }
       ready.push({ ...stage, compiled: compiled ?? null, exchanges });
     }
     const book = new PadQueue(
@@ -102,9 +114,9 @@ export class ShieldedExecutor implements Executor {
       run: async (inputs, signal) => {
         const run = new Run(this.#kernels, this.#exchanger, (name) => this.#weight(name), program, inputs);
         try {
+          book.fill(1);
           for (const stage of ready) {
             throwIfCancelled(signal);
-            book.fill();
             await run.stage(stage, book, signal);
           }
           return run.results(outputs);
@@ -174,11 +186,6 @@ class Run {
         const { offset } = expectDefined(entry, `parameter ${operation.name}`);
         return this.#given.parameters.subarray(offset, offset + length);
       }
-      case 'dropoutMask': {
-        const mask = this.#kernels.floats(this.#take(tensor), length);
-        mask.set(dropoutMask(length, operation.rate, this.#given.dropout, operation.site));
-        return mask;
-      }
       default:
         throw new TypeError(`no value of ${operation.kind}`);
     }
@@ -199,18 +206,37 @@ class Run {
     const startedMs = performance.now();
     const { costs } = this.#exchanger;
     const busyMs = costs.maskingMs;
-    const ended = await Promise.allSettled(exchanges.map((exchange) => this.#exchange(exchange, book.take())));
+    const requests: Promise<unknown>[] = [];
+    const failures: unknown[] = [];
+    const attempt = (work: () => Promise<void>): void =>
+      void requests.push(work().catch((error: unknown) => failures.push(error)));
+    for (const exchange of exchanges) {
+      if (failures.length > 0) break;
+      attempt(async () => await this.#exchange(exchange, book));
+      // Let the connection send this request before the next one is prepared.
+      await setImmediate();
+    }
+    // Draw further pads now, while the accelerator works.
+    attempt(async () => book.fill());
     // Throw only after all exchanges have settled. Otherwise the rest could write into memory that another run is already using.
-    for (const one of ended) if (one.status === 'rejected') throw one.reason;
+    await Promise.all(requests);
+    if (failures.length > 0) throw failures[0];
     costs.waitingMs += performance.now() - startedMs - (costs.maskingMs - busyMs);
     for (const tensor of released) this.#release(tensor);
   }
 
-  async #exchange({ matrix, rows, x, results }: ReadyExchange, page: PadPage): Promise<void> {
+  async #exchange({ matrix, from, rows, x, results }: ReadyExchange, book: PadQueue): Promise<void> {
     const operand = this.#blocks.get(x) ?? this.#kernels.keep(this.#value(x));
     this.#blocks.set(x, operand);
-    const targets = results.map((result) => ({ y: this.#take(result), width: result.shape[1] ?? 0 }));
-    await this.#exchanger.multiply(matrix, rows, operand, targets, page);
+    const partOf = ({ address }: Block, width: number): Block => ({
+      address: address + 4 * from * width,
+      byteLength: 4 * rows * width,
+    });
+    const targets = results.map((result) => {
+      const width = result.shape[1] ?? 0;
+      return { y: partOf(this.#blocks.get(result) ?? this.#take(result), width), width };
+    });
+    await this.#exchanger.multiply(matrix, rows, partOf(operand, matrix.inner), targets, book.take());
   }
 
   #release(tensor: Tensor): void {

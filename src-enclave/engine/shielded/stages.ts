@@ -26,9 +26,31 @@ export type Stage = {
 type StagedProgram = { readonly stages: readonly Stage[]; readonly outputs: readonly Tensor[] };
 
 const isLeaf = (node: GraphNode): boolean => node.inputs.length === 0;
+const isInteger = (node: GraphNode): boolean => node.outputs.every(({ dtype }) => dtype === 'int32');
 
-/** Integer tensors (IDs, positions) are recomputed where they are needed, so only floats pass between stages. */
-const isRepeated = (node: GraphNode): boolean => node.outputs.every(({ dtype }) => dtype === 'int32');
+const elementWise = new Set(['add', 'sub', 'mul', 'div', 'neg', 'exp', 'sigmoid', 'tanh', 'erf']);
+
+/**
+ * Returns the nodes that every stage computes for itself, because a value that passes between stages is copied twice. These are integer
+ * tensors (IDs, positions), so that only floats pass; embedding tables; dropout masks; and element-wise functions of a single outsourced
+ * product, such as the terms of an activation function that the backward pass needs.
+ */
+function repeatedNodes(nodes: readonly GraphNode[], products: readonly FrozenProduct[]): Set<GraphNode> {
+  const origins = new Map(products.map(({ result: { node } }) => [node, node]));
+  const repeated = new Set<GraphNode>();
+  for (const node of nodes) {
+    const { kind } = node.operation;
+    const isTable = kind === 'weight' && node.outputs[0]?.shape.length === 2;
+    if (isTable || kind === 'dropoutMask' || (!isLeaf(node) && isInteger(node))) repeated.add(node);
+    if (!elementWise.has(kind)) continue;
+    const varying = node.inputs.filter((input) => !['weight', 'constant'].includes(input.node.operation.kind));
+    const [origin, ...others] = varying.map((input) => origins.get(input.node));
+    if (origin === undefined || others.some((other) => other !== origin)) continue;
+    origins.set(node, origin);
+    repeated.add(node);
+  }
+  return repeated;
+}
 
 /** Returns the earliest stage at which each node can be computed. An outsourced product comes one stage after its operand. */
 function earliestStages(nodes: readonly GraphNode[], products: readonly FrozenProduct[]): Map<GraphNode, number> {
@@ -90,7 +112,8 @@ export function cutAtFrozenLinears(program: Program): StagedProgram {
   const exchanges = exchangesOf(products, earliest);
   const count = 1 + Math.max(...latest.values());
 
-  const isInside = (node: GraphNode): boolean => !isLeaf(node) && !isRepeated(node);
+  const repeated = repeatedNodes(nodes, products);
+  const isInside = (node: GraphNode): boolean => !isLeaf(node) && !isInteger(node);
   /** The last stage in which a segment or an exchange reads each tensor. Program outputs are never released. */
   const lastUse = new Map<Tensor, number>();
   const use = (tensor: Tensor, stage: number): void => {
@@ -98,7 +121,7 @@ export function cutAtFrozenLinears(program: Program): StagedProgram {
   };
   const segments = Array.from({ length: count }, (_, stage) => {
     const own = nodes.filter((node) => isInside(node) && latest.get(node) === stage);
-    const segment = buildSegment(graph, own, (tensor) => isRepeated(tensor.node) && !isLeaf(tensor.node));
+    const segment = buildSegment(graph, own, ({ node }) => repeated.has(node));
     for (const { tensor } of segment.inputs) use(tensor, stage);
     return segment;
   });

@@ -6,7 +6,7 @@ import { createRandom } from '../../base/random.ts';
 import type { CompiledProgram } from '../../engine/executor.ts';
 import { Accelerator } from '../../engine/shielded/accelerator.ts';
 import { noCosts, type ShieldingCosts } from '../../engine/shielded/exchanger.ts';
-import type { Multiplier } from '../../engine/shielded/multiplier.ts';
+import { sharingThreads, type Multiplier } from '../../engine/shielded/multiplier.ts';
 import { RingThread } from '../../engine/shielded/ring-thread.ts';
 import { ShieldedExecutor } from '../../engine/shielded/shielded-executor.ts';
 import { cpuExecutor } from '../../engine/processor-executor.ts';
@@ -90,7 +90,7 @@ export async function measureShieldedCosts(
       accelerator: at,
       masks,
     });
-  const book = shielded(accelerator, new RingThread(threads));
+  const book = shielded(accelerator, new RingThread(sharingThreads(threads)));
   const two = second === undefined ? null : shielded(new Accelerator(first), new Accelerator(second));
   try {
     const random = createRandom(options.seed, 'costs');

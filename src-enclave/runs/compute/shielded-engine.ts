@@ -5,6 +5,7 @@ import { createExecutor } from '../../engine/choose-engine.ts';
 import type { Executor, WeightSource } from '../../engine/executor.ts';
 import { Accelerator } from '../../engine/shielded/accelerator.ts';
 import type { OnMisbehaviour } from '../../engine/shielded/exchanger.ts';
+import { sharingThreads } from '../../engine/shielded/multiplier.ts';
 import { RingThread } from '../../engine/shielded/ring-thread.ts';
 import { ShieldedExecutor } from '../../engine/shielded/shielded-executor.ts';
 import type { Accelerators } from '../../host/accelerator-host.ts';
@@ -81,7 +82,7 @@ type ExecutorChoice = {
 };
 
 /**
- * Creates the executor for the work that stays in this process. It uses the int16 kernels for their attention; no frozen matrix reaches it.
+ * Creates the executor for the work that stays in this process. It uses the int16 kernels for their attention; no frozen linear reaches it.
  */
 export const innerExecutor = (weights: WeightSource, threads: number): Executor =>
   createExecutor({ engine: 'onnx', arithmetic: 'int16' }, weights, threads);
@@ -95,7 +96,7 @@ export function createShieldedExecutor(
     weights,
     inner: innerExecutor(weights, threads),
     accelerator: new Accelerator(first),
-    masks: second === undefined ? new RingThread(threads) : new Accelerator(second),
+    masks: second === undefined ? new RingThread(sharingThreads(threads)) : new Accelerator(second),
     ...(onMisbehaviour === undefined ? {} : { onMisbehaviour }),
   });
 }

@@ -23,7 +23,7 @@ describe.each([
     const ring = await open();
     const values = Int8Array.from({ length: inner * outer }, () => random.integer(255) - 127).fill(127, 0, 2 * outer);
     const x = words(rows * inner).fill(-(2 ** 31), 0, inner);
-    ring.load(5, { values, inner, outer });
+    await ring.load(5, { values, inner, outer });
     const answer = new Uint8Array(4 * rows * outer);
     await ring.multiply(5, new Uint8Array(x.buffer), answer);
     expect(wordsOf(answer)).toEqual(ringProduct(x, { values, inner, outer }));

@@ -31,6 +31,7 @@ function engines(
   adapter: AdapterConfig,
   head: HeadConfig,
   Inner: typeof OnnxExecutor | typeof WasmExecutor = OnnxExecutor,
+  texts = 4,
 ) {
   const checkpoint = withInt8Weights(openGolden(model));
   const weights = weightSource(checkpoint.weights);
@@ -46,7 +47,7 @@ function engines(
   });
   const definition = new ModelDefinition(checkpoint.config, adapter, head);
   const session = new ModelSession(definition, plain);
-  const batch = batchInputs(tinyTexts(head, 4), session.shape(4), 4);
+  const batch = batchInputs(tinyTexts(head, texts), session.shape(texts), texts);
   const inputs: RunInputs = {
     inputs: batch.inputs,
     parameters: someParameters(definition),
@@ -90,6 +91,17 @@ describe('a shielded step', () => {
       expect(largestDifference(actual.gradients, gradients)).toBeLessThan(5e-3 * size);
     }
     expect(shielded.costs.exchanges).toBeGreaterThan(0);
+  });
+
+  it('requests the rows of a large batch in parts, and gives the gradients of the plain step', async () => {
+    const small = engines('bert', lora, meanHead());
+    await (await small.shielded.compile(small.program)).run(small.inputs);
+    const { plain, shielded, inputs, program } = engines('bert', lora, meanHead(), OnnxExecutor, 32);
+    const { gradients } = await (await plain.compile(program)).run(inputs);
+    const actual = await (await shielded.compile(program)).run(inputs);
+    const size = Math.hypot(...gradients) / Math.sqrt(gradients.length);
+    expect(largestDifference(actual.gradients, gradients)).toBeLessThan(5e-3 * size);
+    expect(shielded.costs.exchanges).toBeGreaterThan(small.shielded.costs.exchanges);
   });
 
   it('ends with the same bits where masks are left out, which the measurements of accuracy rely on', async () => {
