@@ -9,7 +9,7 @@ import type { Tensor } from '../../tensor/graph.ts';
 import type { CompiledProgram, Executor, Program, RunInputs, RunOutputs, WeightSource } from '../executor.ts';
 import { sharedFloats } from '../parameter-layout.ts';
 import type { Block } from '../block-heap.ts';
-import { Exchanger, type PadPage, type OnMisbehaviour, type ShieldingCosts } from './exchanger.ts';
+import { Exchanger, type OnMisbehaviour, type ShieldingCosts } from './exchanger.ts';
 import { Kernels } from './kernels.ts';
 import { PadQueue } from './mask-book.ts';
 import type { Multiplier } from './multiplier.ts';
