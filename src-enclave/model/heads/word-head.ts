@@ -43,12 +43,15 @@ export function wordsOf(...texts: readonly string[]): Uint32Array {
  * n-gram, it is hashed whole.
  */
 function gramsOf(word: string, number: number): readonly number[] {
-  const letters = Array.from(` ${word} `);
-  return gramSizes.flatMap((size) =>
-    Array.from({ length: Math.max(1, letters.length + 1 - size) }, (_, start) =>
-      crc32(letters.slice(start, start + size).join(''), number),
-    ),
-  );
+  const padded = ` ${word} `;
+  // The offset of each code point. Slicing the string is much faster than joining its characters.
+  const offsets = [0];
+  for (const letter of padded) offsets.push((offsets.at(-1) ?? 0) + letter.length);
+  const hashes: number[] = [];
+  for (const size of gramSizes)
+    for (let start = 0; start < Math.max(1, offsets.length - size); start++)
+      hashes.push(crc32(padded.slice(offsets[start], offsets[start + size]), number));
+  return hashes;
 }
 
 function counted(hashes: Iterable<number>, counts = new Map<number, number>(), times = 1): Map<number, number> {
