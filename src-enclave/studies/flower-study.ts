@@ -24,8 +24,10 @@ export async function writeFlowerStudy(
   const { recipe, model, isSimulated, rounds, hospitals, minimumHospitals, title } = terms;
   // The Flower app copies this folder's cloister.json, and with it the provenance record, to the result of each round.
   const facts = { ...recipe, modelSha256: model.sha256, lineage: await officeLineage(study, terms) };
+  // Flower sends every tensor of the file to the hospitals as a parameter to train.
+  const saved = { definition, baseModel: model.name, omitsPlaceholder: true };
   await withPlainSession(checkpoint, definition, (session) =>
-    saveTrainedAdapter(folder, { definition, session, baseModel: model.name }, { ...facts, isSimulated }, initial),
+    saveTrainedAdapter(folder, { ...saved, session }, { ...facts, isSimulated }, initial),
   );
   const told = { schema: 1, terms: termsHash(terms), title, rounds, hospitals: hospitals.length, minimumHospitals };
   const write = (name: string, content: object): Promise<void> =>

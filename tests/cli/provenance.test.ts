@@ -175,9 +175,13 @@ it('a model with differential privacy leaves with nothing that was computed with
   const { out, card } = await site.exported('run');
   expect(card).toContain('(ε 1, δ 0.00001), which limits what it reveals about any one row.');
   expect(card).not.toMatch(/## Result|%|positives/);
-  expect(readdirSync(site.at('run/adapter')).toSorted()).toEqual(['adapter_model.safetensors', 'cloister.json']);
+  expect(readdirSync(site.at('run/adapter')).toSorted()).toEqual([
+    'adapter_config.json',
+    'adapter_model.safetensors',
+    'cloister.json',
+  ]);
   const { data } = planSchema.parse(JSON.parse(site.read('run', 'plan.json')));
-  const travelling = card + site.read(out, 'cloister.json');
+  const travelling = card + site.read(out, 'cloister.json') + site.read(out, 'adapter_config.json');
   for (const secret of [data.sha256, 'Quernheim', site.at()]) expect(travelling).not.toContain(secret);
   expect(travelling).not.toMatch(new RegExp(String.raw`\b(${data.train}|137)\b`));
 });

@@ -115,7 +115,7 @@ it.runIf(hasPython).each(['this release', 'an earlier release'])(
   },
 );
 
-it.runIf(withPeft).each(['lora', 'prefix'] as const)(
+it.runIf(withPeft).each(['lora', 'prefix', 'head'] as const)(
   'gives the probabilities of %s with words in PEFT',
   async (adapter) => {
     const { checkpoint, tokenizer } = opened();

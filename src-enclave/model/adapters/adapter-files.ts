@@ -19,6 +19,7 @@ import type { WeightStore } from '../weights/weight-store.ts';
 import { floatTensors, readSafetensorsFile, writeSafetensorsFile } from '../weights/safetensors-file.ts';
 import { baseTensorsOf } from './base-tensors.ts';
 import { readDecision, writeDecision } from './decision-file.ts';
+import { placeholderLora, withoutPlaceholder } from './head-only.ts';
 import { parsePeftConfig, peftConfigFields } from './peft-config.ts';
 import { headOf, withHeadOfBase } from './stored-head.ts';
 import { readSparseDeltas, writeSparseDeltas } from './sparse-files.ts';
@@ -49,7 +50,7 @@ const sidecarSchema = z.object({
     .int()
     .positive()
     .max(1 << 24),
-  /** The base model's name. Set only for a head-only adapter, which has no adapter_config.json to record it. */
+  /** The base model's name. Set only for a head-only adapter, which may have no adapter_config.json to record it. */
   baseModel: z.string().max(4096).optional(),
   /** SHA-256 of the base model's weights. */
   baseModelSha256: z.string().max(64),
@@ -89,6 +90,8 @@ type SaveAdapter = {
   readonly sidecar: AdapterSidecar | null;
   readonly decision?: Decision | null;
   readonly fields?: Readonly<Record<string, unknown>>;
+  /** True to save a head-only adapter without the placeholder that PEFT needs (./head-only.ts). */
+  readonly omitsPlaceholder?: boolean;
   /** `frozen` and `taskType` are passed on from `loadAdapter` when an adapter is saved again. */
   readonly frozen?: NamedTensors;
   readonly taskType?: string | null;
@@ -127,17 +130,19 @@ function adapterFileTensors(save: Pick<SaveAdapter, 'definition' | 'parameters' 
 export async function saveAdapter(folder: string, save: SaveAdapter): Promise<void> {
   const { definition, sidecar } = save;
   const { adapterConfig } = definition;
+  const placeholder = adapterConfig.kind === 'head' && !save.omitsPlaceholder ? placeholderLora(definition) : null;
+  const adapter = placeholder?.adapter ?? adapterConfig;
   try {
     mkdirSync(folder, { recursive: true });
     // Remove any old decision.json first, so that it is never paired with the new weights.
     await writeDecision(folder, null);
-    const tensors = new Map([...adapterFileTensors(save), ...(save.frozen ?? [])]);
+    const tensors = new Map([...adapterFileTensors(save), ...(placeholder?.tensors ?? []), ...(save.frozen ?? [])]);
     await writeSafetensorsFile(join(folder, 'adapter_model.safetensors'), tensors, { format: 'pt' });
     if (definition.sparseRows !== null) await writeSparseDeltas(folder, definition, save.parameters);
     await writeWordHead(folder, definition.words);
-    if (adapterConfig.kind !== 'head') {
+    if (adapter.kind !== 'head') {
       const fields = peftConfigFields({
-        adapter: adapterConfig,
+        adapter,
         baseModel: save.baseModel,
         taskType: save.taskType === undefined ? taskType(definition) : save.taskType,
         modulesToSave: savedHeads(definition),
@@ -254,9 +259,10 @@ export function loadAdapter(folder: string, config: ModelConfig, weights: Weight
       `There is no adapter_config.json in ${basename(folder)}. Choose the folder of an exported adapter.`,
     );
   }
-  const stored = readSafetensorsFile(file);
-  const peft = json === null ? null : parsePeftConfig(json, adaptedModules(stored.tensors.keys()));
-  const tensors = new Map([...floatTensors(stored)].map(([name, tensor]) => [trainedName(name), tensor]));
+  const stored = floatTensors(readSafetensorsFile(file));
+  const headOnly = sidecar?.adapter === 'head' ? withoutPlaceholder(stored) : null;
+  const peft = json === null || headOnly !== null ? null : parsePeftConfig(json, adaptedModules(stored.keys()));
+  const tensors = new Map([...(headOnly ?? stored)].map(([name, tensor]) => [trainedName(name), tensor]));
   const frozen = new Map([...tensors].filter(([name]) => name.endsWith(frozenEnding)));
   for (const name of frozen.keys()) tensors.delete(name);
   const adapterConfig: AdapterConfig =

@@ -21,6 +21,8 @@ type TrainedModel = {
   readonly definition: ModelDefinition;
   readonly session: ModelSession;
   readonly baseModel: string;
+  /** As in `saveAdapter`. */
+  readonly omitsPlaceholder?: boolean;
 };
 
 export type AdapterOrigin = TrainedModel & { readonly plan: RunPlan; readonly lineage: Lineage };
@@ -64,7 +66,7 @@ export async function savePublishedModel(
 /** @throws Failure disk-full, no-permission. */
 export async function saveTrainedAdapter(
   folder: string,
-  { definition, session, baseModel }: TrainedModel,
+  { definition, session, baseModel, omitsPlaceholder = false }: TrainedModel,
   { task, labels, modelSha256, isSimulated, masking, splitsByHash, lineage, ...reading }: AdapterFacts,
   parameters: Float32Array,
   decision: Decision | null = null,
@@ -80,6 +82,7 @@ export async function saveTrainedAdapter(
     parameters: splitParameters(layout, parameters),
     prefixTable: await session.prefixTable(parameters),
     baseModel,
+    omitsPlaceholder,
     decision,
     sidecar: {
       schema: 1,

@@ -9,6 +9,7 @@ import { jsonOrNull } from '../../base/json.ts';
 import { adapterHash } from '../../federation/adapter-hash.ts';
 import { readSidecar } from '../../model/adapters/adapter-files.ts';
 import { adapterFolder } from '../../model/adapters/adapter-folder.ts';
+import { withoutPlaceholder } from '../../model/adapters/head-only.ts';
 import { weightsFileName } from '../../model/adapters/revealing-files.ts';
 import { floatTensors, readSafetensorsFile } from '../../model/weights/safetensors-file.ts';
 import { parentHashOf, unknownTraining, withParents, type Lineage } from '../../protocol/results/provenance.ts';
@@ -55,8 +56,10 @@ export function folderAround(adapter: string): string {
 }
 
 /** Returns the hash by which plans, terms and certificates name an adapter. @throws Failure model-corrupt. */
-export const storedAdapterHash = (adapter: string): string =>
-  adapterHash(floatTensors(readSafetensorsFile(join(adapter, weightsFileName))));
+export function storedAdapterHash(adapter: string): string {
+  const stored = floatTensors(readSafetensorsFile(join(adapter, weightsFileName)));
+  return adapterHash(withoutPlaceholder(stored) ?? stored);
+}
 
 /**
  * Returns the lineage of a parent for which an earlier release stored only a path. Returns null unless the adapter at that path still has

@@ -8,7 +8,11 @@ import { loadAdapter, saveAdapter, type AdapterSidecar } from '../../../src-encl
 import type { LoraConfig } from '../../../src-enclave/model/adapters/lora.ts';
 import { ModelDefinition, type AdapterConfig, type HeadConfig } from '../../../src-enclave/model/model-definition.ts';
 import { parseModelConfig } from '../../../src-enclave/model/parse-config.ts';
-import { readSafetensorsFile, writeSafetensorsFile } from '../../../src-enclave/model/weights/safetensors-file.ts';
+import {
+  floatTensors,
+  readSafetensorsFile,
+  writeSafetensorsFile,
+} from '../../../src-enclave/model/weights/safetensors-file.ts';
 import { goldenJson, goldenPath } from '../../support/golden.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
@@ -94,11 +98,7 @@ describe('saveAdapter and loadAdapter', () => {
     expect(loaded.parameters).toEqual(parameters);
     expect(loaded.sidecar).toEqual(adapter.kind === 'head' ? { ...card, baseModel: 'tiny' } : card);
     expect(readdirSync(folder).toSorted()).toEqual(
-      [
-        ...(adapter.kind === 'head' ? [] : ['adapter_config.json']),
-        'adapter_model.safetensors',
-        ...(card ? ['cloister.json'] : []),
-      ].toSorted(),
+      ['adapter_config.json', 'adapter_model.safetensors', ...(card ? ['cloister.json'] : [])].toSorted(),
     );
   });
 
@@ -121,7 +121,21 @@ describe('saveAdapter and loadAdapter', () => {
       'base_model.classifier.weight',
       'prompt_embeddings',
     ]);
-    expect(await keys({ kind: 'head' })).toEqual(head);
+    const placeholder = 'base_model.model.encoder.layer.0.attention.self.query';
+    expect(await keys({ kind: 'head' })).toEqual([
+      ...head,
+      `${placeholder}.lora_A.weight`,
+      `${placeholder}.lora_B.weight`,
+    ]);
+  });
+
+  it('read a head as LoRA if another program has trained its placeholder', async () => {
+    const { folder } = await saved({ kind: 'head' }, mean, { ...sidecar, adapter: 'head' });
+    const file = join(folder, 'adapter_model.safetensors');
+    const tensors = floatTensors(readSafetensorsFile(file));
+    for (const { values } of tensors.values()) values.fill(0.5);
+    await writeSafetensorsFile(file, tensors, { format: 'pt' });
+    expect(loadAdapter(folder, bert).definition.adapterConfig).toMatchObject({ kind: 'lora', rank: 1 });
   });
 });
 
