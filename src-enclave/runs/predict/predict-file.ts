@@ -3,7 +3,6 @@
 // uninterrupted one.
 
 import { basename } from 'node:path';
-import { productVersion } from '../../base/assets.ts';
 import { sha256Hex, sha256OfJson } from '../../base/digest.ts';
 import { expectDefined } from '../../base/expect.ts';
 import { asFailure, Failure, throwIfCancelled } from '../../base/failure.ts';
@@ -32,11 +31,12 @@ import {
 } from './new-rows.ts';
 import { answerCases, readCases, type Prediction } from './predict-texts.ts';
 import { expectTexts, type Predictor } from './predictor.ts';
-import { tableWriter } from './table-formats.ts';
+import { containsLines } from './saved-lines.ts';
+import { tableWriter, type TableWriter } from './table-formats.ts';
 import { countSpans } from './span-lines.ts';
 import { tableFor, type TableOptions } from './table-lines.ts';
 import { addText, noTexts, shiftFrom } from './text-profile.ts';
-import { openTable, type Counted, type TablePlace } from './unfinished-table.ts';
+import { openTable, type Counted, type TablePlace, type UnfinishedTable } from './unfinished-table.ts';
 import { countLabels } from './label-lines.ts';
 import { countValues } from '../fields/form-lines.ts';
 import { patientWriter } from '../fields/patient-table.ts';
@@ -45,6 +45,12 @@ import { generationBatchSize } from '../../training/generation/answers.ts';
 /** The size limits of a chunk, which bound the work lost in an interruption: a few seconds with the built-in model. */
 const maxChunkRows = 128;
 const maxChunkCharacters = 64_000;
+
+/**
+ * The release that introduced the present chunks and columns. Change it only if a table that an earlier release began must not be continued
+ * for a reason that `modelToResume` would miss, such as different predictions for a few unusual rows.
+ */
+const tableRevision = '0.1.0';
 
 type TableRequest = Pick<PredictionRequest, 'format'> & TableOptions;
 
@@ -93,7 +99,7 @@ function fingerprintOf({ model, survey, format, language, isTestRun = false, pat
   const base = [checkpoint.sha256(), checkpoint.weightFormat];
   const reading = [task, labels, readingOf(model), masking, decision];
   return sha256OfJson([
-    productVersion(),
+    tableRevision,
     base,
     adapter,
     reading,
@@ -126,6 +132,50 @@ async function* readPieces(job: PredictionJob, done: number, signal: AbortSignal
     rows += piece.length;
     yield { piece, read: rows <= done ? null : await readCases(model, piece) };
   }
+}
+
+/**
+ * Returns the model in the arithmetic that reproduces the first saved predictions, so that a table does not mix the results of different
+ * releases, computers or settings. Disposing of the result leaves the job's own model open.
+ * @throws Failure run-exists if no arithmetic reproduces them.
+ */
+async function modelToResume(
+  job: PredictionJob,
+  table: UnfinishedTable,
+  writer: TableWriter,
+  signal: AbortSignal,
+): Promise<Predictor> {
+  const own = { ...job.model, dispose: async () => {} };
+  const { linesOf } = tableFor(own, job);
+  const reproduces = async (model: Predictor): Promise<boolean> => {
+    // The allowance covers the header, and the notes on rows without a prediction, which are not compared.
+    let [rows, maxBytes] = [0, 1_000_000];
+    for await (const { piece, read } of readPieces(job, 0, signal)) {
+      rows += piece.length;
+      if (read === null || rows > (table.counted?.tally.rows ?? 0)) break;
+      const computed = (await answerCases(model, read, signal))
+        .flatMap((said, at) => ('read' in said ? linesOf(expectDefined(piece[at], 'row'), said).map(writer.line) : []))
+        .join('');
+      maxBytes += 2 * Buffer.byteLength(computed) + 1000 * piece.length;
+      if (computed !== '') return containsLines(await table.beginning(maxBytes), computed, writer);
+    }
+    return true;
+  };
+  if (table.counted === null || (await reproduces(own))) return own;
+  for (const open of own.alternatives ?? []) {
+    const other = { ...own, ...open() };
+    let isSame = false;
+    try {
+      isSame = await reproduces(other);
+      if (isSame) return other;
+    } finally {
+      if (!isSame) await other.dispose();
+    }
+  }
+  throw new Failure(
+    'run-exists',
+    'The saved rows were predicted with a different arithmetic, computer or release, and this run gives other results for them. Resume with the --arithmetic of the first run, or start again with --overwrite and without --resume.',
+  );
 }
 
 const nothingCounted = (labels: readonly string[]): Counted => ({
@@ -180,7 +230,9 @@ async function writeTable(job: PredictionJob, place: TablePlace, { signal, onPro
   const writer = model.form && job.patients ? patientWriter(model.form, job.patients, plain, job.language) : plain;
   const start = writer.start + writer.line(heads);
   const table = await openTable(place, fingerprintOf(job), { ...writer, start });
+  let predictor: Predictor | undefined;
   try {
+    predictor = await modelToResume(job, table, writer, signal);
     const counted = table.counted ?? nothingCounted(model.labels);
     const secondsLeft = createPace(survey);
     let [rows, characters] = [0, 0];
@@ -189,7 +241,7 @@ async function writeTable(job: PredictionJob, place: TablePlace, { signal, onPro
       rows += piece.length;
       for (const row of piece) characters += charactersOf(row);
       if (read === null) continue;
-      const predictions = await answerCases(model, read, signal);
+      const predictions = await answerCases(predictor, read, signal);
       const lines = piece.flatMap((row, index) => {
         const prediction = expectDefined(predictions[index], 'prediction');
         count(counted, prediction, labelIn(row.truth ?? '', model.labels));
@@ -213,7 +265,7 @@ async function writeTable(job: PredictionJob, place: TablePlace, { signal, onPro
     await table.finish();
     return counted;
   } finally {
-    await table.close();
+    await table.close().finally(predictor?.dispose);
   }
 }
 

@@ -3,11 +3,12 @@
 import { Failure } from '../../base/failure.ts';
 import { createExecutor } from '../../engine/choose-engine.ts';
 import { flatParameters } from '../../engine/parameter-layout.ts';
+import { isEncoder } from '../../model/config.ts';
 import { weightSource } from '../../model/weights/weight-source.ts';
 import type { Masking } from '../../protocol/datasets/masking.ts';
 import type { TextProfile } from '../../protocol/results/predictions.ts';
 import { readingOf, type Reading } from '../../protocol/options/reading.ts';
-import type { Task } from '../../protocol/results/run-events.ts';
+import { arithmeticSchema, type Task } from '../../protocol/results/run-events.ts';
 import type { EvaluateOptions } from '../../protocol/options/run-options.ts';
 import type { ModelFacts } from '../../protocol/results/tried-models.ts';
 import { ModelSession } from '../../training/model-session.ts';
@@ -25,6 +26,8 @@ export type Predictor = TrainedModel & {
   /** How input texts are redacted. Null if they are not, because the model was trained on unredacted texts. */
   readonly masking: Masking | null;
   readonly profile: TextProfile | null;
+  /** Opens the model in each other arithmetic that `auto` may have chosen on an earlier day. The caller disposes of the result. */
+  readonly alternatives?: readonly (() => Pick<Predictor, 'session' | 'dispose'>)[];
   readonly dispose: () => Promise<void>;
 };
 
@@ -63,6 +66,14 @@ export async function openPredictor(choice: PredictorChoice): Promise<Predictor>
     const profile = choice.adapter === null ? null : await readProfile(adapterFolder(choice.adapter));
     const computing = await computingFor(checkpoint, choice);
     const executor = createExecutor(computing, weightSource(checkpoint.weights), choice.threads);
+    // A generative model gets no alternatives, because a second copy of it may not fit into memory.
+    const hasAlternatives = choice.arithmetic === 'auto' && computing.engine === 'onnx' && isEncoder(checkpoint.config);
+    const alternatives = arithmeticSchema.options
+      .filter((arithmetic) => hasAlternatives && arithmetic !== computing.arithmetic)
+      .map((arithmetic) => () => {
+        const other = createExecutor({ ...computing, arithmetic }, weightSource(checkpoint.weights), choice.threads);
+        return { session: new ModelSession(definition, other), dispose: async () => await other.dispose() };
+      });
     return {
       task,
       // Unnamed labels get the same default names as in transformers.
@@ -74,6 +85,7 @@ export async function openPredictor(choice: PredictorChoice): Promise<Predictor>
       checkpoint,
       session: new ModelSession(definition, executor),
       parameters: flatParameters(layout, parameters),
+      alternatives,
       dispose: async () => {
         await executor.dispose();
         checkpoint.close();

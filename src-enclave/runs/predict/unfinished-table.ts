@@ -1,9 +1,10 @@
 // Keeps a table that is being written in a folder next to its destination, where it survives a stop, a kill or a full disk. Lines are
 // committed once the state file that records their end is on disk. The table gets its final name only when it is complete.
 
-import { existsSync, statSync } from 'node:fs';
+import { createReadStream, existsSync, statSync } from 'node:fs';
 import { appendFile, mkdir, rm, stat, truncate, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
+import { text as readText } from 'node:stream/consumers';
 import { z } from 'zod';
 import { syncFolder, writeFileAtomically } from '../../base/atomic-file.ts';
 import { Failure, hasCode, orFail } from '../../base/failure.ts';
@@ -29,9 +30,11 @@ const countedSchema = z.object({
 export type Counted = z.infer<typeof countedSchema>;
 const stateSchema = z.object({ job: z.string(), sizeBytes: z.int().nonnegative(), counted: countedSchema });
 
-type UnfinishedTable = {
+export type UnfinishedTable = {
   /** The totals of the lines that an earlier attempt wrote. Null if there are none. */
   readonly counted: Counted | null;
+  /** Reads the beginning of the saved lines. */
+  beginning(maxBytes: number): Promise<string>;
   add(lines: string, counted: Counted): Promise<void>;
   finish(): Promise<void>;
   /** Releases the lock, and removes the working folder unless it holds committed lines. */
@@ -107,6 +110,7 @@ export async function openTable(
     let sizeBytes = earlier?.sizeBytes ?? Buffer.byteLength(start);
     return {
       counted: earlier?.counted ?? null,
+      beginning: async (maxBytes) => await readText(createReadStream(lines, { end: maxBytes })),
       add: async (more, counted) => {
         await appendFile(lines, more, { flush: true });
         sizeBytes += Buffer.byteLength(more);

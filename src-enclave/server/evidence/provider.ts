@@ -25,7 +25,7 @@ export type ProviderOptions = {
   readonly collateralFiles: readonly string[];
   /** The path of the helper program that accesses /dev/nsm (see docs/evidence-providers.md). */
   readonly nsmHelper: string | null;
-  /** The 32-byte measurement that a simulated server reports. The default is the standard simulated measurement of this version. */
+  /** The 32-byte measurement that a simulated server reports. The default is the standard simulated measurement. */
   readonly simulatedMeasurement?: Uint8Array;
 };
 

@@ -1,13 +1,13 @@
-// Produces simulated evidence, which attests nothing. Its measurement is a hash of the product's name and version.
+// Produces simulated evidence, which attests nothing. Its measurement is the same in every release.
 
 import { expectBytes } from '../../base/expect.ts';
 import { createHash } from 'node:crypto';
 import { makeSimulated } from '../../attestation/simulated/verify.ts';
-import { productVersion } from '../../base/assets.ts';
 import type { EvidenceProvider } from './provider.ts';
 
+/** The text must not follow the product's version, because the policies of interrupted simulations hold its hash. */
 export function simulatedMeasurement(): Uint8Array {
-  return new Uint8Array(createHash('sha256').update(`cloister ${productVersion()} simulated server`).digest());
+  return new Uint8Array(createHash('sha256').update('cloister 0.1.0 simulated server').digest());
 }
 
 /** @param measurement 32 bytes. */

@@ -4,7 +4,6 @@ import { createHash } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
 import { bindingFor } from '../../../src-enclave/attestation/connection-binding.ts';
 import { verifyEvidenceFile, type FileKind } from '../../../src-enclave/attestation/evidence-file.ts';
-import { productVersion } from '../../../src-enclave/base/assets.ts';
 import { type ProviderOptions } from '../../../src-enclave/server/evidence/provider.ts';
 import { simulatedProvider } from '../../../src-enclave/server/evidence/simulated.ts';
 import { bounded, openProvider } from '../../../src-enclave/server/evidence/open-provider.ts';
@@ -51,11 +50,11 @@ describe('the simulated provider', () => {
       { atMs: 0, binding: bindingFor(made.kind, data, nonce), policy },
     );
 
-  it('measures as this version, answers its question alone, and meets no policy that asks for hardware', async () => {
+  it('measures as in release 0.1.0, answers its question alone, and meets no policy that asks for hardware', async () => {
     const provider = await openProvider('simulated', options);
     expect(provider.name).toBe('simulated');
     const made = await provider.make(reportData, nonce);
-    const measurement = createHash('sha256').update(`cloister ${productVersion()} simulated server`).digest('hex');
+    const measurement = createHash('sha256').update('cloister 0.1.0 simulated server').digest('hex');
     const policy = { allowSimulated: true, measurement: [measurement] };
     expect(judge(made, reportData, policy)).toMatchObject({ class: 'simulated', facts: { simulated: true } });
     expect(() => judge(made, new Uint8Array(64), policy)).toThrow(refusal('binding-mismatch'));
