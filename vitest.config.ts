@@ -24,23 +24,28 @@ const patient = {
   expect: { poll: { timeout: 30_000 } },
 };
 
-/** Whole studies and runs: most of them on processes of their own, and disturbed. */
+/** Whole studies, runs and commands, and other tests that start processes. They are kept out of `npm test`, which has five minutes. */
 const wholeStudies = [
   'tests/processes/**/*.test.ts',
   'tests/confinement/*.test.ts',
   'tests/cli/{end-to-end-*,whole-*,annotation-cases,chat,chat-responses,data-commands,predict,provenance,retrain,samples,spans}.test.ts',
   'tests/client/{enclave-process,enclave-runs,labelling}.test.ts',
+  'tests/cli/{audit,doctor,plausibility,withdrawal-keys}.test.ts',
+  'tests/client/{data-withdrawals,folds-if-few,kept-model,label-review,large-run,model-trials,papers,second-labels,trials}.test.ts',
   'tests/engine/shielded/exchanger.test.ts',
+  'tests/engine/wasm/kernels.test.ts',
+  'tests/ledger/{crash,killed-writer}.test.ts',
+  'tests/protocol/recorded-options.test.ts',
   'tests/flower/flower-node.test.ts',
   'tests/federation/linear-sums.test.ts',
   'tests/recipe/three-commands.test.ts',
-  'tests/registry/{one-account,run-secrets}.test.ts',
+  'tests/registry/{imports,one-account,run-secrets}.test.ts',
   'tests/server/{image,study-server}.test.ts',
   'tests/main/browser-shell/program.test.ts',
-  'tests/main/services/{office-runs,runs,shielded,study-accelerator}.test.ts',
-  'tests/released/{earlier-head,interrupted-study,stored-data}.test.ts',
+  'tests/main/services/{app-services,office-runs,runs,shielded,study-accelerator}.test.ts',
+  'tests/released/{earlier-head,interrupted-prediction,interrupted-study,private-adapter,stored-data}.test.ts',
   'tests/runs/{label-descriptions,masked-run,round-budget}.test.ts',
-  'tests/simulation/{begin-again,dp-recipe,early-stopping,membership,personal-privacy}.test.ts',
+  'tests/simulation/{begin-again,dp-recipe,early-stopping,first-token-pooling,frozen-front,laws,membership,personal-privacy}.test.ts',
 ];
 
 /**
