@@ -4,7 +4,6 @@
 exec </dev/null
 export CI=true
 status=0
-tools=$PWD/../shared/tools
 results=$PWD/.cache/ci/$(basename "$0")
 reports=()
 durations=()
@@ -75,13 +74,6 @@ wait_for_background() {
   background_jobs=()
 }
 
-# has_tool NAME SCRIPT: succeeds if ../shared/tools has the script. Otherwise it records the step as skipped.
-has_tool() {
-  [ -f "$tools/$2" ] && return
-  skip "$1" "../shared/tools/$2 is missing."
-  return 1
-}
-
 # is_root NAME: succeeds for root. Otherwise it records the step as skipped.
 is_root() {
   [ "$(id -u)" -eq 0 ] && return
@@ -95,7 +87,7 @@ can_run_electron() {
     skip "$1" 'The Electron test runtime needs Linux on x86-64.'
     return 1
   fi
-  has_tool "$1" electron-runtime.sh && is_root "$1"
+  is_root "$1"
 }
 
 install_chromium() {
@@ -107,14 +99,11 @@ install_chromium() {
 
 electron_runtime=$PWD/.cache/electron-rt
 
-install_electron() {
-  bash "$tools/electron-runtime.sh" --apt && bash "$tools/electron-runtime.sh" "$electron_runtime"
-}
+install_electron() { .ci/tools/electron-runtime --apt && .ci/tools/electron-runtime; }
 
 # Downloads SmolLM2 and sets CLOISTER_SMOLLM2, which enables the tests that need a real language model.
 provide_smollm2() {
-  has_tool 'Tests with SmolLM2' smollm2.sh || return 0
-  step 'Download SmolLM2' bash "$tools/smollm2.sh" "$PWD/.cache/models"
+  step 'Download SmolLM2' .ci/tools/smollm2
   local path
   path=$(tail -n 1 "$results/step.log")
   if [ -f "$path" ]; then export CLOISTER_SMOLLM2=$path; fi
@@ -150,7 +139,7 @@ test_in_electron() {
     export ELECTRON_OVERRIDE_DIST_PATH=$PWD/.cache/electron-rt
   fi
   E2E_OUT=$folder/out/run PLAYWRIGHT_JSON_OUTPUT_NAME=$folder/out/electron.json CLOISTER_E2E=electron \
-    bash "$tools/electron-runtime/iso.sh" xvfb-run -a npx --no-install playwright test --reporter=list,json "$@"
+    .ci/tools/isolate xvfb-run -a npx --no-install playwright test --reporter=list,json "$@"
   outcome=$?
   cp "$folder/out/electron.json" "$results/electron.json"
   # Playwright's output for failed tests is kept.

@@ -1,5 +1,5 @@
 // Starts the built app in Electron for a test: the runtime that ELECTRON_OVERRIDE_DIST_PATH names, data in a fresh folder.
-// Run it as a user that may sandbox, which root may not (`shared/tools/electron-runtime/iso.sh xvfb-run -a …`).
+// Run it as a user that may sandbox, which root may not (`.ci/tools/isolate xvfb-run -a …`).
 
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
