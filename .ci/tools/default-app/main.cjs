@@ -2,7 +2,7 @@
 
 const { readFileSync } = require('node:fs');
 const Module = require('node:module');
-const { join, resolve } = require('node:path');
+const path = require('node:path');
 const { pathToFileURL } = require('node:url');
 const { app } = require('electron');
 
@@ -12,7 +12,7 @@ function fail(reason) {
 }
 
 function start(folder) {
-  const description = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8'));
+  const description = JSON.parse(readFileSync(path.join(folder, 'package.json'), 'utf8'));
   app.setName(description.productName ?? description.name);
   app.setVersion(description.version);
   app.setAppPath(folder);
@@ -24,6 +24,6 @@ function start(folder) {
 
 process.defaultApp = true;
 const words = process.argv.slice(1);
-while (words[0]?.startsWith('-')) if (['-r', '--require'].includes(words.shift())) require(resolve(words.shift()));
+while (words[0]?.startsWith('-')) if (['-r', '--require'].includes(words.shift())) require(path.resolve(words.shift()));
 if (words[0] === undefined) fail('Name the folder of an app.');
-else start(resolve(words[0]));
+else start(path.resolve(words[0]));

@@ -265,7 +265,7 @@ async function writeTable(job: PredictionJob, place: TablePlace, { signal, onPro
     await table.finish();
     return counted;
   } finally {
-    await table.close().finally(predictor?.dispose);
+    await Promise.all([table.close(), predictor?.dispose()]);
   }
 }
 
