@@ -25,6 +25,7 @@ files:
   - package.json
   - dist/**
   - '!dist/THIRD-PARTY-LICENCES.txt'
+  - '!dist/bundled-packages.json'
   - '!dist/browser-shell.js'
   - '!**/node_modules/!(onnxruntime-node|onnxruntime-common|wabt|libsql|detect-libc|@libsql|@neon-rs|@napi-rs|koffi|@koromix){,/**}'
   - '!**/node_modules/onnxruntime-node/{lib,script,README.md}{,/**}'

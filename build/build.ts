@@ -2,7 +2,7 @@
 // the renderer. Runs under Node's type stripping; what it writes must also run on Node 20.18 and Chromium 130. Everything
 // is bundled but electron, node's own modules and the packages with native parts, so a package ships no other node_modules.
 
-import { renameSync, rmSync } from 'node:fs';
+import { readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { build } from 'vite';
 import {
@@ -12,8 +12,10 @@ import {
   mainConfig,
   preloadConfig,
   rendererConfig,
+  rootFolder,
   stagingFolder,
 } from './configs.ts';
+import { bundledListName, packageId } from './bill-of-materials.ts';
 import { bundledPackages } from './bundled-packages.ts';
 import { writeLicences } from './licences.ts';
 
@@ -25,7 +27,11 @@ try {
       build(make(packages.plugin)),
     ),
   );
-  writeLicences(join(stagingFolder, 'THIRD-PARTY-LICENCES.txt'), packages.found());
+  // A style sheet names the typeface's files, so no bundle counts it as a module.
+  const bundled = new Set([...packages.found(), join(rootFolder, 'node_modules/@fontsource-variable/inter')]);
+  writeLicences(join(stagingFolder, 'THIRD-PARTY-LICENCES.txt'), bundled);
+  const ids = [...bundled].map((folder) => packageId(readFileSync(join(folder, 'package.json'))));
+  writeFileSync(join(stagingFolder, bundledListName), JSON.stringify(ids.toSorted()));
   rmSync(distFolder, { recursive: true, force: true });
   renameSync(stagingFolder, distFolder);
 } finally {

@@ -52,7 +52,7 @@ function section(folder: string): { readonly title: string; readonly text: strin
   return { title: `${name} ${version} (${license ?? 'see below'})`, text };
 }
 
-/** Packages that are shipped as they are, and one whose files a style sheet names, which no bundle counts as a module. */
+/** Packages that are shipped as they are. */
 const shippedPackages = [
   'onnxruntime-node',
   'onnxruntime-common',
@@ -63,7 +63,6 @@ const shippedPackages = [
   '@neon-rs/load',
   '@napi-rs/keyring',
   'koffi',
-  '@fontsource-variable/inter',
 ] as const;
 
 export function writeLicences(path: string, bundled: ReadonlySet<string>): void {

@@ -8,7 +8,9 @@ import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { dirname, isAbsolute, join } from 'node:path';
+import { productVersion } from '../src-enclave/base/assets.ts';
 import { isBuildFresh } from '../src-main/start/freshness.ts';
+import { writeChecksums } from './checksums.ts';
 import { distFolder, rootFolder } from './configs.ts';
 import { publicKeyOf, readSigningKey, signReleases } from './sign-releases.ts';
 
@@ -40,6 +42,6 @@ if (key === null) rmSync(packedKey, { force: true });
 else writeFileSync(packedKey, publicKeyOf(key));
 const builder = dirname(createRequire(import.meta.url).resolve('electron-builder/package.json'));
 runNode(join(builder, 'cli.js'), ['--publish', 'never', ...runtimeArguments(), ...process.argv.slice(2)]);
-if (key !== null)
-  for (const name of signReleases(outputFolder ?? join(rootFolder, 'dist-app'), key))
-    process.stdout.write(`Signed ${name}\n`);
+const releaseFolder = outputFolder ?? join(rootFolder, 'dist-app');
+if (key !== null) for (const name of signReleases(releaseFolder, key)) process.stdout.write(`Signed ${name}\n`);
+writeChecksums(releaseFolder, productVersion());

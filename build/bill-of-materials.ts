@@ -1,0 +1,87 @@
+// Describes a packed app in CycloneDX 1.5 (https://cyclonedx.org/docs/1.5/json/). `npm sbom` supplies the identifiers, licences and hashes,
+// but its selection is wrong for the app, which bundles development dependencies and leaves out some of the others.
+
+import { execSync } from 'node:child_process';
+import { existsSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { extractFile, listPackage, statFile } from '@electron/asar';
+import { z } from 'zod';
+import { sha256Hex } from '../src-enclave/base/digest.ts';
+
+/** The file in `dist` in which the build lists the packages that its bundles contain. */
+export const bundledListName = 'bundled-packages.json';
+
+/** Other fields are dropped: npm's scope describes the checkout, and its external references can name a private registry. */
+const componentSchema = z.object({
+  'bom-ref': z.string(),
+  type: z.string(),
+  name: z.string(),
+  version: z.string(),
+  purl: z.string(),
+  hashes: z.array(z.unknown()).optional(),
+  licenses: z.array(z.unknown()).optional(),
+});
+const npmBillSchema = z.object({
+  specVersion: z.string(),
+  metadata: z.object({ component: componentSchema }),
+  components: z.array(componentSchema),
+});
+
+/** Returns NAME@VERSION for the contents of a package.json. */
+export function packageId(description: Buffer): string {
+  const { name, version } = z.object({ name: z.string(), version: z.string() }).parse(JSON.parse(String(description)));
+  return `${name}@${version}`;
+}
+
+/** Lists the packages in an app's archive, without the native parts that were removed from beside it. */
+export function archivedPackages(archive: string): readonly string[] {
+  return listPackage(archive, { isPack: false })
+    .map((path) => path.slice(1))
+    .filter((path) => /node_modules\/(?:@[^/]+\/)?[^/]+\/package\.json$/.test(path.replaceAll('\\', '/')))
+    .filter((path) => !statFile(archive, path).unpacked || existsSync(join(`${archive}.unpacked`, path)))
+    .map((path) => packageId(extractFile(archive, path)));
+}
+
+/**
+ * @param shipped NAME@VERSION of every package in the app.
+ * @throws Error if package-lock.json lacks one of them.
+ */
+export function billOfMaterials(root: string, shipped: readonly string[], electronVersion: string): object {
+  const printed = execSync('npm sbom --sbom-format cyclonedx --package-lock-only --include dev --include optional', {
+    cwd: root,
+    encoding: 'utf8',
+    maxBuffer: 100_000_000,
+  });
+  const { specVersion, metadata, components } = npmBillSchema.parse(JSON.parse(printed));
+  const packages = [...new Set(shipped)].toSorted().map((id) => {
+    const component = components.find(({ name, version }) => `${name}@${version}` === id);
+    if (component === undefined) throw new Error(`The app contains ${id}, which package-lock.json lacks. Run npm ci.`);
+    return component;
+  });
+  const electron = {
+    type: 'framework',
+    name: 'electron',
+    version: electronVersion,
+    purl: `pkg:npm/electron@${electronVersion}`,
+    licenses: [{ license: { id: 'MIT' } }],
+  };
+  const model = {
+    type: 'machine-learning-model',
+    name: 'minilm-med',
+    description: 'Derived from sentence-transformers/all-MiniLM-L6-v2.',
+    hashes: [
+      { alg: 'SHA-256', content: sha256Hex(readFileSync(join(root, 'assets/models/minilm-med/model.safetensors'))) },
+    ],
+    licenses: [{ license: { id: 'Apache-2.0' } }],
+  };
+  return {
+    bomFormat: 'CycloneDX',
+    specVersion,
+    version: 1,
+    metadata: {
+      timestamp: new Date().toISOString(),
+      component: { ...metadata.component, type: 'application', name: 'cloister' },
+    },
+    components: [electron, model, ...packages],
+  };
+}

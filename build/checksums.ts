@@ -1,0 +1,19 @@
+// Writes SHA256SUMS, in the format that `sha256sum --check` reads, for the files of a release.
+
+import { createHash } from 'node:crypto';
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+
+/** Covers the installers and bills of materials, whose names hold the version, and the update descriptions. */
+export function writeChecksums(folder: string, version: string): void {
+  const lines = readdirSync(folder)
+    .filter((name) => name.includes(`-${version}-`) || name.startsWith('latest'))
+    .toSorted()
+    .map(
+      (name) =>
+        `${createHash('sha256')
+          .update(readFileSync(join(folder, name)))
+          .digest('hex')}  ${name}\n`,
+    );
+  writeFileSync(join(folder, 'SHA256SUMS'), lines.join(''));
+}
