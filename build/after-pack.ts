@@ -31,7 +31,6 @@ export async function afterPack(context: AfterPackContext): Promise<void> {
   const unpacked = join(resources, 'app.asar.unpacked');
   keepNativeParts(join(unpacked, 'node_modules'), { platform: electronPlatformName, arch: Arch[arch] });
   await rm(join(resources, 'default_app.asar'), { force: true });
-  await rm(join(appOutDir, '.electron-runtime'), { force: true });
   await writeBill(context);
   if (electronPlatformName !== 'win32') return;
   await copyFile(join(packager.projectDir, windowsNode, 'bin/node.exe'), join(appOutDir, enclaveProgram));

@@ -222,7 +222,9 @@ async function prepareWith(
   if (chosen.examples.test.length === 0)
     throw new Failure(
       'data-empty',
-      'The split leaves no test rows, so the model cannot be evaluated. Use a split that has a test set, or add more data.',
+      chosen.form && chosen.rowsDropped.withoutLabel > 0
+        ? 'No form in the test set has been filled in, so the model cannot be evaluated. Fill in or review more forms.'
+        : 'The split leaves no test rows, so the model cannot be evaluated. Use a split that has a test set, or add more data.',
     );
   const folds = 'folds' in options ? options.folds : null;
   if (registered !== null && isActivelySampled(registered.card) && folds !== null)

@@ -31,7 +31,7 @@ export * from '../../src-enclave/protocol/datasets/samples.ts';
 export * from '../../src-enclave/protocol/datasets/text-lengths.ts';
 export * from '../../src-enclave/protocol/datasets/text-sample.ts';
 export type { FilledForm, FilledValue } from '../../src-enclave/protocol/results/filled-form.ts';
-export type { Form } from '../../src-enclave/protocol/tasks/fields/form.ts';
+export { maxSchemaCharacters, type Form } from '../../src-enclave/protocol/tasks/fields/form.ts';
 export type { FormQueue, FormToReview } from '../../src-enclave/protocol/contracts/form-review-calls.ts';
 export { isLinearExtractor } from '../../src-enclave/protocol/tasks/fields/options.ts';
 export { entryOf, typedValue } from '../../src-enclave/protocol/tasks/fields/typed-value.ts';

@@ -4,7 +4,7 @@ import { z } from 'zod';
 import { LabelSpelling } from '../datasets/label-spelling.ts';
 import { epsilonSchema } from '../dp/dp-plan.ts';
 import { adapterKindSchema, taskSchema } from '../results/run-events.ts';
-import { formSchema } from '../tasks/fields/form.ts';
+import { schemaFileSchema, formSchema } from '../tasks/fields/form.ts';
 import { isLinearExtractor } from '../tasks/fields/options.ts';
 import { hasFields, specOf, writes } from '../tasks/index.ts';
 import { minHospitalsInSum } from '../wire/aggregation-rule.ts';
@@ -14,7 +14,6 @@ import { likeTopicSchema } from './like-topics.ts';
 import { identifierOf, nameProblem, tidyName } from './real-names.ts';
 
 const line = z.string().max(400);
-export const maxSchemaCharacters = 500_000;
 
 export const studyFormSchema = z.strictObject({
   title: line,
@@ -26,12 +25,7 @@ export const studyFormSchema = z.strictObject({
   /** The labels and their descriptions. Empty rows are ignored. */
   labels: z.array(z.strictObject({ name: line, meaning: line })).max(1000),
   /** The form of a structured extraction: a JSON Schema or REDCap data dictionary, or the form of a dataset or run. */
-  extracted: z
-    .union([
-      z.strictObject({ schema: z.strictObject({ name: line, text: z.string().max(maxSchemaCharacters) }) }),
-      z.strictObject({ form: formSchema }),
-    ])
-    .optional(),
+  extracted: z.union([z.strictObject({ schema: schemaFileSchema }), z.strictObject({ form: formSchema })]).optional(),
   model: z.string().regex(/^[A-Za-z0-9][A-Za-z0-9._-]{0,99}$/),
   /** The model's licence. Null for a model that ships with Cloister. */
   licence: line.nullable(),

@@ -185,7 +185,7 @@ export const help: Texts<typeof english> = {
       text: 'Ein Bericht ist eine einzelne HTML-Datei ohne Skripte, die nichts aus dem Netzwerk lädt.',
     },
     server: {
-      title: 'Der Server einer Studie muss die Attestierung bestehen.',
+      title: 'Ein attestierter Server weist nach, welche Software er ausführt.',
       text: 'Die Hardware des Servers muss signiert nachweisen, dass die in der Richtlinie genannte Software läuft. Cloister prüft das bei jeder Verbindung und in regelmäßigen Abständen. Gewöhnliche, simulierte und Flower-Server sind nicht attestiert; die Studienbedingungen weisen darauf hin.',
     },
   },

@@ -183,7 +183,7 @@ export const help = defineTexts({
       text: 'A report is a single HTML file that has no scripts and loads nothing from the network.',
     },
     server: {
-      title: 'A study’s server must pass attestation.',
+      title: 'An attested server proves which software it runs.',
       text: 'The server’s hardware must provide signed evidence that it runs the software listed in the study’s policy. Cloister checks this for each connection and at regular intervals. Ordinary, simulated and Flower servers are not attested, and the study’s terms say so.',
     },
   },

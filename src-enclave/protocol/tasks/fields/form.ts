@@ -56,8 +56,12 @@ export const formSchema = z.strictObject({
 });
 export type Form = z.infer<typeof formSchema>;
 
+export const maxSchemaCharacters = 500_000;
 /** A JSON Schema or a REDCap data dictionary that the app has read. */
-export const schemaFileSchema = z.strictObject({ name: z.string().max(400), text: z.string().max(500_000) });
+export const schemaFileSchema = z.strictObject({
+  name: z.string().max(400),
+  text: z.string().max(maxSchemaCharacters),
+});
 export type SchemaFile = z.infer<typeof schemaFileSchema>;
 
 /** A number in the field's unit, a date as YYYY-MM-DD, an option's label, yes or no, or a text. Null means "not stated". */
