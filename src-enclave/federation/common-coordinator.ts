@@ -14,7 +14,7 @@ import { announcementOf, Outbox, publicationOf } from './outbox.ts';
 import { withOutlier } from './outliers.ts';
 import { openedAt, shortageOf, steered, type SteeringOrder } from './office-orders.ts';
 import { copyOf } from './tensor-checks.ts';
-import type { NamingTerms } from '../protocol/words/hospital-names.ts';
+import type { StatusTerms } from './coordinator-status.ts';
 
 export type MessageOf<Kind extends FederationMessage['kind']> = Extract<FederationMessage, { kind: Kind }>;
 
@@ -67,7 +67,7 @@ export abstract class CommonCoordinator<State extends CoordinatorState = Coordin
   }
 
   /** Returns a sentence that says whom the coordinator is waiting for, since when, and what happens at the deadline. */
-  abstract status(terms?: NamingTerms): string;
+  abstract status(terms?: StatusTerms): string;
 
   awaited(): readonly string[] {
     const { round, rounds, steering, left } = this.state;

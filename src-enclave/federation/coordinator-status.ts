@@ -1,7 +1,7 @@
 // Builds the coordinator's status message: whom it is waiting for, since when, and what happens at the deadline.
 
 import { leftSentence, shortageSentences, type Shortage } from '../protocol/study/shortage.ts';
-import type { WaitNote } from '../protocol/study/study.ts';
+import type { StudyTerms, WaitNote } from '../protocol/study/study.ts';
 import type { SumQuestion } from '../protocol/wire/secure-sum.ts';
 import { inWords, sentences } from '../protocol/words/sentence.ts';
 import { remainingOf, type CoordinatorState } from './coordinator-snapshot.ts';
@@ -17,6 +17,11 @@ export const allRoundsAreComplete = (rounds: number): string =>
 
 export const describeShortage = (shortage: Shortage): string =>
   `${inWords(sentences(...shortageSentences(shortage)))}.`;
+
+export const waitsForAll = 'the study needs every hospital, so it keeps waiting';
+
+/** The part of a study's terms that a status depends on. */
+export type StatusTerms = NamingTerms & Pick<StudyTerms, 'unattested'>;
 
 type StatusParts = {
   /** The position in the study, such as “Round 1 of 2”. */
@@ -35,7 +40,7 @@ type StatusParts = {
 function describe(
   state: CoordinatorState,
   nowMs: number,
-  terms: NamingTerms,
+  terms: StatusTerms,
   open: (words: StatusParts) => string,
 ): string {
   const { round, rounds, quorum, waitingSinceMs } = state;
@@ -47,11 +52,13 @@ function describe(
   if (shortage !== null) return `Round ${round} of ${rounds}: ${describeShortage(withHospitalNames(terms, shortage))}`;
   const deadlineMs = deadlineOf(state);
   const patience =
-    deadlineMs === null
-      ? 'there is no deadline'
-      : nowMs < deadlineMs
-        ? `at ${isoTime(deadlineMs)} the study will continue without the missing hospitals if at least ${quorum} are present`
-        : `the deadline has passed, but the study needs at least ${quorum} hospitals to continue`;
+    terms.unattested && remaining === quorum
+      ? waitsForAll
+      : deadlineMs === null
+        ? 'there is no deadline'
+        : nowMs < deadlineMs
+          ? `at ${isoTime(deadlineMs)} the study will continue without the missing hospitals if at least ${quorum} are present`
+          : `the deadline has passed, but the study needs at least ${quorum} hospitals to continue`;
   const list = (ids: readonly string[]): string =>
     ids.length === 0 ? 'more hospitals' : listOf(ids.map((id) => hospitalNameIn(terms, id)));
   return open({ place: `Round ${round} of ${rounds}`, since: isoTime(waitingSinceMs), patience, remaining, list });
@@ -82,7 +89,7 @@ export function describeDeadline(
 }
 
 /** Returns the status of training in rounds without secure aggregation. */
-export function describeRounds(state: CoordinatorState, nowMs: number, terms: NamingTerms): string {
+export function describeRounds(state: CoordinatorState, nowMs: number, terms: StatusTerms): string {
   return describe(state, nowMs, terms, ({ place, since, remaining, list }) => {
     const { rounds, receipts, quorum, steering } = state;
     const contributed = new Set(receipts.map(({ participant }) => participant));
@@ -111,7 +118,7 @@ export function describeSums(
   ready: ReadonlySet<string>,
   adding: { readonly stage: SumQuestion['kind']; readonly awaited: readonly string[] } | null,
   nowMs: number,
-  terms: NamingTerms,
+  terms: StatusTerms,
 ): string {
   return describe(state, nowMs, terms, ({ place, since, patience, remaining, list }) => {
     if (state.steering.isPaused) return `${place}: paused until the study office resumes the study.`;
@@ -132,7 +139,7 @@ export function describeSteps(
   state: CoordinatorState,
   hasAnswered: (id: string) => boolean,
   nowMs: number,
-  terms: NamingTerms,
+  terms: StatusTerms,
 ): string {
   return describe(state, nowMs, terms, ({ place, since, patience, list }) => {
     const { stepping, steering, isStarted } = state;
@@ -174,7 +181,7 @@ export function describeLinearSums(
   completed: number,
   missing: readonly string[],
   nowMs: number,
-  terms: NamingTerms,
+  terms: StatusTerms,
 ): string {
   return describe(state, nowMs, terms, ({ place, since, patience, list }) => {
     if (state.steering.isPaused) return `${place}: paused until the study office resumes the study.`;
@@ -186,10 +193,11 @@ export function describeLinearSums(
 }
 
 /** Returns the end of a sentence that tells a waiting hospital whom the study is waiting for, and until when. */
-export function describeWait({ hospitals, others, sinceMs, deadlineMs }: WaitNote): string {
+export function describeWait({ hospitals, others, sinceMs, deadlineMs }: WaitNote, needsAll = false): string {
   const names = others === 0 ? listOf(hospitals) : `${hospitals.join(', ')} and ${others} more`;
-  const then =
-    deadlineMs === null
+  const then = needsAll
+    ? waitsForAll
+    : deadlineMs === null
       ? 'there is no deadline'
       : `from ${isoTime(deadlineMs)} the study will continue without the missing hospitals if enough others are present`;
   return `for ${names} since ${isoTime(sinceMs)}; ${then}.`;

@@ -14,13 +14,13 @@ import { heardFrom, openedAt } from './office-orders.ts';
 import { withAway } from './adaptive-schedule.ts';
 import { SteppingCoordinator, type RoundOutcome } from './stepping-coordinator.ts';
 import { hasOnlyFiniteValues, hasShapes, inOrderOf, shapesOf } from './tensor-checks.ts';
-import type { NamingTerms } from '../protocol/words/hospital-names.ts';
+import type { StatusTerms } from './coordinator-status.ts';
 
 export class StepCoordinator extends SteppingCoordinator {
   readonly #shapes = shapesOf(this.values);
   readonly #gradients = new Map<string, Gradient>();
 
-  override status(terms: NamingTerms = {}): string {
+  override status(terms: StatusTerms = {}): string {
     return `${super.status(terms)}${describeOutliers(this.state, terms)}`;
   }
 

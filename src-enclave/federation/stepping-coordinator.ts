@@ -20,7 +20,7 @@ import {
   type SavedCoordinator,
   type Stepping,
 } from './coordinator-snapshot.ts';
-import { describeLinearSums, describeSteps, isoTime } from './coordinator-status.ts';
+import { describeLinearSums, describeSteps, isoTime, type StatusTerms } from './coordinator-status.ts';
 import { isHeadStep, labelWeightsOf, rateOfHeadStep, withPenalty } from './head-steps.ts';
 import { initialState } from './initial-state.ts';
 import { awaitedIn, deadlineOf, isOverdue, openedAt } from './office-orders.ts';
@@ -39,7 +39,6 @@ import {
 } from './adaptive-schedule.ts';
 import { StepOptimiser } from './step-optimiser.ts';
 import { copyOf } from './tensor-checks.ts';
-import type { NamingTerms } from '../protocol/words/hospital-names.ts';
 
 export type RoundOutcome = Pick<CompletedRound, 'hospitals' | 'examples' | 'loss'>;
 
@@ -84,7 +83,7 @@ export abstract class SteppingCoordinator extends LinearCoordinator {
     return this.#optimiser.values;
   }
 
-  status(terms: NamingTerms = {}): string {
+  status(terms: StatusTerms = {}): string {
     const nowMs = this.clock.now();
     if (this.isSumming) return describeLinearSums(this.state, this.completedSums, this.awaited(), nowMs, terms);
     return describeSteps(this.state, (id) => this.hasAnswered(id), nowMs, terms);

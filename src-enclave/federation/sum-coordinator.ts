@@ -19,7 +19,7 @@ import {
   type Summing,
 } from './coordinator-snapshot.ts';
 import type { CoordinatorStep } from './coordinator-step.ts';
-import { describeSums } from './coordinator-status.ts';
+import { describeSums, type StatusTerms } from './coordinator-status.ts';
 import { initialState } from './initial-state.ts';
 import { announcementOf } from './outbox.ts';
 import { readSent } from './decode-participant-frame.ts';
@@ -27,7 +27,6 @@ import { awaitedIn, heardFrom, isOverdue, openedAt, type SteeringOrder } from '.
 import { sumTensor, tensorOf, wordsOf } from './sum-tensor.ts';
 import { readTotals, summandLength, maxRowsOf, type Totals } from './summand.ts';
 import { hasOnlyFiniteValues } from './tensor-checks.ts';
-import type { NamingTerms } from '../protocol/words/hospital-names.ts';
 
 type State = CoordinatorState & { readonly summing: Summing };
 
@@ -82,7 +81,7 @@ export class SumCoordinator extends CommonCoordinator<State> {
     while (this.#canMove() && (this.#sum === null ? this.#begin() : this.#advance(this.#sum)));
   }
 
-  status(terms: NamingTerms = {}): string {
+  status(terms: StatusTerms = {}): string {
     const adding = this.#sum && { stage: this.#sum.stage, awaited: this.awaited() };
     return describeSums(this.state, this.#ready, adding, this.clock.now(), terms);
   }

@@ -119,6 +119,7 @@ export { spanParts, type Span } from '../../src-enclave/protocol/tasks/spans/off
 export { catalogues, clauses, inWords, sentence, type Sentence } from '../../src-enclave/protocol/words/sentence.ts';
 export { countAwaited, isCalledOff, pendingCount, type CountView } from '../../src-enclave/protocol/study/counts.ts';
 export { describeCount, sayCountStatus } from '../../src-enclave/protocol/words/count-words.ts';
+export { needsAllHospitals } from '../../src-enclave/protocol/study/contributors.ts';
 export { countsAlone } from '../../src-enclave/protocol/study/count-terms.ts';
 export { shortageSentences, type Shortage } from '../../src-enclave/protocol/study/shortage.ts';
 export { countsOutsideOwnEpsilon, hospitalWarnings } from '../../src-enclave/protocol/study/sum-cautions.ts';

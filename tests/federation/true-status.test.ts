@@ -3,7 +3,7 @@
 import { expect, it, vi } from 'vitest';
 import { memoryTransport } from '../../src-enclave/channel/transport.ts';
 import { PartialTransfers, Slots, TransferTransport } from '../../src-enclave/channel/transfers.ts';
-import { describeWaitNote } from '../../src-enclave/federation/coordinator-status.ts';
+import { describeSteps, describeWaitNote, waitsForAll } from '../../src-enclave/federation/coordinator-status.ts';
 import { waitNoteSchema } from '../../src-enclave/protocol/study/study.ts';
 import { encodeFrame } from '../../src-enclave/protocol/wire/federation-messages.ts';
 import { Presence } from '../../src-enclave/server/presence.ts';
@@ -96,4 +96,13 @@ it('reports no restart for the steps of the head', async () => {
   expect(
     said.filter((sentence) => /Round 1 of 2: synchronous training, step \d of 7; waiting/.test(sentence)),
   ).toHaveLength(7);
+});
+
+it('announces no deadline if every sum of an unattested study needs all hospitals', () => {
+  const { coordinator, clock } = new MaskedFederation();
+  const terms = { unattested: { serverKey: '7d'.repeat(32) } };
+  const status = (quorum: number): string =>
+    describeSteps({ ...coordinator.state, quorum }, () => false, clock.now(), terms);
+  expect(status(4)).toContain(waitsForAll);
+  expect(status(3)).toContain('will continue without the missing hospitals');
 });

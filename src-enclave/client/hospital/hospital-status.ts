@@ -1,8 +1,15 @@
 // Describes a hospital's status in one sentence: what it is doing or waiting for, since when, and what happens at the deadline.
 
-import { allRoundsAreComplete, describeShortage, describeWait, isoTime } from '../../federation/coordinator-status.ts';
+import {
+  allRoundsAreComplete,
+  describeShortage,
+  describeWait,
+  isoTime,
+  waitsForAll,
+} from '../../federation/coordinator-status.ts';
 import type { InvitationBody } from '../../protocol/study/study.ts';
 import type { StudyProgress } from '../../protocol/study/study-record.ts';
+import { needsAllHospitals } from '../../protocol/study/contributors.ts';
 import { countAwaited } from '../../protocol/study/counts.ts';
 import { sayCountStatus } from '../../protocol/words/count-words.ts';
 import { hospitalNameIn, withHospitalNames } from '../../protocol/words/hospital-names.ts';
@@ -29,11 +36,12 @@ export function describeStanding(progress: StudyProgress, { hospital: id, terms 
   const place = `Round ${round} of ${terms.rounds}`;
   if (waiting?.shortage) return describeShortage(waiting.shortage);
   if (waiting !== null && phase !== 'computing-states' && phase !== 'sending-states')
-    return `${round === 0 ? '' : `${place}: `}${hospital} has been waiting ${describeWait(waiting)}`;
+    return `${round === 0 ? '' : `${place}: `}${hospital} has been waiting ${describeWait(waiting, needsAllHospitals(terms))}`;
   const since = `since ${isoTime(phaseSinceMs)}`;
   const part = steps > 0 ? `, step ${step} of ${steps}` : '';
-  const atDeadline =
-    deadlineMs === null
+  const atDeadline = needsAllHospitals(terms)
+    ? waitsForAll
+    : deadlineMs === null
       ? 'there is no deadline, so the round ends when all hospitals have contributed'
       : `at ${isoTime(deadlineMs)} the round will end without the missing hospitals if at least ${terms.minimumHospitals} have contributed`;
   switch (hasTrained ? 'waiting-result' : phase) {

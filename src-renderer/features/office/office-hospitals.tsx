@@ -9,6 +9,7 @@ import { MenuButton } from '../../components/menu-button.tsx';
 import { TextField } from '../../components/text-field.tsx';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { give, invite } from './office-commands.ts';
+import { canContinueWithout } from './office-status.ts';
 
 type HospitalMenuProps = {
   readonly record: OfficeRecord;
@@ -26,7 +27,9 @@ export function HospitalMenu({ record, row }: HospitalMenuProps): ReactElement {
       size="sm"
       label={t('office.hospitals.actions', { hospital: name })}
       items={[
-        { id: 'without', label: t('office.hospitals.without'), isDisabled: state !== 'connected' || !isAwaited },
+        ...(canContinueWithout(record, validates === true)
+          ? [{ id: 'without', label: t('office.hospitals.without'), isDisabled: state !== 'connected' || !isAwaited }]
+          : []),
         { id: 'invite', label: t('office.hospitals.invite') },
         { id: 'free', label: t('office.hospitals.free'), isDisabled: state !== 'connected' },
       ]}

@@ -1,6 +1,6 @@
 // Computes a study's two-line status for the study office, as i18n keys under `office.status` with their arguments.
 
-import { pendingCount, type OfficeRecord } from '../../../src-main/contract/index.ts';
+import { needsAllHospitals, pendingCount, type OfficeRecord } from '../../../src-main/contract/index.ts';
 import type { StatusTone } from '../../components/status-line.tsx';
 
 export type OfficeSentence =
@@ -15,6 +15,7 @@ export type OfficeSentence =
         | 'notBegun'
         | 'diskFull'
         | 'noDeadline'
+        | 'needsAll'
         | 'retries';
     }
   | { readonly key: 'busy' | 'paused'; readonly round: number; readonly rounds: number }
@@ -35,7 +36,11 @@ export function officeState({ state, view }: Pick<OfficeRecord, 'state' | 'view'
   return state === 'connected' && view !== null ? view.state : state;
 }
 
-export function officeStatus({ state, sinceMs, view, failure }: OfficeRecord): OfficeStatus {
+/** True unless training needs this hospital. After training, the office can still stop waiting for a hospital's counts. */
+export const canContinueWithout = ({ study, view }: OfficeRecord, validates: boolean): boolean =>
+  study === null || !needsAllHospitals(study.terms) || validates || view?.state === 'finished';
+
+export function officeStatus({ state, sinceMs, study, view, failure }: OfficeRecord): OfficeStatus {
   if (state === 'offline')
     return {
       tone: 'offline',
@@ -65,6 +70,13 @@ export function officeStatus({ state, sinceMs, view, failure }: OfficeRecord): O
   return {
     tone: 'onTime',
     first: { key: 'waits', round, rounds, names },
-    second: [since, deadline === null ? { key: 'noDeadline' } : { key: 'goesOn', atMs: Date.parse(deadline), minimum }],
+    second: [
+      since,
+      study !== null && needsAllHospitals(study.terms)
+        ? { key: 'needsAll' }
+        : deadline === null
+          ? { key: 'noDeadline' }
+          : { key: 'goesOn', atMs: Date.parse(deadline), minimum },
+    ],
   };
 }

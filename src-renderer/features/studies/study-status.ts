@@ -1,7 +1,13 @@
 // Computes a study's two-line status: who is doing what, and then since when and what happens next. It is pure and returns i18n keys under
 // `studies.status` with their arguments.
 
-import { findingOf, hasLearnedNothing, hospitalNameIn, type StudyView } from '../../../src-main/contract/index.ts';
+import {
+  findingOf,
+  hasLearnedNothing,
+  hospitalNameIn,
+  needsAllHospitals,
+  type StudyView,
+} from '../../../src-main/contract/index.ts';
 import { count, say, seconds, time, type StatusSentence, type StatusValue } from '../home/status-verdict.ts';
 import type { StatusTone } from '../../components/status-line.tsx';
 
@@ -99,6 +105,7 @@ function isInTime({ step, steps, phaseSinceMs, deadlineMs }: StudyView['progress
 }
 
 function closing({ progress, terms }: StudyView): StatusSentence {
+  if (needsAllHospitals(terms)) return say('needsAll');
   if (terms.steps !== undefined)
     return terms.deadlineSeconds === null
       ? say('noStepDeadline')
@@ -111,14 +118,16 @@ function closing({ progress, terms }: StudyView): StatusSentence {
     : say('closesAt', { deadline: time(progress.deadlineMs), minimum: count(terms.minimumHospitals) });
 }
 
-function offline({ progress }: StudyView, nowMs: number): StudyStatus {
+function offline({ progress, terms }: StudyView, nowMs: number): StudyStatus {
   const { link, deadlineMs, round } = progress;
   return {
     tone: 'offline',
     first: link.failure?.code === 'proxy-login' ? say('proxyLogin') : say('offline', { since: time(link.sinceMs) }),
     second: [
       ...(link.retryAtMs === null ? [] : [say('offlineRetry', { retry: duration(link.retryAtMs - nowMs) })]),
-      ...(deadlineMs === null ? [] : [say('offlineDeadline', { deadline: time(deadlineMs), round: count(round) })]),
+      ...(deadlineMs === null || needsAllHospitals(terms)
+        ? []
+        : [say('offlineDeadline', { deadline: time(deadlineMs), round: count(round) })]),
     ],
   };
 }
@@ -139,7 +148,11 @@ function connected(study: StudyView, nowMs: number): StudyStatus {
       }),
       second: [
         preparedSince(sinceMs, nowMs),
-        deadlineMs === null ? say('waitsOn') : say('waitsUntil', { deadline: time(deadlineMs), minimum }),
+        needsAllHospitals(terms)
+          ? say('needsAll')
+          : deadlineMs === null
+            ? say('waitsOn')
+            : say('waitsUntil', { deadline: time(deadlineMs), minimum }),
       ],
     };
   }

@@ -44,6 +44,7 @@ export const office: Texts<typeof english> = {
     since: 'Seit {{time}}.',
     goesOn:
       'Frist {{time}}: Danach läuft die Studie ohne die fehlenden Krankenhäuser weiter, wenn mindestens {{minimum}} teilnehmen.',
+    needsAll: 'Die Studie braucht jedes Krankenhaus und wartet deshalb, wenn eines fehlt.',
     noDeadline: 'Es gibt keine Frist.',
     retries: 'Cloister versucht es automatisch erneut.',
   },

@@ -259,6 +259,7 @@ export const studies: Texts<typeof english> = {
     waitsForMany: 'Warten auf {{names}} sowie {{others}} weitere.',
     waitsUntil:
       'Frist {{deadline}}: Danach läuft die Studie ohne die fehlenden Krankenhäuser weiter, wenn mindestens {{minimum}} teilnehmen.',
+    needsAll: 'Die Studie braucht jedes Krankenhaus und wartet deshalb, wenn eines fehlt.',
     waitsOn: 'Es gibt keine Frist.',
     invited: 'Sie sind eingeladen. Sie haben noch nicht zugestimmt, und es wurden keine Daten gesendet.',
     invitedNext: 'Die Einladung läuft am {{until}} ab.',

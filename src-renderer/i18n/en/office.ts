@@ -41,6 +41,7 @@ export const office = defineTexts({
       'The server cannot save data. Its operator must free disk space. Hospitals are waiting, and nothing is lost.',
     since: 'Since {{time}}.',
     goesOn: 'At {{time}} the study continues without the missing hospitals, if at least {{minimum}} are taking part.',
+    needsAll: 'The study needs every hospital, so it waits for any that is missing.',
     noDeadline: 'There is no deadline.',
     retries: 'Cloister retries automatically.',
   },

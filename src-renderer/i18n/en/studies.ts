@@ -249,6 +249,7 @@ export const studies = defineTexts({
     waitsForMany: 'Waiting for {{names}} and {{others}} more.',
     waitsUntil:
       'At {{deadline}} the study continues without the missing hospitals, if at least {{minimum}} are taking part.',
+    needsAll: 'The study needs every hospital, so it waits for any that is missing.',
     waitsOn: 'There is no deadline.',
     invited: 'You are invited. You have not agreed yet, and no data has been sent.',
     invitedNext: 'The invitation expires on {{until}}.',

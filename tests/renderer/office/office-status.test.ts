@@ -1,7 +1,9 @@
 import { expect, it } from 'vitest';
 import type { OfficeRecord, OfficeView } from '../../../src-main/contract/index.ts';
-import { officeState, officeStatus } from '../../../src-renderer/features/office/office-status.ts';
-import { officeRecord } from '../../support/office-scenarios.ts';
+import { canContinueWithout, officeState, officeStatus } from '../../../src-renderer/features/office/office-status.ts';
+import { officeOf, officeRecord } from '../../support/office-scenarios.ts';
+import { studyView } from '../../support/study-views.ts';
+import { unattested } from '../../support/unattested-scenarios.ts';
 
 const withView = (change: Partial<OfficeView>, state: OfficeRecord['state'] = 'connected'): OfficeRecord => {
   const { view } = officeRecord();
@@ -36,4 +38,15 @@ it.each([
 ])('says so of one that is %s', (_what, record, first, state) => {
   expect(officeStatus(record).first.key).toBe(first);
   expect(officeState(record)).toBe(state);
+});
+
+it('neither announces nor offers to continue without a hospital that every sum needs', () => {
+  const study = unattested(studyView());
+  const shown = { hospitals: officeRecord().view?.hospitals ?? [] };
+  const record = officeOf(study, shown);
+  expect(officeStatus(record).second).toMatchObject([{ key: 'since' }, { key: 'needsAll' }]);
+  expect([canContinueWithout(record, false), canContinueWithout(record, true)]).toEqual([false, true]);
+  expect(canContinueWithout(officeOf(study, { state: 'finished' }), false)).toBe(true);
+  const withSpare = officeOf({ ...study, terms: { ...study.terms, minimumHospitals: 2 } }, shown);
+  expect([officeStatus(withSpare).second[1]?.key, canContinueWithout(withSpare, false)]).toEqual(['goesOn', true]);
 });

@@ -37,6 +37,7 @@ import {
   studyRound,
   studyView,
 } from '../../support/study-views.ts';
+import { unattested } from '../../support/unattested-scenarios.ts';
 
 const nowMs = Date.UTC(2026, 10, 27, 9, 30);
 const statusOf = (study: StudyView) => {
@@ -211,5 +212,6 @@ it('names whom the server waits for, however long this hospital has had nothing 
   const waiting = { hospitals: ['cedar'], others: 0, sinceMs: nowMs - 130_000, deadlineMs: nowMs + 470_000 };
   const study = during({ phase: 'training', lastReportMs: nowMs - 127_000, waiting });
   expect(statusOf(study)).toEqual(['serverSilent', 'waitsFor', 'preparingSince', 'waitsUntil']);
+  for (const one of [study, studyView()]) expect(statusOf(unattested(one)).at(-1)).toBe('needsAll');
   expect(studyStatus(study, nowMs).first.values['names']).toEqual({ kind: 'names', names: ['cedar'] });
 });
