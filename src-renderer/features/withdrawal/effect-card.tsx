@@ -77,7 +77,16 @@ function Stays({ notUndone }: Pick<WithdrawalEffect, 'notUndone'>): ReactElement
     firstRound === null || lastRound === null ? [] : [{ run, firstRound, lastRound }],
   );
   const rounds = used.reduce((sum, { firstRound, lastRound }) => sum + lastRound - firstRound + 1, 0);
-  if (rounds === 0) return <>{t('withdrawal.staysNone')}</>;
+  const unattested = notUndone.flatMap(({ run, hasUnattestedServer }) =>
+    hasUnattestedServer ? ` ${t('withdrawal.staysUnattested', { run: nameOf(run) })}` : [],
+  );
+  if (rounds === 0)
+    return (
+      <>
+        {t('withdrawal.staysNone')}
+        {unattested}
+      </>
+    );
   return (
     <>
       {t('withdrawal.staysText', { count: rounds, rounds: format.count(rounds) })}{' '}
@@ -89,7 +98,7 @@ function Stays({ notUndone }: Pick<WithdrawalEffect, 'notUndone'>): ReactElement
             : t('withdrawal.staysRuns', { run: nameOf(run), from, to });
         })
         .join('; ')}
-      .
+      .{unattested}
     </>
   );
 }

@@ -87,6 +87,8 @@ export const withdrawal: Texts<typeof english> = {
   },
   doneNothing:
     'Die nicht gefundenen IDs werden aus künftigen Datensätzen ausgeschlossen. Die Bescheinigung {{id}} hält das fest.',
+  staysUnattested:
+    'Der Server von {{run}} ist nicht attestiert. Sein Betreiber kann Summen und Modelle behalten haben, in die die widerrufenen Daten eingeflossen sind.',
   staysRuns: '{{run}}: Runden {{from}} bis {{to}}',
   staysRun: '{{run}}: Runde {{from}}',
 };

@@ -74,6 +74,8 @@ export const withdrawal = defineTexts({
     keep: 'Exclude this ID from future datasets',
   },
   doneNothing: 'The unmatched IDs will be excluded from future datasets. Certificate {{id}} records this.',
+  staysUnattested:
+    'The server of {{run}} is not attested. Its operator may have kept totals and models that include the withdrawn data.',
   staysRuns: '{{run}}: rounds {{from}} to {{to}}',
   staysRun: '{{run}}: round {{from}}',
 });
