@@ -11,7 +11,7 @@ import { minHospitalsInSum } from '../wire/aggregation-rule.ts';
 import { isServerAddress, termsSchema } from './study.ts';
 import { runIdSchema } from '../results/run-record.ts';
 import { likeTopicSchema } from './like-topics.ts';
-import { identifierOf, nameProblem, tidyName } from './real-names.ts';
+import { nameProblem, tidyName } from './real-names.ts';
 
 const line = z.string().max(400);
 
@@ -97,10 +97,6 @@ export const typedNames = (typed: string): readonly string[] =>
     .split(/[,;\n]/)
     .map((name) => tidyName(name))
     .filter((name) => name !== '');
-
-/** Converts typed hospital names to their ids in the study: “St. Anna” becomes st-anna. An invalid name gives an empty id. */
-export const namesInStudy = (typed: string): readonly string[] =>
-  typedNames(typed).map((name) => (nameProblem([name]) === null ? identifierOf(name) : ''));
 
 export const labelsOfForm = ({ task, labels }: StudyForm): StudyForm['labels'] =>
   (writes(task) || hasFields(task) ? [] : labels)

@@ -44,7 +44,9 @@ export function firstForm({ run, plan, card, finding, records, offices, models }
   const hospital = (consent ?? consents.at(-1))?.hospital;
   const sought = finding?.description ?? '';
   const federation = plan?.federation ?? null;
-  const form = plan?.data.form ?? card?.form;
+  const used = plan?.data.form ?? card?.form;
+  // Differential privacy does not cover a form, so the schema's version of the dataset's form replaces the one that depends on its rows.
+  const form = JSON.stringify(used) === JSON.stringify(card?.form) ? (card?.declaredForm ?? used) : used;
   return {
     // An extractor has no training settings to take over.
     like: federation === null || form !== undefined ? null : run,

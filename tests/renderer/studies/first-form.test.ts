@@ -19,3 +19,13 @@ it('fills in what the user looked for, and the hospital that signed for another 
     ],
   });
 });
+
+it('prefers the form that the schema declares to the one that depends on the rows', () => {
+  const formWith = (decimals: number) => ({ fields: [{ name: 'weight', type: 'number' as const, decimals }] });
+  const card = { ...datasetEntry().card, form: formWith(1) };
+  const known = { run: null, plan: null, finding: null, records: [], offices: [], models: [] };
+  expect(firstForm({ ...known, card }).extracted).toEqual({ form: formWith(1) });
+  expect(firstForm({ ...known, card: { ...card, declaredForm: formWith(2) } }).extracted).toEqual({
+    form: formWith(2),
+  });
+});
