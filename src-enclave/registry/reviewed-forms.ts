@@ -6,7 +6,7 @@ import { ContentWriter } from '../data/import/build-content.ts';
 import type { ReviewedForm } from '../protocol/contracts/form-review-calls.ts';
 import { importedVersionOf, type DatasetCard } from '../protocol/datasets/dataset.ts';
 import { fieldFailure, type Form } from '../protocol/tasks/fields/form.ts';
-import { outcomeOf, statedIn } from '../protocol/tasks/fields/index.ts';
+import { outcomeOf, statedIn, unfilled } from '../protocol/tasks/fields/index.ts';
 import { typedValue } from '../protocol/tasks/fields/typed-value.ts';
 import { eraseWithdrawnLabels, GivenLabels } from './given-labels.ts';
 import type { HospitalData } from './hospital-data.ts';
@@ -58,7 +58,24 @@ export async function formRow(data: Registry, { dataset, version, row }: Place, 
   throw noRow();
 }
 
-/** Stores a reviewed form, after writing it to the audit log. @throws Failure option-invalid, disk-full, and those of `formRow`. */
+/**
+ * A stored form cannot mark single fields as unread, so the first form of an unfilled row must cover every field.
+ * @throws Failure form-incomplete.
+ */
+export function expectWholeForm(
+  { form }: FormCard,
+  outcome: string,
+  reviewed: readonly { readonly name: string }[],
+): void {
+  const missing = form.fields.find((field) => !reviewed.some(({ name }) => name === field.name));
+  if (outcome === unfilled && missing !== undefined)
+    throw new Failure(
+      'form-incomplete',
+      `This letter has no form yet, and the review lacks the field "${missing.name}", which would be stored as "not stated". Review it with a model that fills all fields.`,
+    );
+}
+
+/** Stores a reviewed form, after writing it to the audit log. @throws Failure option-invalid, form-incomplete, disk-full, and those of `formRow`. */
 export async function saveForm(data: Registry, { entries, by, ...place }: ReviewedForm, atMs: number): Promise<void> {
   const { card, stored, expectCurrent } = await formRow(data, place, atMs);
   const store = new GivenLabels(data.vault, card);
@@ -69,9 +86,9 @@ export async function saveForm(data: Registry, { entries, by, ...place }: Review
       throw fieldFailure(name, 'cannot have this value. Correct it, or leave it empty.', 'option-invalid');
     return [name, value, field.type === 'text'] as const;
   });
-  const known = new Map(
-    [...statedIn(store.outcomes().get(place.row) ?? stored.outcome), ...values].map((one) => [one[0], one]),
-  );
+  const before = store.outcomes().get(place.row) ?? stored.outcome;
+  expectWholeForm(card, before, entries);
+  const known = new Map([...statedIn(before), ...values].map((one) => [one[0], one]));
   const outcome = outcomeOf(card.form.fields.map(({ name }) => known.get(name) ?? [name, null]));
   await data.log.append({
     action: 'label.corrected',

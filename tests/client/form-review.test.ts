@@ -32,10 +32,10 @@ const extractor: Extractor = {
     ),
 };
 
-async function imported() {
+async function imported(rows: readonly object[] = letters) {
   const opened = await serviceIn(temporaryFolder());
   const path = join(temporaryFolder(), 'hips.jsonl');
-  writeFileSync(path, asJsonLines(letters));
+  writeFileSync(path, asJsonLines(rows));
   for (const record of [pilotStudy, pilotApproval]) opened.data.records.add(record, Date.now());
   const task = { task: 'fields', dataset, title: 'Hips', noun: 'letter', description: '', licence: '' } as const;
   const card = await importFile(opened.data, path, questionAnswers({ task, fields: { columns: letterColumns } }));
@@ -84,6 +84,20 @@ it('erases the forms of a withdrawn patient, and refuses every call once the con
   await service.handlers.records.withdrawConsent({ id: data.records.consentsOf(dataset)[0]?.id ?? '' });
   await expect(show(5)).rejects.toMatchObject({ code: 'not-permitted' });
   await expect(save(5, 'weight_kg', '80')).rejects.toMatchObject({ code: 'not-permitted' });
+});
+
+it('refuses to review an unfilled row with only some of its fields', async () => {
+  const empty = { weight_kg: null, side: null, fever: null, drug: null };
+  const { data, card, save, show } = await imported(
+    letters.map((one, row) => (row === 2 ? { ...one, ...empty } : one)),
+  );
+  await expect(show(2)).rejects.toMatchObject({ code: 'form-incomplete' });
+  await expect(save(2, 'weight_kg', '80')).rejects.toMatchObject({ code: 'form-incomplete' });
+  expect(new GivenLabels(data.vault, card).outcomes().size).toBe(0);
+  const entries = Object.keys(empty).map((name) => ({ name, entry: '' }));
+  await saveForm(data, { dataset, version: 1, row: 2, by, entries }, Date.now());
+  await save(2, 'weight_kg', '80');
+  expect((await show(2)).values).toMatchObject([{ saved: 80 }]);
 });
 
 it('highlights overlapping passages without losing text', () => {

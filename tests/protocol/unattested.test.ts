@@ -85,7 +85,7 @@ it('accepts only the server that the terms name, on this connection, and never i
   const check = checkOf({ terms, policy: noPolicy });
   expect(await check(await sign(reportData), reportData, null)).toMatchObject({ class: 'unattested', checks: [] });
   for (const message of [await serverSigner(randomBytes(32))(reportData), await sign(randomBytes(64)), randomBytes(9)])
-    await expect(check(message, reportData, null)).rejects.toMatchObject({ code: 'attestation-refused' });
+    await expect(check(message, reportData, null)).rejects.toMatchObject({ code: 'server-key-wrong' });
   const attested = checkOf({ terms: sampleTerms({ isSimulated: false }), policy: simulatedPolicy });
   await expect(attested(await sign(reportData), reportData, null)).rejects.toMatchObject({ code: 'message-malformed' });
 });

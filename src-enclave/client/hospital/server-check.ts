@@ -73,7 +73,7 @@ function identityCheck(serverKey: string): ServerCheck {
   return async (message, reportData) => {
     if (!isSignedByServer(serverKey, message, reportData))
       throw new Failure(
-        'attestation-refused',
+        'server-key-wrong',
         'The server at this address does not have the key that the study’s terms name, so no data was sent. Check the address with the study office.',
       );
     const facts = { serverKey };
@@ -106,7 +106,7 @@ export function expectAttested(
 
 /**
  * Returns the function that checks a server's evidence against the invitation's policy. That function throws ServerRefused with
- * attestation-refused, policy-refused or clock-wrong.
+ * attestation-refused, policy-refused or clock-wrong. In an unattested study it throws Failure server-key-wrong.
  * @param lastVersion The highest policy version accepted here before, or 0 if there is none.
  * @param onSeen Receives the evidence and its verdict, and is awaited before the check returns or throws.
  */

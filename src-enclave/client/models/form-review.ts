@@ -14,7 +14,7 @@ import { typedValue } from '../../protocol/tasks/fields/typed-value.ts';
 import { GivenLabels } from '../../registry/given-labels.ts';
 import type { HospitalData } from '../../registry/hospital-data.ts';
 import type { PooledRow } from '../../registry/labelled-versions.ts';
-import { currentRows, formCard, formRow, type FormCard } from '../../registry/reviewed-forms.ts';
+import { currentRows, expectWholeForm, formCard, formRow, type FormCard } from '../../registry/reviewed-forms.ts';
 import { predictTexts } from '../../runs/predict/predict-texts.ts';
 import type { Predictor } from '../../runs/predict/predictor.ts';
 import { filledForm } from './try-it.ts';
@@ -110,7 +110,7 @@ export async function formQueue(
   };
 }
 
-/** Returns a row's redacted text with the model's values, after counting it in the audit log. @throws Those of `formRow`. */
+/** Returns a row's redacted text with the model's values, after counting it in the audit log. @throws Those of `formRow` and `expectWholeForm`. */
 export async function showForm(
   data: HospitalData,
   extractor: Extractor,
@@ -119,6 +119,7 @@ export async function showForm(
 ): Promise<FormToReview> {
   const { card, stored, expectCurrent } = await formRow(data, place, atMs);
   const saved = new GivenLabels(data.vault, card).outcomes().get(stored.row);
+  expectWholeForm(card, saved ?? stored.outcome, ownFields(card, extractor.form));
   const [values = []] = await valuesOf(extractor, card, [stored]);
   await data.log.append({
     action: 'rows.shown',

@@ -200,6 +200,10 @@ export const errors: Texts<typeof english> = {
     title: 'Die Daten können nicht gelesen werden.',
     todo: 'Lesen Sie die Details, berichtigen Sie die Datei und versuchen Sie es erneut.',
   },
+  'form-incomplete': {
+    title: 'Dieser Brief hat noch kein Formular, und das Modell füllt nur einen Teil der Felder des Datensatzes.',
+    todo: 'Überspringen Sie den Brief, oder starten Sie die Prüfung auf der Seite des Datensatzes. Dort werden alle Felder gefüllt.',
+  },
   'sample-gone': {
     title: 'Der Beispieldatensatz dieses Laufs wird nicht mehr mitgeliefert.',
     todo: 'Ergebnisse und Modell des Laufs bleiben erhalten. Um weiter zu trainieren oder falsche Vorhersagen anzusehen, starten Sie eine neue Simulation.',
@@ -276,6 +280,10 @@ export const errors: Texts<typeof english> = {
   'attestation-required': {
     title: 'Ihre IT erlaubt auf diesem Computer nur Studien mit attestiertem Server.',
     todo: 'Bitten Sie die Studienleitung um einen attestierten Server, oder wenden Sie sich an Ihre IT.',
+  },
+  'server-key-wrong': {
+    title: 'Der Server hat nicht den Schlüssel, den die Studienbedingungen nennen.',
+    todo: 'Es wurden keine Daten gesendet. Klären Sie die Adresse des Servers mit der Studienleitung oder dem Betreiber.',
   },
   'policy-refused': {
     title: 'Die Attestierungsrichtlinie kann nicht verwendet werden.',

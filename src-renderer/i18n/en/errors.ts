@@ -200,6 +200,10 @@ export const errors = defineTexts({
     title: 'The data cannot be read.',
     todo: 'Read the details, correct the file and try again.',
   },
+  'form-incomplete': {
+    title: 'This letter has no form yet, and the model fills only some of the dataset’s fields.',
+    todo: 'Skip the letter, or start the review on the dataset’s page, which fills all fields.',
+  },
   'sample-gone': {
     title: 'This run’s sample dataset is no longer included in Cloister.',
     todo: 'The run’s results and model are kept. To train further or review wrong predictions, start a new simulation.',
@@ -275,6 +279,10 @@ export const errors = defineTexts({
   'attestation-required': {
     title: 'Your IT department allows only studies with an attested server on this computer.',
     todo: 'Ask the study office for an attested server, or contact your IT department.',
+  },
+  'server-key-wrong': {
+    title: 'The server does not have the key that the study’s terms name.',
+    todo: 'No data was sent. Check the server’s address with the study office or the operator.',
   },
   'policy-refused': {
     title: 'The attestation policy cannot be used.',
