@@ -1,9 +1,8 @@
 // Confines a process before it reads any record. The process gives up the network and all files that it does not need, and then tests that
 // access is really gone (docs/decisions/0023-a-process-confines-itself.md).
 
-import { readFileSync } from 'node:fs';
 import { readdir } from 'node:fs/promises';
-import { join } from 'node:path';
+import { adminRuleFile, readAdminRule } from '../base/admin-rule.ts';
 import { Failure, hasCode } from '../base/failure.ts';
 import type { Confinement } from '../protocol/contracts/app-records.ts';
 import { closeFiles, type Places } from './landlock.ts';
@@ -14,23 +13,8 @@ import { listenOnLoopback, type OtherWay } from './network-self-test.ts';
 import { mayOpen, networkPlaces, programPlaces, withLinked } from './allowed-paths.ts';
 import { releaseRows } from './row-guard.ts';
 
-const ruleFile =
-  process.platform === 'win32'
-    ? join(process.env['ProgramData'] ?? String.raw`C:\ProgramData`, 'Cloister', 'confinement')
-    : '/etc/cloister/confinement';
-
-/**
- * Returns the confinement rule: `required`, `off`, or any other value for "confine if the system can". If the administrator's file exists,
- * it overrides CLOISTER_CONFINEMENT and means `required` unless it can be read and says `off`.
- */
-function confinementRule(): string {
-  try {
-    return readFileSync(ruleFile, 'utf8').trim().toLowerCase() === 'off' ? 'off' : 'required';
-  } catch (error) {
-    if (!hasCode(error, 'ENOENT', 'ENOTDIR')) return 'required';
-    return process.env['CLOISTER_CONFINEMENT'] ?? '';
-  }
-}
+/** Returns the confinement rule: `required`, `off`, or any other value for "confine if the system can". */
+const confinementRule = (): string => readAdminRule(adminRuleFile('confinement'), 'CLOISTER_CONFINEMENT', 'off');
 
 /** @throws Failure not-confined if a path that should stay readable does not. */
 async function close(places: Places, families?: readonly number[]): Promise<Confinement['obstacle']> {
