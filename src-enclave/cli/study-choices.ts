@@ -60,13 +60,14 @@ function minimumOf(chosen: Chosen, aggregation: Aggregation, hospitals: number):
 
 /**
  * Translates `--secure-aggregation` into the `secure` option of `--aggregate`. On Flower it also defaults to synchronous training, the only
- * mode that supports secure aggregation there. `--unattested` implies secure aggregation and has the same default.
+ * mode that supports secure aggregation there. `--unattested` implies secure aggregation without clipping, and has the same default.
  */
 function withSecure({ secureAggregation, ...given }: GivenFlags): GivenFlags {
   const { aggregate, flower, unattested, cut, channel } = given;
   if (secureAggregation !== true && unattested !== true) return given;
   const words = typeof aggregate === 'string' ? aggregate.split(',').filter((word) => word.trim() !== 'secure') : [];
   const isInSteps = flower !== undefined || (unattested === true && cut === undefined && channel !== 'pad');
+  if (unattested === true) words.push('unclipped');
   return { ...(isInSteps && { together: 'steps' }), ...given, aggregate: [...words, 'secure'].join(',') };
 }
 

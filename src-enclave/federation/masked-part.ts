@@ -57,6 +57,8 @@ export type MaskingOptions = SumRule & {
   /** The maximum number of rows that one hospital is weighted by. Undefined means no limit. */
   readonly mostRows: number | undefined;
   readonly noise: DistributedDpSgd | null;
+  /** True if the server is not attested. Every hospital then contributes rows to every step. */
+  readonly isUnattested?: boolean;
 };
 
 /** Returns the options for secure aggregation, or undefined if the study does not use it. */
@@ -72,6 +74,7 @@ export function maskingOf(
     hospitals,
     mostRows: aggregation.mostRows,
     noise,
+    isUnattested: terms.unattested !== undefined,
   };
 }
 
@@ -204,7 +207,7 @@ export class MaskedPart {
   }
 
   #work(question: Question, { name, place, rows }: Asked): Work {
-    const { noise, hospitals, membership } = this.#options;
+    const { noise, hospitals, membership, isUnattested } = this.#options;
     const { part, batch, labelWeights, labelOffsets, isHeadOnly, sum } = question;
     if (noise !== null) return this.#dpSgdWork(question, name, noise);
     // Rows are selected deterministically only if the sum includes all hospitals of the study. For any other set they are sampled secretly
@@ -217,7 +220,8 @@ export class MaskedPart {
     if (sum.isCount) return { draw: null, wordsOf: () => this.#counts(rows[place] ?? 0, secret) };
     if (batch < minRowsInSum) throw unsafeRequest(`asked for a sum over fewer than ${minRowsInSum} rows`);
     const order = secret ?? sha256OfJson([batch, labelOffsets ?? labelWeights ?? null, rows, isHeadOnly ? name : null]);
-    const { weight, ...taken } = takenRows({ part, batch, isHeadOnly }, { place, rows, own: this.#own.rows });
+    const always = isUnattested ? rows.length : minHospitalsInSum;
+    const { weight, ...taken } = takenRows({ part, batch, isHeadOnly }, { place, rows, own: this.#own.rows }, always);
     return {
       draw: taken.count === 0 ? null : { kind: 'rows', order, ...taken },
       wordsOf: (gradient, loss) => wordsOfMean({ gradient, loss }, weight),
@@ -281,16 +285,17 @@ type Work = {
  * Returns the range of rows that a hospital uses in a step, and the weight of their mean gradient. All hospitals move through their rows at
  * the same relative pace, so a step resembles a batch of the pooled data. A hospital uses at most about half of its rows, because a
  * contribution that is identical in two sums would cancel in their difference and expose the rest.
+ * @param always This many of the largest hospitals contribute rows to every step, even if one of them dwarfs the others.
  */
 function takenRows(
   { part, batch, isHeadOnly }: Pick<Question, 'part' | 'batch' | 'isHeadOnly'>,
   { place, rows, own }: Omit<Asked, 'name'> & { readonly own: number },
+  always: number,
 ): { readonly from: number; readonly count: number; readonly pace: number; readonly weight: number } {
   const shareOf = (some: readonly number[]): number => sumOf(some) / sumOf(rows);
   const share = shareOf(rows.slice(place, place + 1));
   const half = Math.ceil(own / 2);
-  // The three largest hospitals contribute rows to every step, even if one of them dwarfs the others.
-  const isLarge = rows.filter((count, at) => (count - (rows[place] ?? 0) || place - at) > 0).length < minHospitalsInSum;
+  const isLarge = rows.filter((count, at) => (count - (rows[place] ?? 0) || place - at) > 0).length < always;
   const pace = Math.min(half, isHeadOnly ? maxHeadRows : Math.max(batch * share, isLarge ? 1 : 0));
   // Stagger the hospitals' turns, so that all steps have a similar number of rows.
   const ahead = batch * shareOf(rows.slice(0, place));

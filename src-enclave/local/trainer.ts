@@ -24,7 +24,10 @@ import { linearSums, type LinearHost } from './linear-sums.ts';
 import { dpSgdOptions, privacySpent, type SiteNoise } from './site-noise.ts';
 
 /** One hospital in a federation: its rows, and the settings that it trains with. */
-export type Site = Pick<StudyTerms, 'hospitals' | 'mayAddHospitals' | 'minimumHospitals' | 'rounds' | 'aggregation'> & {
+export type Site = Pick<
+  StudyTerms,
+  'hospitals' | 'mayAddHospitals' | 'minimumHospitals' | 'rounds' | 'aggregation' | 'unattested'
+> & {
   /** The hospital's name. Its position in `hospitals` selects its stream of random numbers. */
   readonly name: string;
   readonly texts: readonly EncodedText[];

@@ -102,14 +102,15 @@ export {
 export { suggestedModels } from '../../src-enclave/protocol/results/suggested-models.ts';
 export type { ExportChoice } from '../../src-enclave/protocol/results/export-formats.ts';
 export { minTermPeople } from '../../src-enclave/protocol/wire/linear-sums.ts';
-export { trainsEmbeddings, type StudyRecipe, type StudyTerms } from '../../src-enclave/protocol/study/study.ts';
+export type { StudyRecipe, StudyTerms } from '../../src-enclave/protocol/study/study.ts';
+export { allowsProbing } from '../../src-enclave/protocol/study/unattested.ts';
 export * from '../../src-enclave/protocol/study/study-form.ts';
 export { confirmationCode } from '../../src-enclave/protocol/study/key-code.ts';
 export { padUseOf, type PadUse } from '../../src-enclave/protocol/study/pad-use.ts';
 export { likeSentence, type LikeTopic } from '../../src-enclave/protocol/study/like-topics.ts';
 export { isReadWhole, linearForm } from '../../src-enclave/protocol/options/reading.ts';
 export type { ServerProof } from '../../src-enclave/protocol/study/hospital-events.ts';
-export { adapterSentence, optionClauses } from '../../src-enclave/protocol/options/recorded.ts';
+export { adapterSentence, optionClauses, trainsEmbeddings } from '../../src-enclave/protocol/options/recorded.ts';
 export { formRanges } from '../../src-enclave/protocol/options/table.ts';
 export { describeServerView } from '../../src-enclave/protocol/study/server-view.ts';
 export { labelMeanings, noisyStudy, termRows, type TermRow } from '../../src-enclave/protocol/study/term-rows.ts';

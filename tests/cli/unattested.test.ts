@@ -57,6 +57,7 @@ it('creates a real, closed, synchronous study in which every sum needs all hospi
 
 it.each([
   ['--cut 1', 'option-invalid', 'split training'],
+  ['--targets embeddings', 'option-invalid', 'train the embeddings'],
   ['--minimum 3', 'option-invalid', 'all hospitals'],
   ['--aggregate median', 'option-invalid', 'each hospital’s update'],
   ['--results by-hospital', 'option-invalid', 'by hospital'],

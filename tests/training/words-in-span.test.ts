@@ -7,7 +7,7 @@ import { createRandom } from '../../src-enclave/base/random.ts';
 import { flatParameters, splitParameters } from '../../src-enclave/engine/parameter-layout.ts';
 import { readTotals, summandOf } from '../../src-enclave/federation/summand.ts';
 import { planNoise } from '../../src-enclave/privacy/plan-noise.ts';
-import { trainsEmbeddings } from '../../src-enclave/protocol/study/study.ts';
+import { trainsEmbeddings } from '../../src-enclave/protocol/options/recorded.ts';
 import type { EncodedText } from '../../src-enclave/training/batching/encode.ts';
 import type { ModelSession } from '../../src-enclave/training/model-session.ts';
 import { DpSgdGradients } from '../../src-enclave/training/dp/dp-sgd.ts';

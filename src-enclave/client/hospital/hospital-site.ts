@@ -68,7 +68,7 @@ export function plannedLearning(training: Training): PrivacySpend | null {
 
 /** Describes this hospital for the local trainer. @throws Failure option-invalid. */
 export function hospitalSite({ invitation: { terms, hospital }, job, model, folder }: Training): Site {
-  const { recipe, hospitals, mayAddHospitals, minimumHospitals, rounds, aggregation } = terms;
+  const { recipe, hospitals, mayAddHospitals, minimumHospitals, rounds, aggregation, unattested } = terms;
   const { train: texts, definition } = model;
   const wanted = effectivePrivacy(terms, job);
   if (wanted !== null) expectDpCompatible(definition);
@@ -81,6 +81,13 @@ export function hospitalSite({ invitation: { terms, hospital }, job, model, fold
     sharesPeople: isByPerson(texts),
   };
   const numbers = { ...recipe, batch: batchInStudy(terms, texts.length) };
-  const federation = { hospitals, mayAddHospitals, minimumHospitals, rounds, aggregation };
+  const federation = {
+    hospitals,
+    mayAddHospitals,
+    minimumHospitals,
+    rounds,
+    aggregation,
+    ...(unattested && { unattested }),
+  };
   return { ...federation, name: hospital, texts, classes: recipe.labels.length, numbers, noise };
 }

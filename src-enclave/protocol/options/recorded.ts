@@ -54,6 +54,10 @@ export const recipeFields = byName<Shape<Always> & ZodMaybe<IfChosen>>(agreed, (
   option.recorded === 'always' ? stored(option) : stored(option).optional(),
 );
 
+/** True if the recipe trains the token embeddings. Only tokens that occur in the texts change, so the adapter reveals which ones do. */
+export const trainsEmbeddings = ({ adapter, targets }: Pick<Always, 'adapter' | 'targets'>): boolean =>
+  adapter === 'lora' && targets !== 'all' && targets.includes('embeddings');
+
 export const recipeOptions = (values: Always & Given): Always & Maybe<IfChosen> =>
   byName(
     agreed.filter((entry) => entry[1].recorded === 'always' || isChosen(entry, values)),

@@ -68,10 +68,6 @@ const recipeSchema = z.strictObject({
 });
 export type StudyRecipe = z.infer<typeof recipeSchema>;
 
-/** True if the recipe trains the token embeddings. Only tokens that occur in the texts change, so the adapter reveals which ones do. */
-export const trainsEmbeddings = ({ adapter, targets }: Pick<StudyRecipe, 'adapter' | 'targets'>): boolean =>
-  adapter === 'lora' && targets !== 'all' && targets.includes('embeddings');
-
 /**
  * The maximum number of a hospital's rows in one head-only step. A hospital with more rows cycles through them, which limits how much it
  * must read before it replies.

@@ -5,17 +5,18 @@ import { attackAccuracyPercent, type WantedPrivacy } from '../dp/dp-plan.ts';
 import { epsilonInTwoHospitals, gaussianAttackAccuracy } from '../dp/gaussian-noise.ts';
 import { acceptsDescriptions, costSentence, sizeSentence, type NoisyRun } from '../dp/noise-costs.ts';
 import { linearForm, isReadWhole } from '../options/reading.ts';
-import { adapterSentence, optionClauses } from '../options/recorded.ts';
+import { adapterSentence, optionClauses, trainsEmbeddings } from '../options/recorded.ts';
 import { specOf } from '../tasks/index.ts';
 import { aggregationClauses } from '../wire/aggregation-clauses.ts';
 import { isSecure } from '../wire/aggregation-rule.ts';
 import type { Catalogue } from '../words/en/index.ts';
 import { clauses, sentence, sentences, type Argument, type Sentence } from '../words/sentence.ts';
 import { describeDisclosures } from './disclosures.ts';
-import { maxHeadRows, trainsEmbeddings, type InvitationBody, type StudyRecipe, type StudyTerms } from './study.ts';
+import { maxHeadRows, type InvitationBody, type StudyRecipe, type StudyTerms } from './study.ts';
 import { minContributors, needsAllHospitals } from './contributors.ts';
 import { countsAlone, countTopics, namedFor } from './count-terms.ts';
 import { sumCautions } from './sum-cautions.ts';
+import { allowsProbing } from './unattested.ts';
 import { hospitalNameIn } from '../words/hospital-names.ts';
 import { hasDates } from '../tasks/fields/form.ts';
 import { fieldSentence } from '../words/form-words.ts';
@@ -121,7 +122,7 @@ function unattestedRows(terms: StudyTerms, hasNoise: boolean): Rows {
     ['server', sentence('terms.unattested.server', unattested)],
     ['server', sentence('terms.unattested.sees', { minimum })],
     ['server', sentence('terms.unattested.can')],
-    ['server', !hasNoise && sentence('terms.unattested.probes')],
+    ['server', allowsProbing(terms, hasNoise) && sentence('terms.unattested.probes')],
     ['server', sentence('terms.unattested.independent')],
   ];
 }

@@ -2,6 +2,7 @@
 // the hospitals can protect by their own checks. The conditions are part of the terms' schema: a hospital refuses an invitation that breaks
 // one of them, whoever signed it.
 
+import { trainsEmbeddings } from '../options/recorded.ts';
 import { isSecure, minHospitalsInSum, type Aggregation } from '../wire/aggregation-rule.ts';
 import type { CountTerms } from './count-terms.ts';
 
@@ -13,6 +14,13 @@ type Server = { readonly unattested?: unknown; readonly flower?: unknown };
 /** True if the server presents no attestation evidence, not even simulated evidence. */
 export const lacksEvidence = ({ unattested, flower }: Server): boolean => (unattested ?? flower) !== undefined;
 
+/**
+ * True if the operator could learn about single texts by sending a model of its choice. Differential privacy covers training, but not the
+ * counts of test results.
+ */
+export const allowsProbing = ({ counts }: Pick<Terms, 'counts'>, trainsWithNoise: boolean): boolean =>
+  !trainsWithNoise || (counts?.results ?? counts?.given) !== undefined;
+
 type Terms = Server & {
   readonly isSimulated: boolean;
   readonly attestsHospitals?: true | undefined;
@@ -20,7 +28,7 @@ type Terms = Server & {
   readonly hospitals: readonly string[];
   readonly minimumHospitals: number;
   readonly aggregation: Aggregation;
-  readonly recipe: { readonly split?: unknown; readonly privacy?: unknown };
+  readonly recipe: Parameters<typeof trainsEmbeddings>[0] & { readonly split?: unknown; readonly privacy?: unknown };
   readonly steps?: { readonly linear?: { readonly words: boolean } | undefined } | undefined;
   readonly counts?: CountTerms | undefined;
 };
@@ -36,6 +44,8 @@ export function unattestedProblem(terms: Terms): string | null {
       'cannot require attested hospitals, because only the server checks their evidence. Remove --attested-hospitals',
     recipe.split !== undefined &&
       'cannot use split training, because the server could recover each hospital’s texts from their hidden states. Remove --cut',
+    trainsEmbeddings(recipe) &&
+      'cannot train the embeddings, because their changes would show the server which words the texts contain. Remove embeddings from --targets',
     hospitals.length < minHospitalsInSum &&
       `needs at least ${minHospitalsInSum} hospitals. With two, each could subtract its own update from the total and see the other’s`,
     !isSecure(aggregation) && 'needs secure aggregation, or the server would see each hospital’s update',
@@ -45,6 +55,9 @@ export function unattestedProblem(terms: Terms): string | null {
     isSecure(aggregation) &&
       aggregation.mostRows !== undefined &&
       'cannot use most-rows, because a hospital could then change its rows without the others drawing new ones, which would expose the change. Change --aggregate',
+    isSecure(aggregation) &&
+      aggregation.clip !== undefined &&
+      'cannot clip updates, because the server could choose a limit that affects only one hospital. Add unclipped to --aggregate',
     terms.mayAddHospitals &&
       'cannot add hospitals later, because the totals before and after would reveal the new hospital’s part',
     minimumHospitals < hospitals.length &&

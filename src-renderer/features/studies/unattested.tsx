@@ -1,7 +1,7 @@
 // What the app shows for a real study whose server is not attested: a badge, and what the server's operator can see and do.
 
 import type { ReactElement } from 'react';
-import type { StudyTerms, StudyView } from '../../../src-main/contract/index.ts';
+import { allowsProbing, type StudyTerms, type StudyView } from '../../../src-main/contract/index.ts';
 import { Note } from '../../components/note.tsx';
 import { Tag } from '../../components/tag.tsx';
 import { useTexts } from '../../i18n/use-texts.ts';
@@ -22,15 +22,14 @@ type NoteProps = { readonly study: Pick<StudyView, 'terms' | 'hidingEpsilon' | '
 export function UnattestedNote({ study: { terms, hidingEpsilon, validates } }: NoteProps): ReactElement | null {
   const { t } = useTexts();
   if (terms.unattested === undefined) return null;
-  // Differential privacy does not cover the counts that a validating hospital sends.
-  const hasNoise = hidingEpsilon !== null && !validates;
+  const canProbe = allowsProbing(terms, hidingEpsilon !== null && !validates);
   return (
     <Note tone="caution" title={t('studies.unattested.title')}>
       {t('studies.unattested.text')}
       <ul className="sentences">
         <li>{t('studies.unattested.sees')}</li>
         <li>{t('studies.unattested.can')}</li>
-        {hasNoise ? null : <li>{t('studies.unattested.probes')}</li>}
+        {canProbe ? <li>{t('studies.unattested.probes')}</li> : null}
         <li>{t('studies.unattested.independent')}</li>
       </ul>
     </Note>
