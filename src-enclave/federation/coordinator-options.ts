@@ -28,6 +28,8 @@ export type CoordinatorOptions = {
   readonly clock: Clock;
   /** The aggregation rule. The default is FedAvg, weighted by example count. */
   readonly aggregation?: AggregationRule | undefined;
+  /** True if the server is not attested, so that hospitals accept only fixed parameters for secure aggregation. */
+  readonly isUnattested?: boolean | undefined;
   /** Where contributions are stored. The default is in memory. */
   readonly contributions?: ContributionStore | undefined;
 };

@@ -26,7 +26,7 @@ export function openCoordinator(
   stepping: SteppingPlan | null,
   saved: SavedCoordinator | null,
 ): AnyCoordinator {
-  const { clock, aggregation, contributions } = options;
+  const { clock, aggregation, contributions, isUnattested } = options;
   if (stepping !== null) {
     const Stepping = aggregation?.secure === true ? MaskedCoordinator : StepCoordinator;
     return saved === null
@@ -34,6 +34,8 @@ export function openCoordinator(
       : Stepping.restore<SteppingCoordinator>(saved, { clock, aggregation, stepping });
   }
   if (aggregation?.secure === true)
-    return saved === null ? new SumCoordinator(options) : SumCoordinator.restore(saved, { clock, aggregation });
+    return saved === null
+      ? new SumCoordinator(options)
+      : SumCoordinator.restore(saved, { clock, aggregation, isUnattested });
   return saved === null ? new Coordinator(options) : Coordinator.restore(saved, { clock, aggregation, contributions });
 }

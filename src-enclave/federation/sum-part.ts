@@ -22,7 +22,7 @@ import {
 } from '../secagg/sum-hospital.ts';
 import { adapterHash } from './adapter-hash.ts';
 import { sumTensor, tensorOf } from './sum-tensor.ts';
-import { summandOf, type Trained } from './summand.ts';
+import { summandOf, unattestedParameters, type Trained } from './summand.ts';
 
 export type SummingOptions = SumRule & {
   /** Persists the protocol state. If null, the state stays in memory, which is enough for a hospital that runs in its server's process. */
@@ -104,6 +104,8 @@ export class SumPart {
       digest: trained.digest,
       start: trained.startHash,
       summand: ({ parties, mostRows, usual }: SumParameters) => {
+        if (membership && (mostRows !== unattestedParameters.mostRows || usual !== unattestedParameters.usual))
+          throw new UnsafeQuestion('chose its own limit on a hospital’s weight or update');
         if (mostRows > maxRows)
           throw new UnsafeQuestion('allowed a hospital to be weighted by more rows than the terms permit');
         const limit = clip === undefined || usual === null ? Infinity : clip * usual * Math.sqrt(trained.examples);

@@ -10,6 +10,12 @@ import { dequantise, quantise, toNearest, type Grid } from '../secagg/quantise.t
 /** The maximum number of rows that a hospital is weighted by in the first round, unless the terms set a lower limit. */
 const firstRoundMaxRows = 100_000;
 
+/**
+ * The parameters of every round on an unattested server. If it could choose them, it could cap or clip a single hospital, and learn that
+ * hospital's row count and update from the totals.
+ */
+export const unattestedParameters = { mostRows: firstRoundMaxRows, usual: null } as const;
+
 /** Returns the cap on one hospital's weight. Too high a cap costs precision, so it is at most the total row count of the previous round. */
 export const maxRowsOf = (
   aggregation: Pick<AggregationRule, 'mostRows'> | undefined,

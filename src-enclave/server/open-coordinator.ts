@@ -52,6 +52,7 @@ export function openStudyCoordinator(
     clock,
     contributions,
     aggregation: terms.aggregation === 'fedavg' ? undefined : terms.aggregation,
+    isUnattested: terms.unattested !== undefined,
   };
   return [openCoordinator(options, studyStepping(terms), saved), contributions];
 }

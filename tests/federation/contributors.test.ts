@@ -47,6 +47,36 @@ async function step(
   return { hospitals, sum: sumOf(frames) };
 }
 
+/** Takes the named hospitals through a round, until they have sent their masked updates. */
+async function round(terms: SumTerms, parameters: { usual: number | null; mostRows: number }): Promise<void> {
+  const parts = named.map((id) => {
+    const { summing } = summingOf(terms, { ...inOneProcess, membership: invited(id) });
+    return new SumPart(expectDefined(summing, 'summing'), { participant: id, planHash });
+  });
+  for (const part of parts) part.keep(1, adapterOf(0), { adapter: adapterOf(1), examples: 100, loss: 1 });
+  const place = { round: 1, attempt: 1 };
+  const sum = new SecureSum({
+    context: contextOf(planHash, place),
+    hospitals: named,
+    fewest: 3,
+    length: 1,
+    ...parameters,
+  });
+  async function askAll(): Promise<void> {
+    for (const [at, id] of named.entries()) {
+      const question = expectDefined(sum.questionFor(id), 'question');
+      const { frame } = await expectDefined(parts[at], id).answer({ kind: 'sum-question', ...place, question });
+      const { message } = decodeFrame(frame);
+      if (message.kind === 'sum-answer') sum.take(id, message.answer, null);
+    }
+  }
+  await askAll();
+  sum.goOn();
+  await askAll();
+  sum.goOn();
+  await askAll();
+}
+
 describe('the share of the noise', () => {
   it.each([0, 1, 30])('keeps ε 3 when the server adds %i hospitals that add no noise', async (later) => {
     const schedule = { sampleRate: 0.25, steps: 120, clipNorm: 1 };
@@ -102,30 +132,30 @@ describe('a hospital', () => {
   });
 
   it('refuses a round in which the server raises the terms’ limit on rows', async () => {
-    const { summing } = summingOf({ ...closed, aggregation: { ...closed.aggregation, mostRows: 40 } }, inOneProcess);
-    const parts = named.map((id) => new SumPart(expectDefined(summing, 'summing'), { participant: id, planHash }));
-    for (const part of parts) part.keep(1, adapterOf(0), { adapter: adapterOf(1), examples: 100, loss: 1 });
-    const place = { round: 1, attempt: 1 };
-    const sum = new SecureSum({
-      context: contextOf(planHash, place),
-      hospitals: named,
-      fewest: 3,
-      length: 1,
-      usual: null,
-      mostRows: 41,
-    });
-    async function askAll(): Promise<void> {
-      for (const [at, id] of named.entries()) {
-        const question = expectDefined(sum.questionFor(id), 'question');
-        const { frame } = await expectDefined(parts[at], id).answer({ kind: 'sum-question', ...place, question });
-        const { message } = decodeFrame(frame);
-        if (message.kind === 'sum-answer') sum.take(id, message.answer, null);
-      }
-      sum.goOn();
-    }
-    await askAll();
-    await askAll();
-    await expect(askAll()).rejects.toThrow(/more rows than the terms permit/);
+    const limited = { ...closed, aggregation: { ...closed.aggregation, mostRows: 40 } };
+    await expect(round(limited, { usual: null, mostRows: 41 })).rejects.toThrow(/more rows than the terms permit/);
+  });
+});
+
+describe('on an unattested server', () => {
+  const unattested: SumTerms = { ...closed, unattested: { serverKey: 'key' } };
+
+  it('a round has a fixed cap on rows and no clipping', async () => {
+    await expect(round(unattested, { usual: null, mostRows: 100_000 })).resolves.toBeUndefined();
+    for (const parameters of [
+      { usual: null, mostRows: 99 },
+      { usual: 0.01, mostRows: 100_000 },
+    ])
+      await expect(round(unattested, parameters)).rejects.toThrow(/chose its own limit/);
+  });
+
+  it('even the smallest hospitals add rows to a step', async () => {
+    const rows = { ash: 20, birch: 20, cedar: 60, elm: 500, fir: 1000 };
+    const contributors = async (terms: SumTerms): Promise<number> => {
+      const { hospitals } = await step({ ...terms, hospitals: Object.keys(rows) }, rows, () => null);
+      return hospitals.filter(({ draws }) => draws.length > 0).length;
+    };
+    expect([await contributors(closed), await contributors(unattested)]).toEqual([3, 5]);
   });
 });
 
