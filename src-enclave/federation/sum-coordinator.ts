@@ -6,7 +6,7 @@ import { combineRound } from '../aggregation/combine-round.ts';
 import { memoryOf, stateOf } from '../aggregation/server-state.ts';
 import { assertNever } from '../base/expect.ts';
 import type { NamedTensors } from '../base/named-tensors.ts';
-import { contextOf } from '../secagg/sum-hospital.ts';
+import { contextOf, type SumParameters } from '../secagg/sum-hospital.ts';
 import { SecureSum } from '../secagg/sum-server.ts';
 import { adapterHash } from './adapter-hash.ts';
 import { CommonCoordinator, type MessageOf } from './common-coordinator.ts';
@@ -25,7 +25,7 @@ import { announcementOf } from './outbox.ts';
 import { readSent } from './decode-participant-frame.ts';
 import { awaitedIn, heardFrom, isOverdue, openedAt, type SteeringOrder } from './office-orders.ts';
 import { sumTensor, tensorOf, wordsOf } from './sum-tensor.ts';
-import { readTotals, summandLength, maxRowsOf, type Totals } from './summand.ts';
+import { readTotals, summandLength, maxRowsOf, unattestedParameters, type Totals } from './summand.ts';
 import { hasOnlyFiniteValues } from './tensor-checks.ts';
 
 type State = CoordinatorState & { readonly summing: Summing };
@@ -42,15 +42,17 @@ export class SumCoordinator extends CommonCoordinator<State> {
   /** The server optimiser's state between rounds. */
   #memory: NamedTensors = new Map();
   #sum: SecureSum | null = null;
+  readonly #isUnattested: boolean;
 
   constructor(options: SumCoordinatorOptions) {
     super(options, { ...initialState(options), summing: { attempt: 0, isAdding: false, usual: null, closed: null } });
+    this.#isUnattested = options.isUnattested ?? false;
   }
 
   /** Resumes from a snapshot. Participants must join again. @throws Failure run-invalid if the snapshot is damaged. */
   static restore(
     { state, adapter, memory = new Map() }: Pick<CoordinatorSnapshot, 'state' | 'adapter' | 'memory'>,
-    options: Pick<SumCoordinatorOptions, 'clock' | 'aggregation'>,
+    options: Pick<SumCoordinatorOptions, 'clock' | 'aggregation' | 'isUnattested'>,
   ): SumCoordinator {
     const { summing, quorum } = state;
     const words = wordsOf(memory.get(maskedSum));
@@ -172,16 +174,16 @@ export class SumCoordinator extends CommonCoordinator<State> {
       hospitals: [...this.#ready].toSorted(),
       fewest: quorum,
       length: summandLength(this.adapter),
-      usual: summing.usual,
-      mostRows: this.#maxRows,
+      ...this.#parameters,
     });
     this.#change({ attempt, isAdding: true, closed: null });
     this.#askNext();
     return true;
   }
 
-  get #maxRows(): number {
-    return maxRowsOf(this.aggregation, this.state.previous);
+  get #parameters(): Omit<SumParameters, 'parties'> {
+    if (this.#isUnattested) return unattestedParameters;
+    return { mostRows: maxRowsOf(this.aggregation, this.state.previous), usual: this.state.summing.usual };
   }
 
   #advance(sum: SecureSum): boolean {
@@ -251,7 +253,7 @@ export class SumCoordinator extends CommonCoordinator<State> {
     const hospitals = sum.hospitals.length;
     const rounding = {
       hospitals: summing.closed?.joined.length ?? hospitals,
-      mostRows: this.#maxRows,
+      mostRows: this.#parameters.mostRows,
     };
     const totals = readTotals(this.adapter, words, hospitals, rounding);
     const adapter = this.#combine(totals);

@@ -47,6 +47,8 @@ it.each<[Partial<StudyTerms>, string]>([
   [{ aggregation: { rule: 'median', secure: true } }, 'each hospital’s update'],
   [{ aggregation: { rule: 'mean', adjustsLosses: true, secure: true } }, 'label counts'],
   [{ aggregation: { rule: 'mean', mostRows: 50, secure: true } }, 'most-rows'],
+  [{ aggregation: { rule: 'mean', clip: 2, secure: true } }, 'cannot clip'],
+  [{ recipe: { ...terms.recipe, adapter: 'lora', targets: ['q', 'embeddings'] } }, 'train the embeddings'],
   [{ mayAddHospitals: true }, 'add hospitals later'],
   [{ minimumHospitals: 3 }, 'all hospitals in every sum'],
   [{ steps: { ...steps, linear: { words: true, maxBytes: 1000 } } }, 'word counts'],
@@ -99,6 +101,15 @@ it.each([
     expect(rows).toHaveLength(5);
     expect(inWords(rows[0]?.says, language)).toMatch(new RegExp(`^${words}.*${serverKeyOf(secret)}`));
   }
+});
+
+it.each<[StudyTerms['counts'], boolean]>([
+  [undefined, false],
+  [{ feasibility: true }, false],
+  [{ results: 'pooled' }, true],
+])('with ε and the counts %j, the warning about probing is shown: %s', (counts, isShown) => {
+  const rows = termRows({ ...terms, counts }, { epsilon: 3, delta: 1e-5 });
+  expect(inWords(rows.map(({ says }) => says)).includes('a dishonest operator')).toBe(isShown);
 });
 
 it('the administrator’s file overrides the variable, and anything but “optional” requires attestation', () => {
