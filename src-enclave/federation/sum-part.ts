@@ -109,7 +109,11 @@ export class SumPart {
         if (mostRows > maxRows)
           throw new UnsafeQuestion('allowed a hospital to be weighted by more rows than the terms permit');
         const limit = clip === undefined || usual === null ? Infinity : clip * usual * Math.sqrt(trained.examples);
-        return summandOf(trained.start, trained, limit, { hospitals: parties, mostRows });
+        return summandOf(trained.start, trained, limit, {
+          hospitals: parties,
+          mostRows,
+          hidesNorm: Boolean(membership),
+        });
       },
     };
     try {

@@ -40,6 +40,8 @@ const [normBins, minLog2Norm] = [64, -24];
 export type Rounding = {
   readonly hospitals: number;
   readonly mostRows: number;
+  /** Leaves the histogram empty. It would show an unattested server the size of each hospital's update. */
+  readonly hidesNorm?: boolean;
 };
 
 export type Trained = { readonly adapter: NamedTensors; readonly examples: number; readonly loss: number };
@@ -55,12 +57,12 @@ export function summandOf(
   start: NamedTensors,
   { adapter, examples, loss }: Trained,
   limit: number,
-  { hospitals, mostRows }: Rounding,
+  { hospitals, mostRows, hidesNorm = false }: Rounding,
 ): Uint32Array {
   const weight = Math.min(examples, mostRows);
   const norm = changeNorm(start, adapter);
   const boundedLoss = Math.round(Math.min(Math.max(loss, 0), largestLoss) * lossUnit);
-  const place = normBinOf(norm / Math.sqrt(examples));
+  const place = hidesNorm ? null : normBinOf(norm / Math.sqrt(examples));
   const told = [
     BigInt(examples),
     BigInt(weight),
