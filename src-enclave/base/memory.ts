@@ -2,3 +2,7 @@ import { totalmem } from 'node:os';
 
 /** Returns this computer's total memory in bytes, or the container's memory limit if that is lower. */
 export const memoryBytes = (): number => Math.min(totalmem(), process.constrainedMemory() || Infinity);
+
+/** Returns the memory available to buffers. In Electron, all buffers of a process together cannot exceed 15 GiB. */
+export const bufferBytes = (): number =>
+  Math.min(memoryBytes(), process.versions['electron'] === undefined ? Infinity : 15 * 2 ** 30);

@@ -3,7 +3,7 @@
 // checked as when it is added, takes one LoRA step and generates two tokens. Options: `--arithmetic` (int16) and `--weights int8|int4`.
 
 import { spawnSync } from 'node:child_process';
-import { appendFileSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { appendFileSync, mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
@@ -11,10 +11,9 @@ import { build } from 'vite';
 import { commandConfig, rootFolder } from '../../build/configs.ts';
 import { elementCount } from '../../src-enclave/base/named-tensors.ts';
 import { createRandom } from '../../src-enclave/base/random.ts';
-import { expectedTensors } from '../../src-enclave/model/family-tensors.ts';
-import { parseModelConfig } from '../../src-enclave/model/parse-config.ts';
 import { ggufLayoutOf } from '../../src-enclave/model/weights/gguf-model.ts';
 import { ggufPieces } from '../support/gguf-writer.ts';
+import { tensorsOf, writeBf16Folder } from '../support/large-models.ts';
 
 const common = { num_hidden_layers: 1, max_position_embeddings: 4096, rms_norm_eps: 1e-6, tie_word_embeddings: true };
 const shapes = new Map([
@@ -48,23 +47,11 @@ const shapes = new Map([
 type Published = NonNullable<ReturnType<typeof shapes.get>>;
 
 const random = createRandom(1, 'weights');
-const tensorsOf = (published: Published) =>
-  expectedTensors(parseModelConfig(published, 'config.json')).filter(({ isOptional }) => !isOptional);
 
 function writeSafetensors(folder: string, published: Published): string {
-  let end = 0;
-  const entries = tensorsOf(published).map(({ name, shape }) => [
-    name,
-    { dtype: 'BF16', shape, data_offsets: [end, (end += 2 * elementCount(shape))] },
-  ]);
-  const header = Buffer.from(JSON.stringify(Object.fromEntries(entries)));
   const floats = Float32Array.from({ length: 1_000_003 }, () => 0.02 * random.normal());
   const block = new Uint8Array(Uint16Array.from(new Uint32Array(floats.buffer), (bits) => bits >>> 16).buffer);
-  const path = join(folder, 'model.safetensors');
-  writeFileSync(join(folder, 'config.json'), JSON.stringify(published));
-  writeFileSync(path, Buffer.concat([new Uint8Array(BigUint64Array.of(BigInt(header.length)).buffer), header]));
-  for (let left = end; left > 0; left -= block.length) appendFileSync(path, block.subarray(0, left));
-  return folder;
+  return writeBf16Folder(folder, published, tensorsOf(published), block);
 }
 
 function writeGguf(folder: string, published: Published): string {

@@ -3,6 +3,7 @@ import { fasterIntegers, hasVectorisedInt16 } from '../../src-enclave/engine/cho
 import { withChangedTensors } from '../../src-enclave/model/weights/changed-store.ts';
 import { weightBytes } from '../../src-enclave/model/weights/weight-bytes.ts';
 import type { WeightFormat } from '../../src-enclave/model/weights/weight-store.ts';
+import type { Integers } from '../../src-enclave/protocol/results/run-events.ts';
 import { computingFor, quantisationError, chooseArithmetic } from '../../src-enclave/runs/compute/model-computing.ts';
 import { openNamedModel } from '../../src-enclave/runs/run-model.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
@@ -52,6 +53,13 @@ it('16 bits are for a model of any size, and come first for one that is held in 
   expect(await chooseArithmetic(withMatrix(1024, 'Q4_K'), slower, ['int8'])).toBe('float32');
   for (const format of ['BF16', 'Q8_0'] as const)
     expect(await chooseArithmetic(withMatrix(1024, format), slower)).toBe('float32');
+  // This matrix takes 15.4 GB in float32, like MedGemma-4b.
+  const large = (format: WeightFormat, memory: number, among: readonly Integers[] = ['int16', 'int8']) =>
+    chooseArithmetic(withMatrix(62_000, format), slower, among, memory);
+  expect(await large('BF16', 15 * 2 ** 30)).toBe('int16');
+  expect(await large('BF16', 32e9)).toBe('float32');
+  expect(await large('BF16', 15 * 2 ** 30, ['int8'])).toBe('float32');
+  expect(await large('INT8_ROWS', 5e9)).toBe('float32');
   const bytes = (format: WeightFormat): number[] =>
     (['int16', 'float32'] as const).map((way) => weightBytes(withMatrix(1024, format).weights, way) / 1024 ** 2);
   expect((['BF16', 'Q4_0', 'Q4_K', 'Q6_K'] as const).map(bytes)).toEqual([

@@ -2,7 +2,7 @@
 // quantisation levels for the other values (Dettmers et al. 2022, LLM.int8(), section 3). A model is therefore tested before int8 is
 // chosen, by running sample texts in both float32 and int8.
 
-import { memoryBytes } from '../../base/memory.ts';
+import { bufferBytes } from '../../base/memory.ts';
 import { toleratesInt8, fasterIntegers, hasVectorisedInt16 } from '../../engine/choose-arithmetic.ts';
 import { resolveComputing, type Computing, type ComputingChoice } from '../../engine/choose-engine.ts';
 import { OnnxExecutor } from '../../engine/onnx/onnx-executor.ts';
@@ -12,6 +12,7 @@ import { ModelDefinition } from '../../model/model-definition.ts';
 import { groupingOfFormat, weightBytes } from '../../model/weights/weight-bytes.ts';
 import { weightSource } from '../../model/weights/weight-source.ts';
 import { integersSchema, type Arithmetic, type Integers } from '../../protocol/results/run-events.ts';
+import { maxStepBytes, programBytes } from '../../training/batching/step-memory.ts';
 import { ModelSession } from '../../training/model-session.ts';
 import { embeddedModels, initialParameters } from '../run-model.ts';
 import { encodeExamples } from '../../tasks/index.ts';
@@ -70,24 +71,29 @@ export async function chooseArithmetic(
   checkpoint: Checkpoint,
   { storeRoot, threads }: { readonly storeRoot: string; readonly threads: number },
   among: readonly Integers[] = integersSchema.options,
+  memory = bufferBytes(),
 ): Promise<Arithmetic> {
   const suits = async (integers: Integers): Promise<boolean> => {
     if (integers === 'int16') return true;
     if (Object.values(embeddedModels()).includes(checkpoint.path)) return true;
     // The int8 check needs the model to fit into memory in float32.
-    if (weightBytes(checkpoint.weights, 'float32') > memoryBytes()) return false;
+    if (weightBytes(checkpoint.weights, 'float32') > memory) return false;
     return await toleratesInt8(
       storeRoot,
       checkpoint.sha256(),
       async () => await quantisationError(checkpoint, threads),
     );
   };
+  // A model that leaves no room for a step in float32 takes int16, which needs less memory, even where that is slower.
+  const [inFloat32, inInt16] = [weightBytes(checkpoint.weights, 'float32'), weightBytes(checkpoint.weights, 'int16')];
+  const isTooLarge = inFloat32 + Math.min(maxStepBytes, memory / 4) + programBytes > memory;
+  if (isTooLarge && inFloat32 > 1.5 * inInt16 && among.includes('int16')) return 'int16';
   const faster = among.length === 0 ? [] : (await fasterIntegers(storeRoot)).filter((one) => among.includes(one));
   // Only int16 generates text fast, and multiplies group-quantised weights without converting them to float32 or quantising them again.
   const isGrouped = [...checkpoint.weights.tensors.values()].some(({ format }) => groupingOfFormat(format) !== null);
   if (faster.includes('int16') && (isGrouped || !isEncoder(checkpoint.config))) return 'int16';
   // ONNX Runtime expands formats such as Q4_K to float32, which takes up to six times the memory.
-  const isExpanded = weightBytes(checkpoint.weights, 'float32') > 3 * weightBytes(checkpoint.weights, 'int16');
+  const isExpanded = inFloat32 > 3 * inInt16;
   if (isExpanded && hasVectorisedInt16 && among.includes('int16')) return 'int16';
   for (const integers of faster) if (await suits(integers)) return integers;
   return 'float32';
