@@ -47,6 +47,5 @@ export function invitedHospital(
   if (known !== undefined) return { hospital: known };
   const problem = nameProblem([...ids.map((id) => hospitalNameIn(record, id)), name]);
   if (problem !== null) throw new Failure('option-invalid', `${describeNameProblem(problem)}.`);
-  const hospital = identifierOf(name);
-  return hospital === name ? { hospital } : { hospital, newName: name };
+  return { hospital: identifierOf(name), newName: name };
 }

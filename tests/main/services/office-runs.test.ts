@@ -104,7 +104,8 @@ it('makes a study of a form, and is its server whenever the app is open', async 
     expect(await first.api.office.invite({ id, hospital })).toMatchObject({
       fileName: 'st-marys-hospital.cloister-study',
     });
-  for (const hospital of ['St Marys Hospital', 'KÖLN', '…'])
+  await first.api.office.invite({ id, hospital: 'st-anna' });
+  for (const hospital of ['St Marys Hospital', 'St. Anna', 'KÖLN', '…'])
     await expect(first.api.office.invite({ id, hospital })).rejects.toMatchObject({ code: 'option-invalid' });
   await first.dispose();
 
