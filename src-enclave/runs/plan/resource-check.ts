@@ -2,7 +2,7 @@
 // fit. For a long run it estimates the duration.
 
 import { Failure } from '../../base/failure.ts';
-import { memoryBytes } from '../../base/memory.ts';
+import { bufferBytes } from '../../base/memory.ts';
 import type { Checkpoint } from '../../model/checkpoint.ts';
 import type { ModelDefinition } from '../../model/model-definition.ts';
 import { weightBytes } from '../../model/weights/weight-bytes.ts';
@@ -24,7 +24,7 @@ export function expectMemory(
   definition: ModelDefinition,
   texts: readonly EncodedText[],
   arithmetic: Arithmetic,
-  memory = memoryBytes(),
+  memory = bufferBytes(),
 ): void {
   const step = largestBytes(definition, texts);
   const heldIn = (way: Arithmetic): number => weightBytes(weights, step < maxInt16StepBytes ? way : 'float32');
@@ -44,7 +44,7 @@ export function expectMemory(
   throw new Failure(
     'option-invalid',
     `Training ${name} needs at least ${formatBytes(held + step + memory - room)} of memory, ${formatBytes(held)} of it for the weights and ${formatBytes(step)} for the longest text. ` +
-      `This computer has ${formatBytes(memory)}. It would fit with ${ways.join(', or with ')}.`,
+      `Only ${formatBytes(memory)} can be used here. It would fit with ${ways.join(', or with ')}.`,
   );
 }
 
