@@ -79,7 +79,7 @@ async function buildImage(out: string, given: GivenFlags, work: string): Promise
     const needed = [`the kernel of ${kernelLine}`, ...otherPackages].join(', ');
     throw new Failure(
       'option-invalid',
-      `The packages in ${packages} have not exactly one ${name}. They must be: ${needed}.`,
+      `The packages in ${packages} have not exactly one ${name}. They must be: ${needed}. Remove an outdated folder to download them again.`,
     );
   };
   const kernel = readFileSync(join(debian, find('boot/vmlinuz-*')));
