@@ -1,19 +1,9 @@
-import { globSync, readlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { releaseClosedDatabases } from '../../src-enclave/storage/closed-databases.ts';
 import { openVaultDatabase } from '../../src-enclave/storage/vault-database.ts';
+import { openFilesIn } from '../support/open-files.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
-
-function openFilesIn(folder: string): readonly string[] {
-  return globSync('/proc/self/fd/*').flatMap((link) => {
-    try {
-      return [readlinkSync(link)].filter((path) => path.startsWith(folder));
-    } catch {
-      return [];
-    }
-  });
-}
 
 it.runIf(process.platform === 'linux')('no file of a closed database stays open', async () => {
   const folder = temporaryFolder();

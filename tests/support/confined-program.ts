@@ -2,7 +2,7 @@
 // worker. Arguments: its data folder, a folder outside with a file `letter`, the port of the test's listener, and what kernel to play.
 
 import { once } from 'node:events';
-import { existsSync, readFileSync, readlinkSync, writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { connect } from 'node:net';
 import { join } from 'node:path';
@@ -13,7 +13,8 @@ import { confine } from '../../src-enclave/confinement/confine.ts';
 import { closeFiles } from '../../src-enclave/confinement/landlock.ts';
 import { closeNetwork } from '../../src-enclave/confinement/seccomp.ts';
 import { fixedMemory, openLibc } from '../../src-enclave/confinement/libc.ts';
-import { entriesOf, programPlaces } from '../../src-enclave/confinement/allowed-paths.ts';
+import { programPlaces } from '../../src-enclave/confinement/allowed-paths.ts';
+import { openFilesIn } from './open-files.ts';
 
 const args: readonly string[] = isMainThread ? process.argv.slice(2) : workerData;
 const [own = '', outside = '', port = '', kernel = ''] = args;
@@ -26,11 +27,6 @@ async function outcome(work: () => unknown): Promise<string> {
     return String(Reflect.get(Object(error), 'code'));
   }
 }
-
-const heldPaths = (): readonly string[] =>
-  entriesOf('/proc/self/fd')
-    .filter((link) => existsSync(link))
-    .map((link) => readlinkSync(link));
 
 async function tried(): Promise<object> {
   const letter = join(outside, 'letter');
@@ -81,6 +77,6 @@ if (isMainThread) {
   else {
     const found = await confined();
     const [inWorker] = await once(new Worker(new URL(import.meta.url), { workerData: args }), 'message');
-    parent?.send({ found, here: await tried(), inWorker, held: heldPaths() });
+    parent?.send({ found, here: await tried(), inWorker, held: openFilesIn(own) });
   }
 } else parentPort?.postMessage(await tried());

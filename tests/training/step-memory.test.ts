@@ -80,7 +80,7 @@ it('refuses what the memory cannot hold, with what would fit', () => {
       expectMemory(large, definition, [textOf(tokens, tokens - 9)], arithmetic, memory);
   expect(fit(128, 64e9)).not.toThrow();
   expect(fit(128, 16e9)).toThrow(
-    /needs at least 32\.4 GB .* has 16(\.0)? GB\. It would fit with --weights int8, or with a smaller/,
+    /needs at least 32\.4 GB .* Only 16(\.0)? GB can be used here\. It would fit with --weights int8, or with a smaller/,
   );
   expect(fit(128, 20e9)).toThrow(/It would fit with --arithmetic int16, or with --weights int8/);
   expect(fit(128, 20e9, 'int16')).not.toThrow();

@@ -2,10 +2,10 @@
 
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { createConnection } from 'node:net';
 import { join } from 'node:path';
-import { describe, expect, it, onTestFinished } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { bindingFor } from '../../../src-enclave/attestation/connection-binding.ts';
 import { verifyEvidenceFile } from '../../../src-enclave/attestation/evidence-file.ts';
 import { sha256Hex } from '../../../src-enclave/base/digest.ts';
@@ -20,7 +20,12 @@ async function startTpm(): Promise<string> {
     stdio: 'ignore',
   });
   onTestFinished(() => void child.kill('SIGKILL'));
-  await expect.poll(() => existsSync(path)).toBe(true);
+  // The socket's file appears before swtpm listens on it.
+  await vi.waitFor(async () => {
+    const probe = createConnection(path);
+    await once(probe, 'connect');
+    probe.destroy();
+  }, 10_000);
   return path;
 }
 
