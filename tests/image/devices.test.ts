@@ -40,7 +40,7 @@ describe('the disks', () => {
     home: Buffer.alloc(4096).fill(Buffer.of(0x53, 0xef), 1080, 1082),
   };
 
-  /** The disks are named sda, sdb and so on. Each is detected three seconds after the previous one. */
+  /** The disks are named sda, sdb and so on. Each is detected twenty seconds after the previous one. */
   function attach(...kinds: readonly (keyof typeof contents)[]): Disks {
     const folder = temporaryFolder();
     const paths = kinds.map((kind, index) => {
@@ -49,7 +49,7 @@ describe('the disks', () => {
       return path;
     });
     let seconds = 0;
-    return { list: () => paths.slice(0, 1 + seconds / 3), wait: async () => void seconds++ };
+    return { list: () => paths.slice(0, 1 + seconds / 20), wait: async () => void seconds++ };
   }
 
   it('are found by name or by content, even if they are detected late', async () => {

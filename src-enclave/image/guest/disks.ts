@@ -12,8 +12,6 @@ import { listArchive, readAt } from './tar.ts';
 export const sectorBytes = 512;
 /** Drivers detect their disks in the background, and a RAID controller can take most of a minute. */
 const waitSeconds = 60;
-/** A blank disk is chosen only after this time, so that an existing state disk that is detected later takes precedence. */
-const settleSeconds = 10;
 
 export const diskBytes = (disk: string): number =>
   Number(readFileSync(`/sys/block/${basename(disk)}/size`, 'utf8')) * sectorBytes;
@@ -48,7 +46,7 @@ function matches(test: Test, disk: string, waitedSeconds: number): boolean {
  */
 async function findDisk(disks: Disks, role: string, description: string, ...tests: readonly Test[]): Promise<string> {
   const namesOf = (paths: readonly string[]): string => paths.map((path) => basename(path)).join(', ') || 'none';
-  for (let waited = 0; waited < waitSeconds; waited++) {
+  for (let waited = 0; waited <= waitSeconds; waited++) {
     const attached = disks.list();
     for (const test of tests) {
       const [disk, ...others] = attached.filter((candidate) => matches(test, candidate, waited));
@@ -78,7 +76,8 @@ export const findStudyDisk = (disks: Disks): Promise<string> =>
 /** @param name A disk's name, or `auto` for the disk that already holds a state, and otherwise the blank one. */
 export function findStateDisk(disks: Disks, name: string): Promise<string> {
   if (name !== 'auto') return findNamed(disks, 'state', name);
-  const isNew: Test = (disk, waitedSeconds) => waitedSeconds >= settleSeconds && isBlank(disk);
+  // A blank disk is chosen only when the wait ends, so that an existing state disk takes precedence however late it is detected.
+  const isNew: Test = (disk, waitedSeconds) => waitedSeconds === waitSeconds && isBlank(disk);
   return findDisk(disks, 'state', 'blank or a Cloister state disk', hasHeader, isNew);
 }
 
