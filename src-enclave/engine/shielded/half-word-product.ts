@@ -4,7 +4,7 @@ import { expectDefined } from '../../base/expect.ts';
 import { makePlan } from '../wasm/plan/make-plan.ts';
 import { Values, type Value } from '../wasm/plan/values.ts';
 import { Machine } from '../wasm/run/machine.ts';
-import type { Ring, RingMatrix } from './multiplier.ts';
+import type { Multiplier, RingMatrix } from './multiplier.ts';
 
 const rowsTogether = 512;
 
@@ -14,7 +14,7 @@ function wordsOf(bytes: Uint8Array | Int8Array): Float32Array {
   return new Float32Array(aligned.buffer, aligned.byteOffset, aligned.length / 4);
 }
 
-export class HalfWordProduct implements Ring {
+export class HalfWordProduct implements Multiplier {
   readonly name = 'WebAssembly cpu, int16 products';
   readonly #machine: Machine;
   readonly #threads: number;

@@ -17,9 +17,6 @@ export interface Multiplier {
   dispose(): Promise<void>;
 }
 
-/** The in-thread implementation behind a multiplier. Callers must await each call before they make the next. */
-export type Ring = Multiplier;
-
 /**
  * Returns the number of threads for a multiplier that shares the CPU with the enclave. It leaves one core out, because the enclave, the pads
  * and a local accelerator work at the same time, and the threads of a product all wait for one that has no core.

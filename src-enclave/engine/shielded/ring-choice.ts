@@ -4,25 +4,25 @@
 import { env, listSupportedBackends } from 'onnxruntime-node';
 import { Failure } from '../../base/failure.ts';
 import { HalfWordProduct } from './half-word-product.ts';
-import type { Ring } from './multiplier.ts';
+import type { Multiplier } from './multiplier.ts';
 import { RingProduct } from './ring-product.ts';
 
-export type RingCandidate = Omit<Ring, 'name'>;
+export type RingCandidate = Omit<Multiplier, 'name'>;
 
 /** The ID of the test matrices. It is safe to use, because a later `load` with the same ID replaces the matrix. */
 const testId = 0;
 
 /**
- * Opens the fastest exact implementation.
+ * Opens the fastest exact implementation in this thread. Callers must await each of its calls before they make the next.
  * @param where Pass `processor` for one-time pads, which no device other than the CPU may see.
  * @throws Failure engine-failed if none is exact.
  */
-export async function openRing(threads: number, where: 'processor' | 'any'): Promise<Ring> {
+export async function openRing(threads: number, where: 'processor' | 'any'): Promise<Multiplier> {
   // A missing GPU is expected and should not be logged. Real errors are also thrown.
   if (where === 'any') env.logLevel = 'fatal';
   // WebGPU supports neither int8 nor float64 products.
   const devices = listSupportedBackends().filter(({ name }) => where === 'any' && name !== 'webgpu' && name !== 'cpu');
-  return await fastestExact<Ring>([
+  return await fastestExact<Multiplier>([
     async () => await openProcessorRing(threads),
     ...devices.flatMap(({ name }) =>
       (['int8', 'float64'] as const).map((form) => async () => await RingProduct.create(name, form, threads)),
@@ -31,10 +31,10 @@ export async function openRing(threads: number, where: 'processor' | 'any'): Pro
 }
 
 /** A CPU that multiplies bytes exactly is several times faster with them. That is not timed, because other load can reverse the result. */
-async function openProcessorRing(threads: number): Promise<Ring> {
-  return await fastestExact<Ring>([async () => await RingProduct.create('cpu', 'int8', threads)]).catch(
+async function openProcessorRing(threads: number): Promise<Multiplier> {
+  return await fastestExact<Multiplier>([async () => await RingProduct.create('cpu', 'int8', threads)]).catch(
     async () =>
-      await fastestExact<Ring>([
+      await fastestExact<Multiplier>([
         async () => await RingProduct.create('cpu', 'float64', threads),
         async () => await HalfWordProduct.create(threads),
       ]),

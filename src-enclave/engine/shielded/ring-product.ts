@@ -9,7 +9,7 @@ import { writeOnnxModel } from '../onnx/model-writer.ts';
 import type { Block } from '../block-heap.ts';
 import { freeWhole } from './free-whole.ts';
 import { Kernels } from './kernels.ts';
-import type { Ring, RingMatrix } from './multiplier.ts';
+import type { Multiplier, RingMatrix } from './multiplier.ts';
 import { productModel, type RingForm } from './ring-model.ts';
 
 /** The rows per call if the runtime packs the matrix again in every call. */
@@ -67,7 +67,7 @@ function sessionOptions(provider: string, threads: number): InferenceSession.Ses
   };
 }
 
-export class RingProduct implements Ring {
+export class RingProduct implements Multiplier {
   readonly name: string;
   readonly #form: RingForm;
   /** The session for all tiles, or null if each tile has its own. */
