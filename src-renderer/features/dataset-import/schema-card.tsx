@@ -1,6 +1,6 @@
 // Lets the user define the form of a structured extraction with a schema. The columns that are its fields become the label columns.
 
-import { useState, type ReactElement } from 'react';
+import { useEffect, useRef, useState, type ReactElement } from 'react';
 import { hasFields } from '../../../src-main/contract/index.ts';
 import { Button } from '../../components/button.tsx';
 import { Card } from '../../components/card.tsx';
@@ -10,19 +10,23 @@ import { failureOf } from '../../app/failures.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { SchemaPick } from '../forms/schema-pick.tsx';
 import type { PageProps } from './page-props.ts';
+import { withSchema } from './schema-answer.ts';
 
 export function SchemaCard({ view, forms, change }: Pick<PageProps, 'view' | 'forms' | 'change'>): ReactElement | null {
   const { t } = useTexts();
   const [error, setError] = useState<string>();
+  const newest = useRef(forms.fields);
+  useEffect(() => {
+    newest.current = forms.fields;
+  }, [forms.fields]);
   if (!hasFields(forms.task.task)) return null;
   const { schema, ...fields } = forms.fields;
+  const save = async (given: typeof forms.fields): Promise<readonly string[]> =>
+    (await api.imports.answer({ id: view.id, answers: { fields: given } })).schemaColumns ?? [];
   const take = async (picked: NonNullable<typeof schema>): Promise<void> => {
     try {
-      const answers = { fields: { ...fields, schema: picked } };
-      const { schemaColumns = [] } = await api.imports.answer({ id: view.id, answers });
-      const others = Object.entries(fields.columns).filter(([, use]) => use !== 'answer');
-      const columns = Object.fromEntries([...others, ...schemaColumns.map((name) => [name, 'answer'] as const)]);
-      change({ fields: { ...answers.fields, columns } });
+      const atPick = fields.columns;
+      change({ fields: await withSchema({ schema: picked, atPick, newest: () => newest.current, save }) });
       setError(undefined);
     } catch (refusal) {
       setError(`${t('forms.schemaRefused')} ${failureOf(refusal).detail}`);

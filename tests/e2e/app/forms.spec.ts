@@ -33,7 +33,7 @@ const see = async ({ page }: RunningApp, text: string | RegExp): Promise<void> =
 const open = async ({ page }: RunningApp, place: string): Promise<void> =>
   void (await page.evaluate((hash) => (window.location.hash = hash), place));
 
-async function importTable(app: RunningApp, chooseFields: () => Promise<void>): Promise<void> {
+async function openColumns(app: RunningApp): Promise<void> {
   const { page } = app;
   await open(app, '#/data');
   await press(app, 'Import dataset…');
@@ -43,6 +43,11 @@ async function importTable(app: RunningApp, chooseFields: () => Promise<void>): 
   await app.pick(file, async () => await press(app, 'Choose file…'));
   await page.getByText('Structured extraction').click();
   await press(app, 'Choose columns');
+}
+
+async function importTable(app: RunningApp, chooseFields: () => Promise<void>): Promise<void> {
+  const { page } = app;
+  await openColumns(app);
   await chooseFields();
   await press(app, 'Check for identifiers');
   await press(app, 'Continue to approval');
@@ -167,6 +172,26 @@ async function chooseSchema({ page }: RunningApp, unit: string): Promise<void> {
   const buffer = Buffer.from(JSON.stringify({ properties }));
   await page.locator('input[type="file"]').setInputFiles({ name: 'form.json', mimeType: 'application/json', buffer });
 }
+
+test('a column edit is kept while a schema is being read', { tag: '@release' }, async () => {
+  await withApp(async (app) => {
+    const { page } = app;
+    await openColumns(app);
+    // Reading a file now takes until the test sends the event.
+    await page.evaluate(() => {
+      File.prototype.arrayBuffer = async function (this: File) {
+        await new Promise((resolve) => window.addEventListener('file-read', resolve));
+        return await new Response(this).arrayBuffer();
+      };
+    });
+    await chooseSchema(app, 'kg');
+    await choose(page, /Use of fever/, 'Label or response');
+    await page.evaluate(() => window.dispatchEvent(new Event('file-read')));
+    await see(app, 'Remove definition');
+    for (const name of fields)
+      await expect(page.getByRole('button', { name: new RegExp(`Use of ${name}`) })).toContainText('Label or response');
+  });
+});
 
 test(
   'a generative model fills forms from a schema, and is trained with differential privacy',
