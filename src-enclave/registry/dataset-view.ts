@@ -17,13 +17,18 @@ const leftRow = z.object({ people: z.number(), train: z.number(), validation: z.
 export async function datasetView(dataset: string, registry: Registry): Promise<DatasetView> {
   const version = registry.datasets.version(dataset, null);
   const misread = version.state === 'removed' ? [] : misreadingsOf(version.card);
+  const filled = version.state === 'removed' ? null : await filledFormsOf(version, registry);
   return {
     ...version,
     ...(await remainingRowsOf(version, registry)),
+    ...(filled && { filled }),
     uses: [...registry.datasets.usesOf(dataset)],
     misread,
   };
 }
+
+const filledFormsOf = async ({ card }: RegisteredVersion, { vault, datasets }: Registry) =>
+  card.form && (await datasets.filledForms.of(card, leftOutOf(vault, card.dataset)).catch(nullIfUnreadable));
 
 /** Returns the number of withdrawn people and the rows that remain. The result is cached until the next withdrawal. */
 async function remainingRowsOf(

@@ -18,6 +18,7 @@ import { shortHash } from '../storage/person-key.ts';
 import type { Vault } from '../storage/vault.ts';
 import { specOf } from '../protocol/tasks/index.ts';
 import { rowsOf } from './card-facts.ts';
+import { FilledForms } from './filled-forms.ts';
 import { RowMarks, type MarkElsewhere } from './row-marks.ts';
 import { isAmong, rowsOfContent, taskDatasetOf, type LeftOut } from './stored-rows.ts';
 
@@ -75,6 +76,7 @@ const places = `select run, study, kind, folder, ended_at_ms is not null as hasE
 
 export class DatasetRegistry {
   readonly marks: RowMarks;
+  readonly filledForms = new FilledForms((card) => this.rows(card));
   readonly #vault: Pick<Vault, 'database' | 'content'>;
 
   constructor(vault: Pick<Vault, 'database' | 'content'>, markElsewhere?: MarkElsewhere) {

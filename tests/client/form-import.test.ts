@@ -2,8 +2,11 @@
 
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, it } from 'vitest';
+import { expect, it, onTestFinished } from 'vitest';
+import { guardRows, releaseRows } from '../../src-enclave/confinement/row-guard.ts';
 import type { ImportAnswer } from '../../src-enclave/protocol/datasets/import-steps.ts';
+import { datasetView } from '../../src-enclave/registry/dataset-view.ts';
+import { leftOutOf } from '../../src-enclave/registry/left-out.ts';
 import { keepForms, saveForm } from '../../src-enclave/registry/reviewed-forms.ts';
 import { unprotectedLabelsNote } from '../../src-enclave/runs/plan/dp-labels.ts';
 import { asJsonLines, filledLetters, letterColumns, surgeryDictionary } from '../support/filled-forms.ts';
@@ -15,15 +18,15 @@ const task = { task: 'fields', dataset: 'hips', title: 'Hips', noun: 'letter', d
 const columns = { patient: 'person', text: 'text' } as const;
 const schemaOf = (properties: object) => ({ name: 'form.json', text: JSON.stringify({ properties }) });
 
-async function setUp() {
+async function setUp(letters: readonly object[] = filledLetters(40)) {
   const { data, service } = await serviceIn(temporaryFolder());
   const path = join(temporaryFolder(), 'hips.jsonl');
-  writeFileSync(path, asJsonLines(filledLetters(40)));
+  writeFileSync(path, asJsonLines(letters));
   for (const record of [pilotStudy, pilotApproval]) data.records.add(record, Date.now());
   const imported = async (fields: ImportAnswer<'fields'>) =>
     await importFile(data, path, questionAnswers({ task, fields }));
   const load = async () => await data.datasets.load('hips', null, new Set());
-  return { data, path, imports: service.handlers.imports, imported, load };
+  return { data, service, path, imports: service.handlers.imports, imported, load };
 }
 
 it('matches the columns to a schema, and refuses an invalid field by name and a path', async () => {
@@ -65,4 +68,34 @@ it('imports letters without values, and learns only from the forms that were the
   const learned = Object.values(examples).flat();
   expect([learned.length, learned.filter(({ annotations }) => annotations?.length === 0).length]).toEqual([10, 6]);
   expect(notes).toContainEqual(expect.objectContaining({ code: 'forms-unfilled', args: { count: 30 } }));
+});
+
+it('counts the filled forms as training does, also after a withdrawal', async () => {
+  const empty = { weight_kg: null, side: null, fever: null, drug: null };
+  // Each patient has two letters. Only the first letters of the first 15 patients have a filled form.
+  const letters = filledLetters(40).map((letter, row) =>
+    row < 30 && row % 2 === 0 ? letter : { ...letter, ...empty },
+  );
+  const { data, service, imported } = await setUp(letters);
+  const card = await imported({ columns: letterColumns });
+  const expectCounts = async (used: number, unfilled: number): Promise<void> => {
+    const { train, validation, test } = (await data.datasets.load('hips', null, leftOutOf(data.vault, 'hips')))
+      .examples;
+    expect(train.length + validation.length + test.length).toBe(used);
+    expect((await datasetView('hips', data)).filled).toEqual({
+      rows: { train: train.length, validation: validation.length, test: test.length },
+      trainingPeople: new Set(train.map(({ person }) => person)).size,
+      unfilled,
+    });
+  };
+  await expectCounts(15, 25);
+  const request = { scope: 'list' as const, keys: ['p0', 'p19'], dataset: null };
+  await service.handlers.withdrawals.withdraw({ request, hospital: 'North' });
+  await expectCounts(14, 22);
+
+  // `dataset list` does not confine itself, so it must not read rows.
+  onTestFinished(releaseRows);
+  guardRows();
+  const view = await datasetView('hips', data);
+  expect([view.card, view.filled]).toEqual([card, undefined]);
 });

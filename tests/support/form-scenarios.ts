@@ -24,7 +24,8 @@ const test: Metrics = {
 function withForms(study?: StudyView): AppState {
   const { card } = datasetEntry();
   const statistics = { ...card.statistics, labels: labels.map((label) => ({ label, rows: 280 })) };
-  const state = withData({ registered: [datasetEntry({ card: { ...card, ...task, statistics } })] });
+  const filled = { rows: { train: 240, validation: 30, test: 30 }, trainingPeople: 212, unfilled: 17_689 };
+  const state = withData({ registered: [datasetEntry({ card: { ...card, ...task, statistics }, filled })] });
   if (study === undefined) return state;
   const linear = { words: true, isFinal: true as const, maxBytes: 4_000_000 };
   const steps = { leastRows: 4, passes: 1, fitted: [], rates: {}, linear };

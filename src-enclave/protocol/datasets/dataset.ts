@@ -301,6 +301,8 @@ export const datasetViewSchema = z.object({
   withdrawn: count,
   /** The card's row counts, minus the rows of withdrawn people. */
   rowsLeft: datasetCardSchema.shape.rows,
+  /** Present in the app if some of `rowsLeft` have an unfilled form. `rows` and `trainingPeople` count only the others, which runs use. */
+  filled: z.object({ rows: datasetCardSchema.shape.rows, trainingPeople: count, unfilled: count }).optional(),
   uses: z.array(datasetUseSchema),
   /** Warnings about possible errors in the data, caused by known faults in the file readers that imported it. */
   misread: z.array(dataNoteSchema),

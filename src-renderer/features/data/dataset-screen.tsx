@@ -2,7 +2,7 @@
 // never rows.
 
 import { useState, type ReactElement } from 'react';
-import type { DatasetEntry } from '../../../src-main/contract/index.ts';
+import { noteInWords, type DatasetEntry } from '../../../src-main/contract/index.ts';
 import { Button } from '../../components/button.tsx';
 import { Card } from '../../components/card.tsx';
 import { EmptyState } from '../../components/empty-state.tsx';
@@ -60,8 +60,8 @@ export function DatasetScreen({ name }: { readonly name: string }): ReactElement
 }
 
 function Entry({ entry }: { readonly entry: DatasetEntry }): ReactElement {
-  const { t, format } = useTexts();
-  const { card, state, withdrawn, rowsLeft } = entry;
+  const { t, format, language } = useTexts();
+  const { card, state, withdrawn, rowsLeft, filled } = entry;
   /** The untrained model whose forms are being reviewed. */
   const [model, setModel] = useState<string | null>(null);
   const verify = async (): Promise<void> => {
@@ -117,9 +117,10 @@ function Entry({ entry }: { readonly entry: DatasetEntry }): ReactElement {
         figures={(['train', 'validation', 'test'] as const).map((part) => ({
           id: part,
           label: t(`importing.split.${part}`),
-          figure: format.count(rowsLeft[part]),
+          figure: format.count((filled?.rows ?? rowsLeft)[part]),
         }))}
       />
+      {filled && <Note>{noteInWords({ code: 'forms-unfilled', args: { count: filled.unfilled } }, language)}</Note>}
       <PermissionsCard entry={entry} />
       <div className="split">
         <FactsCard card={card} withdrawn={withdrawn} />

@@ -30,7 +30,8 @@ export function DifferentialPrivacyCard({
   onChange,
 }: DifferentialPrivacyCardProps): ReactElement {
   const { t, format } = useTexts();
-  const registered = useApp(({ registered: all }) => all?.find(({ card }) => card.dataset === dataset)?.card ?? null);
+  const entry = useApp(({ registered: all }) => all?.find(({ card }) => card.dataset === dataset));
+  const registered = entry?.card ?? null;
   const sample = useApp(({ datasets }) => datasets?.find(({ isSample }) => isSample) ?? null);
   const { account } = usePrivacyAccount(dataset, 0);
   const { task, labels } = registered ?? sample ?? { task: 'classification', labels: [] };
@@ -44,7 +45,7 @@ export function DifferentialPrivacyCard({
         <EpsilonChoice
           value={value}
           onChange={onChange}
-          people={people}
+          people={entry?.filled?.trainingPeople ?? people}
           trained={{ task, labels: labels.length, adapter, noise, hospitals }}
         />
         {account === null || account.budget === null ? null : (
