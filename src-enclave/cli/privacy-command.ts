@@ -2,6 +2,7 @@
 // budget.
 
 import { Failure } from '../base/failure.ts';
+import { auditScales } from '../protocol/datasets/audit-event.ts';
 import { attackAccuracyPercent, fallbackDelta, type PrivacyAccount } from '../protocol/dp/dp-plan.ts';
 import { setPrivacyBudget, privacyAccount, formatEpsilon } from '../registry/privacy-account.ts';
 import { relatedIn } from '../registry/same-people.ts';
@@ -9,11 +10,15 @@ import { plural } from '../report/format.ts';
 import type { Invocation, GivenFlags } from './invocation.ts';
 import { withHospital } from './open-hospital.ts';
 
-/** @throws Failure option-invalid. */
-function numberFlag(given: GivenFlags, name: string, otherwise: number, most: number): number {
+/**
+ * @param scale The audit log stores the value as a whole multiple of 1 / `scale`, so a smaller value cannot be stored.
+ * @throws Failure option-invalid.
+ */
+function numberFlag(given: GivenFlags, name: string, otherwise: number, scale: number, max: number): number {
+  const min = 1 / scale;
   const value = given[name] === undefined ? otherwise : Number(given[name]);
-  if (value > 0 && value <= most) return value;
-  throw new Failure('option-invalid', `--${name} must be a number above 0 and at most ${most}.`);
+  if (value >= min && value <= max) return value;
+  throw new Failure('option-invalid', `--${name} must be a number from ${min} to ${max}.`);
 }
 
 /** @throws Failure dataset-missing, vault-locked, passphrase-wrong, option-invalid, disk-full. */
@@ -21,9 +26,11 @@ export async function runPrivacyCommand(name: string, asked: Invocation): Promis
   const { given, print } = asked;
   await withHospital(asked, {}, async (data) => {
     const { dataset, split } = data.datasets.version(name, null).card;
-    const delta = numberFlag(given, 'delta', fallbackDelta, 0.1);
-    if (given['budget'] !== undefined)
-      await setPrivacyBudget(data.log, dataset, { epsilon: numberFlag(given, 'budget', 0, 1000), delta });
+    const delta = numberFlag(given, 'delta', fallbackDelta, auditScales.delta, 0.1);
+    if (given['budget'] !== undefined) {
+      const epsilon = numberFlag(given, 'budget', 0, auditScales.epsilon, 1000);
+      await setPrivacyBudget(data.log, dataset, { epsilon, delta });
+    }
     const account = await privacyAccount(data.log, dataset, relatedIn(data));
     print({ dataset, ...account }, describeAccount(account, split.isByPerson));
   });
