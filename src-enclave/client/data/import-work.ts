@@ -3,10 +3,11 @@
 
 import { createSerialQueue } from '../../base/serial-queue.ts';
 import { inSmallHeap } from '../../base/small-heap.ts';
-import type { ImportAnswers, ImportStepId } from '../../protocol/datasets/import-steps.ts';
+import type { ImportAnswer, ImportAnswers, ImportStepId } from '../../protocol/datasets/import-steps.ts';
 import { importStepIds } from '../../protocol/datasets/import-steps.ts';
 import type { ImportProgress, ImportView } from '../../protocol/datasets/import-view.ts';
 import type { FailureRecord } from '../../protocol/results/run-record.ts';
+import type { SchemaFile } from '../../protocol/tasks/fields/form.ts';
 import type { WorkControls } from '../../registry/import-context.ts';
 import type { Imports } from '../../registry/imports.ts';
 import type { TryTraining } from '../../registry/training-sample.ts';
@@ -73,14 +74,13 @@ export class ImportWork {
       throw new Failure('option-invalid', 'The app does not read a schema from a path. Choose the file in the wizard.');
     return await this.#inTurn(async () => {
       const imports = this.#options.imports();
-      const columns = (await imports.view(id)).facts.source?.columns.map(({ name }) => name) ?? [];
-      const others = columns.filter((name) => uses[name] === 'text' || uses[name] === 'person');
       // An invalid schema is refused before anything is stored or stopped.
-      const schemaColumns = schema && columnsInSchema(schema, columns, others);
+      const schemaColumns = schema && schemaColumnsOf(await imports.view(id), schema, uses);
       await this.#end(id);
-      let view = await imports.view(id);
+      let view: ImportView | undefined;
       for (const step of importStepIds)
         if (isGiven(answers, step)) view = await imports.answer(id, step, answers[step]);
+      view ??= await imports.view(id);
       const begun = this.#begin(view, async (controls) => await imports.work(id, controls));
       return { ...begun, ...(schemaColumns && { schemaColumns }) };
     });
@@ -162,6 +162,13 @@ export class ImportWork {
     this.#works.set(id, work);
     return this.view(before);
   }
+}
+
+/** Returns the source's columns that are fields of the schema. @throws Failure option-invalid. */
+function schemaColumnsOf({ facts }: ImportView, schema: SchemaFile, uses: ImportAnswer<'fields'>['columns']): string[] {
+  const columns = facts.source?.columns.map(({ name }) => name) ?? [];
+  const others = columns.filter((name) => uses[name] === 'text' || uses[name] === 'person');
+  return columnsInSchema(schema, columns, others);
 }
 
 function isGiven(answers: ImportAnswers, step: ImportStepId): boolean {

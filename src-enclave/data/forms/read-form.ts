@@ -7,6 +7,7 @@ import { checkedForm, fieldFailure, type Field, type Form, type SchemaFile } fro
 import { formColumn, outcomeOf, unfilled } from '../../protocol/tasks/fields/index.ts';
 import type { DataNote } from '../../protocol/words/note-words.ts';
 import { findColumn } from '../readers/column-names.ts';
+import { selectedColumns } from '../readers/read-context.ts';
 import { readRecords } from '../readers/read-records.ts';
 import type { NumberedRecord, ReadControls, ReadOptions } from '../readers/source-types.ts';
 import { formOfSchema, openSchema } from './read-schema.ts';
@@ -109,7 +110,7 @@ export async function readForm({ label, schema, form }: FormChoice, table: Table
   }
   const file = typeof schema === 'string' ? await openSchema(schema) : schema;
   const hasColumns = asked?.length !== 0;
-  const others = table?.options.named ?? table?.options.columns ?? [];
+  const others = table === null ? [] : selectedColumns(table.options);
   const { form: declared, open, notes } = formOfSchema(file, hasColumns ? asked : undefined, others);
   const { columns } = await sampleOf(
     hasColumns ? table : null,
@@ -125,7 +126,7 @@ export async function readForm({ label, schema, form }: FormChoice, table: Table
 
 const withNamed = ({ columns, ...options }: ReadOptions, names: readonly string[]): ReadOptions => ({
   ...options,
-  named: [...(options.named ?? columns ?? []).filter((name) => name !== formColumn), ...names],
+  named: [...selectedColumns({ ...options, columns }).filter((name) => name !== formColumn), ...names],
 });
 
 /**

@@ -75,11 +75,19 @@ export function formOfSchema(
   asked: readonly string[] | undefined,
   others: readonly string[],
 ): SchemaForm {
-  const declared = readSchema(file);
+  return selectForm(readSchema(file), file.name, asked, others);
+}
+
+function selectForm(
+  declared: Declared,
+  file: string,
+  asked: readonly string[] | undefined,
+  others: readonly string[],
+): SchemaForm {
   const { recordId, isProject } = declared;
   const taken = new Set(others.map((name) => declaredAs(declared, name)));
   const all =
-    asked?.map((name) => declaredAs(declared, name) ?? { name, problem: `is not in ${file.name}` }) ??
+    asked?.map((name) => declaredAs(declared, name) ?? { name, problem: `is not in ${file}` }) ??
     declared.fields.filter((field) => !taken.has(field));
   const skipped = isProject && asked === undefined ? all.filter((field) => 'problem' in field) : [];
   const chosen = all.flatMap((field) => {
@@ -108,6 +116,6 @@ export function columnsInSchema(file: SchemaFile, columns: readonly string[], ot
     const field = others.includes(name) ? undefined : declaredAs(declared, name);
     return field !== undefined && !(declared.isProject && 'problem' in field);
   });
-  formOfSchema(file, found.length > 0 ? found : undefined, others);
+  selectForm(declared, file.name, found.length > 0 ? found : undefined, others);
   return found;
 }

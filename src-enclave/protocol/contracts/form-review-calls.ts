@@ -6,6 +6,7 @@ import { datasetIdSchema } from '../datasets/dataset.ts';
 import { labellerSchema } from '../datasets/labelling.ts';
 import { filledValueSchema } from '../results/filled-form.ts';
 import { triedModelSchema } from '../results/tried-models.ts';
+import { modelNameSchema } from './app-records.ts';
 import { invoke } from './contract.ts';
 
 const count = z.int().nonnegative();
@@ -13,10 +14,7 @@ const count = z.int().nonnegative();
 const place = { dataset: datasetIdSchema, version: z.int().positive(), row: count };
 
 /** The model that fills the forms: a trained one, or a published generative model that reads only the fields' descriptions. */
-const fillerSchema = z.union([
-  triedModelSchema,
-  z.strictObject({ model: z.string().regex(/^[A-Za-z0-9][A-Za-z0-9._-]{0,99}$/) }),
-]);
+const fillerSchema = z.union([triedModelSchema, z.strictObject({ model: modelNameSchema })]);
 export type FormFiller = z.infer<typeof fillerSchema>;
 
 const formQueueSchema = z.object({

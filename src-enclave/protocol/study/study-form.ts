@@ -1,6 +1,7 @@
 // The app's form for a new study: its schema, the validation of each field, and its translation into the flags of `cloister study`.
 
 import { z } from 'zod';
+import { modelNameSchema } from '../contracts/app-records.ts';
 import { LabelSpelling } from '../datasets/label-spelling.ts';
 import { epsilonSchema } from '../dp/dp-plan.ts';
 import { adapterKindSchema, taskSchema } from '../results/run-events.ts';
@@ -26,7 +27,7 @@ export const studyFormSchema = z.strictObject({
   labels: z.array(z.strictObject({ name: line, meaning: line })).max(1000),
   /** The form of a structured extraction: a JSON Schema or REDCap data dictionary, or the form of a dataset or run. */
   extracted: z.union([z.strictObject({ schema: schemaFileSchema }), z.strictObject({ form: formSchema })]).optional(),
-  model: z.string().regex(/^[A-Za-z0-9][A-Za-z0-9._-]{0,99}$/),
+  model: modelNameSchema,
   /** The model's licence. Null for a model that ships with Cloister. */
   licence: line.nullable(),
   adapter: adapterKindSchema,
