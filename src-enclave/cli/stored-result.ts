@@ -18,10 +18,14 @@ export async function* orStoredResult(
     if (!(error instanceof Failure) || error.code !== 'sample-gone' || !('resume' in options)) throw error;
     const { chosenOptions } = await import('../runs/plan/chosen-options.ts');
     const { readEvents } = await import('../report/read-events.ts');
-    const file = join(expectDefined((await chosenOptions(options)).resumed, 'run'), 'metrics.jsonl');
+    const out = expectDefined((await chosenOptions(options)).resumed, 'run');
+    const file = join(out, 'metrics.jsonl');
     const events = existsSync(file) ? await readEvents(file) : [];
     const [started, result] = [events[0], events.at(-1)];
     if (started?.kind !== 'started' || result?.kind !== 'result') throw error;
-    yield* [{ ...started, resumed: true }, result];
+    yield* [
+      { ...started, resumed: true },
+      { ...result, out },
+    ];
   }
 }

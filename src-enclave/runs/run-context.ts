@@ -220,7 +220,8 @@ export class RunContext {
   async finishedResult(): Promise<RunResult | null> {
     if (!this.state.isFinished) return null;
     const last = (await this.folder.events()).at(-1);
-    return last?.kind === 'result' ? last : null;
+    // The folder may have been moved since the run finished.
+    return last?.kind === 'result' ? { ...last, out: this.folder.path } : null;
   }
 
   /**

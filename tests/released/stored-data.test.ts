@@ -1,6 +1,6 @@
 // What a released version left on a disk opens, whole, and gives the results that it gave.
 
-import { cpSync, mkdtempSync, rmSync } from 'node:fs';
+import { cpSync, mkdtempSync, renameSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
@@ -43,4 +43,8 @@ it('an adapter is tested with the result that it had', async () => {
 it('a training that was killed goes on to the end that it would have had', async () => {
   const test = { examples: 14, accuracy: 0.5, loss: expect.closeTo(0.6963, 3) };
   expect(await cloister(`train --resume interrupted ${opened}`)).toMatchObject({ kind: 'result', test });
+
+  // Once it has finished, its result names the folder in which it now lies.
+  renameSync(join(folder, 'interrupted'), join(folder, 'moved'));
+  expect(await cloister(`train --resume moved ${opened}`)).toMatchObject({ test, out: 'moved' });
 });
