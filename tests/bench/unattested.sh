@@ -123,10 +123,13 @@ run() { # NAME, DELAY_MS, CUT_SECONDS
   stop_processes
   for host in "${hospitals[@]}"; do
     tail -n 1 "$1/$host/join.log" | jq -c --arg run "$1" --argjson seconds $((SECONDS - began)) \
-      --argjson offline "$(grep -c '"kind":"offline"' "$1/$host/join.log")" '{$run, hospital, $seconds, $offline, bytesUp, bytesDown, adapterHash}'
+      --argjson offline "$(grep -c '"kind":"offline"' "$1/$host/join.log")" \
+      --argjson loss "$(jq -s 'map(select(.kind == "published")) | last.loss' "$1/$host/join.log")" \
+      '{$run, hospital, $seconds, $offline, bytesUp, bytesDown, adapterHash, $loss}'
   done | tee -a results
 }
 run undisturbed 0 0
 run disturbed 50 "${CUT_SECONDS:-70}"
-jq -es 'map(.adapterHash | strings) | length == 8 and (unique | length) == 1' results > /dev/null
+# The study may keep the model of an early round, so the last round's loss shows that the later steps agree too.
+jq -es 'map([(.adapterHash | strings), (.loss | numbers)]) | (flatten | length) == 16 and (unique | length) == 1' results > /dev/null
 echo 'All hospitals have the same model in both runs.'
