@@ -10,8 +10,8 @@ export const storedFlags: readonly FlagGroup[] = [storedGroup, output];
 export const privacyAccountFlags: readonly FlagGroup[] = [
   [
     'Privacy budget:',
-    ['--budget <epsilon>', 'maximum total ε of all differentially private runs; above 0, at most 1000'],
-    ['--delta <x>', 'δ of the budget, set with --budget; above 0, at most 0.1', '0.00001'],
+    ['--budget <epsilon>', 'maximum total ε of all differentially private runs; from 0.000001 to 1000'],
+    ['--delta <x>', 'δ of the budget, set with --budget; from 1e-12 to 0.1', '0.00001'],
   ],
   storedGroup,
   output,

@@ -1,7 +1,7 @@
 // Leads a reviewer through the forms that a model filled from a dataset's letters, least certain first.
 
 import { useEffect, useState, type ReactElement } from 'react';
-import type { FormQueue } from '../../../src-main/contract/index.ts';
+import type { FormFiller, FormQueue } from '../../../src-main/contract/index.ts';
 import { Button } from '../../components/button.tsx';
 import { Note } from '../../components/note.tsx';
 import { ProgressLine } from '../../components/progress-line.tsx';
@@ -18,7 +18,7 @@ import { FormEditor } from './form-editor.tsx';
 
 /** `tried` is a trained model, or the name of a generative model that reads only the fields' descriptions. */
 type FormReviewProps = {
-  readonly tried: Parameters<typeof api.models.formQueue>[0]['filler'];
+  readonly tried: FormFiller;
   readonly dataset: string;
   readonly onLeave: () => void;
 };

@@ -1,7 +1,7 @@
 // Lets the user choose a JSON Schema or a REDCap data dictionary. It holds no records, so the window reads it.
 
 import { useState, type ReactElement } from 'react';
-import { maxSchemaCharacters, type ImportAnswer } from '../../../src-main/contract/index.ts';
+import { maxSchemaCharacters, type SchemaFile } from '../../../src-main/contract/index.ts';
 import { FilePick } from '../../components/file-pick.tsx';
 import { useTexts } from '../../i18n/use-texts.ts';
 
@@ -10,7 +10,7 @@ type SchemaPickProps = {
   /** The name of the file that is in use. */
   readonly chosen: string | undefined;
   readonly error: string | undefined;
-  readonly onPick: (schema: Extract<ImportAnswer<'fields'>['schema'], object>) => void;
+  readonly onPick: (schema: SchemaFile) => void;
 };
 
 /** Excel saves an edited data dictionary in the Windows code page. */
