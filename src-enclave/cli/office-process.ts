@@ -12,10 +12,9 @@ import { guardRows } from '../confinement/row-guard.ts';
 import { usualThreads } from '../protocol/options/run-options.ts';
 import { officeFolders, officeWorkSchema, type OfficeReply, type OfficeWork } from '../protocol/study/office-work.ts';
 import { flagsOfForm, labelsOfForm, problemsOfForm, type StudyDraft } from '../protocol/study/study-form.ts';
-import { noPolicy } from '../protocol/study/unattested.ts';
 import { openServerLayers } from '../runs/split/server-layers-training.ts';
 import { defaultTsmFolder } from '../server/evidence/provider.ts';
-import { expectUsable, readOfficeFolder, testPolicy, writeFilesToSend } from '../server/office-folder.ts';
+import { expectUsable, impliedPolicy, readOfficeFolder, writeFilesToSend } from '../server/office-folder.ts';
 import { listeningAddress, serveStudy, type Serving } from '../server/serve-study.ts';
 import { logLevels } from '../server/server-log.ts';
 import { readStudyFiles } from '../server/study-files.ts';
@@ -54,7 +53,7 @@ async function make({ form, folder, storeRoot, runsRoot }: Work<'make'>): Promis
     labels.map(({ name }) => name),
     form.extracted,
   );
-  const policy = choices.unattested ? noPolicy : choices.isSimulated ? testPolicy(new Date()) : (form.policy ?? '');
+  const policy = impliedPolicy(choices) ?? form.policy ?? '';
   expectUsable(choices, server, policy);
   const meanings = labels.flatMap(({ name, meaning }) => (meaning === '' ? [] : [[name, meaning] as const]));
   const terms = await createStudy(folder, {

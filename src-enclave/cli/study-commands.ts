@@ -8,9 +8,9 @@ import {
   awaitValidator,
   expectInvitable,
   expectUsable,
+  impliedPolicy,
   invitationOf,
   readOfficeFolder,
-  testPolicy,
   writeForOperator,
   writeFilesToSend,
   type OfficeFolder,
@@ -45,18 +45,17 @@ type Place = Pick<InvitationBody, 'server' | 'policy' | 'authority'> & { readonl
 
 /** Reads the server's address and policy for the invitations. Returns null without `--server`, in which case invitations are made later. */
 function placeFlags(given: GivenFlags, terms: ServerTerms & Pick<StudyTerms, 'flower'>): Place | null {
-  const { isSimulated, flower, unattested } = terms;
   const server = optionalText(given, 'server');
   if (server === null) return null;
   const days = wholeNumber(given, 'days') ?? 14;
-  if (flower !== undefined) return { ...superLinkFlags(given, server), days };
+  if (terms.flower !== undefined) return { ...superLinkFlags(given, server), days };
   const named = optionalText(given, 'policy');
-  if (named === null && !isSimulated && !unattested)
+  const policy = named === null ? impliedPolicy(terms) : readPolicy(named);
+  if (policy === null)
     throw new Failure(
       'option-invalid',
       '--server requires --policy, which defines the attestation evidence that hospitals accept from the server. For a server that cannot be attested, see --unattested.',
     );
-  const policy = named !== null ? readPolicy(named) : unattested ? noPolicy : testPolicy(new Date());
   expectUsable(terms, server, policy);
   return { server, policy, days };
 }

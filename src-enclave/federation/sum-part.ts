@@ -86,6 +86,7 @@ export class SumPart {
   }> {
     const sender = this.#sender;
     const { journal, peersSecret, membership, fewest, only, clip, mostRows: maxRows = Infinity } = this.#options;
+    const isUnattested = membership !== undefined;
     const trained = this.#trained;
     const frameOf = (answer: Extract<FederationMessage, { kind: 'sum-answer' }>['answer'], words: Uint32Array | null) =>
       encodeFrame(
@@ -104,7 +105,7 @@ export class SumPart {
       digest: trained.digest,
       start: trained.startHash,
       summand: ({ parties, mostRows, usual }: SumParameters) => {
-        if (membership && (mostRows !== unattestedParameters.mostRows || usual !== unattestedParameters.usual))
+        if (isUnattested && (mostRows !== unattestedParameters.mostRows || usual !== unattestedParameters.usual))
           throw new UnsafeQuestion('chose its own limit on a hospital’s weight or update');
         if (mostRows > maxRows)
           throw new UnsafeQuestion('allowed a hospital to be weighted by more rows than the terms permit');
@@ -112,13 +113,13 @@ export class SumPart {
         return summandOf(trained.start, trained, limit, {
           hospitals: parties,
           mostRows,
-          hidesNorm: Boolean(membership),
+          hidesNorm: isUnattested,
         });
       },
     };
     try {
       // The journal holds only the latest round, so an unattested server could escape its checks by replaying an earlier one.
-      if (membership && round < (known?.round ?? 0)) throw new UnsafeQuestion('returned to an earlier round');
+      if (isUnattested && round < (known?.round ?? 0)) throw new UnsafeQuestion('returned to an earlier round');
       const { memory, answer, part } = respond(hospital, { round, attempt, question }, known, randomBytes);
       this.#memory = memory;
       await journal?.write([Buffer.from(JSON.stringify(memory))]);

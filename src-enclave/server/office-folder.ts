@@ -86,6 +86,10 @@ export function testPolicy(now: Date): string {
 /** The terms of a study, or the choices from which they will be made. */
 export type ServerTerms = Pick<StudyTerms, 'isSimulated' | 'attestsHospitals'> & { readonly unattested?: unknown };
 
+/** Returns the policy that follows from the kind of server, or null for an attested server, whose policy the office must supply. */
+export const impliedPolicy = ({ unattested, isSimulated }: ServerTerms): string | null =>
+  unattested ? noPolicy : isSimulated ? testPolicy(new Date()) : null;
+
 /** Rejects settings that every hospital would refuse. @throws Failure option-invalid for the address, policy-refused for the policy. */
 export function expectUsable(
   { isSimulated, attestsHospitals, unattested }: ServerTerms,
