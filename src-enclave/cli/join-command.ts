@@ -14,7 +14,7 @@ import { fallbackDelta } from '../protocol/dp/dp-plan.ts';
 import type { TrainOptions } from '../protocol/options/run-options.ts';
 import { confirmationCode } from '../protocol/study/key-code.ts';
 import { rowsUsed } from '../protocol/study/rows-used.ts';
-import { isServerAddress } from '../protocol/study/study.ts';
+import { isServerAddress, type StudyTerms } from '../protocol/study/study.ts';
 import { expectRegistered } from '../registry/permission.ts';
 import { formatBytes, plural } from '../report/format.ts';
 import { hospitalNameIn, withHospitalNames } from '../protocol/words/hospital-names.ts';
@@ -116,7 +116,7 @@ const transientEventKinds: ReadonlySet<HospitalEvent['kind']> = new Set([
  * Formats a hospital's event as one line, or returns null if it is not shown.
  * @param isSplit True in a split study, where the server trains on hidden states that the hospitals sent once.
  */
-export function describeHospitalEvent(event: HospitalEvent, isSplit = false): string | null {
+export function describeHospitalEvent(event: HospitalEvent, isSplit = false, terms?: StudyTerms): string | null {
   switch (event.kind) {
     case 'connecting':
       return `Connecting to ${event.server}.`;
@@ -163,7 +163,7 @@ export function describeHospitalEvent(event: HospitalEvent, isSplit = false): st
     case 'status':
       return withLocalTimes(event.message);
     case 'waiting': {
-      const note = describeWaitNote(event);
+      const note = describeWaitNote(event, terms);
       return note === null ? null : withLocalTimes(note);
     }
     case 'alone-step':
@@ -329,7 +329,7 @@ async function join(file: string, { flags: given, open, store }: WithDatasets, a
       return `Results on all of this hospital’s rows: ${describeMetrics(event.metrics)}`;
     if (event.kind === 'finished' && validates) return `Validation complete. The adapter is in ${event.folder}.`;
     if (event.kind !== 'contributed' || terms.steps === undefined)
-      return describeHospitalEvent(event, split !== undefined);
+      return describeHospitalEvent(event, split !== undefined, terms);
     return describeSentSteps(terms, heard, event.round);
   };
   const progress = createJoinProgress();

@@ -1,7 +1,8 @@
 // Builds the coordinator's status message: whom it is waiting for, since when, and what happens at the deadline.
 
+import { needsAllHospitals, type SumTerms } from '../protocol/study/contributors.ts';
 import { leftSentence, shortageSentences, type Shortage } from '../protocol/study/shortage.ts';
-import type { StudyTerms, WaitNote } from '../protocol/study/study.ts';
+import type { WaitNote } from '../protocol/study/study.ts';
 import type { SumQuestion } from '../protocol/wire/secure-sum.ts';
 import { inWords, sentences } from '../protocol/words/sentence.ts';
 import { remainingOf, type CoordinatorState } from './coordinator-snapshot.ts';
@@ -20,8 +21,8 @@ export const describeShortage = (shortage: Shortage): string =>
 
 export const waitsForAll = 'the study needs every hospital, so it keeps waiting';
 
-/** The part of a study's terms that a status depends on. */
-export type StatusTerms = NamingTerms & Pick<StudyTerms, 'unattested'>;
+/** The part of a study's terms that a status depends on. A local simulation has no terms. */
+export type StatusTerms = NamingTerms | (NamingTerms & SumTerms);
 
 type StatusParts = {
   /** The position in the study, such as “Round 1 of 2”. */
@@ -52,7 +53,7 @@ function describe(
   if (shortage !== null) return `Round ${round} of ${rounds}: ${describeShortage(withHospitalNames(terms, shortage))}`;
   const deadlineMs = deadlineOf(state);
   const patience =
-    terms.unattested && remaining === quorum
+    'minimumHospitals' in terms && needsAllHospitals({ ...terms, hospitals: [...remainingOf(state)] })
       ? waitsForAll
       : deadlineMs === null
         ? 'there is no deadline'
@@ -193,23 +194,24 @@ export function describeLinearSums(
 }
 
 /** Returns the end of a sentence that tells a waiting hospital whom the study is waiting for, and until when. */
-export function describeWait({ hospitals, others, sinceMs, deadlineMs }: WaitNote, needsAll = false): string {
+export function describeWait({ hospitals, others, sinceMs, deadlineMs }: WaitNote, terms?: SumTerms): string {
   const names = others === 0 ? listOf(hospitals) : `${hospitals.join(', ')} and ${others} more`;
-  const then = needsAll
-    ? waitsForAll
-    : deadlineMs === null
-      ? 'there is no deadline'
-      : `from ${isoTime(deadlineMs)} the study will continue without the missing hospitals if enough others are present`;
+  const then =
+    terms && needsAllHospitals(terms)
+      ? waitsForAll
+      : deadlineMs === null
+        ? 'there is no deadline'
+        : `from ${isoTime(deadlineMs)} the study will continue without the missing hospitals if enough others are present`;
   return `for ${names} since ${isoTime(sinceMs)}; ${then}.`;
 }
 
 /** Turns the server's notice about awaited or departed hospitals into sentences. Returns null if it only says that a wait is over. */
-export function describeWaitNote(note: WaitNote): string | null {
+export function describeWaitNote(note: WaitNote, terms?: SumTerms): string | null {
   const { hospitals, shortage, left = [] } = note;
   if (shortage) return describeShortage(shortage);
   const said = [
     ...(left.length > 0 ? [`${inWords(leftSentence(left))}.`] : []),
-    ...(hospitals.length > 0 ? [`Waiting ${describeWait(note)}`] : []),
+    ...(hospitals.length > 0 ? [`Waiting ${describeWait(note, terms)}`] : []),
   ];
   return said.join(' ') || null;
 }

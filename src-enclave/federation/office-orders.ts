@@ -2,6 +2,9 @@
 // ending early. The agreed terms do not change.
 
 import { Failure } from '../base/failure.ts';
+import { needsAllHospitals, type SumTerms } from '../protocol/study/contributors.ts';
+import { namedFor } from '../protocol/study/count-terms.ts';
+import type { OfficeOrder } from '../protocol/study/office.ts';
 import type { Shortage } from '../protocol/study/shortage.ts';
 import type { FederationMessage } from '../protocol/wire/federation-messages.ts';
 import { remainingOf, type CoordinatorState, type Steering, unsteered } from './coordinator-snapshot.ts';
@@ -70,6 +73,23 @@ export function heardFrom<State extends CoordinatorState>(state: State, particip
 }
 
 const refused = (message: string): Failure => new Failure('option-invalid', message);
+
+/** @throws Failure option-invalid for an order to continue without a hospital that the study cannot do without. */
+export function expectAllowedByTerms(order: OfficeOrder, terms: SumTerms, hasTrained: boolean): void {
+  if (order.kind !== 'without') return;
+  const validates = namedFor(terms, 'validation').includes(order.hospital);
+  const sum = validates ? 'validation' : hasTrained ? 'results' : 'training';
+  if (!needsAllHospitals(terms, sum)) return;
+  if (sum === 'training')
+    throw refused(
+      'The terms require every hospital for training, so the study cannot continue without this one. Wait for it to return, or end the study.',
+    );
+  // On an attested server the order also stops the wait for one hospital's own results, which are in no sum.
+  if (terms.unattested)
+    throw refused(
+      'The test results need the counts of every hospital, so they cannot be added up without this one. Wait for it to return, or set a deadline with cloister office wait, after which the study ends without these results.',
+    );
+}
 
 /** Returns the state after an order. @throws Failure option-invalid if the order cannot be carried out. */
 export function steered<State extends CoordinatorState>(state: State, order: SteeringOrder, nowMs: number): State {

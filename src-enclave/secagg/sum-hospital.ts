@@ -7,7 +7,7 @@ import { z } from 'zod';
 import { canonicalJson } from '../base/digest.ts';
 import { expectDefined } from '../base/expect.ts';
 import { isSignedByMember, signAsMember } from '../channel/membership.ts';
-import { allowsMembers, isolatesBySubtraction, type SumRule } from '../protocol/study/contributors.ts';
+import { allowsMembers, isolatesBySubtraction, needsAllMembers, type SumRule } from '../protocol/study/contributors.ts';
 import type { Membership } from '../protocol/wire/masked-steps.ts';
 import { sumQuestionSchema, type PublicKeys, type SumAnswer, type SumQuestion } from '../protocol/wire/secure-sum.ts';
 import type { UnmaskedInput } from './masks.ts';
@@ -269,7 +269,7 @@ function partOf(
   const maskKey = privateKeyOf(secrets.mask);
   // An operator who knows `peersSecret` can forge the consistency check. If the sum needs all hospitals, pairwise masks are never recovered,
   // so they can depend on the whole view, and the sum is random unless everybody received the same.
-  const needsAll = hospital.membership !== undefined && hospital.fewest === hospital.only?.length;
+  const needsAll = hospital.membership !== undefined && needsAllMembers(hospital);
   const maskContext = needsAll ? viewOf(hospital, shares, masked, context) : context;
   const withPartners = partners.map((id) => ({
     seed: pairSeed(maskKey, expectDefined(known.get(id), id), maskContext),

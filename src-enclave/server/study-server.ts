@@ -13,6 +13,7 @@ import type { Transport } from '../channel/transport.ts';
 import { adapterHash } from '../federation/adapter-hash.ts';
 import { reportedRows } from '../federation/coordinator-snapshot.ts';
 import type { CoordinatorStep, OutgoingFrame } from '../federation/coordinator-step.ts';
+import { expectAllowedByTerms } from '../federation/office-orders.ts';
 import type { OfficeOrder, OfficeView } from '../protocol/study/office.ts';
 import { everyoneIn } from '../protocol/study/count-terms.ts';
 import { frameBytesUpperBound } from '../protocol/wire/tensor-frame.ts';
@@ -303,6 +304,7 @@ export class StudyServer {
   #applyOrder(order: OfficeOrder): void {
     if ('hospital' in order && !this.#places().some(({ hospital }) => hospital === order.hospital))
       throw new Failure('option-invalid', `${order.hospital} is not a hospital in this study.`);
+    expectAllowedByTerms(order, this.#options.terms, this.#rounds.isFinished);
     if (order.kind === 'policy') this.#policy.renew(order.renewal);
     else if (!this.#counts.applyOrder(order)) {
       const steering = order.kind === 'wait' ? { kind: order.kind, untilMs: Date.parse(order.until) } : order;

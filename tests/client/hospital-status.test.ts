@@ -25,7 +25,13 @@ const start = '1970-01-01T00:00:00.000Z';
 /** The sentence after these events, all at the same time. */
 async function sentenceAfter(events: readonly HospitalEvent[], change: Partial<StudyTerms> = {}): Promise<string> {
   const folder = temporaryFolder();
-  const terms = sampleTerms({ rounds: 2, minimumHospitals: 2, deadlineSeconds: null, ...change });
+  const terms = sampleTerms({
+    rounds: 2,
+    minimumHospitals: 2,
+    mayAddHospitals: true,
+    deadlineSeconds: null,
+    ...change,
+  });
   const file = new HospitalStatusFile(folder, { hospital: 'ash', terms });
   for (const event of events) file.apply(event, 0);
   await file.written;

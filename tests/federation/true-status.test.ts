@@ -3,10 +3,14 @@
 import { expect, it, vi } from 'vitest';
 import { memoryTransport } from '../../src-enclave/channel/transport.ts';
 import { PartialTransfers, Slots, TransferTransport } from '../../src-enclave/channel/transfers.ts';
+import { describeHospitalEvent } from '../../src-enclave/cli/join-command.ts';
 import { describeSteps, describeWaitNote, waitsForAll } from '../../src-enclave/federation/coordinator-status.ts';
+import type { CountView } from '../../src-enclave/protocol/study/counts.ts';
 import { waitNoteSchema } from '../../src-enclave/protocol/study/study.ts';
 import { encodeFrame } from '../../src-enclave/protocol/wire/federation-messages.ts';
+import { describeCount } from '../../src-enclave/protocol/words/count-words.ts';
 import { Presence } from '../../src-enclave/server/presence.ts';
+import { sampleTerms } from '../support/federation/sample-terms.ts';
 import { LinearFederation, stepDeadlineMs } from './linear-federation.ts';
 import { MaskedFederation } from './masked-federation.ts';
 import { planHash } from './toy-federation.ts';
@@ -98,11 +102,35 @@ it('reports no restart for the steps of the head', async () => {
   ).toHaveLength(7);
 });
 
-it('announces no deadline if every sum of an unattested study needs all hospitals', () => {
+const closed = sampleTerms({
+  hospitals: ['h00', 'h01', 'h02', 'h03'],
+  minimumHospitals: 4,
+  aggregation: { rule: 'mean', secure: true },
+  counts: { results: 'pooled' },
+});
+const unattested = { ...closed, isSimulated: false, unattested: { serverKey: '7d'.repeat(32) } };
+
+it.each([
+  ['an unattested study', unattested, waitsForAll],
+  ['an attested closed study that needs all', closed, waitsForAll],
+  ['a study with a spare hospital', { ...unattested, minimumHospitals: 3 }, 'will continue without the missing'],
+  [
+    'a study that may add hospitals',
+    { ...closed, mayAddHospitals: true as const },
+    'will continue without the missing',
+  ],
+])('the server and join agree on what happens at the deadline of %s', (_what, terms, said) => {
   const { coordinator, clock } = new MaskedFederation();
-  const terms = { unattested: { serverKey: '7d'.repeat(32) } };
-  const status = (quorum: number): string =>
-    describeSteps({ ...coordinator.state, quorum }, () => false, clock.now(), terms);
-  expect(status(4)).toContain(waitsForAll);
-  expect(status(3)).toContain('will continue without the missing hospitals');
+  const state = { ...coordinator.state, quorum: terms.minimumHospitals };
+  expect(describeSteps(state, () => false, clock.now(), terms)).toContain(said);
+  const note = { hospitals: ['h03'], others: 0, sinceMs: 0, deadlineMs: 60_000 };
+  expect(describeHospitalEvent({ kind: 'waiting', ...note }, false, terms)).toContain(said);
+});
+
+it('does not promise a total of counts without a hospital that it needs', () => {
+  const waiting = { awaited: ['h03'], deadline: '2027-01-01T00:00:00Z', hospitals: [], byHospital: [] };
+  const count: CountView = { topic: 'results', state: 'open', fewest: 4, ...waiting };
+  expect(describeCount(count, unattested, 'en').notes).toEqual([expect.stringContaining('needs every hospital')]);
+  expect(describeCount(count, unattested, 'de').notes).toEqual([expect.stringContaining('braucht jedes Krankenhaus')]);
+  expect(describeCount(count, closed, 'en').notes).toEqual([expect.stringContaining('continues without')]);
 });

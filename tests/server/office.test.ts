@@ -7,12 +7,14 @@ import { ChannelError } from '../../src-enclave/channel/errors.ts';
 import { termsHash } from '../../src-enclave/channel/invitation.ts';
 import { makeRenewal } from '../../src-enclave/channel/policy-renewal.ts';
 import { memoryTransport } from '../../src-enclave/channel/transport.ts';
+import { serverKeyOf, serverSigner } from '../../src-enclave/channel/server-identity.ts';
 import { adapterHash } from '../../src-enclave/federation/adapter-hash.ts';
 import { takingPart } from '../../src-enclave/federation/participant.ts';
 import type { Stepping } from '../../src-enclave/federation/step-part.ts';
 import { shapesOf } from '../../src-enclave/federation/tensor-checks.ts';
 import { openOfficeLink, type OfficeLink } from '../../src-enclave/client/office/office-link.ts';
 import type { StudyTerms } from '../../src-enclave/protocol/study/study.ts';
+import { noPolicy } from '../../src-enclave/protocol/study/unattested.ts';
 import type { StudyServer } from '../../src-enclave/server/study-server.ts';
 import { simulatedPolicy } from '../support/federation/study-on-disk.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
@@ -60,6 +62,32 @@ function joined(server: () => StudyServer, terms: StudyTerms, hospitals: readonl
     ),
   );
 }
+
+it.each<[string, Partial<StudyTerms>, string, RegExp]>([
+  ['a hospital that trains', {}, 'cedar', /require every hospital/],
+  ['a validator', { counts: { results: 'pooled', validators: ['fir', 'gum', 'hazel'] } }, 'fir', /office wait/],
+])('an unattested study refuses to continue without %s', async (_who, change, hospital, reason) => {
+  const terms = toyTerms({
+    isSimulated: false,
+    unattested: { serverKey: serverKeyOf(studySecret) },
+    hospitals: ['ash', 'birch', 'cedar', 'elm'],
+    minimumHospitals: 4,
+    aggregation: { rule: 'mean', secure: true },
+    ...change,
+  });
+  const identity = { policyBytes: Buffer.from(noPolicy), makeEvidence: serverSigner(studySecret) };
+  const link = await officeAt(openedToyServer(temporaryFolder(), { terms, ...identity }), terms);
+  await expect(link.order({ kind: 'without', hospital })).rejects.toEqual(refusalOf('option-invalid', reason));
+  expect((await link.view()).hospitals.filter(({ isAwaited }) => isAwaited)).toHaveLength(4);
+});
+
+it('an attested closed study that needs all hospitals refuses to continue without one', async () => {
+  const terms = toyTerms({ minimumHospitals: 2 });
+  const link = await officeAt(openedToyServer(temporaryFolder(), { terms }), terms);
+  await expect(link.order({ kind: 'without', hospital: 'ash' })).rejects.toEqual(
+    refusalOf('option-invalid', /require every hospital/),
+  );
+});
 
 it('goes on without a hospital that never comes, and gets the adapter of each round and who gave how much', async () => {
   const terms = toyTerms({ ...three, hospitals: [...three.hospitals] });

@@ -64,7 +64,7 @@ export function officeRecord(change: Partial<OfficeRecord> = {}): OfficeRecord {
       isSimulated: false,
       hospitals: ['ash', 'birch', 'cedar'],
       mayAddHospitals: true,
-      terms: sampleTerms(),
+      terms: sampleTerms({ mayAddHospitals: true }),
       server: 'wss://study.example.org:7443',
       canServe: false,
       officeKey: 'b8abc35a'.repeat(8),

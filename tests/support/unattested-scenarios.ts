@@ -15,6 +15,7 @@ export function unattested({ terms, progress, ...study }: StudyView): StudyView 
     terms: {
       ...terms,
       isSimulated: false,
+      mayAddHospitals: undefined,
       unattested: { serverKey },
       aggregation: { rule: 'mean', secure: true },
       minimumHospitals: terms.hospitals.length,

@@ -36,7 +36,7 @@ export function describeStanding(progress: StudyProgress, { hospital: id, terms 
   const place = `Round ${round} of ${terms.rounds}`;
   if (waiting?.shortage) return describeShortage(waiting.shortage);
   if (waiting !== null && phase !== 'computing-states' && phase !== 'sending-states')
-    return `${round === 0 ? '' : `${place}: `}${hospital} has been waiting ${describeWait(waiting, needsAllHospitals(terms))}`;
+    return `${round === 0 ? '' : `${place}: `}${hospital} has been waiting ${describeWait(waiting, terms)}`;
   const since = `since ${isoTime(phaseSinceMs)}`;
   const part = steps > 0 ? `, step ${step} of ${steps}` : '';
   const atDeadline = needsAllHospitals(terms)

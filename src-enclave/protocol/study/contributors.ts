@@ -20,10 +20,6 @@ export function minContributors(terms: SumTerms, sum: SumKind): number {
   return Math.max(terms.minimumHospitals, isSecure(terms.aggregation) ? minHospitalsInSum : 1);
 }
 
-/** True if the study's server is not attested and no sum may leave out a hospital. */
-export const needsAllHospitals = ({ unattested, minimumHospitals, hospitals }: SumTerms): boolean =>
-  unattested !== undefined && minimumHospitals === hospitals.length;
-
 export type SumRule = {
   /** The minimum number of contributors. The hospital does not take part in a smaller sum. */
   readonly fewest: number;
@@ -37,6 +33,13 @@ export function sumRule(terms: SumTerms, sum: SumKind): SumRule {
   if (terms.mayAddHospitals && sum !== 'validation') return { fewest };
   return { fewest, only: sum === 'training' ? terms.hospitals : namedFor(terms, sum) };
 }
+
+/** True if a sum can leave out none of the hospitals that may be in it, and no other hospital can be invited in their place. */
+export const needsAllMembers = ({ fewest, only }: SumRule): boolean => fewest > 0 && fewest === only?.length;
+
+/** True if this kind of sum cannot be completed while a hospital is missing, whether or not the server is attested. */
+export const needsAllHospitals = (terms: SumTerms, sum: SumKind = 'training'): boolean =>
+  needsAllMembers(sumRule(terms, sum));
 
 function among(names: readonly string[], others: readonly string[]): readonly string[] {
   const known = new Set(others);

@@ -35,7 +35,8 @@ export function sumCautions(terms: StudyTerms, privacy: WantedPrivacy | undefine
   const hasSums = trains && hasTrainingSums(terms);
   const hasScores = hasResults && ['class', 'labels'].includes(specOf(recipe.task).target.kind);
   const hides = counts?.hidesSmallCounts === true;
-  const needsAll = needsAllHospitals(terms);
+  // Only on an unattested server do the hospitals bind their masks to the list of members (secagg/sum-hospital.ts).
+  const needsAll = terms.unattested !== undefined && needsAllHospitals(terms);
   return given([
     hasSums &&
       (steps ?? needsAll) &&

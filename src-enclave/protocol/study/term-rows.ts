@@ -273,7 +273,7 @@ function aggregationRows(terms: StudyTerms): Rows {
     ],
     [
       'deadline',
-      needsAllHospitals(terms)
+      terms.unattested && needsAllHospitals(terms)
         ? sentence('terms.unattested.waitsForAll')
         : time === null
           ? sentence(`terms.waitsForAll.${each}`)

@@ -9,6 +9,7 @@ import {
   intervalOf,
   type Interval,
 } from '../results/confidence-intervals.ts';
+import { needsAllHospitals } from '../study/contributors.ts';
 import { minShownCount } from '../study/count-terms.ts';
 import { contenders, type CountView, type Feasibility, type Figures } from '../study/counts.ts';
 import type { StudyTerms } from '../study/study.ts';
@@ -239,7 +240,8 @@ export function describeCount(count: CountView, terms: StudyTerms, language: Res
     ? describeFeasibility(feasibility, hospitals, terms, language)
     : describeFigures(count, terms, language);
   if (described !== null) return { title, ...described };
-  const until = deadline !== null && say.until({ time: formatIn(language).dateTime(Date.parse(deadline)) });
+  const atDeadline = needsAllHospitals(terms, topic) ? say.untilAll : say.until;
+  const until = deadline !== null && atDeadline({ time: formatIn(language).dateTime(Date.parse(deadline)) });
   const headline = state === 'too-few' ? say.tooFew : sayCountStatus(count, language);
   return { title, headline, table: null, notes: given([until]) };
 }

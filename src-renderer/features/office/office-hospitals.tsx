@@ -7,9 +7,10 @@ import { Card } from '../../components/card.tsx';
 import { Form } from '../../components/form.tsx';
 import { MenuButton } from '../../components/menu-button.tsx';
 import { TextField } from '../../components/text-field.tsx';
+import { toasts } from '../../components/toast.tsx';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { give, invite } from './office-commands.ts';
-import { canContinueWithout } from './office-status.ts';
+import { neededFor } from './office-status.ts';
 
 type HospitalMenuProps = {
   readonly record: OfficeRecord;
@@ -21,23 +22,24 @@ export function HospitalMenu({ record, row }: HospitalMenuProps): ReactElement {
   const { id, state } = record;
   const { hospital, isAwaited = false, validates } = row;
   const name = hospitalNameIn(record, hospital);
+  const need = neededFor(record, validates === true);
+  const act = (action: string): void => {
+    if (action === 'invite') void invite(id, hospital, validates);
+    else if (action === 'free') void give(id, { kind: 'free', hospital }, name);
+    else if (need === null) void give(id, { kind: 'without', hospital }, name);
+    else toasts.show({ message: t(`office.hospitals.needed.${need}`, { hospital: name }), tone: 'caution' });
+  };
   return (
     <MenuButton
       icon="more"
       size="sm"
       label={t('office.hospitals.actions', { hospital: name })}
       items={[
-        ...(canContinueWithout(record, validates === true)
-          ? [{ id: 'without', label: t('office.hospitals.without'), isDisabled: state !== 'connected' || !isAwaited }]
-          : []),
+        { id: 'without', label: t('office.hospitals.without'), isDisabled: state !== 'connected' || !isAwaited },
         { id: 'invite', label: t('office.hospitals.invite') },
         { id: 'free', label: t('office.hospitals.free'), isDisabled: state !== 'connected' },
       ]}
-      onAction={(action) =>
-        void (action === 'invite'
-          ? invite(id, hospital, validates)
-          : give(id, { kind: action === 'free' ? 'free' : 'without', hospital }, name))
-      }
+      onAction={act}
     />
   );
 }

@@ -1,7 +1,7 @@
 // The study office's menu for steering a study, with its dialogs.
 
 import { useRef, useState, type ReactElement } from 'react';
-import type { OfficeRecord } from '../../../src-main/contract/index.ts';
+import { pendingCount, type OfficeRecord } from '../../../src-main/contract/index.ts';
 import { Button } from '../../components/button.tsx';
 import { ConfirmDialog } from '../../components/confirm-dialog.tsx';
 import { Dialog } from '../../components/dialog.tsx';
@@ -18,6 +18,8 @@ export function OfficeMenu({ record }: { readonly record: OfficeRecord }): React
   const policy = useRef<HTMLInputElement>(null);
   const { id, view, state } = record;
   const canSteer = state === 'connected' && view !== null && view.state !== 'finished';
+  // After training, a deadline is the only way to stop waiting for counts that an unattested study needs.
+  const awaitsCounts = state === 'connected' && record.study?.terms.unattested && pendingCount(view?.counts);
   const hasResult = (view?.completed.length ?? 0) > 0;
   const act = (action: string): void => {
     if (action === 'end' || action === 'wait') setAsked(action);
@@ -37,7 +39,7 @@ export function OfficeMenu({ record }: { readonly record: OfficeRecord }): React
             isDisabled: view?.completed.at(-1)?.hasAdapter !== true,
           },
           { id: 'pause', label: t('office.actions.pause'), isDisabled: !canSteer || view.state !== 'running' },
-          { id: 'wait', label: t('office.actions.wait'), isDisabled: !canSteer },
+          { id: 'wait', label: t('office.actions.wait'), isDisabled: !canSteer && !awaitsCounts },
           { id: 'end', label: t('office.actions.end'), isDisabled: !canSteer || !hasResult },
           ...(record.study?.terms.unattested
             ? []
@@ -88,6 +90,7 @@ function EndDialog({ record: { id, view }, onClose }: DialogProps): ReactElement
 function WaitDialog({ record: { id, view }, onClose }: DialogProps): ReactElement {
   const { t, format } = useTexts();
   const [minutes, setMinutes] = useState<number | null>(60);
+  const isForResults = view?.state === 'finished';
   const change = (): void => {
     if (minutes === null) return;
     onClose();
@@ -96,7 +99,7 @@ function WaitDialog({ record: { id, view }, onClose }: DialogProps): ReactElemen
   return (
     <Dialog
       size="sm"
-      title={t('office.wait.title')}
+      title={t(isForResults ? 'office.wait.resultsTitle' : 'office.wait.title')}
       onClose={onClose}
       actions={
         <>
@@ -110,8 +113,12 @@ function WaitDialog({ record: { id, view }, onClose }: DialogProps): ReactElemen
       <NumberField
         label={t('office.wait.minutes')}
         unit={t('office.wait.unit')}
-        help={t('office.wait.help', { minimum: format.count(view?.minimum ?? 0) })}
-        min={0}
+        help={
+          isForResults
+            ? t('office.wait.resultsHelp')
+            : t('office.wait.help', { minimum: format.count(view?.minimum ?? 0) })
+        }
+        min={isForResults ? 1 : 0}
         max={525_600}
         value={minutes}
         onChange={setMinutes}

@@ -43,7 +43,7 @@ export function studyStatus(study: StudyView, nowMs: number): StudyStatus {
       return {
         tone: 'paused',
         first: say('paused'),
-        second: study.validates ? [] : [say(needsEveryone(study.terms) ? 'pausedAll' : 'pausedNext')],
+        second: study.validates ? [] : [say(needsAllHospitals(study.terms) ? 'pausedAll' : 'pausedNext')],
       };
     case 'finished':
       return finished(study);
@@ -94,9 +94,6 @@ function finished({ progress, terms }: StudyView): StudyStatus {
     second: [say('finishedDetail', { detail: { kind: 'findingDetail', finding } }), next],
   };
 }
-
-const needsEveryone = ({ minimumHospitals, hospitals, mayAddHospitals }: StudyView['terms']): boolean =>
-  minimumHospitals === hospitals.length && mayAddHospitals !== true;
 
 /** Returns true if, at its speed so far, this round's training will finish before the round's deadline. */
 function isInTime({ step, steps, phaseSinceMs, deadlineMs }: StudyView['progress'], nowMs: number): boolean {

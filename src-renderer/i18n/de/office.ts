@@ -60,7 +60,7 @@ export const office: Texts<typeof english> = {
     pause: 'Die Studie ist angehalten. Laufende Arbeit wird noch abgeschlossen.',
     resume: 'Die Studie wird fortgesetzt.',
     end: 'Die Studie ist beendet.',
-    wait: 'Die Frist der aktuellen Runde wurde geändert.',
+    wait: 'Die Frist wurde geändert.',
     without: 'Die Studie läuft ohne {{hospital}} weiter, bis das Krankenhaus wieder verbunden ist.',
     free: '{{hospital}} kann jetzt mit einem neuen Computer beitreten. Senden Sie eine neue Einladung.',
     policy: 'Die Krankenhäuser erhalten die neue Richtlinie vom Server.',
@@ -74,6 +74,8 @@ export const office: Texts<typeof english> = {
     title: 'Frist der aktuellen Runde',
     minutes: 'Zeit ab jetzt',
     unit: 'Minuten',
+    resultsTitle: 'Frist für die Testergebnisse',
+    resultsHelp: 'Fehlt bei Ablauf der Frist noch ein Krankenhaus, endet die Studie ohne diese Ergebnisse.',
     help: 'Mit 0 endet das Warten, wenn mindestens {{minimum}} Krankenhäuser teilnehmen. Für spätere Runden gilt die Frist aus den Bedingungen.',
   },
   hospitals: {
@@ -91,6 +93,12 @@ export const office: Texts<typeof english> = {
     validates: 'testet nur das fertige Modell',
     actions: 'Aktionen für {{hospital}}',
     without: 'Ohne dieses Krankenhaus fortfahren',
+    needed: {
+      training:
+        'Die Studie kann ohne {{hospital}} nicht fortfahren, weil ihre Bedingungen jedes Krankenhaus verlangen.',
+      results:
+        'Die Testergebnisse lassen sich ohne {{hospital}} nicht summieren. Um ohne sie abzuschließen, ändern Sie die Frist.',
+    },
     invite: 'Neue Einladung',
     free: 'Für neuen Computer zurücksetzen',
   },
@@ -118,7 +126,7 @@ export const office: Texts<typeof english> = {
     operatorUnattested:
       'Der Betreiber des Servers unter {{server}}. Er darf keine andere Datei erhalten und führt aus: cloister serve {{file}} (für wss:// mit --tls-cert und --tls-key, oder mit --listen hinter einem TLS-Proxy)',
     operatorAttested:
-      'Der Betreiber des Servers {{server}}. Er führt in einer Confidential VM, die der Richtlinie entspricht, aus: cloister serve {{file}} --evidence tsm (nsm bei AWS Nitro)',
+      'Der Betreiber des Servers {{server}}, auf einem Rechner, der der Richtlinie entspricht. Er legt die Datei auf den Studiendatenträger des System-Images von Cloister oder führt aus: cloister serve {{file}} --evidence tsm (tpm mit einem TPM, nsm bei AWS Nitro)',
     key: 'Lesen Sie jedem Krankenhaus diesen Bestätigungscode vor, etwa am Telefon. Er belegt, dass die Einladung von Ihnen stammt.',
     save: 'Speichern …',
     saveAll: 'Alle speichern …',

@@ -57,7 +57,7 @@ export const office = defineTexts({
     pause: 'The study is paused. Work in progress will finish.',
     resume: 'The study has resumed.',
     end: 'The study has ended.',
-    wait: 'The current round’s deadline has been changed.',
+    wait: 'The deadline has been changed.',
     without: 'The study continues without {{hospital}} until that hospital reconnects.',
     free: '{{hospital}} can now join from a new computer. Send a new invitation.',
     policy: 'Hospitals will receive the new policy from the server.',
@@ -71,6 +71,8 @@ export const office = defineTexts({
     title: 'Deadline of the current round',
     minutes: 'Time from now',
     unit: 'minutes',
+    resultsTitle: 'Deadline for the test results',
+    resultsHelp: 'If a hospital is still missing at the deadline, the study ends without these results.',
     help: 'Enter 0 to stop waiting, if at least {{minimum}} hospitals are taking part. Later rounds keep the deadline in the terms.',
   },
   hospitals: {
@@ -88,6 +90,10 @@ export const office = defineTexts({
     validates: 'tests the final model only',
     actions: 'Actions for {{hospital}}',
     without: 'Continue without this hospital',
+    needed: {
+      training: 'The study cannot continue without {{hospital}}, because its terms require every hospital.',
+      results: 'The test results cannot be added up without {{hospital}}. To finish without them, change the deadline.',
+    },
     invite: 'New invitation',
     free: 'Reset for a new computer',
   },
@@ -115,7 +121,7 @@ export const office = defineTexts({
     operatorUnattested:
       'The operator of the server at {{server}}, who must get no other file, and runs: cloister serve {{file}} (for wss://, with --tls-cert and --tls-key, or with --listen behind a TLS proxy)',
     operatorAttested:
-      'The operator of the server at {{server}}, who runs this command in a confidential VM that the policy accepts: cloister serve {{file}} --evidence tsm (nsm on AWS Nitro)',
+      'The operator of the server at {{server}}, on a machine that the policy accepts. The operator puts the file on the measured image’s study disk, or runs: cloister serve {{file}} --evidence tsm (tpm with a TPM, nsm on AWS Nitro)',
     key: 'Read this confirmation code to each hospital, for example by phone. It shows them that the invitation is yours.',
     save: 'Save…',
     saveAll: 'Save all…',

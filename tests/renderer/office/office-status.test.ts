@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { OfficeRecord, OfficeView } from '../../../src-main/contract/index.ts';
-import { canContinueWithout, officeState, officeStatus } from '../../../src-renderer/features/office/office-status.ts';
+import { neededFor, officeState, officeStatus } from '../../../src-renderer/features/office/office-status.ts';
 import { officeOf, officeRecord } from '../../support/office-scenarios.ts';
 import { studyView } from '../../support/study-views.ts';
 import { unattested } from '../../support/unattested-scenarios.ts';
@@ -40,13 +40,22 @@ it.each([
   expect(officeState(record)).toBe(state);
 });
 
-it('neither announces nor offers to continue without a hospital that every sum needs', () => {
+it('neither announces nor allows to continue without a hospital that every sum needs', () => {
   const study = unattested(studyView());
   const shown = { hospitals: officeRecord().view?.hospitals ?? [] };
   const record = officeOf(study, shown);
   expect(officeStatus(record).second).toMatchObject([{ key: 'since' }, { key: 'needsAll' }]);
-  expect([canContinueWithout(record, false), canContinueWithout(record, true)]).toEqual([false, true]);
-  expect(canContinueWithout(officeOf(study, { state: 'finished' }), false)).toBe(true);
-  const withSpare = officeOf({ ...study, terms: { ...study.terms, minimumHospitals: 2 } }, shown);
-  expect([officeStatus(withSpare).second[1]?.key, canContinueWithout(withSpare, false)]).toEqual(['goesOn', true]);
+  expect(neededFor(record, false)).toBe('training');
+  const counts = { results: 'pooled' as const, validators: ['fir', 'gum', 'hazel'] };
+  const testing = (terms: typeof study.terms) =>
+    officeOf({ ...study, terms: { ...terms, counts } }, { state: 'finished' });
+  for (const validates of [false, true]) {
+    expect(neededFor(testing(study.terms), validates)).toBe('results');
+    expect(neededFor(testing(studyView().terms), validates)).toBeNull();
+  }
+  const withSpare = officeOf(
+    { ...study, terms: { ...study.terms, minimumHospitals: 3, hospitals: ['ash', 'birch', 'cedar', 'elm'] } },
+    shown,
+  );
+  expect([officeStatus(withSpare).second[1]?.key, neededFor(withSpare, false)]).toEqual(['goesOn', null]);
 });

@@ -36,6 +36,7 @@ export const counts = {
   tooFew: 'Keine Ergebnisse: Für die sichere Aggregation haben zu wenige Krankenhäuser Zahlen beigetragen.',
   done: 'Der Server hat die Zahlen der Krankenhäuser addiert.',
   until: 'Am {{time}} wird die Studie ohne die fehlenden Krankenhäuser fortgesetzt.',
+  untilAll: 'Die Summe braucht jedes Krankenhaus. Fehlt am {{time}} noch eines, wird keine Summe gebildet.',
   rows_one: '{{count}} Zeile',
   rows_other: '{{count}} Zeilen',
   total: 'Es gibt {{rows}} in {{hospitals}} Krankenhäusern, davon {{test}} im Testdatensatz.',

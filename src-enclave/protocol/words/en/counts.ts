@@ -38,6 +38,7 @@ export const counts = {
   tooFew: 'No results: too few hospitals contributed counts for secure aggregation.',
   done: 'The server has added up the hospitals’ counts.',
   until: 'The study continues without the missing hospitals on {{time}}.',
+  untilAll: 'The total needs every hospital. If one is still missing on {{time}}, there will be no total.',
   rows_one: '{{count}} row',
   rows_other: '{{count}} rows',
   total: 'There are {{rows}} in {{hospitals}} hospitals, with {{test}} in the test set.',
