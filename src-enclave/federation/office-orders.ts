@@ -2,7 +2,7 @@
 // ending early. The agreed terms do not change.
 
 import { Failure } from '../base/failure.ts';
-import { needsAllHospitals, type SumTerms } from '../protocol/study/contributors.ts';
+import { neededFor, type SumTerms } from '../protocol/study/contributors.ts';
 import { namedFor } from '../protocol/study/count-terms.ts';
 import type { OfficeOrder } from '../protocol/study/office.ts';
 import type { Shortage } from '../protocol/study/shortage.ts';
@@ -77,15 +77,12 @@ const refused = (message: string): Failure => new Failure('option-invalid', mess
 /** @throws Failure option-invalid for an order to continue without a hospital that the study cannot do without. */
 export function expectAllowedByTerms(order: OfficeOrder, terms: SumTerms, hasTrained: boolean): void {
   if (order.kind !== 'without') return;
-  const validates = namedFor(terms, 'validation').includes(order.hospital);
-  const sum = validates ? 'validation' : hasTrained ? 'results' : 'training';
-  if (!needsAllHospitals(terms, sum)) return;
-  if (sum === 'training')
+  const need = neededFor(terms, namedFor(terms, 'validation').includes(order.hospital), hasTrained);
+  if (need === 'training')
     throw refused(
       'The terms require every hospital for training, so the study cannot continue without this one. Wait for it to return, or end the study.',
     );
-  // On an attested server the order also stops the wait for one hospital's own results, which are in no sum.
-  if (terms.unattested)
+  if (need === 'results')
     throw refused(
       'The test results need the counts of every hospital, so they cannot be added up without this one. Wait for it to return, or set a deadline with cloister office wait, after which the study ends without these results.',
     );

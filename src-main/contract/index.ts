@@ -103,7 +103,7 @@ export { suggestedModels } from '../../src-enclave/protocol/results/suggested-mo
 export type { ExportChoice } from '../../src-enclave/protocol/results/export-formats.ts';
 export { minTermPeople } from '../../src-enclave/protocol/wire/linear-sums.ts';
 export type { StudyRecipe, StudyTerms } from '../../src-enclave/protocol/study/study.ts';
-export { allowsProbing } from '../../src-enclave/protocol/study/unattested.ts';
+export { allowsProbing, lacksEvidence } from '../../src-enclave/protocol/study/unattested.ts';
 export * from '../../src-enclave/protocol/study/study-form.ts';
 export { confirmationCode } from '../../src-enclave/protocol/study/key-code.ts';
 export { padUseOf, type PadUse } from '../../src-enclave/protocol/study/pad-use.ts';
@@ -120,7 +120,7 @@ export { spanParts, type Span } from '../../src-enclave/protocol/tasks/spans/off
 export { catalogues, clauses, inWords, sentence, type Sentence } from '../../src-enclave/protocol/words/sentence.ts';
 export { countAwaited, isCalledOff, pendingCount, type CountView } from '../../src-enclave/protocol/study/counts.ts';
 export { describeCount, sayCountStatus } from '../../src-enclave/protocol/words/count-words.ts';
-export { needsAllHospitals } from '../../src-enclave/protocol/study/contributors.ts';
+export { neededFor, needsAllHospitals } from '../../src-enclave/protocol/study/contributors.ts';
 export { countsAlone } from '../../src-enclave/protocol/study/count-terms.ts';
 export { shortageSentences, type Shortage } from '../../src-enclave/protocol/study/shortage.ts';
 export { countsOutsideOwnEpsilon, hospitalWarnings } from '../../src-enclave/protocol/study/sum-cautions.ts';

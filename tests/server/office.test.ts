@@ -81,12 +81,11 @@ it.each<[string, Partial<StudyTerms>, string, RegExp]>([
   expect((await link.view()).hospitals.filter(({ isAwaited }) => isAwaited)).toHaveLength(4);
 });
 
-it('an attested closed study that needs all hospitals refuses to continue without one', async () => {
+it('an attested closed study that needs all hospitals accepts that order, as earlier releases did', async () => {
   const terms = toyTerms({ minimumHospitals: 2 });
   const link = await officeAt(openedToyServer(temporaryFolder(), { terms }), terms);
-  await expect(link.order({ kind: 'without', hospital: 'ash' })).rejects.toEqual(
-    refusalOf('option-invalid', /require every hospital/),
-  );
+  await link.order({ kind: 'without', hospital: 'ash' });
+  expect((await link.view()).hospitals.filter(({ isAwaited }) => isAwaited)).toHaveLength(1);
 });
 
 it('goes on without a hospital that never comes, and gets the adapter of each round and who gave how much', async () => {

@@ -1,7 +1,7 @@
 // The study office's controls on the Hospitals tab: the menu for one hospital, and the form to invite another.
 
 import { useState, type ReactElement } from 'react';
-import { hospitalNameIn, type OfficeHospital, type OfficeRecord } from '../../../src-main/contract/index.ts';
+import { hospitalNameIn, neededFor, type OfficeHospital, type OfficeRecord } from '../../../src-main/contract/index.ts';
 import { Button } from '../../components/button.tsx';
 import { Card } from '../../components/card.tsx';
 import { Form } from '../../components/form.tsx';
@@ -10,7 +10,6 @@ import { TextField } from '../../components/text-field.tsx';
 import { toasts } from '../../components/toast.tsx';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { give, invite } from './office-commands.ts';
-import { neededFor } from './office-status.ts';
 
 type HospitalMenuProps = {
   readonly record: OfficeRecord;
@@ -19,10 +18,10 @@ type HospitalMenuProps = {
 
 export function HospitalMenu({ record, row }: HospitalMenuProps): ReactElement {
   const { t } = useTexts();
-  const { id, state } = record;
+  const { id, state, study, view } = record;
   const { hospital, isAwaited = false, validates } = row;
   const name = hospitalNameIn(record, hospital);
-  const need = neededFor(record, validates === true);
+  const need = study && neededFor(study.terms, validates === true, view?.state === 'finished');
   const act = (action: string): void => {
     if (action === 'invite') void invite(id, hospital, validates);
     else if (action === 'free') void give(id, { kind: 'free', hospital }, name);

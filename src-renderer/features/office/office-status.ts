@@ -36,13 +36,6 @@ export function officeState({ state, view }: Pick<OfficeRecord, 'state' | 'view'
   return state === 'connected' && view !== null ? view.state : state;
 }
 
-/** Returns what needs this hospital, or null if the study can continue without it. The server refuses by the same rule. */
-export function neededFor({ study, view }: OfficeRecord, validates: boolean): 'training' | 'results' | null {
-  const sum = validates ? 'validation' : view?.state === 'finished' ? 'results' : 'training';
-  if (study === null || !needsAllHospitals(study.terms, sum)) return null;
-  return sum === 'training' ? sum : study.terms.unattested ? 'results' : null;
-}
-
 export function officeStatus({ state, sinceMs, study, view, failure }: OfficeRecord): OfficeStatus {
   if (state === 'offline')
     return {

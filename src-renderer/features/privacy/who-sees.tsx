@@ -2,7 +2,13 @@
 // and to what extent.
 
 import type { ReactElement } from 'react';
-import { describeServerView, inWords, isSecure, type StudyView } from '../../../src-main/contract/index.ts';
+import {
+  describeServerView,
+  inWords,
+  isSecure,
+  lacksEvidence,
+  type StudyView,
+} from '../../../src-main/contract/index.ts';
 import { Card } from '../../components/card.tsx';
 import { KeyValues, type KeyValue } from '../../components/key-values.tsx';
 import { useTexts } from '../../i18n/use-texts.ts';
@@ -26,10 +32,10 @@ type Seen = {
 };
 
 export function seenBy(terms: Terms): Seen {
-  const { recipe, steps, isSimulated, flower, unattested } = terms;
+  const { recipe, steps, isSimulated, flower } = terms;
   const keepsModel = recipe.split?.keepsModel === true;
   return {
-    operator: isSimulated || flower !== undefined || unattested !== undefined ? 'operatorAll' : 'operatorSealed',
+    operator: isSimulated || lacksEvidence(terms) ? 'operatorAll' : 'operatorSealed',
     others: keepsModel
       ? 'othersKept'
       : recipe.split !== undefined

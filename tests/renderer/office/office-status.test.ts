@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import type { OfficeRecord, OfficeView } from '../../../src-main/contract/index.ts';
-import { neededFor, officeState, officeStatus } from '../../../src-renderer/features/office/office-status.ts';
+import { neededFor, type OfficeRecord, type OfficeView } from '../../../src-main/contract/index.ts';
+import { officeState, officeStatus } from '../../../src-renderer/features/office/office-status.ts';
 import { officeOf, officeRecord } from '../../support/office-scenarios.ts';
 import { studyView } from '../../support/study-views.ts';
 import { unattested } from '../../support/unattested-scenarios.ts';
@@ -45,17 +45,13 @@ it('neither announces nor allows to continue without a hospital that every sum n
   const shown = { hospitals: officeRecord().view?.hospitals ?? [] };
   const record = officeOf(study, shown);
   expect(officeStatus(record).second).toMatchObject([{ key: 'since' }, { key: 'needsAll' }]);
-  expect(neededFor(record, false)).toBe('training');
+  expect(neededFor(study.terms, false, false)).toBe('training');
   const counts = { results: 'pooled' as const, validators: ['fir', 'gum', 'hazel'] };
-  const testing = (terms: typeof study.terms) =>
-    officeOf({ ...study, terms: { ...terms, counts } }, { state: 'finished' });
   for (const validates of [false, true]) {
-    expect(neededFor(testing(study.terms), validates)).toBe('results');
-    expect(neededFor(testing(studyView().terms), validates)).toBeNull();
+    expect(neededFor({ ...study.terms, counts }, validates, true)).toBe('results');
+    expect(neededFor({ ...studyView().terms, counts }, validates, true)).toBeNull();
   }
-  const withSpare = officeOf(
-    { ...study, terms: { ...study.terms, minimumHospitals: 3, hospitals: ['ash', 'birch', 'cedar', 'elm'] } },
-    shown,
-  );
-  expect([officeStatus(withSpare).second[1]?.key, neededFor(withSpare, false)]).toEqual(['goesOn', null]);
+  const terms = { ...study.terms, minimumHospitals: 3, hospitals: ['ash', 'birch', 'cedar', 'elm'] };
+  expect(officeStatus(officeOf({ ...study, terms }, shown)).second[1]?.key).toBe('goesOn');
+  expect(neededFor(terms, false, false)).toBeNull();
 });
