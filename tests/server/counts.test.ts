@@ -142,6 +142,15 @@ describe('the feasibility', () => {
 });
 
 describe('figures', () => {
+  it('are given up at the office’s deadline if too few hospitals have come', async () => {
+    const { add, count, order, sent } = study(validating);
+    const added = [add('ash', 10), add('birch', 20)];
+    await expect.poll(() => count()?.awaited).toEqual(['cedar', 'elm']);
+    await order({ kind: 'wait', until: new Date(Date.now() + 3000).toISOString() });
+    for (const heard of await Promise.all(added)) expect(heard).toMatchObject({ state: 'too-few' });
+    expect(sent.filter(({ words }) => words > 0)).toEqual([]);
+  });
+
   it.each(['shares', 'masked', 'open'])('are those of all when the server restarts at %s', async (stage) => {
     const { add, count, restart, sent } = study(validating);
     let hasRestarted = false;
