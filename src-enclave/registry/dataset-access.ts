@@ -214,7 +214,7 @@ async function openDataset(
     },
     begin: async ({ run: wanted, folder, isResumed, again = null }) => {
       const name = isResumed || !isLearnedFrom ? wanted : await unusedName(wanted, data);
-      expectNotStopped(data, name, request);
+      expectNotStopped(datasets.stoppedBy(name), request);
       rowsUsed ??= rowsOf(card) - rowsOf(await datasets.countRows(card, leftOut()));
       // A federated study can resume with fewer rows after a withdrawal. A local run cannot, because it must give bit-identical results to
       // an uninterrupted run.
@@ -242,9 +242,11 @@ async function openDataset(
       datasets.stopRun(name, null);
     },
     expectPermitted: async (learning) => {
+      // Erasing a dataset also stops its runs, possibly between these two reads. The permission is read last, so that it gives the reason.
+      const certificate = run === null ? null : datasets.stoppedBy(run);
       ask();
       if (run === null) return;
-      expectNotStopped(data, run, request);
+      expectNotStopped(certificate, request);
       if (learning !== undefined) await spend(run, learning);
     },
     expectBudget: async (planned) => {
@@ -295,8 +297,8 @@ async function unusedName(wanted: string, { datasets, log }: Registry): Promise<
   }
 }
 
-function expectNotStopped({ datasets }: Registry, run: string, { dataset, kind }: AccessRequest): void {
-  const certificate = datasets.stoppedBy(run);
+/** @param certificate The withdrawal that stopped the run, or null. */
+function expectNotStopped(certificate: string | null, { dataset, kind }: AccessRequest): void {
   if (certificate === null) return;
   const why = `patients were withdrawn from ${dataset} (${certificate})`;
   if (kind !== 'join')

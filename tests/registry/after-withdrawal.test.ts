@@ -2,15 +2,17 @@
 
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, it, onTestFinished } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import { datasetAccess } from '../../src-enclave/registry/dataset-access.ts';
 import { withdraw } from '../../src-enclave/registry/withdrawal.ts';
 import { shortRows } from '../support/cli-data.ts';
 import { importFile, openStewardData, pilotApproval, pilotStudy, questionAnswers } from '../support/steward.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 
-it('goes on after a withdrawal only when a person says so, without the rows', async () => {
-  const nowMs = (): number => Date.now();
+const nowMs = (): number => Date.now();
+const part = { run: 'study-pilot-ash', folder: null };
+
+async function joinedStudy() {
   const termsHash = 'a'.repeat(64);
   const data = await openStewardData(temporaryFolder());
   onTestFinished(() => data.close());
@@ -23,9 +25,22 @@ it('goes on after a withdrawal only when a person says so, without the rows', as
 
   const open = async () =>
     await datasetAccess(data, nowMs)({ dataset: 'questions', study: 'pilot', kind: 'join', termsHash });
-  const part = { run: 'study-pilot-ash', folder: null };
   const first = await open();
   await first.begin({ ...part, isResumed: false });
+  return { data, rows, open, first };
+}
+
+it('names the erasure of the dataset if it happens during a check', async () => {
+  const { data, first } = await joinedStudy();
+  vi.spyOn(data.datasets, 'stoppedBy').mockImplementationOnce(() => {
+    data.datasets.remove('questions');
+    return 'WC-0001';
+  });
+  await expect(first.expectPermitted()).rejects.toThrow(/its rows were removed/);
+});
+
+it('goes on after a withdrawal only when a person says so, without the rows', async () => {
+  const { data, rows, open, first } = await joinedStudy();
   const keys = rows.slice(0, 3).map((row) => row.split(',')[0] ?? '');
   await data.log.use(
     async (log) =>
