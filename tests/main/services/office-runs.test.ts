@@ -104,8 +104,8 @@ it('makes a study of a form, and is its server whenever the app is open', async 
     expect(await first.api.office.invite({ id, hospital })).toMatchObject({
       fileName: 'st-marys-hospital.cloister-study',
     });
-  await first.api.office.invite({ id, hospital: 'st-anna' });
-  for (const hospital of ['St Marys Hospital', 'St. Anna', 'KÖLN', '…'])
+  await first.api.office.invite({ id, hospital: 'st-luke' });
+  for (const hospital of ['St Marys Hospital', 'St. Luke', 'KÖLN', '…'])
     await expect(first.api.office.invite({ id, hospital })).rejects.toMatchObject({ code: 'option-invalid' });
   await first.dispose();
 
