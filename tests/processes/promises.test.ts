@@ -1,9 +1,10 @@
 // Every way of training with every protection and everything that can happen to it: each keeps every promise, or is refused in words
 // before anything is learned. Real commands on a tiny model. `npm test` walks a few that cover every value; `npm run soak` walks all.
 
-import { writeFileSync } from 'node:fs';
+import { cpSync, globSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { z } from 'zod';
 import { isConfirmed, type Certificate } from '../../src-enclave/protocol/datasets/records.ts';
 import { setPrivacyBudget, privacyAccount } from '../../src-enclave/registry/privacy-account.ts';
@@ -55,7 +56,11 @@ const covering: Readonly<Record<string, Outcome>> = {
 
 const [epsilon, people] = [3, 50];
 const keys = Array.from({ length: 10 }, (_, person) => `p${person}`);
-const learns = ({ kind }: Line): boolean => kind === 'step' || kind === 'server-step';
+/** A hospital reports a synchronous step before it sends the gradient, so only its second step shows that the model has learned. */
+const learns =
+  (has: Has) =>
+  ({ kind, step }: Line): boolean =>
+    (kind === 'step' && !(has('steps') && step === 1)) || kind === 'server-step';
 const words = (text: string): string[] => text.split(' ');
 const when = (isSo: boolean, flags: string): string[] => (isSo ? words(flags) : []);
 
@@ -144,12 +149,12 @@ async function onThisComputer(here: HospitalAtWork, has: Has): Promise<Outcome> 
     ...when(has('split'), '--method split'),
     ...when(has('shielded'), has('train') ? '--shielded' : '--method shielded'),
   ]);
-  if (!(await run.prints(learns))) return await refusedInWords(run);
+  if (!(await run.prints(learns(has)))) return await refusedInWords(run);
   if (has('restart')) {
     run.signal('SIGKILL');
     await run.ended;
     run = here.start([name, '--resume', 'run']);
-    await run.prints(learns);
+    await run.prints(learns(has));
   }
   if (has('none')) await expectEnd(run, 'finished');
   const first = await endPermission(here, has);
@@ -281,7 +286,13 @@ async function inStudy(here: HospitalAtWork, has: Has): Promise<Outcome> {
 }
 
 describe('what is promised', () => {
-  beforeAll(() => void builtProgram('cloister'));
+  // The hardware self-tests take longer than the training, so their results are passed on from test to test.
+  let selfTests = '';
+  beforeAll(() => {
+    builtProgram('cloister');
+    selfTests = mkdtempSync(join(tmpdir(), 'cloister-test-'));
+  });
+  afterAll(() => rmSync(selfTests, { recursive: true, force: true }));
 
   it('is walked through for every value of every kind', () => {
     expect(all).toEqual(expect.arrayContaining(Object.keys(covering)));
@@ -291,7 +302,11 @@ describe('what is promised', () => {
   it.each(isSoak ? all : Object.keys(covering))('is kept or refused in words: %s', async (combination) => {
     const has: Has = (word) => words(combination).includes(word);
     const here = new HospitalAtWork(people, has('windows') ? 300 : 20);
+    const modelsOf = (home: string): string => join(here.folder, home, 'models');
+    for (const home of ['home', 'birch', 'cedar']) cpSync(selfTests, modelsOf(home), { recursive: true });
     const outcome = await (has('study') ? inStudy : onThisComputer)(here, has);
+    for (const name of globSync('.*.json', { cwd: modelsOf('home') }))
+      cpSync(join(modelsOf('home'), name), join(selfTests, name));
     expect(outcome).toBe(covering[combination] ?? outcome);
   });
 });
