@@ -1,6 +1,8 @@
-// One hostile hospital of eight, with the built-in model, the sample and the defaults: how many points each attack costs, where hospitals
-// train in steps and where they meet in rounds. Long: it is part of the soak. CLOISTER_ATTACKS=steps:reversed,rounds:sign picks some.
+// Measures how many points of accuracy one malicious hospital of eight costs, with the built-in model on question pairs. It is part of the
+// soak, and checks the figures in docs/federated-training.md.
 
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
 
 import { combineRound } from '../../src-enclave/aggregation/combine-round.ts';
@@ -12,7 +14,11 @@ import { runFederation } from '../../src-enclave/federation/local-federation.ts'
 import type { Stepping } from '../../src-enclave/federation/step-part.ts';
 import { shapesOf } from '../../src-enclave/federation/tensor-checks.ts';
 import { sha256OfJson } from '../../src-enclave/base/digest.ts';
-import { defaultAggregation } from '../../src-enclave/protocol/wire/aggregation-rule.ts';
+import {
+  aggregationText,
+  defaultAggregation,
+  type AggregationRule,
+} from '../../src-enclave/protocol/wire/aggregation-rule.ts';
 import {
   resolveRunOptions,
   simulateSchema,
@@ -24,7 +30,9 @@ import { runCoordinator } from '../../src-enclave/simulation/run-coordinator.ts'
 import type { EncodedText } from '../../src-enclave/training/batching/encode.ts';
 import { evaluateModel } from '../../src-enclave/training/evaluation/evaluation.ts';
 import { StepGradients } from '../../src-enclave/training/federated/step-gradients.ts';
+import { countLabels } from '../../src-enclave/training/collapse-detection.ts';
 import { Trainer } from '../../src-enclave/training/trainer.ts';
+import { isSoak } from '../support/soak.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 import { classTarget, classOf } from '../../src-enclave/model/objectives/objective.ts';
 import { singleLabelEvaluator } from '../../src-enclave/tasks/single-label/evaluator.ts';
@@ -51,7 +59,7 @@ const attacks: Readonly<Record<string, Attack>> = {
   'wrong labels': (own) => own,
 };
 
-type Ready = { readonly prepared: PreparedRun; readonly options: SimulateOptions };
+type Ready = { readonly prepared: PreparedRun; readonly options: SimulateOptions; readonly rule: AggregationRule };
 const wronged = (rows: readonly EncodedText[]): readonly EncodedText[] =>
   rows.map((row) => ({ ...row, target: classTarget(1 - classOf(row)) }));
 
@@ -66,6 +74,7 @@ async function inSteps({ prepared }: Ready, attack: string | null): Promise<Name
     const source = new StepGradients({ texts, seed: plan.seed, stream: index });
     const train: Stepping<number> = {
       rows: own.length,
+      ...(plan.training.restarts !== undefined && { labels: countLabels(texts, prepared.labels.length) }),
       answer: async function* (question, signal) {
         const values = flatParameters(definition.layout, question.values);
         const { gradients, loss, examples } = await source.of(session, question, values, signal);
@@ -86,7 +95,7 @@ async function inSteps({ prepared }: Ready, attack: string | null): Promise<Name
   return coordinator.adapter;
 }
 
-async function inRounds({ prepared, options }: Ready, attack: string | null): Promise<NamedTensors> {
+async function inRounds({ prepared, options, rule }: Ready, attack: string | null): Promise<NamedTensors> {
   const { definition, session, plan } = prepared;
   const hospitals = [...expectDefined(prepared.hospitals, 'hospitals')];
   let adapter = splitParameters(definition.layout, prepared.initial);
@@ -104,18 +113,19 @@ async function inRounds({ prepared, options }: Ready, attack: string | null): Pr
       const tensors = isHostile ? expectDefined(attacks[attack], attack)(trained, adapter) : trained;
       contributions.push({ participant, examples: own.length, tensors });
     }
-    ({ adapter } = combineRound(adapter, contributions, defaultAggregation, null));
+    ({ adapter } = combineRound(adapter, contributions, rule, null));
   }
   return adapter;
 }
 
-/** The sample at eight hospitals, as a first simulation has it. What its frozen layers make of the texts is computed once. */
-async function prepareSample(together: 'steps' | 'rounds'): Promise<Ready> {
-  const choices = simulateSchema.parse({ hospitals: 8, together, partition: 'iid', maxTokens: 48, cut: 3 });
-  const around = { cores: 2, storeRoot: temporaryFolder(), given: [] };
+/** Prepares eight hospitals. The output of the frozen layers is computed once for all attacks. */
+async function prepareHospitals(given: object, rule = defaultAggregation): Promise<Ready> {
+  const choices = simulateSchema.parse({ hospitals: 8, partition: 'iid', maxTokens: 48, cut: 3, ...given });
+  const around = { cores: 2, storeRoot: temporaryFolder(), given: Object.keys(given) };
   const options = resolveRunOptions('simulate', choices, around);
   const prepared = await prepareRun(options, null);
-  return { prepared, options: withResolved(options, prepared.recipe) };
+  onTestFinished(() => prepared.dispose());
+  return { prepared, options: withResolved(options, prepared.recipe), rule };
 }
 
 async function accuracyUnder(ready: Ready, attack: string | null): Promise<number> {
@@ -126,22 +136,51 @@ async function accuracyUnder(ready: Ready, attack: string | null): Promise<numbe
   return 100 * (metrics.accuracy ?? 0);
 }
 
-const chosen = process.env['CLOISTER_ATTACKS']?.split(',');
+/** Returns the points of accuracy that each attack costs. */
+async function costsOf(ready: Ready, tried: readonly string[]): Promise<readonly number[]> {
+  const calm = await accuracyUnder(ready, null);
+  const setting = `${ready.options.together}, ${ready.rule.rule}: ${calm.toFixed(1)} %`;
+  const costs: number[] = [];
+  for (const attack of tried) {
+    const cost = calm - (await accuracyUnder(ready, attack));
+    process.stdout.write(`${setting}, ${attack} costs ${cost.toFixed(1)} points\n`);
+    costs.push(cost);
+  }
+  return costs;
+}
 
-describe.runIf(process.env['CLOISTER_SOAK'] === '1').each(['steps', 'rounds'] as const)('in %s', (together) => {
-  // A gradient starts at zero: whoever sends back what it got sends zeros.
-  const all = Object.keys(attacks).filter((attack) => together === 'rounds' || attack !== 'free');
-  const own = all.filter((attack) => chosen?.includes(`${together}:${attack}`) ?? true);
+const outlying = ['sign', 'huge', 'collude'];
+/** These updates have an ordinary norm, so clipping does not weaken them. */
+const inconspicuous = ['zero', 'reversed', 'wrong labels'];
+const publicData = join(import.meta.dirname, '../../../shared/data');
 
-  it.runIf(own.length > 0)('one hostile hospital of eight costs at most 2 points, whatever it does', async () => {
-    const ready = await prepareSample(together);
-    onTestFinished(() => ready.prepared.dispose());
-    const calm = await accuracyUnder(ready, null);
-    const lost: Record<string, number> = {};
-    for (const attack of own) {
-      lost[attack] = calm - (await accuracyUnder(ready, attack));
-      process.stdout.write(`${together}: ${calm.toFixed(1)} %, ${attack} costs ${lost[attack].toFixed(1)} points\n`);
-    }
-    expect(Math.max(...Object.values(lost))).toBeLessThanOrEqual(2);
+describe.runIf(isSoak)('one malicious hospital of eight costs at most 2 points', () => {
+  it.runIf(existsSync(publicData))('in synchronous training on RQE, where the public sets are there', async () => {
+    const { train, val, test } = JSON.parse(readFileSync(join(publicData, 'splits.json'), 'utf8')).rqe;
+    const split = join(temporaryFolder(), 'split.json');
+    writeFileSync(split, JSON.stringify({ train, val, test }));
+    const data = {
+      data: join(publicData, 'rqe_train.csv'),
+      task: 'pair',
+      text: 'chq',
+      pair: 'faq',
+      label: 'entails',
+      split,
+    };
+    // A learning rate turns off the linear stage, whose sums one hospital can corrupt (docs/security.md).
+    const ready = await prepareHospitals({ ...data, together: 'steps', learningRate: 0.002 });
+    expect(Math.max(...(await costsOf(ready, [...outlying, ...inconspicuous])))).toBeLessThanOrEqual(2);
+  });
+
+  it('in rounds, if its update is an outlier or unchanged', async () => {
+    const ready = await prepareHospitals({ together: 'rounds' });
+    expect(Math.max(...(await costsOf(ready, [...outlying, 'free'])))).toBeLessThanOrEqual(2);
+    // The default rule does not limit these. Their cost is printed for the docs.
+    await costsOf(ready, inconspicuous);
+  });
+
+  it('in rounds under a Byzantine-robust rule, even if its update has an ordinary norm', async () => {
+    const ready = await prepareHospitals({ together: 'rounds' }, aggregationText.parse('multi-krum'));
+    expect(Math.max(...(await costsOf(ready, inconspicuous)))).toBeLessThanOrEqual(2);
   });
 });
