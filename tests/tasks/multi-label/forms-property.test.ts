@@ -93,13 +93,16 @@ it.each(cases)('reads damaged %s as the same rows, or refuses it', async (_, for
       const table = data.rows.map(([text, own]) => ({ text, ...form.cells(own, data.all) }));
       const content = damagedFile(write(damagedTable(table, damage)), format, damage);
       const read = await loadWritten(folder, format, content, form.options?.(data.all)).then(
-        (dataset) => (dataset.notes.some(isDoubt) ? null : rowsOf(dataset)),
+        (dataset) => (dataset.notes.some(isDoubt) ? null : dataset),
         (error: unknown) => {
           if (error instanceof Failure) return null;
           throw error;
         },
       );
-      expect(read ?? expected(data)).toEqual(expected(data));
+      if (read === null) return;
+      // A last row that has lost its only delimiter looks like a footer. It may be left out, but never without a note.
+      const hasFooter = read.notes.some(({ code }) => code === 'footer-rows');
+      expect(rowsOf(read)).toEqual(expected(data).slice(0, hasFooter ? -1 : undefined));
     },
   );
   await fc.assert(property, { numRuns: isSoak ? 400 : 4 });
