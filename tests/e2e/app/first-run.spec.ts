@@ -67,7 +67,9 @@ test('by keyboard alone', { tag: '@release' }, async () => {
 });
 
 test('says where the simulation is simulated, and what it says to nobody', async () => {
-  await withApp(async ({ page }) => {
+  await withApp(async ({ page, api }) => {
+    // The simulation is still running when the app ends, and Electron would ask what to do with it.
+    await api.settings.change({ onCloseDuringRun: 'pause' });
     const outside: string[] = [];
     page.on('request', (request) => {
       // `URL.origin` is "null" for the desktop app's own scheme, so the prefix is built from its parts.

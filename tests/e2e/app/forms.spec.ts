@@ -4,6 +4,7 @@ import { execFileSync } from 'node:child_process';
 import { mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import type { Locator } from '@playwright/test';
 import { parse } from 'csv-parse/sync';
 import { asJsonLines, filledLetters } from '../../support/filled-forms.ts';
 import { freePort } from '../../support/free-port.ts';
@@ -81,16 +82,18 @@ async function useModel(app: RunningApp): Promise<void> {
   await press(app, 'Predict');
   await expect(page.getByRole('row', { name: /^weight_kg/ })).toContainText('81.5 kg');
   await app.pick(file, async () => await press(app, 'Choose file…'));
-  await page.getByRole('button', { name: /hips\.jsonl/ }).click();
-  await expect.poll(async () => await readdir(join(home, 'exports')).catch(() => [])).toContain('answers-hips.csv');
-  const table = await readFile(join(home, 'exports', 'answers-hips.csv'));
+  // Electron asks for a folder, and the browser shell saves into its own.
+  const target = app.electron === null ? join(home, 'exports') : await mkdtemp(join(folder, 'out-'));
+  const save = async (button: Locator): Promise<void> =>
+    await (app.electron === null ? button.click() : app.pick(target, async () => await button.click()));
+  await save(page.getByRole('button', { name: /hips\.jsonl/ }));
+  await expect.poll(async () => await readdir(target).catch(() => [])).toContain('answers-hips.csv');
+  const table = await readFile(join(target, 'answers-hips.csv'));
   const lines = parse<Record<string, string>>(table, { bom: true, columns: true });
   expect(lines.map((line) => line['side'])).toEqual(letters.map(({ side }) => side));
   await press(app, 'Export adapter…');
-  await openDialog(page)
-    .getByRole('button', { name: /^Export/ })
-    .click();
-  await expect.poll(async () => await readdir(join(home, 'exports'))).toHaveLength(2);
+  await save(openDialog(page).getByRole('button', { name: /^Export/ }));
+  await expect.poll(async () => await readdir(target)).toHaveLength(2);
 }
 
 async function review(app: RunningApp): Promise<void> {
