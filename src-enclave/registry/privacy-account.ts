@@ -26,7 +26,12 @@ const spentSchema = z.object({
     planned: z.int().positive().optional(),
   }),
 });
-const budgetSchema = z.object({ counts: z.object({ epsilon: z.int().positive(), delta: z.int().positive() }) });
+/** Release 0.1.0 stored a budget below the log's resolution as 0. It is read as the strictest budget that can be stored. */
+const budgetCount = z
+  .int()
+  .nonnegative()
+  .transform((count) => Math.max(count, 1));
+const budgetSchema = z.object({ counts: z.object({ epsilon: budgetCount, delta: budgetCount }) });
 
 /**
  * A number of DP-SGD steps with the same noise multiplier and sampling rate. `planned` is the total number of steps that were planned at

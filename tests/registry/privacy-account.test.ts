@@ -54,6 +54,17 @@ describe('the privacy account of a dataset', () => {
     expect(epsilon).toBeCloseTo(privacyLossEpsilon(taken, delta), 4);
   });
 
+  it('enforces a budget that an earlier release stored as 0, and lets a steward replace it', async () => {
+    const log = newLog();
+    const run = { dataset, run: 'run-1' };
+    await setPrivacyBudget(log, dataset, { epsilon: 1e-7, delta: 1e-13 });
+    expect(await privacyAccount(log, dataset)).toMatchObject({ budget: 1e-6, delta: 1e-12 });
+    await expect(spendPrivacy(log, run, learning)).rejects.toMatchObject({ code: 'not-permitted' });
+    await setPrivacyBudget(log, dataset, { epsilon: 8, delta });
+    await spendPrivacy(log, run, learning);
+    expect(await privacyAccount(log, dataset)).toMatchObject({ budget: 8, runs: [{ steps: 50 }] });
+  });
+
   it('adds up runs so that it holds whatever each was planned after', async () => {
     const log = newLog();
     await spendPrivacy(log, { dataset, run: 'run-1' }, learning);
