@@ -112,11 +112,8 @@ const transientEventKinds: ReadonlySet<HospitalEvent['kind']> = new Set([
   'verified',
 ]);
 
-/**
- * Formats a hospital's event as one line, or returns null if it is not shown.
- * @param isSplit True in a split study, where the server trains on hidden states that the hospitals sent once.
- */
-export function describeHospitalEvent(event: HospitalEvent, isSplit = false, terms?: StudyTerms): string | null {
+/** Formats a hospital's event as one line, or returns null if it is not shown. */
+export function describeHospitalEvent(event: HospitalEvent, terms?: StudyTerms): string | null {
   switch (event.kind) {
     case 'connecting':
       return `Connecting to ${event.server}.`;
@@ -143,9 +140,9 @@ export function describeHospitalEvent(event: HospitalEvent, isSplit = false, ter
       return `${event.isShared ? 'Shared model' : 'Local model'} after round ${event.round}, ${event.split} set: ${describeMetrics(event.metrics)}`;
     case 'contributed': {
       const examples = plural(event.examples, 'example', 'examples');
-      return isSplit
-        ? `Round ${event.round}: the server trained on ${examples} from this hospital.`
-        : `Round ${event.round}: sent a model update trained on ${examples}.`;
+      return terms?.recipe.split === undefined
+        ? `Round ${event.round}: sent a model update trained on ${examples}.`
+        : `Round ${event.round}: the server trained on ${examples} from this hospital.`;
     }
     case 'published':
       return `Round ${event.round} is complete, with contributions from ${plural(event.hospitals, 'hospital', 'hospitals')}.`;
@@ -328,8 +325,7 @@ async function join(file: string, { flags: given, open, store }: WithDatasets, a
     if (event.kind === 'evaluation' && validates)
       return `Results on all of this hospital’s rows: ${describeMetrics(event.metrics)}`;
     if (event.kind === 'finished' && validates) return `Validation complete. The adapter is in ${event.folder}.`;
-    if (event.kind !== 'contributed' || terms.steps === undefined)
-      return describeHospitalEvent(event, split !== undefined, terms);
+    if (event.kind !== 'contributed' || terms.steps === undefined) return describeHospitalEvent(event, terms);
     return describeSentSteps(terms, heard, event.round);
   };
   const progress = createJoinProgress();

@@ -10,6 +10,7 @@ import { takeFolder } from '../../src-enclave/base/folder-lock.ts';
 import { showStatus } from '../../src-enclave/cli/status-command.ts';
 import { statusFileName, statusFileText } from '../../src-enclave/protocol/contracts/status-file.ts';
 import { localTime } from '../../src-enclave/report/local-time.ts';
+import { sampleTerms } from '../support/federation/sample-terms.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 
 it('a hospital that has left is no hospital that is not connected', async () => {
@@ -48,8 +49,10 @@ it('of few test rows, both models are told beside each other', () => {
 
 it('a hospital of a split study sends nothing in a round', () => {
   const event = { kind: 'contributed', round: 1, examples: 1, loss: 0.6 } as const;
-  expect(describeHospitalEvent(event)).toBe('Round 1: sent a model update trained on 1 example.');
-  expect(describeHospitalEvent(event, true)).toBe('Round 1: the server trained on 1 example from this hospital.');
+  const terms = sampleTerms();
+  const split = sampleTerms({ recipe: { ...terms.recipe, split: { cut: 3, format: 'fp16', noise: 0 } } });
+  expect(describeHospitalEvent(event, terms)).toBe('Round 1: sent a model update trained on 1 example.');
+  expect(describeHospitalEvent(event, split)).toBe('Round 1: the server trained on 1 example from this hospital.');
 });
 
 it('hidden states that left are not called 0 bytes of records', () => {

@@ -124,7 +124,7 @@ it.each([
   const state = { ...coordinator.state, quorum: terms.minimumHospitals };
   expect(describeSteps(state, () => false, clock.now(), terms)).toContain(said);
   const note = { hospitals: ['h03'], others: 0, sinceMs: 0, deadlineMs: 60_000 };
-  expect(describeHospitalEvent({ kind: 'waiting', ...note }, false, terms)).toContain(said);
+  expect(describeHospitalEvent({ kind: 'waiting', ...note }, terms)).toContain(said);
 });
 
 it('does not promise a total of counts without a hospital that it needs', () => {

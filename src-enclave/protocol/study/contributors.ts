@@ -41,13 +41,16 @@ export const needsAllMembers = ({ fewest, only }: SumRule): boolean => fewest > 
 export const needsAllHospitals = (terms: SumTerms, sum: SumKind = 'training'): boolean =>
   needsAllMembers(sumRule(terms, sum));
 
+export const isUnattestedAndNeedsAll = (terms: SumTerms, sum?: SumKind): boolean =>
+  terms.unattested !== undefined && needsAllHospitals(terms, sum);
+
 /**
  * Returns what an unattested study cannot do without one of its hospitals, or null if the office may continue without it. An attested study
  * accepts that order, and then reports that too few hospitals remain.
  */
 export function neededFor(terms: SumTerms, validates: boolean, hasTrained: boolean): 'training' | 'results' | null {
   const sum = validates ? 'validation' : hasTrained ? 'results' : 'training';
-  if (terms.unattested === undefined || !needsAllHospitals(terms, sum)) return null;
+  if (!isUnattestedAndNeedsAll(terms, sum)) return null;
   return sum === 'training' ? sum : 'results';
 }
 

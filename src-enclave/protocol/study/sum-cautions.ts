@@ -6,7 +6,7 @@ import { specOf } from '../tasks/index.ts';
 import { isSecure } from '../wire/aggregation-rule.ts';
 import { minRowsInSum } from '../wire/masked-steps.ts';
 import { sentence, type Sentence } from '../words/sentence.ts';
-import { minContributors, needsAllHospitals } from './contributors.ts';
+import { isUnattestedAndNeedsAll, minContributors } from './contributors.ts';
 import { countsAlone, minTestRows, minShownCount as smallest } from './count-terms.ts';
 import type { StudyTerms } from './study.ts';
 
@@ -36,7 +36,7 @@ export function sumCautions(terms: StudyTerms, privacy: WantedPrivacy | undefine
   const hasScores = hasResults && ['class', 'labels'].includes(specOf(recipe.task).target.kind);
   const hides = counts?.hidesSmallCounts === true;
   // Only on an unattested server do the hospitals bind their masks to the list of members (secagg/sum-hospital.ts).
-  const needsAll = terms.unattested !== undefined && needsAllHospitals(terms);
+  const needsAll = isUnattestedAndNeedsAll(terms);
   return given([
     hasSums &&
       (steps ?? needsAll) &&

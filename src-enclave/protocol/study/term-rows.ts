@@ -13,7 +13,7 @@ import type { Catalogue } from '../words/en/index.ts';
 import { clauses, sentence, sentences, type Argument, type Sentence } from '../words/sentence.ts';
 import { describeDisclosures } from './disclosures.ts';
 import { maxHeadRows, type InvitationBody, type StudyRecipe, type StudyTerms } from './study.ts';
-import { minContributors, needsAllHospitals } from './contributors.ts';
+import { isUnattestedAndNeedsAll, minContributors } from './contributors.ts';
 import { countsAlone, countTopics, namedFor } from './count-terms.ts';
 import { sumCautions } from './sum-cautions.ts';
 import { allowsProbing } from './unattested.ts';
@@ -273,7 +273,7 @@ function aggregationRows(terms: StudyTerms): Rows {
     ],
     [
       'deadline',
-      terms.unattested && needsAllHospitals(terms)
+      isUnattestedAndNeedsAll(terms)
         ? sentence('terms.unattested.waitsForAll')
         : time === null
           ? sentence(`terms.waitsForAll.${each}`)
