@@ -132,6 +132,7 @@ export default defineConfig({
           env: { ...env, CLOISTER_SOAK: '1' },
           testTimeout: 7_200_000,
           pool: 'forks',
+          setupFiles: shared.setupFiles,
         },
       },
       { test: { name: 'golden', include: ['tests/golden/**/*.test.ts'], env, testTimeout: 300_000, ...shared } },

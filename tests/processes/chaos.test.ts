@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { faultSchedule, runChaos } from '../support/federation/chaos.ts';
 import { makeStudyOnDisk, type StudyChanges } from '../support/federation/study-on-disk.ts';
+import { isSoak } from '../support/soak.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 
-const isSoak = process.env['CLOISTER_SOAK'] === '1';
 /** Two seeds whose schedules have every kind of fault between them, one for each way; many with CLOISTER_SOAK. */
 const seedsOf = (seed: number): readonly number[] =>
   isSoak ? Array.from({ length: Number(process.env['CLOISTER_SCHEDULES'] ?? 200) }, (_, index) => index + 1) : [seed];
