@@ -27,7 +27,7 @@ const fileColumn = 'file';
 type Columns = ImportAnswer<'fields'>['columns'];
 type Column = SourceFacts['columns'][number];
 
-export function FieldsPage({ view, forms, change, next, isSaving, frame }: PageProps): ReactElement {
+export function FieldsPage({ view, forms, change, next, isSaving, whileSaving, frame }: PageProps): ReactElement {
   const { t, format } = useTexts();
   const words = useProblemWords();
   const [isPreviewing, setPreviewing] = useState(false);
@@ -99,7 +99,7 @@ export function FieldsPage({ view, forms, change, next, isSaving, frame }: PageP
           {t('importing.fields.noPerson')}
         </Note>
       )}
-      <SchemaCard view={view} forms={forms} change={change} />
+      <SchemaCard view={view} forms={forms} change={change} whileSaving={whileSaving} />
       <LabelSource forms={forms} change={change} />
       <Card label={t('importing.fields.table')} padding="none">
         <ColumnsTable

@@ -96,7 +96,8 @@ function FilledPage({
   forms,
   change,
 }: ImportPagesProps & Pick<PageProps, 'forms' | 'change'>): ReactElement {
-  const [isSaving, setSaving] = useState(false);
+  const [pendingSaves, setPendingSaves] = useState(0);
+  const isSaving = pendingSaves > 0;
   const { id } = view;
   const shown = useRef(page);
   useEffect(() => {
@@ -104,13 +105,15 @@ function FilledPage({
     if (shown.current !== page) document.querySelector<HTMLElement>('main h1')?.focus();
     shown.current = page;
   }, [page]);
+  const whileSaving: PageProps['whileSaving'] = async (work) => {
+    setPendingSaves((count) => count + 1);
+    return await work.finally(() => setPendingSaves((count) => count - 1));
+  };
   const save: PageProps['save'] = async (more = {}) => {
-    setSaving(true);
     const given = { ...forms, ...more };
     // Sending the split settings early lets the enclave compute the split while the user fills in the permission.
     const answers = { ...(page === 'identifiers' ? answersOf('split', given) : {}), ...answersOf(page, given) };
-    const saved = await attempt(api.imports.answer({ id, answers }));
-    setSaving(false);
+    const saved = await whileSaving(attempt(api.imports.answer({ id, answers })));
     if (saved !== undefined) keepImport(saved);
     return saved;
   };
@@ -126,6 +129,7 @@ function FilledPage({
       if ((await save()) !== undefined && after !== null) to(after);
     },
     isSaving,
+    whileSaving,
     frame: {
       view,
       onPage: to,

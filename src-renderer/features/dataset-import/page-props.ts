@@ -10,6 +10,8 @@ export type PageProps = {
   readonly save: (more?: Partial<ImportForms>) => Promise<ImportView | undefined>;
   readonly next: () => Promise<void>;
   readonly isSaving: boolean;
+  /** Sets `isSaving` until `work` has settled, so that the import does not continue without its result. */
+  readonly whileSaving: <Result>(work: Promise<Result>) => Promise<Result>;
   readonly frame: {
     readonly view: ImportView;
     readonly onPage: (page: ImportPage) => void;

@@ -12,7 +12,9 @@ import { SchemaPick } from '../forms/schema-pick.tsx';
 import type { PageProps } from './page-props.ts';
 import { withSchema } from './schema-answer.ts';
 
-export function SchemaCard({ view, forms, change }: Pick<PageProps, 'view' | 'forms' | 'change'>): ReactElement | null {
+type SchemaCardProps = Pick<PageProps, 'view' | 'forms' | 'change' | 'whileSaving'>;
+
+export function SchemaCard({ view, forms, change, whileSaving }: SchemaCardProps): ReactElement | null {
   const { t } = useTexts();
   const [error, setError] = useState<string>();
   const newest = useRef(forms.fields);
@@ -39,7 +41,7 @@ export function SchemaCard({ view, forms, change }: Pick<PageProps, 'view' | 'fo
           help={`${t('forms.schemaHelp')} ${t('forms.schemaOptional')}`}
           chosen={typeof schema === 'object' ? schema.name : undefined}
           error={error}
-          onPick={(picked) => void take(picked)}
+          onPick={(picked) => void whileSaving(take(picked))}
         />
         {schema !== undefined && !Object.values(fields.columns).includes('answer') && (
           <Note>{t('forms.noColumns')}</Note>

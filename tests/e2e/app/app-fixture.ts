@@ -29,6 +29,8 @@ export type RunningApp = {
   readonly electron: ElectronApp | null;
   /** Presses something that asks for a file or folder, and answers with this one. */
   readonly pick: (path: string, press: () => Promise<void>) => Promise<void>;
+  /** Presses something that saves, and returns where it saves: `folder` in Electron, which asks, and the browser shell's own folder. */
+  readonly saveTo: (folder: string, press: () => Promise<void>) => Promise<string>;
   /** Ends the app as a person would, and starts it again on the same data. */
   readonly relaunch: () => Promise<void>;
 };
@@ -169,12 +171,18 @@ export async function withApp(work: (app: RunningApp) => Promise<void>, options:
         home,
         api,
         pick: (path, press) => shell.pick(path, press),
+        saveTo: async (folder, press) => {
+          await (isElectron ? shell.pick(folder, press) : press());
+          return isElectron ? folder : join(home, 'exports');
+        },
         relaunch: async () => {
           await shell.end();
           shell = await open();
         },
       });
     } finally {
+      // Electron would ask what to do with a run that is still active. The call fails if the test has already closed the window.
+      if (isElectron) await api.settings.change({ onCloseDuringRun: 'pause' }).catch(() => {});
       await shell.end();
     }
   } finally {

@@ -3,7 +3,7 @@
 
 import { access } from 'node:fs/promises';
 import { join } from 'node:path';
-import { expect, isElectron, openDialog, test, withApp } from './app-fixture.ts';
+import { expect, openDialog, test, withApp } from './app-fixture.ts';
 
 test('from launch to a result in two clicks, and to the page for colleagues in two more', async () => {
   // What it takes is printed, never asserted: other work on the computer makes it longer.
@@ -28,7 +28,7 @@ test('from launch to a result in two clicks, and to the page for colleagues in t
     await page.getByRole('button', { name: 'Report for colleagues…' }).click();
     const save = async (): Promise<void> =>
       await page.getByRole('menuitem', { name: 'One-page summary (HTML)' }).click();
-    await (isElectron ? app.pick(app.home, save) : save());
+    await app.saveTo(app.home, save);
     await expect(page.getByText(/SIMULATED-page-.*\.html/).first()).toBeVisible();
     const [summary] = await app.api.runs.list();
     expect(summary?.state).toBe('finished');
@@ -67,9 +67,7 @@ test('by keyboard alone', { tag: '@release' }, async () => {
 });
 
 test('says where the simulation is simulated, and what it says to nobody', async () => {
-  await withApp(async ({ page, api }) => {
-    // The simulation is still running when the app ends, and Electron would ask what to do with it.
-    await api.settings.change({ onCloseDuringRun: 'pause' });
+  await withApp(async ({ page }) => {
     const outside: string[] = [];
     page.on('request', (request) => {
       // `URL.origin` is "null" for the desktop app's own scheme, so the prefix is built from its parts.

@@ -12,7 +12,7 @@ import { goldenJson } from '../../support/golden.ts';
 import { writeRandomModel } from '../../support/random-model.ts';
 import { passphrase } from '../../support/steward.ts';
 import { tinyQwen2 } from '../../support/tiny-chats.ts';
-import { expect, openDialog, test, withApp, type RunningApp } from './app-fixture.ts';
+import { enclavePid, expect, openDialog, test, withApp, type RunningApp } from './app-fixture.ts';
 import { choose, fillPermission } from './permission-form.ts';
 import { untilState } from './tiny-runs.ts';
 
@@ -76,17 +76,15 @@ async function train(app: RunningApp, button: string): Promise<string> {
 }
 
 async function useModel(app: RunningApp): Promise<void> {
-  const { page, home } = app;
+  const { page } = app;
   await press(app, 'Use this model');
   await page.getByRole('textbox', { name: 'Text' }).fill('The patient lost 3 kg. Body weight was 81,5 kg.');
   await press(app, 'Predict');
   await expect(page.getByRole('row', { name: /^weight_kg/ })).toContainText('81.5 kg');
   await app.pick(file, async () => await press(app, 'Choose file…'));
-  // Electron asks for a folder, and the browser shell saves into its own.
-  const target = app.electron === null ? join(home, 'exports') : await mkdtemp(join(folder, 'out-'));
-  const save = async (button: Locator): Promise<void> =>
-    await (app.electron === null ? button.click() : app.pick(target, async () => await button.click()));
-  await save(page.getByRole('button', { name: /hips\.jsonl/ }));
+  const chosen = await mkdtemp(join(folder, 'out-'));
+  const save = async (button: Locator): Promise<string> => await app.saveTo(chosen, async () => await button.click());
+  const target = await save(page.getByRole('button', { name: /hips\.jsonl/ }));
   await expect.poll(async () => await readdir(target).catch(() => [])).toContain('answers-hips.csv');
   const table = await readFile(join(target, 'answers-hips.csv'));
   const lines = parse<Record<string, string>>(table, { bom: true, columns: true });
@@ -137,8 +135,6 @@ test('a form is learned from a table, reviewed, and brought to a study', { tag: 
   await withApp(async (app) => {
     const { page } = app;
     page.setDefaultTimeout(30_000);
-    // The study is still running when the app ends.
-    await app.api.settings.change({ onCloseDuringRun: 'pause' });
     await importTable(app, async () => {
       for (const name of fields) await choose(page, new RegExp(`Use of ${name}`), 'Label or response');
     });
@@ -193,6 +189,26 @@ test('a column edit is kept while a schema is being read', { tag: '@release' }, 
     await see(app, 'Remove definition');
     for (const name of fields)
       await expect(page.getByRole('button', { name: new RegExp(`Use of ${name}`) })).toContainText('Label or response');
+  });
+});
+
+test('the import cannot continue while a schema is being checked', { tag: '@release' }, async () => {
+  await withApp(async (app) => {
+    await openColumns(app);
+    await choose(app.page, /Use of fever/, 'Label or response');
+    const next = app.page.getByRole('button', { name: /^Check for identifiers/ });
+    await expect(next).toBeEnabled();
+    const enclave = await enclavePid(app);
+    process.kill(enclave, 'SIGSTOP');
+    try {
+      await chooseSchema(app, 'kg');
+      await expect(next).toBeDisabled();
+    } finally {
+      process.kill(enclave, 'SIGCONT');
+    }
+    await next.click();
+    await see(app, 'Continue to approval');
+    expect(await app.api.imports.list()).toMatchObject([{ answers: { fields: { schema: { name: 'form.json' } } } }]);
   });
 });
 

@@ -75,29 +75,10 @@ const toStudies = async (page: Page): Promise<void> =>
 
 /** @returns The path of what was saved: the only thing there whose name is so. */
 async function saved(app: RunningApp, button: string, name: RegExp): Promise<string> {
-  const target = app.electron === null ? join(app.home, 'exports') : folder;
-  const save = async (): Promise<void> => await press(app.page, button);
-  await (app.electron === null ? save() : app.pick(target, save));
+  const target = await app.saveTo(folder, async () => await press(app.page, button));
   const found = async () => (await readdir(target).catch(() => [])).find((one) => name.test(one));
   await expect.poll(found).toBeDefined();
   return join(target, (await found()) ?? '');
-}
-
-/** It ends without asking, also when a step has failed while its study runs. */
-async function withQuittingApp(
-  work: (app: RunningApp) => Promise<void>,
-  prepare: (home: string) => Promise<void>,
-): Promise<void> {
-  await withApp(
-    async (app) => {
-      try {
-        await work(app);
-      } finally {
-        await app.api.settings.change({ onCloseDuringRun: 'pause' });
-      }
-    },
-    { prepare },
-  );
 }
 
 /** A hospital whose steward has signed 60 labelled letters, for a study of this title. */
@@ -124,7 +105,7 @@ async function withHospital(place: number, signedFor: string, work: (app: Runnin
     await importFile(data, file, answers);
     data.close();
   };
-  await withQuittingApp(work, prepare);
+  await withApp(work, { prepare });
 }
 
 /** From Home. @param more What this hospital has to do besides. */
@@ -205,83 +186,86 @@ test(
   { tag: '@release' },
   async () => {
     test.setTimeout(900_000);
-    await withQuittingApp(async (office) => {
-      const { page } = office;
-      const start = await effortOf('file, description, first letter', page, async () => {
-        await quickStart(office, join(folder, 'letters.csv'), 'acute confusion');
-      });
-      expect.soft(start.clicks).toBe(2);
-      const labelling = await effortOf('60 labels, test run', page, async () => {
-        await labelByKeys(office, 60);
-        await tryLabels(office);
-      });
-      expect.soft(labelling).toEqual({ clicks: 1, fields: 0 });
-      const predicting = await effortOf('predictions for the rest', page, async () => await predictRest(office));
-      expect.soft(predicting).toEqual({ clicks: 2, fields: 0 });
-      await page.goBack();
-      let sent = '';
-      const making = await effortOf('make the study, save its files', page, async () => {
-        await makeStudy(office);
-        sent = await saved(office, 'Save all…', /-send$/);
-      });
-      expect.soft(making).toEqual({ clicks: 7, fields: 7 });
-      const invitation = (hospital: string): string => join(sent, `${hospital}.cloister-study`);
-      await effortOf('the office takes part too', page, async () => await takePartToo(office));
-
-      await withHospital(1, title, async (anna) => {
-        const joining = await joinStudy(
-          'join, with stored data locked',
-          anna,
-          invitation('st-anna'),
-          unlock(anna.page),
-        );
-        expect.soft(joining).toEqual({ clicks: 6, fields: 1 });
-        expect((await anna.api.records.list()).filter(({ kind }) => kind === 'study')).toHaveLength(1);
-        await see(anna.page, /aiting for Riverside/);
-        await withHospital(2, 'A pilot of our own', async (riverside) => {
-          await riverside.api.vault.unlock({ passphrase });
-          const chooseApproval = async (): Promise<void> => {
-            await riverside.page.getByText(/^NREC 26\/0417/).click();
-          };
-          const other = await joinStudy(
-            'join, signed for another title',
-            riverside,
-            invitation('riverside'),
-            chooseApproval,
-          );
-          expect.soft(other).toEqual({ clicks: 6, fields: 0 });
-
-          await effortOf('feasibility, training', page, async () => {
-            await see(page, /^Feasibility$/);
-            await press(page, 'Start training');
-            await see(page, /^Test results$/, 420_000);
-          });
-          for (const hospital of [anna, riverside]) await see(hospital.page, /^Test results$/);
+    await withApp(
+      async (office) => {
+        const { page } = office;
+        const start = await effortOf('file, description, first letter', page, async () => {
+          await quickStart(office, join(folder, 'letters.csv'), 'acute confusion');
         });
-      });
-      await withHospital(3, title, async (lakeside) => {
-        await lakeside.api.vault.unlock({ passphrase });
-        const validating = await joinStudy('validate', lakeside, invitation('lakeside'), async () => {});
-        expect.soft(validating).toEqual({ clicks: 5, fields: 0 });
-        await see(page, /on \d+ rows from Lakeside/);
-      });
+        expect.soft(start.clicks).toBe(2);
+        const labelling = await effortOf('60 labels, test run', page, async () => {
+          await labelByKeys(office, 60);
+          await tryLabels(office);
+        });
+        expect.soft(labelling).toEqual({ clicks: 1, fields: 0 });
+        const predicting = await effortOf('predictions for the rest', page, async () => await predictRest(office));
+        expect.soft(predicting).toEqual({ clicks: 2, fields: 0 });
+        await page.goBack();
+        let sent = '';
+        const making = await effortOf('make the study, save its files', page, async () => {
+          await makeStudy(office);
+          sent = await saved(office, 'Save all…', /-send$/);
+        });
+        expect.soft(making).toEqual({ clicks: 7, fields: 7 });
+        const invitation = (hospital: string): string => join(sent, `${hospital}.cloister-study`);
+        await effortOf('the office takes part too', page, async () => await takePartToo(office));
 
-      await expect.poll(async () => (await office.api.office.list())[0]?.state).toBe('over');
-      const reporting = await effortOf('report', page, async () => {
-        await press(page, 'Write the report');
-        const report = join(await saved(office, 'Export HTML', /^SIMULATED-report-/), 'SIMULATED-report.html');
-        await see(page, /^Saved .*SIMULATED-report-/);
-        expect.soft(await readFile(report, 'utf8')).toMatch(/from 3 hospitals[^]*documents from Lakeside[^]*TRIPOD/);
-      });
-      expect.soft(reporting).toEqual({ clicks: 2, fields: 0 });
-      await page.goBack();
-      await press(page, 'This hospital’s report');
-      await expect(page.getByRole('textbox', { name: 'Outcome definition' })).toHaveValue(/acute confusion|Confused/);
-      await page.goBack();
-      const using = await effortOf('predictions of the study’s model', page, async () => {
-        await predictRest(office, 'predictions-letters-2.csv');
-      });
-      expect.soft(using).toEqual({ clicks: 2, fields: 0 });
-    }, inFloat32);
+        await withHospital(1, title, async (anna) => {
+          const joining = await joinStudy(
+            'join, with stored data locked',
+            anna,
+            invitation('st-anna'),
+            unlock(anna.page),
+          );
+          expect.soft(joining).toEqual({ clicks: 6, fields: 1 });
+          expect((await anna.api.records.list()).filter(({ kind }) => kind === 'study')).toHaveLength(1);
+          await see(anna.page, /aiting for Riverside/);
+          await withHospital(2, 'A pilot of our own', async (riverside) => {
+            await riverside.api.vault.unlock({ passphrase });
+            const chooseApproval = async (): Promise<void> => {
+              await riverside.page.getByText(/^NREC 26\/0417/).click();
+            };
+            const other = await joinStudy(
+              'join, signed for another title',
+              riverside,
+              invitation('riverside'),
+              chooseApproval,
+            );
+            expect.soft(other).toEqual({ clicks: 6, fields: 0 });
+
+            await effortOf('feasibility, training', page, async () => {
+              await see(page, /^Feasibility$/);
+              await press(page, 'Start training');
+              await see(page, /^Test results$/, 420_000);
+            });
+            for (const hospital of [anna, riverside]) await see(hospital.page, /^Test results$/);
+          });
+        });
+        await withHospital(3, title, async (lakeside) => {
+          await lakeside.api.vault.unlock({ passphrase });
+          const validating = await joinStudy('validate', lakeside, invitation('lakeside'), async () => {});
+          expect.soft(validating).toEqual({ clicks: 5, fields: 0 });
+          await see(page, /on \d+ rows from Lakeside/);
+        });
+
+        await expect.poll(async () => (await office.api.office.list())[0]?.state).toBe('over');
+        const reporting = await effortOf('report', page, async () => {
+          await press(page, 'Write the report');
+          const report = join(await saved(office, 'Export HTML', /^SIMULATED-report-/), 'SIMULATED-report.html');
+          await see(page, /^Saved .*SIMULATED-report-/);
+          expect.soft(await readFile(report, 'utf8')).toMatch(/from 3 hospitals[^]*documents from Lakeside[^]*TRIPOD/);
+        });
+        expect.soft(reporting).toEqual({ clicks: 2, fields: 0 });
+        await page.goBack();
+        await press(page, 'This hospital’s report');
+        await expect(page.getByRole('textbox', { name: 'Outcome definition' })).toHaveValue(/acute confusion|Confused/);
+        await page.goBack();
+        const using = await effortOf('predictions of the study’s model', page, async () => {
+          await predictRest(office, 'predictions-letters-2.csv');
+        });
+        expect.soft(using).toEqual({ clicks: 2, fields: 0 });
+      },
+      { prepare: inFloat32 },
+    );
   },
 );

@@ -145,10 +145,9 @@ test('two runs are compared, and an adapter is exported and loaded again', { tag
             .getByRole('dialog')
             .getByRole('button', { name: /^Export/ })
             .click();
-        if (app.electron === null) await press();
-        else await app.pick(exports, press);
+        const target = await app.saveTo(exports, press);
         await expect(page.getByText('The exported adapter was reloaded').first()).toBeVisible({ timeout: 60_000 });
-        const folder = await onlyFolder(app.electron === null ? join(app.home, 'exports') : exports);
+        const folder = await onlyFolder(target);
         expect(folder).toMatch(/SIMULATED-/);
         expect(await readdir(folder)).toEqual(
           expect.arrayContaining(['adapter_config.json', 'adapter_model.safetensors', 'README.md']),
@@ -157,7 +156,7 @@ test('two runs are compared, and an adapter is exported and loaded again', { tag
 
         await page.getByRole('button', { name: /^Export adapter/ }).click();
         await page.getByRole('dialog').getByText('ONNX Runtime', { exact: true }).click();
-        await (app.electron === null ? press() : app.pick(exports, press));
+        await app.saveTo(exports, press);
         await expect(page.getByText(/^Saved .*-onnx/).first()).toBeVisible({ timeout: 60_000 });
         expect(await readFile(`${folder}-onnx/README.md`, 'utf8')).toMatch(/SIMULATED[^]*measured during the run/);
       },

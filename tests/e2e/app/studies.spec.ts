@@ -61,8 +61,7 @@ async function takeOutAndLeave(app: RunningApp): Promise<void> {
   const { page } = app;
   /** Saves something, and returns its folder. */
   const saved = async (press: () => Promise<void>, prefix: string): Promise<string> => {
-    const target = app.electron === null ? join(app.home, 'exports') : await mkdtemp(join(folder, 'out-'));
-    await (app.electron === null ? press() : app.pick(target, press));
+    const target = await app.saveTo(await mkdtemp(join(folder, 'out-')), press);
     await expect(page.getByText(new RegExp(`^Saved .*${prefix}`)).first()).toBeVisible();
     const name = (await readdir(target)).find((one) => one.startsWith(prefix));
     return join(target, name ?? '');
@@ -180,7 +179,6 @@ test('joining leads through an import, and returns with the dataset and all inpu
       await press('Agree and join');
       await expect(page.getByText(/^Agreed\./).first()).toBeVisible();
       expect((await app.api.studies.list())[0]?.agreement?.registered?.dataset).toBe('data@1');
-      await app.api.settings.change({ onCloseDuringRun: 'pause' });
     });
   } finally {
     await server.end('SIGKILL');

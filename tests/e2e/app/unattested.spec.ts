@@ -62,7 +62,6 @@ async function withHospital(place: number, work: (app: RunningApp) => Promise<vo
   };
   await withApp(
     async (app) => {
-      await app.api.settings.change({ onCloseDuringRun: 'pause' });
       await app.api.vault.unlock({ passphrase });
       await work(app);
     },

@@ -28,7 +28,6 @@ test('two clicks lead from a test run to the predictions for the rest', { tag: '
         await expect.poll(exported).toContain(name);
         return parse<Record<string, string>>(await readFile(join(home, 'exports', name)), { bom: true, columns: true });
       };
-      await app.electron?.electron.evaluate(({ shell }) => void (shell.showItemInFolder = () => {}));
       await api.vault.unlock({ passphrase });
       const { id } = await api.trials.onLabels({ dataset: 'letters@2' });
       await untilState(app, id, 'finished');
@@ -75,7 +74,7 @@ test('two clicks lead from a test run to the predictions for the rest', { tag: '
           .getByRole('dialog')
           .getByRole('button', { name: /^Export/ })
           .click();
-      await (app.electron === null ? save() : app.pick(join(home, 'exports'), save));
+      await app.saveTo(join(home, 'exports'), save);
       await expect(page.getByText('The exported adapter was reloaded').first()).toBeVisible({ timeout: 60_000 });
       const decision = await readFile(join(home, 'exports', `minilm-med-${id}`, 'decision.json'), 'utf8');
       expect(JSON.parse(decision)).toMatchObject({ finding: { threshold: 0.99 } });
