@@ -1,7 +1,8 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { setTimeout as delay } from 'node:timers/promises';
 import { expect, it, onTestFinished } from 'vitest';
-import { LabellingSession } from '../../src-enclave/client/data/labelling-session.ts';
+import { LabellingSession, maxWaitForRankingMs } from '../../src-enclave/client/data/labelling-session.ts';
 import { createDataService } from '../../src-enclave/client/data/data-service.ts';
 import { newestEntries } from '../../src-enclave/client/data/audit-reader.ts';
 import type { DatasetCard } from '../../src-enclave/protocol/datasets/dataset.ts';
@@ -291,6 +292,17 @@ it('keeps a changed description encrypted, in backups and off the card, and eras
   expect(await handlers.labelling.show({ dataset })).toMatchObject({ description: null, matches: [] });
   await handlers.withdrawals.withdraw({ request: { scope: 'dataset', dataset }, hospital: 'North' });
   expect(await vault.expectOpen().vault.content.readNote(card.contentSha256)).toBeNull();
+});
+
+it('chooses the row by the new description, also if the model is still busy with the previous one', async () => {
+  const { data } = await imported(40, described('gout'));
+  const openReader = async () => await delay(maxWaitForRankingMs + 1000).then(modelsInTest.openReader);
+  const session = await LabellingSession.open(dataset, { data, openReader, nowMs, onProgress: () => {} });
+  await expect.poll(() => session.view().matches).not.toEqual([]);
+  await session.describe('cellulitis');
+  const { first = '', highlight } = session.view().shown ?? {};
+  await session.end();
+  expect(first.slice(highlight?.start ?? 0, highlight?.end ?? 0)).toContain('cellulitis');
 });
 
 it.each([

@@ -41,7 +41,7 @@ type Opened = {
 
 const maxListedMatches = 8;
 /** The longest wait for the model before the first row is chosen. After that, the description's keywords alone choose it. */
-const maxWaitForRankingMs = 3000;
+export const maxWaitForRankingMs = 3000;
 
 export class LabellingSession {
   readonly follower: ActiveLearner<PooledRow>;
@@ -205,6 +205,8 @@ export class LabellingSession {
 
   async #waitForRanking(): Promise<void> {
     await Promise.race([this.follower.firstRanked(), delay(maxWaitForRankingMs, null, { ref: false })]);
+    // While the model is busy with earlier work, the rows are still in the order of the previous description.
+    await this.follower.rankedByKeywords();
   }
 
   #rowOf(row: number): PooledRow {

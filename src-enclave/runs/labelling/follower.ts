@@ -43,6 +43,8 @@ export class ActiveLearner<Row extends PoolRow = PoolRow> {
   #given: GivenByRow = new Map();
   /** The description that was asked for. `isNew` means that the search for it has not started. */
   #wanted: { readonly text: string | null; isNew: boolean } = { text: null, isNew: false };
+  #rankedByKeywords = Promise.resolve();
+  #onRankedByKeywords = (): void => undefined;
   #firstRanked = Promise.resolve();
   #onFirstRanked = (): void => undefined;
   #isStale = false;
@@ -65,8 +67,14 @@ export class ActiveLearner<Row extends PoolRow = PoolRow> {
   /** Starts ranking by another description, or by none. */
   describe(text: string | null): void {
     this.#wanted = { text, isNew: true };
+    this.#rankedByKeywords = new Promise((resolve) => (this.#onRankedByKeywords = resolve));
     this.#firstRanked = new Promise((resolve) => (this.#onFirstRanked = resolve));
     this.#wake();
+  }
+
+  /** Resolves when the current description has replaced the previous one, and its keywords rank the rows. */
+  async rankedByKeywords(): Promise<void> {
+    await Promise.race([this.#rankedByKeywords, this.#work]);
   }
 
   /** Resolves when the most promising rows have been ranked by the current description. */
@@ -155,12 +163,13 @@ export class ActiveLearner<Row extends PoolRow = PoolRow> {
   /** Ranks the pool by the description's keywords at once, and by its meaning as soon as the model has loaded. */
   async #startSearch(): Promise<void> {
     const [{ pool, allRows, labels, isMultiLabel }, { signal }, wanted] = [this.#options, this.#abort, this.#wanted];
-    const { text } = wanted;
-    if (text === null) await this.ranking.startSearch(null);
+    const [{ text }, onRankedByKeywords] = [wanted, this.#onRankedByKeywords];
+    if (text === null) await this.ranking.startSearch(null).then(onRankedByKeywords);
     else {
       const sources = pool.filter(({ part }) => part === 'train').map(sourceOf);
       const description = new Description(await weighKeywords(text, sources, signal));
       await this.ranking.startSearch({ description, label: describedLabel(text, labels, isMultiLabel) }, signal);
+      onRankedByKeywords();
       const reader = await this.#openReader();
       const [read] = await reader.read([{ first: text, second: null }], signal);
       description.vector = meanOfRows(expectDefined(read, 'description').vectors, reader.width);
