@@ -129,6 +129,8 @@ test_in_electron() {
   chmod 755 "$folder"
   mkdir -m 777 "$folder/out"
   export ELECTRON_OVERRIDE_DIST_PATH=$electron_runtime
+  # That user cannot write to the checkout, so the programs that the tests start are built first.
+  npx --no-install node --eval "require('./tests/support/built-programs.ts').builtProgram('cloister')" || return
   # If that user cannot read the checkout, the tests run in a copy.
   if ! setpriv --reuid=65534 --regid=65534 --clear-groups test -r "$PWD/package.json"; then
     cp -a --reflink=auto . "$folder/checkout" && chmod 755 "$folder/checkout" || return
