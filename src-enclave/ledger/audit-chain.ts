@@ -10,7 +10,7 @@ import { createSerialQueue } from '../base/serial-queue.ts';
 import { type AuditEvent, auditEventSchema } from '../protocol/datasets/audit-event.ts';
 import { type DeviceKey, openDeviceKey } from './device-key.ts';
 import { type Head, retentionStatement, signHead } from './head.ts';
-import { findEnd } from './chain-tail.ts';
+import { findEnd, type VerifiedPrefix } from './chain-tail.ts';
 import { type AuditEntry, entryOf, type EntryRange, readEntries } from './read-chain.ts';
 import { type AuditRecord, momentOf, maxUnsigned, noHash } from './record.ts';
 import { planRetention, removeSegments } from './retention.ts';
@@ -26,6 +26,8 @@ export type AuditChainOptions = {
   /** The maximum size of a segment, from 4 KiB to 32 MiB. It is exceeded only if a single record is larger. */
   readonly segmentBytes?: number;
   readonly patienceMs?: number;
+  /** Pass the same object each time, so that only the records added since the last opening need to be verified. */
+  readonly verified?: VerifiedPrefix;
   /** Replaces file access in tests, to simulate a full disk. */
   readonly openFile?: OpenSegmentFile;
 };
@@ -99,7 +101,7 @@ export async function openAuditChain(folder: string, options: AuditChainOptions)
       'Another Cloister process on this computer is writing to the audit log. Close that process, then try again.',
       options.patienceMs,
     );
-    const { end, tail, firstSegment } = await findEnd(folder);
+    const { end, tail, firstSegment } = await findEnd(folder, options.verified);
     const key = await openDeviceKey(folder, end === null);
     if (end !== null && end.key !== key.publicKey)
       throw new Failure(

@@ -4,6 +4,7 @@
 import { createSerialQueue } from '../base/serial-queue.ts';
 import type { AuditEvent } from '../protocol/datasets/audit-event.ts';
 import { openAuditChain, type AuditChain } from './audit-chain.ts';
+import { VerifiedPrefix } from './chain-tail.ts';
 import type { AuditEntry } from './read-chain.ts';
 
 export type AuditLog = {
@@ -23,9 +24,10 @@ const lockTimeoutMs = 8000;
 
 export function openAuditLog(folder: string, nowMs: () => number): AuditLog {
   const inTurn = createSerialQueue();
+  const verified = new VerifiedPrefix();
   const use: AuditLog['use'] = async (work) =>
     await inTurn(async () => {
-      const chain = await openAuditChain(folder, { nowMs, patienceMs: lockTimeoutMs });
+      const chain = await openAuditChain(folder, { nowMs, patienceMs: lockTimeoutMs, verified });
       try {
         return await work(chain);
       } finally {

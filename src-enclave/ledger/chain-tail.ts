@@ -1,6 +1,7 @@
 // Finds the end of a chain so that a writer can continue it. Only the newest segment's links and signatures are checked. Older segments are
 // left to verify-chain.ts, so the cost of opening does not grow with the chain.
 
+import { sha256Hex } from '../base/digest.ts';
 import { verifierOf } from './device-key.ts';
 import { retentionStatement, statementOf } from './head.ts';
 import { brokenChain, newerChain } from './read-chain.ts';
@@ -24,18 +25,37 @@ type FoundEnd = {
   readonly firstSegment: number;
 };
 
+/**
+ * Remembers how much of a segment has been verified, for a program that opens the chain repeatedly. Those bytes are then only hashed, which
+ * is far cheaper than parsing every record and checking every signature. If any of them has changed, the whole segment is verified again.
+ */
+export class VerifiedPrefix {
+  #known: { readonly end: ChainEnd; readonly digest: string } | null = null;
+
+  /** Returns the end of the verified records if the segment still starts with them, and null otherwise. */
+  endIn(segment: number, bytes: Uint8Array): ChainEnd | null {
+    if (this.#known?.end.segment !== segment) return null;
+    const { end, digest } = this.#known;
+    return sha256Hex(bytes.subarray(0, end.sizeBytes)) === digest ? end : null;
+  }
+
+  remember(end: ChainEnd, bytes: Uint8Array): void {
+    this.#known = { end, digest: sha256Hex(bytes.subarray(0, end.sizeBytes)) };
+  }
+}
+
 /** @throws Failure run-invalid, state-newer. File system errors are passed on unchanged. */
-export async function findEnd(folder: string): Promise<FoundEnd> {
+export async function findEnd(folder: string, verified = new VerifiedPrefix()): Promise<FoundEnd> {
   const segments = await listSegments(folder);
   const newest = segments.at(-1);
   const firstSegment = segments[0] ?? 1;
   if (newest === undefined) return { end: null, tail: new Uint8Array(), firstSegment };
-  const { end, tail } = await readEnd(folder, newest);
+  const { end, tail } = await readEnd(folder, newest, verified);
   if (end !== null) return { end, tail, firstSegment };
   // A crash occurred between creating a segment and writing its first record.
   if (newest === 1) return { end: null, tail, firstSegment };
   if (segments.at(-2) !== newest - 1) throw brokenChain(1);
-  const before = await readEnd(folder, newest - 1);
+  const before = await readEnd(folder, newest - 1, verified);
   if (before.end === null || before.tail.length > 0) throw brokenChain(before.end?.index ?? 1);
   return { end: { ...before.end, segment: newest, records: 0, sizeBytes: 0 }, tail, firstSegment };
 }
@@ -51,34 +71,41 @@ function hasValidSignature(record: AuditRecord, { chain, key }: Pick<ChainEnd, '
   return true;
 }
 
-async function readEnd(folder: string, segment: number): Promise<{ end: ChainEnd | null; tail: Uint8Array }> {
+/** Returns the end of a segment after one more line. `end` is null before the first line. @throws Failure run-invalid, state-newer. */
+function extended(end: ChainEnd | null, line: Uint8Array, segment: number): ChainEnd {
+  const record = decodeLine(line);
+  if (record === 'newer') throw newerChain();
+  const isNext = end === null || (record?.index === end.index + 1 && record.previous === end.hash);
+  const header = record?.event.kind === 'segment' ? record.event : null;
+  const known = end ?? header;
+  if (record === null || !isNext || known === null || (end !== null && header !== null))
+    throw brokenChain(end === null ? (record?.index ?? 1) : end.index + 1);
+  if (!hasValidSignature(record, known)) throw brokenChain(record.index);
+  const { index, hash, event } = record;
+  return {
+    chain: known.chain,
+    key: known.key,
+    signEvery: known.signEvery,
+    segment,
+    records: (end?.records ?? 0) + 1,
+    sizeBytes: (end?.sizeBytes ?? 0) + line.length + 1,
+    index,
+    hash,
+    unsigned: event.kind === 'head' ? 0 : (end?.unsigned ?? 0) + 1,
+    retention: event.kind === 'retention' ? event : (end?.retention ?? null),
+  };
+}
+
+async function readEnd(
+  folder: string,
+  segment: number,
+  verified: VerifiedPrefix,
+): Promise<{ end: ChainEnd | null; tail: Uint8Array }> {
   const found = await readSegment(folder, segment);
   if (found === null) throw brokenChain(1);
-  let start: AuditRecord | null = null;
-  let last: AuditRecord | null = null;
-  let unsigned = 0;
-  let sizeBytes = 0;
-  let retention: Retention | null = null;
-  for (const line of found.lines) {
-    const record = decodeLine(line);
-    if (record === 'newer') throw newerChain();
-    const isNext = last === null || (record?.index === last.index + 1 && record.previous === last.hash);
-    if (record === null || !isNext || (last === null) !== (record.event.kind === 'segment'))
-      throw brokenChain(last === null ? (record?.index ?? 1) : last.index + 1);
-    start ??= record;
-    last = record;
-    if (start.event.kind === 'segment' && !hasValidSignature(record, start.event)) throw brokenChain(record.index);
-    unsigned = record.event.kind === 'head' ? 0 : unsigned + 1;
-    sizeBytes += line.length + 1;
-    if (record.event.kind === 'retention') retention = record.event;
-  }
-  if (!looksUnfinished(found.tail)) throw brokenChain((last?.index ?? 0) + 1);
-  if (start?.event.kind !== 'segment' || last === null) return { end: null, tail: found.tail };
-  const { chain, key, signEvery } = start.event;
-  const { index, hash } = last;
-  const records = found.lines.length;
-  return {
-    end: { chain, key, segment, records, sizeBytes, index, hash, unsigned, signEvery, retention },
-    tail: found.tail,
-  };
+  let end = verified.endIn(segment, found.bytes);
+  for (const line of found.lines.slice(end?.records ?? 0)) end = extended(end, line, segment);
+  if (!looksUnfinished(found.tail)) throw brokenChain((end?.index ?? 0) + 1);
+  if (end !== null) verified.remember(end, found.bytes);
+  return { end, tail: found.tail };
 }

@@ -27,6 +27,7 @@ export async function listSegments(folder: string): Promise<readonly number[]> {
 }
 
 type SegmentLines = {
+  readonly bytes: Uint8Array;
   /** The complete lines, without their line feeds. */
   readonly lines: readonly Uint8Array[];
   /** The bytes after the last line feed. */
@@ -44,7 +45,7 @@ export async function readSegment(folder: string, segment: number): Promise<Segm
     lines.push(bytes.subarray(start, end));
     start = end + 1;
   }
-  return { lines, tail: bytes.subarray(start) };
+  return { bytes, lines, tail: bytes.subarray(start) };
 }
 
 /** Reads only the first line of a segment. Returns null if no line ends within `maxBytes`. */
