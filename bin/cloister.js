@@ -72,7 +72,7 @@ if (Number.parseInt(process.versions.node, 10) >= neededVersion) {
   // Compiled once, the sources load in half the time. Not in the shared folder for temporary files, where others could put code.
   process.env.NODE_COMPILE_CACHE ??= join(homedir(), '.cache', 'cloister');
   nodeModule.enableCompileCache(process.env.NODE_COMPILE_CACHE);
-  if (import.meta.url.includes('/node_modules/')) await import('./strip-types.js');
+  await import('./strip-types.js');
   await import('../src-enclave/cli/main.ts');
 } else {
   const program = broughtNode();

@@ -1,13 +1,11 @@
-// Helpers for starting Cloister's own processes and worker threads. Node strips TypeScript types itself, except under node_modules, so an
-// installed Cloister needs a loader. Built bundles need none.
+// Helpers for starting Cloister's own processes and worker threads. The TypeScript sources need a loader, and built bundles need none.
 
 import { setFlagsFromString } from 'node:v8';
 
 const slowGrowth = '--heap-growing-percent=30';
-const isInstalledSource = import.meta.url.includes('/node_modules/') && import.meta.url.endsWith('.ts');
 
 /** The Node options that must precede the name of a TypeScript source file. */
-export const sourceOptions: readonly string[] = isInstalledSource
+export const sourceOptions: readonly string[] = import.meta.url.endsWith('.ts')
   ? [`--import=${new URL('../../bin/strip-types.js', import.meta.url).href}`]
   : [];
 
