@@ -7,7 +7,6 @@ import type { HospitalData } from '../registry/hospital-data.ts';
 import { listCertificates } from '../registry/withdrawal.ts';
 import type { LocalRecords } from '../runs/release/withdrawals.ts';
 import type { Invocation } from './invocation.ts';
-import { withHospital } from './open-hospital.ts';
 
 /** @param store Returns the stored data, if the command keeps it open itself. */
 export function localRecords(asked: Invocation, store?: () => Promise<HospitalData>): LocalRecords {
@@ -17,7 +16,10 @@ export function localRecords(asked: Invocation, store?: () => Promise<HospitalDa
     log: openAuditLog(dataFolders(dataRoot).ledger, nowMs),
     async certificates() {
       try {
-        return await (store ? store().then(read) : withHospital(asked, { allowsSharedAccess: true }, read));
+        if (store) return await read(await store());
+        // This module also loads the import and redaction code, which most callers never need.
+        const { withHospital } = await import('./open-hospital.ts');
+        return await withHospital(asked, { allowsSharedAccess: true }, read);
       } catch (error) {
         if (error instanceof Failure && error.code === 'dataset-missing') return [];
         // Scripts that export without a passphrase keep working. They get a warning that nothing was checked.

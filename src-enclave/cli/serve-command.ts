@@ -8,7 +8,6 @@ import { usualThreads } from '../protocol/options/run-options.ts';
 import { listeningAddress, serveStudy } from '../server/serve-study.ts';
 import { logLevels } from '../server/server-log.ts';
 import { readNamedFile, readStudyFiles, type StudyFiles } from '../server/study-files.ts';
-import { openServerLayers } from '../runs/split/server-layers-training.ts';
 import type { Invocation, GivenFlags } from './invocation.ts';
 import { providerOptionsOf } from './evidence-flags.ts';
 import { requiredAddress, requiredText, optionalText } from './read-flags.ts';
@@ -49,8 +48,12 @@ export async function serve(file: string | null, { given, context, tell, print }
     tls: cert === null || key === null ? null : { cert, key },
     pads: optionalText(given, 'pads'),
     log: (event, fields) => logger[logLevels[event]](fields, event),
-    openServerLayers: async (terms, folder) =>
-      await openServerLayers(terms, { storeRoot: context.storeRoot, threads: usualThreads(context.cores), folder }),
+    openServerLayers: async (terms, folder) => {
+      // Only the server of a split study needs to load the engines and the model code.
+      const { openServerLayers } = await import('../runs/split/server-layers-training.ts');
+      const threads = usualThreads(context.cores);
+      return await openServerLayers(terms, { storeRoot: context.storeRoot, threads, folder });
+    },
   });
   const { terms, address } = serving;
   tell(

@@ -19,7 +19,6 @@ import { confineHospital } from '../confined.ts';
 import { endOnBug, watchForBugs } from '../uncaught-errors.ts';
 import { openParentPort } from '../../base/enclave-port.ts';
 import { enclaveExitCodes } from '../exit-codes.ts';
-import { runOffice } from '../office/office-run.ts';
 import { jobOfStudy } from '../studies/study-folder.ts';
 import { compareWithLocalOnly } from './local-only-comparison.ts';
 import { DataPort } from './data-questions.ts';
@@ -113,9 +112,11 @@ async function begin(given: unknown): Promise<void> {
       log: async (disclosures: readonly LoggedDisclosure[]) => await data.logDisclosures(disclosures, relay.sent),
       signal: stop.signal,
     };
-    if ('isOffice' in job)
+    if ('isOffice' in job) {
+      // Hospitals do not need to load the office's reports.
+      const { runOffice } = await import('../office/office-run.ts');
       await runOffice(job, { ...surroundings, orders, tell: (news) => post({ kind: 'office', news }) });
-    else if ('isLeaving' in job) await notifyLeaving(job, surroundings);
+    } else if ('isLeaving' in job) await notifyLeaving(job, surroundings);
     else if ('isAsking' in job) await askServer(job, surroundings, (answer) => post({ kind: 'answered', answer }));
     else if (job.isComparing === true) await compareWithLocalOnly(job, { ...surroundings, data });
     else

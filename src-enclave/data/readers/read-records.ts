@@ -2,7 +2,6 @@
 // The source is never modified.
 
 import { withoutRows } from './source-failure.ts';
-import { identifySource } from './identify-source.ts';
 import { ReadProgress } from './read-progress.ts';
 import { RowLog } from './row-log.ts';
 import type { NumberedRecord, ReadControls, ReadOptions, ReadSummary, SourceNote } from './source-types.ts';
@@ -24,6 +23,8 @@ export async function* readRecords(
   try {
     const progress = new ReadProgress(controls, () => log.rows);
     progress.check();
+    // The readers of all formats are slow to load, and many programs that import this file never read a source.
+    const { identifySource } = await import('./identify-source.ts');
     const source = await identifySource(path, options);
     notes = source.notes;
     progress.expect(source.totalBytes);
