@@ -90,7 +90,7 @@ export function linearSums<Event>(
         const model = frozen
           ? { ...frozen.labelSpace, encoder: frozen.encoder }
           : { classes: form?.fields.length ?? 0, isMultiLabel: true, form };
-        site = new LinearSite({ ...model, train, validation, termKey });
+        site = new LinearSite({ ...model, train, validation, termKey, revision: terms.revision });
       }
       const contribution = await site.contribute(question, { signal, onRead }, takes);
       // Sums over the validation rows do not fit the linear models: they choose between models, also after later rounds.

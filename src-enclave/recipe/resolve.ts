@@ -6,7 +6,7 @@ import { fallbackDelta } from '../protocol/dp/dp-plan.ts';
 import type { TrainingNumber } from '../protocol/results/run-events.ts';
 import { supports } from '../protocol/tasks/index.ts';
 import { isSecure } from '../protocol/wire/aggregation-rule.ts';
-import type { LinearTerms } from '../protocol/wire/linear-sums.ts';
+import { recipeRevision as revision, type LinearTerms } from '../protocol/wire/linear-sums.ts';
 import { fittingBatch, meanSteps } from '../training/batching/fitting-batch.ts';
 import { dpPasses, dpRecipe } from '../training/dp/dp-recipe.ts';
 import { proposeTogether, type Proposal } from '../training/federated/recommend-mode.ts';
@@ -94,7 +94,7 @@ function headFirstOf({ options, model, data }: Inputs): Recipe['headFirst'] {
   if (data !== null && !canHoldVectors(model, data.windows)) return null;
   // If texts are truncated, the word-count model would see text that the language model does not.
   const words = options.words && options.reading.whole === true;
-  return { words, ...(data?.isLong && options.open.includes('epochs') && { canExtend: true }) };
+  return { words, revision, ...(data?.isLong && options.open.includes('epochs') && { canExtend: true }) };
 }
 
 /** A user who gives one of these options has chosen an adapter. */
@@ -171,7 +171,7 @@ function linearStageOf(recipe: Recipe, { rounds }: FederationOptions, { options,
   const isHeadOnly = recipe.adapter === 'head' && recipe.sparse === undefined;
   const isFinal = isHeadOnly && !isTuningChosen(options) && (rounds === 1 || !options.given.includes('rounds'));
   const shape = { outputs: recipe.labels.length, width: model.hiddenSize, words };
-  return { words, ...(isFinal && { isFinal }), maxBytes: maxSumBytes(shape) };
+  return { words, revision, ...(isFinal && { isFinal }), maxBytes: maxSumBytes(shape) };
 }
 
 function inSteps(recipe: Recipe, federation: FederationOptions, inputs: Inputs): Recipe {

@@ -127,11 +127,12 @@ export function termsOfRecipe(recipe: Recipe, definition: ModelDefinition): Reci
 /** Returns the recipe of a study, whichever release created it. */
 export function recipeOfTerms({ recipe, rounds, aggregation, steps }: RecipeTerms): Recipe {
   const { from: _from, describedLabels: _described, keptLayers = 0, headFirst, ...settings } = recipe;
+  const { words = false, revision } = steps?.linear ?? {};
   return {
     ...settings,
     ...(steps && { epochs: steps.passes / rounds }),
     frozenLayers: keptLayers,
-    headFirst: headFirst || steps?.head ? { words: steps?.linear?.words ?? false } : null,
+    headFirst: headFirst || steps?.head ? { words, ...(revision && { revision }) } : null,
     restarts: steps?.restarts ?? null,
     federation: {
       rounds,

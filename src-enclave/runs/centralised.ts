@@ -122,6 +122,7 @@ export async function* trainCentralised(
       ...toLearn,
       frozen: expectDefined(frozen ?? undefined, 'frozen model'),
       evaluator,
+      revision: plan.training.headFirst?.revision,
       countsWords: plan.training.headFirst?.words === true,
       canExtend: plan.training.headFirst?.canExtend === true && !isTuningAsked,
       tune: isHeadAll && !isTuningAsked ? null : tune,

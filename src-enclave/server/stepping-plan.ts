@@ -16,6 +16,7 @@ export function coordinatorPlan(recipe: Recipe, rateOf: (tensor: string) => numb
     isMultiLabel: hasLabelSets(recipe.task),
     headTensors: plan.head?.tensors ?? [],
     form: recipe.form,
+    revision: linear.revision,
   };
   return { ...plan, linear: { ...linear, task } };
 }

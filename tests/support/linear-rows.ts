@@ -14,17 +14,17 @@ export const width = 6;
 const common = 'pain fever cough rash nausea chest head back knee skin heart lung blood sleep weight throat'.split(' ');
 const signs = ['thrombosis', 'pneumonia', 'delirium'];
 
-export type Shape = { readonly classes: number; readonly isMultiLabel: boolean };
+export type Shape = { readonly classes: number; readonly isMultiLabel: boolean; readonly revision?: 2 | undefined };
 export const shapes = {
-  binary: { classes: 2, isMultiLabel: false },
-  'three classes': { classes: 3, isMultiLabel: false },
-  'multi-label': { classes: 3, isMultiLabel: true },
+  binary: { classes: 2, isMultiLabel: false, revision: 2 },
+  'three classes': { classes: 3, isMultiLabel: false, revision: 2 },
+  'multi-label': { classes: 3, isMultiLabel: true, revision: 2 },
 } as const;
 
-export function linearTask({ classes, isMultiLabel }: Shape): LinearTask {
+export function linearTask({ classes, isMultiLabel, revision }: Shape): LinearTask {
   const labels = classes === 2 ? ['no', 'yes'] : signs;
   const evaluator = evaluatorOf({ task: isMultiLabel ? 'multi-label' : 'classification', labels });
-  return { ...evaluator, isMultiLabel, headTensors: ['weight', 'bias'] };
+  return { ...evaluator, isMultiLabel, revision, headTensors: ['weight', 'bias'] };
 }
 
 /** `gain` stands for a trained adapter: it strengthens what the vectors say about the labels. */

@@ -21,6 +21,7 @@ import { openAdapter } from '../../runs/open-adapter.ts';
 import { trainerOptions } from '../../recipe/schedule.ts';
 import { judgeModel, type Judgement } from '../../training/evaluation/evaluation.ts';
 import { batchInStudy } from '../../training/batching/fitting-batch.ts';
+import { recipeRevision } from '../../protocol/wire/linear-sums.ts';
 import { FrozenModel, hasLinearHead } from '../../training/head-first/frozen-model.ts';
 import { learnHeadFirst, type Tune } from '../../training/head-first/head-first.ts';
 import { ModelSession } from '../../training/model-session.ts';
@@ -108,11 +109,13 @@ async function* trainAndEvaluateLocalOnly(
   }
   const frozen = new FrozenModel(model.session(), initial);
   await frozen.read([...train, ...validation, ...test], { signal });
+  const { steps } = invitation.terms;
   const rows = { evaluator: model.evaluator, train, validation };
   const learned = yield* learnHeadFirst({
     ...rows,
     frozen,
     tune,
+    revision: steps?.linear ? steps.linear.revision : recipeRevision,
     countsWords: true,
     isTuningAsked: false,
     canExtend: true,

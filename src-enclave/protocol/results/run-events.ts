@@ -3,7 +3,7 @@
 // of `evaluate --show`.
 
 import { z } from 'zod';
-import { linearTermsSchema } from '../wire/linear-sums.ts';
+import { linearTermsSchema, revisionSchema } from '../wire/linear-sums.ts';
 import { maskingSchema } from '../datasets/masking.ts';
 
 import { aggregationSchema } from '../wire/aggregation-rule.ts';
@@ -155,6 +155,7 @@ export const planSchema = z.object({
     headFirst: z
       .object({
         words: z.boolean(),
+        revision: revisionSchema,
         /**
          * True if the texts are long, and training may run more epochs than planned when the linear models that are fitted first leave a
          * high loss.

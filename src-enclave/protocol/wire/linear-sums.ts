@@ -4,8 +4,19 @@
 
 import { z } from 'zod';
 
-/** A term enters the vocabulary only if it occurs in the texts of at least this many people, not counting redacted identifiers. */
+/**
+ * A term enters the vocabulary only if it occurs in the texts of at least this many people, not counting redacted identifiers. It gets a
+ * weight for a label only if as many people with that label have it.
+ */
 export const minTermPeople = 5;
+
+/**
+ * The revision of the classifier's recipe (docs/decisions/0029-fine-tuning-reads-key-passages.md). Runs and studies that began with
+ * release 0.2.0 or earlier have none, and finish with the recipe that they began with.
+ */
+export const recipeRevision = 2;
+export const revisionSchema = z.literal(recipeRevision).optional();
+export type Revised = { readonly revision?: typeof recipeRevision | undefined };
 
 /** The linear models: the encoder's head, naive-Bayes-weighted words, naive-Bayes-weighted character n-grams, and plain TF-IDF of words. */
 export const linearParts = ['head', 'words', 'chars', 'baseline'] as const;
@@ -29,7 +40,7 @@ export const linearQuerySchema = z.discriminatedUnion('kind', [
   z.strictObject({ kind: z.literal('terms'), kinds }),
   /** Reveals the hashes behind the given disguised terms, which are those chosen for the vocabulary. */
   z.strictObject({ kind: z.literal('reveal'), kinds }),
-  /** Counts the rows that contain each term of the vocabulary, by fold and label. */
+  /** Counts the rows and the people that have each term of the vocabulary, by fold and label. */
   z.strictObject({ kind: z.literal('ratios'), kinds, positive }),
   /** Sums the loss and gradient of each linear model, both for the fit on all rows and for the fit of each fold. */
   z.strictObject({
@@ -55,6 +66,7 @@ export function isAboutWords(query: LinearQuery): boolean {
 export const linearTermsSchema = z.strictObject({
   /** If false, only the classification head is fitted, and no word statistics are aggregated. */
   words: z.boolean(),
+  revision: revisionSchema,
   /** True if the linear model is the final result, and no training steps follow. */
   isFinal: z.literal(true).optional(),
   /** The maximum size of a query or a reply. */

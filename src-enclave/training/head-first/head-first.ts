@@ -5,6 +5,7 @@
 import { flatParameters, splitParameters } from '../../engine/parameter-layout.ts';
 import { plusWords, type WordHead } from '../../model/heads/word-head.ts';
 import type { Decision } from '../../protocol/results/decision.ts';
+import type { Revised } from '../../protocol/wire/linear-sums.ts';
 import type { EncodedText } from '../batching/encode.ts';
 import { areLong } from '../batching/windows.ts';
 import type { Evaluator } from '../evaluation/evaluation.ts';
@@ -40,6 +41,7 @@ export type Tune<Event> = (
 ) => AsyncGenerator<Event, Float32Array, void>;
 
 export type ToLearn<Event> = ProgressOptions & {
+  readonly revision: Revised['revision'];
   readonly frozen: FrozenModel;
   readonly evaluator: Evaluator;
   readonly train: readonly EncodedText[];
@@ -71,10 +73,10 @@ export function asLearned(
 }
 
 async function* learnWithLinearStage<Event>(toLearn: ToLearn<Event>): AsyncGenerator<Event, Learned, void> {
-  const { frozen, evaluator, train, validation, tune, onLinear } = toLearn;
+  const { frozen, evaluator, train, validation, tune, onLinear, revision } = toLearn;
   const { layout, headParameterNames } = frozen.session.definition;
-  const site = new LinearSite({ ...frozen.labelSpace, train, validation, encoder: frozen.encoder });
-  const task = { ...evaluator, ...frozen.labelSpace, headTensors: [...headParameterNames] };
+  const site = new LinearSite({ ...frozen.labelSpace, train, validation, encoder: frozen.encoder, revision });
+  const task = { ...evaluator, ...frozen.labelSpace, headTensors: [...headParameterNames], revision };
   const initial = splitParameters(layout, frozen.initial);
   const stage = await site.run(fitLinearStage(task, initial, toLearn.countsWords), toLearn);
   const learnedOf = ({ model, facts: { isTuned } }: KeptModel): Learned => ({

@@ -6,7 +6,7 @@ import { expectDefined } from '../../base/expect.ts';
 import type { NamedTensors } from '../../base/named-tensors.ts';
 import type { TermWeights, WordHead } from '../../model/heads/word-head.ts';
 import type { Decision } from '../../protocol/results/decision.ts';
-import type { LinearPart } from '../../protocol/wire/linear-sums.ts';
+import type { LinearPart, Revised } from '../../protocol/wire/linear-sums.ts';
 import type { Evaluator } from '../evaluation/evaluation.ts';
 import { fitBlends, fitDecisions, type Blend, type HeldOut } from './fit-blend.ts';
 import { fitParts, type FittedPart, type FittedParts, type RowCounts } from './fit-parts.ts';
@@ -46,6 +46,7 @@ export type KeptModel = { readonly model: CompleteModel; readonly facts: KeptFac
 
 export type LinearTask = Pick<Evaluator, 'labels' | 'fitDecision'> & {
   readonly isMultiLabel: boolean;
+  readonly revision?: Revised['revision'];
   /** The names of the head's weight and bias among the adapter's tensors. */
   readonly headTensors: readonly string[];
   /** Set for structured extraction, whose linear stage fits the linear extractor instead. */
@@ -198,7 +199,7 @@ export function* fitLinearStage(task: LinearTask, initial: NamedTensors, countsW
   const [, width = 0] = task.headTensors.map((name) => initial.get(name)?.shape).find((one) => one?.length === 2) ?? [];
   const blended: readonly LinearPart[] = countsWords ? ['head', 'words', 'chars'] : ['head'];
   const parts: readonly LinearPart[] = countsWords ? [...blended, 'baseline'] : blended;
-  const fitted = yield* fitParts({ ...partsOptions(task), parts, width, hasFolds: true });
+  const fitted = yield* fitParts({ ...partsOptions(task), parts, width, hasFolds: true, revision: task.revision });
   const { outputs, counts } = fitted;
   const { heldOut, meanOf, priorLoss } = outOfFold(fitted);
 

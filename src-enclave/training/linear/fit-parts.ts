@@ -4,8 +4,9 @@
 import { expectDefined } from '../../base/expect.ts';
 import { vectorOf, type NamedTensor } from '../../base/named-tensors.ts';
 import { findingLabel } from '../../protocol/results/decision.ts';
-import { minTermPeople, type LinearPart } from '../../protocol/wire/linear-sums.ts';
-import { fitRatios, fitVocabularies, reader, type KindVocabulary } from './fit-vocabulary.ts';
+import { minTermPeople, type LinearPart, type Revised } from '../../protocol/wire/linear-sums.ts';
+import { fitRatios } from './fit-ratios.ts';
+import { fitVocabularies, reader, type KindVocabulary } from './fit-vocabulary.ts';
 import { balancedWeights } from './label-prior.ts';
 import { inLockstep, minimise, type Evaluation, type Position } from './lbfgs.ts';
 import { isSoftmax, outputCount, type LabelSpace, type Outputs } from './outputs.ts';
@@ -33,6 +34,7 @@ export type PartsOptions = LabelSpace & {
    */
   readonly minPeople?: number;
   readonly hasFolds: boolean;
+  readonly revision?: Revised['revision'];
 };
 
 /** Totals over the training rows of all sites. `labels` has the rows of each class. */
@@ -129,7 +131,7 @@ function* describeParts(options: PartsOptions, models: number) {
   const kinds = [...new Set(options.parts.map(kindOf))].filter((kind) => kind !== 'head');
   const vocabularies = yield* fitVocabularies(kinds, { people, minPeople, outputs: count });
   const weighed = vocabularies.filter(({ kind }) => options.parts.includes(kind));
-  const ratios = yield* fitRatios(weighed, outputs, { ...counts, models });
+  const factors = yield* fitRatios(weighed, outputs, { ...counts, models, revision: options.revision });
 
   // The fixed-point scale cannot overflow: a row adds at most its weight times its norm to a gradient, and the weights add up to the number
   // of rows.
@@ -137,7 +139,7 @@ function* describeParts(options: PartsOptions, models: number) {
   const parts = options.parts.map((name): Part => {
     if (name === 'head') return { name, vocabulary: null, width, units: unitsFor(Math.sqrt(meanSquare)), ...head };
     const vocabulary = expectDefined(vocabularies[kinds.indexOf(name === 'chars' ? name : 'words')], 'vocabulary');
-    const own = name === 'baseline' ? undefined : ratios[weighed.indexOf(vocabulary)];
+    const own = factors[weighed.indexOf(vocabulary)]?.map((one) => (name === 'baseline' ? one.baseline : one.ratios));
     return { name, vocabulary, width: vocabulary.terms.length, units: unitsFor(1), ...weighted(own) };
   });
   return { outputs, counts, parts };

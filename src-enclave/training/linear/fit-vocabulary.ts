@@ -1,10 +1,8 @@
-// Chooses the vocabulary from summed document frequencies, and weighs its terms by their log-count ratios (NB weighting: Wang and
-// Manning 2012, "Baselines and Bigrams").
+// Chooses the vocabulary from summed document frequencies.
 
 import { vectorOf, type NamedTensor } from '../../base/named-tensors.ts';
 import { termKinds, type TermKind, type Vocabulary } from '../../model/heads/word-head.ts';
-import { outputCount, type Outputs } from './outputs.ts';
-import { binCount, bucketCount, folds, sum, termsInBucket, wideUnits, type Fit } from './sums.ts';
+import { binCount, bucketCount, folds, sum, termsInBucket, type Fit } from './sums.ts';
 
 /** The most common terms are kept, up to these numbers of terms and of weights. */
 const limits = {
@@ -30,7 +28,7 @@ export function maxSumBytes({ outputs, width, words }: { outputs: number; width:
   const terms = ofWords + ofChars;
   const sizes = [
     words ? Math.max(termKinds.length * bucketCount, Math.ceil(bucketsPerTerm * terms) * termsInBucket) : 0,
-    (terms + 2) * (folds * (outputs + 1) + 2),
+    (terms + 2) * (2 * folds * (outputs + 1) + 2),
     (terms + ofWords + width + 16) * (folds + 1) * outputs + 2 * terms,
     2 * 2 * binCount * outputs + 2 * width,
   ];
@@ -127,58 +125,5 @@ export function* fitVocabularies(
     const idf = Float32Array.from(sorted, (term) => 1 + Math.log((1 + people) / (1 + term.people)));
     const tensors = [[`${kind}/terms`, vectorOf(terms)] as const, [`${kind}/idf`, vectorOf(idf)] as const];
     return { kind, terms, idf, tensors };
-  });
-}
-
-/**
- * Returns the log-count ratios [terms, outputs] of one model. Only terms that are more common with a label count for it, and the ratios are
- * normalised so that a row's norm stays 1 on average.
- * @param counts Row counts of shape [terms + 1, fold, outputs + 1]. The last term is in every row, and the last output counts all rows.
- * @param heldOut The fold that the model leaves out, or −1 for none.
- */
-function ratiosOf(counts: Int32Array, meanSquares: Float64Array, outputs: number, heldOut: number): Float32Array {
-  const width = meanSquares.length;
-  const rowsWith = (term: number, output: number): number => {
-    let rows = 0;
-    for (let fold = 0; fold < folds; fold++)
-      if (fold !== heldOut) rows += counts[(term * folds + fold) * (outputs + 1) + output] ?? 0;
-    return rows;
-  };
-  const rows = rowsWith(width, outputs);
-  const ratios = new Float32Array(width * outputs);
-  for (let output = 0; output < outputs; output++) {
-    const cases = rowsWith(width, output);
-    const own = meanSquares.map((_, term) => {
-      const [hits, all] = [rowsWith(term, output), rowsWith(term, outputs)];
-      // Both rates are smoothed toward the term's share of all rows, as if one more row had it.
-      const smoothing = (rows + 1) / (all + 0.5);
-      const ratio = (hits + 1) / (cases + smoothing) / ((all - hits + 1) / (rows - cases + smoothing));
-      return Math.max(0, Math.log(ratio));
-    });
-    const length = Math.sqrt(own.reduce((total, ratio, term) => total + ratio ** 2 * (meanSquares[term] ?? 0), 1e-9));
-    for (const [term, ratio] of own.entries()) ratios[term * outputs + output] = ratio / length;
-  }
-  return ratios;
-}
-
-/** Returns the ratios of each vocabulary for each model. They depend on the labels, so every fold has its own. */
-export function* fitRatios(
-  vocabularies: readonly KindVocabulary[],
-  outputs: Outputs,
-  { rows, models }: { readonly rows: number; readonly models: number },
-): Fit<readonly (readonly Float32Array[])[]> {
-  if (vocabularies.length === 0) return [];
-  const count = outputCount(outputs);
-  const sizeOf = (terms: number): number => (terms + 1) * folds * (count + 1);
-  const widths = vocabularies.map(({ terms }) => terms.length);
-  const { wide, narrow } = yield* sum(
-    { kind: 'ratios', kinds: vocabularies.map(({ kind }) => kind), positive: outputs.positive },
-    vocabularies.flatMap(({ tensors }) => tensors),
-    { wide: widths.reduce((a, b) => a + b, 0), narrow: widths.reduce((total, width) => total + sizeOf(width), 0) },
-  );
-  const [nextSquares, nextCounts] = [reader(wide), reader(narrow)];
-  return widths.map((width) => {
-    const [meanSquares, counts] = [nextSquares(width).map((all) => all / wideUnits / rows), nextCounts(sizeOf(width))];
-    return Array.from({ length: models }, (_, model) => ratiosOf(counts, meanSquares, count, model - 1));
   });
 }

@@ -3,8 +3,9 @@
 // word, and it learns the real hashes only for the final vocabulary.
 
 import { createCipheriv, createHmac } from 'node:crypto';
-import { countTerms, termBits, termKinds, type TermKind } from '../../model/heads/word-head.ts';
-import { bucketCount, termsInBucket } from './sums.ts';
+import { countTerms, termBits, termKinds, type SparseRow, type TermKind } from '../../model/heads/word-head.ts';
+import type { SiteRow } from './site-gradients.ts';
+import { bucketCount, folds, termsInBucket, toWide } from './sums.ts';
 
 const halfBits = termBits / 2;
 const halfMask = 2 ** halfBits - 1;
@@ -76,5 +77,39 @@ export class SiteTerms {
 
   reveal(disguised: Float32Array): readonly number[] {
     return Array.from(disguised, this.#permutation.reveal);
+  }
+}
+
+/** Counts the terms of a vocabulary by label, for ./fit-ratios.ts. */
+export class LabelTerms {
+  /** The summed squares of each term's TF-IDF. */
+  readonly squares: Float64Array;
+  /** Counts of the shape [terms + 1, fold, outputs + 1]. The last term is in every row, and every row has the last output. */
+  readonly rows: Int32Array;
+  /** The same counts as `rows`, in which each person counts at most once. */
+  readonly people: Int32Array;
+  readonly #outputs: number;
+
+  constructor(terms: number, outputs: number) {
+    this.squares = new Float64Array(terms);
+    this.rows = new Int32Array((terms + 1) * folds * (outputs + 1));
+    this.people = this.rows.slice();
+    this.#outputs = outputs;
+  }
+
+  addPerson(own: readonly (SiteRow & SparseRow)[]): void {
+    const { squares, rows, people } = this;
+    const cells = new Set<number>();
+    for (const { places, values, fold, targets } of own) {
+      for (const [at, place] of places.entries())
+        squares[place] = (squares[place] ?? 0) + toWide((values[at] ?? 0) ** 2);
+      for (const output of [...targets, this.#outputs])
+        for (const place of [...places, squares.length]) {
+          const cell = (place * folds + fold) * (this.#outputs + 1) + output;
+          rows[cell] = (rows[cell] ?? 0) + 1;
+          cells.add(cell);
+        }
+    }
+    for (const cell of cells) people[cell] = (people[cell] ?? 0) + 1;
   }
 }

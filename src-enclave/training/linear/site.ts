@@ -9,14 +9,14 @@ import { groupBy } from '../../base/group-by.ts';
 import type { NamedTensor, NamedTensors } from '../../base/named-tensors.ts';
 import { wordHeadOf } from '../../model/adapters/word-file.ts';
 import { countTerms, tfIdf, wordLogits, type SparseRow, type TermKind } from '../../model/heads/word-head.ts';
-import type { LinearPart, LinearQuery } from '../../protocol/wire/linear-sums.ts';
+import type { LinearPart, LinearQuery, Revised } from '../../protocol/wire/linear-sums.ts';
 import type { EncodedText } from '../batching/encode.ts';
 import { windowCount } from '../batching/windows.ts';
 import { countLabels } from '../collapse-detection.ts';
 import { outputCount, targetsOf, toOutputs, type LabelSpace, type Outputs } from './outputs.ts';
 import { addRowGradient, blendSums, histogramSums, pooledLogits } from './site-gradients.ts';
 import type { PartWeights, ScoredRow } from './site-gradients.ts';
-import { SiteTerms } from './site-terms.ts';
+import { LabelTerms, SiteTerms } from './site-terms.ts';
 import { encodeSums, folds, toWide, underPrefix, type Fit, type Question, type Sums } from './sums.ts';
 import type { Form } from '../../protocol/tasks/fields/form.ts';
 import { weightsByField, widthOf } from '../fields/extractor.ts';
@@ -45,6 +45,7 @@ export type Encoder = {
 };
 
 export type SiteOptions = LabelSpace & {
+  readonly revision?: Revised['revision'];
   readonly train: Texts;
   readonly validation?: Texts;
   /** The frozen model. It is omitted if only word-count models are fitted. */
@@ -67,7 +68,9 @@ const rowsBetweenPauses = 64;
 /** A row's fold is a hash of its person, or else of its tokens, so it does not depend on which site holds the row. */
 const foldOf = ({ person, ids }: EncodedText): number => crc32(person ?? Int32Array.from(ids)) % folds;
 /** Groups rows by person. A row without a known person counts as a person of its own. */
-const byPerson = (texts: Texts): readonly Texts[] => [...groupBy(texts, (text) => text.person ?? text).values()];
+const byPerson = <Row extends { readonly person?: string | undefined }>(rows: readonly Row[]) => [
+  ...groupBy(rows, (row) => row.person ?? row).values(),
+];
 const sourceOf = ({ source }: EncodedText): readonly string[] => expectDefined(source, 'source text');
 const filledOf = ({ filled }: EncodedText) => expectDefined(filled, 'filled form');
 
@@ -190,29 +193,22 @@ export class LinearSite {
     });
   }
 
-  /**
-   * Returns, for each kind, the summed squares of each term's TF-IDF, and row counts of shape [terms + 1, fold, outputs + 1]. The last
-   * output counts all rows.
-   */
   async #ratios({ kinds, positive }: Extract<LinearQuery, { kind: 'ratios' }>, tensors: NamedTensors): Promise<Sums> {
+    const { train, revision } = this.#options;
     const outputs = this.#outputs(positive);
-    const size = outputCount(outputs) + 1;
     const [wide, narrow]: [Float64Array[], Int32Array[]] = [[], []];
     for (const kind of kinds) {
       const { rows, width } = await this.#features(kind, tensors);
-      // One more term, which every row has, gives the totals.
-      const [squares, counts] = [new Float64Array(width), new Int32Array((width + 1) * folds * size)];
-      await this.#each(this.#options.train, (text, row) => {
-        const { places, values } = expectDefined(rows[row]?.[0], 'features');
-        const columns = [...targetsOf(outputs, text), size - 1].map((at) => (this.#folds[row] ?? 0) * size + at);
-        for (const [at, place] of [...places, width].entries()) {
-          if (place < width) squares[place] = (squares[place] ?? 0) + toWide((values[at] ?? 0) ** 2);
-          for (const column of columns)
-            counts[place * folds * size + column] = (counts[place * folds * size + column] ?? 0) + 1;
-        }
-      });
-      wide.push(squares);
-      narrow.push(counts);
+      const counts = new LabelTerms(width, outputCount(outputs));
+      const counted = train.map((text, row) => ({
+        person: text.person,
+        fold: this.#folds[row] ?? 0,
+        targets: targetsOf(outputs, text),
+        ...expectDefined(rows[row]?.[0], 'features'),
+      }));
+      await this.#each(byPerson(counted), (own) => counts.addPerson(own));
+      wide.push(counts.squares);
+      narrow.push(counts.rows, ...(revision ? [counts.people] : []));
     }
     return { wide, narrow };
   }

@@ -1,0 +1,88 @@
+// Chooses each label's terms, and weighs them by their log-count ratios (NB weighting: Wang and Manning 2012, "Baselines and Bigrams").
+// A term whose ratio is zero gets no weight for that label.
+
+import { minTermPeople, type Revised } from '../../protocol/wire/linear-sums.ts';
+import { reader, type KindVocabulary } from './fit-vocabulary.ts';
+import { outputCount, type Outputs } from './outputs.ts';
+import { folds, sum, wideUnits, type Fit } from './sums.ts';
+
+/** The maximum number of words, and of character n-grams, that have a weight for one label. */
+const maxTermsOfLabel = 500;
+
+/** Returns how many rows or people have a term and an output. The last term is in every row, and every row has the last output. */
+type Count = (term: number, output: number) => number;
+
+/**
+ * @param counts Counts of the shape [terms + 1, fold, outputs + 1].
+ * @param heldOut The fold that the model leaves out, or −1 for none.
+ */
+function countOf(counts: Int32Array, outputs: number, heldOut: number): Count {
+  return (term, output) => {
+    let total = 0;
+    for (let fold = 0; fold < folds; fold++)
+      if (fold !== heldOut) total += counts[(term * folds + fold) * (outputs + 1) + output] ?? 0;
+    return total;
+  };
+}
+
+/** Keeps the most telling terms among those that enough people with the label have, so that the weights cannot list one patient's letter. */
+function sparseRatios(ratios: Float64Array, peopleWith: (term: number) => number): Float64Array {
+  const merits = ratios.map((ratio, term) => (peopleWith(term) < minTermPeople ? 0 : ratio ** 2 * peopleWith(term)));
+  const firstLeftOut = merits.toSorted().at(-1 - maxTermsOfLabel) ?? 0;
+  return ratios.map((ratio, term) => ((merits[term] ?? 0) > firstLeftOut ? ratio : 0));
+}
+
+/** The factors [terms, outputs] by which one fit scales the features of the word model, and those of the baseline. */
+export type TermFactors = { readonly ratios: Float32Array; readonly baseline: Float32Array };
+
+/** Only terms that are more common with a label count for it, and the ratios are normalised so that a row's norm stays 1 on average. */
+function factorsOf(rowsWith: Count, peopleWith: Count | null, meanSquares: Float64Array, outputs: number): TermFactors {
+  const width = meanSquares.length;
+  const rows = rowsWith(width, outputs);
+  const [ratios, baseline] = [new Float32Array(width * outputs), new Float32Array(width * outputs)];
+  for (let output = 0; output < outputs; output++) {
+    const cases = rowsWith(width, output);
+    // If nearly every row has the label, the terms without a weight would list the few other letters.
+    if (peopleWith && Math.min(peopleWith(width, output), rows - cases) < minTermPeople) continue;
+    const dense = meanSquares.map((_, term) => {
+      const [hits, all] = [rowsWith(term, output), rowsWith(term, outputs)];
+      // Both rates are smoothed toward the term's share of all rows, as if one more row had it.
+      const smoothing = (rows + 1) / (all + 0.5);
+      const ratio = (hits + 1) / (cases + smoothing) / ((all - hits + 1) / (rows - cases + smoothing));
+      return Math.max(0, Math.log(ratio));
+    });
+    const own = peopleWith ? sparseRatios(dense, (term) => peopleWith(term, output)) : dense;
+    const length = Math.sqrt(own.reduce((total, ratio, term) => total + ratio ** 2 * (meanSquares[term] ?? 0), 1e-9));
+    for (const [term, ratio] of own.entries()) {
+      ratios[term * outputs + output] = ratio / length;
+      baseline[term * outputs + output] = 1;
+    }
+  }
+  return { ratios, baseline };
+}
+
+/** Returns the factors of each vocabulary for each model. They depend on the labels, so every fold has its own. */
+export function* fitRatios(
+  vocabularies: readonly KindVocabulary[],
+  outputs: Outputs,
+  { rows, models, revision }: Revised & { readonly rows: number; readonly models: number },
+): Fit<readonly (readonly TermFactors[])[]> {
+  if (vocabularies.length === 0) return [];
+  const count = outputCount(outputs);
+  const sizeOf = (terms: number): number => (terms + 1) * folds * (count + 1);
+  const widths = vocabularies.map(({ terms }) => terms.length);
+  const size = widths.reduce((total, width) => total + sizeOf(width), 0);
+  const { wide, narrow } = yield* sum(
+    { kind: 'ratios', kinds: vocabularies.map(({ kind }) => kind), positive: outputs.positive },
+    vocabularies.flatMap(({ tensors }) => tensors),
+    { wide: widths.reduce((a, b) => a + b, 0), narrow: revision ? 2 * size : size },
+  );
+  const [nextSquares, nextCounts] = [reader(wide), reader(narrow)];
+  return widths.map((width) => {
+    const meanSquares = nextSquares(width).map((all) => all / wideUnits / rows);
+    const [ofRows, ofPeople] = [nextCounts(sizeOf(width)), revision ? nextCounts(sizeOf(width)) : null];
+    return Array.from({ length: models }, (_, model) =>
+      factorsOf(countOf(ofRows, count, model - 1), ofPeople && countOf(ofPeople, count, model - 1), meanSquares, count),
+    );
+  });
+}
