@@ -1,34 +1,97 @@
 // Discharge letters of four hospitals. The finding is a venous thromboembolism (deep vein thrombosis or pulmonary embolism) that was
-// diagnosed in this stay. Most letters without one speak of clots too: excluded, prevented, long ago, in the family, or of another kind.
+// diagnosed in this stay. The label decides one sentence of a letter, which either affirms a clot or mentions one without affirming it.
+// Everything else must be drawn without regard to the label, so that a model finds no shortcut.
 
+import { expectDefined } from '../../src-enclave/base/expect.ts';
 import type { Random } from '../../src-enclave/base/random.ts';
 import { Draft, oneOf, readPhrases, type Phrases } from './phrases.ts';
 import type { Part, Row } from './rows.ts';
 
-/** Letters, and the cases among them. */
+/** The number of letters, and of positive letters among them. */
 const hospitals: Readonly<Record<string, Readonly<Record<Part, readonly [number, number]>>>> = {
-  Ash: { train: [120, 15], val: [19, 2], test: [50, 6] },
-  Birch: { train: [110, 19], val: [18, 3], test: [48, 8] },
-  Cedar: { train: [95, 11], val: [15, 2], test: [42, 5] },
-  Elm: { train: [75, 6], val: [12, 1], test: [36, 3] },
+  Ash: { train: [120, 36], val: [19, 6], test: [50, 15] },
+  Birch: { train: [110, 41], val: [18, 7], test: [48, 18] },
+  Cedar: { train: [95, 27], val: [15, 4], test: [42, 12] },
+  Elm: { train: [75, 18], val: [12, 3], test: [36, 9] },
 };
 
-function letter(phrases: Phrases, isCase: boolean, random: Random): string {
+const kinds = ['affirmed', 'denied', 'contrast', 'family', 'prevented', 'hypothetical', 'earlier'] as const;
+type Kind = (typeof kinds)[number];
+
+/** Returns a hospital's phrases. Each hospital lacks a different quarter of the shared sentence frames. */
+function phrasesOf(hospital: string, index: number): Phrases {
+  const register = hospital === 'Elm' ? [] : ['clinical'];
+  const phrases = new Map(readPhrases('ward', 'findings', ...register, hospital.toLowerCase()));
+  const entriesOf = (name: string): string[] => phrases.get(name)?.entries ?? [];
+  for (const kind of kinds) {
+    const shared = [...entriesOf(kind), ...entriesOf(`clinical_${kind}`)].filter((_, at) => at % 4 !== index);
+    phrases.set(kind, { fields: [], entries: [...shared, ...entriesOf(`own_${kind}`)] });
+  }
+  return phrases;
+}
+
+const withoutArticle = (finding: string): string => finding.replace(/^an? /, '');
+
+function letter(phrases: Phrases, isPositive: boolean, random: Random): string {
   const draft = new Draft(phrases, random).take(oneOf(['woman', 'man'], random));
-  draft.take('admission').take('illness');
-  const event = isCase ? 'clot' : oneOf(['excluded', 'excluded', 'alike', 'alike', 'none'], random);
-  if (event !== 'none') draft.take(event);
-  if (isCase && random.uniform() < 0.6) draft.take('sequel');
-  // Who takes an anticoagulant already is not started on one.
-  const mayTakeOne = event === 'none' || event === 'excluded';
-  const background = oneOf(['earlier', mayTakeOne ? 'anticoagulated' : 'none', 'none', 'none', 'none'], random);
-  if (background !== 'none') draft.take(background);
+  draft.take('admission').take('illness').take('anticoagulation');
+  const chance = (probability: number): boolean => random.uniform() < probability;
+
+  // A letter repeats no entry of a list until it has used them all, so it never affirms and denies the same other finding.
+  const unused = new Map<string, string[]>();
+  const draw = (name: string): string => {
+    if (!unused.get(name)?.length)
+      unused.set(name, random.shuffle([...expectDefined(phrases.get(name), name).entries]));
+    return draft.write(expectDefined(unused.get(name)?.pop(), name));
+  };
+  const sentences: { readonly kind: Kind; readonly text: string }[] = [];
+  const mention = (kind: Kind, it: string): void => {
+    const verbs = /\b(emboli|clots)\b/.test(it) ? { was: 'were', is: 'are' } : { was: 'was', is: 'is' };
+    draft.take('kin').set({ it, bare: withoutArticle(it), ...verbs });
+    sentences.push({ kind, text: draw(kind) });
+  };
+  const clot = (kind: Kind, place: string): string =>
+    draw(['affirmed', 'denied'].includes(kind) && chance(0.3) ? `${place}_detail` : `${place}_clot`);
+
+  const [site, otherSite] = chance(0.5) ? ['leg', 'lung'] : ['lung', 'leg'];
+  draft.set({ test: `<${site}_test>` });
+  if (chance(0.2)) {
+    const [thrombosis, other] = [clot('affirmed', site), draw(`${site}_other`)];
+    draft.set({ absent: withoutArticle(isPositive ? other : thrombosis) });
+    mention('contrast', isPositive ? thrombosis : other);
+  } else {
+    const unaffirmed = chance(0.65) ? 'denied' : oneOf(['family', 'prevented', 'hypothetical'] as const, random);
+    const kind = isPositive ? 'affirmed' : unaffirmed;
+    mention(kind, chance(0.12) ? draw('any_clot') : clot(kind, site));
+    mention(chance(0.65) ? 'affirmed' : 'denied', draw(`${site}_other`));
+  }
+  if (chance(0.3)) mention('denied', draw(`${site}_other`));
+
+  // Further denials and warnings concern the other site, so that they cannot contradict an affirmed clot.
+  draft.set({ test: `<${otherSite}_test>` });
+  const further = random.shuffle<Kind>(['denied', 'family', 'prevented', 'hypothetical']);
+  for (const kind of further.slice(0, oneOf([0, 1, 1, 2, 2], random))) {
+    const isAnywhere = kind === 'family' || kind === 'prevented';
+    mention(kind, clot(kind, isAnywhere ? oneOf(['leg', 'leg', 'lung', 'any'], random) : otherSite));
+  }
+  if (chance(0.08)) mention('earlier', clot('earlier', oneOf([site, otherSite], random)));
+  if (chance(0.15)) mention('family', draw('inherited'));
+  if (chance(0.7)) mention(chance(0.6) ? 'affirmed' : 'denied', draft.take('ward_other').write('<other>'));
+
+  const textsOf = (...wanted: readonly Kind[]): string[] =>
+    random.shuffle(sentences.filter(({ kind }) => wanted.includes(kind)).map(({ text }) => text));
+  const sections = {
+    background: textsOf('family', 'earlier'),
+    course: [...textsOf('prevented'), draw(`${site}_symptom`), ...textsOf('affirmed', 'denied', 'contrast')],
+    caution: textsOf('hypothetical'),
+  };
+  for (const [name, texts] of Object.entries(sections)) if (texts.length > 0) draft.set({ [name]: texts.join(' ') });
   return draft.write('<letter>');
 }
 
 export function letters(random: Random): Row[] {
-  const rows = Object.entries(hospitals).flatMap(([hospital, parts]) => {
-    const phrases = readPhrases('ward', hospital.toLowerCase());
+  const rows = Object.entries(hospitals).flatMap(([hospital, parts], index) => {
+    const phrases = phrasesOf(hospital, index);
     return (['train', 'val', 'test'] as const).flatMap((part) => {
       const [length, cases] = parts[part];
       return Array.from({ length }, (_, at) => ({

@@ -1,4 +1,5 @@
 // Composes the files of assets/samples from the phrases beside this script, the same bytes every time.
+// It does not write sample-letters.csv and its split, which are frozen because earlier runs read them.
 //
 // Usage: node build/samples/make-samples.ts [FOLDER]
 
@@ -12,7 +13,7 @@ import { asCsv, asJsonLines, asSplit } from './rows.ts';
 const folder = process.argv[2] ?? join(import.meta.dirname, '../../assets/samples');
 
 for (const [name, compose, ending] of [
-  ['letters', letters, 'csv'],
+  ['discharge-letters', letters, 'csv'],
   ['pairs', pairs, 'csv'],
   ['answers', answers, 'jsonl'],
 ] as const) {

@@ -47,6 +47,11 @@ export class Draft {
     return this;
   }
 
+  set(fields: Readonly<Record<string, string>>): this {
+    for (const [name, value] of Object.entries(fields)) this.#fields.set(name, value);
+    return this;
+  }
+
   write(pattern: string): string {
     const chosen = pattern.replace(/\{([^{}]*)\}/, (_, inner: string) => this.#choose(inner));
     if (chosen !== pattern) return this.write(chosen);
