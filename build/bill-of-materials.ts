@@ -65,15 +65,20 @@ export function billOfMaterials(root: string, shipped: readonly string[], electr
     purl: `pkg:npm/electron@${electronVersion}`,
     licenses: [{ license: { id: 'MIT' } }],
   };
-  const model = {
+  const models = [
+    {
+      name: 'minilm-med',
+      file: 'model.safetensors',
+      description: 'Derived from sentence-transformers/all-MiniLM-L6-v2.',
+    },
+    { name: 'minilm-clinical', file: 'adapter_model.safetensors', description: 'A LoRA for minilm-med.' },
+  ].map(({ name, file, description }) => ({
     type: 'machine-learning-model',
-    name: 'minilm-med',
-    description: 'Derived from sentence-transformers/all-MiniLM-L6-v2.',
-    hashes: [
-      { alg: 'SHA-256', content: sha256Hex(readFileSync(join(root, 'assets/models/minilm-med/model.safetensors'))) },
-    ],
+    name,
+    description,
+    hashes: [{ alg: 'SHA-256', content: sha256Hex(readFileSync(join(root, 'assets/models', name, file))) }],
     licenses: [{ license: { id: 'Apache-2.0' } }],
-  };
+  }));
   return {
     bomFormat: 'CycloneDX',
     specVersion,
@@ -82,6 +87,6 @@ export function billOfMaterials(root: string, shipped: readonly string[], electr
       timestamp: new Date().toISOString(),
       component: { ...metadata.component, type: 'application', name: 'cloister' },
     },
-    components: [electron, model, ...packages],
+    components: [electron, ...models, ...packages],
   };
 }

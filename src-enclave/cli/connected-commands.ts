@@ -83,10 +83,9 @@ export function connectedCommands(ledger: string, relayed?: Relayed): CommandTab
       yield* writeAnswer(...asked);
     },
     async openModels(storeRoot) {
-      const { assetPath } = await import('../base/assets.ts');
+      const { embeddedModels } = await import('../model/built-in.ts');
       const { openModelCatalogue } = await import('../model/store/model-catalogue.ts');
-      const embedded = { 'minilm-med': assetPath('models', 'minilm-med') };
-      return openModelCatalogue({ root: storeRoot, embedded, now: () => new Date() });
+      return openModelCatalogue({ root: storeRoot, embedded: embeddedModels(), now: () => new Date() });
     },
     async downloadModel(request, options) {
       const { downloadModel } = await import('../host/hub/download-model.ts');

@@ -2,7 +2,6 @@
 // is loaded only when the command runs.
 
 import { z } from 'zod';
-import { expectDefined } from '../base/expect.ts';
 import { Failure } from '../base/failure.ts';
 import { formatPercent, plural } from '../report/format.ts';
 import { chooseGpu } from '../engine/choose-engine.ts';
@@ -10,9 +9,10 @@ import { runBench } from '../bench/run-bench.ts';
 import { sampleAccuracy } from '../bench/sample-accuracy.ts';
 import type { BenchReport, CaseResult, ComputeModeResult } from '../bench/bench-report.ts';
 import { arithmeticSchema } from '../protocol/results/run-events.ts';
-import { embeddedModels, namedModelPath } from '../runs/run-model.ts';
+import { namedModelPath } from '../runs/run-model.ts';
 import type { Invocation } from './invocation.ts';
 import { alignColumns } from './closing-table.ts';
+import { embeddedModels } from '../model/built-in.ts';
 
 const flagsSchema = z.object({
   model: z.string().nullable().default(null),
@@ -38,7 +38,7 @@ export async function benchSteps({ given, context, print }: Invocation): Promise
   const { model, python, runs, threads = Math.min(context.cores, 2), memory, gpu, accuracy, case: only } = parsed.data;
   const report = await runBench(
     {
-      encoder: expectDefined(embeddedModels()['minilm-med'], 'embedded model'),
+      encoder: embeddedModels()['minilm-med'],
       languageModel: model === null ? null : await namedModelPath(context.storeRoot, model),
       python,
       runs,

@@ -40,6 +40,7 @@ import {
 import { readForm, type FormChoice } from '../data/forms/read-form.ts';
 import { expectExtractorOptions, isLinearExtractor } from '../protocol/tasks/fields/options.ts';
 import { hasFields } from '../protocol/tasks/index.ts';
+import { isBuiltInModel } from '../protocol/options/built-in-models.ts';
 
 /** The default deadlines in seconds. A synchronous step has a shorter deadline than a round, except for the first step (`start`). */
 const defaultDeadline = { rounds: 86_400, steps: 600, start: 3 * 86_400 } as const;
@@ -186,7 +187,7 @@ export async function planStudy(
     ...flowerFlag(given),
     ...namesAndCounts,
     model,
-    licence: chosen.licence ?? (model === adapterOptions.model.default ? 'Apache-2.0' : requiredText(given, 'licence')),
+    licence: chosen.licence ?? (isBuiltInModel(model) ? 'Apache-2.0' : requiredText(given, 'licence')),
     storeRoot,
     ...(training.from !== null && { from: training.from }),
   };

@@ -21,7 +21,6 @@ import type { SimulateOptions } from '../protocol/options/run-options.ts';
 import type { OpenDatasets } from '../registry/dataset-access.ts';
 import { systemKeystore, type Keystore } from '../storage/keystore.ts';
 import type { OpenEngine } from '../runs/compute/run-engine.ts';
-import { embeddedModels } from '../runs/run-model.ts';
 import { lengthMeter } from '../runs/plan/text-lengths.ts';
 import { train } from '../runs/train.ts';
 import { openTextReader } from '../runs/labelling/text-reader.ts';
@@ -47,6 +46,7 @@ import { timeEstimator } from './runs/estimate-duration.ts';
 import { createShielding } from './shielding.ts';
 import { studyTestRows } from './studies/study-rows.ts';
 import { createStudyService } from './studies/study-service.ts';
+import { embeddedModels } from '../model/built-in.ts';
 
 type RunSimulation = (
   options: SimulateOptions,

@@ -2,7 +2,7 @@
 // and checks that every tensor of the family exists with the configured shape. Weights and the tokenizer are read on demand.
 
 import { createHash } from 'node:crypto';
-import { existsSync, readFileSync, statSync } from 'node:fs';
+import { existsSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import { basename, extname, join, resolve } from 'node:path';
 
 import { expectDefined } from '../base/expect.ts';
@@ -22,10 +22,14 @@ import { withInt8Rows } from './weights/int8-store.ts';
 import { withCanonicalNames, type CanonicalStore } from './weights/renamed-store.ts';
 import { openSafetensors, weightFilesOf } from './weights/safetensors.ts';
 import type { WeightFormat, WeightStore } from './weights/weight-store.ts';
+import { withMergedLora } from './weights/merged-store.ts';
+import { embeddedModels, readDistillation } from './built-in.ts';
+import { clinicalModel, generalModel } from '../protocol/options/built-in-models.ts';
 
 const MAX_CONFIG_BYTES = 16_000_000;
 
 export type Checkpoint = {
+  /** The GGUF file, or the folder with config.json and the tokenizer. The clinical encoder shares the general encoder's folder. */
   readonly path: string;
   /** The base name of the folder, or of the file without `.gguf`. */
   readonly name: string;
@@ -54,6 +58,7 @@ export function openCheckpoint(path: string): Checkpoint {
   if (!existsSync(path))
     throw new Failure('model-missing', `There is no model at ${path}. Choose a model folder or a .gguf file.`);
   const absolute = resolve(path);
+  if (isClinicalFolder(absolute)) return openClinical();
   if (statSync(absolute).isDirectory()) return openFolder(absolute);
   if (extname(absolute).toLowerCase() === '.gguf') return openGgufCheckpoint(absolute);
   throw new Failure('model-missing', `${basename(path)} is not a model. Choose a model folder or a .gguf file.`);
@@ -86,6 +91,23 @@ function openFolder(path: string): Checkpoint {
       loadTokenizer,
     });
   });
+}
+
+/** True if the path is the folder of the built-in clinical encoder, which holds only a LoRA. */
+export function isClinicalFolder(path: string): boolean {
+  if (basename(path) !== clinicalModel || !existsSync(path)) return false;
+  return realpathSync(path) === realpathSync(embeddedModels()[clinicalModel]);
+}
+
+function openClinical(): Checkpoint {
+  const { file, updates } = readDistillation();
+  const base = openFolder(embeddedModels()[generalModel]);
+  const byMatrix = new Map([...updates].map(([module, update]) => [`${base.prefix}${module}.weight`, update]));
+  const weights = withMergedLora(base.weights, byMatrix);
+  const weightFiles = [...base.weightFiles, file];
+  let digest: string | null = null;
+  const sha256 = (): string => (digest ??= digestOf(weightFiles));
+  return { ...base, name: clinicalModel, weights, weightFormat: mostUsedFormat(weights), weightFiles, sha256 };
 }
 
 function openGgufCheckpoint(path: string): Checkpoint {

@@ -1,7 +1,6 @@
 // Defines the model of a run: the base model, the chosen adapter and head, and their initial values. It reads no training data.
 
 import { expectDefined } from '../base/expect.ts';
-import { assetPath } from '../base/assets.ts';
 import { Failure } from '../base/failure.ts';
 import { createRandom } from '../base/random.ts';
 import { sharedFloats } from '../engine/parameter-layout.ts';
@@ -20,11 +19,7 @@ import type { ModelSession } from '../training/model-session.ts';
 import { choosePooling } from './choose-pooling.ts';
 import { kindOf } from '../tasks/index.ts';
 import type { SharedOptions } from '../recipe/recipe.ts';
-
-/** Returns the folders of the built-in models, by name. */
-export function embeddedModels(): Readonly<Record<string, string>> {
-  return { 'minilm-med': assetPath('models', 'minilm-med') };
-}
+import { embeddedModels } from '../model/built-in.ts';
 
 /** Resolves a model name or path that the user gave to the model's location. @throws Failure model-missing. */
 export async function namedModelPath(storeRoot: string, nameOrPath: string): Promise<string> {

@@ -10,7 +10,8 @@ import { TokenLabeller, tokenLabels } from '../training/token-labels.ts';
 import { openPlainEngine } from './compute/run-engine.ts';
 import { adapterFolder } from '../model/adapters/adapter-folder.ts';
 import { listSpanDetectors, openSpanDetector } from './span-detectors.ts';
-import { embeddedModels, openNamedModel } from './run-model.ts';
+import { openNamedModel } from './run-model.ts';
+import { embeddedModels } from '../model/built-in.ts';
 
 export type Detectors = {
   readonly list: () => Promise<readonly string[]>;

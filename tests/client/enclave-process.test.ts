@@ -102,10 +102,11 @@ describe('adding a model', () => {
     expect(jobs.at(-1)).toMatchObject({ id: 'job', kind: 'add-file', model: 'tiny', failure: null });
     expect((await enclave.client.models.list()).map(({ name, isEmbedded }) => [name, isEmbedded])).toEqual([
       ['minilm-med', true],
+      ['minilm-clinical', true],
       ['tiny', false],
     ]);
     await enclave.client.models.remove({ name: 'tiny' });
-    expect(await enclave.client.models.list()).toHaveLength(1);
+    expect(await enclave.client.models.list()).toHaveLength(2);
     await expect(enclave.client.models.remove({ name: 'minilm-med' })).rejects.toMatchObject({
       code: 'option-invalid',
     });
@@ -129,6 +130,6 @@ describe('adding a model', () => {
     expect(failure?.code).toBe(code);
     for (const text of [failure?.detail, refusal instanceof Error ? refusal.message : ''])
       expect(text).not.toMatch(/secret|\/tmp/);
-    expect(await enclave.client.models.list()).toHaveLength(1);
+    expect(await enclave.client.models.list()).toHaveLength(2);
   });
 });

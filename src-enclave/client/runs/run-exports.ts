@@ -98,7 +98,7 @@ export function createRunExports({ files, surroundings, runs, openDataset, recor
           await saveRunAdapter(adapter, { ...stored, lineage }, stored.parameters, stored.decision);
           await writeProfile(adapter, await readProfile(join(own, 'adapter')));
         }
-        const { plan, round, checkpoint } = stored;
+        const { plan, round, baseModel } = stored;
         const name = `${choice.kind === 'simulate' ? 'SIMULATED-' : ''}${plan.model.name}-${id}`;
         const [destination, source] = [
           { folder, name, records },
@@ -109,7 +109,7 @@ export function createRunExports({ files, surroundings, runs, openDataset, recor
             ...as,
             ...source,
             run: own,
-            model: checkpoint.path,
+            model: baseModel,
             storeRoot: surroundings.modelsFolder,
           });
         const metrics = await measureAgain(adapter, stored, openDataset);

@@ -1,9 +1,7 @@
 // Presents the built-in and the added models as one catalogue, which the CLI and the app list and modify.
 
 import { stat } from 'node:fs/promises';
-import { join } from 'node:path';
 
-import { sha256OfFile } from '../../base/digest.ts';
 import { Failure } from '../../base/failure.ts';
 import { openCheckpoint } from '../checkpoint.ts';
 import type { ModelOrigin, StoredModel } from './model-manifest.ts';
@@ -85,17 +83,17 @@ export function openModelCatalogue({ root, embedded, now }: CatalogueOptions): M
 }
 
 async function summariseEmbedded(name: string, path: string): Promise<ModelSummary> {
-  const weightsFile = join(path, 'model.safetensors');
   const checkpoint = openCheckpoint(path);
   try {
+    const files = await Promise.all(checkpoint.weightFiles.map((file) => stat(file)));
     return {
       name,
       modelType: checkpoint.config.modelType,
       parameters: checkpoint.parameters,
       layers: checkpoint.config.layers,
       weights: checkpoint.weightFormat,
-      sizeBytes: (await stat(weightsFile)).size,
-      sha256: await sha256OfFile(weightsFile),
+      sizeBytes: files.reduce((sum, { size }) => sum + size, 0),
+      sha256: checkpoint.sha256(),
       isEmbedded: true,
       origin: null,
       hub: null,

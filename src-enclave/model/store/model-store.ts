@@ -4,7 +4,7 @@
 import { randomBytes } from 'node:crypto';
 import { existsSync, readdirSync } from 'node:fs';
 import { mkdir, readdir, readFile, rm, writeFile } from 'node:fs/promises';
-import { basename, dirname, extname, join } from 'node:path';
+import { basename, dirname, extname, join, resolve } from 'node:path';
 
 import { syncFolder } from '../../base/atomic-file.ts';
 import { expectRoom, freeDiskBytes, type FreeBytes } from '../../base/disk-space.ts';
@@ -12,7 +12,7 @@ import { asFailure, Failure, throwIfCancelled } from '../../base/failure.ts';
 import { isPoolingFile } from '../../base/pooling-files.ts';
 import { rename } from '../../base/rename.ts';
 import { weightFileNames } from '../../base/weight-files.ts';
-import { openCheckpoint, type Checkpoint } from '../checkpoint.ts';
+import { isClinicalFolder, openCheckpoint, type Checkpoint } from '../checkpoint.ts';
 import { VOCABULARY_FILES } from '../tokenizer/vocabulary-files.ts';
 import { expectFiniteWeights } from '../weights/expect-numbers.ts';
 import { areOnDiskOf, copyFiles, moveBack, moveFiles, sizesOf, type SourceFile } from './copy-files.ts';
@@ -188,6 +188,8 @@ async function checkModel(
   path: string,
   { onProgress, signal }: Pick<AddModelOptions, 'onProgress' | 'signal'>,
 ): Promise<CheckedModel> {
+  if (isClinicalFolder(resolve(path)))
+    throw new Failure('model-exists', 'This model is built in, so you can use it without adding it.');
   onProgress?.({ phase: 'checking', doneBytes: 0, totalBytes: 0 });
   const checkpoint = openCheckpoint(path);
   try {

@@ -1,6 +1,5 @@
 // Checks whether a GPU trains the built-in model correctly and faster than the CPU, by running the same training step on both.
 
-import { expectDefined } from '../../base/expect.ts';
 import { fasterIntegers } from '../../engine/choose-arithmetic.ts';
 import { chooseGpu } from '../../engine/choose-engine.ts';
 import type { Executor, WeightSource } from '../../engine/executor.ts';
@@ -12,9 +11,10 @@ import { openCheckpoint } from '../../model/checkpoint.ts';
 import { weightSource } from '../../model/weights/weight-source.ts';
 import { resolveRunOptions, trainSchema } from '../../protocol/options/run-options.ts';
 import { ModelSession } from '../../training/model-session.ts';
-import { defineModel, embeddedModels, initialParameters } from '../run-model.ts';
+import { defineModel, initialParameters } from '../run-model.ts';
 import { classTarget } from '../../model/objectives/objective.ts';
 import { timeStep } from '../../local/time-step.ts';
+import { embeddedModels } from '../../model/built-in.ts';
 
 /** The maximum ratio of GPU time to CPU time. Other work on the CPU disturbs the measurement, so a small gain does not count. */
 const maxTimeRatio = 0.7;
@@ -26,7 +26,7 @@ type Step = { readonly seconds: number; readonly gradients: Float32Array };
 
 /** Runs one step to compile the program and get the gradients, then returns the time of the faster of two more steps. */
 async function timedStep(open: (weights: WeightSource) => Executor): Promise<Step> {
-  const checkpoint = openCheckpoint(expectDefined(embeddedModels()['minilm-med'], 'embedded model'));
+  const checkpoint = openCheckpoint(embeddedModels()['minilm-med']);
   const executor = open(weightSource(checkpoint.weights));
   try {
     const choices = resolveRunOptions('train', trainSchema.parse({}), { cores: 1, storeRoot: '', given: [] });

@@ -14,8 +14,9 @@ import { weightSource } from '../../model/weights/weight-source.ts';
 import { integersSchema, type Arithmetic, type Integers } from '../../protocol/results/run-events.ts';
 import { maxStepBytes, programBytes } from '../../training/batching/step-memory.ts';
 import { ModelSession } from '../../training/model-session.ts';
-import { embeddedModels, initialParameters } from '../run-model.ts';
+import { initialParameters } from '../run-model.ts';
 import { encodeExamples } from '../../tasks/index.ts';
+import { embeddedModels } from '../../model/built-in.ts';
 
 const texts = [
   'The patient was admitted with chest pain and shortness of breath.',

@@ -13,9 +13,10 @@ import { ModelSession } from '../../training/model-session.ts';
 import { chooseReading } from '../plan/choose-reading.ts';
 import { timeSteps } from '../plan/round-budget.ts';
 import { openPlainEngine } from './run-engine.ts';
-import { defineModel, embeddedModels, initialParameters, openNamedModel } from '../run-model.ts';
+import { defineModel, initialParameters, openNamedModel } from '../run-model.ts';
 import { writes } from '../../protocol/tasks/index.ts';
 import { encodeExamples } from '../../tasks/index.ts';
+import { embeddedModels } from '../../model/built-in.ts';
 
 /** The number of steps to time. Each runs twice, because the first run compiles its program. */
 const steps = 3;

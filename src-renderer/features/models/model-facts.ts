@@ -4,7 +4,10 @@ import type { Job, ModelRecord, RunSummary } from '../../../src-main/contract/in
 import { hasAdapter, isLive } from '../../app/run-facts.ts';
 
 /** The licences of the models that ship with Cloister (see NOTICE). No licence is recorded for other models. */
-const builtInLicences: Readonly<Record<string, string>> = { 'minilm-med': 'Apache 2.0' };
+const builtInLicences: Readonly<Record<string, string>> = {
+  'minilm-med': 'Apache 2.0',
+  'minilm-clinical': 'Apache 2.0',
+};
 
 export function licenceOf({ name, isEmbedded }: Pick<ModelRecord, 'name' | 'isEmbedded'>): string | null {
   return isEmbedded ? (builtInLicences[name] ?? null) : null;

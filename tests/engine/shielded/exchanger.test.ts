@@ -11,8 +11,8 @@ import { prepareMatrix, type ShieldedMatrix } from '../../../src-enclave/engine/
 import { openCheckpoint, withInt8Weights } from '../../../src-enclave/model/checkpoint.ts';
 import { adaptableLinears } from '../../../src-enclave/model/families/architectures.ts';
 import { weightSource } from '../../../src-enclave/model/weights/weight-source.ts';
-import { embeddedModels } from '../../../src-enclave/runs/run-model.ts';
 import { PlainMultiplier, Recorder, ringProduct, withoutMasks, wordsOf } from '../../support/multipliers.ts';
+import { embeddedModels } from '../../../src-enclave/model/built-in.ts';
 
 const rows = 2;
 
@@ -26,7 +26,7 @@ async function exchange(kernels: Kernels, exchanger: Exchanger, matrix: Shielded
 }
 
 const smolLm2 = process.env['CLOISTER_SMOLLM2'];
-const realModels = [embeddedModels()['minilm-med'] ?? '', ...(smolLm2 ? [smolLm2] : [])];
+const realModels = [embeddedModels()['minilm-med'], ...(smolLm2 ? [smolLm2] : [])];
 
 describe('an exchange', () => {
   it.each(realModels.map((path) => [basename(path), path] as const))(

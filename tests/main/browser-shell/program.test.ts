@@ -50,7 +50,13 @@ test('a page is served by the enclave behind it; Enter prints a new address; Ctr
   const call = await signIn(shell);
   expect(await call('app.info')).toMatchObject({ ok: true, value: { shell: 'browser', isPackaged: false } });
   expect(await call('runs.list')).toEqual({ ok: true, value: [] });
-  expect(await call('models.list')).toMatchObject({ ok: true, value: [{ name: 'minilm-med', isEmbedded: true }] });
+  expect(await call('models.list')).toMatchObject({
+    ok: true,
+    value: [
+      { name: 'minilm-med', isEmbedded: true },
+      { name: 'minilm-clinical', isEmbedded: true },
+    ],
+  });
   const enclave = await shell.enclavePid();
   expect(await call('enclave.status')).toMatchObject({ ok: true, value: { state: 'ready', processId: enclave } });
 

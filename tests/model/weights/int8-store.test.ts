@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { openCheckpoint, withInt8Weights } from '../../../src-enclave/model/checkpoint.ts';
-import { embeddedModels } from '../../../src-enclave/runs/run-model.ts';
 import { goldenPath } from '../../support/golden.ts';
+import { embeddedModels } from '../../../src-enclave/model/built-in.ts';
 
 describe('a model with int8 weights', () => {
   const stored = openCheckpoint(goldenPath('models', 'bert'));
@@ -30,7 +30,7 @@ describe('a model with int8 weights', () => {
   });
 
   it('is the stored one where that has int8 rows', () => {
-    const embedded = openCheckpoint(embeddedModels()['minilm-med'] ?? '');
+    const embedded = openCheckpoint(embeddedModels()['minilm-med']);
     const name = 'bert.encoder.layer.0.output.dense.weight';
     const same = withInt8Weights(embedded).weights;
     expect(same.int8Rows(name)).toEqual(embedded.weights.int8Rows(name));
