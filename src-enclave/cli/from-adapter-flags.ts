@@ -8,5 +8,6 @@ export async function withEarlierFlags(given: GivenFlags, storeRoot: string): Pr
   const from = optionalText(given, 'from');
   if (from === null || given['resume'] !== undefined) return given;
   const { flagsOfAdapter } = await import('../runs/plan/earlier-adapter.ts');
-  return { ...(await flagsOfAdapter(from, optionalText(given, 'model'), storeRoot)), ...given };
+  const earlier = await flagsOfAdapter(from, optionalText(given, 'model'), storeRoot);
+  return { ...earlier, ...given, model: earlier['model'] };
 }

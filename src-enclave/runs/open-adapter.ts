@@ -6,7 +6,7 @@ import { z } from 'zod';
 import { Failure, orFail } from '../base/failure.ts';
 import { expectDefined } from '../base/expect.ts';
 import { splitParameters } from '../engine/parameter-layout.ts';
-import { loadAdapter, type LoadedAdapter } from '../model/adapters/adapter-files.ts';
+import { isFolded, loadAdapter, readSidecar, type LoadedAdapter } from '../model/adapters/adapter-files.ts';
 import { adapterFolder } from '../model/adapters/adapter-folder.ts';
 import type { Checkpoint } from '../model/checkpoint.ts';
 import { isEncoder } from '../model/config.ts';
@@ -18,6 +18,7 @@ import type { EvaluateOptions } from '../protocol/options/run-options.ts';
 import { hasFields, writes, supports } from '../protocol/tasks/index.ts';
 import { initialParameters, openNamedModel } from './run-model.ts';
 import { describedSidecar } from './fields/described-form.ts';
+import { clinicalModel, generalModel, isBuiltInModel } from '../protocol/options/built-in-models.ts';
 
 type ModelChoice = Pick<EvaluateOptions, 'adapter' | 'model' | 'weights' | 'storeRoot'>;
 type EvaluateChoice = ModelChoice & Partial<Pick<EvaluateOptions, 'task' | 'schema' | 'label'>>;
@@ -40,20 +41,36 @@ const baseModelSchema = z.looseObject({
   baseModel: z.string().optional(),
 });
 
-/** Returns the base model that the adapter names. A Cloister adapter that names none uses the built-in model. */
-export function namedBaseModel(folder: string): string {
+/** Returns the base model that the adapter names. A Cloister adapter that names none uses the general encoder. */
+function namedBaseModel(folder: string): string {
   const file = ['adapter_config.json', 'cloister.json'].find((name) => existsSync(join(folder, name)));
-  if (file === undefined) return 'minilm-med';
+  if (file === undefined) return generalModel;
   const named = orFail('adapter-invalid', `${file} in ${folder} is damaged. Export the adapter again.`, () =>
     baseModelSchema.parse(JSON.parse(readFileSync(join(folder, file), 'utf8'))),
   );
   const name = named.base_model_name_or_path ?? named.baseModel;
   if (name !== null && name !== undefined) return name;
-  if (existsSync(join(folder, 'cloister.json'))) return 'minilm-med';
+  if (existsSync(join(folder, 'cloister.json'))) return generalModel;
   throw new Failure(
     'adapter-invalid',
     'The adapter does not name its base model. Specify the base model with --model.',
   );
+}
+
+/**
+ * Returns the name or path of the model on which to load an adapter. A folded adapter runs on the clinical encoder, even if the user chose
+ * the general encoder that its files name, or a copy of it.
+ * @throws Failure adapter-invalid, and the failures of opening a model.
+ */
+export async function baseModelOf(folder: string, chosen: string | null, storeRoot: string): Promise<string> {
+  if (!isFolded(folder)) return chosen ?? namedBaseModel(folder);
+  if (chosen === null || isBuiltInModel(chosen)) return clinicalModel;
+  const checkpoint = await openNamedModel(storeRoot, chosen);
+  try {
+    return checkpoint.sha256() === readSidecar(folder)?.baseModelSha256 ? clinicalModel : chosen;
+  } finally {
+    checkpoint.close();
+  }
 }
 
 /** A model that is ready for inference: an adapter with its base model, a published classifier, or a published generative model. */
@@ -130,7 +147,8 @@ export async function openAdapter(
       'adapter-invalid',
       `${options.adapter} is a study folder without an adapter: either no round is complete yet, or the server keeps the model. A model on the server cannot process files. Query it one text at a time with cloister ask.`,
     );
-  const checkpoint = await openNamedModel(options.storeRoot, options.model ?? namedBaseModel(folder), options.weights);
+  const model = await baseModelOf(folder, options.model, options.storeRoot);
+  const checkpoint = await openNamedModel(options.storeRoot, model, options.weights);
   const loaded = loadAdapter(folder, checkpoint.config, checkpoint.weights);
   if (loaded.sidecar && loaded.sidecar.baseModelSha256 !== checkpoint.sha256()) {
     throw new Failure(

@@ -12,7 +12,7 @@ import type { NamedTensors } from '../base/named-tensors.ts';
 import { modelFileNames, packFiles } from '../federation/counts/model-files.ts';
 import { readLineage } from '../runs/provenance/read-lineage.ts';
 import { adapterFacts, filesToPassOn } from '../runs/release/adapter-facts.ts';
-import { namedBaseModel, openAdapter } from '../runs/open-adapter.ts';
+import { baseModelOf, openAdapter } from '../runs/open-adapter.ts';
 
 async function factsOf(adapter: string, model: string | null, storeRoot: string) {
   const { checkpoint, sidecar, definition } = await openAdapter({ adapter, model, weights: 'stored', storeRoot });
@@ -35,7 +35,7 @@ export async function withGivenFlags<Given extends Flags>(given: Given, storeRoo
     throw new Failure('option-invalid', 'This adapter does not record its task or labels. Pass --task and --labels.');
   const labels = sidecar !== null && sidecar.labels.length > 0 && { labels: sidecar.labels.join(',') };
   const own = sidecar && { task: sidecar.task, ...labels };
-  return { ...given, ...own, model: model ?? namedBaseModel(adapterFolder(validate)), together: 'rounds' };
+  return { ...given, ...own, model: await baseModelOf(adapterFolder(validate), model, storeRoot), together: 'rounds' };
 }
 
 type GivenTerms = { readonly counts: CountTerms; readonly recipe: StudyRecipe };

@@ -26,6 +26,7 @@ import { readSparseDeltas, writeSparseDeltas } from './sparse-files.ts';
 import { readWordHead, wordColumns, writeWordHead } from './word-file.ts';
 import { taskSchema } from '../../protocol/results/run-events.ts';
 import { hasFields } from '../../protocol/tasks/index.ts';
+import { canFold, foldedSchema, foldLora, unfoldLora } from './folded-lora.ts';
 
 const maxJsonBytes = 16_000_000;
 const frozenEnding = '.base_layer.weight';
@@ -37,8 +38,10 @@ const trainedName = (key: string): string =>
   key === prefixKey ? prefixParameter : key.endsWith(magnitudeKey) ? `${key}.weight` : key;
 const savedName = (name: string): string => (name.endsWith(`${magnitudeKey}.weight`) ? name.slice(0, -7) : name);
 
+const newerSidecarSchema = z.object({ schema: z.int().gt(2) });
+
 const sidecarSchema = z.object({
-  schema: z.literal(1),
+  schema: z.literal([1, 2]),
   task: taskSchema,
   adapter: z.enum(['lora', 'ia3', 'prefix', 'prompt', 'head']),
   pooling: z.enum(['mean', 'first', 'pooler', 'last', 'own', 'tokens']).nullable(),
@@ -54,6 +57,8 @@ const sidecarSchema = z.object({
   baseModel: z.string().max(4096).optional(),
   /** SHA-256 of the base model's weights. */
   baseModelSha256: z.string().max(64),
+  /** Set if the clinical encoder's distillation is folded into the files (./folded-lora.ts). `loadAdapter` removes it. */
+  folded: foldedSchema.optional(),
   /** True if the head also uses word counts (./word-file.ts). */
   words: z.literal(true).optional(),
   /** True if the adapter comes from a simulated federation, which has no real attestation. */
@@ -90,7 +95,7 @@ type SaveAdapter = {
   readonly sidecar: AdapterSidecar | null;
   readonly decision?: Decision | null;
   readonly fields?: Readonly<Record<string, unknown>>;
-  /** True to save a head-only adapter without the placeholder that PEFT needs (./head-only.ts). */
+  /** True to save only the trained tensors, without a placeholder (./head-only.ts) or the distillation (./folded-lora.ts). */
   readonly omitsPlaceholder?: boolean;
   /** `frozen` and `taskType` are passed on from `loadAdapter` when an adapter is saved again. */
   readonly frozen?: NamedTensors;
@@ -137,26 +142,32 @@ export async function saveAdapter(folder: string, save: SaveAdapter): Promise<vo
     // Remove any old decision.json first, so that it is never paired with the new weights.
     await writeDecision(folder, null);
     const tensors = new Map([...adapterFileTensors(save), ...(placeholder?.tensors ?? []), ...(save.frozen ?? [])]);
-    await writeSafetensorsFile(join(folder, 'adapter_model.safetensors'), tensors, { format: 'pt' });
+    const fields =
+      adapter.kind === 'head'
+        ? null
+        : peftConfigFields({
+            adapter,
+            baseModel: save.baseModel,
+            taskType: save.taskType === undefined ? taskType(definition) : save.taskType,
+            modulesToSave: savedHeads(definition),
+            keyValue: definition.keyValue,
+            heads: definition.config.heads,
+            hiddenSize: definition.config.hiddenSize,
+            hasTransposedLinears: definition.config.architecture === 'gpt2',
+            ...(save.fields ? { fields: save.fields } : {}),
+          });
+    const folds =
+      fields && sidecar && !save.omitsPlaceholder && canFold(adapter, save.baseModel, sidecar.baseModelSha256);
+    const folded = folds ? foldLora({ tensors, fields }, sidecar) : null;
+    await writeSafetensorsFile(join(folder, 'adapter_model.safetensors'), folded?.tensors ?? tensors, { format: 'pt' });
     if (definition.sparseRows !== null) await writeSparseDeltas(folder, definition, save.parameters);
     await writeWordHead(folder, definition.words);
-    if (adapter.kind !== 'head') {
-      const fields = peftConfigFields({
-        adapter,
-        baseModel: save.baseModel,
-        taskType: save.taskType === undefined ? taskType(definition) : save.taskType,
-        modulesToSave: savedHeads(definition),
-        keyValue: definition.keyValue,
-        heads: definition.config.heads,
-        hiddenSize: definition.config.hiddenSize,
-        hasTransposedLinears: definition.config.architecture === 'gpt2',
-        ...(save.fields ? { fields: save.fields } : {}),
-      });
-      await writeFileAtomically(join(folder, 'adapter_config.json'), JSON.stringify(fields, null, 2));
-    }
+    if (fields)
+      await writeFileAtomically(join(folder, 'adapter_config.json'), JSON.stringify(folded?.fields ?? fields, null, 2));
     const described = sidecar && {
       ...storedSidecar(sidecar, definition),
       baseModel: adapterConfig.kind === 'head' ? save.baseModel : undefined,
+      ...folded?.sidecar,
     };
     if (described) await writeFileAtomically(join(folder, 'cloister.json'), `${JSON.stringify(described, null, 2)}\n`);
     if (save.decision) await writeDecision(folder, save.decision);
@@ -193,6 +204,11 @@ function readJson(folder: string, file: string): unknown {
 export function readSidecar(folder: string): AdapterSidecar | null {
   const json = readJson(folder, 'cloister.json');
   if (json === null) return null;
+  if (newerSidecarSchema.safeParse(json).success)
+    throw new Failure(
+      'adapter-invalid',
+      `The adapter in ${basename(folder)} needs a newer version of Cloister. Update Cloister to use it.`,
+    );
   const parsed = storedSidecarSchema.safeParse(json);
   if (!parsed.success)
     throw new Failure(
@@ -204,6 +220,25 @@ export function readSidecar(folder: string): AdapterSidecar | null {
   const masking =
     basename(folder) === 'adapter' ? maskingOfEarlierRun(readJson(join(folder, '..'), 'options.json')) : null;
   return masking === null ? parsed.data : { ...parsed.data, masking };
+}
+
+/** Reads an adapter's files as they were before any folding. */
+function readUnfolded(folder: string) {
+  const described = readSidecar(folder);
+  const json = readJson(folder, 'adapter_config.json');
+  const stored: NamedTensors = floatTensors(readSafetensorsFile(join(folder, 'adapter_model.safetensors')));
+  if (described?.folded === undefined) return { sidecar: described, json, stored, wasFolded: false };
+  const { folded, ...plain } = described;
+  const unfolded = unfoldLora(stored, json, folded);
+  if (unfolded === null) return { sidecar: plain, json, stored, wasFolded: false };
+  const sidecar = { ...plain, adapter: folded.adapter, baseModelSha256: folded.sha256 };
+  return { sidecar, json: unfolded.fields, stored: unfolded.tensors, wasFolded: true };
+}
+
+/** True if `loadAdapter` removes the distillation from this adapter, so that its base model must be the clinical encoder. */
+export function isFolded(folder: string): boolean {
+  const hasTensors = existsSync(join(folder, 'adapter_model.safetensors'));
+  return hasTensors && readSidecar(folder)?.folded !== undefined && readUnfolded(folder).wasFolded;
 }
 
 function checkTensors(
@@ -246,20 +281,18 @@ export function loadAdapter(folder: string, config: ModelConfig, weights: Weight
       'adapter-invalid',
       `There is no adapter_model.safetensors in ${basename(folder)}. Choose the folder of an exported adapter.`,
     );
-  const sidecar = readSidecar(folder);
+  const { sidecar, json, stored } = readUnfolded(folder);
   if (sidecar !== null && hasFields(sidecar.task) && !(sidecar.form && (sidecar.words ?? sidecar.extractor)))
     throw new Failure(
       'adapter-invalid',
       `${basename(folder)} holds no fitted extractor. If it comes from a study, that study ended without a model.`,
     );
-  const json = readJson(folder, 'adapter_config.json');
   if (json === null && sidecar?.adapter !== 'head') {
     throw new Failure(
       'adapter-invalid',
       `There is no adapter_config.json in ${basename(folder)}. Choose the folder of an exported adapter.`,
     );
   }
-  const stored = floatTensors(readSafetensorsFile(file));
   const headOnly = sidecar?.adapter === 'head' ? withoutPlaceholder(stored) : null;
   const peft = json === null || headOnly !== null ? null : parsePeftConfig(json, adaptedModules(stored.keys()));
   const tensors = new Map([...(headOnly ?? stored)].map(([name, tensor]) => [trainedName(name), tensor]));

@@ -8,7 +8,7 @@ import { loadAdapter } from '../../model/adapters/adapter-files.ts';
 import type { Checkpoint } from '../../model/checkpoint.ts';
 import type { AdapterConfig, ModelDefinition } from '../../model/model-definition.ts';
 import { adapterFolder } from '../../model/adapters/adapter-folder.ts';
-import { namedBaseModel, openAdapter } from '../open-adapter.ts';
+import { baseModelOf, openAdapter } from '../open-adapter.ts';
 
 /**
  * Returns the options that the adapter was trained with, as command-line flags.
@@ -21,7 +21,7 @@ export async function flagsOfAdapter(
 ): Promise<Readonly<Record<string, string | boolean>>> {
   const { checkpoint, definition } = await openAdapter({ adapter: from, model, weights: 'stored', storeRoot });
   checkpoint.close();
-  const baseModel = model ?? namedBaseModel(adapterFolder(from));
+  const baseModel = await baseModelOf(adapterFolder(from), model, storeRoot);
   const made = definition.adapterConfig;
   if (made.kind === 'ia3')
     throw new Failure('adapter-mismatch', 'Cloister can run IA3 adapters but cannot train them. Remove --from.');

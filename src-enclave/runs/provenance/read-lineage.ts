@@ -19,6 +19,7 @@ import { linearFolder } from '../folder/run-adapter.ts';
 import { appFiles } from '../folder/run-folder.ts';
 import { runNameFile } from '../study-permit.ts';
 import { trainingOfRun } from './trainings.ts';
+import { foldedSchema, trainedTensors } from '../../model/adapters/folded-lora.ts';
 
 /** Returns null if the file is missing. An unreadable file is an error, because it may be the one that marks a test run. */
 function textIn(folder: string, name: string): string | null {
@@ -58,7 +59,9 @@ export function folderAround(adapter: string): string {
 /** Returns the hash by which plans, terms and certificates name an adapter. @throws Failure model-corrupt. */
 export function storedAdapterHash(adapter: string): string {
   const stored = floatTensors(readSafetensorsFile(join(adapter, weightsFileName)));
-  return adapterHash(withoutPlaceholder(stored) ?? stored);
+  const folded = z.object({ folded: foldedSchema }).safeParse(jsonIn(adapter, 'cloister.json')).data?.folded;
+  const trained = folded === undefined ? stored : trainedTensors(stored, folded);
+  return adapterHash(withoutPlaceholder(trained) ?? trained);
 }
 
 /**
