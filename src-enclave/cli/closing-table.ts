@@ -22,6 +22,7 @@ import { en } from '../report/words/en.ts';
 import { labelTable } from '../protocol/words/label-words.ts';
 import { printable } from './invocation.ts';
 import { settingTitle } from './describe-event.ts';
+import { modelsTable } from '../protocol/words/kept-words.ts';
 
 type Figures = Partial<Metrics>;
 type Column = { readonly title: string; readonly cell: (metrics: Figures) => string | null };
@@ -60,10 +61,11 @@ export function closingTable(result: RunResult): string {
   );
   const main = mainMetrics(result);
   const words = main?.baseline && { ...main.baseline, examples: main.examples };
+  const compared = modelsTable(main, 'en');
   const models = [
     ...settings,
     [main?.folds === undefined ? 'Test' : 'Cross-validated', result.test] as const,
-    ['Word-count baseline', words] as const,
+    ['Word-count baseline', compared ? undefined : words] as const,
     ['Before training', main?.untrained && { ...main.untrained, answers: main.answers }] as const,
   ].flatMap(([title, metrics]) => (metrics ? [{ title, metrics }] : []));
   const isRare = rareFinding(main) !== null;
@@ -76,6 +78,7 @@ export function closingTable(result: RunResult): string {
   ];
   const tables = [
     ...alignColumns(cells),
+    ...(compared ? ['', ...alignColumns([compared.heads, ...compared.rows])] : []),
     ...(isRare && main !== null ? ['', ...figureLines(main)] : []),
     ...fieldLines(main),
     ...labelLines(main),

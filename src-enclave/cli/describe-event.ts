@@ -188,7 +188,7 @@ function describePlan(plan: RunPlan, isResumed: boolean): string {
   else lines.push(`Plan     ${describeRecipe(plan.training)}, seed ${plan.seed}`);
   if (!federation && plan.training.headFirst !== undefined)
     lines.push(
-      `         the fine-tuned adapter${plan.training.headFirst.words ? ', combined with the word features,' : ''} is kept only if its calibrated validation loss beats the linear model’s`,
+      `         the fine-tuned adapter${plan.training.headFirst.words ? ', combined with the word features,' : ''} is kept unless the validation set favours the linear model`,
     );
   if (federation && aggregationNames(federation.aggregation) !== 'mean')
     lines.push(`         aggregation: ${inWords(aggregationClauses(federation.aggregation, federation.together))}`);

@@ -8,6 +8,7 @@ import { formatPercent } from '../report/format.ts';
 import type { Split, Trained } from './evaluation/run-evaluator.ts';
 import { linearFolder, saveRunAdapter } from './folder/run-adapter.ts';
 import type { RunContext } from './run-context.ts';
+import { withFineTuning } from '../protocol/results/provenance.ts';
 
 export async function* reportLinearModel(
   context: RunContext,
@@ -15,7 +16,8 @@ export async function* reportLinearModel(
   { auroc, macroF1, examples }: Metrics,
   split: Split,
 ): AsyncGenerator<RunEvent, void, void> {
-  const { prepared, folder, lineage } = context;
+  const { prepared, folder } = context;
+  const lineage = withFineTuning(context.lineage, 'not-reached');
   const origin = { ...prepared, lineage, definition: prepared.definition.withWords(words) };
   await saveRunAdapter(join(folder.path, linearFolder), origin, parameters, decision);
   // If the run is stopped now it still leaves a model behind, which a later withdrawal must list.
@@ -25,6 +27,6 @@ export async function* reportLinearModel(
     ...(typeof auroc === 'number' ? [`AUROC ${auroc.toFixed(3)}`] : []),
     `macro-F1 ${formatPercent(macroF1 ?? 0)}`,
   ];
-  const message = `The linear model is ready: ${figures.join(', ')} on ${examples} ${split} rows. You can stop now and use ${linearFolder} in the run’s folder. Fine-tuning starts next, and its result is kept only if its calibrated validation loss is lower.`;
+  const message = `The linear model is ready: ${figures.join(', ')} on ${examples} ${split} rows. You can stop now and use ${linearFolder} in the run’s folder. Fine-tuning starts next, and the validation set decides whether its result is kept.`;
   yield* context.emit({ kind: 'status', message });
 }

@@ -38,7 +38,7 @@ import {
 import { leakageWarnings } from './plan/test-leakage.ts';
 import { journalPace, trainResumably, type Next, type TimedStep } from '../training/resumable-training.ts';
 import { deleteNoiseKeys } from '../registry/run-secrets.ts';
-import { withParents, type Lineage } from '../protocol/results/provenance.ts';
+import { withParents, type Lineage, withFineTuning } from '../protocol/results/provenance.ts';
 import { trialStudy } from '../protocol/results/trial.ts';
 import { isMarkedAsTestRun, readLineage } from './provenance/read-lineage.ts';
 import { trainingOfRun } from './provenance/trainings.ts';
@@ -357,9 +357,10 @@ export class RunContext {
     if (plan.federation === null)
       registered?.roundTrained(1, adapterHash(splitParameters(definition.layout, parameters)));
     const adapter = join(this.folder.path, 'adapter');
+    const lineage = withFineTuning(this.lineage, (results.federated ?? results.test)?.fineTuning);
     await saveRunAdapter(
       adapter,
-      { ...this.prepared, lineage: this.lineage, definition: definition.withWords(words) },
+      { ...this.prepared, lineage, definition: definition.withWords(words) },
       parameters,
       this.state.decision,
     );

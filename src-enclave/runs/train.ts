@@ -25,13 +25,14 @@ import { prepareRun } from './prepare-run.ts';
 import type { DataControls } from './run-data.ts';
 import type { OpenEngine } from './compute/run-engine.ts';
 import { RunContext, type RunHandles } from './run-context.ts';
-import type { Trained } from './evaluation/run-evaluator.ts';
+import { type Trained, fineTuningOf } from './evaluation/run-evaluator.ts';
 import { restartTraining, watchTraining } from './watch-training.ts';
 import { supports } from '../protocol/tasks/index.ts';
 import { dpSgdOptions, privacySpent } from '../local/site-noise.ts';
 import { withResolved } from '../recipe/stored.ts';
 import { askedFrozenLayers, type Recipe } from '../recipe/recipe.ts';
 import { linearForm } from '../protocol/options/reading.ts';
+import { keptModelOf } from '../protocol/results/kept-model.ts';
 
 const name = 'train';
 
@@ -114,11 +115,11 @@ function watchedTuning(context: RunContext, options: TrainOptions): Tune<RunEven
   };
 }
 
-function whatIsKept({ isTuned, words }: Learned): string {
-  const withWords = words === null ? '' : ' with word features';
-  return isTuned
-    ? `The final model is the fine-tuned adapter${withWords}.`
-    : `The final model is the linear model${withWords}. The validation set shows no gain from training more than the classification head.`;
+function whatIsKept({ prepared }: RunContext, learned: Learned): string {
+  const names = { 'fine-tuned': 'fine-tuned adapter', 'linear-stage': 'linear model', head: 'trained head' };
+  const outcome = fineTuningOf(prepared, learned);
+  const name = names[outcome === undefined ? 'linear-stage' : keptModelOf(outcome)];
+  return `The final model is the ${name}${learned.words === null ? '' : ' with word features'}.`;
 }
 
 async function* learn(
@@ -135,7 +136,7 @@ async function* learn(
   yield* readOnce(context, [...texts.train, ...texts.validation, ...texts.test]);
   if (plan.training.folds !== undefined) yield* crossValidate(context, options, isTuningAsked);
   const learned = yield* trainCentralised(context, { ...texts, tune, isTuningAsked, isOwn: true });
-  yield* context.emit({ kind: 'status', message: whatIsKept(learned) });
+  yield* context.emit({ kind: 'status', message: whatIsKept(context, learned) });
   for (const message of earlierWordsWarning(learned.words)) yield* context.emit({ kind: 'status', message });
   return learned;
 }
@@ -165,8 +166,8 @@ export async function* train(
     const finished = await context.finishedResult();
     if (finished) return yield finished;
     const trained = yield* learn(context, options);
-    const tested = await context.test(trained);
-    const evaluation = context.state.folds.length > 0 ? crossValidated(context) : tested.evaluation;
+    const { evaluation: tested } = await context.test(trained);
+    const evaluation = context.state.folds.length > 0 ? crossValidated(context, tested.metrics.fineTuning) : tested;
     yield* context.emit({
       kind: 'evaluation',
       setting: 'train',

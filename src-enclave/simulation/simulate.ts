@@ -30,6 +30,7 @@ import { withResolved } from '../recipe/stored.ts';
 import { describeTrainingMode } from '../report/describe-training-mode.ts';
 import { wordColumns } from '../model/adapters/word-file.ts';
 import { linearForm } from '../protocol/options/reading.ts';
+import { onFrozenModel } from '../runs/evaluation/linear-comparison.ts';
 
 class Simulation {
   readonly #context: RunContext;
@@ -49,7 +50,8 @@ class Simulation {
     if (linearForm(plan.data))
       return { parameters: flatParameters(definition.layout, model.adapter), words: model.words, decision: null };
     if (frozen === null || !model.isComplete) return { parameters: flatParameters(definition.layout, shared) };
-    return asLearned(frozen, model, this.#context);
+    const linear = model.linear && onFrozenModel(frozen, model.linear, this.#context);
+    return { ...asLearned(frozen, model, this.#context), fineTuning: model.fineTuning, linear };
   }
 
   /**

@@ -43,6 +43,7 @@ describe('a run that starts from an earlier adapter', () => {
       datasets: [{ kind: 'registered', name: 'letters@1' }],
       unit: 'person',
       isTestRun: false,
+      fineTuning: expect.any(String),
     };
     expect(site.provenance('second', 'adapter')).toEqual({
       lineage: [

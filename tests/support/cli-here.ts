@@ -12,7 +12,7 @@ import { endOf, type CliEnd } from './cli-process.ts';
 
 export type PrintedHere = { readonly exitCode: number; readonly lines: readonly string[]; readonly stderr: string };
 
-/** Presses Ctrl-C once this event of a simulation has been printed. */
+/** Presses Ctrl-C once this event of a run has been printed. */
 type InterruptAt = (event: RunEvent) => boolean;
 
 /** `cloister WORDS --json` in a folder. One at a time: it changes the directory of this process meanwhile. */
@@ -24,10 +24,17 @@ export async function cliHere(
 ): Promise<PrintedHere> {
   const { ledger } = dataFolders(dataRoot);
   const openEngine = await localEngines(ledger);
+  const connected = connectedCommands(ledger);
   const context = {
     ...fakeContext({ dataRoot, nowMs: Date.now() }),
     commands: {
-      ...connectedCommands(ledger),
+      ...connected,
+      train: async function* (...given: Parameters<CommandTable['train']>) {
+        for await (const event of connected.train(...given)) {
+          yield event;
+          if (interruptAt(event)) context.interrupts.emit('SIGINT');
+        }
+      },
       // Its hospitals are in this process too: the same bits, as tests/processes/simulation.test.ts shows.
       simulate: async function* (...[options, signal, datasets]: Parameters<CommandTable['simulate']>) {
         for await (const event of simulate(options, signal, { datasets, openEngine })) {

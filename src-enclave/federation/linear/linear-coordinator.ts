@@ -7,7 +7,7 @@ import type { NamedTensors } from '../../base/named-tensors.ts';
 import { decisionSchema } from '../../protocol/results/decision.ts';
 import { chooseModel } from '../../training/linear/choose-model.ts';
 import { fitLinearStage, type Baseline, type KeptModel } from '../../training/linear/fit-linear.ts';
-import { packModel, unpackModel } from '../../training/linear/published-model.ts';
+import { packModel, unpackModel, historyAfter, type ModelHistory } from '../../training/linear/published-model.ts';
 import type { Fit } from '../../training/linear/sums.ts';
 import { CommonCoordinator, type MessageOf } from '../common-coordinator.ts';
 import type { LinearPlan } from '../coordinator-options.ts';
@@ -135,7 +135,8 @@ export abstract class LinearCoordinator extends CommonCoordinator<SteppingState>
     const plan = expectDefined(this.linearPlan, 'linear plan');
     const stage = yield* whileFinite(fitLinearStage(plan.task, this.values, plan.words));
     this.#then = () => {
-      if (stage && this.#keep(stage, stage.baseline)) this.afterLinearStage(stage.start);
+      const history: ModelHistory = plan.revision === undefined ? {} : { fineTuning: 'not-reached' };
+      if (stage && this.#keep(stage, stage.baseline, history)) this.afterLinearStage(stage.start);
       else this.#abandon([]);
     };
   }
@@ -146,7 +147,9 @@ export abstract class LinearCoordinator extends CommonCoordinator<SteppingState>
     const before = { model: published, facts: expectDefined(this.linear?.facts, 'facts') };
     const chosen = yield* whileFinite(chooseModel(task, before, this.values));
     this.#then = () => {
-      if (!chosen || !this.#keep(chosen, published.baseline)) this.#keep(before, published.baseline);
+      const keep = (kept: KeptModel): boolean =>
+        this.#keep(kept, published.baseline, historyAfter(published, kept.facts.isTuned, task.headTensors));
+      if (!chosen || !keep(chosen)) keep(before);
       this.afterChoice();
     };
   }
@@ -154,9 +157,9 @@ export abstract class LinearCoordinator extends CommonCoordinator<SteppingState>
   /**
    * Stores the model as the one to publish. Returns false and stores nothing if it is invalid, which a hospital's faulty input can cause.
    */
-  #keep({ model, facts }: KeptModel, baseline: Baseline | null): boolean {
+  #keep({ model, facts }: KeptModel, baseline: Baseline | null, history: ModelHistory): boolean {
     const linear = { ...expectDefined(this.linear, 'linear stage'), stage: 'fitted', facts } as const;
-    const packed = packModel(model, baseline);
+    const packed = packModel(model, baseline, history);
     const hasValidDecisions = [model, baseline].every(
       (one) => !one?.decision || decisionSchema.safeParse(one.decision).success,
     );

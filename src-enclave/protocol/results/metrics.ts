@@ -5,6 +5,7 @@ import { z } from 'zod';
 import { operatingPointSchema, targetSensitivitySchema } from './decision.ts';
 import { exactCurvesSchema } from './exact-curves.ts';
 import { unsupportedCountsSchema, writtenScoresSchema } from './generation-metrics.ts';
+import { fineTuningSchema, keptModelSchema } from './kept-model.ts';
 
 const count = z.int().nonnegative();
 /** A number of rows. It may be fractional in a mean over hospitals. */
@@ -112,6 +113,16 @@ const pairedSchema = z.object({
 });
 export type Paired = z.infer<typeof pairedSchema>;
 
+/** The results of a simpler model on the same rows as the main model. */
+const comparedSchema = z.object({
+  accuracy: z.number().optional(),
+  microF1: z.number().optional(),
+  macroF1: z.number(),
+  auroc: z.number().nullable(),
+  finding: caseFiguresSchema.optional(),
+  paired: pairedSchema,
+});
+
 export const metricsSchema = z.object({
   examples: z.int().nonnegative(),
   loss: z.number(),
@@ -144,17 +155,13 @@ export const metricsSchema = z.object({
   /** The most frequently predicted label, and the number of rows that it was predicted for. */
   mostGiven: z.object({ label: z.string(), examples: count }).optional(),
   finding: caseFiguresSchema.optional(),
+  /** The model that training kept, and why. Only a training's final test has them, and results of earlier releases do not. */
+  keptModel: keptModelSchema.optional(),
+  fineTuning: fineTuningSchema.optional(),
+  /** The linear stage on the same rows, at its own threshold. It is present even if it is the kept model. */
+  linearStage: comparedSchema.optional(),
   /** The word-count baseline (TF-IDF and logistic regression), trained and tested on the same rows as the model. */
-  baseline: z
-    .object({
-      accuracy: z.number().optional(),
-      microF1: z.number().optional(),
-      macroF1: z.number(),
-      auroc: z.number().nullable(),
-      finding: caseFiguresSchema.optional(),
-      paired: pairedSchema,
-    })
-    .optional(),
+  baseline: comparedSchema.optional(),
   /** The number of cross-validation folds. The metrics then cover all rows, each predicted by the model that did not train on it. */
   folds: z.int().min(2).optional(),
   /** The fraction of these rows' tokens that truncation cut off. Absent if nothing was truncated. */

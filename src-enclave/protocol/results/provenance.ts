@@ -3,6 +3,7 @@
 
 import { z } from 'zod';
 import { wantedPrivacySchema, type WantedPrivacy } from '../dp/dp-plan.ts';
+import { fineTuningSchema, type FineTuning } from './kept-model.ts';
 
 const name = z.string().min(1).max(400);
 
@@ -28,6 +29,8 @@ const trainingSchema = z.object({
   privacy: wantedPrivacySchema.nullable(),
   unit: privacyUnitSchema,
   isTestRun: z.boolean(),
+  /** Absent in adapters of earlier releases, and for the linear extractor. */
+  fineTuning: fineTuningSchema.optional(),
   /** The parent adapter (`--from`), as plans and terms name it: its name and the beginning of its hash. */
   from: name.optional(),
 });
@@ -55,6 +58,11 @@ export const unknownTraining: Training = {
 /** @param parents The lineage of the adapter that `training.from` names, or null if it is not known. */
 export function withParents(training: Training, parents: Lineage | null): Lineage {
   return training.from === undefined ? [training] : [training, ...(parents ?? [unknownTraining])];
+}
+
+/** Records the outcome of fine-tuning in the adapter's own training. */
+export function withFineTuning([own, ...parents]: Lineage, fineTuning: FineTuning | undefined): Lineage {
+  return [{ ...own, ...(fineTuning && { fineTuning }) }, ...parents];
 }
 
 /** Returns the beginning of the parent's hash from the way a plan or the terms name it. */

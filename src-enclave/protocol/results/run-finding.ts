@@ -91,7 +91,7 @@ export function verdictOn({ together, alone, difference }: Comparison): 'few' | 
 type Noisy = { readonly isNoisy?: true };
 
 /** Optional details that accompany any verdict. `cases` holds the metrics of a rare positive label, which are then the headline. */
-type FindingDetails = Pick<Metrics, 'folds' | 'unread'> & {
+type FindingDetails = Pick<Metrics, 'folds' | 'unread' | 'fineTuning'> & {
   readonly cases?: CaseFigures;
   readonly baseline?: { readonly paired: Paired; readonly examples: number };
   readonly movedToFind?: number;
@@ -198,7 +198,9 @@ function significantAuroc({ auroc, examples, microF1, commonest = 0 }: Metrics):
 
 function findingDetailsOf(metrics: Metrics | null, alone: RunMetrics['localOnly']): FindingDetails {
   if (metrics === null) return {};
-  const { folds, unread, baseline, finding, examples } = metrics;
+  const { folds, unread, baseline, finding, examples, fineTuning, linearStage } = metrics;
+  // Without a linear stage there was no choice, so a fine-tuned model needs no remark.
+  const isObvious = fineTuning === 'kept' && linearStage === undefined;
   const cases = rareFinding(metrics);
   return {
     ...(cases === null ? {} : { cases }),
@@ -207,6 +209,7 @@ function findingDetailsOf(metrics: Metrics | null, alone: RunMetrics['localOnly'
     ...(finding?.movedToFind === undefined ? {} : { movedToFind: finding.movedToFind }),
     ...(finding?.movedTo === undefined ? {} : { movedTo: finding.movedTo }),
     ...(metrics.answers === undefined ? {} : { written: { metrics, alone: alone?.rouge1 ?? null } }),
+    ...(fineTuning === undefined || isObvious ? {} : { fineTuning }),
     ...(folds === undefined ? {} : { folds }),
     ...(unread === undefined ? {} : { unread }),
   };

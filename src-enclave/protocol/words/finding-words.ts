@@ -10,6 +10,7 @@ import { writtenLines } from './generation-words.ts';
 import { sayLabelled, sayWeakLabels } from './label-words.ts';
 import { wordsOf, inWords, sentence as sentenceOf } from './sentence.ts';
 import { sayForms } from './form-words.ts';
+import { sayKept } from './kept-words.ts';
 
 export { resultLanguages, resultNumbers, shareWithRows, type ResultLanguage } from './result-numbers.ts';
 
@@ -79,6 +80,7 @@ export function findingLines(
     ...details
       .map((detail, index) => `${index === 0 ? noise : ''}${isSuspect ? detail.replace(advice, '') : detail}`.trim())
       .filter((detail) => detail !== ''),
+    ...sayKept(finding.fineTuning, language),
     ...(baseline === undefined ? [] : [sayBaseline(baseline.paired, baseline.examples, language)]),
     ...(folds === undefined ? [] : [words.folds({ folds: count(folds) })]),
     ...(movedToFind === undefined ? [] : [words.moved({ find: count(movedToFind) })]),

@@ -16,6 +16,8 @@ import type { RunContext } from '../run-context.ts';
 import { fewCasesWarnings } from '../plan/run-warnings.ts';
 import type { Decision } from '../../protocol/results/decision.ts';
 import { hasLabelSets } from '../../protocol/tasks/index.ts';
+import { keptFacts, type FineTuning } from '../../protocol/results/kept-model.ts';
+import { linearComparison } from './linear-comparison.ts';
 
 const logOdds = (share: number): number => Math.log(Math.max(share, 1e-12) / Math.max(1 - share, 1e-12));
 
@@ -87,7 +89,9 @@ export async function* crossValidate(
     const tune = plainTuning(context, { name: `fold ${fold}`, stream: 0, numbers: () => options, toEvent });
     const learned = yield* trainCentralised(context, { train, validation: [], tune, isTuningAsked });
     const baseline = learned.baseline ?? (await fitOwnBaseline({ train, evaluator }, { signal, onHeartbeat }));
+    const linear = learned.linear ?? (learned.isTuned ? undefined : learned);
     state.folds.push({
+      linear: linear && comparable(prepared, await linear.logits(test), test, linear.decision),
       model: comparable(prepared, await learned.logits(test), test, learned.decision),
       words: comparable(prepared, baselineLogits(baseline, test), test, baseline.decision),
     });
@@ -98,17 +102,23 @@ export async function* crossValidate(
 }
 
 /** Returns the metrics of all folds pooled, at the threshold of the run's main model, so that they change when that threshold is moved. */
-export function crossValidated({ prepared, state }: RunContext): Evaluation {
+export function crossValidated({ prepared, state }: RunContext, fineTuning: FineTuning | undefined): Evaluation {
   const [{ labels, evaluator }, { decision }] = [prepared, state];
   const folds = splitIntoFolds(prepared);
   const test: readonly EncodedText[] = folds.flatMap((fold) => fold.test);
   const { finding = null } = decision ?? {};
-  const rowsOf = (whose: 'model' | 'words'): readonly Float32Array[] =>
-    state.folds.flatMap((fold) => rowsIn(fold[whose], labels.length));
+  const rowsOf = (whose: 'model' | 'words' | 'linear'): readonly Float32Array[] =>
+    state.folds.flatMap((fold) => (fold[whose] ? rowsIn(fold[whose], labels.length) : []));
   const logits = rowsOf('model').map((row) => row.map((logit, label) => logit + thresholdLogOdds(decision, label)));
   const each = decision?.labels?.map(({ threshold }) => ({ scale: 1, shift: 0, threshold }));
   const asPooled = decision && { ...decision, labels: each, scale: 1, finding: finding && { ...finding, shift: 0 } };
   const judgement = evaluator.judge(logits, test, asPooled);
   const metrics = besideWords(judgement, evaluator.judge(rowsOf('words'), test, null), { test, evaluator });
-  return { metrics: { ...metrics, folds: folds.length }, confusion: judgement.confusion };
+  // Folds that an earlier release journalled have no logits of the linear stage.
+  const linear = rowsOf('linear');
+  const compared =
+    linear.length === test.length
+      ? linearComparison(judgement, evaluator.judge(linear, test, null), fineTuning, { test, evaluator })
+      : keptFacts(fineTuning);
+  return { metrics: { ...metrics, ...compared, folds: folds.length }, confusion: judgement.confusion };
 }

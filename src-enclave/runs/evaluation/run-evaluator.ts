@@ -17,6 +17,8 @@ import { scoreGeneration } from './score-generation.ts';
 import type { PreparedRun } from '../prepare-run.ts';
 import type { Decision } from '../../protocol/results/decision.ts';
 import { linearForm } from '../../protocol/options/reading.ts';
+import { outcomeFor, type FineTuning } from '../../protocol/results/kept-model.ts';
+import { linearComparison } from './linear-comparison.ts';
 
 export type Split = 'validation' | 'test';
 
@@ -25,6 +27,14 @@ export type EvaluatedRows = { readonly evaluation: Evaluation; readonly said: re
 
 /** The outcome of a training. The fields other than `parameters` are present only if there was a linear stage. */
 export type Trained = Pick<Learned, 'parameters'> & Partial<Learned>;
+
+/** Returns the outcome of fine-tuning. It is undefined for the linear extractor, and if an earlier release's recipe does not record it. */
+export function fineTuningOf({ plan, definition }: PreparedRun, trained: Trained): FineTuning | undefined {
+  if (linearForm(plan.data)) return undefined;
+  const hasLinearStage = trained.logits !== undefined;
+  const outcome = trained.fineTuning ?? (trained.isTuned || !hasLinearStage ? 'kept' : undefined);
+  return outcomeFor(definition.parameters.length === definition.headParameterNames.size, outcome);
+}
 
 export class RunEvaluator {
   readonly #prepared: PreparedRun;
@@ -67,7 +77,11 @@ export class RunEvaluator {
    */
   async test(trained: Trained, decision: Decision | null): Promise<EvaluatedRows> {
     const { texts, evaluator, plan } = this.#prepared;
-    const judgement = await this.#judgement(trained, 'test', Infinity, decision);
+    const own = await this.#judgement(trained, 'test', Infinity, decision);
+    const { linear } = trained;
+    const ofLinear = linear && evaluator.judge(await linear.logits(texts.test), texts.test, linear.decision);
+    const compared = linearComparison(own, ofLinear, fineTuningOf(this.#prepared, trained), { ...texts, evaluator });
+    const judgement = { ...own, metrics: { ...own.metrics, ...compared } };
     const { confusion, said } = judgement;
     if (plan.privacy !== undefined) return { evaluation: { metrics: judgement.metrics, confusion }, said };
     const patience = { signal: this.#signal, onHeartbeat: this.#onHeartbeat };

@@ -45,8 +45,8 @@ export type RunState = {
   best: Float32Array | null;
   /** The state of the collapse check in `train`: the number of restarts, and the sum of losses at the last check. */
   watch: WatchState;
-  /** For each completed cross-validation fold, the logits [rows, classes] of the model and of the word-count baseline. */
-  folds: { readonly model: Float32Array; readonly words: Float32Array }[];
+  /** For each completed cross-validation fold, the logits [rows, classes] of the model, the word-count baseline and the linear stage. */
+  folds: { readonly model: Float32Array; readonly words: Float32Array; readonly linear?: Float32Array | undefined }[];
   /** True once the result has been written and nothing is left to do. */
   isFinished: boolean;
 };
@@ -129,8 +129,10 @@ export function encodeRunState(state: RunState): Uint8Array {
     );
   }
   if (state.best) put('best', new Map([['parameters', flat(state.best)]]));
-  for (const [fold, { model, words }] of state.folds.entries())
+  for (const [fold, { model, words, linear }] of state.folds.entries()) {
     tensors.set(`fold model/${fold}`, flat(model)).set(`fold words/${fold}`, flat(words));
+    if (linear) tensors.set(`fold linear/${fold}`, flat(linear));
+  }
   const header: z.infer<typeof headerSchema> = {
     eventsBytes: state.eventsBytes,
     inputsSha256: state.inputsSha256,
@@ -174,6 +176,7 @@ export function decodeRunState(bytes: Uint8Array): RunState {
       folds: Array.from({ length: take('fold model').size }, (_, fold) => ({
         model: expectDefined(tensors?.get(`fold model/${fold}`), 'logits').values,
         words: expectDefined(tensors?.get(`fold words/${fold}`), 'logits').values,
+        linear: tensors?.get(`fold linear/${fold}`)?.values,
       })),
       best: take('best').get('parameters')?.values ?? null,
       coordinator: header.coordinator && {

@@ -15,6 +15,7 @@ import { fitLinearStage, type Baseline, type KeptModel } from '../linear/fit-lin
 import { mixOf, priorOffsets } from '../linear/label-prior.ts';
 import { LinearSite, type ProgressOptions } from '../linear/site.ts';
 import type { FrozenModel } from './frozen-model.ts';
+import type { FineTuning } from '../../protocol/results/kept-model.ts';
 
 export type Learned = {
   readonly parameters: Float32Array;
@@ -25,6 +26,10 @@ export type Learned = {
   readonly baseline: Baseline | null;
   /** True if more than the head was trained and kept. */
   readonly isTuned: boolean;
+  /** Absent if the recipe of an earlier release did not record it. */
+  readonly fineTuning?: FineTuning | undefined;
+  /** The linear stage, if a fine-tuned model has replaced it. */
+  readonly linear?: Pick<Learned, 'logits' | 'decision'> | undefined;
   /** Returns the logits of texts, before calibration. */
   readonly logits: (texts: readonly EncodedText[]) => Promise<readonly Float64Array[]>;
 };
@@ -85,11 +90,14 @@ async function* learnWithLinearStage<Event>(toLearn: ToLearn<Event>): AsyncGener
   });
   const isTuned = tune !== null && (toLearn.isTuningAsked || (await site.run(canImprove(task, stage), toLearn)));
   if (onLinear) yield* onLinear(learnedOf(stage), !isTuned);
-  if (!isTuned) return learnedOf(stage);
+  if (!isTuned) return { ...learnedOf(stage), fineTuning: tune === null ? 'head-only' : 'not-needed' };
   const offsets = priorOffsets(mixOf(train, evaluator.labels.length).prior, 'plain');
   const isExtended = toLearn.canExtend && stage.facts.isUnsolved && areLong(train);
   const tuned = yield* tune(train, flatParameters(layout, stage.start), offsets, isExtended);
-  return learnedOf(await site.run(chooseModel(task, stage, splitParameters(layout, tuned)), toLearn));
+  const kept = learnedOf(await site.run(chooseModel(task, stage, splitParameters(layout, tuned)), toLearn));
+  return kept.isTuned
+    ? { ...kept, fineTuning: 'kept', linear: learnedOf(stage) }
+    : { ...kept, fineTuning: 'discarded' };
 }
 
 /** @throws Failure cancelled, and what `tune` throws. */
@@ -102,5 +110,6 @@ export async function* learnHeadFirst<Event>(
   const folds = foldsOf(train, standInFolds);
   const [rest, standIn] = [train.filter((_, at) => folds[at] !== 0), train.filter((_, at) => folds[at] === 0)];
   const tried = yield* learn({ ...toLearn, train: rest.length > 0 ? rest : train, validation: standIn });
-  return tried.isTuned ? tried : yield* learn({ ...toLearn, tune: null, onLinear: undefined });
+  if (tried.isTuned) return tried;
+  return { ...(yield* learn({ ...toLearn, tune: null, onLinear: undefined })), fineTuning: tried.fineTuning };
 }

@@ -1,5 +1,5 @@
 // Packs a complete model into one set of tensors, the form in which a server stores and publishes it. The adapter's tensors keep their
-// names. The word head, the decision and the baseline use prefixes that no adapter has.
+// names. The word head, the decision, the baseline and a replaced linear stage use prefixes that no adapter has.
 
 import { z } from 'zod';
 import { Failure } from '../../base/failure.ts';
@@ -9,45 +9,68 @@ import { wordHeadOf, wordTensors } from '../../model/adapters/word-file.ts';
 import { decisionSchema } from '../../protocol/results/decision.ts';
 import type { Baseline, CompleteModel } from './fit-linear.ts';
 import { underPrefix, withPrefix } from './sums.ts';
+import { fineTuningSchema, type FineTuning } from '../../protocol/results/kept-model.ts';
 
-export type PublishedModel = CompleteModel & {
-  readonly baseline: Baseline | null;
-  /** False for a bare adapter, as studies without a linear stage publish it. */
-  readonly isComplete: boolean;
+/** How a model came about. Only terms with `linear.revision` publish it, so that the models of earlier studies keep their hashes. */
+export type ModelHistory = {
+  readonly fineTuning?: FineTuning | undefined;
+  /** The linear stage, if a fine-tuned model has replaced it. Its `adapter` has only the head, because the rest is the initial adapter. */
+  readonly linear?: CompleteModel | undefined;
 };
 
-const [modelPrefix, baselinePrefix] = ['model', 'baseline'];
-const decisionName = 'decision';
-const carriedSchema = z.object({ decision: decisionSchema.nullable() });
+type Part = Omit<CompleteModel, 'adapter'> & Pick<ModelHistory, 'fineTuning'>;
 
-function entriesOf(prefix: string, { words, decision }: Omit<CompleteModel, 'adapter'>): [string, NamedTensor][] {
+export type PublishedModel = CompleteModel &
+  ModelHistory & {
+    readonly baseline: Baseline | null;
+    /** False for a bare adapter, as studies without a linear stage publish it. */
+    readonly isComplete: boolean;
+  };
+
+const prefixes = ['model', 'baseline', 'linear', 'linear-head'] as const;
+const [modelPrefix, baselinePrefix, linearPrefix, linearHeadPrefix] = prefixes;
+const decisionName = 'decision';
+const carriedSchema = z.object({ decision: decisionSchema.nullable(), fineTuning: fineTuningSchema.optional() });
+
+function entriesOf(prefix: string, { words, decision, fineTuning }: Part): [string, NamedTensor][] {
   // Each float32 value holds one byte of the JSON text.
-  const bytes = vectorOf(Float32Array.from(Buffer.from(JSON.stringify({ decision }))));
+  const bytes = vectorOf(Float32Array.from(Buffer.from(JSON.stringify({ decision, fineTuning }))));
   return withPrefix(prefix, new Map([...(words ? wordTensors(words) : []), [decisionName, bytes]]));
 }
 
-export function packModel(model: CompleteModel, baseline: Baseline | null): NamedTensors {
+export function packModel(
+  model: CompleteModel,
+  baseline: Baseline | null,
+  { fineTuning, linear }: ModelHistory = {},
+): NamedTensors {
   const ofBaseline = baseline ? entriesOf(baselinePrefix, baseline) : [];
-  return new Map([...model.adapter, ...entriesOf(modelPrefix, model), ...ofBaseline]);
+  const ofLinear = linear ? [...entriesOf(linearPrefix, linear), ...withPrefix(linearHeadPrefix, linear.adapter)] : [];
+  return new Map([...model.adapter, ...entriesOf(modelPrefix, { ...model, fineTuning }), ...ofBaseline, ...ofLinear]);
+}
+
+/** Returns the history of the model that is published after a round of fine-tuning. @param before The model published before it. */
+export function historyAfter(before: PublishedModel, isTuned: boolean, headTensors: readonly string[]): ModelHistory {
+  if (before.fineTuning === undefined) return {};
+  if (!isTuned) return { fineTuning: 'discarded' };
+  const adapter = new Map([...before.adapter].filter(([name]) => headTensors.includes(name)));
+  return { fineTuning: 'kept', linear: before.linear ?? { adapter, words: before.words, decision: before.decision } };
 }
 
 /** Returns the adapter's own tensors. */
 export const adapterIn = (tensors: NamedTensors): NamedTensors =>
-  new Map(
-    [...tensors].filter(([name]) => !name.startsWith(`${modelPrefix}/`) && !name.startsWith(`${baselinePrefix}/`)),
-  );
+  new Map([...tensors].filter(([name]) => !prefixes.some((prefix) => name.startsWith(`${prefix}/`))));
 
-function partOf(tensors: NamedTensors, classes: number): Omit<CompleteModel, 'adapter'> {
+function partOf(tensors: NamedTensors, classes: number): Part {
   const bytes = tensors.get(decisionName)?.values;
   const words = wordHeadOf(tensors, classes);
-  const { decision } =
+  const { decision, fineTuning } =
     (bytes && carriedSchema.safeParse(jsonOrNull(Buffer.from(Uint8Array.from(bytes)).toString())).data) ?? {};
   if (decision === undefined || (words === null && tensors.size > 1))
     throw new Failure(
       'adapter-mismatch',
       'The model from the server does not match this study. Tell the study office.',
     );
-  return { words, decision };
+  return { words, decision, ...(fineTuning && { fineTuning }) };
 }
 
 /** @throws Failure adapter-mismatch if the word heads or decisions are damaged. */
@@ -56,5 +79,9 @@ export function unpackModel(tensors: NamedTensors, classes: number): PublishedMo
   const adapter = adapterIn(tensors);
   if (own.size === 0) return { adapter, words: null, decision: null, baseline: null, isComplete: false };
   const { words = null, decision = null } = other.size === 0 ? {} : partOf(other, classes);
-  return { adapter, ...partOf(own, classes), baseline: words && { words, decision }, isComplete: true };
+  const head = underPrefix(linearHeadPrefix, tensors);
+  const replaced = head.size > 0 && {
+    linear: { adapter: head, ...partOf(underPrefix(linearPrefix, tensors), classes) },
+  };
+  return { adapter, ...partOf(own, classes), ...replaced, baseline: words && { words, decision }, isComplete: true };
 }

@@ -24,6 +24,7 @@ import { labelTable } from './label-table.ts';
 import { jsonFields } from './json-fields.ts';
 import { like } from './like.ts';
 import { formNotes, forms } from './forms.ts';
+import { kept } from './kept.ts';
 
 type Texts<Part> = { readonly [Key in keyof Part]: Part[Key] extends string ? string : Texts<Part[Key]> };
 
@@ -41,6 +42,7 @@ export const de: Texts<Catalogue> = {
   forms,
   importProblems,
   jsonFields,
+  kept,
   labels,
   labelTable,
   machineChecks,

@@ -23,6 +23,7 @@ import { labelTable } from './label-table.ts';
 import { jsonFields } from './json-fields.ts';
 import { like } from './like.ts';
 import { formNotes, forms } from './forms.ts';
+import { kept } from './kept.ts';
 
 export const en = {
   adapters,
@@ -38,6 +39,7 @@ export const en = {
   forms,
   importProblems,
   jsonFields,
+  kept,
   labels,
   labelTable,
   machineChecks,
