@@ -41,7 +41,7 @@ export const answerFlags = groupsOf(commandOptions.answer);
 export const predictFlags = groupsOf(commandOptions.predict);
 
 export const threadsFlag = flagFor('threads', trainingOptions.threads);
-export const modelFlag = flagFor('model', adapterOptions.model);
+export const modelFlag = flagFor('model', { ...adapterOptions.model, otherwise: adapterOptions.model.default });
 export const arithmeticFlag = flagFor('arithmetic', computeOptions.arithmetic);
 
 export const padFlag: Flag = [

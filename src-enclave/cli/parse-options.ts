@@ -18,17 +18,29 @@ import {
   trainSchema,
   usualThreads,
 } from '../protocol/options/run-options.ts';
+import { clinicalModel, defaultModel, generalModel } from '../protocol/options/built-in-models.ts';
 
 type Machine = Pick<CliContext, 'cores' | 'storeRoot'> & Pick<RunSurroundings, 'datasetTask'>;
 
 /** @throws Failure `option-invalid` that names the flag and what it accepts. */
 export function parseSimulateOptions(given: GivenFlags, machine: Machine): SimulateOptions {
-  return resolveRunOptions('simulate', parse(simulateSchema, given), surroundings(given, machine));
+  // `npm run simulate` always passes the clinical encoder, but the linear extractor exists only for the general one.
+  const isExtractor = given['model'] === clinicalModel && (given['task'] ?? machine.datasetTask) === 'fields';
+  const choices = parse(simulateSchema, isExtractor ? { ...given, model: generalModel } : given);
+  return withDefaultModel(resolveRunOptions('simulate', choices, surroundings(given, machine)), given);
 }
 
 /** @throws Failure `option-invalid` that names the flag and what it accepts. */
 export function parseTrainOptions(given: GivenFlags, machine: Machine): TrainOptions {
-  return resolveRunOptions('train', parse(trainSchema, given), surroundings(given, machine));
+  return withDefaultModel(resolveRunOptions('train', parse(trainSchema, given), surroundings(given, machine)), given);
+}
+
+/** Fills in the base model unless `--model` was given. A resumed run replaces it with its saved model. */
+export function withDefaultModel<Options extends Pick<TrainOptions, 'task' | 'model'>>(
+  options: Options,
+  given: GivenFlags,
+): Options {
+  return given['model'] === undefined ? { ...options, model: defaultModel(options.task, given) } : options;
 }
 
 /** @throws Failure `option-invalid` that names the flag and what it accepts. */

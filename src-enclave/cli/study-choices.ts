@@ -10,7 +10,7 @@ import { type StudyChoices, resolveStudyRecipe } from '../studies/create-study.t
 import type { GivenFlags } from './invocation.ts';
 import type { CliContext } from './cli-context.ts';
 import { withEarlierFlags } from './from-adapter-flags.ts';
-import { parseTrainOptions, parse, parseSimulateOptions } from './parse-options.ts';
+import { parseTrainOptions, parse, parseSimulateOptions, withDefaultModel } from './parse-options.ts';
 import {
   defaultAggregation,
   minHospitalsInSum,
@@ -79,7 +79,11 @@ function trainingOf(given: GivenFlags, chosen: Chosen, context: Machine): TrainO
     ([name]) => name in adapterOptions || name in trainingOptions || name === 'words',
   );
   const asked = parseTrainOptions(
-    { ...(epsilon === null && !isLinearExtractor({ task, model }) && { epochs: '1' }), ...Object.fromEntries(own) },
+    {
+      ...(epsilon === null && !isLinearExtractor({ task, model }) && { epochs: '1' }),
+      ...Object.fromEntries(own),
+      model,
+    },
     { ...context, datasetTask: task },
   );
   const arePassesOpen = given['rounds'] === undefined && given['epochs'] === undefined;
@@ -155,7 +159,7 @@ export async function planStudy(
   const folder = optionalText(flags, 'like');
   const like = folder === null ? null : await likeRun(await earlierRun(folder, context), flags, storeRoot);
   const given = withSecure(await withEarlierFlags(await withGivenFlags(like?.flags ?? flags, storeRoot), storeRoot));
-  const chosen = parse(studySchema, given);
+  const chosen = withDefaultModel(parse(studySchema, given), given);
   const { title, office, purpose, cut, deadline, channel, model, line } = chosen;
   expectExtractorOptions(chosen.task, Object.keys(flags), model);
   const federation = federationOf(given, chosen);

@@ -11,13 +11,14 @@ import { adapterOptions, federationOptions } from '../protocol/options/table.ts'
 import { trainingNumberSchema, type RunPlan, type TrainingNumber } from '../protocol/results/run-events.ts';
 import { likeTopicSchema, type LikeTopic } from '../protocol/study/like-topics.ts';
 import type { StudyTerms } from '../protocol/study/study.ts';
-import { specOf } from '../protocol/tasks/index.ts';
+import { specOf, taskNames } from '../protocol/tasks/index.ts';
 import { aggregationNames, defaultAggregation, isSecure, type Aggregation } from '../protocol/wire/aggregation-rule.ts';
 import { minRowsInSum } from '../protocol/wire/masked-steps.ts';
 import type { FederationOptions } from '../recipe/facts.ts';
 import { passesOf, type Recipe, type SharedOptions } from '../recipe/recipe.ts';
 import { recipeOfRun, recipeOfTerms } from '../recipe/stored.ts';
 import { openNamedModel } from '../runs/run-model.ts';
+import { clinicalModel, defaultModel } from '../protocol/options/built-in-models.ts';
 
 /** A flag whose value is `undefined` cancels the run's value. The app's form uses this for a field that was cleared. */
 type Flags = Readonly<Record<string, unknown>>;
@@ -86,6 +87,12 @@ function federationFlags({ federation, split, privacy }: Recipe, explicit: Flags
   return { rounds, together, ...(explicit['aggregate'] === undefined && aggregationFlags(federation.aggregation)) };
 }
 
+/** Returns the run's model, unless that is the clinical encoder and the study's own flags call for the general one. */
+function inheritedModel({ model }: EarlierRun['options'], explicit: Flags): string {
+  const task = taskNames.find((name) => name === explicit['task']) ?? 'classification';
+  return model === clinicalModel ? defaultModel(task, explicit) : model;
+}
+
 /** @throws Failure option-invalid if the run cannot be the basis of a study; model-missing, model-corrupt. */
 export async function likeRun(run: EarlierRun, explicit: Flags, storeRoot: string): Promise<LikeRun> {
   const { plan, options } = run;
@@ -95,11 +102,11 @@ export async function likeRun(run: EarlierRun, explicit: Flags, storeRoot: strin
       'option-invalid',
       'This run fine-tuned the classifier that came with its model, but a study always trains a new classifier. Use --like with a simulation, or with a run that used --new-head.',
     );
-  const model = typeof explicit['model'] === 'string' ? explicit['model'] : options.model;
+  const model = typeof explicit['model'] === 'string' ? explicit['model'] : inheritedModel(options, explicit);
   const checkpoint = await openNamedModel(storeRoot, model);
   try {
     const isSameModel = checkpoint.sha256() === plan.model.sha256;
-    if (!isSameModel && explicit['model'] === undefined)
+    if (!isSameModel && explicit['model'] === undefined && model === options.model)
       throw new Failure(
         'option-invalid',
         `The model ${model} on this computer differs from the model that the run used. Restore that model, or choose a model with --model.`,
@@ -109,6 +116,7 @@ export async function likeRun(run: EarlierRun, explicit: Flags, storeRoot: strin
       ...federationFlags(recipe, explicit),
       epsilon: recipe.privacy?.epsilon,
       ...explicit,
+      model,
     };
     const isPrivate = chosen['epsilon'] !== undefined;
     const isSameTask = chosen['task'] === recipe.task;

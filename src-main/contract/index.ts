@@ -33,6 +33,7 @@ export * from '../../src-enclave/protocol/datasets/text-sample.ts';
 export type { FilledForm, FilledValue } from '../../src-enclave/protocol/results/filled-form.ts';
 export { maxSchemaCharacters, type Form, type SchemaFile } from '../../src-enclave/protocol/tasks/fields/form.ts';
 export type { FormFiller, FormQueue, FormToReview } from '../../src-enclave/protocol/contracts/form-review-calls.ts';
+export { defaultModel, isBuiltInModel, modelForTask } from '../../src-enclave/protocol/options/built-in-models.ts';
 export { isLinearExtractor } from '../../src-enclave/protocol/tasks/fields/options.ts';
 export { entryOf, typedValue } from '../../src-enclave/protocol/tasks/fields/typed-value.ts';
 export { formWords, typeSentence } from '../../src-enclave/protocol/words/form-words.ts';

@@ -36,7 +36,8 @@ describe('train', () => {
     expect(test).toMatchObject({ auroc: 1, finding: { cases: 4, falseAlarms: 0 } });
     expect(planOf('run')).toMatchObject({ data: { truncated: 0, whole: true }, training: { epochs: 1 } });
     const tensors = floatTensors(readSafetensorsFile(join(folder, 'run/adapter/adapter_model.safetensors')));
-    expect([...tensors.keys()].filter((name) => name.includes('lora_A'))).toHaveLength(12);
+    // A trained layer has its own 8 ranks and the distillation's 16.
+    expect([...tensors].filter(([name, { shape }]) => name.includes('lora_A') && shape[0] === 24)).toHaveLength(12);
     const again = resultOf(await run('evaluate', '--adapter run')).test;
     expect(again?.loss).toBeCloseTo(test?.loss ?? 0, 2);
     expect(again?.finding).toMatchObject({ found: test?.finding?.found, falseAlarms: 0 });

@@ -16,7 +16,7 @@ import type { Example } from '../../data/task-data.ts';
 import { openAuditLog } from '../../ledger/audit-log.ts';
 import type { Handlers } from '../../protocol/contracts/contract.ts';
 import type { EnclaveContract } from '../../protocol/contracts/enclave-contract.ts';
-import { simulationChoiceSchema, trainingChoiceSchema, trialRun } from '../../protocol/contracts/enclave-contract.ts';
+import { trainingChoiceSchema, trialRun } from '../../protocol/contracts/enclave-contract.ts';
 import { importAnswerSchemas, type ImportAnswer, type ImportAnswers } from '../../protocol/datasets/import-steps.ts';
 import type { ImportView } from '../../protocol/datasets/import-view.ts';
 import type { TextLengths } from '../../protocol/datasets/text-lengths.ts';
@@ -32,6 +32,7 @@ import { sourceFacts } from '../../registry/source-facts.ts';
 import type { MeasureLengths } from '../../runs/plan/text-lengths.ts';
 import { trialSource } from '../runs/run-files.ts';
 import type { RunManager } from '../runs/run-manager.ts';
+import { defaultModel } from '../../protocol/options/built-in-models.ts';
 
 type TrialsOptions = {
   readonly dataRoot: string;
@@ -73,7 +74,7 @@ export function trialHandlers(options: TrialsOptions): Handlers<EnclaveContract>
         answer: null,
       };
     });
-    const { model } = simulationChoiceSchema.parse({});
+    const model = defaultModel(task);
     return await measureLengths(
       { task, examples: examples.filter(({ first, label }) => first.trim() !== '' && label !== null) },
       model,
@@ -112,7 +113,7 @@ export function trialHandlers(options: TrialsOptions): Handlers<EnclaveContract>
         outcome: 'done',
         counts: { sizeBytes, rowsAbout: rowsEstimate, columns: choice.pair === null ? 2 : 3 },
       });
-      return { id: await runs().start({ ...trialRun(asked), trial }, isOwned ? path : null) };
+      return { id: await runs().start({ ...trialRun(asked, choice.task), trial }, isOwned ? path : null) };
     },
     onLabels: async (asked) => {
       const { name: dataset, card } = await options.openDataset({ ...asked, study: trialStudy, kind: 'train' });
@@ -123,7 +124,12 @@ export function trialHandlers(options: TrialsOptions): Handlers<EnclaveContract>
         object: { kind: 'dataset', id: card.dataset },
         counts: { version: card.version },
       });
-      const choice = trainingChoiceSchema.parse({ kind: 'train', dataset, study: trialStudy });
+      const choice = trainingChoiceSchema.parse({
+        kind: 'train',
+        dataset,
+        study: trialStudy,
+        model: defaultModel(card.task),
+      });
       return { id: await runs().start({ ...choice, trial: { dataset } }) };
     },
     import: async ({ id }) => {

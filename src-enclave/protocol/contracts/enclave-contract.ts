@@ -75,6 +75,8 @@ import { pageRequestSchema, reportRequestSchema, triedModelSchema, tryingCalls }
 import { epsilonSchema, privacySpendSchema } from '../dp/dp-plan.ts';
 import { formRanges } from '../options/table.ts';
 import { exportedAs } from '../results/export-formats.ts';
+import { defaultModel, generalModel } from '../options/built-in-models.ts';
+import type { Task } from '../tasks/index.ts';
 
 const id = z.object({ id: runIdSchema });
 const study = z.object({ id: studyIdSchema });
@@ -113,7 +115,7 @@ const trainingMethodSchema = z.discriminatedUnion('kind', [
  */
 export const simulationChoiceSchema = z.strictObject({
   kind: z.literal('simulate').default('simulate'),
-  model: z.string().min(1).max(200).default('minilm-med'),
+  model: z.string().min(1).max(200).default(generalModel),
   adapter: z.enum(['lora', 'prefix', 'head']).default('lora'),
   rank: within(formRanges.rank).default(8),
   virtualTokens: within(formRanges.virtualTokens).default(16),
@@ -150,16 +152,24 @@ export const chosenRunSchema = z.union([simulationChoiceSchema, trainingChoiceSc
 export type ChosenRun = z.infer<typeof chosenRunSchema>;
 
 /** The quick-start simulation: the sample letters on the built-in model, which takes at most about 90 seconds on two cores. */
-export const sampleSimulation: SimulationChoice = simulationChoiceSchema.parse({ rounds: 3, budgetSeconds: 80 });
+export const sampleSimulation: SimulationChoice = simulationChoiceSchema.parse({
+  model: defaultModel('classification'),
+  rounds: 3,
+  budgetSeconds: 80,
+});
 
 /** Returns the run settings for a test run on the user's own file, from the few choices that the user makes. */
-export function trialRun({ crossValidates, ...asked }: Omit<z.infer<typeof startTrialSchema>, 'choice'>): ChosenRun {
+export function trialRun(
+  { crossValidates, ...asked }: Omit<z.infer<typeof startTrialSchema>, 'choice'>,
+  task: Task,
+): ChosenRun {
   const federation = { hospitals: trialHospitals, rounds: 3, data: 'alike' };
   // With differential privacy only the head is trained, as in the DP-SGD recipe for the built-in encoder.
   const trained = asked.epsilon === null ? {} : { adapter: 'head' };
   return chosenRunSchema.parse({
     ...asked,
     ...trained,
+    model: defaultModel(task),
     ...(asked.kind === 'simulate' ? federation : { crossValidates }),
   });
 }

@@ -3,6 +3,7 @@
 
 import { choice, parsed, real, text, toggle, whole } from './option.ts';
 import { taskList } from '../tasks/index.ts';
+import { clinicalModel, generalModel } from './built-in-models.ts';
 
 export const sourceOptions = {
   data: text(
@@ -66,7 +67,8 @@ const inForm = { form: { min: 1, max: 256 } };
 
 export const adapterOptions = {
   model: text('<name|path>', 'base model: a name in the model store, a model folder or a GGUF file', {
-    default: 'minilm-med',
+    default: generalModel,
+    otherwise: `${clinicalModel} for classifiers with LoRA or a head, else ${generalModel}`,
   }),
   from: text('<dir>', 'continue training from this adapter or run, using its base model and adapter configuration', {
     recorded: 'apart',

@@ -10,6 +10,7 @@ import { splitBeside } from '../run-data.ts';
 import { newestRun, readRunOptions, readRunPlan } from '../folder/run-folder.ts';
 import { flagOf } from '../../protocol/options/option.ts';
 import type { RunPlan } from '../../protocol/results/run-events.ts';
+import { clinicalModel, generalModel } from '../../protocol/options/built-in-models.ts';
 
 export const runsFolder = 'runs';
 
@@ -41,6 +42,10 @@ export async function chosenOptions<T extends Options>(options: T): Promise<{ op
     if (name === 'arithmetic' && current[name] === 'auto') continue;
     // `npm run simulate` always passes --sample, so the resumed run's own data takes precedence.
     if (name === 'sample') continue;
+    // The same holds for its --model.
+    if (name === 'model' && command === 'simulate' && options.model === clinicalModel) continue;
+    // A run that started from a folded adapter saved the clinical encoder, even if --model named the general one.
+    if (name === 'model' && options.model === generalModel && saved[name] === clinicalModel) continue;
     if (
       !free.has(name) &&
       !movable.has(name) &&

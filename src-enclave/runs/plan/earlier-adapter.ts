@@ -4,11 +4,12 @@ import { basename, resolve } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { Failure } from '../../base/failure.ts';
 import { adapterHash } from '../../federation/adapter-hash.ts';
-import { loadAdapter } from '../../model/adapters/adapter-files.ts';
+import { loadAdapter, readSidecar } from '../../model/adapters/adapter-files.ts';
 import type { Checkpoint } from '../../model/checkpoint.ts';
 import type { AdapterConfig, ModelDefinition } from '../../model/model-definition.ts';
 import { adapterFolder } from '../../model/adapters/adapter-folder.ts';
 import { baseModelOf, openAdapter } from '../open-adapter.ts';
+import { clinicalModel } from '../../protocol/options/built-in-models.ts';
 
 /**
  * Returns the options that the adapter was trained with, as command-line flags.
@@ -16,9 +17,11 @@ import { baseModelOf, openAdapter } from '../open-adapter.ts';
  */
 export async function flagsOfAdapter(
   from: string,
-  model: string | null,
+  chosen: string | null,
   storeRoot: string,
 ): Promise<Readonly<Record<string, string | boolean>>> {
+  // `npm run simulate` always passes the clinical encoder, so the model that a Cloister adapter records takes precedence.
+  const model = chosen === clinicalModel && readSidecar(adapterFolder(from)) !== null ? null : chosen;
   const { checkpoint, definition } = await openAdapter({ adapter: from, model, weights: 'stored', storeRoot });
   checkpoint.close();
   const baseModel = await baseModelOf(adapterFolder(from), model, storeRoot);

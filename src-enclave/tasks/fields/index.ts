@@ -105,7 +105,7 @@ export const fields: TaskKind = {
     if (checkpoint.name === linearModel) return { ...newClassifier(checkpoint, ...rest), isMultiLabel: true };
     throw new Failure(
       'model-unsupported',
-      `Structured extraction cannot train an encoder such as ${checkpoint.name}. Use the built-in model for the linear extractor, or a generative model.`,
+      `Structured extraction cannot train an encoder such as ${checkpoint.name}. Use ${linearModel} for the linear extractor, or a generative model.`,
     );
   },
   evaluator: (labels, form) => formEvaluator(labels, expectDefined(form, 'form')),

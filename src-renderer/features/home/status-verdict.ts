@@ -3,6 +3,7 @@
 // computer, so there is no network to wait for.
 
 import {
+  isBuiltInModel,
   causeOf,
   findingOf,
   isNoSuccess,
@@ -256,7 +257,7 @@ function preparing({ summary, now, nowMs, rows }: StatusInput): RunStatus {
   const first =
     rows === null || summary.kind === 'train'
       ? say('preparingPlain', { hospitals })
-      : summary.model === null || summary.model === 'minilm-med'
+      : summary.model === null || isBuiltInModel(summary.model)
         ? say('preparing', { rows: count(rows), hospitals })
         : say('preparingModel', { model: { kind: 'name', name: summary.model }, rows: count(rows), hospitals });
   return status('preparing', first, [sofar]);

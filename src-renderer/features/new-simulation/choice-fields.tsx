@@ -3,7 +3,12 @@
 import type { ReactElement, ReactNode } from 'react';
 import { Controller, type Control, type FieldErrors } from 'react-hook-form';
 import type { z } from 'zod';
-import { formRanges, simulationChoiceSchema, type SimulationChoice } from '../../../src-main/contract/index.ts';
+import {
+  defaultModel,
+  formRanges,
+  simulationChoiceSchema,
+  type SimulationChoice,
+} from '../../../src-main/contract/index.ts';
 import { Card } from '../../components/card.tsx';
 import { Checkbox } from '../../components/checkbox.tsx';
 import { Note } from '../../components/note.tsx';
@@ -16,7 +21,10 @@ import { chosenFirst } from './method-card.tsx';
 
 type NumberName = keyof typeof formRanges;
 
-export const initial: SimulationChoice = simulationChoiceSchema.parse({ method: chosenFirst.federated });
+export const initial: SimulationChoice = simulationChoiceSchema.parse({
+  model: defaultModel('classification'),
+  method: chosenFirst.federated,
+});
 
 export type Fields = z.input<typeof simulationChoiceSchema>;
 type FormControl = Control<Fields, unknown, SimulationChoice>;

@@ -5,6 +5,7 @@ import { useEffect, useState, type ReactElement } from 'react';
 import { zodResolver } from '@hookform/resolvers/zod';
 import { Controller, useForm } from 'react-hook-form';
 import {
+  modelForTask,
   isActivelySampled,
   isLinearExtractor,
   simulationChoiceSchema,
@@ -48,7 +49,7 @@ const withoutTuning = { method: initial.method, data: 'alike', maxTokens: null, 
 /** @param chosen The dataset to preselect, if the user came from its page. */
 export function NewSimulationScreen({ chosen }: { readonly chosen: string | null }): ReactElement {
   const { t } = useTexts();
-  const { control, handleSubmit, watch, setValue, formState } = useForm<Fields, unknown, SimulationChoice>({
+  const { control, handleSubmit, watch, getValues, setValue, formState } = useForm<Fields, unknown, SimulationChoice>({
     // The form starts with the schema's defaults filled in, so its values already have the schema's output shape.
     resolver: zodResolver(simulationChoiceSchema),
     defaultValues: initial,
@@ -85,6 +86,11 @@ export function NewSimulationScreen({ chosen }: { readonly chosen: string | null
   }, [comesWith?.dataset, comesWith?.study, setValue]);
   const lengths = useTextLengths(data.dataset, fields.model ?? initial.model);
   const own = useApp(({ registered }) => registered?.find(({ card }) => card.dataset === data.dataset)?.card);
+  const task = own?.task ?? 'classification';
+  useEffect(
+    () => setValue('model', modelForTask(task, getValues('model') ?? initial.model)),
+    [task, getValues, setValue],
+  );
   const isForm = own?.form !== undefined;
   const isLinear = isLinearExtractor({ task: own?.task ?? null, model: fields.model ?? initial.model });
   const needsSchema = isForm && !isLinear && (fields.epsilon ?? null) !== null && own.declaredForm === undefined;

@@ -1,6 +1,8 @@
 // Computes the initial values of the new-study form from a run or dataset and from earlier studies.
 
 import {
+  defaultModel,
+  isBuiltInModel,
   isReadWhole,
   type DatasetCard,
   type GovernanceRecord,
@@ -22,7 +24,6 @@ export type Known = {
   readonly models: readonly ModelRecord[];
 };
 
-const usualModel = 'minilm-med';
 const usualPort = 7443;
 
 /** Returns a loopback address with a port that none of this computer's other studies uses. */
@@ -33,13 +34,14 @@ export function addressHere(offices: Known['offices']): string {
   return `ws://127.0.0.1:${port}`;
 }
 
-export const licenceOf = (model: string): string | null => (model === usualModel ? null : '');
+export const licenceOf = (model: string): string | null => (isBuiltInModel(model) ? null : '');
 
 export function firstForm({ run, plan, card, finding, records, offices, models }: Known): StudyForm {
   const consents = records.filter((record) => record.kind === 'consent');
   const consent = consents.findLast(({ dataset }) => dataset === card?.dataset);
   const study = records.filter((record) => record.kind === 'study').find(({ id }) => id === consent?.study);
-  const model = models.find(({ sha256 }) => sha256 === plan?.model.sha256)?.name ?? usualModel;
+  const task = plan?.data.task ?? card?.task ?? 'classification';
+  const model = models.find(({ sha256 }) => sha256 === plan?.model.sha256)?.name ?? defaultModel(task);
   const labels = plan?.data.labels ?? (card?.toLabel ?? card)?.labels ?? [];
   const hospital = (consent ?? consents.at(-1))?.hospital;
   const sought = finding?.description ?? '';
@@ -54,7 +56,7 @@ export function firstForm({ run, plan, card, finding, records, offices, models }
     title: study?.title ?? `${sought.charAt(0).toUpperCase()}${sought.slice(1)}`,
     office: study?.sponsor ?? offices.at(-1)?.study?.office ?? hospital ?? '',
     purpose: study?.purpose ?? finding?.purpose ?? '',
-    task: plan?.data.task ?? card?.task ?? 'classification',
+    task,
     labels: (labels.length === 0 ? ['', ''] : labels).map((name) => ({
       name,
       meaning: /^(?:yes|ja)$/i.test(name) ? sought : '',

@@ -2,6 +2,7 @@
 
 import { useState, type ReactElement } from 'react';
 import {
+  modelForTask,
   hasFields,
   isLinearExtractor,
   labelsOfForm,
@@ -82,7 +83,9 @@ export function LearnedCard(props: FieldsProps): ReactElement {
         <Select
           label={t('newStudy.fields.task')}
           value={form.task}
-          onChange={(task) => onChange({ task, ...(hasFields(task) && withoutTuning) })}
+          onChange={(task) =>
+            onChange({ task, model: modelForTask(task, form.model), ...(hasFields(task) && withoutTuning) })
+          }
           options={taskSchema.options.map((id) => ({
             id,
             label: specOf(id).words[language].choice,

@@ -225,7 +225,7 @@ function TrialForm({ view, answer: chosen, ticket, reading, readingChoice }: Tri
             </Button>
           </div>
           <TimeAhead
-            run={{ choice: trialRun(asked), task: columns.task, train: rows - heldOut, heldOut }}
+            run={{ choice: trialRun(asked, columns.task), task: columns.task, train: rows - heldOut, heldOut }}
             lengths={lengths}
           />
           <p className="t2 sm">

@@ -34,7 +34,7 @@ test('from launch to a result in two clicks, and to the page for colleagues in t
     expect(summary?.state).toBe('finished');
     expect(summary?.dataset).toBe('sample-letters.csv');
     const record = await app.api.runs.get({ id: summary?.id ?? '' });
-    expect(record.plan?.model.name).toBe('minilm-med');
+    expect(record.plan?.model.name).toBe('minilm-clinical');
     const { federated, localOnly } = summary ?? {};
     expect(federated?.finding?.f1).toBeGreaterThan(localOnly?.finding?.f1 ?? 1);
     await access(join(app.home, 'runs', summary?.id ?? '', 'adapter', 'adapter_model.safetensors'));
