@@ -11,7 +11,13 @@ import type { MaskStyle } from '../protocol/datasets/masking.ts';
 import type { DataSplit } from '../protocol/options/option-values.ts';
 import type { Task } from '../protocol/results/run-events.ts';
 import type { TrainOptions } from '../protocol/options/run-options.ts';
-import { formerSampleFile, sampleOfTask, samples, type SampleName } from '../protocol/datasets/samples.ts';
+import {
+  formerLettersFile,
+  formerSampleFile,
+  sampleOfTask,
+  samples,
+  type SampleName,
+} from '../protocol/datasets/samples.ts';
 import type { AccessRequest, OpenDataset, OpenDatasets } from '../registry/dataset-access.ts';
 import { writes, hasFields, hasLabelSets } from '../protocol/tasks/index.ts';
 import { noteOf } from '../protocol/words/note-words.ts';
@@ -31,9 +37,10 @@ export function samplePath(sample: SampleName): string {
 export async function loadSample(
   sample: SampleName,
   reading: Pick<DatasetOptions, 'labels' | 'isForEvaluation'> = {},
+  isOfFormerLetters = false,
 ): Promise<TaskDataset> {
   const { task, columns } = samples[sample];
-  const path = samplePath(sample);
+  const path = sample === 'letters' && isOfFormerLetters ? assetPath('samples', formerLettersFile) : samplePath(sample);
   return await loadDataset({ task, ...columns, path, split: splitBeside(path), seed: 0, ...reading });
 }
 
@@ -66,6 +73,7 @@ type FileChoices = Pick<
       | 'person'
       | 'keepsPeople'
       | 'splitsByHash'
+      | 'isOfFormerLetters'
   ]?: TrainOptions[Field] | undefined;
 } & {
   readonly form?: TaskDataset['form'];
@@ -196,7 +204,7 @@ export async function loadChosenData(
       );
     // The labels of the sample pairs are matched by position, whatever names an adapter gives to its two labels.
     const named = choices.task === samples.pairs.task ? undefined : labels;
-    return await loadSample(sampleFor(choices.task), { labels: named, isForEvaluation });
+    return await loadSample(sampleFor(choices.task), { labels: named, isForEvaluation }, choices.isOfFormerLetters);
   }
   if (choices.text === null)
     throw new Failure('option-invalid', 'This run was started on a built-in sample. Remove --data to resume it.');

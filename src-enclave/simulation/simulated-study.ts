@@ -116,6 +116,7 @@ export async function openSimulatedStudy(
           ...fileChoicesOf(options),
           maskStyle: options.maskStyle,
           ...(options.splitsByHash && { splitsByHash: true }),
+          ...(options.isOfFormerLetters && { isOfFormerLetters: true }),
           dataset: prepared.registered?.name ?? null,
           task: options.task,
           seed: options.seed,

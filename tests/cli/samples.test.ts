@@ -3,12 +3,15 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { parseSimulateOptions } from '../../src-enclave/cli/parse-options.ts';
+import { optionsOf } from '../../src-enclave/client/runs/choice-options.ts';
+import { sampleSimulation } from '../../src-enclave/protocol/contracts/enclave-contract.ts';
 import { planSchema, type RunEvent } from '../../src-enclave/protocol/results/run-events.ts';
 import { pairFlags, writeSmallData } from '../support/cli-data.ts';
 import { runHere } from '../support/cli-here.ts';
 import { refusalOf, resultOf, runCli } from '../support/cli-process.ts';
 import { adapterDigest } from '../support/cli-runs.ts';
-import { asOfFormerSample } from '../support/former-sample.ts';
+import { enclaveInTest } from '../support/enclave-in-test.ts';
+import { asOfFormerSample, simulateOnFormerLetters } from '../support/former-sample.ts';
 import { inFloat32 } from '../support/in-float32.ts';
 import { writeTinyModel } from '../support/tiny-model.ts';
 
@@ -45,13 +48,78 @@ describe('--sample', () => {
       await run(`simulate --sample letters ${quick} --rounds 1 --batch 64 --no-local --out letters`),
     );
     const { data, federation } = planSchema.parse(json('letters', 'plan.json'));
-    expect(data).toMatchObject({ name: 'sample-letters.csv', fields: { text: 'letter', label: 'thrombosis' } });
+    expect(data).toMatchObject({
+      name: 'sample-discharge-letters.csv',
+      fields: { text: 'letter', label: 'thrombosis' },
+    });
     expect(federation?.partition).toBe('hospital');
-    expect(federation?.hospitals.map(({ labelCounts }) => labelCounts[1])).toEqual([15, 19, 11, 6]);
+    expect(federation?.hospitals.map(({ labelCounts }) => labelCounts[1])).toEqual([36, 41, 27, 18]);
     const measured = resultOf(await run('evaluate --adapter letters/adapter --model tiny --threads 1'));
     expect(measured.test).toMatchObject({ examples: 176, accuracy: trained.federated?.accuracy });
     const refusal = refusalOf(await run('simulate --resume letters --data other.csv'), 'option-invalid');
     expect(refusal).toContain('started on a built-in sample');
+  });
+});
+
+describe('a run on the former letters', () => {
+  it('resumes to the same adapter, which is evaluated on those letters outside its run folder too', async () => {
+    const flags = {
+      sample: 'letters',
+      model: at('tiny'),
+      maxTokens: '16',
+      hospitals: '2',
+      rounds: '2',
+      batch: '64',
+      local: false,
+    };
+    const options = parseSimulateOptions(flags, { cores: 1, storeRoot: at('store') });
+    await simulateOnFormerLetters(options, at('old-whole'), 'result');
+    await simulateOnFormerLetters(options, at('old-stopped'), 'round');
+    const { resumed, federated } = resultOf(await run('simulate --sample letters --resume old-stopped'));
+    expect(resumed).toBe(true);
+    expect(planSchema.parse(json('old-stopped', 'plan.json')).data.name).toBe('sample-letters.csv');
+    expect(adapterDigest(at('old-stopped'))).toBe(adapterDigest(at('old-whole')));
+    cpSync(at('old-whole', 'adapter'), at('moved'), { recursive: true });
+    for (const adapter of ['old-stopped/adapter', 'moved']) {
+      const { test } = resultOf(await run(`evaluate --adapter ${adapter} --model tiny --threads 1`));
+      expect(test?.loss).toBeCloseTo(federated?.loss ?? 0, 4);
+    }
+  });
+
+  it('resumes and is exported in the app', async () => {
+    await inFloat32(at('app'));
+    const enclave = enclaveInTest(at('app'));
+    const { models, runs } = enclave.client;
+    await models.add({ jobId: 'a', path: at('tiny'), title: 'tiny', name: null, isOwned: false, hub: null });
+    const choice = {
+      ...sampleSimulation,
+      model: 'tiny',
+      hospitals: 2,
+      rounds: 2,
+      maxTokens: 16,
+      local: false,
+      budgetSeconds: null,
+    };
+    const { id } = await runs.start(choice);
+    await runs.stop({ id });
+    // The app's record of the run is kept, and the run itself is replaced.
+    const [path, old] = [at('app', 'runs', id), at('old-app')];
+    const options = optionsOf(choice, old, { cores: 1, modelsFolder: at('app', 'models') });
+    if (!('hospitals' in options)) throw new TypeError('the choice is a simulation');
+    await simulateOnFormerLetters(options, old, 'round');
+    copyFileSync(join(path, 'app-run.json'), join(old, 'app-run.json'));
+    rmSync(path, { recursive: true });
+    renameSync(old, path);
+
+    const ended = enclave.waitFor('runs.changed', ({ state }) => state === 'finished' || state === 'failed');
+    await runs.resume({ id });
+    const summary = await ended;
+    expect(summary).toMatchObject({ state: 'finished', dataset: 'sample-letters.csv' });
+    const { fileName } = await runs.exportAdapter({ id, folder });
+    // The former test set has 22 positives, and today's has 54.
+    expect(readFileSync(at(fileName, 'README.md'), 'utf8')).toMatch(/of 22\b.*measured on the exported files/s);
+    const { wrong } = await models.mistakes({ id, from: 'run' });
+    expect(1 - wrong / 176).toBeCloseTo(summary.federated?.accuracy ?? 0, 6);
   });
 });
 

@@ -7,7 +7,7 @@ import { expect, it } from 'vitest';
 import { expectDefined } from '../../src-enclave/base/expect.ts';
 import { makeInvitation, readInvitation, type CheckedInvitation } from '../../src-enclave/channel/invitation.ts';
 import { eventsOfFolder } from '../../src-enclave/storage/study-events.ts';
-import { HospitalFolder } from '../../src-enclave/client/hospital/hospital-folder.ts';
+import { HospitalFolder, readsFormerLetters } from '../../src-enclave/client/hospital/hospital-folder.ts';
 import { createRandom } from '../../src-enclave/base/random.ts';
 import { openJournal } from '../../src-enclave/base/journal.ts';
 import { hasNoiseKey, noiseKeyIn } from '../../src-enclave/privacy/noise-key.ts';
@@ -23,6 +23,18 @@ function invitationOfSomeOffice(): CheckedInvitation {
   const given = { terms: sampleTerms(), server: 'ws://memory:1', hospital: 'ash', expiresAt, policy: '{}' };
   return readInvitation(Buffer.from(makeInvitation(given, randomBytes(32), office)));
 }
+
+it.each([true, false])('keeps the sample letters that a study began with (earlier release: %s)', async (isEarlier) => {
+  const [path, invitation] = [temporaryFolder(), invitationOfSomeOffice()];
+  const open = async () => await HospitalFolder.open(path, invitation, new Date());
+  if (isEarlier) await (await open()).close();
+  for (const start of ['first', 'second']) {
+    const folder = await open();
+    expect(await folder.isOfFormerLetters(), start).toBe(isEarlier);
+    await folder.close();
+    expect(await readsFormerLetters(path)).toBe(isEarlier);
+  }
+});
 
 it('takes no second invitation that another key has signed', async () => {
   const path = temporaryFolder();

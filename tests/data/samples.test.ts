@@ -1,13 +1,38 @@
 import { execFileSync } from 'node:child_process';
+import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parse } from 'csv-parse/sync';
 import { describe, expect, it } from 'vitest';
 import { assetPath } from '../../src-enclave/base/assets.ts';
 import { hospitalName } from '../../src-enclave/protocol/words/hospital-names.ts';
-import { hospitalsOfLetters, samples } from '../../src-enclave/protocol/datasets/samples.ts';
+import { formerLettersFile, hospitalsOfLetters, samples } from '../../src-enclave/protocol/datasets/samples.ts';
 import { loadSample, samplePath } from '../../src-enclave/runs/run-data.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
+
+const clot = /\b(dvt|pe|vte|clots?|thromb(us|osis|oembolism)|embol\w+)\b/;
+
+/** Returns the largest absolute correlation (phi) between the label and a word or pair of words in sentences that name no clot. */
+function strongestShortcut(file: string): number {
+  const rows = parse<{ letter: string; thrombosis: string }>(readFileSync(assetPath('samples', file)), {
+    columns: true,
+  });
+  const rowsWith = new Map<string, typeof rows>();
+  for (const row of rows) {
+    const sentences = row.letter.toLowerCase().split(/\. |\n/);
+    const words = sentences.flatMap((sentence) => (clot.test(sentence) ? [] : (sentence.match(/\w+/g) ?? [])));
+    const terms = new Set(words.flatMap((word, at) => [word, words.slice(at, at + 2).join(' ')]));
+    for (const term of terms) rowsWith.set(term, [...(rowsWith.get(term) ?? []), row]);
+  }
+  const positiveShare = (some: typeof rows): number =>
+    some.filter(({ thrombosis }) => thrombosis === 'yes').length / some.length;
+  const share = positiveShare(rows);
+  const correlations = [...rowsWith.values()].map((withTerm) => {
+    const odds = withTerm.length / Math.max(1, rows.length - withTerm.length);
+    return Math.abs(positiveShare(withTerm) - share) * Math.sqrt(odds / (share * (1 - share)));
+  });
+  return Math.max(...correlations);
+}
 
 describe('the samples', () => {
   it.each([
@@ -34,7 +59,21 @@ describe('the samples', () => {
       const names = new Set(own.map((index) => cells[examples.train[index]?.row ?? -1]?.[1]));
       expect([...names]).toEqual([hospitalName(`hospital-${at + 1}`, String)]);
     }
-    expect(examples.test.filter(({ label }) => label === 1)).toHaveLength(22);
+    expect(examples.test.filter(({ label }) => label === 1)).toHaveLength(54);
+  });
+
+  it.each([
+    ['sample-letters.csv', '8984bd6bc09cfc5e7014e9206cf00c110e2d04da808bbf3e7cb516fa416b6c64'],
+    ['sample-letters.split.json', '5697106ead744d83a803e7134f8fe7b0de978ce45704379bef8e090e3a27b04e'],
+  ])('keep %s unchanged, because earlier runs read it', (file, sha256) => {
+    const bytes = readFileSync(assetPath('samples', file));
+    expect(createHash('sha256').update(bytes).digest('hex')).toBe(sha256);
+  });
+
+  it('have no word or pair of words that predicts the label outside the sentences about clots', () => {
+    // Among thousands of terms in 640 letters, chance alone gives a correlation of about 0.15.
+    expect(strongestShortcut(samples.letters.file)).toBeLessThan(0.18);
+    expect(strongestShortcut(formerLettersFile)).toBeGreaterThan(0.3);
   });
 
   it('are what their script composes', () => {

@@ -4,7 +4,7 @@ import type { Dataset } from '../../src-main/contract/index.ts';
 
 export const sampleDatasets = (): Dataset[] => [
   {
-    id: 'sample-letters.csv',
+    id: 'sample-discharge-letters.csv',
     isSample: true,
     task: 'classification',
     rows: 640,
@@ -14,7 +14,7 @@ export const sampleDatasets = (): Dataset[] => [
     columns: ['id', 'hospital', 'letter', 'thrombosis'],
     columnsUsed: ['letter', 'thrombosis'],
     labels: ['no', 'yes'],
-    sizeBytes: 595_000,
+    sizeBytes: 622_000,
     sha256: 'b'.repeat(64),
     licence: 'Apache-2.0',
     origin: 'Cloister',

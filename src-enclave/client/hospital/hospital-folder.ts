@@ -40,6 +40,13 @@ type StudyRecord = z.infer<typeof recordSchema>;
 /** The subfolder that holds the server's most recent attestation evidence. */
 export const evidenceFolder = 'server-evidence';
 
+const lettersChoiceFile = 'former-letters.json';
+
+/** Returns true if the study in this folder, which must have started on a sample, reads the sample letters of an earlier version. */
+export async function readsFormerLetters(path: string): Promise<boolean> {
+  return jsonOrNull((await readTextIfThere(join(path, lettersChoiceFile))) ?? '') !== false;
+}
+
 export type DeviceKey = { readonly privateKey: KeyObject; readonly publicKey: KeyObject };
 
 export class HospitalFolder {
@@ -179,6 +186,11 @@ export class HospitalFolder {
    */
   async splitsByHash(hasNoise: boolean): Promise<boolean> {
     return hasNoise && (await this.#kept('splits-by-hash.json', z.boolean(), () => this.#isNew));
+  }
+
+  /** Returns true if a study on a sample started here before the sample letters were replaced. */
+  async isOfFormerLetters(): Promise<boolean> {
+    return await this.#kept(lettersChoiceFile, z.boolean(), () => !this.#isNew);
   }
 
   async #kept<T>(name: string, schema: z.ZodType<T>, choose: () => T | Promise<T>): Promise<T> {

@@ -103,8 +103,10 @@ export async function whileOpen(
     effectivePrivacy(terms, job);
     const privacy = await ownPrivacyIn(folder, { given: job.privacy, ofTerms: terms.recipe.privacy });
     const hasNoise = (privacy ?? terms.recipe.privacy) !== undefined;
+    const isWholeSample = job.data.data === null && job.data.dataset === null && job.data.rows === null;
     const own: LocalData = {
       ...job.data,
+      ...(isWholeSample && (await folder.isOfFormerLetters()) && { isOfFormerLetters: true }),
       ...(terms.counts?.given?.isMasked && job.data.dataset === null && { maskIdentifiers: true }),
       maskStyle: job.data.maskStyle ?? (await folder.maskStyle()),
       ...(job.data.rows === null && (await folder.splitsByHash(hasNoise)) && { splitsByHash: true }),

@@ -6,6 +6,7 @@ import type { StudyTerms } from '../../protocol/study/study.ts';
 import type { OpenDatasets } from '../../registry/dataset-access.ts';
 import { expectRegistered } from '../../registry/permission.ts';
 import { openChosenData } from '../../runs/run-data.ts';
+import { readsFormerLetters } from '../hospital/hospital-folder.ts';
 import { KeptRows } from '../hospital/persistent-split.ts';
 import { localData, StudyFolder, type Agreement } from './study-folder.ts';
 
@@ -70,7 +71,9 @@ export async function studyTestRows(dataRoot: string, id: string, open: OpenData
   const study = data !== null && 'dataset' in data ? data.study : null;
   // The file may have changed since, so the stored split is applied to keep training rows out of the test set.
   const { divide } = await KeptRows.open(folder.path);
-  const rows = await openChosenData({ ...localData(recipe, agreement), study, labels: null }, 'evaluate', open, {
+  const letters = data === null && (await readsFormerLetters(folder.path)) && { isOfFormerLetters: true as const };
+  const choices = { ...localData(recipe, agreement), ...letters, study, labels: null };
+  const rows = await openChosenData(choices, 'evaluate', open, {
     ...(recipe.labels.length > 0 ? { labels: recipe.labels } : {}),
     study: { labelOf: new Map(Object.entries(labelMap)), divide },
   });

@@ -5,7 +5,7 @@ export type SampleName = (typeof sampleNames)[number];
 
 export const samples = {
   letters: {
-    file: 'sample-letters.csv',
+    file: 'sample-discharge-letters.csv',
     task: 'classification',
     columns: { text: 'letter', label: 'thrombosis' },
     labels: ['no', 'yes'],
@@ -30,11 +30,15 @@ export const hospitalsOfLetters = 4;
 /** The sample file of earlier versions: RQE rows with the same columns as `pairs`. Old runs refer to it, but it is no longer shipped. */
 export const formerSampleFile = 'rqe.csv';
 
+/** The sample letters up to release 0.2.0. The file still ships unchanged, for the runs and studies that began on it. */
+export const formerLettersFile = 'sample-letters.csv';
+
 export function sampleOfTask(task: string): SampleName | null {
   return sampleNames.find((name) => samples[name].task === task) ?? null;
 }
 
 /** Returns the sample that a run's data file name refers to, or null if the file is not a sample. */
 export function sampleOfFile(file: string | null): SampleName | null {
+  if (file === formerLettersFile) return 'letters';
   return file === formerSampleFile ? 'pairs' : (sampleNames.find((name) => samples[name].file === file) ?? null);
 }

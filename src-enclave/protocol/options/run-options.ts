@@ -52,6 +52,8 @@ type Resolved<Choices, Fields extends keyof Choices> = Readonly<
     again?: Retraining;
     /** True if the run began on the sample dataset of an earlier version. */
     isOfFormerSample?: true;
+    /** True if the run began on the sample letters of an earlier version, which it keeps reading. */
+    isOfFormerLetters?: true;
   }
 >;
 export const usualThreads = (cores: number): number => Math.max(1, Math.min(cores, 8));

@@ -14,8 +14,10 @@ export type PrivacyUnit = z.infer<typeof privacyUnitSchema>;
 const datasetSchema = z.discriminatedUnion('kind', [
   /** The name includes the version, as in `letters@2`. */
   z.object({ kind: z.literal('registered'), name }),
+  /** Releases up to 0.2.0 did not record the sample's file name. */
+  z.object({ kind: z.literal('sample'), file: name.optional() }),
   /** `hospitals` stands for the data of all hospitals in a study. */
-  z.object({ kind: z.enum(['file', 'sample', 'hospitals']) }),
+  z.object({ kind: z.enum(['file', 'hospitals']) }),
 ]);
 
 const trainingSchema = z.object({

@@ -51,6 +51,8 @@ const localDataSchema = z.strictObject({
    * that this hospital began the study with is kept.
    */
   splitsByHash: z.literal(true).optional(),
+  /** True if the study began on the sample letters of an earlier version. */
+  isOfFormerLetters: z.literal(true).optional(),
   /** The indices of this hospital's training rows, when a simulation distributes one file. Null means all rows. */
   rows: z.array(z.int().nonnegative()).nullable(),
   /** The fingerprint of the expected training inputs, if the process that distributed the rows has read them. */
@@ -66,6 +68,7 @@ const fileChoices = localDataSchema
     maskStyle: true,
     labelMap: true,
     splitsByHash: true,
+    isOfFormerLetters: true,
     rows: true,
     inputsSha256: true,
     seed: true,

@@ -20,6 +20,8 @@ import { MemoryWatch } from '../compute/memory-watch.ts';
 import { computingFor } from '../compute/model-computing.ts';
 import { openInferenceModel } from '../open-adapter.ts';
 import { encodeRows } from '../encode-rows.ts';
+import { readLineage } from '../provenance/read-lineage.ts';
+import { isOfFormerLetters } from '../provenance/trainings.ts';
 import { openChosenData, type DataControls } from '../run-data.ts';
 import { scoreGeneration, textsToAnswer } from './score-generation.ts';
 import { truncatedTextsMessage } from '../plan/run-warnings.ts';
@@ -57,10 +59,14 @@ export async function* evaluate(
     );
   }
   const labels = sidecar && sidecar.labels.length > 0 ? sidecar.labels : undefined;
+  const isSample = options.data === null && options.dataset === null;
   const controls = { signal, onReading };
   const { dataset: chosen, registered } = await openChosenData(
     {
       ...options,
+      ...(isSample &&
+        options.adapter !== null &&
+        isOfFormerLetters(readLineage(options.adapter)) && { isOfFormerLetters: true }),
       form: sidecar?.form,
       splitsByHash: sidecar?.splitsByHash,
       maskStyle: sidecar !== null && sidecar.masking === undefined ? 'padded' : sidecar?.masking?.style,

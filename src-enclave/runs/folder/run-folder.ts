@@ -12,7 +12,7 @@ import { asFailure, Failure, hasCode } from '../../base/failure.ts';
 import { isLockFile, takeFolder, type FolderLock } from '../../base/folder-lock.ts';
 import { openJournal, type Journal } from '../../base/journal.ts';
 import { planSchema, type RunEvent, type RunPlan } from '../../protocol/results/run-events.ts';
-import { samples } from '../../protocol/datasets/samples.ts';
+import { formerLettersFile, samples } from '../../protocol/datasets/samples.ts';
 import { renderReport } from '../../report/render-report.ts';
 import { readEvents } from '../../report/read-events.ts';
 import { decodeRunState, encodeRunState, initialRunState, type RunState } from './run-state.ts';
@@ -274,7 +274,10 @@ export async function readRunOptions(
     arithmetic: 'float32',
     ...(made === 'simulate' ? { together: 'rounds', aggregate: 'fedavg' } : { newHead: true }),
   };
-  return { ...unsaid, ...options, ...formerSampleOptions(options) };
+  // Only the plan names a sample's file. A run that stopped before saving its plan has not trained yet.
+  const isOfSample = (options['data'] ?? options['dataset'] ?? null) === null && existsSync(join(path, 'plan.json'));
+  const isOfFormerLetters = isOfSample && (await readRunPlan(path)).data.name === formerLettersFile;
+  return { ...unsaid, ...options, ...formerSampleOptions(options), ...(isOfFormerLetters && { isOfFormerLetters }) };
 }
 
 /** An old run that names no data at all used the former sample. Returns the options that resume it as a run on that sample's file. */

@@ -1,7 +1,8 @@
 // Describes the training of a run or a study for the provenance record of its adapter.
 
 import { termsHash } from '../../channel/invitation.ts';
-import type { PrivacyUnit, Training } from '../../protocol/results/provenance.ts';
+import { formerLettersFile } from '../../protocol/datasets/samples.ts';
+import type { Lineage, PrivacyUnit, Training } from '../../protocol/results/provenance.ts';
 import type { RunPlan } from '../../protocol/results/run-events.ts';
 import type { StudyTerms } from '../../protocol/study/study.ts';
 
@@ -14,15 +15,22 @@ type RunFacts = {
 
 export function trainingOfRun({ command, data, adapter, privacy }: RunPlan, facts: RunFacts): Training {
   const name = data.fields['dataset'];
+  const unregistered = facts.isSample ? ({ kind: 'sample', file: data.name } as const) : ({ kind: 'file' } as const);
   return {
     kind: command,
-    datasets: [name === undefined ? { kind: facts.isSample ? 'sample' : 'file' } : { kind: 'registered', name }],
+    datasets: [name === undefined ? unregistered : { kind: 'registered', name }],
     ...(name !== undefined && facts.run !== undefined && { run: facts.run }),
     privacy: privacy === undefined ? null : { epsilon: privacy.epsilon, delta: privacy.delta },
     unit: privacy === undefined ? facts.unit : privacy.isByPerson ? 'person' : 'row',
     isTestRun: facts.isTestRun,
     ...(adapter.from !== undefined && { from: adapter.from }),
   };
+}
+
+/** Returns true if "the sample letters" means the former ones for an adapter: it was trained on them, or its origin is unknown. */
+export function isOfFormerLetters([{ kind, datasets }]: Lineage): boolean {
+  if (kind === 'unknown') return true;
+  return datasets.some((one) => one.kind === 'sample' && (one.file ?? formerLettersFile) === formerLettersFile);
 }
 
 /** What one hospital knows about its own part in a study. */

@@ -25,7 +25,7 @@ export const data: Texts<typeof english> = {
   detail: {
     title: 'Inhalt',
     aboutLetters:
-      'Englische Entlassbriefe aus vier Krankenhäusern mit dem Label Ja oder Nein: Wurde während des Aufenthalts eine tiefe Venenthrombose oder Lungenembolie diagnostiziert? Jeder achte ist positiv. Briefe und Labels stammen von einem Sprachmodell; kein Patient ist echt.',
+      'Englische Entlassbriefe aus vier Krankenhäusern mit dem Label Ja oder Nein: Wurde während des Aufenthalts eine tiefe Venenthrombose oder Lungenembolie diagnostiziert? Drei von zehn sind positiv. Briefe und Labels stammen von einem Sprachmodell; kein Patient ist echt.',
     aboutPairs:
       'Paare aus Patientenfrage und Referenzfrage mit dem Label Ja oder Nein: Beantwortet eine Antwort auf die Referenzfrage auch die Patientenfrage? Paare und Labels stammen von einem Sprachmodell.',
     file: 'Datei',

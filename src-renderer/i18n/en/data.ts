@@ -20,7 +20,7 @@ export const data = defineTexts({
   detail: {
     title: 'Contents',
     aboutLetters:
-      'Discharge letters from four hospitals, labelled yes or no: was a deep vein thrombosis or pulmonary embolism found during the stay? One in eight is positive. A language model wrote and labelled the letters; no patient is real.',
+      'Discharge letters from four hospitals, labelled yes or no: was a deep vein thrombosis or pulmonary embolism found during the stay? Three in ten are positive. A language model wrote and labelled the letters; no patient is real.',
     aboutPairs:
       'Pairs of a patient’s question and a reference question, labelled yes or no: would an answer to the reference question also answer the patient’s? A language model wrote and labelled the pairs.',
     file: 'File',

@@ -32,7 +32,7 @@ test('from launch to a result in two clicks, and to the page for colleagues in t
     await expect(page.getByText(/SIMULATED-page-.*\.html/).first()).toBeVisible();
     const [summary] = await app.api.runs.list();
     expect(summary?.state).toBe('finished');
-    expect(summary?.dataset).toBe('sample-letters.csv');
+    expect(summary?.dataset).toBe('sample-discharge-letters.csv');
     const record = await app.api.runs.get({ id: summary?.id ?? '' });
     expect(record.plan?.model.name).toBe('minilm-clinical');
     const { federated, localOnly } = summary ?? {};
