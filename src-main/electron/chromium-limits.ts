@@ -38,5 +38,7 @@ const forbiddenWhenPackaged = [
 export function limitChromium(app: App): void {
   for (const [name, value] of switches) app.commandLine.appendSwitch(name, value);
   if (app.isPackaged) for (const name of forbiddenWhenPackaged) app.commandLine.removeSwitch(name);
+  // A new session downloads a spelling dictionary from Google, even if its spell checker is disabled, unless it has no languages.
+  app.on('session-created', (session) => session.setSpellCheckerLanguages([]));
   app.enableSandbox();
 }

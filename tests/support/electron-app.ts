@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { _electron, type ElectronApplication, type Page } from '@playwright/test';
 
-const builtMain = join(import.meta.dirname, '../../dist/main.cjs');
+export const builtMain = join(import.meta.dirname, '../../dist/main.cjs');
 
 export type ElectronAppOptions = {
   /** $CLOISTER_HOME. Made and removed again where it is not given. */
