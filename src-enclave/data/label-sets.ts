@@ -139,7 +139,7 @@ export async function* readLabelSets(
     const own = labelsOf(record);
     if (labels.hasOpenValues) continue;
     rows++;
-    if (table === undefined) source.check?.addLabelRow(record);
+    if (table === undefined) source.check?.addLabelRow(record, labels.columns, own ?? []);
     if (own?.length === 0) count++;
     yield { ...record, fields: new Map(record.fields).set(name, own === null ? unknownLabels : outcomeOf(own)) };
   }

@@ -3,9 +3,9 @@
 
 /** Characters that structure a list or a table. Signs with a clinical meaning, such as +, −, ± and ?, are valid labels. */
 const onlySyntax = /^[\s[\](){}"'`,;:|\\]+$/;
-/** Intervals as pandas and R write them, and list numbers such as "a)", have unpaired brackets by design. */
+/** Intervals as pandas and R write them, and list numbers such as "2a)" or "ii.)", have unpaired brackets by design. */
 const interval = /[[(\]](?=[^[\]()]*\d)[^[\]()]*[,;+–-][^[\]()]*[\])[]/;
-const listNumber = /^(?:[1-9]\d?|[a-z])\)/i;
+const listNumber = /^(?:(?:\d{1,2}|[ivx]{1,4})(?:\.\d{1,2})*[a-z]?|[a-z]\d?)\.?\)/i;
 const inches = /(?<=^| )\d{1,2}(?:\.\d)?"(?= |$)/;
 /** A quoted entry of a list, or a label that begins or ends in the middle of one. After a digit, a quotation mark means inches. */
 const quotedEntry = /[[{]\s*["']|["']\s*[\]}]|^\w*\(\s*["']|^[,:]|^"[^"]*$|^[^"]*[^\d"]"$/;

@@ -11,6 +11,7 @@ import { noteOf, type CodedNote, type DataNote } from '../protocol/words/note-wo
 import { ignoredFieldTest } from './ignored-fields.ts';
 import { fragmentKind, isValueWord, joinedLabels } from './label-shapes.ts';
 import type { SourceRecord } from './readers/source-types.ts';
+import { UnevenRows } from './uneven-rows.ts';
 
 /** With fewer rows, a share is no evidence. */
 const minRows = 10;
@@ -31,6 +32,8 @@ const maxQuoted = 5;
 const oneNumber = /^\s*\d[\d.,:/-]*(?: \d\d:[\d:.]+)?\s*$/;
 /** A printed list or object with one entry, such as `['lung']`. As a class it has an odd name, but it is still one class. */
 const oneEntry = /^[[{][^,]*["'][\]}]+$/;
+/** What joins the parts of an ordinary name, as in "lung cancer", "L5-S1" or "amlodipine/valsartan". */
+const nameJoiner = /^(?:[ /+&_:>→\p{Pd}]+| (?:and|und) )$/u;
 const letter = /\p{L}/u;
 const emptyCell = /^\s*(?:\[\s*\]|\{\s*\}|false|falsch|no|nein|n|0(?:\.0+)?)?\s*$/i;
 
@@ -46,6 +49,12 @@ type CheckOptions = {
 const finding = (code: string, isStrong: boolean, args: CodedNote['args']): DataNote =>
   noteOf(code, { ...args, evidence: isStrong ? 'strong' : 'weak' });
 
+/** True for several codes or measurements. A time, a number with a decimal comma and token numbers (1 2 3) are not a series. */
+function isSeries(text: string): boolean {
+  const [first, second] = text.match(/\d[\d./-]*/g) ?? [];
+  return second !== undefined && Number(second) !== Number(first) + 1 && !/\d:\d\d|^\s*-?[\d.]+,\d+\s*$/.test(text);
+}
+
 export class PlausibilityCheck {
   readonly #task: Task;
   readonly #known: ReadonlySet<string>;
@@ -54,10 +63,19 @@ export class PlausibilityCheck {
   readonly #watched = new Map<string, boolean>();
   readonly #ignored: string[] = [];
   readonly #labels = new Map<string, { rows: number; readonly fragment: ReturnType<typeof fragmentKind> }>();
-  readonly #counts = { rows: 0, withSeveral: 0, withFragment: 0, withSyntax: 0, withoutWords: 0, oneNumber: 0 };
+  readonly #counts = {
+    rows: 0,
+    withSeveral: 0,
+    withFragment: 0,
+    withSyntax: 0,
+    withoutWords: 0,
+    oneNumber: 0,
+    series: 0,
+    withRepeat: 0,
+  };
   /** The first line from which each label was split. It is null for a quoted entry of a list, which is delimited exactly. */
   readonly #splitAt = new Map<string, number | null>();
-  readonly #uneven = { rows: 0, count: 0, line: 0, hasGap: false };
+  readonly #uneven = new UnevenRows();
   readonly #spans = { rows: 0, count: 0, isShifted: false };
 
   constructor(task: Task, { used = [], known = [] }: CheckOptions = {}) {
@@ -76,7 +94,8 @@ export class PlausibilityCheck {
     const wordless = [first, second].find((text) => text !== null && !letter.test(text) && text.trim() !== '');
     if (wordless !== undefined && wordless !== null) {
       counts.withoutWords++;
-      if (oneNumber.test(wordless)) counts.oneNumber++;
+      if (isSeries(wordless)) counts.series++;
+      else if (oneNumber.test(wordless)) counts.oneNumber++;
     }
     // The labels of a form are the names of its columns, and its cells are checked against their types when they are read.
     const fragments = (hasFields(this.#task) ? [] : specOf(this.#task).target.labelsIn(outcome)).map((label) => {
@@ -91,7 +110,10 @@ export class PlausibilityCheck {
 
   #fragmentOf(label: string): ReturnType<typeof fragmentKind> {
     const isClass = specOf(this.#task).target.kind === 'class';
-    return this.#known.has(label) || (isClass && oneEntry.test(label)) ? null : fragmentKind(label);
+    if (this.#known.has(label) || (isClass && oneEntry.test(label))) return null;
+    const kind = fragmentKind(label);
+    // A class is never split, so a closing bracket inside its name, as in "Grade 2) mild", does not end a list.
+    return isClass && kind !== null && fragmentKind(label.replace(') ', ' ')) === null ? 'stray' : kind;
   }
 
   /**
@@ -108,11 +130,9 @@ export class PlausibilityCheck {
   }
 
   /** Counts a row whose empty label cells are read as negatives, so that a lost or doubled delimiter would change its labels. */
-  addLabelRow({ isUneven, line, fields }: SourceRecord): void {
-    this.#uneven.rows++;
-    if (!isUneven || this.#uneven.count++ > 0) return;
-    const hasGap = [...fields.keys()].slice(1, -1).some((name) => /^column \d+$/.test(name));
-    Object.assign(this.#uneven, { line, hasGap });
+  addLabelRow(record: SourceRecord, columns: readonly string[], labels: readonly string[]): void {
+    if (new Set(labels).size < labels.length) this.#counts.withRepeat++;
+    this.#uneven.add(record, columns, labels);
   }
 
   /** Counts the spans of a row. Once most rows cut words, the counts are kept, because later rows may come from another tool. */
@@ -160,21 +180,20 @@ export class PlausibilityCheck {
   }
 
   #textNotes(): readonly DataNote[] {
-    const { rows, withoutWords: count, oneNumber: single } = this.#counts;
+    const { rows, withoutWords: count, oneNumber: single, series } = this.#counts;
     if (rows < minRows || 2 * count <= rows) return [];
+    // A text may be a series of codes, unless entities are to be found in it.
+    const unexplained = specOf(this.#task).target.kind === 'spans' ? count : count - series;
     // A prompt may be a calculation or a series of values, but not just an ID.
-    const suspect = writes(this.#task) && hasTarget(this.#task) ? single : count;
+    const suspect = writes(this.#task) && hasTarget(this.#task) ? single : unexplained;
     return [finding('texts-numbers', suspect >= nearlyAll * rows, { count, rows })];
   }
 
   #positionNotes(): readonly DataNote[] {
     const { isShifted, ...cuts } = this.#spans;
     if (isShifted) return [finding('spans-shifted', true, cuts)];
-    // Some programs omit or add trailing empty cells in many rows. In a rare row, a wrong delimiter may have moved the labels instead.
-    // If no row fits a header with an unnamed column, the wrong delimiter is in the header.
-    const { rows, count, line, hasGap } = this.#uneven;
-    const isMoved = count <= Math.max(1, rows / 100) || (hasGap && count === rows);
-    return count > 0 && isMoved ? [finding('labels-moved', true, { line })] : [];
+    const line = this.#uneven.firstMovedLine((label) => (this.#labels.get(label)?.rows ?? 0) > 1);
+    return line === null ? [] : [finding('labels-moved', true, { line })];
   }
 
   /** Registries use 1 for yes and 2 for no, and also the reverse. The note states the rule of `findingLabel`. */
@@ -184,10 +203,10 @@ export class PlausibilityCheck {
     return isCoded && specOf(this.#task).target.kind === 'class' ? [finding('labels-one-two', false, {})] : [];
   }
 
-  /** Returns a doubt that names the first line from which one of these labels was split, if there is one. */
-  #splitDoubt(code: string, labels: readonly string[]): DataNote | null {
+  /** Returns a note that names the first line from which one of these labels was split, if there is one. */
+  #splitNote(code: string, labels: readonly string[], isStrong = true): DataNote | null {
     const lines = labels.flatMap((label) => this.#splitAt.get(label) ?? []);
-    return lines.length === 0 ? null : finding(code, true, { line: Math.min(...lines) });
+    return lines.length === 0 ? null : finding(code, isStrong, { line: Math.min(...lines) });
   }
 
   async #fragmentNotes(): Promise<readonly DataNote[]> {
@@ -195,7 +214,7 @@ export class PlausibilityCheck {
     if (count === 0) return [];
     const fragments = [...this.#labels].flatMap(([label, seen]) => (seen.fragment === null ? [] : [label]));
     const isStrong = rows >= minRows && withSyntax >= minFragmentShare * rows;
-    const doubt = isStrong ? null : this.#splitDoubt('label-stray', fragments);
+    const doubt = isStrong ? null : this.#splitNote('label-stray', fragments);
     return [doubt ?? finding('labels-fragments', isStrong, { count, rows, labels: await this.#quoted(fragments) })];
   }
 
@@ -204,22 +223,26 @@ export class PlausibilityCheck {
     const joined = found.filter(({ by }) => by !== '').map(({ label }) => label);
     const [count, all] = [joined.length, this.#labels.size];
     const { rows, withSeveral } = this.#counts;
+    const isRare = (label: string): boolean => all <= smallVocabulary && this.#labels.get(label)?.rows === 1;
     // Where other cells were split, only a usual separator, a range as R writes it (1:3) or a single occurrence suggests a damaged list.
+    // A single label that reads as a compound name is accepted, unless most labels are compounds.
     const suspects = found
       .filter(
         ({ label, by }) =>
           withSeveral === 0 ||
           /[#,]/.test(by) ||
           /^\d+:\d+$/.test(label) ||
-          (all <= smallVocabulary && this.#labels.get(label)?.rows === 1),
+          (isRare(label) && (!nameJoiner.test(by) || 2 * count > all)),
       )
       .map(({ label }) => label);
     // In a single-label task, a combination may be a class of its own. In a multi-label task, the evidence is that no cell was split.
     const isCommon = count >= minJoined && 10 * count >= all;
     const isStrong = isCommon && hasLabelSets(this.#task) && rows >= minRows && withSeveral === 0 && 4 * count >= all;
-    const doubt = isStrong ? null : this.#splitDoubt('label-joined', suspects);
+    const doubt = isStrong ? null : this.#splitNote('label-joined', suspects);
     if (doubt !== null) return [doubt];
-    return isCommon ? [finding('labels-joined', isStrong, { count, all, labels: await this.#quoted(joined) })] : [];
+    if (isCommon) return [finding('labels-joined', isStrong, { count, all, labels: await this.#quoted(joined) })];
+    const warning = this.#splitNote('label-joined', joined.filter(isRare), false);
+    return warning === null ? [] : [warning];
   }
 
   async #constantNotes(): Promise<readonly DataNote[]> {
@@ -230,8 +253,10 @@ export class PlausibilityCheck {
     const fewest = (kind === 'class' ? 0.995 : nearlyAll) * rows;
     const common = [...this.#labels].filter(([, seen]) => seen.rows >= fewest).map(([label]) => label);
     if (common.length === 0) return [];
-    // Among many labels, 0 and 1 are more likely to be the numbers of classes than the values of a vector.
-    const isValue = (label: string): boolean => isValueWord(label) && (letter.test(label) || this.#labels.size <= 3);
+    // Beside other numbers, 0 and 1 are the numbers of labels, unless rows repeat them as they would repeat the values of a vector.
+    const areValues =
+      this.#labels.size <= 3 && ([...this.#labels.keys()].every(isValueWord) || 10 * this.#counts.withRepeat > rows);
+    const isValue = (label: string): boolean => isValueWord(label) && (letter.test(label) || areValues);
     const isStrong = kind === 'labels' && common.some((label) => isValue(label) && !this.#known.has(label));
     return [finding('labels-everywhere', isStrong, { count: common.length, labels: await this.#quoted(common) })];
   }

@@ -208,7 +208,7 @@ it('counts E119 as E11.9 in evaluate and predict, and says so', async () => {
 });
 
 it('stops at a label that consists of two others until the reading is confirmed', async () => {
-  const cells = ['lung cancer', ...Array.from({ length: 39 }, (_, row) => ['lung', 'cancer', 'lung;cancer'][row % 3])];
+  const cells = ['lung^cancer', ...Array.from({ length: 39 }, (_, row) => ['lung', 'cancer', 'lung;cancer'][row % 3])];
   const path = join(folder, 'joined.csv');
   writeFileSync(
     path,
@@ -218,7 +218,7 @@ it('stops at a label that consists of two others until the reading is confirmed'
   expect((await train(path, `--task multi-label ${flags}`)).error?.message).toMatch(/line 2, .*--confirm-reading/);
   expect((await train(path, `--task multi-label ${flags} --confirm-reading`)).error).toBeNull();
   expect(await importedLabels(path, fields)).toContain('reading-unconfirmed');
-  expect(await importedLabels(path, fields, '--confirm-reading')).toHaveProperty(['lung cancer']);
+  expect(await importedLabels(path, fields, '--confirm-reading')).toHaveProperty(['lung^cancer']);
   const [view] = await wizard(path, fields);
   expect(view && openDoubts(view)).toMatchObject([{ code: 'label-joined', args: { line: 2 } }]);
 });

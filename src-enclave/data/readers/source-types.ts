@@ -176,8 +176,8 @@ export type SourceRecord = {
   readonly fields: ReadonlyMap<string, string>;
   /** For workbook cells that display something other than their stored integer, that integer by column. */
   readonly stored?: ReadonlyMap<string, string>;
-  /** True if the line of a text table ended early or had empty fields after the last column. */
-  readonly isUneven?: true;
+  /** Set if the line of a text table ended early (`short`) or had empty fields after the last column (`long`). */
+  readonly uneven?: 'short' | 'long';
 };
 /** A record with its row number, by which split files refer to it. `row` counts from 0 and includes unreadable rows. */
 export type NumberedRecord = SourceRecord & { readonly row: number };

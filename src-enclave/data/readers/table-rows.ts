@@ -159,7 +159,8 @@ export class TableRows {
   #rowOf({ cells, line, stored: numbers }: TableRecord): SourceRecord {
     const fields = new Map<string, string>();
     for (const [index, column] of this.#layout.columns.entries()) fields.set(column, cells[index] ?? '');
-    if (!this.#areWhole && cells.length !== fields.size) return { file: this.#file, line, fields, isUneven: true };
+    if (!this.#areWhole && cells.length !== fields.size)
+      return { file: this.#file, line, fields, uneven: cells.length < fields.size ? 'short' : 'long' };
     if (numbers === undefined) return { file: this.#file, line, fields };
     const stored = new Map<string, string>();
     for (const [index, column] of this.#layout.columns.entries()) {

@@ -100,6 +100,9 @@ it.each(cases)('reads damaged %s as the same rows, or refuses it', async (_, for
         },
       );
       if (read === null) return;
+      // Two labels with a space or a slash between them cannot be told from a compound name, so they only get a warning.
+      const isCompound = damage.kind === 'delimiter' || /^[ /]?$/.test(damage.sign);
+      if (isCompound && read.notes.some(({ code }) => code === 'label-joined')) return;
       // A last row that has lost its only delimiter looks like a footer. It may be left out, but never without a note.
       const hasFooter = read.notes.some(({ code }) => code === 'footer-rows');
       expect(rowsOf(read)).toEqual(expected(data).slice(0, hasFooter ? -1 : undefined));

@@ -156,6 +156,35 @@ it.each(['x,', ',x,,'])('doubts the rare row "%s", whose labels may have moved t
   expect(doubtsOf(await read)).toEqual(['labels-moved 9']);
 });
 
+/** Reads 20 rows that cycle through the usual cells, with the rare rows from line 9 on. */
+async function loadWithRare(header: string, usual: readonly string[], rare: readonly string[], label = header) {
+  const cells = Array.from({ length: 20 }, (_, row) => rare[row - 7] ?? usual[row % usual.length]);
+  const lines = cells.map((own, row) => `The patient in bed ${row}.,${own}`);
+  return await loadWritten(temporaryFolder(), 'csv', [`text,${header}`, ...lines].join('\n'), { label });
+}
+
+it.each([
+  ...[' and ', '/', '-', ' ', ' + '].map((by) => [[`gout${by}rash`], 'weak'] as const),
+  ...['', '#', '^'].map((by) => [[`gout${by}rash`], 'strong'] as const),
+  [['gout/rash', 'rash/gout', 'pain/rash', 'gout/pain'], 'strong'] as const,
+])('takes the rare labels %j as %s evidence of a damaged list', async (rare, evidence) => {
+  const { notes } = await loadWithRare('labels', ['gout; rash', 'pain', 'rash'], rare);
+  expect(notes.find(({ code }) => code === 'label-joined')?.args).toEqual({ line: 9, evidence });
+});
+
+it.each([
+  ['1,1', ['1,0,', '0,1,'], false],
+  ['1,1,,', ['1,0,', '0,1,'], false],
+  [',x', ['x,,seen', ',x,called'], false],
+  ['1,', ['1,0,', '0,1,'], true],
+  [',1,1,', ['1,0,', '0,1,'], true],
+  ['1,1', ['1,0,1', '0,1,0'], true],
+  ['I10,called', ['I10,E11,', 'J45,K21,seen'], true],
+])('judges whether the labels of "%s" among %j have moved: %s', async (rare, usual, isMoved) => {
+  const read = await loadWithRare('a,b,comment', usual, [rare], 'a,b');
+  expect(doubtsOf(read)).toEqual(isMoved ? ['labels-moved 9'] : []);
+});
+
 it('doubts a header with a doubled delimiter, which moves every label', async () => {
   const lines = Array.from({ length: 20 }, (_, row) => `The patient in bed ${row}.,${row % 2},${1 - (row % 2)}`);
   const read = await loadWritten(temporaryFolder(), 'csv', ['text,,a,b', ...lines].join('\n'), { label: 'a,b' });
