@@ -66,7 +66,7 @@ it.each([
 
   const [office = ''] = saved;
   const filesOf = (adapter: string) => modelFiles.map((name) => readFileSync(join(folder, adapter, name), 'base64'));
-  for (const adapter of ['simulated/adapter', office, 'ash/SIMULATED-adapter'])
+  for (const adapter of ['simulated/adapter', office, 'study/results/SIMULATED-final', 'ash/SIMULATED-adapter'])
     expect(filesOf(adapter), adapter).toEqual(filesOf('trained/adapter'));
   expect(existsSync(join(folder, 'trained/linear-adapter'))).toBe(false);
   expect(view.counts?.[0]?.pooled).toMatchObject({ model: { examples: 30 }, baseline: { examples: 30 } });

@@ -1,7 +1,7 @@
 // Saves a study's results in a folder at the study office: each round's adapter in PEFT format, with a model card that says who took part.
 
 import { existsSync } from 'node:fs';
-import { mkdir, readFile, rm } from 'node:fs/promises';
+import { cp, mkdir, readFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { writeFileAtomically } from '../../base/atomic-file.ts';
 import { asFailure, Failure, whileDoing } from '../../base/failure.ts';
@@ -87,14 +87,26 @@ export class OfficeResults {
   }
 
   /**
-   * Saves the study's final state and its report, because the server may be gone when somebody asks again.
+   * Saves the study's final model, its final state and its report, because the server may be gone when somebody asks again.
    * @returns The path of the English report.
    */
   async keepEnd(view: OfficeView): Promise<string> {
     const { path, terms } = this.#study;
+    await whileDoing('saving the final model', this.#copyFinalModel(view), 'run the same command again');
     await writeFileAtomically(join(this.#folder, endFile), `${JSON.stringify(view, null, 2)}\n`);
     await writeOfficeReport(path, this.#folder, { terms, view, threshold: this.#thresholdOf(view) });
     return join(this.#folder, reportFiles.en);
+  }
+
+  /** Copies the last adapter to a path that does not depend on the number of rounds. A link would need privileges on Windows. */
+  async #copyFinalModel({ completed }: OfficeView): Promise<void> {
+    const last = completed.findLast(({ hasAdapter }) => hasAdapter);
+    const folder = this.#pathOf('final');
+    if (last === undefined || existsSync(folder)) return;
+    const part = `${folder}.part`;
+    await rm(part, { recursive: true, force: true });
+    await cp(this.#folderOf(last), part, { recursive: true });
+    await rename(part, folder);
   }
 
   /** A model without a decision rule predicts the more probable of two labels, which is a threshold of one half. */
@@ -117,7 +129,11 @@ export class OfficeResults {
   }
 
   #folderOf({ round }: Pick<OfficeRound, 'round'>): string {
-    return join(this.#folder, `${this.#study.terms.isSimulated ? 'SIMULATED-' : ''}round-${round}`);
+    return this.#pathOf(`round-${round}`);
+  }
+
+  #pathOf(name: string): string {
+    return join(this.#folder, `${this.#study.terms.isSimulated ? 'SIMULATED-' : ''}${name}`);
   }
 
   async close(): Promise<void> {

@@ -246,7 +246,11 @@ export const federationOptions = {
     value: '<mbit/s>',
     default: 10,
   }),
-  rounds: whole(1, 1000, 'number of federated rounds', { default: 3, form: { min: 1, max: 100 } }),
+  rounds: whole(1, 1000, 'number of federated rounds', {
+    default: 3,
+    otherwise: '3; 1 if the linear stage is the only training, as with --adapter head',
+    form: { min: 1, max: 100 },
+  }),
   states: choice(
     '<format>',
     ['fp32', 'fp16', 'int8'],
