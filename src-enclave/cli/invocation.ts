@@ -1,5 +1,6 @@
 // Defines what every command handler receives: its flags, its context, and functions that print text or JSON.
 
+import { withNullBaseline } from '../protocol/results/withheld-baseline.ts';
 import type { CliContext } from './cli-context.ts';
 
 /** The flags as the user typed them, keyed by camelCase name. */
@@ -27,7 +28,7 @@ export function createInvocation(command: string, given: GivenFlags, isJson: boo
     if (!isJson) for (const line of [lines ?? []].flat()) context.stdout.write(`${printable(line)}\n`);
   };
   const tell: Invocation['tell'] = (news, lines) => {
-    if (isJson) context.stdout.write(`${JSON.stringify(news)}\n`);
+    if (isJson) context.stdout.write(`${JSON.stringify(news, withNullBaseline)}\n`);
     say(lines);
   };
   const print: Invocation['print'] = (result, lines) => tell({ kind: 'result', command, ...result }, lines);

@@ -1,5 +1,6 @@
 // Chooses how a run is displayed: JSON lines for programs, progress bars on a terminal, and plain lines otherwise.
 
+import { withNullBaseline } from '../protocol/results/withheld-baseline.ts';
 import { formatWholePercent } from '../report/format.ts';
 import type { CliContext, OutputStream } from './cli-context.ts';
 import { closingTable } from './closing-table.ts';
@@ -16,7 +17,7 @@ export function createPresenter(context: Pick<CliContext, 'stdout' | 'nowMs'>, i
 /** Writes each event as a line of JSON. Nothing else may write to the same stream. */
 function createJsonPresenter(stdout: OutputStream): Presenter {
   const write = (value: object): void => {
-    stdout.write(`${JSON.stringify(value)}\n`);
+    stdout.write(`${JSON.stringify(value, withNullBaseline)}\n`);
   };
   return {
     show: write,

@@ -170,7 +170,13 @@ it('a model with differential privacy leaves with nothing that was computed with
   const { text, last } = await site.train('run', ...rows, ...noise(1));
   expect(text).toMatch(/“east” has too few positives.*the training data has \d/);
   expect(last).toHaveProperty('test.accuracy');
-  expect(last).not.toHaveProperty('test.baseline');
+  expect(last).toHaveProperty('test.baselineWithheld', 'differential-privacy');
+  expect(last).toHaveProperty('test.baseline', {
+    accuracy: null,
+    macroF1: null,
+    auroc: null,
+    paired: { measure: null, score: null, difference: null, low: null, high: null },
+  });
   expect(site.read('run', 'report.html')).not.toContain('too few positives');
 
   const { out, card } = await site.exported('run');

@@ -31,4 +31,5 @@ it('gives the office the ε of the whole lineage, and the hospital no claim and 
     event.kind === 'evaluation' && event.split === 'test' ? [event.metrics] : [],
   );
   expect(tested.map(({ baseline }) => baseline)).toEqual([undefined]);
+  expect(tested).toMatchObject([{ baselineWithheld: 'differential-privacy' }]);
 });

@@ -5,6 +5,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { withUntrainedPerplexity } from '../../runs/evaluation/perplexity-comparison.ts';
 import type { Metrics } from '../../protocol/results/metrics.ts';
 import { scoreGeneration } from '../../runs/evaluation/score-generation.ts';
+import { withholdBaseline } from '../../protocol/results/withheld-baseline.ts';
 import { besideWords, judgeWords } from '../../training/evaluation/baseline.ts';
 import type { EncodedText } from '../../training/batching/encode.ts';
 import { evenlySpread, type Evaluation, type Judgement } from '../../training/evaluation/evaluation.ts';
@@ -64,7 +65,8 @@ export async function testShared(
   const { test, initial } = model;
   const judgement = await judge(parameters, test, decision);
   const baseline = isPrivate ? null : await judgeWords({ ...model, baseline: shared }, { signal });
-  const metrics = baseline === null ? judgement.metrics : besideWords(judgement, baseline, model);
+  const own = isPrivate ? withholdBaseline(judgement.metrics) : judgement.metrics;
+  const metrics = baseline === null ? own : besideWords(judgement, baseline, model);
   const evaluate = (values: Float32Array, limit: number) => judge(values, evenlySpread(test, limit), null);
   const written = await answersOf(model, parameters, model.toAnswer.length === 0 ? null : await initial(), signal);
   const beside = await withUntrainedPerplexity(metrics, { parameters, initial, evaluate });

@@ -161,7 +161,12 @@ export const metricsSchema = z.object({
   /** The linear stage on the same rows, at its own threshold. It is present even if it is the kept model. */
   linearStage: comparedSchema.optional(),
   /** The word-count baseline (TF-IDF and logistic regression), trained and tested on the same rows as the model. */
-  baseline: comparedSchema.optional(),
+  baseline: comparedSchema
+    // The `--json` output writes a withheld baseline with null figures.
+    .or(z.object({ macroF1: z.null() }).transform((): undefined => {}))
+    .optional(),
+  /** The reason why a classifier has no `baseline`. */
+  baselineWithheld: z.literal('differential-privacy').optional(),
   /** The number of cross-validation folds. The metrics then cover all rows, each predicted by the model that did not train on it. */
   folds: z.int().min(2).optional(),
   /** The fraction of these rows' tokens that truncation cut off. Absent if nothing was truncated. */

@@ -3,6 +3,7 @@
 
 import { isDeepStrictEqual } from 'node:util';
 import { withoutDetails } from '../../protocol/results/case-figures.ts';
+import { withholdBaseline } from '../../protocol/results/withheld-baseline.ts';
 import { withBaseline } from '../../training/evaluation/baseline.ts';
 import {
   evenlySpread,
@@ -83,7 +84,8 @@ export class RunEvaluator {
     const compared = linearComparison(own, ofLinear, fineTuningOf(this.#prepared, trained), { ...texts, evaluator });
     const judgement = { ...own, metrics: { ...own.metrics, ...compared } };
     const { confusion, said } = judgement;
-    if (plan.privacy !== undefined) return { evaluation: { metrics: judgement.metrics, confusion }, said };
+    if (plan.privacy !== undefined)
+      return { evaluation: { metrics: withholdBaseline(judgement.metrics), confusion }, said };
     const patience = { signal: this.#signal, onHeartbeat: this.#onHeartbeat };
     const metrics = await withBaseline(judgement, { ...texts, evaluator, baseline: trained.baseline }, patience);
     return { evaluation: { metrics, confusion }, said };
