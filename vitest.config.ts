@@ -24,7 +24,7 @@ const patient = {
   expect: { poll: { timeout: 30_000 } },
 };
 
-/** Whole studies, runs and commands, and other tests that start processes. They are kept out of `npm test`, which has five minutes. */
+/** Whole studies, runs and commands, and other tests that start processes. They are kept out of `npm test`. */
 const wholeStudies = [
   'tests/processes/**/*.test.ts',
   'tests/confinement/*.test.ts',
@@ -67,6 +67,43 @@ const releaseStudies = [
   'tests/simulation/{begin-again,dp-recipe,early-stopping,membership}.test.ts',
 ];
 
+/** The unit tests that take several seconds per file. `npm run test:slow` runs them with the golden tests. */
+const slowUnits = [
+  'tests/attestation/robustness.test.ts',
+  'tests/base/journal.test.ts',
+  'tests/cli/{interrupts,privacy-budget,study-choices,threshold,unattested}.test.ts',
+  'tests/client/{data-service,form-import,form-review,pads,study-service}.test.ts',
+  'tests/data/identifiers/laws.test.ts',
+  'tests/data/readers/{annotation-forms,encodings,fhir-servers,hostile-documents,letters}.test.ts',
+  'tests/data/readers/{malformed,parquet,tables,tables-as-saved}.test.ts',
+  'tests/data/readers/documents/{meaning,xml-embedded}.test.ts',
+  'tests/engine/{choose-arithmetic,executors,runtime-thread,telemetry,weight-pieces}.test.ts',
+  'tests/engine/shielded/{accelerator,ring-product,shielded-executor,training}.test.ts',
+  'tests/engine/wasm/frozen-linears.test.ts',
+  'tests/export/{formats,prompts}.test.ts',
+  'tests/federation/{contributors,masked-steps,sum-coordinator}.test.ts',
+  'tests/flower/masked-steps.test.ts',
+  'tests/host/{enclave-host,probes}.test.ts',
+  'tests/host/hub/download-model.test.ts',
+  'tests/ledger/tampering.test.ts',
+  'tests/main/office-policy.test.ts',
+  'tests/main/browser-shell/uploads.test.ts',
+  'tests/main/services/{audited-settings,installation-report,pads}.test.ts',
+  'tests/model/cut.test.ts',
+  'tests/model/store/model-store.test.ts',
+  'tests/model/tokenizer/{gguf-tokenizer,published-forms}.test.ts',
+  'tests/registry/{keys-as-shown,malformed-imports,sign-off}.test.ts',
+  'tests/report/paper.test.ts',
+  'tests/runs/{labelling-description,open-adapter,try-training}.test.ts',
+  'tests/server/{counts,split-study}.test.ts',
+  'tests/storage/vault.test.ts',
+  'tests/tasks/multi-label/forms-property.test.ts',
+  'tests/tensor/checkpoints.test.ts',
+  'tests/training/{attribution,batch-independence,batch-inputs,constrained,finding-figures}.test.ts',
+  'tests/training/{generation,linear-stage,shared-prefix,split-answers,trainer}.test.ts',
+  'tests/training/words-in-span.test.ts',
+];
+
 const soakOnly = ['tests/image/emulated-study.test.ts', 'tests/processes/pooled-tasks.test.ts'];
 
 /** CLOISTER_STUDIES selects the `core` or the `release` study tests. Without it, both sets run. */
@@ -99,11 +136,12 @@ export default defineConfig({
         test: {
           name: 'unit',
           include: ['tests/**/*.test.ts'],
-          exclude: ['tests/golden/**', 'tests/e2e/**', ...soakOnly, ...wholeStudies],
+          exclude: ['tests/golden/**', 'tests/e2e/**', ...soakOnly, ...wholeStudies, ...slowUnits],
           ...patient,
           ...shared,
         },
       },
+      { test: { name: 'slow', include: slowUnits, ...patient, ...shared } },
       { test: { name: 'studies', ...selectedStudies(), ...patient, ...shared } },
       {
         test: {
