@@ -16,14 +16,15 @@ import { packFrames, unpackFrames } from '../flower/carried-frames.ts';
 import { writeDecision } from '../model/adapters/decision-file.ts';
 import { wordFileName, writeWordHead } from '../model/adapters/word-file.ts';
 import { floatTensors, readSafetensorsFile, writeSafetensorsFile } from '../model/weights/safetensors-file.ts';
-import { provenanceSchema } from '../protocol/results/provenance.ts';
+import { provenanceSchema, withFineTuning } from '../protocol/results/provenance.ts';
 import { studyFiles } from '../protocol/study/study.ts';
 import { StudyDatabase, studyDatabaseFile } from '../server/study-database.ts';
 import { readNamedFile } from '../server/study-files.ts';
 import { FlowerSteps } from '../studies/flower-steps.ts';
 import type { CompleteModel } from '../training/linear/fit-linear.ts';
-import { unpackModel } from '../training/linear/published-model.ts';
+import { unpackModel, fineTuningIn } from '../training/linear/published-model.ts';
 import type { Invocation } from './invocation.ts';
+import type { FineTuning } from '../protocol/results/kept-model.ts';
 
 const [adapterFile, configFile, sidecarFile] = ['adapter_model.safetensors', 'adapter_config.json', 'cloister.json'];
 
@@ -33,7 +34,12 @@ const newsSchema = z.strictObject({
 });
 
 /** Saves a round's adapter in PEFT format, together with its word head, its decision rule and the metadata files of the initial adapter. */
-async function saveRound(study: string, folder: string, { adapter, words, decision }: CompleteModel): Promise<void> {
+async function saveRound(
+  study: string,
+  folder: string,
+  { adapter, words, decision }: CompleteModel,
+  fineTuning: FineTuning | undefined,
+): Promise<void> {
   await mkdir(folder, { recursive: true });
   if (existsSync(join(study, configFile))) await copyFile(join(study, configFile), join(folder, configFile));
   await writeSafetensorsFile(join(folder, adapterFile), adapter, { format: 'pt' });
@@ -43,7 +49,10 @@ async function saveRound(study: string, folder: string, { adapter, words, decisi
     .looseObject({ provenance: provenanceSchema.optional() })
     .parse(JSON.parse(await readFile(join(study, sidecarFile), 'utf8')));
   const { provenance: first } = sidecar;
-  const provenance = first && { ...first, revealsText: [...first.revealsText, ...(words ? [wordFileName] : [])] };
+  const provenance = first && {
+    lineage: withFineTuning(first.lineage, fineTuning),
+    revealsText: [...first.revealsText, ...(words ? [wordFileName] : [])],
+  };
   const described = { ...sidecar, ...(words && { words: true }), provenance };
   await writeFileAtomically(join(folder, sidecarFile), `${JSON.stringify(described, null, 2)}\n`);
 }
@@ -84,6 +93,7 @@ export async function flowerSteps(study: string, out: string, { context }: Invoc
           study,
           join(out, `round-${state.round - 1}`),
           unpackModel(coordinator.adapter, terms.recipe.labels.length),
+          fineTuningIn(terms, coordinator.adapter),
         );
       savedRound = state.round - 1;
       context.stdout.write(`${JSON.stringify({ messages, status: coordinator.status(), isOver: steps.isOver })}\n`);

@@ -37,7 +37,7 @@ import { confirmByHash } from './types-hash.ts';
 import { parseTrainOptions } from './parse-options.ts';
 import { withDatasets, type WithDatasets } from './run-datasets.ts';
 import { sayCountStatus } from '../protocol/words/count-words.ts';
-import { countLines } from '../report/describe-counts.ts';
+import { countLines, keptLines } from '../report/describe-counts.ts';
 import { localDate, localTime, withLocalTimes } from '../report/local-time.ts';
 
 const placeFlags = [
@@ -339,6 +339,7 @@ async function join(file: string, { flags: given, open, store }: WithDatasets, a
     const count = event.kind === 'count' && event.count.training !== 'begun' ? event.count : null;
     if (count && (count.pooled ?? count.feasibility)) asked.say(countLines(withHospitalNames(terms, count), terms));
     tell(event, isPast ? null : describe(withHospitalNames(terms, event)));
+    if (event.kind === 'evaluation' && !isPast) asked.say(keptLines(event.metrics));
   };
   if (isComparing) {
     const compared = await compareWithLocalOnly({ job, permit, study: terms.id, show }, context);

@@ -14,6 +14,7 @@ import { countLines } from '../report/describe-counts.ts';
 import { withLocalTimes } from '../report/local-time.ts';
 import { identifierOf, tidyName } from '../protocol/study/real-names.ts';
 import { withHospitalNames } from '../protocol/words/hospital-names.ts';
+import { sayKept } from '../protocol/words/kept-words.ts';
 
 /** @throws Failure option-invalid. */
 function orderOf(action: OfficeAction, given: GivenFlags, nowMs: number): OfficeOrder | null {
@@ -110,6 +111,7 @@ export async function runOfficeCommand(action: OfficeAction, folder: string, ask
     order === null ? (view.counts ?? []).filter(({ topic }) => action !== 'follow' || topic !== 'feasibility') : [];
   print({ view, saved, ...(report !== undefined && { report }) }, [
     ...closingLines(action, order, named(view), saved).map(withLocalTimes),
+    ...sayKept(view.fineTuning, 'en'),
     ...counts.flatMap((count) => countLines(named(count), terms)),
     ...(report === undefined ? [] : [`Report for publication: ${report}`]),
   ]);

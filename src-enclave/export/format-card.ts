@@ -31,13 +31,16 @@ function preprocessingOf({ sidecar }: Trained, format: ExportFormat): readonly s
 export function formatCard({ trained, format, precision, adapter, loading, cautions }: FormatFacts): CardContent {
   const { checkpoint, sidecar, definition } = trained;
   const isSimulated = sidecar?.simulated === true;
+  // A classifier without a record may be a linear stage. A generative model has no such stage.
+  const isFineTuned = sidecar?.provenance?.lineage[0].fineTuning === 'kept' || definition.head.kind === 'languageModel';
+  const kind = isFineTuned ? ', fine-tuned' : ', with a classifier trained on it';
   const parts = [
     `Base model: ${checkpoint.name}, SHA-256 of its weights \`${checkpoint.sha256()}\``,
     ...(adapter ? [`Adapter: ${definition.adapterConfig.kind}, SHA-256 of its tensors \`${adapter.sha256}\``] : []),
     ...(sidecar ? [`Task: ${sidecar.task}`] : []),
   ];
   return {
-    title: `${checkpoint.name}${adapter === null ? '' : ', fine-tuned'}${isSimulated ? ' in a SIMULATED federation' : ''}: ${titles[format]}, ${precision}`,
+    title: `${checkpoint.name}${adapter === null ? '' : kind}${isSimulated ? ' in a SIMULATED federation' : ''}: ${titles[format]}, ${precision}`,
     baseModel: checkpoint.name,
     tags: [format, ...(isSimulated ? ['simulated'] : [])],
     introduction: [],

@@ -1,8 +1,9 @@
 // Formats the hospitals' pooled counts as lines of text for the terminal.
 
-import type { CountView } from '../protocol/study/counts.ts';
+import type { CountView, Figures } from '../protocol/study/counts.ts';
 import type { StudyTerms } from '../protocol/study/study.ts';
 import { describeCount, type WordedTable } from '../protocol/words/count-words.ts';
+import { modelsTable, sayKept } from '../protocol/words/kept-words.ts';
 
 function linesOf({ head, rows }: WordedTable): readonly string[] {
   const all = [head, ...rows];
@@ -16,4 +17,10 @@ export function countLines(count: CountView, terms: StudyTerms): readonly string
   const { title, headline, table, notes } = describeCount(count, terms, 'en');
   const heading = `${title}${title.endsWith('?') ? '' : ':'} ${headline}`;
   return [heading, ...(table === null ? [] : linesOf(table)), ...notes.map((note) => `  ${note}`)];
+}
+
+/** Says which model a study kept, and compares it with the simpler models on this hospital's test rows. */
+export function keptLines(figures: Figures): readonly string[] {
+  const table = modelsTable(figures, 'en');
+  return [...sayKept(figures.fineTuning, 'en'), ...(table ? linesOf({ head: table.heads, rows: table.rows }) : [])];
 }

@@ -6,7 +6,7 @@ import { textureDefinitions } from './charts/series-style.ts';
 import { html, type Html } from './html-escape.ts';
 import { renderPage } from './page.ts';
 import { viewRun, type RunView } from './run-view.ts';
-import { caseCards } from './sections/cases.ts';
+import { caseCards, modelsCard } from './sections/cases.ts';
 import { confusionCard } from './sections/confusion.ts';
 import { bytesCard, timelineCard } from './sections/exchange.ts';
 import { comparisonCard, hospitalsCard, labelsCard } from './sections/hospitals.ts';
@@ -72,7 +72,7 @@ export function renderReport(events: readonly RunEvent[], language: ResultLangua
   const { plan, say } = view;
   const isSimulated = plan.command === 'simulate';
   const main = html`${textureDefinitions()}${titleBlock(view)}${simulatedBanner(view)}${warningNotes(view)}
-  ${headline(view)} ${keyFigures(view)} ${caseCards(view)} ${generatedTextCard(view)}
+  ${headline(view)} ${keyFigures(view)} ${modelsCard(view)} ${caseCards(view)} ${generatedTextCard(view)}
   ${cardRow([scoreCard(view), lossCard(view)])} ${cardRow([comparisonCard(view), labelsCard(view)])}
   ${hospitalsCard(view)} ${confusionRows(view)} ${cardRow([privacyCard(view)])} ${planCard(view)} ${machineCard(view)}`;
   return renderPage({

@@ -7,6 +7,7 @@ import type { StudyTerms } from '../protocol/study/study.ts';
 import type { Presence } from './presence.ts';
 import type { SavingTrouble } from './saving.ts';
 import type { StudyHistory } from './study-history.ts';
+import { fineTuningIn } from '../training/linear/published-model.ts';
 
 type OfficeViewParts = {
   readonly terms: StudyTerms;
@@ -30,6 +31,8 @@ export function officeView(parts: OfficeViewParts): OfficeView {
   const isFinished = round > rounds;
   const shortage = shortageOf(state);
   const deadlineMs = isFinished || shortage ? null : deadlineOf(state);
+  const completed = [...history.rounds()];
+  const fineTuning = isFinished && completed.length > 0 && fineTuningIn(terms, coordinator.adapter);
   const waited = new Set(awaited);
   const stateOf = ({ hospital, isTaken, hasLeft }: (typeof places)[number]): OfficeHospital['state'] => {
     if (hasLeft) return 'left';
@@ -59,7 +62,8 @@ export function officeView(parts: OfficeViewParts): OfficeView {
         progress: heard?.progress ?? null,
       };
     }),
-    completed: [...history.rounds()],
+    completed,
+    ...(fineTuning && { fineTuning }),
     refusals: [...history.refusals()],
   };
 }

@@ -54,6 +54,7 @@ export { sayPredicted } from '../../src-enclave/protocol/words/prediction-words.
 export { tableFormats, type FileColumns, type TableFormat } from '../../src-enclave/protocol/results/predictions.ts';
 export * from '../../src-enclave/protocol/datasets/records.ts';
 export { labelTable, type LabelTable } from '../../src-enclave/protocol/words/label-words.ts';
+export { modelsTable, sayKept } from '../../src-enclave/protocol/words/kept-words.ts';
 export { sayRefusal } from '../../src-enclave/protocol/words/refusal-words.ts';
 export {
   simulationChoiceSchema,

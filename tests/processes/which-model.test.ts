@@ -7,11 +7,13 @@ import { closingTable } from '../../src-enclave/cli/closing-table.ts';
 import type { RunEvent } from '../../src-enclave/protocol/results/run-events.ts';
 import { mainMetrics } from '../../src-enclave/protocol/results/run-finding.ts';
 import { readLineage } from '../../src-enclave/runs/provenance/read-lineage.ts';
-import { runHere } from '../support/cli-here.ts';
+import { runHere, cliHere } from '../support/cli-here.ts';
 import { resultOf } from '../support/cli-process.ts';
 import { longLetters, writeLongLetters } from '../support/long-letters.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 import { writeTinyModel } from '../support/tiny-model.ts';
+import { runRealStudy } from '../support/real-study.ts';
+import { reportFiles } from '../../src-enclave/protocol/study/office.ts';
 
 const computing = '--threads 1 --engine onnx --arithmetic float32';
 
@@ -57,4 +59,25 @@ it('cross-validates the linear stage too, across a resume', async () => {
   const result = resultOf(await runHere(['train', '--resume', 'run'], folder));
   expect(result.test?.linearStage?.finding).toMatchObject({ cases: 15, others: 45 });
   expect(closingTable(result)).toContain('Model kept in each fold');
+});
+
+it('pools the linear stage in a study, and names the kept model in its report and cards', async () => {
+  const { folder, data, read } = await place();
+  await cliHere(['model', 'add', join(folder, 'tiny')], folder, join(folder, 'store'));
+  const recipe = '--task classification --model tiny --labels no,yes --no-words --together steps --rounds 2 --epochs 1';
+  const own = data.toSpliced(data.indexOf('--task'), 2);
+  const { view, saved } = await runRealStudy({
+    folder,
+    study: `${recipe} --licence MIT --secure-aggregation --results pooled`.split(' '),
+    hospitals: { ash: own, birch: own, cedar: own },
+  });
+  const { model, linear } = view.counts?.[0]?.pooled ?? {};
+  expect(view.fineTuning).toBe('kept');
+  expect(linear).toMatchObject({ examples: model?.examples });
+  expect(linear?.loss).not.toBe(model?.loss);
+  const [first = '', last = ''] = saved;
+  expect(read(first, 'README.md')).toContain('The model is the linear stage');
+  expect(read(last, 'README.md')).toContain('The fine-tuned model was kept.');
+  expect(read(last, '..', reportFiles.en)).toMatch(/Linear stage.*The fine-tuned model was kept/s);
+  expect(readLineage(join(folder, 'ash'))[0].fineTuning).toBe('kept');
 });

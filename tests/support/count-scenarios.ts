@@ -68,7 +68,15 @@ function withOffice(state: 'waiting' | 'finished', counts: CountView[]): AppStat
   const completed = state === 'finished' ? (view?.completed ?? []) : [];
   const own = {
     study: study && { ...study, terms },
-    view: view && { ...view, state, counts, completed, hospitals: all, refusals: [] },
+    view: view && {
+      ...view,
+      state,
+      counts,
+      completed,
+      hospitals: all,
+      refusals: [],
+      ...(state === 'finished' && { fineTuning: 'discarded' as const }),
+    },
   };
   return { ...emptyState(), offices: [{ ...record, ...own }] };
 }

@@ -4,7 +4,7 @@ import { expectDefined } from '../../src-enclave/base/expect.ts';
 import { expectedOf } from '../../src-enclave/client/runs/managed-run.ts';
 import { RunFold } from '../../src-enclave/client/runs/run-fold.ts';
 import { simulationChoiceSchema } from '../../src-enclave/protocol/contracts/enclave-contract.ts';
-import type { RunEvent } from '../../src-enclave/protocol/results/run-events.ts';
+import type { RunEvent, Metrics } from '../../src-enclave/protocol/results/run-events.ts';
 import { trialEndOf } from '../../src-enclave/protocol/results/trial.ts';
 import { meanMetrics } from '../../src-enclave/simulation/mean-metrics.ts';
 import { besideWords } from '../../src-enclave/training/evaluation/baseline.ts';
@@ -20,6 +20,8 @@ import { simulateEvents } from './run-events.ts';
 import { scoredRows } from './scored-rows.ts';
 import { finishedStudy } from './study-views.ts';
 import { labelledRun } from './tried-models.ts';
+import type { FineTuning } from '../../src-enclave/protocol/results/kept-model.ts';
+import { linearComparison } from '../../src-enclave/runs/evaluation/linear-comparison.ts';
 
 const labels = ['no', 'yes'];
 const id = '2026-11-27-0928-3f2a';
@@ -156,6 +158,26 @@ function labelSetEvents(): readonly RunEvent[] {
   });
 }
 
+/** The test metrics of a training that had a linear stage. */
+function keptMetrics(fineTuning: FineTuning): Metrics {
+  const [model, linear] = [judged(3, 1), fineTuning === 'kept' ? judged(2.6, 8) : undefined];
+  const rows = { test: model.texts, evaluator: singleLabelEvaluator(labels) };
+  return { ...besideWords(model, judged(2.2, 2), rows), ...linearComparison(model, linear, fineTuning, rows) };
+}
+
+export function keptEvents(fineTuning: FineTuning): readonly RunEvent[] {
+  const metrics = keptMetrics(fineTuning);
+  return rareFindingEvents().map((event) => {
+    if (event.kind === 'result') return { ...event, federated: metrics };
+    return event.kind === 'evaluation' && event.metrics.baseline ? { ...event, metrics } : event;
+  });
+}
+
+function studyThatDiscarded(): AppState {
+  const study = finishedStudy();
+  return { ...emptyState(), studies: [{ ...study, progress: { ...study.progress, test: keptMetrics('discarded') } }] };
+}
+
 export const findingScenarios: readonly Scenario[] = [
   {
     name: 'run-writes',
@@ -179,6 +201,8 @@ export const findingScenarios: readonly Scenario[] = [
     press: 'Export adapter…',
     state: () => withRun(rareFindingEvents(), 'finished'),
   },
+  { name: 'run-fine-tuned', place: `#/runs/${id}`, state: () => withRun(keptEvents('kept'), 'finished') },
+  { name: 'study-linear-stage', place: `#/studies/${finishedStudy().id}`, state: studyThatDiscarded },
   { name: 'use-test-run', place: `#/try/${labelledRun}`, state: withTestRun },
   { name: 'use-several-labels', place: `#/try/${id}`, state: () => withRun(labelSetEvents(), 'finished') },
   { name: 'run-says-no-so-far', place: `#/runs/${id}`, state: () => withRun(stoppedEarly(), 'stopped') },

@@ -19,14 +19,14 @@ import { asTrained, type Decision } from '../../protocol/results/decision.ts';
 import type { Contender } from '../../protocol/study/counts.ts';
 import { evaluationBatch } from '../../runs/evaluation/evaluated-rows.ts';
 import { savePublishedModel } from '../../runs/folder/run-adapter.ts';
-import { withParents, type Lineage } from '../../protocol/results/provenance.ts';
+import { withParents, type Lineage, withFineTuning } from '../../protocol/results/provenance.ts';
 import { isByPerson } from '../../runs/plan/plan-dp-sgd.ts';
 import { trainingOfStudy } from '../../runs/provenance/trainings.ts';
 import { runOfStudy } from '../../runs/study-permit.ts';
 import { profileOf, writeProfile } from '../../runs/predict/text-profile.ts';
-import { judgeModel, type Evaluation } from '../../training/evaluation/evaluation.ts';
+import { judgeModel, type Evaluation, type Judgement } from '../../training/evaluation/evaluation.ts';
 import type { CompleteModel } from '../../training/linear/fit-linear.ts';
-import { unpackModel, type PublishedModel } from '../../training/linear/published-model.ts';
+import { unpackModel, type PublishedModel, fineTuningIn } from '../../training/linear/published-model.ts';
 import { localOnlyFolder, evaluateLocalOnly, evaluateSavedAdapter } from './local-only-comparison.ts';
 import { adapterShapes } from './hospital-model.ts';
 import { effectivePrivacy } from './hospital-site.ts';
@@ -34,6 +34,7 @@ import { ownDecision, testShared, withMovedThreshold, type Judge } from './share
 import { adapterFolderIn, type Opened } from './open-study-resources.ts';
 import { wordColumns } from '../../model/adapters/word-file.ts';
 import { linearForm } from '../../protocol/options/reading.ts';
+import { linearComparison, onFrozenModel } from '../../runs/evaluation/linear-comparison.ts';
 
 type Surroundings = Parameters<typeof evaluateLocalOnly>[1] & { readonly takeTurn: () => Promise<() => void> };
 
@@ -92,8 +93,11 @@ export class HospitalResult {
         'adapter-invalid',
         'The study ended without a model, because a hospital dropped out or changed its data while the extractor was being fitted. Ask the study office for a new study.',
       );
-    if (!hasShapes(published.adapter, adapterShapes(model)) || !hasOnlyFiniteValues(tensors)) throw adapterMismatch();
-    return { ...published, parameters: flatParameters(model.definition.layout, published.adapter) };
+    const adapters = [published.adapter, new Map([...published.adapter, ...(published.linear?.adapter ?? [])])];
+    if (!adapters.every((one) => hasShapes(one, adapterShapes(model))) || !hasOnlyFiniteValues(tensors))
+      throw adapterMismatch();
+    const fineTuning = fineTuningIn(this.#opened.invitation.terms, tensors);
+    return { ...published, fineTuning, parameters: flatParameters(model.definition.layout, published.adapter) };
   }
 
   /** Evaluates a round's published model on this hospital's validation set. */
@@ -108,7 +112,7 @@ export class HospitalResult {
     await this.#save(this.#unpack(tensors));
   }
 
-  async #lineage(): Promise<Lineage | null> {
+  async #lineage({ fineTuning }: PublishedModel): Promise<Lineage | null> {
     const { invitation, job, model, folder } = this.#opened;
     const { terms, hospital, validates } = invitation;
     const { dataset, rows } = job.data;
@@ -117,15 +121,15 @@ export class HospitalResult {
     const { run } = await runOfStudy({ folder: folder.path, terms, hospital });
     const registered = dataset === null ? null : { dataset, run };
     const own = { registered, unit: isByPerson(model.train) ? 'person' : 'row' } as const;
-    return withParents(trainingOfStudy(terms, validates ? null : own), null);
+    return withFineTuning(withParents(trainingOfStudy(terms, validates ? null : own), null), fineTuning);
   }
 
-  async #save(published: CompleteModel): Promise<void> {
+  async #save(published: PublishedModel): Promise<void> {
     const { invitation, job, model: own } = this.#opened;
     const { definition, labels, masking, train } = own;
     const { recipe, model, isSimulated } = invitation.terms;
     const { splitsByHash } = job.data;
-    const lineage = await this.#lineage();
+    const lineage = await this.#lineage(published);
     const facts = { ...recipe, lineage, labels, modelSha256: model.sha256, isSimulated, splitsByHash, masking };
     const trained = { definition, session: own.session(), baseModel: model.name };
     await savePublishedModel(this.folder, trained, facts, published);
@@ -155,7 +159,8 @@ export class HospitalResult {
       this.#isPrivate,
       signal,
     );
-    const { metrics } = evaluation;
+    const linear = published.linear && (await this.#testLinearStage(published.linear));
+    const metrics = { ...evaluation.metrics, ...linearComparison(judgement, linear, published.fineTuning, model) };
     const decided = (by: Decision | null): Tested =>
       model.evaluator.judge(judgement.logits, model.test, by, metrics.loss);
     const untrained = metrics.untrained && {
@@ -163,7 +168,7 @@ export class HospitalResult {
       metrics: { ...metrics.untrained, answers: metrics.answers },
     };
     return {
-      evaluation,
+      evaluation: { ...evaluation, metrics },
       contenders: async () => ({
         // A form's counts always have the keyword rule as their baseline, because not every hospital can fit the linear extractor.
         model: metrics.form ? judgement : decision === null ? { ...judgement, metrics } : decided(shared),
@@ -172,6 +177,7 @@ export class HospitalResult {
             ? decided(asTrained(decision))
             : null,
         baseline: untrained ?? baseline,
+        linear: linear ?? null,
         // The local-only model is skipped in a study with differential privacy, because it would be trained on the same rows without that
         // protection.
         alone:
@@ -180,6 +186,20 @@ export class HospitalResult {
             : null,
       }),
     };
+  }
+
+  async #testLinearStage(linear: CompleteModel): Promise<Judgement> {
+    const [{ evaluator, frozen, test }, { takeTurn, signal }] = [this.#opened.model, this.#surroundings];
+    const endTurn = await takeTurn();
+    try {
+      return evaluator.judge(
+        await onFrozenModel(await frozen(), linear, { signal }).logits(test),
+        test,
+        linear.decision,
+      );
+    } finally {
+      endTurn();
+    }
   }
 
   /** Deletes the local-only model. Call it once that model's counts are in the sum. */

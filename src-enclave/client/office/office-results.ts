@@ -12,7 +12,7 @@ import type { OfficeJob } from '../../protocol/study/hospital-job.ts';
 import { officeViewSchema, reportFiles, type OfficeRound, type OfficeView } from '../../protocol/study/office.ts';
 import type { OfficeFolder } from '../../server/office-folder.ts';
 import { savePublishedModel } from '../../runs/folder/run-adapter.ts';
-import { unpackModel } from '../../training/linear/published-model.ts';
+import { unpackModel, fineTuningIn } from '../../training/linear/published-model.ts';
 import { openStudyModel, type StudyModel } from '../hospital/hospital-model.ts';
 import { officeLineage } from '../../runs/provenance/office-lineage.ts';
 import { adapterFacts } from '../../runs/release/adapter-facts.ts';
@@ -22,6 +22,7 @@ import { writeOfficeReport } from './office-report.ts';
 import { readDecision } from '../../model/adapters/decision-file.ts';
 import type { OfficeSource } from '../../report/paper/facts-of-study.ts';
 import { wordColumns } from '../../model/adapters/word-file.ts';
+import { withFineTuning } from '../../protocol/results/provenance.ts';
 
 const endFile = 'study-ended.json';
 
@@ -66,7 +67,7 @@ export class OfficeResults {
     const model = (this.#model ??= await openStudyModel(terms, { ...this.#place, weights: 'stored' }));
     const { definition } = model;
     const { isSimulated } = terms;
-    const lineage = await officeLineage(this.#study.path, terms);
+    const lineage = withFineTuning(await officeLineage(this.#study.path, terms), fineTuningIn(terms, adapter));
     const facts = { ...terms.recipe, lineage, modelSha256: terms.model.sha256, isSimulated };
     const part = `${folder}.part`;
     try {

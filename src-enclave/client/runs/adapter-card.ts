@@ -7,7 +7,7 @@ import { adapterWithTargets } from '../../report/adapter-name.ts';
 import { combinedBy } from '../../report/run-view.ts';
 import { en } from '../../report/words/en.ts';
 import { bullets, type CardContent } from '../../runs/release/model-card.ts';
-import { describeFinding } from '../../runs/release/run-result.ts';
+import { describeFinding, describeModels } from '../../runs/release/run-result.ts';
 
 type RunFacts = {
   readonly summary: RunSummary;
@@ -40,6 +40,7 @@ export function runCardContent({ summary, plan, round, metrics }: RunFacts): Car
           metrics === null
             ? 'The exported files were not re-evaluated, because the run’s sample dataset is no longer included with Cloister.'
             : 'These results were measured on the exported files.',
+          ...describeModels(isFinished ? mainMetrics(summary) : null),
         ],
       },
       {

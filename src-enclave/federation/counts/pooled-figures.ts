@@ -5,12 +5,12 @@ import { meanOf, sumBy } from '../../base/sums.ts';
 import { caseFigures } from '../../protocol/results/case-figures.ts';
 import { intervalFromVariance } from '../../protocol/results/confidence-intervals.ts';
 import { findingLabel } from '../../protocol/results/decision.ts';
-import { contenders, type Figures, type Pooled } from '../../protocol/study/counts.ts';
+import type { Figures, Pooled } from '../../protocol/study/counts.ts';
 import { specOf } from '../../protocol/tasks/index.ts';
 import { intervalOfF1, macroF1Of, share, withF1 } from '../../training/evaluation/label-metrics.ts';
 import { pooledJsonScores } from './field-counts.ts';
 import { histogramAuroc, calibrationOf, groupingError, mirrored } from './score-histogram.ts';
-import { readTestCounts, generationMetricNames, type Counted, type ReadCounts } from './test-counts.ts';
+import { readTestCounts, generationMetricNames, type Counted, type ReadCounts, contendersOf } from './test-counts.ts';
 
 type Part = Partial<Figures>;
 
@@ -101,9 +101,11 @@ export function pooledFigures(counted: Counted, sum: Uint32Array, groupedAt = 0)
       ? figures
       : { ...figures, aurocError: Math.max(aurocError, groupingError(rows, groupedAt)) };
   };
-  const others = contenders.slice(1).flatMap((name) => {
-    const counts = readTestCounts(counted, sum, name);
-    return counts.sum('rows') === rows ? [[name, read(counts)] as const] : [];
-  });
+  const others = contendersOf(counted)
+    .slice(1)
+    .flatMap((name) => {
+      const counts = readTestCounts(counted, sum, name);
+      return counts.sum('rows') === rows ? [[name, read(counts)] as const] : [];
+    });
   return { model: read(model), ...Object.fromEntries(others) };
 }

@@ -6,7 +6,7 @@ import { sumBy } from '../../base/sums.ts';
 import { labelsOf, type Targeted } from '../../model/objectives/objective.ts';
 import type { Metrics } from '../../protocol/results/metrics.ts';
 import { isSmallCount } from '../../protocol/study/count-terms.ts';
-import { contenders, type Contender } from '../../protocol/study/counts.ts';
+import { contenders, type Contender, countsLinearStage } from '../../protocol/study/counts.ts';
 import type { StudyRecipe, StudyTerms } from '../../protocol/study/study.ts';
 import { specOf } from '../../protocol/tasks/index.ts';
 import type { Judgement } from '../../training/evaluation/evaluation.ts';
@@ -16,14 +16,19 @@ import { formCounts, formCountsLength, formFiguresOf } from './form-counts.ts';
 
 export type Counted = Pick<StudyRecipe, 'task' | 'labels' | 'form'> & {
   readonly jsonFields?: readonly string[] | undefined;
+  readonly hasLinearStage?: boolean;
 };
 
+export const contendersOf = ({ hasLinearStage }: Counted): readonly Contender[] =>
+  contenders.filter((name) => hasLinearStage === true || name !== 'linear');
+
 /** Returns the parts of the terms that determine the layout. */
-export const countedIn = ({ recipe: { task, labels, form }, counts }: StudyTerms): Counted => ({
+export const countedIn = ({ recipe: { task, labels, form }, counts, steps }: StudyTerms): Counted => ({
   task,
   labels,
   form,
   jsonFields: counts?.jsonFields,
+  hasLinearStage: countsLinearStage(steps?.linear),
 });
 
 export const generationMetricNames = ['exactMatch', 'rouge1', 'rouge2', 'rougeL'] as const;
@@ -67,7 +72,7 @@ function layoutOf({ task, form, labels: { length: labels }, jsonFields = [] }: C
   return { scored, bins, byLabel, histograms, byField, length: byField + fieldCountsLength(jsonFields) };
 }
 
-export const testCountsLength = (counted: Counted): number => contenders.length * layoutOf(counted).length;
+export const testCountsLength = (counted: Counted): number => contendersOf(counted).length * layoutOf(counted).length;
 
 export type Tested = Pick<Judgement, 'confusion' | 'probabilities' | 'said'> & {
   readonly metrics: Partial<Metrics>;
@@ -140,8 +145,8 @@ export function testCounts(
   const { scored, bins, byLabel, histograms, byField, length } = layoutOf(counted);
   const kept = [...texts.entries()].filter(([, { target }]) => target.kind !== 'class' || !hidden.has(target.label));
   const rows = { texts: kept.map(([, text]) => text), lossRows: lossRows * (kept.length / texts.length) };
-  const all = new Uint32Array(contenders.length * length);
-  for (const [place, name] of contenders.entries()) {
+  const all = new Uint32Array(contendersOf(counted).length * length);
+  for (const [place, name] of contendersOf(counted).entries()) {
     const one = tested[name];
     if (!one || kept.length === 0) continue;
     const words = all.subarray(place * length, (place + 1) * length);
@@ -175,7 +180,7 @@ export function withMissingPartsRandomised(
 ): Uint32Array {
   const bytes = layoutOf(counted).length * counts.BYTES_PER_ELEMENT;
   const spoiled = counts.slice();
-  for (const [place, name] of contenders.entries())
+  for (const [place, name] of contendersOf(counted).entries())
     if (readTestCounts(counted, counts, name).sum('rows') === 0)
       new Uint8Array(spoiled.buffer).set(draw(bytes), place * bytes);
   return spoiled;

@@ -3,6 +3,7 @@
 import { z } from 'zod';
 import { metricsSchema } from '../results/metrics.ts';
 import { countTopics } from './count-terms.ts';
+import type { LinearTerms } from '../wire/linear-sums.ts';
 
 /** A count that is null if it is too small to be shown. */
 const shown = z.int().nonnegative().nullable();
@@ -29,9 +30,16 @@ const figuresSchema = metricsSchema.partial({ loss: true }).extend({
 });
 export type Figures = z.infer<typeof figuresSchema>;
 
-/** The models that are tested on the same rows. */
-export const contenders = ['model', 'tuned', 'baseline', 'alone'] as const;
+/** The models that are tested on the same rows, in the order of their counts. `linear` is last, because only some terms have it. */
+export const contenders = ['model', 'tuned', 'baseline', 'alone', 'linear'] as const;
 export type Contender = (typeof contenders)[number];
+
+/** The order in which the other models are shown after the study's model. */
+export const otherContenders = ['tuned', 'linear', 'baseline', 'alone'] as const;
+
+/** True if the terms list the linear stage among the models whose test results are counted. */
+export const countsLinearStage = (linear: LinearTerms | undefined): boolean =>
+  linear?.revision !== undefined && linear.isFinal !== true;
 
 const pooledSchema = z.object({
   /** The study's model exactly as the study office receives it. */
@@ -42,6 +50,8 @@ const pooledSchema = z.object({
   baseline: figuresSchema.optional(),
   /** Each hospital's local-only model. */
   alone: figuresSchema.optional(),
+  /** The linear stage, if a fine-tuned model has replaced it. */
+  linear: figuresSchema.optional(),
 });
 export type Pooled = z.infer<typeof pooledSchema>;
 

@@ -13,6 +13,7 @@ import { minContributors } from './contributors.ts';
 import { countsAlone, countTopics, namedFor, minShownCount, type CountTopic } from './count-terms.ts';
 import { maxHeadRows, type StudyTerms } from './study.ts';
 import { linearForm } from '../options/reading.ts';
+import { countsLinearStage } from './counts.ts';
 
 export const disclosureKinds = [
   'row-count',
@@ -116,13 +117,14 @@ function testTopics({ terms, hospital, mode }: Study): readonly CountTopic[] {
 const isAloneIn = ({ terms, hospital }: Study, topic: CountTopic): boolean =>
   countsAlone(terms, topic, hospital ?? namedFor(terms, topic)[0] ?? '');
 
-function testResults({ terms: { counts, recipe }, mode }: Study): Sentence {
+function testResults({ terms: { counts, recipe, steps }, mode }: Study): Sentence {
   const isTraining = mode !== 'none';
   const content = sentence(
     `${recipe.form ? 'forms.terms' : 'disclosures'}.${isTraining ? 'testCounts' : 'validationCounts'}`,
     {
       models: [
         sentence('disclosures.models.study'),
+        countsLinearStage(steps?.linear) && sentence('disclosures.models.linear'),
         recipe.form
           ? sentence('forms.terms.keywordRule')
           : isTraining && !recipe.privacy && sentence('disclosures.models.baseline'),

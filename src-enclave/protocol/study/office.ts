@@ -6,6 +6,7 @@ import { failureCodes } from '../../base/failure.ts';
 import { countViewSchema } from './counts.ts';
 import { shortageSchema } from './shortage.ts';
 import { progressNoteSchema, termsSchema } from './study.ts';
+import { fineTuningSchema } from '../results/kept-model.ts';
 
 const count = z.int().nonnegative();
 const round = z.int().positive();
@@ -89,6 +90,8 @@ export const officeViewSchema = z.object({
   trouble: z.object({ code: z.string(), since: time }).nullable(),
   hospitals: z.array(officeHospitalSchema),
   completed: z.array(officeRoundSchema),
+  /** The outcome of fine-tuning, once training has ended with a model. */
+  fineTuning: fineTuningSchema.optional(),
   /** The server's recent refusals, newest first. */
   refusals: z.array(officeRefusalSchema),
   /** Present if the terms include counts. */

@@ -212,10 +212,10 @@ function training({ recipe, rounds, steps }: StudyTerms): Rows {
   ];
 }
 
-function linearStage({ words, isFinal }: LinearTerms): Sentence {
+function linearStage({ words, isFinal, revision }: LinearTerms): Sentence {
   return sentences(
     sentence(words ? 'terms.linear.stage' : 'terms.linear.headOnly'),
-    sentence(isFinal ? 'terms.linear.isFinal' : 'terms.linear.thenSteps'),
+    sentence(isFinal ? 'terms.linear.isFinal' : revision ? 'terms.linear.thenCombined' : 'terms.linear.thenSteps'),
     sentence('terms.linear.abandoned'),
   );
 }

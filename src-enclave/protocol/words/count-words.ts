@@ -11,7 +11,7 @@ import {
 } from '../results/confidence-intervals.ts';
 import { needsAllHospitals } from '../study/contributors.ts';
 import { minShownCount } from '../study/count-terms.ts';
-import { contenders, type CountView, type Feasibility, type Figures } from '../study/counts.ts';
+import { otherContenders, type Contender, type CountView, type Feasibility, type Figures } from '../study/counts.ts';
 import type { StudyTerms } from '../study/study.ts';
 import { noisyStudy } from '../study/term-rows.ts';
 import { writes } from '../tasks/index.ts';
@@ -188,12 +188,14 @@ function describeFigures(
   const whole = pooled ?? (byHospital.length === 1 ? first?.pooled : undefined);
   const lead = whole?.model ?? first?.pooled.model;
   if (lead === undefined) return null;
-  const nameOf = (contender: (typeof contenders)[number]): string =>
+  const nameOf = (contender: Contender): string =>
     contender === 'baseline' && terms.recipe.form
       ? formWords[language].linearHead
       : say.contenders[contender === 'baseline' && writes(terms.recipe.task) ? 'untrained' : contender];
   const rows = [
-    ...contenders.flatMap((name) => (whole?.[name] ? [{ name: nameOf(name), figures: whole[name] }] : [])),
+    ...(['model', ...otherContenders] as const).flatMap((name) =>
+      whole?.[name] ? [{ name: nameOf(name), figures: whole[name] }] : [],
+    ),
     ...byHospital
       .filter((one) => one.pooled !== whole)
       .map(({ hospital, pooled: own }) => ({ name: say.contenders.at({ hospital }), figures: own.model })),

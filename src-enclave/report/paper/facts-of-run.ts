@@ -7,7 +7,7 @@ import { plannedRecipe, type RunPlan } from '../../protocol/results/run-events.t
 import { mainMetrics } from '../../protocol/results/run-finding.ts';
 import type { RunRecord } from '../../protocol/results/run-record.ts';
 import { clauses } from '../../protocol/words/sentence.ts';
-import { baselineOf, type Evaluation, type PaperDataset, type PaperFacts, type Training } from './facts.ts';
+import { simplerModelsOf, type Evaluation, type PaperDataset, type PaperFacts, type Training } from './facts.ts';
 
 function trainingOf(plan: RunPlan): Training {
   const { federation, training, privacy, adapter } = plan;
@@ -41,7 +41,7 @@ export function factsOfRun({ summary, plan }: RunRecord, dataset: PaperDataset |
   // A report that states ε leaves out whatever was computed from the training rows without noise.
   const isPrivate = plan.privacy !== undefined;
   const others: Evaluation['others'] = [
-    ...baselineOf(model),
+    ...simplerModelsOf(model),
     ...(localOnly === null ? [] : [{ name: 'meanAlone', figures: localOnly } as const]),
     ...(centralised === null ? [] : [{ name: 'centralised', figures: centralised } as const]),
   ];
@@ -53,7 +53,7 @@ export function factsOfRun({ summary, plan }: RunRecord, dataset: PaperDataset |
     labels: data.labels,
     baseModel: plan.model,
     reading: data,
-    training: trainingOf(plan),
+    training: { ...trainingOf(plan), fineTuning: model.fineTuning },
     local: {
       train: isPrivate ? null : data.train,
       validation: isPrivate ? null : data.validation,

@@ -7,14 +7,20 @@ import { termsHash } from '../../channel/invitation.ts';
 import { fallbackDelta } from '../../protocol/dp/dp-plan.ts';
 import { adapterSentence, optionClauses } from '../../protocol/options/recorded.ts';
 import { withConfusion } from '../../protocol/results/case-figures.ts';
-import { isCalledOff, type CountView, type Figures, type Pooled } from '../../protocol/study/counts.ts';
+import {
+  isCalledOff,
+  type CountView,
+  type Figures,
+  type Pooled,
+  otherContenders,
+} from '../../protocol/study/counts.ts';
 import { officeViewSchema } from '../../protocol/study/office.ts';
 import type { StudyProgress, StudyRecord } from '../../protocol/study/study-record.ts';
 import { termsSchema, type StudyTerms } from '../../protocol/study/study.ts';
 import { labelMeanings } from '../../protocol/study/term-rows.ts';
 import { withHospitalNames } from '../../protocol/words/hospital-names.ts';
 import { clauses } from '../../protocol/words/sentence.ts';
-import { baselineOf, type Evaluation, type PaperDataset, type PaperFacts, type Training } from './facts.ts';
+import { simplerModelsOf, type Evaluation, type PaperDataset, type PaperFacts, type Training } from './facts.ts';
 
 /** What a study office stores for its report when the study ends. */
 export const officeSourceSchema = z.object({
@@ -31,6 +37,7 @@ type Known = Pick<OfficeSource, 'terms' | 'threshold'> & {
   readonly hospitals: readonly { readonly hospital: string; readonly validates?: boolean | undefined }[];
   readonly invited: number | null;
   readonly rounds: number;
+  readonly fineTuning: Training['fineTuning'];
 };
 
 function trainingOf({ recipe, steps, aggregation }: StudyTerms, hospitals: number, rounds: number): Training {
@@ -67,16 +74,14 @@ function evaluationsOf({ topic, pooled, hospitals, byHospital }: CountView, { th
     kind: topic,
     hospitals: names,
     model: withThreshold(model, threshold),
-    others: (['tuned', 'baseline', 'alone'] as const).flatMap((name) =>
-      rest[name] ? { name, figures: rest[name] } : [],
-    ),
+    others: otherContenders.flatMap((name) => (rest[name] ? { name, figures: rest[name] } : [])),
   });
   const apart = byHospital.filter(({ hospital }) => pooled === undefined || !hospitals.includes(hospital));
   return [...(pooled ? [of(hospitals, pooled)] : []), ...apart.map((one) => of([one.hospital], one.pooled))];
 }
 
 function factsOf(known: Known): PaperFacts {
-  const { terms, invited, rounds } = known;
+  const { terms, invited, rounds, fineTuning } = known;
   // Hospitals' names enter the report only here.
   const [counts, hospitals] = [withHospitalNames(terms, known.counts), withHospitalNames(terms, known.hospitals)];
   const { recipe } = terms;
@@ -93,7 +98,7 @@ function factsOf(known: Known): PaperFacts {
     labels: recipe.labels,
     baseModel: terms.model,
     reading: recipe,
-    training: isTrained ? trainingOf(terms, names(false).length, rounds) : null,
+    training: isTrained ? { ...trainingOf(terms, names(false).length, rounds), fineTuning } : null,
     local: null,
     study: {
       purpose: terms.purpose,
@@ -119,6 +124,7 @@ export function factsOfOffice({ terms, view, threshold }: OfficeSource): PaperFa
   return factsOf({
     terms,
     threshold,
+    fineTuning: view.fineTuning,
     counts: view.counts ?? [],
     hospitals: view.hospitals.filter(({ state }) => state !== 'invited'),
     invited: view.hospitals.length,
@@ -140,6 +146,7 @@ export function factsOfHospital(
   const facts = factsOf({
     terms,
     threshold: null,
+    fineTuning: progress.test?.fineTuning,
     counts: progress.counts,
     hospitals: named.some((one) => one.hospital === hospital) ? named : [...named, { hospital, validates }],
     invited: null,
@@ -149,7 +156,7 @@ export function factsOfHospital(
   const isPrivate = hidingEpsilon !== null;
   const model = progress.test && withConfusion(progress.test, progress.confusion);
   const alone = progress.compared === null ? [] : [{ name: 'alone', figures: progress.compared.alone } as const];
-  const own = model && { model, others: isPrivate ? [] : [...baselineOf(model), ...alone] };
+  const own = model && { model, others: isPrivate ? [] : [...simplerModelsOf(model), ...alone] };
   const ownPrivacy = hidingEpsilon === null || validates ? null : { epsilon: hidingEpsilon, delta: fallbackDelta };
   return {
     ...facts,

@@ -8,6 +8,8 @@ import type { Contender, CountView, Feasibility, Figures } from '../../protocol/
 import type { Task } from '../../protocol/tasks/index.ts';
 import type { Aggregation } from '../../protocol/wire/aggregation-rule.ts';
 import type { Argument } from '../../protocol/words/sentence.ts';
+import type { FineTuning } from '../../protocol/results/kept-model.ts';
+import { otherLinearStage } from '../../protocol/words/kept-words.ts';
 
 export type ModelName = Contender | 'centralised' | 'meanAlone';
 
@@ -50,6 +52,7 @@ export type Training = {
   readonly settings: Argument;
   readonly epochs: number;
   readonly linear: { readonly words: boolean; readonly isFinal: boolean } | null;
+  readonly fineTuning?: FineTuning | undefined;
   readonly privacy: { readonly epsilon: number; readonly delta: number; readonly isOwn: boolean } | null;
   /** The earlier adapter that training started from. */
   readonly from: string | null;
@@ -90,9 +93,12 @@ export type PaperFacts = {
   readonly version: string;
 };
 
-/** Returns the baseline's results in the form of a model's, or nothing if no baseline was fitted. */
-export function baselineOf({ baseline, examples }: Figures): Evaluation['others'] {
-  if (baseline === undefined) return [];
-  const { paired: _paired, ...figures } = baseline;
-  return [{ name: 'baseline', figures: { ...figures, examples } }];
+/** Returns the results of the linear stage and of the baseline in the form of a model's, as far as they were recorded. */
+export function simplerModelsOf(model: Figures): Evaluation['others'] {
+  return (['linear', 'baseline'] as const).flatMap((name) => {
+    const compared = name === 'linear' ? otherLinearStage(model) : model.baseline;
+    if (compared === undefined) return [];
+    const { paired: _paired, ...figures } = compared;
+    return { name, figures: { ...figures, examples: model.examples } };
+  });
 }

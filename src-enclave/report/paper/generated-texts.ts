@@ -10,6 +10,7 @@ import { inWords } from '../../protocol/words/sentence.ts';
 import type { PaperFacts, Training } from './facts.ts';
 import { paragraphOf, type Wording } from './wording.ts';
 import { fieldSentence, formWords } from '../../protocol/words/form-words.ts';
+import { sayKept } from '../../protocol/words/kept-words.ts';
 
 function outcome(
   { title, study, local, labels, task }: PaperFacts,
@@ -64,7 +65,7 @@ function sampleSize({ study, labels, evaluations }: PaperFacts, { language }: Wo
 function trainingSentences(training: Training, { notice }: PaperFacts, wording: Wording): (string | false | null)[] {
   const { say, count, number, language } = wording;
   const { methods } = say;
-  const { mode, aggregation, linear, privacy, from } = training;
+  const { mode, aggregation, linear, privacy, from, fineTuning } = training;
   const sites = methods.sites(count(training.hospitals), notice === 'simulation');
   const adapter = `${inWords(training.adapter, language)}${training.isLora ? '; Hu et al. 2022' : ''}`;
   const isPlain = mode !== 'rounds' || /^mean(?:, secure)?$/u.test(aggregationNames(aggregation));
@@ -74,11 +75,12 @@ function trainingSentences(training: Training, { notice }: PaperFacts, wording: 
     mode !== 'central' && isSecure(aggregation) && methods.secure,
     from !== null && methods.from(from),
     linear && (linear.words ? methods.linearWithWords : methods.linear),
-    linear?.isFinal === true
+    linear?.isFinal === true || fineTuning === 'head-only'
       ? methods.linearOnly
       : paragraphOf(
-          linear ? methods.thenTuned(adapter) : methods.tuned(adapter),
+          fineTuning !== 'head-steps' && (linear ? methods.thenTuned(adapter) : methods.tuned(adapter)),
           methods.settings(number(training.epochs), mode === 'rounds', inWords(training.settings, language)),
+          ...(linear || fineTuning !== 'kept' ? sayKept(fineTuning, language) : []),
         ),
     privacy === null
       ? methods.noPrivacy

@@ -18,6 +18,7 @@ import { drawForest, type ForestRow } from './forest-plot.ts';
 import { estimateOf, mainMeasures, measureNames, measureText } from './measures.ts';
 import { paragraphOf, type Wording } from './wording.ts';
 import { formWords, fieldTable } from '../../protocol/words/form-words.ts';
+import { sayKept } from '../../protocol/words/kept-words.ts';
 
 export type Writing = { readonly facts: PaperFacts; readonly wording: Wording; readonly exhibits: Exhibits };
 
@@ -64,6 +65,7 @@ function performanceTable({ kind, model, others, hospitals }: Evaluation, where:
         : say.models[name];
   const isSent = kind === 'results' || kind === 'validation';
   const note = paragraphOf(
+    ...sayKept(facts.training?.fineTuning, wording.language),
     !writes(facts.task) && say.notes.intervals,
     model.finding && say.notes.binary(model.finding.label),
     rows.some((row) => row.includes('–')) && say.notes.missing,

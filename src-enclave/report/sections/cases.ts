@@ -17,6 +17,7 @@ import { html, type Html } from '../html-escape.ts';
 import { mainTest, type RunView } from '../run-view.ts';
 import { card, cardRow, dataTable, numberColumn, tableUnder, textColumn } from '../tables.ts';
 import { labelTable, type LabelTable } from '../../protocol/words/label-words.ts';
+import { modelsTable } from '../../protocol/words/kept-words.ts';
 
 export function figuresTable(metrics: Metrics, language: ResultLanguage): Html {
   const { title, columns, interval: range } = caseWords[language];
@@ -70,6 +71,20 @@ export function byLabelTable({ title, heads, rows }: LabelTable): Html {
     title,
     heads.map((head, at) => (at === 0 ? textColumn(head) : numberColumn(head))),
     rows,
+  );
+}
+
+export function modelsCard(view: RunView): Html | null {
+  const table = modelsTable(mainTest(view)?.metrics, view.language);
+  return (
+    table &&
+    card({
+      id: 'models',
+      heading: table.title,
+      help: table.help,
+      content: byLabelTable(table),
+      className: 'card-table',
+    })
   );
 }
 

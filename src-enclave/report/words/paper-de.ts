@@ -110,6 +110,7 @@ export const de: PaperWords = {
   models: {
     model: 'Modell',
     tuned: 'Mit lokaler Kalibrierung',
+    linear: 'Lineare Stufe',
     baseline: 'Wortzählungs-Baseline',
     untrained: 'Vor dem Training',
     alone: 'Nur lokales Training',

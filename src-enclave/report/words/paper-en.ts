@@ -111,6 +111,7 @@ export const en = {
   models: {
     model: 'Model',
     tuned: 'With local calibration',
+    linear: 'Linear stage',
     baseline: 'Word-count baseline',
     untrained: 'Before training',
     alone: 'Local-only training',

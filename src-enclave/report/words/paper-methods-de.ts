@@ -55,10 +55,10 @@ export const methodsDe: typeof methodsEn = {
     'Zuerst wurden klassengewichtete logistische Regressionen an die Text-Embeddings des eingefrorenen Modells, an Wörter und an Zeichen-N-Gramme angepasst; eine Kreuzvalidierung in den Trainingsdaten bestimmte ihre Mischung.',
   linearOnly: 'Nach dieser Stufe war kein Fine-Tuning vorgesehen.',
   thenTuned: (adapter) =>
-    `Danach war ein Fine-Tuning vorgesehen (${adapter}), dessen Ergebnis nur übernommen wurde, wenn es an zurückgehaltenen Daten besser abschnitt.`,
+    `Danach war ein Fine-Tuning vorgesehen (${adapter}); ein Vergleich mit der linearen Stufe an zurückgehaltenen Daten sollte entscheiden, welches Modell behalten wird.`,
   tuned: (adapter) => `Das Modell wurde durch parametereffizientes Fine-Tuning angepasst (${adapter}).`,
   settings: (epochs, isPerRound, settings) =>
-    `Das Fine-Tuning war mit dem Optimierer AdamW und diesen Einstellungen geplant: Epochen${isPerRound ? ' je Runde' : ''} ${epochs}; ${settings}.`,
+    `Das Training war mit dem Optimierer AdamW und diesen Einstellungen geplant: Epochen${isPerRound ? ' je Runde' : ''} ${epochs}; ${settings}.`,
   noPrivacy: 'Differential Privacy war nicht vorgeschrieben.',
   privacy: (epsilon, delta, isOwn) =>
     `Das Training${isOwn ? ' dieses Krankenhauses' : ''} erfüllte Differential Privacy (DP-SGD; Abadi et al. 2016) mit ε = ${epsilon} und δ = ${delta}, je Patient, wenn die Daten eine Patienten-ID hatten, und sonst je Dokument. Diese Garantie gilt nicht für die berichteten Fallzahlen und Testergebnisse.`,

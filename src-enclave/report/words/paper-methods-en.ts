@@ -49,10 +49,10 @@ export const methodsEn = {
     'First, class-balanced logistic regressions were fitted on the frozen model’s text embeddings, on words and on character n-grams, and cross-validation on the training data chose their blend.',
   linearOnly: 'No fine-tuning was planned after this stage.',
   thenTuned: (adapter: string) =>
-    `The recipe then provided for fine-tuning (${adapter}), whose result was kept only if it did better on held-out data.`,
+    `The recipe then provided for fine-tuning (${adapter}), and for a comparison with the linear stage on held-out data to decide which model was kept.`,
   tuned: (adapter: string) => `The model was adapted by parameter-efficient fine-tuning (${adapter}).`,
   settings: (epochs: string, isPerRound: boolean, settings: string) =>
-    `Fine-tuning was planned with the AdamW optimiser and these settings: Epochs${isPerRound ? ' per round' : ''} ${epochs}; ${settings}.`,
+    `Training was planned with the AdamW optimiser and these settings: Epochs${isPerRound ? ' per round' : ''} ${epochs}; ${settings}.`,
   noPrivacy: 'Differential privacy was not required.',
   privacy: (epsilon: string, delta: string, isOwn: boolean) =>
     `${isOwn ? 'This hospital’s training' : 'Training'} was differentially private (DP-SGD; Abadi et al. 2016) with ε = ${epsilon} and δ = ${delta}, per patient where the data had a patient ID and otherwise per document. This guarantee does not cover the reported counts and test results.`,

@@ -11,6 +11,7 @@ import {
   withdrawalStatements,
   type Withdrawals,
 } from './privacy-statements.ts';
+import { sayKept } from '../../protocol/words/kept-words.ts';
 
 export type CardSection = {
   readonly title: string;
@@ -105,6 +106,7 @@ export function modelCard(content: CardContent, { adapter, withdrawals }: CardSu
     `# ${content.title}`,
     '',
     ...content.introduction,
+    ...sayKept(adapter?.provenance.lineage[0].fineTuning, 'en'),
     '**Do not use this model for clinical decisions** until it has been validated for that purpose. The base model’s licence applies.',
     ...sections.flatMap(({ title, lines = [], fromRows = [] }) => {
       const shown = adapter !== null && isPrivate(adapter) ? lines : [...lines, ...fromRows];

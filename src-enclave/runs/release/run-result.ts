@@ -1,14 +1,25 @@
-// Summarises the result of a run in one paragraph for a model card.
+// Summarises the result of a run for a model card.
 
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { findingOf, showsLearning, type Finding } from '../../protocol/results/run-finding.ts';
+import { findingOf, showsLearning, type Finding, mainMetrics } from '../../protocol/results/run-finding.ts';
 import { sayFinding } from '../../protocol/words/finding-words.ts';
 import { readEvents } from '../../report/read-events.ts';
+import { modelsTable } from '../../protocol/words/kept-words.ts';
+import type { Metrics } from '../../protocol/results/metrics.ts';
 
 export function describeFinding(found: Finding): readonly string[] {
-  const said = sayFinding(found, 'en');
+  // The card's introduction names the kept model.
+  const said = sayFinding({ ...found, fineTuning: undefined }, 'en');
   return said === null ? [] : [`${showsLearning(found) ? '' : '**Not fit for use.** '}${said.sentence} ${said.detail}`];
+}
+
+/** Returns the comparison with the baseline and the linear stage as a Markdown table, or no lines if none was recorded. */
+export function describeModels(metrics: Metrics | null): readonly string[] {
+  const table = modelsTable(metrics, 'en');
+  if (table === null) return [];
+  const rows = [table.heads, table.heads.map((_, at) => (at === 0 ? '---' : '---:')), ...table.rows];
+  return ['', `${table.title}, at the end of training:`, '', ...rows.map((cells) => `| ${cells.join(' | ')} |`)];
 }
 
 /** Returns no lines if the folder holds no run. @throws Failure run-invalid. */
@@ -18,7 +29,8 @@ export async function describeStoredResult(run: string): Promise<readonly string
   if (!events.some((event) => event.kind === 'started')) return [];
   const result = events.findLast((event) => event.kind === 'result');
   if (result === undefined) return ['The run did not finish, so this model has not been tested.'];
-  return describeFinding(findingOf(result)).map(
+  const lines = describeFinding(findingOf(result)).map(
     (line) => `${line} These results were measured during the run, before the export.`,
   );
+  return [...lines, ...describeModels(mainMetrics(result))];
 }

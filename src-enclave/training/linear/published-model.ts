@@ -9,7 +9,9 @@ import { wordHeadOf, wordTensors } from '../../model/adapters/word-file.ts';
 import { decisionSchema } from '../../protocol/results/decision.ts';
 import type { Baseline, CompleteModel } from './fit-linear.ts';
 import { underPrefix, withPrefix } from './sums.ts';
-import { fineTuningSchema, type FineTuning } from '../../protocol/results/kept-model.ts';
+import { fineTuningSchema, type FineTuning, outcomeFor } from '../../protocol/results/kept-model.ts';
+import type { StudyTerms } from '../../protocol/study/study.ts';
+import { linearForm } from '../../protocol/options/reading.ts';
 
 /** How a model came about. Only terms with `linear.revision` publish it, so that the models of earlier studies keep their hashes. */
 export type ModelHistory = {
@@ -60,11 +62,13 @@ export function historyAfter(before: PublishedModel, isTuned: boolean, headTenso
 export const adapterIn = (tensors: NamedTensors): NamedTensors =>
   new Map([...tensors].filter(([name]) => !prefixes.some((prefix) => name.startsWith(`${prefix}/`))));
 
+const carriedIn = ({ values }: NamedTensor) =>
+  carriedSchema.safeParse(jsonOrNull(Buffer.from(Uint8Array.from(values)).toString())).data;
+
 function partOf(tensors: NamedTensors, classes: number): Part {
-  const bytes = tensors.get(decisionName)?.values;
+  const carried = tensors.get(decisionName);
   const words = wordHeadOf(tensors, classes);
-  const { decision, fineTuning } =
-    (bytes && carriedSchema.safeParse(jsonOrNull(Buffer.from(Uint8Array.from(bytes)).toString())).data) ?? {};
+  const { decision, fineTuning } = (carried && carriedIn(carried)) ?? {};
   if (decision === undefined || (words === null && tensors.size > 1))
     throw new Failure(
       'adapter-mismatch',
@@ -84,4 +88,13 @@ export function unpackModel(tensors: NamedTensors, classes: number): PublishedMo
     linear: { adapter: head, ...partOf(underPrefix(linearPrefix, tensors), classes) },
   };
   return { adapter, ...partOf(own, classes), ...replaced, baseline: words && { words, decision }, isComplete: true };
+}
+
+/** Returns the outcome of fine-tuning for a study's published model. It is undefined if it is unknown, and for the linear extractor. */
+export function fineTuningIn({ recipe, steps, counts }: StudyTerms, tensors: NamedTensors): FineTuning | undefined {
+  if (linearForm(recipe) || counts?.given !== undefined) return undefined;
+  const carried = tensors.get(`${modelPrefix}/${decisionName}`);
+  const outcome =
+    carried === undefined ? 'kept' : steps?.linear?.isFinal ? 'head-only' : carriedIn(carried)?.fineTuning;
+  return outcomeFor(recipe.adapter === 'head' && recipe.sparse === undefined, outcome);
 }

@@ -14,6 +14,7 @@ import {
   type Metrics,
   type TriedModel,
   type LabelTable,
+  modelsTable,
 } from '../../../src-main/contract/index.ts';
 import { Card } from '../../components/card.tsx';
 import { ChartWithTable } from '../../components/charts/chart-with-table.tsx';
@@ -31,7 +32,7 @@ type CasesCardsProps = {
 export function CasesCards({ metrics, tried, isSimulated }: CasesCardsProps): ReactElement | null {
   const { t, format, language } = useTexts();
   const table = labelTable(metrics, language);
-  if (table !== null) return <ByLabelCard {...table} />;
+  if (table !== null) return <TableCard {...table} />;
   if (metrics?.finding === undefined) return null;
   const { finding, baseline } = metrics;
   const { title, columns, interval } = caseWords[language];
@@ -84,7 +85,13 @@ export function CasesCards({ metrics, tried, isSimulated }: CasesCardsProps): Re
   );
 }
 
-function ByLabelCard({ title, help, heads, rows }: LabelTable): ReactElement {
+/** Shows the baseline, the linear stage and the fine-tuned model side by side. */
+export function ModelsCard({ metrics }: Pick<CasesCardsProps, 'metrics'>): ReactElement | null {
+  const table = modelsTable(metrics, useTexts().language);
+  return table && <TableCard {...table} />;
+}
+
+function TableCard({ title, help, heads, rows }: LabelTable): ReactElement {
   const columns = heads.map((header, at): DataColumn<readonly string[]> =>
     at === 0
       ? { id: header, header, isRowHeader: true, cell: ([label]) => label }

@@ -28,6 +28,7 @@ import { ResultTabs } from './result-tabs.tsx';
 import { RunPageActions } from './run-page-actions.tsx';
 import { summaryFigures } from './summary-figures.ts';
 import { StudyOffer } from './study-offer.tsx';
+import { ModelsCard } from './cases-card.tsx';
 
 const marks: Partial<Record<NoteTone, StatusTone>> = { info: 'finished', caution: 'learnedNothing' };
 
@@ -91,6 +92,7 @@ export function FinishedRun({ record, plan, breadcrumb }: FinishedRunProps): Rea
       <KeyFigures label={t('runs.figures.label')} figures={summaryFigures(summary, record, t, format, results)} />
       <TrialNote run={summary} />
       <StudyOffer run={summary} />
+      <ModelsCard metrics={metrics} />
       <ResultTabs record={record} plan={plan} metrics={metrics} />
     </div>
   );

@@ -2,7 +2,7 @@
 // home page and the study's page both show it.
 
 import { memo, useDeferredValue, type ReactElement } from 'react';
-import { accuracyOf, intervalOf, type StudyView } from '../../../src-main/contract/index.ts';
+import { accuracyOf, intervalOf, type StudyView, sayKept } from '../../../src-main/contract/index.ts';
 import { KeyFigures } from '../../components/key-figures.tsx';
 import { useResultWords } from '../../app/result-words.ts';
 import type { StudyRoles } from '../../app/study-roles.ts';
@@ -11,7 +11,7 @@ import { CountCards } from '../counts/count-cards.tsx';
 import { OfficeCounts } from '../counts/office-counts.tsx';
 import { hasOwnAdapter } from '../models/tried-choice.ts';
 import { OfficeFiles, OfficeServer } from '../office/office-files.tsx';
-import { CasesCards } from '../runs/cases-card.tsx';
+import { CasesCards, ModelsCard } from '../runs/cases-card.tsx';
 import { MostConfidentMistakes, WrongCard } from '../runs/mistakes-card.tsx';
 import { GenerationCard } from '../runs/generation-card.tsx';
 import { RoundsCard } from '../study-page/rounds-card.tsx';
@@ -21,10 +21,12 @@ import { HospitalWarnings } from './contributor-notes.tsx';
 import { JoiningCard } from './joining-card.tsx';
 import { StatesLine } from './states-line.tsx';
 import { measureOfStudy, roundsDone } from './study-numbers.ts';
+import { Note } from '../../components/note.tsx';
 
 type StudyLiveProps = { readonly roles: StudyRoles; readonly isOnHome?: boolean };
 
 export function StudyLive({ roles, isOnHome = false }: StudyLiveProps): ReactElement {
+  const { language } = useTexts();
   const { office } = roles;
   const study = roles.study?.agreement ? roles.study : null;
   const view = office?.view ?? null;
@@ -32,9 +34,12 @@ export function StudyLive({ roles, isOnHome = false }: StudyLiveProps): ReactEle
   const deferred = useDeferredValue(study);
   const trainer = deferred?.validates ? null : deferred;
   const rounds = trainer?.progress.rounds;
+  // A hospital's status names the kept model together with its own result.
+  const [kept] = study?.progress.test ? [] : sayKept(view?.fineTuning, language);
   return (
     <div className="page">
       <StatusCard roles={roles} isOnHome={isOnHome} />
+      {kept && <Note>{kept}</Note>}
       {study && <HospitalWarnings study={study} />}
       {study?.state !== 'running' || study.progress.states === null ? null : (
         <StatesLine
@@ -70,6 +75,7 @@ const TestResults = memo(({ study }: { readonly study: StudyView }): ReactElemen
   const { id, progress } = study;
   return (
     <>
+      <ModelsCard metrics={progress.test} />
       <CasesCards metrics={progress.test} tried={{ id, from: 'study' }} isSimulated={study.terms.isSimulated} />
       <GenerationCard metrics={progress.test} tried={hasOwnAdapter(study) ? { id, from: 'study' } : null} />
       {progress.test === null || progress.confusion === null ? null : (

@@ -89,6 +89,7 @@ export const counts = {
   contenders: {
     model: 'Modell der Studie',
     tuned: 'Mit Schwellenwert je Krankenhaus',
+    linear: 'Lineare Stufe',
     baseline: 'Wortzählungs-Baseline',
     untrained: 'Vor dem Training',
     alone: 'Nur lokal trainierte Modelle',

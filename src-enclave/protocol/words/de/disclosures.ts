@@ -78,6 +78,7 @@ export const disclosures = {
   },
   models: {
     study: 'das Modell der Studie',
+    linear: 'dessen lineare Stufe',
     baseline: 'eine Baseline',
     localOnly: 'ein Modell, das Sie nur mit Ihren Zeilen trainieren',
   },

@@ -66,6 +66,8 @@ export const terms = {
     isFinal: 'Diese Stufe liefert das endgültige Modell; es folgt kein Fine-Tuning',
     course: 'nur die lineare Stufe. Wird sie abgebrochen, folgt stattdessen {{course}}',
     passes: 'das Folgende gilt nur, wenn die lineare Stufe abgebrochen wird',
+    thenCombined:
+      'Danach folgt das Fine-Tuning. Dessen Adapter wird mit etwaigen Wortmerkmalen der linearen Stufe kombiniert und behalten, sofern die Validierungsdatensätze der Krankenhäuser nicht zeigen, dass er schlechter ist',
     thenSteps:
       'Danach folgt das Fine-Tuning. Dessen Adapter wird nur behalten, wenn er auf den Validierungsdatensätzen der Krankenhäuser besser abschneidet',
     abandoned:

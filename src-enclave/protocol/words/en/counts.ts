@@ -89,6 +89,7 @@ export const counts = {
   contenders: {
     model: 'Study model',
     tuned: 'With each hospital’s threshold',
+    linear: 'Linear stage',
     baseline: 'Word-count baseline',
     untrained: 'Before training',
     alone: 'Local-only models',

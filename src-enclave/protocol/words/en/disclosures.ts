@@ -73,6 +73,7 @@ export const disclosures = {
   },
   models: {
     study: 'the study’s model',
+    linear: 'its linear stage',
     baseline: 'a baseline',
     localOnly: 'a model that you train on your rows only',
   },

@@ -65,6 +65,8 @@ export const terms = {
     isFinal: 'This stage produces the final model, and no fine-tuning follows',
     course: 'the linear stage only. If that stage is abandoned, it is replaced by {{course}}',
     passes: 'the following applies only if the linear stage is abandoned',
+    thenCombined:
+      'Fine-tuning follows. The fine-tuned adapter is combined with any word features of the linear stage and kept, unless the hospitals’ validation sets show that it is worse',
     thenSteps:
       'Fine-tuning follows. The fine-tuned adapter is kept only if it does better on the hospitals’ validation sets',
     abandoned:
