@@ -36,7 +36,8 @@ function casesIn(line: string): readonly Case[] {
 /** Converts a prediction to its JSON output form, in which labels are given by name instead of by index. */
 export function plainPrediction(prediction: Prediction, labels: readonly string[]) {
   if (!('read' in prediction)) return prediction;
-  const { isTruncated } = prediction.read;
+  const { isTruncated, unlikeTraining } = prediction.read;
+  const notes = { isTruncated, ...(unlikeTraining && { unlikeTraining }) };
   const byLabel = (values: readonly number[]) =>
     Object.fromEntries(labels.map((label, index) => [label, values[index] ?? 0]));
   switch (prediction.kind) {
@@ -47,25 +48,25 @@ export function plainPrediction(prediction: Prediction, labels: readonly string[
         label: labels[label] ?? '',
         probabilities: byLabel(probabilities),
         passage: passage.text,
-        isTruncated,
+        ...notes,
       };
     }
     case 'labels': {
       const given = prediction.labels.map((label) => labels[label] ?? '');
-      return { kind: prediction.kind, labels: given, probabilities: byLabel(prediction.probabilities), isTruncated };
+      return { kind: prediction.kind, labels: given, probabilities: byLabel(prediction.probabilities), ...notes };
     }
     case 'spans':
-      return { kind: prediction.kind, spans: givenSpans(prediction), isTruncated };
+      return { kind: prediction.kind, spans: givenSpans(prediction), ...notes };
     case 'fields': {
       const values = filledValues(prediction.fields, prediction.read);
       return {
         kind: prediction.kind,
         fields: Object.fromEntries(values.map((value, at) => [labels[at] ?? '', value])),
-        isTruncated,
+        ...notes,
       };
     }
     case 'written':
-      return { kind: prediction.kind, answer: prediction.answer, isTruncated };
+      return { kind: prediction.kind, answer: prediction.answer, ...notes };
   }
 }
 

@@ -9,7 +9,7 @@ import type { HeadConfig } from '../model/model-definition.ts';
 import type { Target } from '../model/objectives/objective.ts';
 import type { TextTokenizer } from '../model/tokenizer/text-tokenizer.ts';
 import type { Decision } from '../protocol/results/decision.ts';
-import type { ModelFacts } from '../protocol/results/tried-models.ts';
+import type { ModelFacts, Unlikeness } from '../protocol/results/tried-models.ts';
 import type { Edit, FoundSpan } from '../protocol/tasks/spans/offsets.ts';
 import type { DecidingPassage } from '../training/attribution/passage.ts';
 import type { EncodedText, EncodeOptions, FreshText } from '../training/batching/encode.ts';
@@ -31,6 +31,7 @@ export type Case = { readonly text: string; readonly pair: string | null };
 export type ReadCase = Case & {
   readonly encoded: EncodedText;
   readonly isTruncated: boolean;
+  readonly unlikeTraining?: Unlikeness | undefined;
   /** The edits that redaction made to `text`. */
   readonly edits: readonly Edit[];
 };

@@ -2,7 +2,16 @@
 
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { appendFileSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import {
+  appendFileSync,
+  cpSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parse } from 'csv-parse/sync';
@@ -211,6 +220,34 @@ describe('new texts', () => {
   ])('are compared with those of the training: %s', async (name, rows, hasOtherWords, hasOtherLength) => {
     const { last } = await predict(write(`${name}.jsonl`, rows), `${name}.csv`);
     expect(last).toMatchObject({ shift: { hasOtherWords, hasOtherLength } });
+  });
+
+  it('get a note each if they are unlike the training texts', async () => {
+    const texts = [note(1), 'Calm.', note(1).repeat(4), german[0]?.text];
+    const { last } = await predict(
+      write(
+        'mixed.jsonl',
+        texts.map((text, id) => ({ id, text })),
+      ),
+      'mixed.csv',
+    );
+    expect(last).toMatchObject({ unlikeTraining: 3, shift: null });
+    expect(table('mixed.csv').map((line) => line['note'])).toEqual([
+      '',
+      'much shorter than the training texts',
+      'much longer than the training texts',
+      'worded unlike the training texts',
+    ]);
+  });
+
+  it('resume a table that was begun without such notes', async () => {
+    const data = write(
+      'short.jsonl',
+      noteRows(400).map((row) => ({ ...row, text: 'Calm.' })),
+    );
+    cpSync(at('run/adapter'), at('unprofiled'), { recursive: true, filter: (path) => !path.endsWith('profile.json') });
+    expect((await predict(data, 'short.csv', ['--adapter', at('unprofiled')], 1)).exitCode).toBe(130);
+    expect((await predict(data, 'short.csv', ['--resume'])).last).toMatchObject({ rows: 400 });
   });
 
   it('are not, after a training with DP-SGD: its adapter keeps nothing of the texts', async () => {

@@ -74,7 +74,8 @@ it.each([
   const tables = [];
   for (const [at, adapter] of ['trained/adapter', office].entries()) {
     await here(`predict --adapter ${adapter} --data letters.jsonl --text letter --out ${at}.csv`);
-    tables.push(readFileSync(join(folder, `${at}.csv`), 'utf8'));
+    // The office has no profile of the training texts, so its table has no notes on unusual texts.
+    tables.push(readFileSync(join(folder, `${at}.csv`), 'utf8').replaceAll(/[a-z ]+ the training texts/g, ''));
   }
   expect(tables[1]).toBe(tables[0]);
   expect(readFileSync(join(folder, office, 'README.md'), 'utf8')).toContain('at least 5 people');

@@ -45,7 +45,7 @@ export async function tryCase(model: OpenedModel, given: Case): Promise<TryItRes
   const adapter = await predicted(model, given);
   // Only a generative model is compared with its base model, because an untrained classifier's output is random.
   const base = adapter.kind === 'written' ? await predicted({ ...model, parameters: model.initial }, given) : null;
-  const { encoded, isTruncated } = adapter.read;
+  const { encoded, isTruncated, unlikeTraining } = adapter.read;
   const { finding = null } = model.decision ?? {};
   return {
     labels: [...model.labels],
@@ -62,6 +62,7 @@ export async function tryCase(model: OpenedModel, given: Case): Promise<TryItRes
     ...(adapter.kind === 'fields' && { filled: filledForm(model, adapter) }),
     tokens: encoded.ids.length,
     isTruncated,
+    ...(unlikeTraining && { unlikeTraining }),
   };
 }
 

@@ -13,6 +13,8 @@ const column = z.string().min(1).max(300);
 
 export const profileDimensions = 128;
 
+const spreadSchema = z.object({ mean: z.number(), sd: z.number().positive() });
+
 /** An aggregate profile of the texts that an adapter was trained on (see runs/predict/text-profile.ts). */
 export const textProfileSchema = z.object({
   texts: z.int().min(2),
@@ -20,6 +22,8 @@ export const textProfileSchema = z.object({
   tokens: z.int().positive(),
   /** The mean random projection of the texts' token sets, in thousandths. */
   words: z.array(z.int()).length(profileDimensions),
+  /** How single training texts vary. Absent in profiles of earlier releases. */
+  spread: z.record(z.enum(['length', 'similarity', 'rarity', 'tokenSize']), spreadSchema).optional(),
 });
 export type TextProfile = z.infer<typeof textProfileSchema>;
 
@@ -93,6 +97,8 @@ export const tallySchema = z.object({
   /** The number of rows predicted from their beginning only, because the adapter was trained on truncated texts. */
   truncated: count,
   unsure: count,
+  /** The number of rows that are marked as unlike the training texts. Absent if there are none. */
+  unlikeTraining: count.optional(),
   /** For a form, the number of values that are marked for review. */
   toReview: count.optional(),
   /** For each label, `truly` counts the rows that have it as their true label, and `right` those of them predicted correctly. */

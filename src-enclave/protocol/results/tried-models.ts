@@ -32,6 +32,10 @@ const typedCaseSchema = triedModelSchema.extend({
 
 export type ModelFacts = Reading & { readonly task: Task; readonly labels: readonly string[] };
 
+/** The way in which one text differs from the training texts. */
+const unlikenessSchema = z.enum(['shorter', 'longer', 'wording']);
+export type Unlikeness = z.infer<typeof unlikenessSchema>;
+
 /** A model's output for one typed input. The probabilities are in the order of `labels` and add up to 1. */
 const tryItSchema = z.object({
   labels: z.array(label),
@@ -52,6 +56,7 @@ const tryItSchema = z.object({
   passage: z.string(),
   tokens: count,
   isTruncated: z.boolean(),
+  unlikeTraining: unlikenessSchema.optional(),
 });
 export type TryItResult = z.infer<typeof tryItSchema>;
 

@@ -15,7 +15,7 @@ type PredictionText = {
 };
 
 export function sayPredicted(summary: PredictionSummary, language: ResultLanguage): PredictionText {
-  const { labels, shift, isMasked, notes: _, toReview, ...counts } = summary;
+  const { labels, shift, isMasked, notes: _, toReview, unlikeTraining = 0, ...counts } = summary;
   const { rows, withoutText, tooLong, truncated, unsure, unknownLabels } = counts;
   const { number, percent } = formatIn(language);
   const known = labels.reduce((sum, { truly }) => sum + truly, 0);
@@ -23,6 +23,7 @@ export function sayPredicted(summary: PredictionSummary, language: ResultLanguag
   const answered = rows - withoutText - tooLong;
   const values: Readonly<Record<string, string | number>> = {
     ...counts,
+    unlikeTraining,
     known,
     given,
     answered,
@@ -44,10 +45,11 @@ export function sayPredicted(summary: PredictionSummary, language: ResultLanguag
     remarks: [
       ...when(known > 0, given === answered && known <= answered ? 'right' : 'found'),
       ...when(unknownLabels > 0, 'unknownLabels'),
+      ...when(unlikeTraining > 0, 'unlikeTraining'),
       ...when(unsure > 0, 'unsure'),
       ...(toReview === undefined ? [] : [inWords(sentence('forms.toReview', { count: toReview }), language)]),
       ...when(isMasked, 'masked'),
-      ...when(shift !== null && !shift.hasOtherWords && !shift.hasOtherLength, 'alike'),
+      ...when(unlikeTraining === 0 && shift !== null && !shift.hasOtherWords && !shift.hasOtherLength, 'alike'),
     ],
   };
 }

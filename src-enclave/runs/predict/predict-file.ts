@@ -153,11 +153,23 @@ async function modelToResume(
     for await (const { piece, read } of readPieces(job, 0, signal)) {
       rows += piece.length;
       if (read === null || rows > (table.counted?.tally.rows ?? 0)) break;
-      const computed = (await answerCases(model, read, signal))
-        .flatMap((said, at) => ('read' in said ? linesOf(expectDefined(piece[at], 'row'), said).map(writer.line) : []))
-        .join('');
+      const answers = await answerCases(model, read, signal);
+      // Earlier releases wrote no note on a text that is unlike the training texts.
+      const [computed = '', earlier = ''] = [{}, { unlikeTraining: undefined }].map((change) =>
+        answers
+          .flatMap((said, at) =>
+            'read' in said
+              ? linesOf(expectDefined(piece[at], 'row'), { ...said, read: { ...said.read, ...change } }).map(
+                  writer.line,
+                )
+              : [],
+          )
+          .join(''),
+      );
       maxBytes += 2 * Buffer.byteLength(computed) + 1000 * piece.length;
-      if (computed !== '') return containsLines(await table.beginning(maxBytes), computed, writer);
+      if (computed === '') continue;
+      const saved = await table.beginning(maxBytes);
+      return containsLines(saved, computed, writer) || containsLines(saved, earlier, writer);
     }
     return true;
   };
@@ -199,6 +211,7 @@ function count({ tally, sums }: Counted, prediction: Prediction, truth: number |
   if (!('read' in prediction)) return;
   addText(sums, prediction.read.encoded);
   if (prediction.read.isTruncated) tally.truncated += 1;
+  if (prediction.read.unlikeTraining) tally.unlikeTraining = (tally.unlikeTraining ?? 0) + 1;
   if (prediction.kind !== 'label') return;
   const said = expectDefined(tally.labels[prediction.label], 'label');
   said.predicted += 1;

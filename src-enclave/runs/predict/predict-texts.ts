@@ -12,6 +12,7 @@ import { generationBatchSize } from '../../training/generation/answers.ts';
 import { encodeExamples, kindOf } from '../../tasks/index.ts';
 import type { Answer, Case, ReadCase } from '../../tasks/task-kind.ts';
 import type { Predictor } from './predictor.ts';
+import { unlikenessOf } from './text-profile.ts';
 
 type Read = ReadCase & { readonly kind: 'read' };
 type Unanswered = { readonly kind: 'empty' } | { readonly kind: 'too-long' };
@@ -29,7 +30,9 @@ function readCase(model: Predictor, given: Case, mask: (text: string) => Masked)
     // A generative model would invent a response if it saw only part of the question.
     const isInParts = writes(model.task) && texts[0]?.windows !== undefined;
     if ((truncated > 0 && model.whole === true) || isInParts) return { kind: 'too-long' };
-    return { kind: 'read', text, pair, edits, encoded: expectDefined(texts[0], 'text'), isTruncated: truncated > 0 };
+    const encoded = expectDefined(texts[0], 'text');
+    const unlikeTraining = unlikenessOf(model.profile, encoded);
+    return { kind: 'read', text, pair, edits, encoded, isTruncated: truncated > 0, unlikeTraining };
   } catch (error) {
     if (error instanceof Failure && error.code === 'data-invalid') return { kind: 'too-long' };
     throw error;

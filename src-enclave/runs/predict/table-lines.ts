@@ -25,6 +25,15 @@ type Table = {
 
 const valuesOf = (said: Prediction) => (said.kind === 'fields' ? filledValues(said.fields, said.read) : []);
 
+function noteOn(said: Prediction, language: ResultLanguage): string {
+  const say = words[language];
+  if (!('read' in said)) return say[said.kind];
+  const { isTruncated, unlikeTraining } = said.read;
+  const isEmpty = said.kind === 'spans' && said.spans.length === 0;
+  const first = isTruncated ? [say.truncated] : isEmpty ? [say.noSpan] : [];
+  return [...first, ...(unlikeTraining ? [say.unlike[unlikeTraining]] : [])].join(' / ');
+}
+
 function predictionTable(model: ModelFacts, given: PredictedColumns, language: ResultLanguage): Table {
   const columns = tableColumns(model, given, language);
   const cellsOf = (some: readonly Column[], row: NewRow, said: Prediction) => some.map(([, cell]) => cell(row, said));
@@ -113,11 +122,5 @@ function tableColumns(
     label === null
       ? []
       : [[say.truth, (row) => (hasLabelSets(task) ? labelsCell(trueLabels(row)) : (row.truth ?? ''))]];
-  return [
-    [say.row, ({ row }) => row],
-    ...ids,
-    ...answers,
-    ...truths,
-    [say.note, (_, said) => ('read' in said ? (said.read.isTruncated ? say.truncated : '') : say[said.kind])],
-  ];
+  return [[say.row, ({ row }) => row], ...ids, ...answers, ...truths, [say.note, (_, said) => noteOn(said, language)]];
 }

@@ -1,5 +1,5 @@
 // Summarises the training texts in a few aggregate numbers, and detects whether new texts differ from them (covariate shift). Each text's
-// set of tokens is randomly projected to a unit vector (Achlioptas 2003), and only the mean vector and the typical length are stored.
+// set of tokens is randomly projected to a unit vector (Achlioptas 2003), and only means and standard deviations over texts are stored.
 // The profile contains no tokens or texts. It is not differentially private, so a DP-SGD run does not store one.
 
 import { rm } from 'node:fs/promises';
@@ -7,7 +7,7 @@ import { basename, join } from 'node:path';
 import { writeFileAtomically } from '../../base/atomic-file.ts';
 import { orFail } from '../../base/failure.ts';
 import { readTextIfThere } from '../../base/read-if-exists.ts';
-import { dot } from '../../base/sums.ts';
+import { dot, meanOf } from '../../base/sums.ts';
 import {
   profileDimensions,
   textProfileSchema,
@@ -17,6 +17,7 @@ import {
 import type { EncodedText } from '../../training/batching/encode.ts';
 import { evenlySpread } from '../../training/evaluation/evaluation.ts';
 import { completionStart } from '../../model/objectives/next-token.ts';
+import type { Unlikeness } from '../../protocol/results/tried-models.ts';
 
 /** The minimum number of texts for a profile. The mean of fewer would reveal too much about each text. */
 const minProfiled = 50;
@@ -27,6 +28,9 @@ const minCompared = 20;
 const minSimilarity = 0.9;
 /** The lengths count as different if the typical new text is longer or shorter by more than this factor. */
 const maxLengthRatio = 2;
+/** A single text is unlike the training texts beyond this many standard deviations, or this factor in length. */
+const maxDeviation = 3;
+const maxSingleLengthRatio = 8;
 
 /** Running sums over texts. They are plain data so that they can be journalled. */
 type TextSums = { texts: number; logTokens: number; readonly words: number[] };
@@ -44,8 +48,8 @@ function mixed(value: number): number {
   return second ^ (second >>> 16);
 }
 
-/** Adds a text to the sums. For a prompt with a response, only the prompt is counted. */
-export function addText(sums: TextSums, text: EncodedText): void {
+/** Measures one text. For a prompt with a response, only the prompt is counted. */
+function measure(text: EncodedText) {
   const read = Array.from(text.ids).slice(0, completionStart(text) || undefined);
   const vector = new Float64Array(profileDimensions);
   for (const id of new Set(read))
@@ -53,24 +57,71 @@ export function addText(sums: TextSums, text: EncodedText): void {
       const signs = mixed((id + 1) * profileDimensions + start);
       for (let bit = 0; bit < 32; bit++) vector[start + bit] = (vector[start + bit] ?? 0) + ((signs >>> bit) & 1) - 0.5;
     }
-  const length = Math.hypot(...vector) || 1;
-  for (const [index, value] of vector.entries()) sums.words[index] = (sums.words[index] ?? 0) + value / length;
+  const norm = Math.hypot(...vector) || 1;
+  const characters = text.source?.join(' ').replaceAll(/\s+/g, ' ').length;
+  return {
+    vector: Array.from(vector, (value) => value / norm),
+    length: Math.log(Math.max(1, read.length)),
+    // Tokenizers number their tokens roughly by frequency, so technical terms have high IDs.
+    rarity: Math.log(meanOf([1, ...new Set(read)])),
+    // A tokenizer cuts a foreign language into shorter pieces.
+    tokenSize: characters ? Math.log(characters / (read.length + (text.unread ?? 0))) : 0,
+  };
+}
+
+export function addText(sums: TextSums, text: EncodedText): void {
+  add(sums, measure(text));
+}
+
+function add(sums: TextSums, { vector, length }: ReturnType<typeof measure>): void {
+  for (const [index, value] of vector.entries()) sums.words[index] = (sums.words[index] ?? 0) + value;
   sums.texts += 1;
-  sums.logTokens += Math.log(Math.max(1, read.length));
+  sums.logTokens += length;
 }
 
 const typicalTokens = ({ texts, logTokens }: TextSums): number => Math.round(Math.exp(logTokens / texts));
+
+/** @param minSd Keeps texts that follow one template from making every small difference an outlier. */
+function spreadOf(values: readonly number[], minSd: number) {
+  const mean = meanOf(values);
+  const sd = Math.max(minSd, Math.sqrt(meanOf(values.map((value) => (value - mean) ** 2))));
+  return { mean: Number(mean.toFixed(3)), sd: Number(sd.toFixed(3)) };
+}
 
 /** Returns the profile of the training texts. Returns null if there are too few texts or if training used DP-SGD. */
 export function profileOf(texts: readonly EncodedText[], isPrivate: boolean): TextProfile | null {
   if (isPrivate || texts.length < minProfiled) return null;
   const sums = noTexts();
-  for (const text of evenlySpread(texts, maxProfiled)) addText(sums, text);
+  const measured = evenlySpread(texts, maxProfiled).map(measure);
+  for (const one of measured) add(sums, one);
+  const all = (name: 'length' | 'rarity' | 'tokenSize'): number[] => measured.map((one) => one[name]);
+  // Each text is compared with the mean of the others, as a new text will be.
+  const similarities = measured.map(({ vector }) => (dot(vector, sums.words) - 1) / (sums.texts - 1));
   return {
     texts: sums.texts,
     tokens: typicalTokens(sums),
     words: sums.words.map((sum) => Math.round((1000 * sum) / sums.texts)),
+    spread: {
+      length: spreadOf(all('length'), Math.log(maxLengthRatio) / maxDeviation),
+      similarity: spreadOf(similarities, Math.max(0.01, meanOf(similarities) / 10)),
+      rarity: spreadOf(all('rarity'), 0.05),
+      tokenSize: spreadOf(all('tokenSize'), 0.05),
+    },
   };
+}
+
+/** Returns how one text differs from the training texts, or undefined if it does not or there is no profile. */
+export function unlikenessOf(profile: TextProfile | null, text: EncodedText): Unlikeness | undefined {
+  if (profile === null) return undefined;
+  const [{ spread }, own] = [profile, measure(text)];
+  const longer = own.length - Math.log(profile.tokens);
+  if (Math.abs(longer) > Math.min(Math.log(maxSingleLengthRatio), maxDeviation * (spread?.length.sd ?? Infinity)))
+    return longer > 0 ? 'longer' : 'shorter';
+  if (spread === undefined) return undefined;
+  const values = { ...own, similarity: dot(own.vector, profile.words) / 1000 };
+  const below = (name: keyof typeof spread): number => (spread[name].mean - values[name]) / spread[name].sd;
+  const [words, kind] = [below('similarity'), Math.max(below('rarity'), below('tokenSize'))];
+  return Math.max(words, kind, (words + kind) / Math.SQRT2) > maxDeviation ? 'wording' : undefined;
 }
 
 /** Estimates the squared norm of the population mean from the mean of `count` unit vectors, whose norm is biased upwards. */

@@ -172,6 +172,11 @@ function TryNotes({ answer, isOutdated }: Pick<TryResultProps, 'answer' | 'isOut
   return (
     <>
       {isOutdated ? <Note>{t('models.trying.changed')}</Note> : null}
+      {answer.unlikeTraining && (
+        <Note tone="caution" title={t(`models.trying.unlike.${answer.unlikeTraining}`)}>
+          {t('models.trying.unlike.advice')}
+        </Note>
+      )}
       {answer.isTruncated ? (
         <Note tone="caution" title={t('models.trying.truncatedTitle')}>
           {t('models.trying.truncated', { tokens: format.count(answer.tokens) })}

@@ -162,6 +162,12 @@ export const models: Texts<typeof english> = {
     believed: 'Wie zuverlässig ist das trainierte Modell?',
     tokens_one: '{{tokens}} Token verarbeitet.',
     tokens_other: '{{tokens}} Token verarbeitet.',
+    unlike: {
+      shorter: 'Dieser Text ist viel kürzer als die Trainingstexte.',
+      longer: 'Dieser Text ist viel länger als die Trainingstexte.',
+      wording: 'Dieser Text verwendet andere Wörter als die Trainingstexte.',
+      advice: 'Die Vorhersage kann unzuverlässig sein, auch wenn ihre Wahrscheinlichkeit hoch ist.',
+    },
     truncatedTitle: 'Der Text wurde gekürzt.',
     truncated:
       'Der Text überschreitet die Längengrenze dieses Modells. Nur die ersten {{tokens}} Token wurden verwendet.',

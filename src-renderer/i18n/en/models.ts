@@ -158,6 +158,12 @@ export const models = defineTexts({
     believed: 'How reliable is the trained model?',
     tokens_one: '{{tokens}} token processed.',
     tokens_other: '{{tokens}} tokens processed.',
+    unlike: {
+      shorter: 'This text is much shorter than the training texts.',
+      longer: 'This text is much longer than the training texts.',
+      wording: 'This text uses different words from the training texts.',
+      advice: 'The prediction may be unreliable, even if its probability is high.',
+    },
     truncatedTitle: 'The text was truncated.',
     truncated: 'The text exceeds this model’s length limit. Only the first {{tokens}} tokens were used.',
     eachHelp: 'A label is predicted if its probability reaches its threshold.',

@@ -121,6 +121,8 @@ export const predicted = {
   tooLong:
     'Übersprungene Texte, die das Limit des Modells von {{mostTokens}} Token überschreiten: {{tooLong}}. Sie sind in der Ausgabe markiert.',
   truncated: 'Texte, die auf das Limit des Modells von {{mostTokens}} Token gekürzt wurden: {{truncated}}.',
+  unlikeTraining:
+    'Texte, die von den Trainingstexten abweichen, sodass ihre Vorhersagen unzuverlässig sein können: {{unlikeTraining}}.',
   otherWords:
     'Diese Texte verwenden andere Wörter als die Trainingsdaten (Ähnlichkeit {{similarity}}; gleichartige Texte erreichen 0,9 bis 1). Prüfen Sie eine Stichprobe der Vorhersagen, bevor Sie sich darauf verlassen.',
   otherLength: 'Diese Texte haben je etwa {{tokens}} Token, die Trainingstexte hatten etwa {{trainedTokens}}.',
@@ -140,6 +142,11 @@ export const table = {
   empty: 'nicht beantwortet: kein Text',
   'too-long': 'nicht beantwortet: länger, als das Modell lesen kann',
   truncated: 'nur der Anfang wurde gelesen',
+  unlike: {
+    shorter: 'viel kürzer als die Trainingstexte',
+    longer: 'viel länger als die Trainingstexte',
+    wording: 'anderer Wortschatz als in den Trainingstexten',
+  },
   datasetRow: 'Position im Datensatz',
   use: 'erlaubte Nutzung',
   testRun:

@@ -121,6 +121,8 @@ export const predicted = {
   tooLong:
     'Texts skipped because they exceed the model’s limit of {{mostTokens}} tokens: {{tooLong}}. They are marked in the output.',
   truncated: 'Texts truncated to the model’s limit of {{mostTokens}} tokens: {{truncated}}.',
+  unlikeTraining:
+    'Texts that are unlike the training texts, so that their predictions may be unreliable: {{unlikeTraining}}.',
   otherWords:
     'These texts use different words from the training data (similarity {{similarity}}; texts of the same kind score 0.9 to 1). Check a sample of the predictions before you rely on them.',
   otherLength: 'These texts have about {{tokens}} tokens each, but the training texts had about {{trainedTokens}}.',
@@ -141,6 +143,11 @@ export const table = {
   empty: 'not answered: no text',
   'too-long': 'not answered: longer than the model can read',
   truncated: 'only the beginning was read',
+  unlike: {
+    shorter: 'much shorter than the training texts',
+    longer: 'much longer than the training texts',
+    wording: 'worded unlike the training texts',
+  },
   datasetRow: 'position in the dataset',
   use: 'permitted use',
   testRun: 'Test run: only for checking the model in this hospital. Not for patient care, sharing or publication.',
