@@ -118,8 +118,8 @@ function watchedTuning(context: RunContext, options: TrainOptions): Tune<RunEven
 function whatIsKept({ prepared }: RunContext, learned: Learned): string {
   const names = { 'fine-tuned': 'fine-tuned adapter', 'linear-stage': 'linear model', head: 'trained head' };
   const outcome = fineTuningOf(prepared, learned);
-  const name = names[outcome === undefined ? 'linear-stage' : keptModelOf(outcome)];
-  return `The final model is the ${name}${learned.words === null ? '' : ' with word features'}.`;
+  const model = names[outcome === undefined ? 'linear-stage' : keptModelOf(outcome)];
+  return `The final model is the ${model}${learned.words === null ? '' : ' with word features'}.`;
 }
 
 async function* learn(

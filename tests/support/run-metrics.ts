@@ -5,6 +5,12 @@ import type { Metrics } from '../../src-enclave/protocol/results/run-events.ts';
 
 /** Only who has the training rows can count their words. */
 export function withoutBaseline(metrics: Metrics | undefined): Metrics {
-  const { baseline: _baseline, ...rest } = expectDefined(metrics, 'metrics');
+  const {
+    baseline: _baseline,
+    linearStage: _linear,
+    keptModel: _kept,
+    fineTuning: _outcome,
+    ...rest
+  } = expectDefined(metrics, 'metrics');
   return rest;
 }
