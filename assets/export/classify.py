@@ -49,16 +49,40 @@ def cut(texts: list[str], tokenize: Callable[[str], Ids], window: int, specials:
     return [[some[place * len(some) // count] for some in (few, many)][::order] for place in range(count)]
 
 
+WORD = r"[\u3400-\u9fff]|[^\W_\u3400-\u9fff]+"
+SENTENCE_END = r"[.;!?](?![0-9])|\n(?! *[a-z])"
+NEW_CLAUSE = r" (?=(?:but|however|although|except|despite|only|who|which|present(?:ed|s|ing)|admitted|aber|jedoch|pero|que) )"
+RELATIVE = "(?:grand)?(?:mother|father|parent)s?|sisters?|brothers?|siblings?|aunts?|uncles?|cousins?|mutter|vater|madre|padre"
+FAMILY = f"family history|fhx|familienanamnese|antecedentes familiares|{RELATIVE}"
+BEFORE = ("no|not|never|neither|nor|without|den(?:y|ies|ied)|negative for|free of|absence of|rather than|prevent|risk of|if"
+          "|kein(?:e[mnrs]?)?|ohne|nicht|ausschluss|sin|niega")
+AROUND = "ruled out|excluded|unlikely|prophylaxis|prevention|ausgeschlossen|(?:is|are|was|were) (?:absent|negative|not)"
+EARLIER, LATER = "(?: [^ ]+){0,6}?", "(?: [^ ]+){0,10}"
+SCOPES = (f"((?: (?:{BEFORE})(?! change | improvement )|{EARLIER} (?:{AROUND}))(?= ){LATER})"
+          f"|((?:{EARLIER} in (?:his|her|the) (?:family|{RELATIVE})| (?:{FAMILY}))(?= ){LATER})")
+WORD_TENSORS = {"terms", "idf", "weight", "char_terms", "char_idf", "char_weight", "bias", "scoped_bias"}
+
+def scoped_words(text):
+    """Yields each word with its scope: 0 is affirmed, 1 denied or hypothetical, and 2 about a relative."""
+    for sentence in re.split(SENTENCE_END, text):
+        for clause in re.split(NEW_CLAUSE, " ".join(re.findall(WORD, sentence.lower()))):
+            for place, piece in enumerate(re.split(SCOPES, f" {clause} ")):
+                yield from ((word, place % 3) for word in (piece or "").split())
+
 def word_logits(tensors, *texts):
-    found = [re.findall(r"[\u3400-\u9fff]|[^\W_\u3400-\u9fff]+", text.lower()) for text in texts]
-    words = [(word, number) for number, own in enumerate(found) for word in own]
+    if set(tensors) - WORD_TENSORS:
+        raise ValueError("word_head.safetensors has tensors that this code does not know. Use a newer manual.")
+    if "scoped_bias" in tensors:
+        words = [(word, number + 2 * scope) for number, text in enumerate(texts) for word, scope in scoped_words(text)]
+    else:
+        words = [(word, number) for number, text in enumerate(texts) for word in re.findall(WORD, text.lower())]
     hashes = {"": [zlib.crc32(word.encode(), number) for word, number in words]}
     if "char_terms" in tensors:
         grams = [(f" {word} "[i : i + n], number) for word, number in words for n in (4, 5) for i in range(max(1, len(word) + 3 - n))]
         hashes["char_"] = [zlib.crc32(gram.encode(), number) for gram, number in grams]
     else:  # Files from earlier releases use word bigrams instead of character n-grams.
         hashes[""] += [31 * a + b + 1 for a, b in zip(hashes[""], hashes[""][1:])]
-    logits = tensors["bias"]
+    logits = tensors.get("scoped_bias") or tensors["bias"]
     for kind, own in hashes.items():
         terms, idf, weight = (tensors[kind + name] for name in ("terms", "idf", "weight"))
         counts = collections.Counter(term % 2**24 for term in own)

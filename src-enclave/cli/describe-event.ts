@@ -1,5 +1,6 @@
 // Formats the events of a run as human-readable text. Events that need no line of their own, such as progress updates, give null.
 
+import { passesOverLongTexts } from '../training/linear/tuning-plan.ts';
 import { assertNever } from '../base/expect.ts';
 import { adapterWithTargets } from '../report/adapter-name.ts';
 import { costSentence, plannedNoise } from '../protocol/dp/noise-costs.ts';
@@ -132,7 +133,7 @@ function headOf(classifier: 'new' | 'published', labels: number): string {
 }
 
 function describeRecipe({ epochs, headFirst, folds }: RunPlan['training']): string {
-  const passes = plural(epochs, 'epoch', 'epochs');
+  const passes = plural(headFirst?.canExtend ? passesOverLongTexts.max : epochs, 'epoch', 'epochs');
   if (headFirst === undefined) return passes;
   const head = `linear stage (${headFirst.words ? 'head and word features' : 'head'}), then up to ${passes} of fine-tuning`;
   return folds === undefined ? head : `${head}; ${folds}-fold cross-validation`;

@@ -2,7 +2,6 @@
 // same inputs as transformers' own exports. The graph comes from the engine, and the weights are in a separate file.
 
 import { readFileSync } from 'node:fs';
-import { wordFileName, wordTensors } from '../model/adapters/word-file.ts';
 import { assetPath } from '../base/assets.ts';
 import { expectDefined } from '../base/expect.ts';
 import { emitOnnx } from '../engine/onnx/emit.ts';
@@ -26,7 +25,7 @@ import {
   type Trained,
 } from './export-parts.ts';
 import { mergedWeights } from './merged-weights.ts';
-import { safetensorsFile } from './safetensors.ts';
+import { wordFiles } from './safetensors.ts';
 import { placeTensors, tensorFile } from './tensor-bytes.ts';
 
 const dataFile = 'model.onnx.data';
@@ -132,14 +131,6 @@ function withProbabilities(model: OnnxModel, trained: Trained): OnnxModel {
     outputs: [...model.outputs, byClass('probabilities', definition.head)],
     initializers: [...model.initializers, floats('scales', [classes], scales), floats('shifts', [classes], shifts)],
   };
-}
-
-function wordFiles({ definition: { words } }: Trained): readonly ExportFile[] {
-  if (words === null) return [];
-  const tensors = [...wordTensors(words)].map(
-    ([name, { shape, values }]) => ({ name, shape, read: () => values, precision: 'f32' }) as const,
-  );
-  return [safetensorsFile(wordFileName, tensors)];
 }
 
 /** Exports an encoder as ONNX. @throws Failure option-invalid if the format cannot hold the model. */

@@ -3,6 +3,7 @@
 
 import { roundUp } from '../base/round-up.ts';
 import { publishedPooling } from '../model/adapters/stored-head.ts';
+import { wordFileName, wordTensors } from '../model/adapters/word-file.ts';
 import { isEncoder, type ModelConfig } from '../model/config.ts';
 import { gemma3TextFields } from '../model/families/gemma3.ts';
 import { isTokenHead } from '../model/model-definition.ts';
@@ -42,7 +43,7 @@ function classOf({ modelType }: ModelConfig, task: string): string {
   return { GPT2ForCausalLM: 'GPT2LMHeadModel', Gemma3TextForCausalLM: 'Gemma3ForCausalLM' }[name] ?? name;
 }
 
-export function safetensorsFile(file: string, tensors: readonly StoredTensor[]): ExportFile {
+function safetensorsFile(file: string, tensors: readonly StoredTensor[]): ExportFile {
   const placed = placeTensors(tensors, 1);
   const entries = placed.map(({ name, shape, precision, offset, byteLength }) => [
     name,
@@ -94,11 +95,21 @@ function generativeModel({ trained, precision }: Pick<ExportJob, 'trained' | 'pr
   };
 }
 
+export function wordFiles({ definition: { words } }: Trained): readonly ExportFile[] {
+  if (words === null) return [];
+  const tensors = [...wordTensors(words)].map(
+    ([name, { shape, values }]) => ({ name, shape, read: () => values, precision: 'f32' }) as const,
+  );
+  return [safetensorsFile(wordFileName, tensors)];
+}
+
 function classifier(trained: Trained): Kind {
   const { definition, parameters } = trained;
   const { config, head } = definition;
   const instead = isEncoder(config) ? 'onnx' : null;
-  if (definition.words !== null) throw cannotHold('safetensors', 'a classification head with word features', instead);
+  // A decoder has no other format, so its word head is exported beside the network.
+  if (definition.words !== null && instead !== null)
+    throw cannotHold('safetensors', 'a classification head with word features', instead);
   const isByToken = isTokenHead(head);
   // ModernBERT's token classifier in transformers has an extra layer before the head, so it cannot hold ours.
   if (
@@ -123,7 +134,7 @@ function classifier(trained: Trained): Kind {
       label2id: Object.fromEntries(labels.map((label, id) => [label, id])),
       problem_type: `${isMultiLabel(trained) ? 'multi' : 'single'}_label_classification`,
     },
-    files: classifierFiles(trained),
+    files: [...classifierFiles(trained), ...wordFiles(trained)],
     loading: [
       'To use the model with transformers, run this in the folder:',
       ...codeBlock(

@@ -122,6 +122,12 @@ export function checkedRows(masks: StepMasks, members: StepSum['members'], rule:
   return rows;
 }
 
+/**
+ * Key passages change the gradient of long texts only. A request for them gets its own masks and rows, because the difference of two sums
+ * over the same rows would reveal those texts.
+ */
+const passagesIn = ({ readsKeyPassages }: Question): readonly string[] => (readsKeyPassages ? ['key passages'] : []);
+
 export class MaskedPart {
   readonly #options: MaskingOptions;
   readonly #sender: Sender;
@@ -157,6 +163,8 @@ export class MaskedPart {
     if (sum === undefined) throw unsafeRequest('asked for a gradient without secure aggregation');
     if (step.labelOffsets && (step.labelWeights || !this.#own.hasLinearStage))
       throw unsafeRequest('sent label offsets that this study does not use');
+    if (step.readsKeyPassages && !step.labelOffsets)
+      throw unsafeRequest('asked for key passages without a linear stage');
     const question = { ...step, sum };
     const { part, batch, labelWeights = null, labelOffsets, isHeadOnly = false } = question;
     const { members, isCount = false } = sum;
@@ -176,6 +184,7 @@ export class MaskedPart {
       ids,
       rows,
       adapterHash(values),
+      ...passagesIn(question),
     ]);
     const context = `${name} ${sumId(question)}`;
     const { draw, wordsOf } = this.#work(question, { name, place, rows });
@@ -219,7 +228,15 @@ export class MaskedPart {
     const secret = isExact ? null : createHmac('sha256', membership.own).update(name).digest('hex');
     if (sum.isCount) return { draw: null, wordsOf: () => this.#counts(rows[place] ?? 0, secret) };
     if (batch < minRowsInSum) throw unsafeRequest(`asked for a sum over fewer than ${minRowsInSum} rows`);
-    const order = secret ?? sha256OfJson([batch, labelOffsets ?? labelWeights ?? null, rows, isHeadOnly ? name : null]);
+    const order =
+      secret ??
+      sha256OfJson([
+        batch,
+        labelOffsets ?? labelWeights ?? null,
+        rows,
+        isHeadOnly ? name : null,
+        ...passagesIn(question),
+      ]);
     const always = isUnattested ? rows.length : minHospitalsInSum;
     const { weight, ...taken } = takenRows({ part, batch, isHeadOnly }, { place, rows, own: this.#own.rows }, always);
     return {

@@ -26,6 +26,7 @@ type StepQuestion = Pick<
   | 'labelWeights'
   | 'labelOffsets'
   | 'isHeadOnly'
+  | 'readsKeyPassages'
 > & {
   readonly values: NamedTensors;
   /** Under secure aggregation, this selects the rows instead of `batch`. */

@@ -9,6 +9,7 @@ import { maxLabelOffset } from '../protocol/wire/federation-messages.ts';
 import { hasManyWindows } from '../training/batching/windows.ts';
 import { mixOfCounts, priorOffsets } from '../training/linear/label-prior.ts';
 import { adapterIn } from '../training/linear/published-model.ts';
+import { tuningPlan } from '../training/linear/tuning-plan.ts';
 import type { MessageOf } from './common-coordinator.ts';
 import { LinearCoordinator } from './linear/linear-coordinator.ts';
 import type { StepCoordinatorOptions, SteppingPlan } from './coordinator-options.ts';
@@ -180,9 +181,9 @@ export abstract class SteppingCoordinator extends LinearCoordinator {
   }
 
   get #afterLinear() {
-    const { counts, isUnsolved = false } = this.linear?.facts ?? {};
+    const facts = this.linear?.facts ?? undefined;
     const { rounds } = tuningRounds(this.state.stepping, this.state);
-    return counts && { rounds, isLong: hasManyWindows(counts), isUnsolved };
+    return facts && { rounds, isLong: hasManyWindows(facts.counts), ...tuningPlan(facts, this.plan.linear ?? {}) };
   }
 
   /** Takes one optimiser step with the mean gradient of the current step. */
@@ -273,6 +274,7 @@ export abstract class SteppingCoordinator extends LinearCoordinator {
       ...(restarts > 0 && { begunAfter }),
       ...(headSteps > 0 && { labelWeights: labelWeightsOf(labelsOf(stepping)) }),
       ...(isHeadStep(stepping, round) && { isHeadOnly: true as const }),
+      ...(this.#afterLinear?.readsKeyPassages && { readsKeyPassages: true as const }),
       ...this.#labelOffsets(),
     };
   }

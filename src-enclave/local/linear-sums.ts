@@ -49,10 +49,10 @@ export const validationShare = <Row>(rows: readonly Row[], hospital: number, hos
  * Returns an evenly spaced subset of the training rows, small enough for the study's row limit and for their encoder vectors or candidates to fit into
  * memory.
  */
-function rowsToUse({ texts, aggregation }: Rows, hiddenSize: number, form: Form | undefined): readonly EncodedText[] {
+function rowsToUse({ texts, aggregation }: Rows, maxWindows: number, form: Form | undefined): readonly EncodedText[] {
   const fitting = form
     ? rowsForExtractor(form, texts).length
-    : Math.floor((texts.length * maxHeldWindows({ hiddenSize })) / windowCount(texts));
+    : Math.floor((texts.length * maxWindows) / windowCount(texts));
   return evenlySpread(texts, Math.min(fitting, (aggregation !== 'fedavg' && aggregation.mostRows) || Infinity));
 }
 
@@ -82,7 +82,7 @@ export function linearSums<Event>(
       await surroundings.expectPermitted();
       const frozen = form ? null : await expectDefined(surroundings.frozen, 'frozen model')();
       if (site === null) {
-        const train = rowsToUse(rows, frozen?.encoder.width ?? 0, form);
+        const train = rowsToUse(rows, maxHeldWindows({ hiddenSize: frozen?.encoder.width ?? 0 }, terms), form);
         const share = train.length < rows.texts.length ? ` of the ${rows.texts.length}` : '';
         if (question.query.kind === 'counts')
           yield* status(`Reading ${train.length}${share} training texts to fit the linear models.`);

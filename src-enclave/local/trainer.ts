@@ -11,8 +11,10 @@ import { Failure } from '../base/failure.ts';
 import type { PrivacySpend } from '../protocol/dp/dp-plan.ts';
 import type { StudyTerms } from '../protocol/study/study.ts';
 import type { Membership } from '../protocol/wire/masked-steps.ts';
+import { canHoldVectors } from '../recipe/resolve.ts';
 import { trainerOptions, type TrainerNumbers } from '../recipe/schedule.ts';
 import type { EncodedText } from '../training/batching/encode.ts';
+import { windowCount } from '../training/batching/windows.ts';
 import { countLabels } from '../training/collapse-detection.ts';
 import { roundRules, reportedLabelCounts } from '../training/federated/round-rules.ts';
 import { StepGradients } from '../training/federated/step-gradients.ts';
@@ -82,6 +84,7 @@ export function stepTrainer<Event>(site: Site, host: StepHost<Event>): Stepping<
   const { texts, numbers, noise } = site;
   const stream = site.hospitals.indexOf(site.name);
   const gradients = new StepGradients({ texts, seed: numbers.seed, stream, frozen: host.frozen });
+  const windows = windowCount(texts);
   const minBatch = Math.min(host.minRows, texts.length);
   return {
     rows: texts.length,
@@ -94,7 +97,12 @@ export function stepTrainer<Event>(site: Site, host: StepHost<Event>): Stepping<
       const startMs = performance.now();
       await host.charge?.(noise && privacySpent(noise, stepsCharged(noise, part)));
       const batch = Math.max(question.batch, minBatch);
-      const { answer, told } = await gradients.answer(host.session(), { ...question, batch }, signal);
+      const session = host.session();
+      // Choosing key passages keeps the vectors of every text in memory.
+      const readsKeyPassages = canHoldVectors(session.definition.config, windows)
+        ? question.readsKeyPassages
+        : undefined;
+      const { answer, told } = await gradients.answer(session, { ...question, batch, readsKeyPassages }, signal);
       const learningRate = rate * numbers.learningRate;
       const seconds = (performance.now() - startMs) / 1000;
       yield* host.report({ round, step, steps, before, ahead, ...told, learningRate, seconds }, answer.examples);

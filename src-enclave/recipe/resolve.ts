@@ -3,10 +3,11 @@
 
 import { deltaFor } from '../privacy/plan-noise.ts';
 import { fallbackDelta } from '../protocol/dp/dp-plan.ts';
+import { withTuningRates } from '../protocol/options/default-hyperparameters.ts';
 import type { TrainingNumber } from '../protocol/results/run-events.ts';
 import { supports } from '../protocol/tasks/index.ts';
 import { isSecure } from '../protocol/wire/aggregation-rule.ts';
-import { recipeRevision as revision, type LinearTerms } from '../protocol/wire/linear-sums.ts';
+import { recipeRevision as revision, type LinearTerms, type Revised } from '../protocol/wire/linear-sums.ts';
 import { fittingBatch, meanSteps } from '../training/batching/fitting-batch.ts';
 import { dpPasses, dpRecipe } from '../training/dp/dp-recipe.ts';
 import { proposeTogether, type Proposal } from '../training/federated/recommend-mode.ts';
@@ -52,9 +53,12 @@ export function resolveRecipe(options: RecipeOptions, model: ModelFacts, data: D
   };
   const form = linearForm(recipe);
   if (form !== undefined) return { recipe: extractorOnly(recipe, form, federation), proposal: null };
-  if (federation === null) return { recipe: centralised(recipe, inputs), proposal: null };
+  const hasTuningRates =
+    headFirst && !recipe.privacy && !federation?.hasPadBooks && openNumbers(options).includes('learningRate');
+  const afterLinear = hasTuningRates ? withTuningRates(recipe, options) : recipe;
+  if (federation === null) return { recipe: centralised(afterLinear, inputs), proposal: null };
   if (federation.together === 'rounds') return { recipe: inRounds(recipe, federation, inputs), proposal: null };
-  const synchronous = inSteps(recipe, federation, inputs);
+  const synchronous = inSteps(afterLinear, federation, inputs);
   const proposal = federation.together === null ? proposalFor(synchronous, federation, inputs) : null;
   return { recipe: proposal?.together === 'rounds' ? inRounds(recipe, federation, inputs) : synchronous, proposal };
 }
@@ -77,14 +81,14 @@ const openNumbers = ({ open, resume }: RecipeOptions): readonly TrainingNumber[]
  * The memory limit for the frozen model's vectors. With more rows than this allows, training the head together with the adapter works just
  * as well.
  */
-const maxVectorBytes = 4e8;
+const maxVectorBytes = { current: 8e8, earlier: 4e8 };
 
 /** Returns the number of windows whose vectors the frozen model may keep in memory. */
-export const maxHeldWindows = ({ hiddenSize }: Pick<ModelFacts, 'hiddenSize'>): number =>
-  maxVectorBytes / (Float32Array.BYTES_PER_ELEMENT * hiddenSize);
+export const maxHeldWindows = ({ hiddenSize }: Pick<ModelFacts, 'hiddenSize'>, recipe: Revised): number =>
+  maxVectorBytes[recipe.revision ? 'current' : 'earlier'] / (Float32Array.BYTES_PER_ELEMENT * hiddenSize);
 
 export const canHoldVectors = (model: Pick<ModelFacts, 'hiddenSize'>, windows: number): boolean =>
-  windows <= maxHeldWindows(model);
+  windows <= maxHeldWindows(model, { revision });
 
 function headFirstOf({ options, model, data }: Inputs): Recipe['headFirst'] {
   // Fitting the head first is not differentially private, so centralised DP-SGD skips it. A federation with differential privacy keeps the

@@ -56,16 +56,16 @@ type Training = {
 
 /** Returns a function that fine-tunes for all epochs, without validation, restarts or early stopping. */
 export function plainTuning(context: RunContext, { name, stream, numbers, toEvent }: Training): Tune<RunEvent> {
-  return async function* (texts, initial, labelOffsets, isExtended) {
+  return async function* (texts, initial, labelOffsets, { maxPasses, passagesBy } = {}) {
     const { plan } = context.prepared;
-    const own = withPasses(numbers(texts), plan.data.task, texts.length, isExtended);
+    const own = withPasses(numbers(texts), plan.data.task, texts.length, maxPasses);
     const steps = own.epochs * Trainer.stepsPerEpoch(texts.length, own.batch);
     const options = trainerOptions({ ...plannedRecipe(plan), ...own }, steps, stream);
     const rules = labelOffsets && { roundRules: { labelOffsets } };
     const trainer = yield* context.train(
       { name, isRound: false },
       texts,
-      { ...options, ...rules },
+      { ...options, ...rules, passagesBy },
       { initial },
       toEvent,
     );

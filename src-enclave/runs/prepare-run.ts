@@ -186,7 +186,7 @@ function expectFolds({ task, headFirst }: Recipe, canHold: boolean): void {
   throw new Failure(
     'option-invalid',
     canHold
-      ? 'Cross-validation needs labelled data, an encoder with a new classification head, and the default learning rate. Remove --folds, or change those settings.'
+      ? 'Cross-validation needs labelled data, a new classification head, and the default learning rate. Remove --folds, or change those settings.'
       : 'Cross-validation is only for small datasets, and this dataset is large enough for a separate test set. Remove --folds.',
   );
 }

@@ -12,7 +12,7 @@ import type { EncodedText } from '../training/batching/encode.ts';
 import type { Learned, Tune } from '../training/head-first/head-first.ts';
 import { ModelSession } from '../training/model-session.ts';
 import { withPasses } from '../training/recipe.ts';
-import { Diverged, Trainer } from '../training/trainer.ts';
+import { Diverged, Trainer, type TrainerOptions } from '../training/trainer.ts';
 import { rateAfterRestarts } from '../training/collapse-detection.ts';
 import { chosenOptions } from './plan/chosen-options.ts';
 import { computeStates } from './split/compute-states.ts';
@@ -36,14 +36,17 @@ import { keptModelOf } from '../protocol/results/kept-model.ts';
 
 const name = 'train';
 
-type Rows = { readonly texts: readonly EncodedText[]; readonly session: ModelSession };
+type Rows = Pick<TrainerOptions, 'passagesBy'> & {
+  readonly texts: readonly EncodedText[];
+  readonly session: ModelSession;
+};
 
 /** Runs the whole training. If it collapses or diverges, it restarts with lower learning rates, up to the recipe's limit on restarts. */
 async function* trainToEnd(
   context: RunContext,
   recipe: Recipe,
   patience: number,
-  { texts, session }: Rows,
+  { texts, session, passagesBy }: Rows,
   { start, labelOffsets }: { readonly start: Float32Array; readonly labelOffsets: Float32Array | null },
 ): AsyncGenerator<RunEvent, Trainer, void> {
   const { state, prepared } = context;
@@ -55,6 +58,7 @@ async function* trainToEnd(
     ...trainerOptions(trainerNumbers(recipe), noise?.steps ?? steps),
     ...(noise && { privacy: await dpSgdOptions(noise, noise.steps) }),
     ...(labelOffsets && { roundRules: { labelOffsets } }),
+    passagesBy,
   };
   for (;;) {
     const { restarts } = state.watch;
@@ -91,16 +95,16 @@ async function* trainToEnd(
  * disk, encrypted, unless they are already held in memory.
  */
 function watchedTuning(context: RunContext, options: TrainOptions): Tune<RunEvent> {
-  return async function* (texts, start, labelOffsets, isExtended) {
+  return async function* (texts, start, labelOffsets, { maxPasses, passagesBy } = {}) {
     const { definition, executor, session, plan, recipe: planned } = context.prepared;
-    const recipe = withPasses(planned, plan.data.task, texts.length, isExtended);
+    const recipe = withPasses(planned, plan.data.task, texts.length, maxPasses);
     if (recipe.epochs > planned.epochs && context.state.progress === null) {
       const message = `The linear model leaves room for improvement, so fine-tuning will run for ${recipe.epochs} epochs.`;
       yield* context.emit({ kind: 'status', message });
     }
     const cache = new HiddenStates(join(context.folder.path, hiddenStatesFolder), cutLimits(definition, plan.data));
     try {
-      let rows: Rows = { texts, session };
+      let rows: Rows = { texts, session, passagesBy };
       const cut = askedFrozenLayers(options) ?? 0;
       if (cut > 0 && session.states === null && supports(plan.data.task, 'split')) {
         const split = { cut, format: 'fp32', noise: 0 } as const;

@@ -26,23 +26,17 @@ export const warmupFraction = 0.06;
 export const maxGradientNorm = 1;
 
 /**
- * An epoch over long texts is expensive, and adds little to a good linear model, so they get only one. If the linear model's loss stays
- * high, as it does when the label depends on word order, they get up to this many.
- */
-const maxPassesOverLongTexts = 6;
-
-/**
- * Returns the hyperparameters for fine-tuning after the linear stage. If `isExtended` (the texts are long and the linear model's loss
- * stayed high), the epochs are set to reach the task's `enoughSteps`, up to `maxPassesOverLongTexts`; otherwise nothing changes.
+ * Returns the hyperparameters for fine-tuning after the linear stage.
+ * @param maxPasses If given, the epochs are set to reach the task's `enoughSteps`, up to this many (linear/tuning-plan.ts).
  */
 export function withPasses<Numbers extends TrainingNumbers>(
   numbers: Numbers,
   task: Task,
   rows: number,
-  isExtended = false,
+  maxPasses?: number,
 ): Numbers {
   const enough = Math.ceil(specOf(task).defaults.enoughSteps / Math.ceil(rows / numbers.batch));
-  return isExtended ? { ...numbers, epochs: Math.min(maxPassesOverLongTexts, enough) } : numbers;
+  return maxPasses === undefined ? numbers : { ...numbers, epochs: Math.min(maxPasses, enough) };
 }
 
 /**

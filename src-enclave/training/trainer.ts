@@ -11,6 +11,8 @@ import { planEpoch } from './batching/batches.ts';
 import { labelledCount } from './batching/collate.ts';
 import { clipByGlobalNorm } from './optimizer/clip.ts';
 import type { EncodedText } from './batching/encode.ts';
+import type { FrozenModel } from './head-first/frozen-model.ts';
+import { keyPassages } from './head-first/key-passages.ts';
 import type { ModelSession } from './model-session.ts';
 import { DpSgdGradients, type DpSgdOptions } from './dp/dp-sgd.ts';
 import { scheduleFactor, type Schedule } from './optimizer/schedule.ts';
@@ -33,6 +35,8 @@ export type TrainerOptions = {
   /** The learning-rate schedule over the steps of all rounds. */
   readonly schedule: Schedule;
   readonly roundRules?: RoundRules;
+  /** If given, a step reads only the key passages of long texts, which this model's vectors point to. */
+  readonly passagesBy?: FrozenModel | undefined;
   /** If given, the trainer uses DP-SGD: each batch is a Poisson sample of people, whose gradients are clipped and summed with noise. */
   readonly privacy?: DpSgdOptions;
 };
@@ -166,11 +170,12 @@ export class Trainer {
 
   /** Computes the gradients of a whole batch into `#sum`, and returns its loss and token count. */
   async #batch(
-    texts: readonly EncodedText[],
+    whole: readonly EncodedText[],
     step: number,
     signal?: AbortSignal,
   ): Promise<{ loss: number; tokens: number }> {
-    const { seed, stream, microBatchSize } = this.#options;
+    const { seed, stream, microBatchSize, passagesBy } = this.#options;
+    const texts = passagesBy ? await keyPassages(passagesBy, whole, this.parameters, step, signal) : whole;
     const divisor = Math.max(1, labelledCount(texts, this.#session.definition.head));
     this.#sum.fill(0);
     let [loss, tokens] = [0, 0];

@@ -22,6 +22,8 @@ import { longLetters } from '../support/long-letters.ts';
 import { training } from '../support/model-cards.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 import { encodeExamples } from '../../src-enclave/tasks/index.ts';
+import { wordsByScope } from '../../src-enclave/model/heads/word-scopes.ts';
+import { scopedSentences } from '../support/scoped-sentences.ts';
 import { rowsIn } from '../../src-enclave/training/batching/window-steps.ts';
 import { classOf } from '../../src-enclave/model/objectives/objective.ts';
 import { cutIntoWindows } from '../../src-enclave/training/batching/cut-windows.ts';
@@ -88,13 +90,21 @@ it.runIf(hasPython)('cuts the same windows', () => {
   );
 });
 
+it.runIf(hasPython)('finds the same scopes', () => {
+  const texts = [...scopedSentences.flat(), ...cases.flat()];
+  const expression =
+    '[[[word for word, own in scoped_words(text) if own == scope] for scope in range(3)] for text in given]';
+  expect(python('python3', ['decide'], texts, expression)).toEqual(texts.map(wordsByScope));
+});
+
 const decidedSchema = z.array(z.tuple([z.union([z.int(), z.string()]), z.array(z.number())]));
 
-it.runIf(hasPython).each(['this release', 'an earlier release'])(
+it.runIf(hasPython).each(['this release', '0.2.0', '0.1.0'])(
   'counts the words of %s, and decides alike',
   async (release) => {
     const fitted = await fittedWordHead(counted);
-    const head = release === 'this release' ? fitted : { ...fitted, chars: null };
+    const { isScoped: _, ...unscoped } = fitted;
+    const head = release === 'this release' ? fitted : { ...unscoped, ...(release === '0.1.0' && { chars: null }) };
     const logits = counted.map(({ source = [] }) => wordLogits(head, source));
     const decision = fitDecision(logits, counted.map(classOf), labels);
     const tensors = Object.fromEntries(

@@ -128,6 +128,17 @@ describe.each(Object.entries(shapes))('%s', (_, shape) => {
     expect(metricsOf(shape, withWords).expectedCalibrationError ?? 0).toBeLessThan(0.08);
   });
 
+  it.each([true, false])(
+    'fits a decoder’s head, which has no bias, nearly as well (words: %s)',
+    async (countsWords) => {
+      const task = { ...linearTask(shape), headTensors: ['weight'] };
+      const without = await siteOf(shape, rows).run(fitLinearStage(task, initialAdapter(shape), countsWords));
+      const usual = metricsOf(shape, await siteOf(shape, rows).run(stageOf(shape, countsWords)));
+      expect(without.model.adapter.get('bias')).toEqual(initialAdapter(shape).get('bias'));
+      expect(metricsOf(shape, without).macroF1).toBeGreaterThan((usual.macroF1 ?? 1) - 0.06);
+    },
+  );
+
   it('keeps a fine-tuned adapter only if the validation rows show a gain', async () => {
     const site = siteOf(shape, linearRows(shape, 160, 0, 0.3), linearRows(shape, 120, 1000, 0.3));
     const [task, stage] = [linearTask(shape), await site.run(stageOf(shape))];

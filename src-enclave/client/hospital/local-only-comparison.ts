@@ -15,7 +15,7 @@ import type { HospitalJob } from '../../protocol/study/hospital-job.ts';
 import { linearForm, isReadWhole } from '../../protocol/options/reading.ts';
 import { trainingNumberSchema } from '../../protocol/results/run-events.ts';
 import type { InvitationBody } from '../../protocol/study/study.ts';
-import { defaultHyperparameters } from '../../protocol/options/default-hyperparameters.ts';
+import { defaultHyperparameters, withTuningRates } from '../../protocol/options/default-hyperparameters.ts';
 import { evaluationBatch } from '../../runs/evaluation/evaluated-rows.ts';
 import { openAdapter } from '../../runs/open-adapter.ts';
 import { trainerOptions } from '../../recipe/schedule.ts';
@@ -45,17 +45,18 @@ import { fitAtSite } from '../../training/fields/fit-at-site.ts';
 export function localOnlyOptions(
   { terms, hospital }: Pick<InvitationBody, 'terms' | 'hospital'>,
   rows: number,
-  usual: { readonly isLong: boolean; readonly isExtended?: boolean } | null = null,
+  usual: { readonly isLong: boolean; readonly maxPasses?: number | undefined } | null = null,
 ): TrainerOptions {
   const { recipe, rounds, steps, hospitals } = terms;
   const { task, learningRate, headLearningRate } = recipe;
   const rates = { learningRate, headLearningRate };
+  const defaults = withTuningRates(defaultHyperparameters(recipe), { ...recipe, model: terms.model.name });
   const numbers = usual
     ? withPasses(
-        trainingRecipe(defaultHyperparameters(recipe), { ...usual, rows, task, open: trainingNumberSchema.options }),
+        trainingRecipe(defaults, { ...usual, rows, task, open: trainingNumberSchema.options }),
         task,
         rows,
-        usual.isExtended,
+        usual.maxPasses,
       )
     : steps === undefined
       ? { ...rates, batch: batchInStudy(terms, rows), epochs: rounds * recipe.epochs }
@@ -79,10 +80,11 @@ async function* trainAndEvaluateLocalOnly(
   const [{ layout }, form, { judgeLinear }] = [definition, linearForm(invitation.terms.recipe), model.evaluator];
   if (form && judgeLinear) return judgeLinear(await fitAtSite(form, train, { signal }), test);
   const isHeadFirst = isReadWhole(invitation.terms.recipe) && hasLinearHead(definition);
-  const tune: Tune<HospitalEvent> = async function* (texts, start, labelOffsets, isExtended = false) {
+  const tune: Tune<HospitalEvent> = async function* (texts, start, labelOffsets, { maxPasses, passagesBy } = {}) {
     const options = {
-      ...localOnlyOptions(invitation, texts.length, isHeadFirst ? { isLong: areLong(texts), isExtended } : null),
+      ...localOnlyOptions(invitation, texts.length, isHeadFirst ? { isLong: areLong(texts), maxPasses } : null),
       ...(labelOffsets && { roundRules: { labelOffsets } }),
+      passagesBy,
     };
     const runRound = journalledRound<HospitalEvent>(
       { layout, texts, inputsSha256, journal, withSession: (work) => work(model.session()) },

@@ -14,6 +14,8 @@ import { columnsOf, type Form } from '../../protocol/tasks/fields/form.ts';
 export const wordFileName = 'word_head.safetensors';
 
 const charPrefix = 'char_';
+/** The loaders of earlier manuals look for `bias`. With another name they stop, instead of counting a denied word as an affirmed one. */
+const scopedBias = 'scoped_bias';
 
 /** A word head without character n-grams was made by an earlier release, which counted pairs of words instead. */
 export const hasWordPairs = (folder: string): boolean =>
@@ -21,6 +23,9 @@ export const hasWordPairs = (folder: string): boolean =>
 
 /** A Markdown warning about what a word head with word pairs can reveal. */
 export const wordPairsStatement = `**\`${wordFileName}\` was made by an earlier release and can reveal patients’ sentences, including names.** It lists the pairs of words that occur in two or more training rows (in two or more people’s, if the data named them). The pairs can be chained into sentences, and their weights show which labels they are associated with. Train the model again before you share it.`;
+
+/** A Markdown warning about a word head of release 0.2.0, whose minimum number of people did not apply to each label. */
+export const rareLabelStatement = `**\`${wordFileName}\` was made with the recipe of release 0.2.0. If a label belongs to few patients, its weights can list the words of their letters.** Train the model again before you share it.`;
 
 /** Returns a warning in plain text if the word head has pairs of words, and nothing otherwise. */
 export const earlierWordsWarning = (words: WordHead | null): readonly string[] =>
@@ -35,13 +40,17 @@ export const wordColumns = ({
   readonly form?: Form | undefined;
 }): number => (form ? sumBy(form.fields, columnsOf) : labels.length);
 
-export function wordTensors({ bias, chars, ...words }: WordHead): NamedTensors {
+export function wordTensors({ bias, chars, isScoped, ...words }: WordHead): NamedTensors {
   const entries = (prefix: string, { terms, idf, weight }: TermWeights): [string, NamedTensor][] => [
     [`${prefix}terms`, vectorOf(terms)],
     [`${prefix}idf`, vectorOf(idf)],
     [`${prefix}weight`, { shape: [terms.length, bias.length], values: weight }],
   ];
-  return new Map([...entries('', words), ['bias', vectorOf(bias)], ...(chars ? entries(charPrefix, chars) : [])]);
+  return new Map([
+    ...entries('', words),
+    [isScoped ? scopedBias : 'bias', vectorOf(bias)],
+    ...(chars ? entries(charPrefix, chars) : []),
+  ]);
 }
 
 /** Returns null if a tensor is missing or does not fit the number of classes. */
@@ -51,9 +60,16 @@ export function wordHeadOf(tensors: NamedTensors, classes: number): WordHead | n
     const fits = terms && idf?.length === terms.length && weight?.length === terms.length * classes;
     return fits ? { terms, idf, weight } : null;
   };
-  const [words, chars, bias] = [termWeights(''), termWeights(charPrefix), tensors.get('bias')?.values];
+  const isScoped = tensors.has(scopedBias);
+  const [words, chars, bias] = [
+    termWeights(''),
+    termWeights(charPrefix),
+    tensors.get(isScoped ? scopedBias : 'bias')?.values,
+  ];
   const hasChars = [...tensors.keys()].some((name) => name.startsWith(charPrefix));
-  return words && bias?.length === classes && hasChars === (chars !== null) ? { ...words, bias, chars } : null;
+  return words && bias?.length === classes && hasChars === (chars !== null)
+    ? { ...words, bias, chars, ...(isScoped && { isScoped }) }
+    : null;
 }
 
 /** Writes the word head. Passing null removes any file that an earlier adapter left in this folder. */

@@ -5,12 +5,11 @@
 import { crc32 } from 'node:zlib';
 import { expectDefined } from '../../base/expect.ts';
 import { groupBy } from '../../base/group-by.ts';
+import { splitWords, wordsByScope } from './word-scopes.ts';
 
 /** Terms are whole numbers that float32 holds exactly, because all tensors of an adapter are float32. */
 export const termBits = 24;
 const termMask = 2 ** termBits - 1;
-/** Chinese has no spaces, so each character counts as a word. */
-const wordPattern = /[\u3400-\u9FFF]|(?:(?![\u3400-\u9FFF])[\p{L}\p{N}])+/gu;
 const gramSizes = [4, 5];
 
 export const termKinds = ['words', 'chars'] as const;
@@ -26,12 +25,12 @@ export type WordHead = TermWeights & {
   readonly bias: Float32Array;
   /** Null in adapters of earlier releases, whose `terms` hold pairs of words as well as words. */
   readonly chars: TermWeights | null;
+  /** Set if words are counted by their scope (./word-scopes.ts). The baseline and the heads of earlier releases ignore it. */
+  readonly isScoped?: true;
 };
 
 /** The positions of a text's terms in a vocabulary, and their TF-IDF. */
 export type SparseRow = { readonly places: Uint16Array | Int32Array; readonly values: Float32Array };
-
-const splitWords = (text: string): readonly string[] => text.toLowerCase().match(wordPattern) ?? [];
 
 /** Hashes each word with CRC-32, seeded with the text's index, so that the same word gets different hashes in the two texts of a pair. */
 export function wordsOf(...texts: readonly string[]): Uint32Array {
@@ -66,13 +65,18 @@ export function termCounts(words: Uint32Array): ReadonlyMap<number, number> {
   );
 }
 
-/** Counts the terms of one kind in a text, or in the two texts of a pair. */
-export function countTerms(kind: TermKind, texts: readonly string[]): ReadonlyMap<number, number> {
-  if (kind === 'words') return counted(wordsOf(...texts));
+/**
+ * Counts the terms of one kind in a text, or in the two texts of a pair.
+ * @param isScoped If true, a word that is denied or about a relative has other hashes than the affirmed word.
+ */
+export function countTerms(kind: TermKind, texts: readonly string[], isScoped = false): ReadonlyMap<number, number> {
   const counts = new Map<number, number>();
   for (const [number, text] of texts.entries())
-    for (const [word, all] of groupBy(splitWords(text), (one) => one))
-      counted(gramsOf(word, number), counts, all.length);
+    for (const [scope, words] of (isScoped ? wordsByScope(text) : [splitWords(text)]).entries()) {
+      const seed = number + 2 * scope;
+      for (const [word, all] of groupBy(words, (one) => one))
+        counted(kind === 'words' ? [crc32(word, seed)] : gramsOf(word, seed), counts, all.length);
+    }
   return counts;
 }
 
@@ -114,12 +118,12 @@ export function addProduct({ places, values }: SparseRow, matrix: Float32Array, 
 }
 
 export function wordLogits(head: WordHead, texts: readonly string[]): Float64Array {
-  const { chars } = head;
+  const { chars, isScoped } = head;
   const logits = Float64Array.from(head.bias);
-  const words = chars === null ? termCounts(wordsOf(...texts)) : countTerms('words', texts);
+  const words = chars === null ? termCounts(wordsOf(...texts)) : countTerms('words', texts, isScoped);
   addProduct(tfIdf(head, words), head.weight, logits);
   if (chars !== null && chars.terms.length > 0)
-    addProduct(tfIdf(chars, countTerms('chars', texts)), chars.weight, logits);
+    addProduct(tfIdf(chars, countTerms('chars', texts, isScoped)), chars.weight, logits);
   return logits;
 }
 

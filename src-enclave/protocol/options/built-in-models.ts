@@ -22,6 +22,10 @@ export function defaultModel(task: Task, { adapter = 'lora', dora, flower }: Scr
   return isClassifier && canFold && flower === undefined ? clinicalModel : generalModel;
 }
 
+/** Returns true if a classifier is trained on the clinical encoder, which has defaults of its own. @param model A name or a path. */
+export const isClinicalClassifier = (model: string, task: Task): boolean =>
+  defaultModel(task) === clinicalModel && model.split(/[\\/]/).findLast((part) => part !== '') === clinicalModel;
+
 /** Returns the model that a form shows after its task has changed. A model that the user added stays selected. */
 export const modelForTask = (task: Task, selected: string): string =>
   isBuiltInModel(selected) ? defaultModel(task) : selected;

@@ -3,6 +3,7 @@
 
 import type { AdapterKind, Task } from '../results/run-events.ts';
 import { specOf } from '../tasks/index.ts';
+import { isClinicalClassifier } from './built-in-models.ts';
 
 /** Returns the default batch size for a large dataset. The default learning rates assume this batch size. */
 export function defaultBatchSize(task: Task): number {
@@ -15,6 +16,27 @@ export function defaultHyperparameters({ adapter, task }: { readonly adapter: Ad
   const headLearningRate = isHead ? 2e-2 : 5e-3;
   const learningRate = isHead ? headLearningRate : adapterRate(adapter, task);
   return { batch: defaultBatchSize(task), epochs: isHead ? 5 : 3, learningRate, headLearningRate };
+}
+
+/**
+ * The factors for the clinical encoder's learning rates after the linear stage. The head is already fitted and needs little change, and
+ * its gradients are useful from the first step, so the adapter can take larger steps.
+ */
+const tuningFactors = { lora: 2, prefix: 10, prompt: 1, head: 0.2 };
+
+type Rates = { readonly learningRate: number; readonly headLearningRate: number };
+
+/** Adapts default learning rates to fine-tuning that starts from the linear stage. */
+export function withTuningRates<Numbers extends Rates>(
+  numbers: Numbers,
+  { model, adapter, task }: { readonly model: string; readonly adapter: AdapterKind; readonly task: Task },
+): Numbers {
+  if (adapter === 'head' || !isClinicalClassifier(model, task)) return numbers;
+  return {
+    ...numbers,
+    learningRate: numbers.learningRate * tuningFactors[adapter],
+    headLearningRate: numbers.headLearningRate * tuningFactors.head,
+  };
 }
 
 function adapterRate(adapter: AdapterKind, task: Task): number {

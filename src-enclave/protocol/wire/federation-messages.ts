@@ -149,6 +149,8 @@ export const federationMessageSchema = z.discriminatedUnion('kind', [
     /** If the terms fit the head first: the weight of a row with each label, and whether this step trains only the head. */
     labelWeights: z.array(z.number().min(labelWeightRange[0]).max(labelWeightRange[1])).max(1000).optional(),
     isHeadOnly: z.literal(true).optional(),
+    /** After a linear stage: set if the step reads only the key passages of long texts. */
+    readsKeyPassages: z.literal(true).optional(),
     /** After a linear stage: the offset that the loss adds to each label's logit. */
     labelOffsets: z.array(z.number().min(-maxLabelOffset).max(maxLabelOffset)).max(1000).optional(),
     /** The step after which training restarted with lower learning rates because nothing was learned. Absent without a restart. */

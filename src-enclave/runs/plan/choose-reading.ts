@@ -2,6 +2,7 @@
 
 import { Failure } from '../../base/failure.ts';
 import type { ModelDefinition } from '../../model/model-definition.ts';
+import { isClinicalClassifier } from '../../protocol/options/built-in-models.ts';
 import { maxTextTokens, plainReading, readingOf, type Reading } from '../../protocol/options/reading.ts';
 import type { Task } from '../../protocol/results/run-events.ts';
 import { stepMemoryBudget, tokensWithin } from '../../training/batching/step-memory.ts';
@@ -12,6 +13,8 @@ type Model = Pick<ModelDefinition, 'config' | 'virtualTokens'>;
 
 type Chosen = {
   readonly task: Task;
+  /** The base model's name or path. */
+  readonly model?: string | null;
   /** The token limit that the user chose, or null if they chose none. */
   readonly maxTokens: number | null;
   /** False for runs of earlier releases, which truncated every text to a single sequence. */
@@ -59,12 +62,15 @@ export function expectMostlyUntruncated(
 /** The default size of a generative extractor's windows, if the model allows it. Attention makes longer ones slow. */
 const maxFormTokens = 4096;
 
+/** The clinical encoder reads a long text in passages of one or two sentences, so that a finding is not averaged with its neighbours. */
+const sentenceWindow = 64;
+
 /** @throws Failure option-invalid if the token limit exceeds the model's context length. */
 export function chooseReading(
-  { task, maxTokens, readsWhole, stepBytes, system, thinking, form }: Chosen,
+  { task, model: name, maxTokens, readsWhole, stepBytes, system, thinking, form }: Chosen,
   model: Model,
 ): Reading {
-  const { window } = specOf(task);
+  const window = isClinicalClassifier(name ?? '', task) ? sentenceWindow : specOf(task).window;
   const reading: Reading =
     hasFields(task) && !isEncoder(model.config)
       ? {

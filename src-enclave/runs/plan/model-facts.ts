@@ -1,6 +1,7 @@
 // Defines the model that options or a recipe describe, and collects the facts about it that `resolveRecipe` needs.
 
 import type { Checkpoint } from '../../model/checkpoint.ts';
+import { isEncoder } from '../../model/config.ts';
 import type { HeadConfig, ModelDefinition } from '../../model/model-definition.ts';
 import { supports } from '../../protocol/tasks/index.ts';
 import type { ModelFacts, RecipeOptions } from '../../recipe/facts.ts';
@@ -79,8 +80,9 @@ export async function modelFactsOf(
 ): Promise<ModelFacts> {
   const { task, epsilon, federation } = options;
   const { config, head } = asked;
+  // The head-only recipe of DP-SGD was tuned on encoders, so a decoder keeps its adapter.
   const mayTakeHeadSteps =
-    epsilon !== null || (federation !== null && federation.together !== 'rounds' && options.headFirst);
+    epsilon === null ? federation !== null && federation.together !== 'rounds' && options.headFirst : isEncoder(config);
   const isMeasured = mayTakeHeadSteps && supports(task, 'head-first') && hasLinearHead(asked);
   return {
     layers: config.layers,

@@ -1,7 +1,7 @@
 // Builds the privacy statements, in Markdown, for model cards and export warnings. They are derived from the provenance record, the
 // adapter's files and any withdrawals.
 
-import { wordFileName, wordPairsStatement } from '../../model/adapters/word-file.ts';
+import { rareLabelStatement, wordFileName, wordPairsStatement } from '../../model/adapters/word-file.ts';
 import { guaranteeOf, type Guarantee, type Lineage, type PrivacyUnit } from '../../protocol/results/provenance.ts';
 import { minTermPeople } from '../../protocol/wire/linear-sums.ts';
 import { formatIn } from '../../protocol/words/number-format.ts';
@@ -76,9 +76,12 @@ function wordsStatement({ hasWordPairs, provenance, sidecar }: AdapterFacts): st
     const dates = hasDates(sidecar.form) ? ' Dates were read before redaction, and the model stores none.' : '';
     return `\`${wordFileName}\` is the linear extractor. It lists single words with their position, such as before a number, that occur in ${countedUnit[provenance.lineage[0].unit]} Detected identifiers are excluded. \`cloister.json\` lists the form’s fields and options.${dates}`;
   }
-  return hasWordPairs
-    ? wordPairsStatement
-    : `\`${wordFileName}\` lists the words and character n-grams that occur in ${countedUnit[provenance.lineage[0].unit]} Detected identifiers are excluded. The file’s weights show which labels each word is associated with.`;
+  if (hasWordPairs) return wordPairsStatement;
+  const ofLabels =
+    sidecar?.schema === 2
+      ? 'A word has a weight for a label only if it reaches that minimum within the label.'
+      : rareLabelStatement;
+  return `\`${wordFileName}\` lists the words and character n-grams that occur in ${countedUnit[provenance.lineage[0].unit]} Detected identifiers are excluded. The file’s weights show which labels each word is associated with. ${ofLabels}`;
 }
 
 /** Returns statements about what individual files reveal about the training texts. */

@@ -34,6 +34,11 @@ export type EncodedText = {
   readonly target: Target;
   /** The number of ids in each window, if the text has several (./windows.ts). */
   readonly windows?: readonly number[];
+  /**
+   * Set on key passages: the norm of each label's weights in the head. The gradient that reaches the adapter through a logit is
+   * proportional to it, so the backward pass can skip more windows.
+   */
+  readonly headNorms?: readonly number[];
   /** Set on a window: the text that it belongs to, and its offset in that text's ids. */
   readonly within?: { readonly text: EncodedText; readonly start: number };
   /**

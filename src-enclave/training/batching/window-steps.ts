@@ -15,7 +15,7 @@ export const windowsAtOnce = 32;
 /**
  * The backward pass skips the least important windows, as long as they hold no more than this share of the total absolute logit gradient.
  */
-const negligible = 0.05;
+const negligible = { ofWholeTexts: 0.05, ofKeyPassages: 0.1 };
 
 /** Batches windows of the same padded length, so that a window's result does not depend on which other windows are requested. */
 function windowBatches(windows: readonly EncodedText[]): readonly (readonly EncodedText[])[] {
@@ -99,10 +99,16 @@ export async function addWindowGradients(
   const sloped = texts.flatMap((text, place) =>
     windowsOf(text).map((window, row) => {
       const slopes = expectDefined(losses[place], 'loss').slopes.subarray(row * classes, (row + 1) * classes);
-      return { window, slopes, size: slopes.reduce((all, slope) => all + Math.abs(slope), 0) };
+      return {
+        window,
+        slopes,
+        size: slopes.reduce((all, slope, label) => all + Math.abs(slope) * (text.headNorms?.[label] ?? 1), 0),
+      };
     }),
   );
-  let spare = negligible * sloped.reduce((all, { size }) => all + size, 0);
+  let spare =
+    (texts.some(({ headNorms }) => headNorms) ? negligible.ofKeyPassages : negligible.ofWholeTexts) *
+    sloped.reduce((all, { size }) => all + size, 0);
   const counted = sloped.toSorted((a, b) => a.size - b.size).filter(({ size }) => !((spare -= size) >= 0));
   const slopesOf = new Map(counted.map(({ window, slopes }) => [window, Float32Array.from(slopes)]));
   for (const batch of windowBatches([...slopesOf.keys()])) {

@@ -37,6 +37,18 @@ export function windowsOf(text: EncodedText): readonly EncodedText[] {
   return windows;
 }
 
+/** Returns the text with only some of its windows. They remain the same objects, so their cached hidden states are found. */
+export function withWindows(text: EncodedText, windows: readonly EncodedText[]): EncodedText {
+  const shorter = {
+    ...text,
+    ids: windows.flatMap(({ ids }) => Array.from(ids)),
+    typeIds: windows.flatMap(({ typeIds }) => Array.from(typeIds)),
+    windows: windows.map(({ ids }) => ids.length),
+  };
+  known.set(shorter, windows);
+  return shorter;
+}
+
 export const windowCount = (texts: readonly EncodedText[]): number =>
   texts.reduce((count, { windows }) => count + (windows?.length ?? 1), 0);
 

@@ -13,6 +13,7 @@ import type { EncodedText } from '../batching/encode.ts';
 import { ClippedSums } from '../dp/dp-sgd.ts';
 import { priorOffsets } from '../linear/label-prior.ts';
 import type { FrozenModel } from '../head-first/frozen-model.ts';
+import { keyPassages } from '../head-first/key-passages.ts';
 import type { ModelSession } from '../model-session.ts';
 
 type Source = {
@@ -51,6 +52,7 @@ type Question = {
   readonly labelWeights?: readonly number[] | undefined;
   readonly labelOffsets?: readonly number[] | undefined;
   readonly isHeadOnly?: true | undefined;
+  readonly readsKeyPassages?: true | undefined;
 };
 
 type StepGradient = {
@@ -86,7 +88,7 @@ export class StepGradients {
    */
   async of(
     session: ModelSession,
-    { part, batch, labelWeights, labelOffsets, isHeadOnly, draw }: Question,
+    { part, batch, labelWeights, labelOffsets, isHeadOnly, readsKeyPassages, draw }: Question,
     parameters: Float32Array,
     signal?: AbortSignal,
   ): Promise<StepGradient> {
@@ -112,7 +114,7 @@ export class StepGradients {
     const examples = Math.max(1, labelledCount(rows, head));
     const dropout = { seed: seed * 65_536 + stream, step: part * 1024 };
     const { loss, gradients, tokens } = await session.step(
-      rows,
+      frozen && readsKeyPassages ? await keyPassages(await frozen(), rows, parameters, part, signal) : rows,
       rows.length,
       examples,
       parameters,

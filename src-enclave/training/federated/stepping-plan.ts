@@ -28,7 +28,11 @@ type ToTrain = {
 };
 
 /** What a server knows after the linear stage. `rounds` is the number of rounds that remain for fine-tuning. */
-export type AfterLinearStage = { readonly rounds: number; readonly isLong: boolean; readonly isUnsolved?: boolean };
+export type AfterLinearStage = {
+  readonly rounds: number;
+  readonly isLong: boolean;
+  readonly maxPasses?: number | undefined;
+};
 
 type StepLength = {
   readonly batch: number;
@@ -64,8 +68,7 @@ export function steppingPlan({
         { batch: isMasked ? Math.max(given, minBatchRows) : given, epochs: passes, ...rates },
         { rows, task, open, isLong: known.isLong, minBatchRows },
       );
-      const isExtended = known.isLong && known.isUnsolved === true && open.includes('epochs');
-      const { batch, epochs } = withPasses(recipe, task, rows, isExtended);
+      const { batch, epochs } = withPasses(recipe, task, rows, open.includes('epochs') ? known.maxPasses : undefined);
       const steps = Math.ceil((epochs * Math.ceil(rows / batch)) / known.rounds);
       return { batch, passes: epochs, steps, rateShare: recipe.learningRate };
     },

@@ -10,12 +10,12 @@ import { shifted, type FrozenModel } from './frozen-model.ts';
 
 /** Returns the parameters to start from, and the offsets that the loss adds to the logits from then on. */
 export function startFromHead(frozen: FrozenModel, texts: readonly EncodedText[], progress: ProgressOptions) {
-  const { labelSpace, encoder } = frozen;
+  const { labelSpace, encoder, lacksBias } = frozen;
   const { prior } = mixOf(texts, labelSpace.classes);
   return {
     labelOffsets: priorOffsets(prior, 'plain'),
     parameters: async (): Promise<Float32Array> => {
-      const fit = fitParts({ ...labelSpace, parts: ['head'], width: encoder.width, hasFolds: false });
+      const fit = fitParts({ ...labelSpace, parts: ['head'], width: encoder.width, hasFolds: false, lacksBias });
       const { outputs, parts } = await new LinearSite({ ...labelSpace, train: texts, encoder }).run(fit, progress);
       const head = Float64Array.from(headOf(outputs, expectDefined(parts[0], 'head')));
       return frozen.withHead(

@@ -3,6 +3,7 @@
 
 import { expectDefined } from '../../base/expect.ts';
 import { flatParameters } from '../../engine/parameter-layout.ts';
+import { isEncoder } from '../../model/config.ts';
 import { poolWindows } from '../../model/heads/window-pooling.ts';
 import type { ModelDefinition } from '../../model/model-definition.ts';
 import type { EncodedText } from '../batching/encode.ts';
@@ -11,20 +12,18 @@ import type { Encoder, ProgressOptions } from '../linear/site.ts';
 import type { ModelSession } from '../model-session.ts';
 import { addLossGradient, windowLogits, type HeadShape } from './dense-head.ts';
 
-/** Returns true if the head is a new linear layer with a bias, applied to one vector per window. */
+/** Returns true if the head is a new linear layer, applied to one vector per window. */
 export function hasLinearHead({ head }: Pick<ModelDefinition, 'head'>): boolean {
-  return (
-    head.kind === 'classification' &&
-    head.module === 'classifier' &&
-    head.pooling !== 'own' &&
-    head.pooling !== 'tokens' &&
-    !head.isPublished
-  );
+  return head.kind === 'classification' && head.pooling !== 'own' && head.pooling !== 'tokens' && !head.isPublished;
 }
 
-/** Returns true if a linear head is the only trained part of the model. */
+/** Returns true if an encoder's linear head is the only trained part of the model. */
 export function isLinearProbe(definition: ModelDefinition): boolean {
-  return hasLinearHead(definition) && definition.parameters.length === definition.headParameterNames.size;
+  return (
+    hasLinearHead(definition) &&
+    isEncoder(definition.config) &&
+    definition.parameters.length === definition.headParameterNames.size
+  );
 }
 
 /** Returns a copy of a head with `by` added to its bias. */
@@ -42,6 +41,8 @@ export class FrozenModel {
   readonly initial: Float32Array;
   readonly features: HeadShape;
   readonly labelSpace: LabelSpace;
+  /** True for a decoder. `headOf` then gives a bias of zero, and `withHead` ignores the bias. */
+  readonly lacksBias: boolean;
   /** The interface through which the linear stage uses this model. */
   readonly encoder: Encoder;
   readonly #vectors = new WeakMap<EncodedText, Float32Array>();
@@ -58,6 +59,7 @@ export class FrozenModel {
     if (head.kind !== 'classification' || !hasLinearHead(session.definition)) throw new TypeError('no linear head');
     this.session = session;
     this.initial = initial;
+    this.lacksBias = head.module === 'score';
     this.features = { width: config.hiddenSize, classes: head.classes };
     this.labelSpace = { classes: head.classes, isMultiLabel: head.isMultiLabel === true };
     this.encoder = {
@@ -118,17 +120,19 @@ export class FrozenModel {
   }
 
   get #headStart(): number {
-    return this.initial.length - (this.features.width + 1) * this.features.classes;
+    return this.initial.length - (this.features.width + (this.lacksBias ? 0 : 1)) * this.features.classes;
   }
 
   headOf(parameters: Float32Array): Float64Array {
-    return Float64Array.from(parameters.subarray(this.#headStart));
+    const head = new Float64Array((this.features.width + 1) * this.features.classes);
+    head.set(parameters.subarray(this.#headStart));
+    return head;
   }
 
   /** Returns a copy of `parameters` with this head. */
   withHead(head: Float64Array, parameters = this.initial): Float32Array {
     const all = parameters.slice();
-    all.set(head, this.#headStart);
+    all.set(head.subarray(0, all.length - this.#headStart), this.#headStart);
     return all;
   }
 

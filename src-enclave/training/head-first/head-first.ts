@@ -7,13 +7,14 @@ import { plusWords, type WordHead } from '../../model/heads/word-head.ts';
 import type { Decision } from '../../protocol/results/decision.ts';
 import type { Revised } from '../../protocol/wire/linear-sums.ts';
 import type { EncodedText } from '../batching/encode.ts';
-import { areLong } from '../batching/windows.ts';
 import type { Evaluator } from '../evaluation/evaluation.ts';
 import { foldsOf } from '../evaluation/folds.ts';
 import { canImprove, chooseModel } from '../linear/choose-model.ts';
 import { fitLinearStage, type Baseline, type KeptModel } from '../linear/fit-linear.ts';
 import { mixOf, priorOffsets } from '../linear/label-prior.ts';
 import { LinearSite, type ProgressOptions } from '../linear/site.ts';
+import { tuningPlan, type TuningPlan } from '../linear/tuning-plan.ts';
+import type { TrainerOptions } from '../trainer.ts';
 import type { FrozenModel } from './frozen-model.ts';
 import type { FineTuning } from '../../protocol/results/kept-model.ts';
 
@@ -34,15 +35,12 @@ export type Learned = {
   readonly logits: (texts: readonly EncodedText[]) => Promise<readonly Float64Array[]>;
 };
 
-/**
- * Trains the adapter and the head from `start`. `labelOffsets` are added to the logits in the loss.
- * @param isExtended True if training gets more epochs than planned. `withPasses` says how many.
- */
+/** Trains the adapter and the head from `start`. `labelOffsets` are added to the logits in the loss. */
 export type Tune<Event> = (
   texts: readonly EncodedText[],
   start: Float32Array,
   labelOffsets: Float32Array | null,
-  isExtended?: boolean,
+  afterLinear?: Pick<TuningPlan, 'maxPasses'> & Pick<TrainerOptions, 'passagesBy'>,
 ) => AsyncGenerator<Event, Float32Array, void>;
 
 export type ToLearn<Event> = ProgressOptions & {
@@ -92,8 +90,9 @@ async function* learnWithLinearStage<Event>(toLearn: ToLearn<Event>): AsyncGener
   if (onLinear) yield* onLinear(learnedOf(stage), !isTuned);
   if (!isTuned) return { ...learnedOf(stage), fineTuning: tune === null ? 'head-only' : 'not-needed' };
   const offsets = priorOffsets(mixOf(train, evaluator.labels.length).prior, 'plain');
-  const isExtended = toLearn.canExtend && stage.facts.isUnsolved && areLong(train);
-  const tuned = yield* tune(train, flatParameters(layout, stage.start), offsets, isExtended);
+  const { maxPasses, readsKeyPassages } = tuningPlan(stage.facts, task);
+  const afterLinear = { ...(toLearn.canExtend && { maxPasses }), passagesBy: readsKeyPassages && frozen };
+  const tuned = yield* tune(train, flatParameters(layout, stage.start), offsets, afterLinear);
   const kept = learnedOf(await site.run(chooseModel(task, stage, splitParameters(layout, tuned)), toLearn));
   return kept.isTuned
     ? { ...kept, fineTuning: 'kept', linear: learnedOf(stage) }

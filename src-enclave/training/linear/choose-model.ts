@@ -6,7 +6,16 @@ import { wordTensors } from '../../model/adapters/word-file.ts';
 import type { WordHead } from '../../model/heads/word-head.ts';
 import type { Decision } from '../../protocol/results/decision.ts';
 import { evaluateBlends, fitBlends, fitDecisions, type Blend, type HeldOut } from './fit-blend.ts';
-import { plus, priorOf, unblend, withHead, withScales, type KeptModel, type LinearTask } from './fit-linear.ts';
+import {
+  hasBias,
+  plus,
+  priorOf,
+  unblend,
+  withHead,
+  withScales,
+  type KeptModel,
+  type LinearTask,
+} from './fit-linear.ts';
 import { priorShare } from './label-prior.ts';
 import { withPrefix, type Fit } from './sums.ts';
 
@@ -82,7 +91,11 @@ export function* chooseModel(task: LinearTask, kept: KeptModel, tuned: NamedTens
   const [fitted = { blend: centre, loss: 0 }] = rows > 0 ? yield* fitBlends(heldOut, [{ centre, precision: 1 }]) : [];
   if (!(fitted.loss + (facts.isTuned ? 0 : costOfTuning) < before)) return kept;
 
-  const { scales, factorsOf, shift, calibrated } = unblend(heldOut, fitted.blend);
+  const { scales, factorsOf, shift, calibrated } = unblend(
+    heldOut,
+    fitted.blend,
+    hasBias(task) || model.words !== null,
+  );
   const [decision] = rows > 0 ? yield* fitDecisions(heldOut, [calibrated], { ...task, heldOutRows: rows }) : [];
   const words = model.words && rescaled(model.words, factorsOf(1));
   return {

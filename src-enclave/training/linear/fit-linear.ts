@@ -47,11 +47,13 @@ export type KeptModel = { readonly model: CompleteModel; readonly facts: KeptFac
 export type LinearTask = Pick<Evaluator, 'labels' | 'fitDecision'> & {
   readonly isMultiLabel: boolean;
   readonly revision?: Revised['revision'];
-  /** The names of the head's weight and bias among the adapter's tensors. */
+  /** The names of the head's weight and bias among the adapter's tensors. A decoder's head has no bias. */
   readonly headTensors: readonly string[];
   /** Set for structured extraction, whose linear stage fits the linear extractor instead. */
   readonly form?: Form | undefined;
 };
+
+export const hasBias = ({ headTensors }: LinearTask): boolean => headTensors.length > 1;
 
 /** A model has learned nothing that generalises if its held-out loss is at least this fraction of the label prior's. */
 const maxLossShare = 0.95;
@@ -59,9 +61,9 @@ const maxLossShare = 0.95;
 const costOfWords = 2;
 /**
  * The thresholds for `isUnsolved`: the linear model's held-out loss exceeds `lossShare` of the loss of predicting only the label
- * frequencies, and there are at least `minRows` training rows.
+ * frequencies, and there are at least `minRows` training rows. Runs of release 0.2.0 use `earlierLossShare`.
  */
-const unsolved = { lossShare: 0.5, minRows: 200 };
+const unsolved = { lossShare: 0.85, earlierLossShare: 0.5, minRows: 200 };
 const minRowsForDecision = 10;
 
 const noTerms = { terms: new Float32Array(0), idf: new Float32Array(0), weight: new Float32Array(0) };
@@ -91,7 +93,7 @@ export function asWordHead(
     bias.set(all.subarray(-bias.length).map((value, label) => value + (bias[label] ?? 0)));
     return { terms, idf, weight: all.slice(0, -bias.length) };
   });
-  return { ...words, bias, chars };
+  return { ...words, bias, chars, ...(parts[0]?.isScoped && { isScoped: true }) };
 }
 
 /** Returns a fitted head as the model stores it: weights [classes, width], then the bias. */
@@ -124,11 +126,14 @@ export const plus = (values: Float32Array, more: ArrayLike<number>): Float32Arra
 /**
  * Converts a blend to the form of a saved model. The adapter's logits keep the weight 1, because pooling over windows is not linear, and
  * the blend's scale goes into the decision instead. The saved model's logits include `priorShare` of the label prior.
+ * @param canShift False if the model has neither a bias nor a word head that could hold the blend's offsets.
  */
-export function unblend({ outputs, prior }: HeldOut, blend: Blend) {
+export function unblend({ outputs, prior }: HeldOut, blend: Blend, canShift: boolean) {
   const count = prior.length;
   const scales = blend.slice(0, count);
-  const offsets = blend.slice(-count).map((offset, at) => offset - (1 - priorShare) * (prior[at] ?? 0));
+  const offsets = blend
+    .slice(-count)
+    .map((offset, at) => (canShift ? offset - (1 - priorShare) * (prior[at] ?? 0) : 0));
   const relative = (values: Float64Array): Float64Array => values.map((value, at) => value / (scales[at] ?? 1));
   return {
     scales: [...scales],
@@ -199,7 +204,14 @@ export function* fitLinearStage(task: LinearTask, initial: NamedTensors, countsW
   const [, width = 0] = task.headTensors.map((name) => initial.get(name)?.shape).find((one) => one?.length === 2) ?? [];
   const blended: readonly LinearPart[] = countsWords ? ['head', 'words', 'chars'] : ['head'];
   const parts: readonly LinearPart[] = countsWords ? [...blended, 'baseline'] : blended;
-  const fitted = yield* fitParts({ ...partsOptions(task), parts, width, hasFolds: true, revision: task.revision });
+  const fitted = yield* fitParts({
+    ...partsOptions(task),
+    parts,
+    width,
+    hasFolds: true,
+    revision: task.revision,
+    lacksBias: !hasBias(task),
+  });
   const { outputs, counts } = fitted;
   const { heldOut, meanOf, priorLoss } = outOfFold(fitted);
 
@@ -208,7 +220,8 @@ export function* fitLinearStage(task: LinearTask, initial: NamedTensors, countsW
   if (!headOnly || !all) throw new TypeError('a blend is missing');
   const hasWords = countsWords && all.loss + costOfWords < headOnly.loss;
   const best = hasWords ? all : headOnly;
-  const [alone, together] = [unblend(heldOut, headOnly.blend), unblend(heldOut, best.blend)];
+  const alone = unblend(heldOut, headOnly.blend, hasBias(task));
+  const together = unblend(heldOut, best.blend, hasBias(task) || hasWords);
   const toDecide = [together.calibrated, ...(countsWords ? [meanOf(['baseline'], 0)] : [])];
   const [decision, ofBaseline = null] = yield* fitDecisions(heldOut, toDecide, { ...task, heldOutRows: counts.rows });
 
@@ -220,7 +233,9 @@ export function* fitLinearStage(task: LinearTask, initial: NamedTensors, countsW
   const words = hasWords ? asWordHead(outputs, fitted.parts.slice(1, 3), [1, 2].map(together.factorsOf)) : null;
   const restOfShift = together.shift.map((shift, label) => shift - (alone.shift[label] ?? 0));
   const { positive } = outputs;
-  const isUnsolved = best.loss > unsolved.lossShare * priorLoss && counts.rows >= unsolved.minRows;
+  const isUnsolved =
+    best.loss > (task.revision ? unsolved.lossShare : unsolved.earlierLossShare) * priorLoss &&
+    counts.rows >= unsolved.minRows;
   const hasLearned = best.loss < maxLossShare * priorLoss;
   return {
     model: {

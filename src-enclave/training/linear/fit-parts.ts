@@ -3,8 +3,9 @@
 
 import { expectDefined } from '../../base/expect.ts';
 import { vectorOf, type NamedTensor } from '../../base/named-tensors.ts';
+import { dot } from '../../base/sums.ts';
 import { findingLabel } from '../../protocol/results/decision.ts';
-import { minTermPeople, type LinearPart, type Revised } from '../../protocol/wire/linear-sums.ts';
+import { countsByScope, minTermPeople, type LinearPart, type Revised } from '../../protocol/wire/linear-sums.ts';
 import { fitRatios } from './fit-ratios.ts';
 import { fitVocabularies, reader, type KindVocabulary } from './fit-vocabulary.ts';
 import { balancedWeights } from './label-prior.ts';
@@ -23,6 +24,12 @@ export const settings = {
   baseline: { penalty: 0.05, maxEvaluations: 24 },
 };
 
+/** A label's few terms carry the whole norm of a row, so they need a stronger penalty than the dense word models of release 0.2.0. */
+const sparsePenalty = 1;
+
+const penaltyOf = (part: LinearPart, { revision }: Revised): number =>
+  revision && (part === 'words' || part === 'chars') ? sparsePenalty : settings[part].penalty;
+
 export type PartsOptions = LabelSpace & {
   readonly parts: readonly LinearPart[];
   /** The length of the encoder's vectors, or 0 without a head. */
@@ -34,6 +41,8 @@ export type PartsOptions = LabelSpace & {
    */
   readonly minPeople?: number;
   readonly hasFolds: boolean;
+  /** True for a decoder's head, which has no bias in transformers. */
+  readonly lacksBias?: boolean;
   readonly revision?: Revised['revision'];
 };
 
@@ -49,6 +58,8 @@ export type FittedPart = {
   readonly name: LinearPart;
   /** The vocabulary of a word-count model, or null for the head on the encoder's vectors. */
   readonly vocabulary: KindVocabulary | null;
+  /** True if the model counts words by their scope. */
+  readonly isScoped: boolean;
   /** The model fitted on all rows, with the shape [features + 1, outputs]. Its logits assume balanced labels. */
   readonly weights: Float32Array;
   /** What a site needs to score its rows out of fold. */
@@ -96,6 +107,27 @@ function standardised(mean: Float64Array, spread: number, count: number): Rescal
   };
 }
 
+/**
+ * Moves the bias into the weights, along the mean vector. A decoder's vectors are normalised and share a large common part, so their
+ * projection on the mean is nearly constant.
+ */
+function withoutBias({ toWeights, toGradient }: Rescaling, mean: Float64Array, count: number): Rescaling {
+  const [bias, square] = [mean.length * count, Math.max(1e-12, dot(mean, mean))];
+  const along = (at: number): number => (mean[Math.floor(at / count)] ?? 0) / square;
+  return {
+    toWeights: (point, model) =>
+      toWeights(point, model).map((weight, at, all) =>
+        at < bias ? weight + along(at) * (all[bias + (at % count)] ?? 0) : 0,
+      ),
+    toGradient: (gradient, model) => {
+      gradient.fill(0, bias);
+      for (let at = 0; at < bias; at++)
+        gradient[bias + (at % count)] = (gradient[bias + (at % count)] ?? 0) + along(at) * (gradient[at] ?? 0);
+      return toGradient(gradient, model);
+    },
+  };
+}
+
 /** Scales the features by their naive Bayes log-count ratios. Without ratios, the features are unchanged. */
 function weighted(ratios: readonly Float32Array[] | undefined): Rescaling {
   const scale = (values: Float64Array, model: number): Float64Array => {
@@ -125,7 +157,8 @@ function* describeParts(options: PartsOptions, models: number) {
   const mean = next(width).map((total) => total / wideUnits / Math.max(1, windows));
   const meanSquare = squares / 256 / Math.max(1, windows);
   const variance = mean.reduce((rest, value) => rest - value * value, meanSquare);
-  const head = standardised(mean, Math.sqrt(Math.max(variance, 1e-6 * meanSquare, 1e-12)), count);
+  const centred = standardised(mean, Math.sqrt(Math.max(variance, 1e-6 * meanSquare, 1e-12)), count);
+  const head = options.lacksBias ? withoutBias(centred, mean, count) : centred;
 
   const kindOf = (part: LinearPart) => (part === 'baseline' ? 'words' : part);
   const kinds = [...new Set(options.parts.map(kindOf))].filter((kind) => kind !== 'head');
@@ -208,7 +241,7 @@ export function* fitParts(options: PartsOptions): Fit<FittedParts> {
       if (!open.includes(part)) return pointsOf(part).map(() => null);
       const [losses, matrix] = [nextLosses(models), nextMatrix(sizeOf(part))];
       // A softmax spreads a difference of logits over two weights, which halves its penalty.
-      const penalty = settings[part.name].penalty * (isSoftmax(outputs) ? 2 : 1);
+      const penalty = penaltyOf(part.name, options) * (isSoftmax(outputs) ? 2 : 1);
       return pointsOf(part).map((point, model) => {
         const plain = { value: (losses[model] ?? 0) / wideUnits, gradient: gradientOf(matrix, part, model, count) };
         return withPenalty(plain, point, penalty, count);
@@ -225,7 +258,14 @@ export function* fitParts(options: PartsOptions): Fit<FittedParts> {
   const fitted = parts.map((part): FittedPart => {
     const own = ofPart(points, part);
     const { name, vocabulary } = part;
-    return { name, vocabulary, weights: matrixOf(part, own.slice(0, 1), count).values, tensors: tensorsOf(part, own) };
+    const isScoped = countsByScope(name, options);
+    return {
+      name,
+      vocabulary,
+      isScoped,
+      weights: matrixOf(part, own.slice(0, 1), count).values,
+      tensors: tensorsOf(part, own),
+    };
   });
   return { outputs, counts, parts: fitted };
 }

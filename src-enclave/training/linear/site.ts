@@ -9,7 +9,7 @@ import { groupBy } from '../../base/group-by.ts';
 import type { NamedTensor, NamedTensors } from '../../base/named-tensors.ts';
 import { wordHeadOf } from '../../model/adapters/word-file.ts';
 import { countTerms, tfIdf, wordLogits, type SparseRow, type TermKind } from '../../model/heads/word-head.ts';
-import type { LinearPart, LinearQuery, Revised } from '../../protocol/wire/linear-sums.ts';
+import { countsByScope, type LinearPart, type LinearQuery, type Revised } from '../../protocol/wire/linear-sums.ts';
 import type { EncodedText } from '../batching/encode.ts';
 import { windowCount } from '../batching/windows.ts';
 import { countLabels } from '../collapse-detection.ts';
@@ -187,7 +187,11 @@ export class LinearSite {
           return terms.addTerms('words', features);
         }
         const rows = own.map(sourceOf);
-        terms.addPerson(redaction ? rows.map((texts) => texts.map(redaction.withoutIdentifiers)) : rows, kinds);
+        terms.addPerson(
+          redaction ? rows.map((texts) => texts.map(redaction.withoutIdentifiers)) : rows,
+          kinds,
+          this.#options,
+        );
       });
       return terms;
     });
@@ -295,7 +299,7 @@ export class LinearSite {
   }
 
   async #model(part: LinearPart, tensors: NamedTensors, count: number) {
-    const { rows, width } = await this.#features(part === 'baseline' ? 'words' : part, tensors);
+    const { rows, width } = await this.#features(part, tensors);
     const { values: matrix } = tensorIn(tensors, `${part}/weights`);
     const weights: PartWeights = { matrix, columns: matrix.length / (width + 1) };
     if (weights.columns !== count && weights.columns !== (folds + 1) * count) throw malformed();
@@ -304,10 +308,11 @@ export class LinearSite {
 
   /** Returns the windows of each training row as features. */
   async #features(
-    kind: TermKind | 'head',
+    part: LinearPart,
     tensors: NamedTensors,
   ): Promise<{ readonly rows: readonly (readonly SparseRow[])[]; readonly width: number }> {
     const { train, encoder } = this.#options;
+    const [kind, isScoped] = [part === 'baseline' ? 'words' : part, countsByScope(part, this.#options)];
     if (kind === 'head') {
       const { width, vectors } = expectDefined(encoder, 'encoder');
       const places = Uint16Array.from({ length: width }, (_, place) => place);
@@ -321,8 +326,8 @@ export class LinearSite {
     }
     const terms = tensorIn(tensors, `${kind}/terms`).values;
     const idf = tensorIn(tensors, `${kind}/idf`, terms.length).values;
-    const rows = await this.#remembered(kind, [terms, idf], () =>
-      this.#each(train, (text) => [tfIdf({ terms, idf }, countTerms(kind, sourceOf(text)))]),
+    const rows = await this.#remembered(part, [terms, idf], () =>
+      this.#each(train, (text) => [tfIdf({ terms, idf }, countTerms(kind, sourceOf(text), isScoped))]),
     );
     return { rows, width: terms.length };
   }

@@ -1,0 +1,38 @@
+// Splits a text into words, and sorts them into those that are affirmed, those that are denied or hypothetical, and those about a relative.
+// The word model counts each group separately, so "no carcinoma" never earns the weight of "carcinoma". The method is that of ConText
+// (Harkema et al. 2009): a cue governs the neighbouring words of its clause. It knows English cues and the commonest German and Spanish
+// ones. These patterns are part of the adapter format, and docs/adapter-format.md has them in Python.
+
+/** Chinese has no spaces, so each character counts as a word. */
+const wordPattern = /[\u3400-\u9FFF]|(?:(?![\u3400-\u9FFF])[\p{L}\p{N}])+/gu;
+
+export const splitWords = (text: string): readonly string[] => text.toLowerCase().match(wordPattern) ?? [];
+
+/** A line that is followed by a lower-case letter was only wrapped. */
+const sentenceEnd = /[.;!?](?![0-9])|\n(?! *[a-z])/;
+const newClause =
+  / (?=(?:but|however|although|except|despite|only|who|which|present(?:ed|s|ing)|admitted|aber|jedoch|pero|que) )/;
+
+const relative =
+  '(?:grand)?(?:mother|father|parent)s?|sisters?|brothers?|siblings?|aunts?|uncles?|cousins?|mutter|vater|madre|padre';
+const family = `family history|fhx|familienanamnese|antecedentes familiares|${relative}`;
+const before =
+  'no|not|never|neither|nor|without|den(?:y|ies|ied)|negative for|free of|absence of|rather than|prevent|risk of|if|kein(?:e[mnrs]?)?|ohne|nicht|ausschluss|sin|niega';
+const around =
+  'ruled out|excluded|unlikely|prophylaxis|prevention|ausgeschlossen|(?:is|are|was|were) (?:absent|negative|not)';
+const [earlier, later] = ['(?: [^ ]+){0,6}?', '(?: [^ ]+){0,10}'];
+const scopes = new RegExp(
+  `((?: (?:${before})(?! change | improvement )|${earlier} (?:${around}))(?= )${later})` +
+    `|((?:${earlier} in (?:his|her|the) (?:family|${relative})| (?:${family}))(?= )${later})`,
+);
+
+/** Returns three lists of words: the affirmed ones, the denied or hypothetical ones, and those about a relative. */
+export function wordsByScope(text: string): readonly (readonly string[])[] {
+  const found: string[][] = [[], [], []];
+  for (const sentence of text.split(sentenceEnd))
+    for (const clause of splitWords(sentence).join(' ').split(newClause))
+      // Splitting also returns the pattern's two groups, of which one is undefined.
+      for (const [place, piece = ''] of ` ${clause} `.split(scopes).entries())
+        for (const word of piece.split(' ')) if (word !== '') found[place % found.length]?.push(word);
+  return found;
+}

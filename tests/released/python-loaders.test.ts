@@ -1,0 +1,77 @@
+// Runs the Python loader of each released manual on newly trained adapters. It needs CLOISTER_PYTHON, which .ci/peft provides.
+
+import { execFileSync } from 'node:child_process';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { parse } from 'csv-parse/sync';
+import { expect, it } from 'vitest';
+import { z } from 'zod';
+import { cliHere } from '../support/cli-here.ts';
+import { temporaryFolder } from '../support/temporary-folder.ts';
+
+const root = join(import.meta.dirname, '../..');
+const python = process.env['CLOISTER_PYTHON'];
+const released = (commit: string): string =>
+  readFileSync(join(root, `tests/fixtures/released/loaders/${commit}.py`), 'utf8');
+const today = [...readFileSync(join(root, 'docs/adapter-format.md'), 'utf8').matchAll(/```python\n(.*?)```/gs)]
+  .flatMap(([, code = '']) => (code.includes('def ') ? code : []))
+  .join('\n');
+
+const program = `
+import json, sys
+given, results = json.load(sys.stdin), []
+for code in given["loaders"]:
+    exec(code, own := {})
+    model = own["load"](given["base"], given["folder"])
+    try:
+        if "logits" in own: results.append(own["predict"](*model, given["texts"]))
+        else: results.append([own["predict"](*model, text)[1][1] for text in given["texts"]])
+    except KeyError as error:
+        results.append(str(error))
+print(json.dumps(results))`;
+
+// The encoder hardly tells these codes apart, so the word features are kept unless they are switched off.
+const codeOf = (row: number): string => ['qxzj', 'xqjz', 'zjqx', 'jzxq', 'qzxj', 'xjqz'][row % 6] ?? '';
+const signs = 'cough rash fever nausea headache gout anaemia'.split(' ');
+const texts = [
+  'She fell. Code xqjz.',
+  'No xqjz and no cough.',
+  `${'He has a dry cough and a rash. '.repeat(12)}Code qxzj.`,
+];
+
+it.runIf(python).each([
+  ['--adapter head', true],
+  ['--epochs 1 --no-words', false],
+])('after train %s, each loader predicts as Cloister does or stops', async (flags, hasWords) => {
+  const folder = temporaryFolder();
+  const rows = Array.from(
+    { length: 120 },
+    (_, row) =>
+      `${row % 2 && !hasWords ? 'She fell. ' : ''}Day ${row} of ${signs[row % 7]}. Code ${codeOf(row)}.,${row % 2 ? 'yes' : 'no'}`,
+  );
+  writeFileSync(join(folder, 'notes.csv'), ['note,label', ...rows].join('\n'));
+  writeFileSync(join(folder, 'new.csv'), ['note', ...texts].join('\n'));
+  for (const line of [
+    `train --data notes.csv --task classification --label label ${flags} --out run`,
+    'predict --adapter run --data new.csv --out said.csv',
+  ]) {
+    const words = `${line} --text note --engine onnx --arithmetic float32`.split(' ');
+    expect(await cliHere(words, folder, join(folder, 'home'))).toMatchObject({ exitCode: 0 });
+  }
+  const said = z
+    .array(z.object({ answer: z.string(), probability: z.coerce.number() }))
+    .parse(parse(readFileSync(join(folder, 'said.csv')), { columns: true, bom: true }));
+  const expected = said.map(({ answer, probability }) =>
+    expect.closeTo(answer === 'yes' ? probability : 1 - probability, 3),
+  );
+
+  const loaders = [today, ...['dbc6a2d', 'fee0670', '6ebedaf'].map(released)];
+  const given = { loaders, texts, base: join(root, 'assets/models/minilm-med'), folder: join(folder, 'run/adapter') };
+  const printed = execFileSync(python ?? '', ['-c', program], { input: JSON.stringify(given), encoding: 'utf8' });
+  // The oldest loader knows neither word features nor calibration, and returns the labels of the adapter alone.
+  expect(JSON.parse(printed)).toEqual(
+    hasWords
+      ? [expected, "'bias'", "'bias'", expect.any(Array)]
+      : [expected, expected, expected, said.map(({ answer }) => answer)],
+  );
+});
