@@ -4,7 +4,7 @@ import { resolve } from 'node:path';
 import { expectDefined } from '../base/expect.ts';
 import { weightsFileName } from '../model/adapters/revealing-files.ts';
 import { filesToPassOn } from '../runs/release/adapter-facts.ts';
-import { filesSection, type CardContent } from '../runs/release/model-card.ts';
+import { withPeftFiles, type CardContent } from '../runs/release/model-card.ts';
 import { releaseModel, type ReleaseRequest } from '../runs/release/release-model.ts';
 import type { LocalRecords } from '../runs/release/withdrawals.ts';
 import { fileOf } from './export-parts.ts';
@@ -23,7 +23,7 @@ export async function exportAdapter({ out, card, ...request }: AdapterExport, re
     const facts = expectDefined(release.adapter ?? undefined, 'adapter');
     const files = [
       ...[...filesToPassOn(request.adapter, facts)].map(([name, bytes]) => fileOf(name, bytes)),
-      fileOf('README.md', release.card({ ...card, sections: [...card.sections, filesSection(facts)] })),
+      fileOf('README.md', release.card(withPeftFiles(card, facts))),
     ];
     const beforeShown = async (written: readonly WrittenFile[]): Promise<void> =>
       await release.log(

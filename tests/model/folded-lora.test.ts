@@ -16,6 +16,7 @@ import {
 } from '../../src-enclave/model/weights/safetensors-file.ts';
 import { openAdapter } from '../../src-enclave/runs/open-adapter.ts';
 import { storedAdapterHash } from '../../src-enclave/runs/provenance/read-lineage.ts';
+import { modelCard, withPeftFiles } from '../../src-enclave/runs/release/model-card.ts';
 import { defineModel } from '../../src-enclave/runs/run-model.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 
@@ -119,4 +120,14 @@ it('reads schema 2 and asks for a newer Cloister for schema 3', async () => {
   expect(readSidecar(folder)?.schema).toBe(2);
   changeSidecar(folder, { schema: 3, labels: undefined });
   expect(() => readSidecar(folder)).toThrow(/needs a newer version of Cloister/);
+});
+
+it.each([
+  ['lora', 'minilm-med'],
+  ['prompt', 'minilm-clinical'],
+])('gives the card of a %s adapter the base model %s', async (adapter, base) => {
+  const sidecar = readSidecar((await saved({ adapter })).folder);
+  const content = { title: 'Adapter', baseModel: clinical.name, tags: [], introduction: [], sections: [] };
+  const card = modelCard(withPeftFiles(content, { sidecar, filesWithoutNoise: [] }), { adapter: null });
+  expect(card).toContain(`base_model: "${base}"`);
 });

@@ -16,7 +16,7 @@ import { unpackModel, fineTuningIn } from '../../training/linear/published-model
 import { openStudyModel, type StudyModel } from '../hospital/hospital-model.ts';
 import { officeLineage } from '../../runs/provenance/office-lineage.ts';
 import { adapterFacts } from '../../runs/release/adapter-facts.ts';
-import { filesSection, modelCard } from '../../runs/release/model-card.ts';
+import { modelCard, withPeftFiles } from '../../runs/release/model-card.ts';
 import { officeCardContent } from './study-card.ts';
 import { writeOfficeReport } from './office-report.ts';
 import { readDecision } from '../../model/adapters/decision-file.ts';
@@ -77,7 +77,7 @@ export class OfficeResults {
       const published = unpackModel(adapter, wordColumns(terms.recipe));
       await savePublishedModel(part, trained, facts, published);
       const [content, saved] = [officeCardContent(terms, round, view), adapterFacts(part, lineage)];
-      const card = modelCard({ ...content, sections: [...content.sections, filesSection(saved)] }, { adapter: saved });
+      const card = modelCard(withPeftFiles(content, saved), { adapter: saved });
       await writeFileAtomically(join(part, 'README.md'), card);
       // Renaming makes the folder appear either complete or not at all.
       await rename(part, folder);

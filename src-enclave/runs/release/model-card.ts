@@ -2,6 +2,7 @@
 // training used differential privacy, the card omits everything that was computed from rows without that protection.
 
 import { decisionFileName } from '../../model/adapters/decision-file.ts';
+import { clinicalModel, generalModel } from '../../protocol/options/built-in-models.ts';
 import type { Lineage, Training } from '../../protocol/results/provenance.ts';
 import type { AdapterFacts } from './adapter-facts.ts';
 import {
@@ -41,15 +42,22 @@ type CardSubject = {
 
 export const bullets = (lines: readonly string[]): readonly string[] => lines.map((line) => `- ${line}`);
 
-/** Returns the section that explains the files of an adapter in PEFT's layout. */
-export function filesSection({ filesWithoutNoise }: AdapterFacts): CardSection {
+/** Completes the card of an adapter in PEFT's layout: it explains the files, and names the base model on which PEFT must load them. */
+export function withPeftFiles(
+  content: CardContent,
+  { filesWithoutNoise, sidecar }: Pick<AdapterFacts, 'filesWithoutNoise' | 'sidecar'>,
+): CardContent {
+  const isFolded = sidecar?.folded !== undefined;
+  const folded = `Load this adapter on ${generalModel}. Its weights already include the LoRA that turns that model into ${clinicalModel}.`;
   const decision = '`decision.json` holds the calibration and the threshold. PEFT does not apply them.';
+  const lines = [
+    'PEFT reads `adapter_config.json` and `adapter_model.safetensors`. `cloister.json` holds the provenance record and the settings that PEFT has no field for.',
+    ...(filesWithoutNoise.includes(decisionFileName) ? [decision] : []),
+  ];
   return {
-    title: 'Files',
-    lines: [
-      'PEFT reads `adapter_config.json` and `adapter_model.safetensors`. `cloister.json` holds the provenance record and the settings that PEFT has no field for.',
-      ...(filesWithoutNoise.includes(decisionFileName) ? [decision] : []),
-    ],
+    ...content,
+    ...(isFolded && { baseModel: generalModel, introduction: [...content.introduction, folded] }),
+    sections: [...content.sections, { title: 'Files', lines }],
   };
 }
 
