@@ -52,4 +52,6 @@ it.each([
   expect(testCountsLength(countedIn(terms))).toBe((testCountsLength(terms.recipe) / 4) * models);
   const listed = describeDisclosures(terms, { hasNoise: false }).map(({ says }) => inWords(says));
   expect(listed.join().includes('its linear stage')).toBe(models === 5);
+  const reveals = JSON.stringify(describeDisclosures(terms, { hasNoise: false }));
+  expect(reveals.includes('wordSumsRevealPeople')).toBe(revision === 2);
 });

@@ -260,9 +260,16 @@ const table: Readonly<Record<DisclosureKind, (study: Study) => Entry | false>> =
       sentence(study.terms.recipe.form ? 'forms.terms.wordSums' : 'disclosures.wordSums', {
         size: study.terms.steps.linear.maxBytes,
       }),
-      sentence(study.terms.recipe.form ? 'forms.terms.wordSumsReveal' : 'disclosures.wordSumsReveal', {
-        people: minTermPeople,
-      }),
+      sentence(
+        study.terms.recipe.form
+          ? 'forms.terms.wordSumsReveal'
+          : study.terms.steps.linear.revision
+            ? 'disclosures.wordSumsRevealPeople'
+            : 'disclosures.wordSumsReveal',
+        {
+          people: minTermPeople,
+        },
+      ),
     ),
 
   'feasibility-counts': ({ mode, terms }) =>

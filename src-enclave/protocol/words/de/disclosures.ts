@@ -45,6 +45,8 @@ export const disclosures = {
   wordSums: 'bei wie vielen Personen jedes Wort und Zeichen-n-Gramm außerhalb der gefundenen Identifikatoren vorkommt',
   wordSumsReveal:
     'Der Server sieht die Wörter und n-Gramme mit einem Schlüssel verschleiert, den nur die Krankenhäuser und die Studienleitung haben. Er erfährt, welche davon bei {{people}} oder mehr Personen vorkommen und in wie vielen Zeilen je Label sie stehen',
+  wordSumsRevealPeople:
+    'Der Server sieht die Wörter und n-Gramme mit einem Schlüssel verschleiert, den nur die Krankenhäuser und die Studienleitung haben. Er erfährt, welche davon bei {{people}} oder mehr Personen vorkommen, und bei wie vielen Personen und Zeilen je Label, auch wenn es nur wenige sind. Verneinte und auf Angehörige bezogene Wörter werden getrennt gezählt. Die Krankenhäuser und die Studienleitung erhalten die TF-IDF-Baseline, die alle diese Wörter für jedes Label gewichtet, das {{people}} oder mehr Personen haben',
   feasibility: 'vor dem Training: wie viele Zeilen und Personen Sie haben und wie viele Zeilen jedes Label haben',
   feasibilityReveals:
     'Zahlen unter {{smallest}} werden der Studienleitung und den Krankenhäusern nicht gezeigt. Das Training beginnt erst, wenn die Studienleitung es startet',

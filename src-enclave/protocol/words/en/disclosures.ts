@@ -40,6 +40,8 @@ export const disclosures = {
   wordSums: 'for each word and character n-gram, how many people’s texts contain it, excluding detected identifiers',
   wordSumsReveal:
     'The server sees the words and n-grams disguised by a key that only the hospitals and the study office have. It learns which ones occur in the texts of {{people}} or more people, and in how many rows with each label those occur',
+  wordSumsRevealPeople:
+    'The server sees the words and n-grams disguised by a key that only the hospitals and the study office have. It learns which ones occur in the texts of {{people}} or more people, and for how many people and rows with each label, however few. Words that are denied or about a relative are counted separately. The hospitals and the study office receive the TF-IDF baseline, which weighs all of these words for each label that {{people}} or more people have',
   feasibility: 'before training: how many rows and people you have, and how many rows have each label',
   feasibilityReveals:
     'Counts below {{smallest}} are not shown to the study office or the hospitals. Training begins only when the study office starts it',
