@@ -35,6 +35,7 @@ export class RunHistory {
   /** The last version at which an existing entry was replaced. */
   replacedVersion = 0;
   #step = 0;
+  #federatedSteps = 0;
 
   apply(event: RunEvent): void {
     switch (event.kind) {
@@ -45,6 +46,7 @@ export class RunHistory {
         return;
       case 'step':
         this.#step = event.step;
+        if (event.setting === 'federated') this.#federatedSteps = Math.max(this.#federatedSteps, event.step);
         return;
       case 'evaluation': {
         const afterStep = event.setting === 'train' ? this.#step : 0;
@@ -76,6 +78,18 @@ export class RunHistory {
     const isMain = ({ setting, hospital, split }: EvaluationEvent): boolean =>
       (setting === 'federated' || setting === 'train') && hospital === null && split === 'test';
     return [...this.evaluations.values()].findLast(isMain) ?? null;
+  }
+
+  /**
+   * The epochs that a finished run trained for after its linear stage, to one decimal place. The plan cannot state them, because they depend
+   * on that stage's result. Undefined for all other runs.
+   */
+  get epochsRun(): number | undefined {
+    if (this.plan === null || this.result === null) return undefined;
+    const { data, training, federation } = this.plan;
+    if ((federation ? federation.linear : training.headFirst) === undefined) return undefined;
+    const steps = federation ? this.#federatedSteps : this.#step;
+    return Math.round((10 * steps) / Math.ceil(data.train / training.batchSize)) / 10;
   }
 
   /** Adds the confusion-based metrics that the results of older versions lack, using the matrices in their evaluations. */

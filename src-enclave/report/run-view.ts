@@ -30,6 +30,7 @@ export type RunView = {
   readonly hospitals: readonly Hospital[];
   /** The training steps, sorted by round and then by step. */
   readonly steps: readonly EventOf<'step'>[];
+  readonly epochsRun: RunHistory['epochsRun'];
   readonly evaluations: readonly EvaluationEvent[];
   /** The test set evaluation of the run's main model. Null if there is none. */
   readonly test: EvaluationEvent | null;
@@ -75,6 +76,7 @@ export function viewRun(events: readonly RunEvent[], language: ResultLanguage = 
     isResumed,
     hospitals: plan.federation?.hospitals ?? [],
     steps: stepsOf(events),
+    epochsRun: told.epochsRun,
     evaluations: [...told.evaluations.values()],
     test,
     contributions,

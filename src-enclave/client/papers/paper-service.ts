@@ -19,6 +19,7 @@ import { noProgress, withEvent } from '../../protocol/study/study-progress.ts';
 import { currentToLabel } from '../../registry/labelling-descriptions.ts';
 import { datasetAgreement } from '../../registry/second-labels.ts';
 import type { Manuscript } from '../../report/paper/exhibits.ts';
+import { passesIn } from '../../protocol/study/rows-used.ts';
 import { factsOfRun } from '../../report/paper/facts-of-run.ts';
 import {
   factsOfHospital,
@@ -85,7 +86,8 @@ export function paperHandlers({ dataRoot, runs, studies, hospital: { vault } }: 
     const end = events.map(({ event }) => event).findLast((event) => event.kind === 'finished');
     if (end === undefined) throw notFinished();
     const progress = events.reduce((known, event) => withEvent(known, event, false), noProgress(0));
-    return factsOfHospital(study, progress, end.rounds, await datasetOf(vault, study.agreement?.registered?.dataset));
+    const dataset = await datasetOf(vault, study.agreement?.registered?.dataset);
+    return factsOfHospital(study, progress, end.rounds, dataset, passesIn(events.map(({ event }) => event)));
   };
   const manuscriptOf = async (request: Request): Promise<Manuscript> => {
     const { language } = request;

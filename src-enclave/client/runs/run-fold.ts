@@ -53,7 +53,7 @@ export class RunFold {
 
   get facts(): RunFacts {
     const { kind, model, dataset, adapter, rank, method, hospitals, rounds } = this.#expected;
-    const { plan, result, roundsDone, isResumed } = this.#history;
+    const { plan, result, roundsDone, epochsRun, isResumed } = this.#history;
     return {
       kind: plan?.command ?? kind,
       seconds: result?.seconds ?? null,
@@ -67,6 +67,7 @@ export class RunFold {
       hospitals: plan === null ? hospitals : (plan.federation?.hospitals.length ?? 0),
       rounds: plan === null ? rounds : (plan.federation?.rounds ?? 0),
       roundsDone,
+      ...(epochsRun !== undefined && { epochsRun }),
       federated: result?.federated ?? null,
       localOnly: result?.localOnly ?? null,
       centralised: result?.centralised ?? null,

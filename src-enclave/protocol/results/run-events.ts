@@ -156,10 +156,7 @@ export const planSchema = z.object({
       .object({
         words: z.boolean(),
         revision: revisionSchema,
-        /**
-         * True if the texts are long, and training may run more epochs than planned when the linear models that are fitted first leave a
-         * high loss.
-         */
+        /** True if the texts are long, and the linear stage decides the number of epochs (training/linear/tuning-plan.ts). */
         canExtend: z.literal(true).optional(),
       })
       .optional(),
@@ -199,6 +196,10 @@ export function plannedRecipe({ seed, data, adapter, training }: RunPlan) {
   const { batchSize: batch, warmupFraction: warmup } = training;
   return { ...adapter, ...training, adapter: adapter.kind, system: data.system, seed, batch, warmup };
 }
+
+/** Returns true if the linear stage decides the main model's epochs, so that `training.epochs` is only their minimum. */
+export const areEpochsOpen = ({ training, federation }: RunPlan): boolean =>
+  training.headFirst?.canExtend === true && (federation === null || federation.linear !== undefined);
 
 export const stepNumbers = {
   loss: z.number(),

@@ -87,6 +87,8 @@ export const runSummarySchema = z.object({
   hospitals: count,
   rounds: count,
   roundsDone: count,
+  /** The epochs that followed the linear stage, over all rounds. Only a finished run with that stage has them. */
+  epochsRun: z.number().optional(),
   /** The test metrics of each setting. Null until the run has finished. */
   federated: metricsSchema.nullable(),
   localOnly: metricsSchema.nullable(),

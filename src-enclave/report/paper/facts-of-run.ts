@@ -3,7 +3,7 @@
 import { productVersion } from '../../base/assets.ts';
 import { Failure } from '../../base/failure.ts';
 import { adapterSentence, optionClauses } from '../../protocol/options/recorded.ts';
-import { plannedRecipe, type RunPlan } from '../../protocol/results/run-events.ts';
+import { areEpochsOpen, plannedRecipe, type RunPlan } from '../../protocol/results/run-events.ts';
 import { mainMetrics } from '../../protocol/results/run-finding.ts';
 import type { RunRecord } from '../../protocol/results/run-record.ts';
 import { clauses } from '../../protocol/words/sentence.ts';
@@ -21,8 +21,8 @@ function trainingOf(plan: RunPlan): Training {
     adapter: adapterSentence(recipe),
     isLora: adapter.kind === 'lora',
     settings: clauses(optionClauses('adapter', recipe), optionClauses('training', recipe)),
-    epochs: training.epochs,
-    linear: linear ? { words: linear.words, isFinal: federation?.linear?.isFinal === true } : null,
+    epochs: areEpochsOpen(plan) ? null : training.epochs * (federation?.together === 'steps' ? federation.rounds : 1),
+    linear: linear ?? null,
     privacy: privacy ? { epsilon: privacy.epsilon, delta: privacy.delta, isOwn: false } : null,
     from: adapter.from ?? null,
   };
@@ -53,7 +53,7 @@ export function factsOfRun({ summary, plan }: RunRecord, dataset: PaperDataset |
     labels: data.labels,
     baseModel: plan.model,
     reading: data,
-    training: { ...trainingOf(plan), fineTuning: model.fineTuning },
+    training: { ...trainingOf(plan), fineTuning: model.fineTuning, epochsRun: summary.epochsRun },
     local: {
       train: isPrivate ? null : data.train,
       validation: isPrivate ? null : data.validation,

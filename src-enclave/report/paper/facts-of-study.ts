@@ -53,8 +53,8 @@ function trainingOf({ recipe, steps, aggregation }: StudyTerms, hospitals: numbe
       optionClauses('adapter', recipe),
       optionClauses('training', { ...recipe, frozenLayers: recipe.keptLayers }),
     ),
-    epochs: steps?.passes ?? recipe.epochs,
-    linear: steps?.linear ? { words: steps.linear.words, isFinal: steps.linear.isFinal === true } : null,
+    epochs: steps?.linear && steps.fitted.includes('epochs') ? null : (steps?.passes ?? recipe.epochs),
+    linear: steps?.linear ?? null,
     privacy: privacy ? { ...privacy, isOwn: false } : null,
     from: recipe.from ?? null,
   };
@@ -132,11 +132,13 @@ export function factsOfOffice({ terms, view, threshold }: OfficeSource): PaperFa
   });
 }
 
+/** @param passes How often the gradient steps read each of this hospital's rows on average, if that is known. */
 export function factsOfHospital(
   study: StudyRecord,
   progress: StudyProgress,
   rounds: number,
   dataset: PaperDataset | null,
+  passes: number | null = null,
 ): PaperFacts {
   const { terms, hospital, validates, agreement, hidingEpsilon } = study;
   const named = [
@@ -160,7 +162,11 @@ export function factsOfHospital(
   const ownPrivacy = hidingEpsilon === null || validates ? null : { epsilon: hidingEpsilon, delta: fallbackDelta };
   return {
     ...facts,
-    training: training && { ...training, privacy: training.privacy ?? (ownPrivacy && { ...ownPrivacy, isOwn: true }) },
+    training: training && {
+      ...training,
+      ...(training.linear && !validates && passes !== null && { epochsRun: Math.round(10 * passes) / 10 }),
+      privacy: training.privacy ?? (ownPrivacy && { ...ownPrivacy, isOwn: true }),
+    },
     local: agreement && {
       train: isPrivate ? null : agreement.trainRows,
       validation: null,

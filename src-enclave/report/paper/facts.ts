@@ -6,6 +6,7 @@ import type { ToLabel } from '../../protocol/datasets/labelling.ts';
 import type { Reading } from '../../protocol/options/reading.ts';
 import type { Contender, CountView, Feasibility, Figures } from '../../protocol/study/counts.ts';
 import type { Task } from '../../protocol/tasks/index.ts';
+import type { LinearTerms } from '../../protocol/wire/linear-sums.ts';
 import type { Aggregation } from '../../protocol/wire/aggregation-rule.ts';
 import type { Argument } from '../../protocol/words/sentence.ts';
 import type { FineTuning } from '../../protocol/results/kept-model.ts';
@@ -50,8 +51,11 @@ export type Training = {
   readonly isLora: boolean;
   /** The hyperparameters in words. */
   readonly settings: Argument;
-  readonly epochs: number;
-  readonly linear: { readonly words: boolean; readonly isFinal: boolean } | null;
+  /** The planned epochs. Null if they were chosen after the linear stage. */
+  readonly epochs: number | null;
+  /** The epochs that followed the linear stage. A hospital knows them for its own rows, and a study office does not know them. */
+  readonly epochsRun?: number | undefined;
+  readonly linear: Pick<LinearTerms, 'words' | 'isFinal' | 'revision'> | null;
   readonly fineTuning?: FineTuning | undefined;
   readonly privacy: { readonly epsilon: number; readonly delta: number; readonly isOwn: boolean } | null;
   /** The earlier adapter that training started from. */

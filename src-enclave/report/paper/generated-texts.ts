@@ -5,6 +5,7 @@ import type { PaperField } from '../../protocol/results/paper.ts';
 import { minShownCount } from '../../protocol/study/count-terms.ts';
 import { specOf, writes } from '../../protocol/tasks/index.ts';
 import { aggregationNames, isSecure } from '../../protocol/wire/aggregation-rule.ts';
+import { minTermPeople } from '../../protocol/wire/linear-sums.ts';
 import { expectedPrecision } from '../../protocol/words/count-words.ts';
 import { inWords } from '../../protocol/words/sentence.ts';
 import type { PaperFacts, Training } from './facts.ts';
@@ -62,12 +63,17 @@ function sampleSize({ study, labels, evaluations }: PaperFacts, { language }: Wo
   return paragraphOf(...expectedPrecision(counted, test ? (test.rows ?? 0) : examples, language));
 }
 
-function trainingSentences(training: Training, { notice }: PaperFacts, wording: Wording): (string | false | null)[] {
+function trainingSentences(
+  training: Training,
+  { notice, reading, study }: PaperFacts,
+  wording: Wording,
+): (string | false | null)[] {
   const { say, count, number, language } = wording;
   const { methods } = say;
-  const { mode, aggregation, linear, privacy, from, fineTuning } = training;
+  const { mode, aggregation, linear, privacy, from, fineTuning, epochs, epochsRun } = training;
   const sites = methods.sites(count(training.hospitals), notice === 'simulation');
   const adapter = `${inWords(training.adapter, language)}${training.isLora ? '; Hu et al. 2022' : ''}`;
+  const isRevised = linear?.revision !== undefined && fineTuning !== 'not-needed' && fineTuning !== 'not-reached';
   const isPlain = mode !== 'rounds' || /^mean(?:, secure)?$/u.test(aggregationNames(aggregation));
   return [
     methods.modes[mode](sites, count(training.rounds)),
@@ -75,11 +81,19 @@ function trainingSentences(training: Training, { notice }: PaperFacts, wording: 
     mode !== 'central' && isSecure(aggregation) && methods.secure,
     from !== null && methods.from(from),
     linear && (linear.words ? methods.linearWithWords : methods.linear),
+    linear?.revision !== undefined && linear.words && methods.scopedWords(minTermPeople),
     linear?.isFinal === true || fineTuning === 'head-only'
       ? methods.linearOnly
       : paragraphOf(
           fineTuning !== 'head-steps' && (linear ? methods.thenTuned(adapter) : methods.tuned(adapter)),
-          methods.settings(number(training.epochs), mode === 'rounds', inWords(training.settings, language)),
+          isRevised && isReadWhole(reading) && methods.keyPassages,
+          isRevised && linear.words && methods.combined,
+          methods.settings(
+            epochs === null ? methods.epochsOpen : number(epochs),
+            mode === 'rounds',
+            inWords(training.settings, language),
+          ),
+          epochsRun !== undefined && epochsRun > 0 && methods.epochsRun(number(epochsRun), study !== null),
           ...(linear || fineTuning !== 'kept' ? sayKept(fineTuning, language) : []),
         ),
     privacy === null

@@ -1,6 +1,6 @@
 // Renders what determined the results: the approved plan, warnings, the machine and software versions. This is enough to repeat the run.
 
-import { integerBits, plannedRecipe } from '../../protocol/results/run-events.ts';
+import { areEpochsOpen, integerBits, plannedRecipe } from '../../protocol/results/run-events.ts';
 import { noteInWords } from '../../protocol/words/note-words.ts';
 import { isReadWhole } from '../../protocol/options/reading.ts';
 import { adapterName } from '../adapter-name.ts';
@@ -87,6 +87,16 @@ function adapterGroup(view: RunView): Html {
   );
 }
 
+function epochsRow({ plan, epochsRun, numbers, say: { plan: say } }: RunView): Rows[number] {
+  if (epochsRun !== undefined) return [say.epochsRun, numbers.significant(epochsRun)];
+  if (areEpochsOpen(plan)) return [say.epochs, say.epochsOpen];
+  const { training, federation } = plan;
+  return [
+    federation === null ? say.epochs : say.epochsPerRound,
+    `${numbers.significant(training.epochs)}${training.isLengthOpen === true ? say.openLength : ''}`,
+  ];
+}
+
 function trainingGroup(view: RunView): Html {
   const { plan, numbers } = view;
   const { plan: say } = view.say;
@@ -99,10 +109,7 @@ function trainingGroup(view: RunView): Html {
       [say.partition, federation?.partition ?? null],
       [say.aggregation, combinedBy(view)],
       [say.split, federation?.split === undefined ? null : say.splitValue(federation.split)],
-      [
-        federation === null ? say.epochs : say.epochsPerRound,
-        `${numbers.significant(training.epochs)}${training.isLengthOpen === true ? say.openLength : ''}`,
-      ],
+      epochsRow(view),
       [say.frozen, training.cut === undefined ? null : say.frozenValue(training.cut)],
       ...optionsOf(view, 'training', {
         ...plannedRecipe(plan),

@@ -264,6 +264,8 @@ export const de: ReportWords = {
     averages: 'FedAvg, gewichtet nach Zahl der Beispiele',
     states: 'keine: Der Server trainiert auf den Hidden States aller Krankenhäuser',
     epochs: 'Epochen',
+    epochsRun: 'Epochen nach der linearen Stufe',
+    epochsOpen: 'nach der linearen Stufe festgelegt',
     epochsPerRound: 'Epochen je Runde',
     openLength: '; in späteren Runden je nach Lernfortschritt mehr oder weniger',
     split: 'Split-Training',

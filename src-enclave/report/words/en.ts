@@ -263,6 +263,8 @@ export const en = {
     averages: 'FedAvg, weighted by number of examples',
     states: 'none: the server trains on the hidden states of all hospitals',
     epochs: 'Epochs',
+    epochsRun: 'Epochs after the linear stage',
+    epochsOpen: 'chosen after the linear stage',
     epochsPerRound: 'Epochs per round',
     /** Appended to the number of epochs if synchronous training may run longer or stop earlier. */
     openLength: '; more or fewer in later rounds, depending on progress',

@@ -47,6 +47,14 @@ export const methodsEn = {
   linear: 'First, a class-balanced logistic regression was fitted on the frozen model’s text embeddings.',
   linearWithWords:
     'First, class-balanced logistic regressions were fitted on the frozen model’s text embeddings, on words and on character n-grams, and cross-validation on the training data chose their blend.',
+  scopedWords: (people: number) =>
+    `Rules based on cue words sorted the words into affirmed, denied or hypothetical, and about a relative, and each group was counted separately. A term had a weight for a label only if it occurred for at least ${people} patients with that label (${people} documents, without patient IDs).`,
+  keyPassages:
+    'If the texts were long and the linear stage fitted them well, a training step read only the windows of a text that most influenced the classification head’s loss, and one at random. Texts with a high loss, and all validation and test texts, were read in full.',
+  combined: 'For the comparison, the trained model was combined with any word features of the linear stage.',
+  epochsOpen: 'chosen automatically after the linear stage',
+  epochsRun: (epochs: string, isOwn: boolean) =>
+    `After the linear stage, training ran for ${epochs} epoch${epochs === '1' ? '' : 's'}${isOwn ? ' on this hospital’s documents' : ''}.`,
   linearOnly: 'No fine-tuning was planned after this stage.',
   thenTuned: (adapter: string) =>
     `The recipe then provided for fine-tuning (${adapter}), and for a comparison with the linear stage on held-out data to decide which model was kept.`,

@@ -4,7 +4,7 @@ import type { TFunction } from 'i18next';
 import { isReadWhole, type RunRecord } from '../../../src-main/contract/index.ts';
 import type { Format } from '../../i18n/use-texts.ts';
 import type { RunWords } from '../../app/run-words.ts';
-import { partitionWords, rateWords, rowsOf } from './plan-words.ts';
+import { epochWords, partitionWords, rateWords, rowsOf } from './plan-words.ts';
 
 const settingNames = [
   'model',
@@ -41,7 +41,7 @@ function settingsOf({ plan, summary }: RunRecord, words: RunWords, t: TFunction,
     hospitals: format.count(summary.hospitals),
     partition: federation === null ? t('common.none') : partitionWords(federation.partition, t, format),
     rounds: format.count(summary.rounds),
-    epochs: format.number(training.epochs),
+    epochs: epochWords(plan, summary, t, format),
     batch: format.count(training.batchSize),
     learningRate: rateWords(training.learningRate, format),
     maxTokens: isReadWhole(data) ? t('runs.length.whole') : format.count(data.maxTokens),

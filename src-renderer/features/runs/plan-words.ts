@@ -1,7 +1,7 @@
 // Formats values from a run's plan for display.
 
 import type { TFunction } from 'i18next';
-import type { RunPlan } from '../../../src-main/contract/index.ts';
+import { areEpochsOpen, type RunPlan, type RunSummary } from '../../../src-main/contract/index.ts';
 import type { Format } from '../../i18n/use-texts.ts';
 
 /** Translates a partition scheme such as `iid` or `dirichlet:0.5`. */
@@ -20,4 +20,13 @@ export function rateWords(rate: number, format: Format): string {
   const second = Math.min(12, Math.max(0, 1 - Math.floor(Math.log10(rate))));
   const isOneEnough = second > 0 && Number(rate.toFixed(second - 1)) === Number(rate.toFixed(second));
   return format.number(rate, isOneEnough ? second - 1 : second);
+}
+
+/** Describes the epochs that ran if they are known, and otherwise the planned ones. */
+export function epochWords(plan: RunPlan, { epochsRun }: RunSummary, t: TFunction, format: Format): string {
+  const count = epochsRun ?? plan.training.epochs;
+  const values = { count, epochs: format.number(count) };
+  if (epochsRun !== undefined) return t('runs.record.epochsRun', values);
+  if (areEpochsOpen(plan)) return t('runs.record.epochsOpen');
+  return t(plan.federation === null ? 'runs.record.epochsAtMost' : 'runs.record.epochsPerRound', values);
 }

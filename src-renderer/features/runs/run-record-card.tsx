@@ -19,7 +19,7 @@ import { Card } from '../../components/card.tsx';
 import { KeyValues, type KeyValueList } from '../../components/key-values.tsx';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { HashValue } from '../models/hash-value.tsx';
-import { partitionWords, rateWords, rowsOf } from './plan-words.ts';
+import { epochWords, partitionWords, rateWords, rowsOf } from './plan-words.ts';
 
 export function RunRecordCard({ record, plan }: { readonly record: RunRecord; readonly plan: RunPlan }): ReactElement {
   const { t, format, language } = useTexts();
@@ -77,7 +77,7 @@ export function RunRecordCard({ record, plan }: { readonly record: RunRecord; re
           <KeyValues items={[...items, ...usePlanItems(plan)]} />
         </div>
         <div>
-          <KeyValues items={[...useTrainingItems(plan), ...useMachineItems(record)]} />
+          <KeyValues items={[...useTrainingItems(plan, record), ...useMachineItems(record)]} />
         </div>
       </div>
     </Card>
@@ -132,7 +132,7 @@ function usePlanItems(plan: RunPlan): KeyValueList {
   ];
 }
 
-function useTrainingItems(plan: RunPlan): KeyValueList {
+function useTrainingItems(plan: RunPlan, { summary }: RunRecord): KeyValueList {
   const { t, format, language } = useTexts();
   const recipe = plannedRecipe(plan);
   const saidApart = {
@@ -163,9 +163,8 @@ function useTrainingItems(plan: RunPlan): KeyValueList {
       term: t('runs.record.training'),
       value: withOptions(
         'training',
-        t(federation === null ? 'runs.record.trainingHere' : 'runs.record.trainingValue', {
-          count: training.epochs,
-          epochs: format.number(training.epochs),
+        t('runs.record.trainingValue', {
+          epochs: epochWords(plan, summary, t, format),
           batch: format.count(training.batchSize),
           rate: rateWords(training.learningRate, format),
         }),

@@ -124,6 +124,14 @@ describe('settings of runs side by side', () => {
     expect(differingSettings([first, first], words, i18next.t, format)).toEqual([]);
   });
 
+  it('include the epochs that ran, although the plans are equal', () => {
+    const run = record({ plan: plan() });
+    const runs = [1, 6].map((epochsRun) => ({ ...run, summary: { ...run.summary, epochsRun } }));
+    expect(differingSettings(runs, words, i18next.t, format)).toEqual([
+      { name: 'epochs', values: ['1 epoch after the linear stage', '6 epochs after the linear stage'] },
+    ]);
+  });
+
   it('are empty for a run that is not prepared', () => {
     const rows = differingSettings(
       [record({ plan: plan() }), record(), record({ plan: plan({ seed: 9 }) })],
