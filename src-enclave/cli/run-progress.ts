@@ -1,6 +1,7 @@
 // Computes a run's progress from its events alone: for each setting, the steps done and expected, their rate, and the remaining time. The
 // steps of a hospital that has not started are estimated from the plan until it reports its own total.
 
+import { sumBy } from '../base/sums.ts';
 import type { RunEvent, RunPlan, Setting } from '../protocol/results/run-events.ts';
 
 export type SettingProgress = {
@@ -74,6 +75,10 @@ function expectedSteps(plan: RunPlan | null, setting: Setting, hospitals: Readon
   const federation = plan?.federation;
   if (!plan || !federation || (setting !== 'federated' && setting !== 'localOnly')) return known;
   if (hasSingleOptimiser(plan, setting)) return known;
+  // The linear stage decides the epochs of a local-only model, so the hospitals that have started are a better guide than the plan.
+  const startedRows = sumBy(federation.hospitals, ({ id, examples }) => (hospitals.has(id) ? examples : 0));
+  if (setting === 'localOnly' && plan.training.headFirst && startedRows > 0)
+    return Math.round((known * sumBy(federation.hospitals, ({ examples }) => examples)) / startedRows);
   const passes = plan.training.epochs * federation.rounds;
   // With DP-SGD the plan fixes each hospital's number of steps. Local-only training does not use DP-SGD.
   const noisy = setting === 'federated' ? plan.privacy?.parties : undefined;

@@ -33,6 +33,14 @@ describe('progress', () => {
     });
   });
 
+  it('expects local-only models after a linear stage to be as long as the first', () => {
+    const progress = createRunProgress(() => 0);
+    const plan = { ...samplePlan, training: { ...samplePlan.training, headFirst: { words: true } } };
+    progress.observe({ kind: 'started', startedAt: '', resumed: false, plan });
+    const [north = 0, south = 0] = plan.federation?.hospitals.map(({ examples }) => examples) ?? [];
+    expect(progress.observe(stepEvent({ setting: 'localOnly', step: 1, steps: north }))?.total).toBe(north + south);
+  });
+
   it('counts a step that hospitals take together once', () => {
     const progress = createRunProgress(() => 0);
     const { federation } = samplePlan;

@@ -61,15 +61,15 @@ describe('the time that a run has left', () => {
 
 describe('the time that a run will take', () => {
   const config = parseModelConfig(goldenJson('models', 'bert', 'config.json'), 'config.json');
-  const ahead = (choice: object, more: { tokens?: number; train?: number } = {}, pace = 1e-6) => {
+  const ahead = (choice: object, more: { tokens?: number; train?: number; heldOut?: number } = {}, pace = 1e-6) => {
     const rows = { task: 'classification', train: 4000, heldOut: 1000, tokens: 500, ...more } as const;
     return timeAhead({ ...rows, choice: chosenRunSchema.parse(choice) }, config, pace);
   };
   const here = { kind: 'train' };
 
   it('grows in line with the tokens that are read, and with a slower computer', () => {
-    const { mostSeconds } = ahead(here);
-    expect(ahead(here, { tokens: 5000 }).mostSeconds / mostSeconds).toBeCloseTo(10, 0);
+    const { leastSeconds, mostSeconds } = ahead(here);
+    expect(ahead(here, { tokens: 5000 }).leastSeconds / leastSeconds).toBeCloseTo(10, 0);
     expect(ahead(here, {}, 2e-6).mostSeconds / mostSeconds).toBeCloseTo(2, 1);
   });
 
@@ -80,6 +80,21 @@ describe('the time that a run will take', () => {
     expect(folded.mostSeconds).toBeGreaterThan(3 * plain.mostSeconds);
     const noisy = ahead({ ...here, epsilon: 8 });
     expect(noisy.leastSeconds).toBe(noisy.mostSeconds);
+  });
+
+  it('expects key passages to cost the same however long the texts are', () => {
+    const tuning = (tokens: number): number => {
+      const { leastSeconds, mostSeconds } = ahead(here, { tokens, heldOut: 0 });
+      return mostSeconds - leastSeconds;
+    };
+    expect(tuning(8000) / tuning(2000)).toBeCloseTo(1);
+  });
+
+  it('expects a linear stage of a decoder too', () => {
+    const decoder = parseModelConfig(goldenJson('models', 'gpt2', 'config.json'), 'config.json');
+    const run = { task: 'classification', train: 400, heldOut: 100, tokens: 50 } as const;
+    const { leastSeconds, mostSeconds } = timeAhead({ ...run, choice: chosenRunSchema.parse(here) }, decoder, 1e-6);
+    expect(leastSeconds).toBeLessThan(mostSeconds);
   });
 
   it('is longer with every comparison of a simulation', () => {

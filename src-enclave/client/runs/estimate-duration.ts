@@ -6,6 +6,7 @@ import { usualThreads } from '../../protocol/options/run-options.ts';
 import { writes, supports } from '../../protocol/tasks/index.ts';
 import { measurePace, tokenProducts } from '../../runs/compute/measure-pace.ts';
 import { computingFor } from '../../runs/compute/model-computing.ts';
+import { windowFor } from '../../runs/plan/choose-reading.ts';
 import { expectedWork, defaultFolds, type RunShape } from '../../runs/plan/expected-work.ts';
 import { openNamedModel } from '../../runs/run-model.ts';
 import type { ChoiceSurroundings } from './choice-options.ts';
@@ -14,6 +15,8 @@ import type { ChoiceSurroundings } from './choice-options.ts';
 const paceLastsMs = 60_000;
 /** The number of tokens above which a text is read in several windows. */
 const longTokens = 128;
+/** The assumed share of a window that is filled. A passage takes at most half of it, and ends with a sentence. */
+const windowFill = 0.4;
 /** The fixed overhead of opening the rows and the model, fitting heads and saving. */
 const overheadSeconds = 5;
 /** How many times longer a shielded step takes than a plain one (docs/shielding.md). */
@@ -24,7 +27,7 @@ function shapeOf({ choice, task, train, heldOut, tokens }: RunEstimateRequest, c
   const isSimulated = choice.kind === 'simulate';
   const method = isSimulated ? choice.method : ({ kind: 'federated' } as const);
   const isPlain = method.kind === 'federated' && choice.epsilon === null;
-  const isHeadFirst = supports(task, 'head-first') && isEncoder(config) && (isSimulated || choice.epsilon === null);
+  const isHeadFirst = supports(task, 'head-first') && (isSimulated || choice.epsilon === null);
   const isInOnePiece = choice.maxTokens !== null && choice.maxTokens <= config.maxPositions;
   const isLong = !writes(task) && !isInOnePiece && tokens > longTokens;
   const trainedShare = method.kind === 'split' ? 1 - (method.cut ?? config.layers / 2) / config.layers : 1;
@@ -34,6 +37,7 @@ function shapeOf({ choice, task, train, heldOut, tokens }: RunEstimateRequest, c
     train,
     heldOut,
     isLong,
+    windows: tokens / (windowFill * (windowFor(choice.model, task) ?? longTokens)),
     isHeadFirst,
     trainedShare: choice.adapter === 'head' && isReadOnce ? 0 : trainedShare,
     passes: isSimulated && !isPlain ? choice.rounds : null,

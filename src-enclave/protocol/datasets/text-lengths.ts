@@ -16,7 +16,7 @@ export const textLengthsSchema = z.object({
   model: z.string(),
   /** The token count of each measured row, including any second text and target text. */
   tokens: z.array(z.int().nonnegative()),
-  /** True if the rows have labels and the model is an encoder, which makes cross-validation possible. */
+  /** True if the task has a linear stage, which makes cross-validation possible. */
   canFitHead: z.boolean(),
   /** The fraction of the measured rows that have the rarer of two labels. Null unless there are exactly two labels. */
   rarerShare: z.number().min(0).max(0.5).nullable(),

@@ -65,12 +65,15 @@ const maxFormTokens = 4096;
 /** The clinical encoder reads a long text in passages of one or two sentences, so that a finding is not averaged with its neighbours. */
 const sentenceWindow = 64;
 
+export const windowFor = (model: string, task: Task) =>
+  isClinicalClassifier(model, task) ? sentenceWindow : specOf(task).window;
+
 /** @throws Failure option-invalid if the token limit exceeds the model's context length. */
 export function chooseReading(
   { task, model: name, maxTokens, readsWhole, stepBytes, system, thinking, form }: Chosen,
   model: Model,
 ): Reading {
-  const window = isClinicalClassifier(name ?? '', task) ? sentenceWindow : specOf(task).window;
+  const window = windowFor(name ?? '', task);
   const reading: Reading =
     hasFields(task) && !isEncoder(model.config)
       ? {

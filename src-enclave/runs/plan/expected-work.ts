@@ -2,8 +2,9 @@
 // predicts the duration before a run starts, and with the run's own speed it predicts the remaining time.
 
 import { defaultBatchSize } from '../../protocol/options/default-hyperparameters.ts';
-import type { RunPlan, Task } from '../../protocol/results/run-events.ts';
-import { trainingRecipe } from '../../training/recipe.ts';
+import { areEpochsOpen, type RunPlan, type Task } from '../../protocol/results/run-events.ts';
+import { passesOverLongTexts } from '../../training/linear/tuning-plan.ts';
+import { trainingRecipe, withPasses } from '../../training/recipe.ts';
 
 /** The stages in the order in which a run reaches them. */
 export const stages = ['reading', 'folds', 'training', 'localOnly', 'centralised'] as const;
@@ -19,6 +20,8 @@ export type RunShape = {
   readonly heldOut: number;
   /** True if the texts are long documents, such as letters, rather than sentences. */
   readonly isLong: boolean;
+  /** The mean number of windows in a text, if it is known. */
+  readonly windows?: number;
   /** True if centralised and local-only training first run all texts through the frozen model and fit the head. */
   readonly isHeadFirst: boolean;
   /** The fraction of the model's layers that are trained. */
@@ -39,9 +42,18 @@ const fitCost = 0.3;
 
 const exactWork = (rows: number): Work[Stage] => ({ least: rows, most: rows });
 
-function recipePasses({ task, isLong, isHeadFirst }: RunShape, rows: number): number {
+/** The windows that a step usually reads of a text, and the windows assumed for a text of unknown length. */
+const [keyWindows, letterWindows] = [3, 12];
+
+/** Returns the recipe's default length of training, in passes over whole texts. It assumes that the linear stage finds the key passages. */
+function recipePasses({ task, isLong, isHeadFirst, windows = letterWindows }: RunShape, rows: number): number {
   const given = { batch: defaultBatchSize(task), epochs: 3, learningRate: 1, headLearningRate: 1 };
-  return trainingRecipe(given, { rows, task, open: ['batch', 'epochs'], isLong: isLong && isHeadFirst }).epochs;
+  const numbers = trainingRecipe(given, { rows, task, open: ['batch', 'epochs'], isLong: isLong && isHeadFirst });
+  if (!isLong || !isHeadFirst) return numbers.epochs;
+  // This approximates `tuningPlan`: a text gets more epochs the fewer windows it has.
+  const { min, max } = passesOverLongTexts;
+  const maxPasses = Math.min(max, min * Math.max(1, letterWindows / windows));
+  return withPasses(numbers, task, rows, maxPasses).epochs * Math.min(1, keyWindows / windows);
 }
 
 export function expectedWork(shape: RunShape): Work {
@@ -67,19 +79,20 @@ export function expectedWork(shape: RunShape): Work {
 }
 
 /** Derives the shape of a run from its plan. @param isLocal True if each hospital also trains a local-only model. */
-export function shapeOfPlan({ data, training, federation }: RunPlan, isLocal: boolean): RunShape {
+export function shapeOfPlan(plan: RunPlan, isLocal: boolean): RunShape {
+  const { data, training, federation } = plan;
   const cut = training.cut ?? federation?.split?.cut;
   const passes = training.epochs * (federation?.rounds ?? 1);
   return {
     task: data.task,
     train: data.train,
     heldOut: data.validation + data.test,
-    // A plan does not say how long its texts are, but the recipe gives a single pass only to long ones.
+    // A plan does not say how long its texts are, but only long ones are planned with a single pass.
     isLong: data.window !== undefined && Math.round(passes) === 1,
     isHeadFirst: training.headFirst !== undefined,
     // A plan does not record the model's number of layers, so a split model is assumed to train a third of them.
     trainedShare: cut === undefined ? 1 : 1 / 3,
-    passes,
+    passes: areEpochsOpen(plan) ? null : passes,
     folds: training.folds ?? 0,
     federation: federation && { hospitals: federation.hospitals.length, local: isLocal, compare: federation.compare },
   };

@@ -10,6 +10,7 @@ import { sayCases } from '../../protocol/words/case-words.ts';
 import { findingLabel, rareBelow } from '../../protocol/results/decision.ts';
 import { learningAdvice } from '../../protocol/words/finding-words.ts';
 import { formatCount, formatPercent, formatPerplexity, plural } from '../../report/format.ts';
+import { windowCount } from '../../training/batching/windows.ts';
 import { Trainer } from '../../training/trainer.ts';
 import { countLabels } from '../../training/collapse-detection.ts';
 import { stepsOf, trainingHospitals } from './planned-steps.ts';
@@ -86,7 +87,8 @@ export async function longRunWarnings(
   options: Computer & { readonly local?: boolean },
 ): Promise<readonly RunWarning[]> {
   if (linearForm(plan.data)) return [];
-  const work = Object.values(expectedWork(shapeOfPlan(plan, options.local ?? false)));
+  const windows = windowCount(texts.train) / texts.train.length;
+  const work = Object.values(expectedWork({ ...shapeOfPlan(plan, options.local ?? false), windows }));
   const passes = work.reduce((sum, { most }) => sum + most, 0) / plan.data.train;
   const message = await longRunMessage(definition, texts.train, passes, { ...options, ...computing });
   return message === null ? [] : [{ code: 'long-run', message }];

@@ -1,7 +1,6 @@
 // Measures the length in tokens of a sample of texts for a given model, before the user chooses a run's settings.
 
 import type { Example } from '../../data/task-data.ts';
-import { isEncoder } from '../../model/config.ts';
 import type { TextTokenizer } from '../../model/tokenizer/text-tokenizer.ts';
 import type { TextLengths } from '../../protocol/datasets/text-lengths.ts';
 import type { Task } from '../../protocol/results/run-events.ts';
@@ -37,7 +36,7 @@ export function lengthMeter(storeRoot: string): MeasureLengths {
       return {
         model: checkpoint.name,
         tokens: examples.map((example) => tokensOf(example, tokenizer)),
-        canFitHead: supports(task, 'head-first') && isEncoder(checkpoint.config),
+        canFitHead: supports(task, 'head-first'),
         rarerShare: hasLabelSets(task) ? null : rarerShareOf(examples),
       };
     } finally {
