@@ -47,7 +47,8 @@ function letter(phrases: Phrases, isPositive: boolean, random: Random): string {
   const sentences: { readonly kind: Kind; readonly text: string }[] = [];
   const mention = (kind: Kind, it: string): void => {
     const verbs = /\b(emboli|clots)\b/.test(it) ? { was: 'were', is: 'are' } : { was: 'was', is: 'is' };
-    draft.take('kin').set({ it, bare: withoutArticle(it), ...verbs });
+    const remedy = draw(/thrombo(sis|emb)|thrombus|embol|clot|DVT|PE|VTE/.test(it) ? 'clot_remedy' : 'other_remedy');
+    draft.take('kin').set({ remedy, it, bare: withoutArticle(it), ...verbs });
     sentences.push({ kind, text: draw(kind) });
   };
   const clot = (kind: Kind, place: string): string =>
