@@ -7,6 +7,7 @@ import { EngineLender } from '../engine/remote/engine-lender.ts';
 import type { Exchanged, RunEvent } from '../protocol/results/run-events.ts';
 import { simulatedMeasurement } from '../server/evidence/simulated.ts';
 import { executorToLend } from '../training/activations/activation-cache.ts';
+import { withVectors } from '../training/activations/shared-activations.ts';
 import { endRound } from './end-round.ts';
 import { FaultSchedule } from './faults.ts';
 import { placeOf, ProcessFederation, type AlreadyReported } from './process-federation.ts';
@@ -38,8 +39,11 @@ export const roundsOnProcesses: RunRounds = async function* (context, options, f
       },
     };
     const { keptLayers = 0 } = study.terms.recipe;
+    const { frozen, texts } = prepared;
+    const lent = executorToLend(prepared.session, prepared.executor, keptLayers, Object.values(texts));
+    const sharesVectors = frozen !== null && study.terms.steps?.linear !== undefined;
     const engine = new EngineLender(
-      executorToLend(prepared.session, prepared.executor, keptLayers, Object.values(prepared.texts)),
+      sharesVectors ? withVectors(lent, frozen, [...texts.train, ...texts.validation]) : lent,
     );
     const federation = new ProcessFederation({ study, signal, turns, hooks: schedule, data, engine });
     state.roundSince ??= context.seconds;

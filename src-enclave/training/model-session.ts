@@ -13,8 +13,8 @@ import {
   type ProgramMode,
 } from '../model/model-definition.ts';
 import { fittingTexts, inParts, type StepResult } from './batching/step-memory.ts';
-import { batchInputs, labelledCount, type BatchInputs, type BatchShape } from './batching/collate.ts';
-import { StateBatches, type BorrowedStates, type CutStates } from './activations/cut-states.ts';
+import { batchInputs, weightsByPerson, type BatchInputs, type BatchShape } from './batching/collate.ts';
+import { StateBatches, vectorCountInput, type BorrowedStates, type CutStates } from './activations/cut-states.ts';
 import type { EncodedText } from './batching/encode.ts';
 import { windowsOf } from './batching/windows.ts';
 import { leadProgram } from '../model/lead-program.ts';
@@ -184,7 +184,7 @@ export class ModelSession {
     for (const [text, person] of people.entries()) members[person * size + text] = 1;
     const program = await this.#program(batch.bucket, 'train-by-person');
     const inputs = new Map([
-      ['rowWeights', this.#weightsByPerson(texts, people, batch.bucket.labelled)],
+      ['rowWeights', weightsByPerson(texts, people, this.definition.head, batch.bucket.labelled)],
       ['people', members],
       ['clipNorm', Float32Array.of(clipNorm)],
     ]);
@@ -256,23 +256,16 @@ export class ModelSession {
     return classesOf(this.definition.head);
   }
 
-  /** Returns loss weights that add up to 1 for each person, divided equally among their texts and then among each text's labels. */
-  #weightsByPerson(texts: readonly EncodedText[], people: readonly number[], labelled: number): Float32Array {
-    const weights = new Float32Array(labelled);
-    let row = 0;
-    for (const [index, text] of texts.entries()) {
-      const own = people.filter((person) => person === people[index]).length;
-      const labels = labelledCount([text], this.definition.head);
-      weights.fill(1 / (own * labels), row, row + labels);
-      row += labels;
-    }
-    return weights;
-  }
-
-  async #evaluate(texts: readonly EncodedText[], batchSize: number, parameters: Float32Array, signal?: AbortSignal) {
+  async #evaluate(
+    texts: readonly EncodedText[],
+    batchSize: number,
+    parameters: Float32Array,
+    signal?: AbortSignal,
+    inputs: RunInputs['inputs'] = new Map(),
+  ) {
     const batch = batchInputs(texts, this.shape(batchSize), texts.length);
     const program = await this.#program(batch.bucket, 'evaluate');
-    const given = { inputs: new Map(), parameters, dropout: noDropout };
+    const given = { inputs, parameters, dropout: noDropout };
     return { batch, outputs: (await this.#run(program, batch, texts, given, signal)).outputs };
   }
 
@@ -284,7 +277,8 @@ export class ModelSession {
   ): Promise<readonly Float32Array[]> {
     const width = name === 'logits' ? this.#classes : this.definition.config.hiddenSize;
     return await overWindows(texts, async (windows) => {
-      const { outputs } = await this.#evaluate(windows, windowsAtOnce, parameters, signal);
+      const inputs = new Map(name === 'pooled' ? [[vectorCountInput, Int32Array.of(windows.length)]] : []);
+      const { outputs } = await this.#evaluate(windows, windowsAtOnce, parameters, signal, inputs);
       return rowsIn(expectDefined(outputs.get(name), name), width, windows.length);
     });
   }

@@ -31,6 +31,8 @@ export function readingWindows(readText: CutStates['read'], hiddenSize: number):
  */
 export type BorrowedStates = { readonly cut: number; readonly read: null };
 export const textCountInput = 'textCount';
+/** The input that tells a lender that only the head's input vectors are needed, and for how many texts. Engines ignore it. */
+export const vectorCountInput = 'vectorCount';
 
 export class StateBatches {
   readonly #read: CutStates['read'] | null;

@@ -1,13 +1,22 @@
-// Lets the process that lends an executor also cache the hidden states. A simulation needs the states of every text anyway for its
-// local-only comparison, so they are computed once and never sent between processes.
+// Lets the process that lends an executor also cache the hidden states and the head's input vectors. A simulation needs them for every text
+// anyway, for its evaluations and its local-only comparison, so they are computed once.
 
 import { expectDefined } from '../../base/expect.ts';
-import type { Executor, RunInputs } from '../../engine/executor.ts';
-import { StateBatches, textCountInput, type CutStates } from './cut-states.ts';
+import type { CompiledProgram, Executor, Program, RunInputs } from '../../engine/executor.ts';
+import { StateBatches, textCountInput, vectorCountInput, type CutStates } from './cut-states.ts';
 import type { EncodedText } from '../batching/encode.ts';
+import { joined } from '../batching/window-steps.ts';
+import { windowsOf } from '../batching/windows.ts';
+import type { FrozenModel } from '../head-first/frozen-model.ts';
 import { classTarget } from '../../model/objectives/objective.ts';
 
 const wordsOf = ({ ids, typeIds }: EncodedText): string => `${[...ids].join()} ${[...typeIds].join()}`;
+
+/** Returns the shape [batch, tokens] of a program's texts. */
+const gridOf = ({ graph }: Program): readonly number[] =>
+  graph.nodes.flatMap(({ operation }) =>
+    operation.kind === 'input' && operation.name === 'mask' ? operation.shape : [],
+  );
 
 /** Reconstructs one text from a batch's inputs, with a placeholder label. */
 function textAt(inputs: RunInputs['inputs'], row: number, tokens: number): EncodedText {
@@ -34,9 +43,7 @@ export function withStates(
     name: executor.name,
     dispose: async () => await executor.dispose(),
     compile: async (program) => {
-      const [batch = 0, tokens = 0] = program.graph.nodes.flatMap(({ operation }) =>
-        operation.kind === 'input' && operation.name === 'mask' ? operation.shape : [],
-      );
+      const [batch = 0, tokens = 0] = gridOf(program);
       const compiled = await executor.compile(program);
       return {
         dispose: async () => await compiled.dispose(),
@@ -46,6 +53,43 @@ export function withStates(
           const asked = Array.from({ length: count }, (_, row) => textAt(given.inputs, row, tokens));
           const own = asked.map((text) => known.get(wordsOf(text)) ?? text);
           return await batches.run(compiled, own, { batch, tokens }, given, signal);
+        },
+      };
+    },
+  };
+}
+
+/**
+ * Wraps an executor so that requests for the vectors of these texts' windows are served from the frozen model's cache. If several texts
+ * share a window, the last of them is encoded for it.
+ */
+export function withVectors(executor: Executor, frozen: FrozenModel, texts: readonly EncodedText[]): Executor {
+  const known = new Map(
+    texts.flatMap((text) => windowsOf(text).map((window, place) => [wordsOf(window), { text, place }])),
+  );
+  const { width } = frozen.features;
+  return {
+    name: executor.name,
+    dispose: async () => await executor.dispose(),
+    compile: async (program) => {
+      const [, tokens = 0] = gridOf(program);
+      let compiled: CompiledProgram | null = null;
+      return {
+        dispose: async () => await compiled?.dispose(),
+        run: async (given, signal) => {
+          const [length = 0] = given.inputs.get(vectorCountInput) ?? [];
+          const asked = Array.from({ length }, (_, row) => known.get(wordsOf(textAt(given.inputs, row, tokens))));
+          if (length === 0 || !asked.every((one) => one !== undefined))
+            return await (compiled ??= await executor.compile(program)).run(given, signal);
+          const vectors = await frozen.vectorsAt(
+            given.parameters,
+            asked.map(({ text }) => text),
+            { signal },
+          );
+          const rows = asked.map(({ place }, row) =>
+            expectDefined(vectors[row], 'vectors').subarray(place * width, (place + 1) * width),
+          );
+          return { outputs: new Map([['pooled', joined(rows)]]), gradients: new Float32Array(0) };
         },
       };
     },

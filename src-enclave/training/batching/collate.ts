@@ -117,3 +117,21 @@ export function labelledCount(texts: readonly EncodedText[], head: HeadConfig): 
   const { count } = objectiveOf(head);
   return texts.reduce((sum, text) => sum + count(text), 0);
 }
+
+/** Returns loss weights that add up to 1 for each person, divided equally among their texts and then among each text's labels. */
+export function weightsByPerson(
+  texts: readonly EncodedText[],
+  people: readonly number[],
+  head: HeadConfig,
+  labelled: number,
+): Float32Array {
+  const weights = new Float32Array(labelled);
+  let row = 0;
+  for (const [index, text] of texts.entries()) {
+    const own = people.filter((person) => person === people[index]).length;
+    const labels = labelledCount([text], head);
+    weights.fill(1 / (own * labels), row, row + labels);
+    row += labels;
+  }
+  return weights;
+}

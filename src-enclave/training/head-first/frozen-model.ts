@@ -82,7 +82,7 @@ export class FrozenModel {
   }
 
   async #read({ parameters, vectors }: Reading, texts: readonly EncodedText[], progress: ProgressOptions) {
-    const missing = texts.filter((text) => !vectors.has(text));
+    const missing = [...new Set(texts)].filter((text) => !vectors.has(text));
     for (let start = 0; start < missing.length; start += textsAtOnce) {
       const some = missing.slice(start, start + textsAtOnce);
       const read = await this.session.vectors(some, parameters, progress.signal);
@@ -93,25 +93,32 @@ export class FrozenModel {
   }
 
   /**
-   * Returns the logits of texts under any parameters. A text is encoded again only if more than the head has changed.
+   * Returns the vectors of texts under any parameters. A text is encoded again only if more than the head has changed.
    * @throws Failure cancelled, engine-failed.
    */
-  async logitsAt(
+  async vectorsAt(
     parameters: Float32Array,
     texts: readonly EncodedText[],
     progress: ProgressOptions = {},
-  ): Promise<readonly Float64Array[]> {
+  ): Promise<readonly Float32Array[]> {
     const body = parameters.subarray(0, this.#headStart);
     const fits = (reading: Reading | null) => body.every((value, at) => value === reading?.parameters[at]);
     const reading =
       [{ parameters: this.initial, vectors: this.#vectors }, this.#tuned].find(fits) ??
       (this.#tuned = { parameters: parameters.slice(), vectors: new WeakMap() });
     await this.#read(reading, texts, progress);
+    return texts.map((text) => expectDefined(reading.vectors.get(text), 'vectors'));
+  }
+
+  /** Returns the logits of texts under any parameters. @throws Failure cancelled, engine-failed. */
+  async logitsAt(
+    parameters: Float32Array,
+    texts: readonly EncodedText[],
+    progress: ProgressOptions = {},
+  ): Promise<readonly Float64Array[]> {
     const [head, { features }] = [this.headOf(parameters), this];
-    return texts.map((text) => {
-      const vectors = expectDefined(reading.vectors.get(text), 'vectors');
-      return poolWindows(windowLogits(features, vectors, head), features.classes).logits;
-    });
+    const all = await this.vectorsAt(parameters, texts, progress);
+    return all.map((vectors) => poolWindows(windowLogits(features, vectors, head), features.classes).logits);
   }
 
   /** Returns the cached vectors of a text. `read` must have been called for it. */
