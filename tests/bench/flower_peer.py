@@ -6,6 +6,7 @@ The server and each hospital are one process that lasts for the whole study, con
 deprecated `start_server` and `start_client`, but they need the fewest processes: no SuperLink, SuperNodes or Ray.
 In the first Flower round, each hospital fits a head on the frozen model's vectors and the server averages the heads.
 Every later round is one step of FedSGD. The hospitals validate after each of the study's rounds, and test at the end.
+A step reads as many tokens as the study's key passages have, but takes them from the start of each text.
 Unlike the study, it has no word models, cross-validation, encryption, secure aggregation, audit log or saved state.
 """
 
@@ -32,7 +33,7 @@ class FedSgd(flwr.server.strategy.FedAvg):
 
     def __init__(self):
         super().__init__(min_available_clients=len(HOSPITALS), initial_parameters=ndarrays_to_parameters([]))
-        self.result = {"steps": 0, "rows": 0}
+        self.result = {"steps": 0, "tokens": 0}
 
     def configure_fit(self, server_round, parameters, client_manager):
         clients = client_manager.sample(len(HOSPITALS), len(HOSPITALS))
@@ -56,7 +57,7 @@ class FedSgd(flwr.server.strategy.FedAvg):
             change = first / (1 - 0.9**step) / (np.sqrt(second / (1 - 0.999**step)) + 1e-8)
             values -= rate * (1 - (step - 1) / STEPS) * change
         self.result["steps"] += 1
-        self.result["rows"] += sum(result.num_examples for _, result in results)
+        self.result["tokens"] += sum(result.metrics["tokens"] for _, result in results)
         return ndarrays_to_parameters(self.values), {}
 
     def configure_evaluate(self, server_round, parameters, client_manager):
@@ -128,7 +129,13 @@ def take_part(own):
 
     # As in the study, a hospital's share of each batch is its share of all rows.
     pace = RECIPE["batch"] * len(own["train"]) / sum(len(hospital["train"]) for hospital in HOSPITALS)
-    shuffled = itertools.cycle(own["train"][at] for at in torch.randperm(len(own["train"])))
+    tokens_per_row = JOB["tokens"] / (STEPS * RECIPE["batch"])
+
+    def shortened(row):
+        ends = np.cumsum([len(window) for window in row["windows"]])
+        return {**row, "windows": row["windows"][: 1 + abs(ends - tokens_per_row).argmin()]}
+
+    shuffled = itertools.cycle(shortened(own["train"][at]) for at in torch.randperm(len(own["train"])))
 
     class Hospital(flwr.client.NumPyClient):
         def fit(self, parameters, config):
@@ -139,7 +146,8 @@ def take_part(own):
             rows = list(itertools.islice(shuffled, int(config["step"] * pace) - int((config["step"] - 1) * pace)))
             model.zero_grad()
             loss_of(rows, vectors_of(rows)).backward()
-            return [one.grad.numpy() for one in trained], len(rows), {}
+            tokens = sum(len(window) for row in rows for window in row["windows"])
+            return [one.grad.numpy() for one in trained], len(rows), {"tokens": tokens}
 
         @torch.no_grad()
         def evaluate(self, parameters, config):

@@ -30,11 +30,11 @@ export type Letters = Readonly<Record<'train' | 'val' | 'test', readonly Letter[
 export function dealLetters(hospitals: number, every: number): readonly Letters[] {
   const all = z
     .array(letterSchema)
-    .parse(parse(readFileSync(assetPath('samples', 'sample-letters.csv')), { columns: true }));
+    .parse(parse(readFileSync(assetPath('samples', 'sample-discharge-letters.csv')), { columns: true }));
   const rows = z.array(z.int());
   const split = z
     .object({ train: rows, val: rows, test: rows })
-    .parse(JSON.parse(readFileSync(assetPath('samples', 'sample-letters.split.json'), 'utf8')));
+    .parse(JSON.parse(readFileSync(assetPath('samples', 'sample-discharge-letters.split.json'), 'utf8')));
   const names = [...new Set(all.map(({ hospital }) => hospital))].toSorted();
   return Array.from({ length: hospitals }, (_, place) => {
     const own = (set: readonly number[]): readonly Letter[] =>
@@ -119,7 +119,7 @@ function writeLetters(folder: string, { train, val, test }: Letters): readonly s
 }
 
 const joinedSchema = z.object({ adapterHash: z.string(), bytesUp: z.number(), bytesDown: z.number() });
-const stepSchema = z.object({ kind: z.literal('step'), round: z.int(), steps: z.int() });
+const stepSchema = z.object({ kind: z.literal('step'), round: z.int(), steps: z.int(), tokens: z.int() });
 
 /** Returns the number of gradient steps in each round that had any, from the events that the hospitals printed. */
 function stepsByRound(events: readonly unknown[]): readonly number[] {
@@ -181,6 +181,7 @@ export async function runLetterStudy(letters: readonly Letters[], store: string,
     terms,
     adapterHash: expectDefined(adapterHash, 'adapter'),
     steps: stepsByRound(printed.flat()),
+    tokens: sumBy(printed.flat(), (event) => stepSchema.safeParse(event).data?.tokens ?? 0),
     bytesUp: sumBy(joined, ({ bytesUp }) => bytesUp),
     bytesDown: sumBy(joined, ({ bytesDown }) => bytesDown),
     server: { idleBytes, peakBytes },

@@ -1,4 +1,5 @@
-// The table of docs/accuracy.md: trains on public sets through the command line, and prints each result beside the baseline.
+// The table of docs/accuracy.md: trains on public sets through the command line, and prints each result beside the linear stage and the
+// baseline.
 // Usage: node tests/bench/recipe.ts DATA_FOLDER [--tasks cancer,rare] [--seeds 1,2,3] [--settings 'A;B'] [--with 'FLAGS'] [--rows N] [--test N]
 // Each of the settings is a command with its flags; `train` alone is the defaults. `study` deals the rows to four non-IID hospitals and
 // runs `serve` and `join` with secure aggregation. --with is added to all of them. --rows trains on so many
@@ -16,6 +17,7 @@ import { expectDefined } from '../../src-enclave/base/expect.ts';
 import { createRandom } from '../../src-enclave/base/random.ts';
 import { partitionDirichlet } from '../../src-enclave/data/partition.ts';
 import { validationShare } from '../../src-enclave/local/linear-sums.ts';
+import { mentionNotes, type Mention } from './mention-notes.ts';
 import { runRealStudy } from '../support/real-study.ts';
 import type { Pooled } from '../../src-enclave/protocol/study/counts.ts';
 import { runEventSchema, type Metrics, type RunResult } from '../../src-enclave/protocol/results/run-events.ts';
@@ -138,7 +140,7 @@ function codiEsp(language: 'en' | 'es', codes: readonly string[] | null): Data {
 
 /** The sample letters. Seed 1 has the sample's own split, and every other seed draws parts of the same sizes. */
 function letters(seed: number): Data {
-  const sample = join(import.meta.dirname, '../../assets/samples/sample-letters');
+  const sample = join(import.meta.dirname, '../../assets/samples/sample-discharge-letters');
   const own = splitSchema
     .pick({ train: true, val: true, test: true })
     .parse(JSON.parse(readFileSync(`${sample}.split.json`, 'utf8')));
@@ -164,6 +166,22 @@ function rare(seed: number): Data {
   return { file, flags, split: { ...split, train: train ?? [], extra: [], val: val ?? [], test: test ?? [] } };
 }
 
+/** Made-up notes with one affirmed disease, one denied disease and one of a relative. The label says whether one of them is a cancer. */
+function mentions(asked: Mention, seed: number): Data {
+  const file = join(scratch, `${asked}-${seed}.jsonl`);
+  const notes = [...mentionNotes(600, 0, seed), ...mentionNotes(600, 1, seed)];
+  writeFileSync(file, notes.map((note) => `${JSON.stringify(note)}\n`).join(''));
+  const rows = [...notes.keys()];
+  const split = {
+    train: rows.slice(0, 500),
+    extra: [],
+    val: rows.slice(500, 600),
+    test: rows.slice(600),
+    labels: ['no', 'yes'],
+  };
+  return { file, flags: `--task classification --text note --label ${asked}`, split };
+}
+
 const tasks: Readonly<Record<string, (seed: number) => Data>> = {
   letters,
   cancer: () => codiEsp('en', null),
@@ -171,6 +189,8 @@ const tasks: Readonly<Record<string, (seed: number) => Data>> = {
   chapters: () => codiEsp('en', chapters),
   'codes-es': () => codiEsp('es', rareCodes),
   rare,
+  family: (seed) => mentions('family', seed),
+  denied: (seed) => mentions('denied', seed),
   ade: () => stored('ade', '--task classification --text sentence --label adverse'),
   symptoms: () => stored('symptoms', '--task classification --text symptoms --label condition'),
   rqe: () => stored('rqe', '--task pair --text chq --pair faq --label entails'),
@@ -221,14 +241,29 @@ async function study(given: readonly string[], { file, flags, split }: Data, see
     study: [...words(terms), '--labels', split.labels.join(), ...given],
     hospitals: Object.fromEntries(joining),
   });
-  const { model, baseline } = view.counts?.[0]?.pooled ?? {};
+  const { model, linear, baseline } = view.counts?.[0]?.pooled ?? {};
   const seconds = (performance.now() - startMs) / 1000;
-  return { model, baseline, seconds, adapter: resolve(folder, expectDefined(saved.at(-1), 'saved adapter')) };
+  return {
+    model,
+    linear,
+    baseline,
+    outcome: view.fineTuning,
+    seconds,
+    adapter: resolve(folder, expectDefined(saved.at(-1), 'saved adapter')),
+  };
 }
 
 async function here(args: readonly string[]) {
   const { federated, test, seconds } = await run(args);
-  return { model: federated ?? test, baseline: (federated ?? test)?.baseline, seconds, adapter: null };
+  const model = federated ?? test;
+  return {
+    model,
+    linear: model?.linearStage,
+    baseline: model?.baseline,
+    outcome: model?.fineTuning,
+    seconds,
+    adapter: null,
+  };
 }
 
 const percent = (share: number | undefined): string => (share === undefined ? '' : (100 * share).toFixed(1));
@@ -245,7 +280,8 @@ function figures(metrics: Metrics['baseline'] | Metrics | Pooled['model'] | unde
 const words = (text: string): readonly string[] => text.split(' ').filter((word) => word !== '');
 const print = (cells: readonly (string | number)[]): boolean => process.stdout.write(`| ${cells.join(' | ')} |\n`);
 const measures = ['accuracy or micro-F1 %', 'macro-F1 %', 'F1 of the finding %', 'AUROC'];
-const head = ['task', 'settings', 'seed', ...measures, ...measures.map((name) => `words: ${name}`), 'seconds'];
+const figureNames = ['', 'linear stage: ', 'words: '].flatMap((model) => measures.map((name) => model + name));
+const head = ['task', 'settings', 'seed', ...figureNames, 'fine-tuning', 'seconds'];
 print(head);
 print(head.map(() => '---'));
 for (const task of values.tasks.split(','))
@@ -264,15 +300,15 @@ for (const task of values.tasks.split(','))
       const out = join(mkdtempSync(join(scratch, 'run-')), 'run');
       const data = ['--data', file, '--split', splitFile, ...words(flags)];
       const [command = '', ...given] = words(settings);
-      const { model, baseline, seconds, adapter } =
+      const { model, linear, baseline, outcome, seconds, adapter } =
         command === 'study'
           ? await study([...given, ...words(values.with)], { file, flags, split: { ...split, train, val, test } }, seed)
           : await here([command, ...given, ...data, ...words(values.with), '--seed', String(seed), '--out', out]);
-      print([task, settings, seed, ...figures(model), ...figures(baseline), seconds.toFixed(0)]);
+      print([task, settings, seed, ...[model, linear, baseline].flatMap(figures), outcome ?? '', seconds.toFixed(0)]);
       if (adapter === null) continue;
       // Hospitals group their scores before pooling them, which lowers the AUROC. The test set is public here, so it can be exact.
       const exact = await here(['evaluate', '--adapter', adapter, ...data]);
-      const cells = [...figures(exact.model), ...figures(undefined), exact.seconds.toFixed(0)];
+      const cells = [...[exact.model, undefined, undefined].flatMap(figures), '', exact.seconds.toFixed(0)];
       print([task, 'evaluate the study’s model', seed, ...cells]);
     }
   }

@@ -28,9 +28,10 @@ const threads = Number(values.threads);
 const letters = dealLetters(4, Number(values.every));
 const say = (text: string): void => void process.stdout.write(`${text}\n`);
 
-async function runPeer({ terms, steps }: Awaited<ReturnType<typeof runLetterStudy>>, store: string) {
+async function runPeer({ terms, steps, tokens }: Awaited<ReturnType<typeof runLetterStudy>>, store: string) {
   await using parties = new Parties();
-  const checkpoint = await openNamedModel(store, terms.model.name);
+  // The clinical encoder has the same shape and tokenizer, so the peer is spared merging it.
+  const checkpoint = await openNamedModel(store, 'minilm-med');
   const encode = (set: readonly Letter[]) => {
     const rows = set.map(({ letter, thrombosis }, row) => ({
       row,
@@ -49,7 +50,7 @@ async function runPeer({ terms, steps }: Awaited<ReturnType<typeof runLetterStud
   }));
   checkpoint.close();
   const address = `127.0.0.1:${await freePort()}`;
-  const job = { address, model: checkpoint.path, recipe: terms.recipe, threads, steps, hospitals };
+  const job = { address, model: checkpoint.path, recipe: terms.recipe, threads, steps, tokens, hospitals };
   writeFileSync(join(parties.folder, 'job.json'), JSON.stringify(job));
   const start = (role: string) =>
     parties.start(python, [join(import.meta.dirname, 'flower_peer.py'), 'job.json', role]).ended;
@@ -57,7 +58,7 @@ async function runPeer({ terms, steps }: Awaited<ReturnType<typeof runLetterStud
   const times = startTimes();
   const [printed] = await Promise.all([start('server'), ...letters.map((_, place) => start(`${place}`))]);
   const result = z
-    .object({ steps: z.int(), rows: z.int(), linearSeconds: z.number(), testLoss: z.number() })
+    .object({ steps: z.int(), tokens: z.int(), linearSeconds: z.number(), testLoss: z.number() })
     .parse(printed.at(-1));
   if (result.steps !== sumOf(steps)) throw new Error(`the peer took ${result.steps} steps instead of ${sumOf(steps)}`);
   return { ...times(), ...result };
@@ -72,10 +73,12 @@ say(sentence);
 const ratios: number[] = [];
 for (let run = 0; run < Number(values.runs); run++) {
   const ours = await runLetterStudy(letters, store, threads);
-  say(`Cloister  ${describe(ours)}, ${sumOf(ours.steps)} steps, adapter ${ours.adapterHash.slice(0, 8)}`);
+  say(
+    `Cloister  ${describe(ours)}, ${sumOf(ours.steps)} steps on ${ours.tokens} tokens, adapter ${ours.adapterHash.slice(0, 8)}`,
+  );
   const peer = await runPeer(ours, store);
   say(
-    `Flower    ${describe(peer)}, ${peer.steps} steps on ${peer.rows} rows, test loss ${peer.testLoss.toFixed(3)}; fitting the head took ${peer.linearSeconds.toFixed(1)} s`,
+    `Flower    ${describe(peer)}, ${peer.steps} steps on ${peer.tokens} tokens, test loss ${peer.testLoss.toFixed(3)}; fitting the head took ${peer.linearSeconds.toFixed(1)} s`,
   );
   ratios.push(ours.seconds / peer.seconds);
 }
