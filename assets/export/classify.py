@@ -60,7 +60,7 @@ AROUND = "ruled out|excluded|unlikely|prophylaxis|prevention|ausgeschlossen|(?:i
 EARLIER, LATER = "(?: [^ ]+){0,6}?", "(?: [^ ]+){0,10}"
 SCOPES = (f"((?: (?:{BEFORE})(?! change | improvement )|{EARLIER} (?:{AROUND}))(?= ){LATER})"
           f"|((?:{EARLIER} in (?:his|her|the) (?:family|{RELATIVE})| (?:{FAMILY}))(?= ){LATER})")
-WORD_TENSORS = {"terms", "idf", "weight", "char_terms", "char_idf", "char_weight", "bias", "scoped_bias"}
+WORD_TENSORS = {"terms", "idf", "weight", "char_terms", "char_idf", "char_weight", "bias", "scoped_bias", "plain_bias"}
 
 def scoped_words(text):
     """Yields each word with its scope: 0 is affirmed, 1 denied or hypothetical, and 2 about a relative."""
@@ -82,7 +82,7 @@ def word_logits(tensors, *texts):
         hashes["char_"] = [zlib.crc32(gram.encode(), number) for gram, number in grams]
     else:  # Files from earlier releases use word bigrams instead of character n-grams.
         hashes[""] += [31 * a + b + 1 for a, b in zip(hashes[""], hashes[""][1:])]
-    logits = tensors.get("scoped_bias") or tensors["bias"]
+    logits = tensors.get("scoped_bias") or tensors.get("plain_bias") or tensors["bias"]
     for kind, own in hashes.items():
         terms, idf, weight = (tensors[kind + name] for name in ("terms", "idf", "weight"))
         counts = collections.Counter(term % 2**24 for term in own)

@@ -3,7 +3,7 @@
 
 import { deltaFor } from '../privacy/plan-noise.ts';
 import { fallbackDelta } from '../protocol/dp/dp-plan.ts';
-import { withTuningRates } from '../protocol/options/default-hyperparameters.ts';
+import { withTuningRate } from '../protocol/options/default-hyperparameters.ts';
 import type { TrainingNumber } from '../protocol/results/run-events.ts';
 import { supports } from '../protocol/tasks/index.ts';
 import { isSecure } from '../protocol/wire/aggregation-rule.ts';
@@ -53,9 +53,9 @@ export function resolveRecipe(options: RecipeOptions, model: ModelFacts, data: D
   };
   const form = linearForm(recipe);
   if (form !== undefined) return { recipe: extractorOnly(recipe, form, federation), proposal: null };
-  const hasTuningRates =
+  const hasTuningRate =
     headFirst && !recipe.privacy && !federation?.hasPadBooks && openNumbers(options).includes('learningRate');
-  const afterLinear = hasTuningRates ? withTuningRates(recipe, options) : recipe;
+  const afterLinear = hasTuningRate ? withTuningRate(recipe, options) : recipe;
   if (federation === null) return { recipe: centralised(afterLinear, inputs), proposal: null };
   if (federation.together === 'rounds') return { recipe: inRounds(recipe, federation, inputs), proposal: null };
   const synchronous = inSteps(afterLinear, federation, inputs);

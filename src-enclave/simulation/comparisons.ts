@@ -5,7 +5,7 @@
 import { expectDefined } from '../base/expect.ts';
 import type { RunEvent, Setting } from '../protocol/results/run-events.ts';
 import type { SimulateOptions } from '../protocol/options/run-options.ts';
-import { defaultHyperparameters, withTuningRates } from '../protocol/options/default-hyperparameters.ts';
+import { defaultHyperparameters, withTuningRate } from '../protocol/options/default-hyperparameters.ts';
 import { remarks } from '../protocol/words/en/findings.ts';
 import { localOnlyTestRows } from '../runs/evaluation/evaluated-rows.ts';
 import { trainingHospitals } from '../runs/plan/planned-steps.ts';
@@ -54,7 +54,7 @@ async function* trainAndTest(
   // Training in rounds fixes the number of epochs, unless the DP-SGD recipe chose it.
   const arePassesOpen = options.together === 'steps' || options.dpSgd !== undefined;
   const open = options.open.filter((number) => number !== 'epochs' || arePassesOpen);
-  const usual = withTuningRates(defaultHyperparameters(options), options);
+  const usual = withTuningRate(defaultHyperparameters(options), options);
   const given = { ...ofFederation, ...Object.fromEntries(open.map((number) => [number, usual[number]])) };
   const numbers = (own: readonly EncodedText[]): TrainingNumbers =>
     trainingRecipe(given, { rows: own.length, task: plan.data.task, open, isLong: areLong(own) });

@@ -103,7 +103,7 @@ it.runIf(hasPython).each(['this release', '0.2.0', '0.1.0'])(
   'counts the words of %s, and decides alike',
   async (release) => {
     const fitted = await fittedWordHead(counted);
-    const { isScoped: _, ...unscoped } = fitted;
+    const { counting: _, ...unscoped } = fitted;
     const head = release === 'this release' ? fitted : { ...unscoped, ...(release === '0.1.0' && { chars: null }) };
     const logits = counted.map(({ source = [] }) => wordLogits(head, source));
     const decision = fitDecision(logits, counted.map(classOf), labels);

@@ -59,11 +59,9 @@ it.runIf(python).each([
     expect(await cliHere(words, folder, join(folder, 'home'))).toMatchObject({ exitCode: 0 });
   }
   const said = z
-    .array(z.object({ answer: z.string(), probability: z.coerce.number() }))
+    .array(z.object({ label: z.string(), 'p(yes)': z.coerce.number() }))
     .parse(parse(readFileSync(join(folder, 'said.csv')), { columns: true, bom: true }));
-  const expected = said.map(({ answer, probability }) =>
-    expect.closeTo(answer === 'yes' ? probability : 1 - probability, 3),
-  );
+  const expected = said.map((row) => expect.closeTo(row['p(yes)'], 3));
 
   const loaders = [today, ...['dbc6a2d', 'fee0670', '6ebedaf'].map(released)];
   const given = { loaders, texts, base: join(root, 'assets/models/minilm-med'), folder: join(folder, 'run/adapter') };
@@ -72,6 +70,6 @@ it.runIf(python).each([
   expect(JSON.parse(printed)).toEqual(
     hasWords
       ? [expected, "'bias'", "'bias'", expect.any(Array)]
-      : [expected, expected, expected, said.map(({ answer }) => answer)],
+      : [expected, expected, expected, said.map(({ label }) => label)],
   );
 });

@@ -139,7 +139,7 @@ describe.each(Object.entries(shapes))('%s', (_, shape) => {
     },
   );
 
-  it('keeps a fine-tuned adapter only if the validation rows show a gain', async () => {
+  it('keeps a fine-tuned adapter unless the validation rows show that it is worse', async () => {
     const site = siteOf(shape, linearRows(shape, 160, 0, 0.3), linearRows(shape, 120, 1000, 0.3));
     const [task, stage] = [linearTask(shape), await site.run(stageOf(shape))];
     const withGain = (gain: number) => new Map([...stage.start, ...[...initialAdapter(shape, gain)].slice(0, 1)]);
@@ -149,6 +149,39 @@ describe.each(Object.entries(shapes))('%s', (_, shape) => {
     expect(better.facts.isTuned).toBe(true);
     expect(metricsOf(shape, better, 0.3).macroF1).toBeGreaterThan((metricsOf(shape, stage, 0.3).macroF1 ?? 1) + 0.1);
     expect(await site.run(chooseModel(task, better, withGain(1)))).toBe(better);
+  });
+});
+
+describe('a fine-tuned adapter', () => {
+  async function chosen(gain: number, validationRows: number, named: number, shape: Shape = shapes.binary) {
+    const site = siteOf(shape, linearRows(shape, 160, 0, named), linearRows(shape, validationRows, 1000, named));
+    const [task, stage] = [linearTask(shape), await site.run(stageOf(shape))];
+    const tuned = new Map([...stage.start, ...[...initialAdapter(shape, gain)].slice(0, 1)]);
+    return {
+      stage,
+      isTried: await site.run(canImprove(task, stage)),
+      ...(await site.run(chooseModel(task, stage, tuned))),
+    };
+  }
+
+  it('wins a tie only if the validation set can calibrate it', async () => {
+    expect((await chosen(0, 60, 0.5)).facts.isTuned).toBe(true);
+    expect((await chosen(0, 20, 0.5)).facts.isTuned).toBe(false);
+  });
+
+  it.each([2, undefined] as const)(
+    'has its own threshold, except in a run of release 0.2.0 (revision %s)',
+    async (revision) => {
+      const { stage, model, facts } = await chosen(2, 55, 0.3, { ...shapes.binary, revision });
+      expect([facts.isTuned, model.decision?.rows]).toEqual([true, 55]);
+      expect(model.decision?.finding?.threshold === stage.model.decision?.finding?.threshold).toBe(!revision);
+    },
+  );
+
+  it('is tried although words solve the task, and replaces them if it solves the task alone', async () => {
+    const { stage, isTried, model } = await chosen(12, 60, 1);
+    expect(metricsOf(shapes.binary, stage, 1).accuracy).toBe(1);
+    expect([isTried, model.words]).toEqual([true, null]);
   });
 });
 

@@ -15,7 +15,7 @@ import type { HospitalJob } from '../../protocol/study/hospital-job.ts';
 import { linearForm, isReadWhole } from '../../protocol/options/reading.ts';
 import { trainingNumberSchema } from '../../protocol/results/run-events.ts';
 import type { InvitationBody } from '../../protocol/study/study.ts';
-import { defaultHyperparameters, withTuningRates } from '../../protocol/options/default-hyperparameters.ts';
+import { defaultHyperparameters, withTuningRate } from '../../protocol/options/default-hyperparameters.ts';
 import { evaluationBatch } from '../../runs/evaluation/evaluated-rows.ts';
 import { openAdapter } from '../../runs/open-adapter.ts';
 import { trainerOptions } from '../../recipe/schedule.ts';
@@ -50,7 +50,7 @@ export function localOnlyOptions(
   const { recipe, rounds, steps, hospitals } = terms;
   const { task, learningRate, headLearningRate } = recipe;
   const rates = { learningRate, headLearningRate };
-  const defaults = withTuningRates(defaultHyperparameters(recipe), { ...recipe, model: terms.model.name });
+  const defaults = withTuningRate(defaultHyperparameters(recipe), { ...recipe, model: terms.model.name });
   const numbers = usual
     ? withPasses(
         trainingRecipe(defaults, { ...usual, rows, task, open: trainingNumberSchema.options }),

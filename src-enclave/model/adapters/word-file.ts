@@ -7,15 +7,15 @@ import { basename, join } from 'node:path';
 import { Failure } from '../../base/failure.ts';
 import { vectorOf, type NamedTensor, type NamedTensors } from '../../base/named-tensors.ts';
 import { sumBy } from '../../base/sums.ts';
-import type { TermWeights, WordHead } from '../heads/word-head.ts';
+import { countings, type Counting, type TermWeights, type WordHead } from '../heads/word-head.ts';
 import { floatTensors, readSafetensorsFile, writeSafetensorsFile } from '../weights/safetensors-file.ts';
 import { columnsOf, type Form } from '../../protocol/tasks/fields/form.ts';
 
 export const wordFileName = 'word_head.safetensors';
 
 const charPrefix = 'char_';
-/** The loaders of earlier manuals look for `bias`. With another name they stop, instead of counting a denied word as an affirmed one. */
-const scopedBias = 'scoped_bias';
+/** The loaders of earlier manuals look for `bias`. With another name they stop, instead of miscounting the terms. */
+const biasName = (counting: Counting | undefined): string => (counting ? `${counting}_bias` : 'bias');
 
 /** A word head without character n-grams was made by an earlier release, which counted pairs of words instead. */
 export const hasWordPairs = (folder: string): boolean =>
@@ -40,7 +40,7 @@ export const wordColumns = ({
   readonly form?: Form | undefined;
 }): number => (form ? sumBy(form.fields, columnsOf) : labels.length);
 
-export function wordTensors({ bias, chars, isScoped, ...words }: WordHead): NamedTensors {
+export function wordTensors({ bias, chars, counting, ...words }: WordHead): NamedTensors {
   const entries = (prefix: string, { terms, idf, weight }: TermWeights): [string, NamedTensor][] => [
     [`${prefix}terms`, vectorOf(terms)],
     [`${prefix}idf`, vectorOf(idf)],
@@ -48,7 +48,7 @@ export function wordTensors({ bias, chars, isScoped, ...words }: WordHead): Name
   ];
   return new Map([
     ...entries('', words),
-    [isScoped ? scopedBias : 'bias', vectorOf(bias)],
+    [biasName(counting), vectorOf(bias)],
     ...(chars ? entries(charPrefix, chars) : []),
   ]);
 }
@@ -60,15 +60,11 @@ export function wordHeadOf(tensors: NamedTensors, classes: number): WordHead | n
     const fits = terms && idf?.length === terms.length && weight?.length === terms.length * classes;
     return fits ? { terms, idf, weight } : null;
   };
-  const isScoped = tensors.has(scopedBias);
-  const [words, chars, bias] = [
-    termWeights(''),
-    termWeights(charPrefix),
-    tensors.get(isScoped ? scopedBias : 'bias')?.values,
-  ];
+  const counting = countings.find((one) => tensors.has(biasName(one)));
+  const [words, chars, bias] = [termWeights(''), termWeights(charPrefix), tensors.get(biasName(counting))?.values];
   const hasChars = [...tensors.keys()].some((name) => name.startsWith(charPrefix));
   return words && bias?.length === classes && hasChars === (chars !== null)
-    ? { ...words, bias, chars, ...(isScoped && { isScoped }) }
+    ? { ...words, bias, chars, ...(counting && { counting }) }
     : null;
 }
 

@@ -21,12 +21,16 @@ export type Vocabulary = { readonly terms: Float32Array; readonly idf: Float32Ar
 /** `weight` has the shape [terms, classes]. */
 export type TermWeights = Vocabulary & { readonly weight: Float32Array };
 
+/** `scoped` tells denied words and those about a relative from affirmed ones (./word-scopes.ts). `plain` counts every mention alike. */
+export const countings = ['scoped', 'plain'] as const;
+export type Counting = (typeof countings)[number];
+
 export type WordHead = TermWeights & {
   readonly bias: Float32Array;
   /** Null in adapters of earlier releases, whose `terms` hold pairs of words as well as words. */
   readonly chars: TermWeights | null;
-  /** Set if words are counted by their scope (./word-scopes.ts). The baseline and the heads of earlier releases ignore it. */
-  readonly isScoped?: true;
+  /** Absent for the baseline and for the heads of earlier releases, which count plainly and have weights for all terms. */
+  readonly counting?: Counting;
 };
 
 /** The positions of a text's terms in a vocabulary, and their TF-IDF. */
@@ -109,16 +113,26 @@ export function tfIdf({ terms, idf }: Vocabulary, counts: ReadonlyMap<number, nu
 /** Adds the product of a row and a matrix [features, columns] to `sums`, which has one entry for each column. */
 export function addProduct({ places, values }: SparseRow, matrix: Float32Array, sums: Float64Array): void {
   const columns = sums.length;
-  for (let at = 0; at < places.length; at++) {
-    const start = (places[at] ?? 0) * columns;
-    const value = values[at] ?? 0;
-    for (let column = 0; column < columns; column++)
-      sums[column] = (sums[column] ?? 0) + value * (matrix[start + column] ?? 0);
+  let column = 0;
+  // Three independent sums stay in registers, and the processor can run them in parallel.
+  for (; column + 3 <= columns; column += 3) {
+    let [a, b, c] = [sums[column] ?? 0, sums[column + 1] ?? 0, sums[column + 2] ?? 0];
+    for (let at = 0; at < places.length; at++) {
+      const cell = (places[at] ?? 0) * columns + column;
+      const value = values[at] ?? 0;
+      a += value * (matrix[cell] ?? 0);
+      b += value * (matrix[cell + 1] ?? 0);
+      c += value * (matrix[cell + 2] ?? 0);
+    }
+    [sums[column], sums[column + 1], sums[column + 2]] = [a, b, c];
   }
+  for (; column < columns; column++)
+    for (let at = 0; at < places.length; at++)
+      sums[column] = (sums[column] ?? 0) + (values[at] ?? 0) * (matrix[(places[at] ?? 0) * columns + column] ?? 0);
 }
 
 export function wordLogits(head: WordHead, texts: readonly string[]): Float64Array {
-  const { chars, isScoped } = head;
+  const [{ chars }, isScoped] = [head, head.counting === 'scoped'];
   const logits = Float64Array.from(head.bias);
   const words = chars === null ? termCounts(wordsOf(...texts)) : countTerms('words', texts, isScoped);
   addProduct(tfIdf(head, words), head.weight, logits);

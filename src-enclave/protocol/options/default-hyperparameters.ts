@@ -18,24 +18,17 @@ export function defaultHyperparameters({ adapter, task }: { readonly adapter: Ad
   return { batch: defaultBatchSize(task), epochs: isHead ? 5 : 3, learningRate, headLearningRate };
 }
 
-/**
- * The factors for the clinical encoder's learning rates after the linear stage. The head is already fitted and needs little change, and
- * its gradients are useful from the first step, so the adapter can take larger steps.
- */
-const tuningFactors = { lora: 2, prefix: 10, prompt: 1, head: 0.2 };
+/** After the linear stage, the head gives useful gradients from the first step, so the clinical encoder's adapter can take larger steps. */
+const tuningFactors = { lora: 2, prefix: 6, prompt: 1, head: 1 };
 
-type Rates = { readonly learningRate: number; readonly headLearningRate: number };
-
-/** Adapts default learning rates to fine-tuning that starts from the linear stage. */
-export function withTuningRates<Numbers extends Rates>(
+/** Adapts the default learning rate to fine-tuning that starts from the linear stage. */
+export function withTuningRate<Numbers extends { readonly learningRate: number }>(
   numbers: Numbers,
   { model, adapter, task }: { readonly model: string; readonly adapter: AdapterKind; readonly task: Task },
 ): Numbers {
-  if (adapter === 'head' || !isClinicalClassifier(model, task)) return numbers;
   return {
     ...numbers,
-    learningRate: numbers.learningRate * tuningFactors[adapter],
-    headLearningRate: numbers.headLearningRate * tuningFactors.head,
+    learningRate: numbers.learningRate * (isClinicalClassifier(model, task) ? tuningFactors[adapter] : 1),
   };
 }
 

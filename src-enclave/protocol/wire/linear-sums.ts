@@ -22,10 +22,6 @@ export type Revised = { readonly revision?: typeof recipeRevision | undefined };
 export const linearParts = ['head', 'words', 'chars', 'baseline'] as const;
 export type LinearPart = (typeof linearParts)[number];
 
-/** Returns true if a word model tells denied words from affirmed ones. The baseline is plain TF-IDF, so it never does. */
-export const countsByScope = (part: LinearPart, { revision }: Revised): boolean =>
-  revision !== undefined && part !== 'baseline';
-
 const kinds = z.array(z.enum(['words', 'chars'])).max(2);
 /** With two classes the models have a single logit, and this is the index of the class that it scores. Null otherwise. */
 const positive = z.int().min(0).max(1).nullable();

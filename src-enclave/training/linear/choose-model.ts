@@ -5,7 +5,7 @@ import type { NamedTensors } from '../../base/named-tensors.ts';
 import { wordTensors } from '../../model/adapters/word-file.ts';
 import type { WordHead } from '../../model/heads/word-head.ts';
 import type { Decision } from '../../protocol/results/decision.ts';
-import { evaluateBlends, fitBlends, fitDecisions, type Blend, type HeldOut } from './fit-blend.ts';
+import { evaluateBlends, fitBlends, fitDecisions, type Blend, type FittedBlend, type HeldOut } from './fit-blend.ts';
 import {
   hasBias,
   plus,
@@ -13,18 +13,20 @@ import {
   unblend,
   withHead,
   withScales,
+  type KeptFacts,
   type KeptModel,
   type LinearTask,
 } from './fit-linear.ts';
 import { priorShare } from './label-prior.ts';
 import { withPrefix, type Fit } from './sums.ts';
 
-/**
- * A fine-tuned adapter must lower the linear model's summed validation loss by more than this many nats, because its blend is fitted on the
- * same rows that it is evaluated on.
- */
-const costOfTuning = 1.5;
-/** With fewer positives than this in the validation set, a fine-tuned model keeps the threshold from cross-validation. */
+/** Differences in the summed validation loss below this many nats are chance, because the blend is fitted on the same rows. */
+const chanceLoss = 1.5;
+/** A model with at most this summed validation loss makes almost no mistakes. */
+const solvedLoss = 2 * chanceLoss;
+/** The validation rows, and the positives expected among them, that can calibrate a model about as well as cross-validation did. */
+const minToCalibrate = { rows: 50, cases: 5 };
+/** In runs of release 0.2.0, a fine-tuned model keeps the linear stage's threshold if the validation set has fewer positives than this. */
 const minCasesForThreshold = 20;
 
 function rescaled(words: WordHead, byClass: ArrayLike<number>): WordHead {
@@ -69,40 +71,68 @@ function* validationLoss(kept: KeptModel, { scoredWith, blendOf }: ReturnType<ty
   return evaluation?.value ?? Infinity;
 }
 
-/** Returns false if the kept model is so good on the validation rows that no fine-tuned adapter could be chosen over it. */
-export function* canImprove(task: LinearTask, kept: KeptModel): Fit<boolean> {
-  if (!kept.facts.hasLearned || kept.facts.counts.validationRows === 0) return true;
-  return (yield* validationLoss(kept, validationOf(task, kept))) > 2 * costOfTuning;
+/** Returns true if the validation set can calibrate a fine-tuned model. Runs of release 0.2.0 never rely on that. */
+function canCalibrate({ revision }: LinearTask, { counts, positive }: KeptFacts): boolean {
+  const { validationRows, labels, rows } = counts;
+  const cases = positive === null ? Infinity : (validationRows * (labels[positive] ?? 0)) / rows;
+  return revision !== undefined && validationRows >= minToCalibrate.rows && cases >= minToCalibrate.cases;
+}
+
+/** Returns the blend of an adapter without word features if it makes almost no mistakes on the validation rows, and otherwise null. */
+function* solvedWithoutWords(task: LinearTask, { model, facts }: KeptModel, heldOut: HeldOut): Fit<FittedBlend | null> {
+  const { blendOf } = validationOf(task, { model: { ...model, words: null }, facts });
+  const [fitted] = yield* fitBlends(heldOut, [{ centre: blendOf(facts.scales.map(() => 1)), precision: 1 }]);
+  return fitted && fitted.loss <= solvedLoss ? fitted : null;
 }
 
 /**
- * Blends a fine-tuned adapter with the kept model's word-count models, and returns whichever of the two models has the lower loss. Without
- * validation rows, the fine-tuned adapter always replaces the kept one.
+ * Returns false if the kept model is so good on the validation rows that no fine-tuned adapter could be chosen over it. Word features know
+ * only the words of the training texts, so a model that owes its score to them can still be improved.
+ */
+export function* canImprove(task: LinearTask, kept: KeptModel): Fit<boolean> {
+  const [{ model, facts }, validation] = [kept, validationOf(task, kept)];
+  if (!facts.hasLearned || facts.counts.validationRows === 0) return true;
+  if ((yield* validationLoss(kept, validation)) > solvedLoss) return true;
+  if (model.words === null || !canCalibrate(task, facts)) return false;
+  return (yield* solvedWithoutWords(task, kept, validation.scoredWith(model.adapter))) === null;
+}
+
+/** Returns the blend of a fine-tuned adapter with the kept model's word features, or null if the kept model is better. */
+function* blendIfBetter(task: LinearTask, kept: KeptModel, heldOut: HeldOut, before: number): Fit<FittedBlend | null> {
+  const { scales, isTuned, counts } = kept.facts;
+  // The prior weight of the adapter's logits. Fine-tuning tends to calibrate them, so the weight is expected between the linear head's
+  // scale and 1, and their geometric mean is used.
+  const centre = validationOf(task, kept).blendOf(scales.map((scale) => (isTuned ? scale : Math.sqrt(scale))));
+  const [fitted = { blend: centre, loss: 0 }] =
+    counts.validationRows > 0 ? yield* fitBlends(heldOut, [{ centre, precision: 1 }]) : [];
+  // The adapter builds on the kept model, so chance must not discard it. If it cannot be calibrated, it has to prove a gain instead.
+  const requiredGain = canCalibrate(task, kept.facts) ? -chanceLoss : isTuned ? 0 : chanceLoss;
+  return fitted.loss + requiredGain < before ? fitted : null;
+}
+
+/**
+ * Combines a fine-tuned adapter with the kept model's word features, unless it does not need them, and fits the calibration and the
+ * threshold of the result. Returns the kept model if that is better. Without validation rows, the adapter always replaces it.
  */
 export function* chooseModel(task: LinearTask, kept: KeptModel, tuned: NamedTensors): Fit<KeptModel> {
   const { model, facts } = kept;
   const rows = facts.counts.validationRows;
   const validation = validationOf(task, kept);
   const heldOut = validation.scoredWith(tuned);
-  // The prior weight of the adapter's logits. Fine-tuning tends to calibrate them, so the weight is expected between the linear head's
-  // scale and 1, and their geometric mean is used.
-  const centre = validation.blendOf(facts.scales.map((scale) => (facts.isTuned ? scale : Math.sqrt(scale))));
   const before = rows > 0 && facts.hasLearned ? yield* validationLoss(kept, validation) : Infinity;
-  const [fitted = { blend: centre, loss: 0 }] = rows > 0 ? yield* fitBlends(heldOut, [{ centre, precision: 1 }]) : [];
-  if (!(fitted.loss + (facts.isTuned ? 0 : costOfTuning) < before)) return kept;
+  const alone = model.words && canCalibrate(task, facts) ? yield* solvedWithoutWords(task, kept, heldOut) : null;
+  const fitted = alone ?? (yield* blendIfBetter(task, kept, heldOut, before));
+  if (fitted === null) return kept;
 
-  const { scales, factorsOf, shift, calibrated } = unblend(
-    heldOut,
-    fitted.blend,
-    hasBias(task) || model.words !== null,
-  );
+  const counted = alone ? null : model.words;
+  const { scales, factorsOf, shift, calibrated } = unblend(heldOut, fitted.blend, hasBias(task) || counted !== null);
   const [decision] = rows > 0 ? yield* fitDecisions(heldOut, [calibrated], { ...task, heldOutRows: rows }) : [];
-  const words = model.words && rescaled(model.words, factorsOf(1));
+  const words = counted && rescaled(counted, factorsOf(1));
   return {
     model: {
       adapter: withHead(tuned, task, (values, isBias) => (isBias && !words ? plus(values, shift) : values.slice())),
       words: words && { ...words, bias: plus(words.bias, shift) },
-      decision: withSteadyThreshold(withScales(decision, scales), model.decision),
+      decision: withSteadyThreshold(withScales(decision, scales), task.revision ? null : model.decision),
     },
     facts: { ...facts, scales, loss: fitted.loss / Math.max(1, rows), isTuned: true, hasLearned: true },
   };

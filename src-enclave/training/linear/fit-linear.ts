@@ -93,7 +93,8 @@ export function asWordHead(
     bias.set(all.subarray(-bias.length).map((value, label) => value + (bias[label] ?? 0)));
     return { terms, idf, weight: all.slice(0, -bias.length) };
   });
-  return { ...words, bias, chars, ...(parts[0]?.isScoped && { isScoped: true }) };
+  const { counting } = parts[0]?.vocabulary ?? {};
+  return { ...words, bias, chars, ...(counting && { counting }) };
 }
 
 /** Returns a fitted head as the model stores it: weights [classes, width], then the bias. */

@@ -5,8 +5,8 @@ import { expectDefined } from '../../base/expect.ts';
 import { vectorOf, type NamedTensor } from '../../base/named-tensors.ts';
 import { dot } from '../../base/sums.ts';
 import { findingLabel } from '../../protocol/results/decision.ts';
-import { countsByScope, minTermPeople, type LinearPart, type Revised } from '../../protocol/wire/linear-sums.ts';
-import { fitRatios } from './fit-ratios.ts';
+import { minTermPeople, type LinearPart, type Revised } from '../../protocol/wire/linear-sums.ts';
+import { fitRatios, withCounting } from './fit-ratios.ts';
 import { fitVocabularies, reader, type KindVocabulary } from './fit-vocabulary.ts';
 import { balancedWeights } from './label-prior.ts';
 import { inLockstep, minimise, type Evaluation, type Position } from './lbfgs.ts';
@@ -24,11 +24,14 @@ export const settings = {
   baseline: { penalty: 0.05, maxEvaluations: 24 },
 };
 
-/** A label's few terms carry the whole norm of a row, so they need a stronger penalty than the dense word models of release 0.2.0. */
-const sparsePenalty = 1;
+/** A finding's few terms carry the whole norm of a row, so they need a stronger penalty than the dense word models of release 0.2.0. */
+const sparsePenalty = 3;
 
-const penaltyOf = (part: LinearPart, { revision }: Revised): number =>
-  revision && (part === 'words' || part === 'chars') ? sparsePenalty : settings[part].penalty;
+function penaltyOf(part: LinearPart, outputs: Outputs, { revision }: Revised): number {
+  // A softmax spreads a difference of logits over two weights, which halves its penalty.
+  if (isSoftmax(outputs)) return 2 * settings[part].penalty;
+  return revision && (part === 'words' || part === 'chars') ? sparsePenalty : settings[part].penalty;
+}
 
 export type PartsOptions = LabelSpace & {
   readonly parts: readonly LinearPart[];
@@ -58,8 +61,6 @@ export type FittedPart = {
   readonly name: LinearPart;
   /** The vocabulary of a word-count model, or null for the head on the encoder's vectors. */
   readonly vocabulary: KindVocabulary | null;
-  /** True if the model counts words by their scope. */
-  readonly isScoped: boolean;
   /** The model fitted on all rows, with the shape [features + 1, outputs]. Its logits assume balanced labels. */
   readonly weights: Float32Array;
   /** What a site needs to score its rows out of fold. */
@@ -163,7 +164,8 @@ function* describeParts(options: PartsOptions, models: number) {
   const kindOf = (part: LinearPart) => (part === 'baseline' ? 'words' : part);
   const kinds = [...new Set(options.parts.map(kindOf))].filter((kind) => kind !== 'head');
   const vocabularies = yield* fitVocabularies(kinds, { people, minPeople, outputs: count });
-  const weighed = vocabularies.filter(({ kind }) => options.parts.includes(kind));
+  const asked = vocabularies.filter(({ kind }) => options.parts.includes(kind));
+  const weighed = options.revision ? yield* withCounting(asked, outputs) : asked;
   const factors = yield* fitRatios(weighed, outputs, { ...counts, models, revision: options.revision });
 
   // The fixed-point scale cannot overflow: a row adds at most its weight times its norm to a gradient, and the weights add up to the number
@@ -171,8 +173,9 @@ function* describeParts(options: PartsOptions, models: number) {
   const unitsFor = (length: number) => vectorOf(Float32Array.of(2 ** 30 / counts.rows / Math.max(1, length)));
   const parts = options.parts.map((name): Part => {
     if (name === 'head') return { name, vocabulary: null, width, units: unitsFor(Math.sqrt(meanSquare)), ...head };
-    const vocabulary = expectDefined(vocabularies[kinds.indexOf(name === 'chars' ? name : 'words')], 'vocabulary');
-    const own = factors[weighed.indexOf(vocabulary)]?.map((one) => (name === 'baseline' ? one.baseline : one.ratios));
+    const isOwn = ({ kind }: KindVocabulary): boolean => kind === kindOf(name);
+    const vocabulary = expectDefined((name === 'baseline' ? vocabularies : weighed).find(isOwn), 'vocabulary');
+    const own = factors[weighed.findIndex(isOwn)]?.map((one) => (name === 'baseline' ? one.baseline : one.ratios));
     return { name, vocabulary, width: vocabulary.terms.length, units: unitsFor(1), ...weighted(own) };
   });
   return { outputs, counts, parts };
@@ -240,8 +243,7 @@ export function* fitParts(options: PartsOptions): Fit<FittedParts> {
     return parts.flatMap((part) => {
       if (!open.includes(part)) return pointsOf(part).map(() => null);
       const [losses, matrix] = [nextLosses(models), nextMatrix(sizeOf(part))];
-      // A softmax spreads a difference of logits over two weights, which halves its penalty.
-      const penalty = penaltyOf(part.name, options) * (isSoftmax(outputs) ? 2 : 1);
+      const penalty = penaltyOf(part.name, outputs, options);
       return pointsOf(part).map((point, model) => {
         const plain = { value: (losses[model] ?? 0) / wideUnits, gradient: gradientOf(matrix, part, model, count) };
         return withPenalty(plain, point, penalty, count);
@@ -258,11 +260,9 @@ export function* fitParts(options: PartsOptions): Fit<FittedParts> {
   const fitted = parts.map((part): FittedPart => {
     const own = ofPart(points, part);
     const { name, vocabulary } = part;
-    const isScoped = countsByScope(name, options);
     return {
       name,
       vocabulary,
-      isScoped,
       weights: matrixOf(part, own.slice(0, 1), count).values,
       tensors: tensorsOf(part, own),
     };

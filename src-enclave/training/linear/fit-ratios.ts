@@ -1,7 +1,10 @@
 // Chooses each label's terms, and weighs them by their log-count ratios (NB weighting: Wang and Manning 2012, "Baselines and Bigrams").
 // A term whose ratio is zero gets no weight for that label.
 
-import { minTermPeople, type Revised } from '../../protocol/wire/linear-sums.ts';
+import { expectDefined } from '../../base/expect.ts';
+import { vectorOf } from '../../base/named-tensors.ts';
+import { sumBy, sumOf } from '../../base/sums.ts';
+import { minTermPeople, recipeRevision, type Revised } from '../../protocol/wire/linear-sums.ts';
 import { reader, type KindVocabulary } from './fit-vocabulary.ts';
 import { outputCount, type Outputs } from './outputs.ts';
 import { folds, sum, wideUnits, type Fit } from './sums.ts';
@@ -61,6 +64,23 @@ function factorsOf(rowsWith: Count, peopleWith: Count | null, meanSquares: Float
   return { ratios, baseline };
 }
 
+/** Returns the totals of `LabelTerms` (./site-terms.ts) for each vocabulary. */
+function* countByLabel(vocabularies: readonly KindVocabulary[], outputs: Outputs, { revision }: Revised) {
+  const sizeOf = (terms: number): number => (terms + 1) * folds * (outputCount(outputs) + 1);
+  const widths = vocabularies.map(({ terms }) => terms.length);
+  const { wide, narrow } = yield* sum(
+    { kind: 'ratios', kinds: vocabularies.map(({ kind }) => kind), positive: outputs.positive },
+    vocabularies.flatMap(({ tensors }) => tensors),
+    { wide: sumOf(widths), narrow: (revision ? 2 : 1) * sumBy(widths, sizeOf) },
+  );
+  const [nextSquares, nextCounts] = [reader(wide), reader(narrow)];
+  return widths.map((width) => ({
+    squares: nextSquares(width),
+    ofRows: nextCounts(sizeOf(width)),
+    ofPeople: revision ? nextCounts(sizeOf(width)) : null,
+  }));
+}
+
 /** Returns the factors of each vocabulary for each model. They depend on the labels, so every fold has its own. */
 export function* fitRatios(
   vocabularies: readonly KindVocabulary[],
@@ -69,20 +89,58 @@ export function* fitRatios(
 ): Fit<readonly (readonly TermFactors[])[]> {
   if (vocabularies.length === 0) return [];
   const count = outputCount(outputs);
-  const sizeOf = (terms: number): number => (terms + 1) * folds * (count + 1);
-  const widths = vocabularies.map(({ terms }) => terms.length);
-  const size = widths.reduce((total, width) => total + sizeOf(width), 0);
-  const { wide, narrow } = yield* sum(
-    { kind: 'ratios', kinds: vocabularies.map(({ kind }) => kind), positive: outputs.positive },
-    vocabularies.flatMap(({ tensors }) => tensors),
-    { wide: widths.reduce((a, b) => a + b, 0), narrow: revision ? 2 * size : size },
-  );
-  const [nextSquares, nextCounts] = [reader(wide), reader(narrow)];
-  return widths.map((width) => {
-    const meanSquares = nextSquares(width).map((all) => all / wideUnits / rows);
-    const [ofRows, ofPeople] = [nextCounts(sizeOf(width)), revision ? nextCounts(sizeOf(width)) : null];
+  return (yield* countByLabel(vocabularies, outputs, { revision })).map(({ squares, ofRows, ofPeople }) => {
+    const meanSquares = squares.map((all) => all / wideUnits / rows);
     return Array.from({ length: models }, (_, model) =>
       factorsOf(countOf(ofRows, count, model - 1), ofPeople && countOf(ofPeople, count, model - 1), meanSquares, count),
     );
   });
+}
+
+/** The summed log loss of predicting the share of positives. */
+const lossOf = (cases: number, rows: number): number =>
+  sumBy([cases, rows - cases], (count) => (count > 0 ? count * Math.log(rows / count) : 0));
+
+/** Returns the information gain in nats of each label's most telling word, summed over the labels. */
+function* informationOf(words: KindVocabulary, outputs: Outputs): Fit<number> {
+  const [counts] = yield* countByLabel([words], outputs, { revision: recipeRevision });
+  const [count, width] = [outputCount(outputs), words.terms.length];
+  const rowsWith = countOf(expectDefined(counts, 'counts').ofRows, count, -1);
+  const gainOf = (term: number, output: number): number => {
+    const [hits, all, cases, rows] = [
+      rowsWith(term, output),
+      rowsWith(term, count),
+      rowsWith(width, output),
+      rowsWith(width, count),
+    ];
+    return lossOf(cases, rows) - lossOf(hits, all) - lossOf(cases - hits, rows - all);
+  };
+  return sumOf(
+    Array.from({ length: count }, (_, output) =>
+      words.terms.reduce((best, _hash, term) => Math.max(best, gainOf(term, output)), 0),
+    ),
+  );
+}
+
+/** Plain counting must raise the information gain by this factor, and by this many nats besides. */
+const costOfPlain = { factor: 1.02, nats: 10 };
+
+/**
+ * Chooses how terms are counted. A denied word is a term of its own, unless the labels clearly follow every mention of a finding, as they
+ * do if coders also coded what was ruled out.
+ */
+export function* withCounting(
+  vocabularies: readonly KindVocabulary[],
+  outputs: Outputs,
+): Fit<readonly KindVocabulary[]> {
+  const scoped = (one: KindVocabulary): KindVocabulary => ({
+    ...one,
+    counting: 'scoped',
+    tensors: [...one.tensors, [`${one.kind}/scoped`, vectorOf(Float32Array.of(1))]],
+  });
+  const [words] = vocabularies;
+  if (words === undefined) return [];
+  const [ofPlain, ofScoped] = [yield* informationOf(words, outputs), yield* informationOf(scoped(words), outputs)];
+  const isPlain = ofPlain > costOfPlain.factor * ofScoped + costOfPlain.nats;
+  return vocabularies.map((one) => (isPlain ? { ...one, counting: 'plain' } : scoped(one)));
 }

@@ -1,7 +1,7 @@
 // Chooses the vocabulary from summed document frequencies.
 
 import { vectorOf, type NamedTensor } from '../../base/named-tensors.ts';
-import { termKinds, type TermKind, type Vocabulary } from '../../model/heads/word-head.ts';
+import { termKinds, type Counting, type TermKind, type Vocabulary } from '../../model/heads/word-head.ts';
 import { binCount, bucketCount, folds, sum, termsInBucket, type Fit } from './sums.ts';
 
 /** The most common terms are kept, up to these numbers of terms and of weights. */
@@ -37,6 +37,7 @@ export function maxSumBytes({ outputs, width, words }: { outputs: number; width:
 
 export type KindVocabulary = Vocabulary & {
   readonly kind: TermKind;
+  readonly counting?: Counting;
   /** The same tensor objects accompany every request, so that they are sent only once. */
   readonly tensors: readonly (readonly [string, NamedTensor])[];
 };

@@ -24,14 +24,25 @@ export function pooledLogits(windows: readonly SparseRow[], { matrix, columns }:
   return poolWindows(logits, columns);
 }
 
+/** Columns are taken three at a time, which saves most of the loads. */
 function addOuterProduct({ places, values }: SparseRow, slopes: Float64Array, gradient: Float64Array): void {
   const columns = slopes.length;
-  for (let at = 0; at < places.length; at++) {
-    const start = (places[at] ?? 0) * columns;
-    const value = values[at] ?? 0;
-    for (let column = 0; column < columns; column++)
-      gradient[start + column] = (gradient[start + column] ?? 0) + (value * (slopes[column] ?? 0) + rounder - rounder);
+  let column = 0;
+  for (; column + 3 <= columns; column += 3) {
+    const [a, b, c] = [slopes[column] ?? 0, slopes[column + 1] ?? 0, slopes[column + 2] ?? 0];
+    for (let at = 0; at < places.length; at++) {
+      const cell = (places[at] ?? 0) * columns + column;
+      const value = values[at] ?? 0;
+      gradient[cell] = (gradient[cell] ?? 0) + (value * a + rounder - rounder);
+      gradient[cell + 1] = (gradient[cell + 1] ?? 0) + (value * b + rounder - rounder);
+      gradient[cell + 2] = (gradient[cell + 2] ?? 0) + (value * c + rounder - rounder);
+    }
   }
+  for (; column < columns; column++)
+    for (let at = 0; at < places.length; at++) {
+      const cell = (places[at] ?? 0) * columns + column;
+      gradient[cell] = (gradient[cell] ?? 0) + ((values[at] ?? 0) * (slopes[column] ?? 0) + rounder - rounder);
+    }
 }
 
 type GradientSums = {

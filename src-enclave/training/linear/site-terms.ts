@@ -4,7 +4,7 @@
 
 import { createCipheriv, createHmac } from 'node:crypto';
 import { countTerms, termBits, type SparseRow, type TermKind } from '../../model/heads/word-head.ts';
-import { countsByScope, type Revised } from '../../protocol/wire/linear-sums.ts';
+import type { Revised } from '../../protocol/wire/linear-sums.ts';
 import type { SiteRow } from './site-gradients.ts';
 import { bucketCount, folds, termsInBucket, toWide } from './sums.ts';
 
@@ -41,16 +41,14 @@ export class SiteTerms {
   }
 
   /** Counts each of one person's terms once. @param rows The texts of each of that person's rows. */
-  addPerson(rows: readonly (readonly string[])[], kinds: readonly TermKind[], recipe: Revised): void {
-    for (const kind of kinds) {
-      // The baseline shares the vocabulary of words.
-      const parts = kind === 'words' ? ([kind, 'baseline'] as const) : [kind];
-      const ways = [...new Set(parts.map((part) => countsByScope(part, recipe)))];
+  addPerson(rows: readonly (readonly string[])[], kinds: readonly TermKind[], { revision }: Revised): void {
+    // One vocabulary serves both ways of counting, between which the fit chooses later.
+    const ways = revision ? [false, true] : [false];
+    for (const kind of kinds)
       this.addTerms(
         kind,
         rows.flatMap((texts) => ways.flatMap((isScoped) => [...countTerms(kind, texts, isScoped).keys()])),
       );
-    }
   }
 
   /** Counts each of these terms, which all belong to one person, once. */

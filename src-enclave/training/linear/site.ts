@@ -9,7 +9,7 @@ import { groupBy } from '../../base/group-by.ts';
 import type { NamedTensor, NamedTensors } from '../../base/named-tensors.ts';
 import { wordHeadOf } from '../../model/adapters/word-file.ts';
 import { countTerms, tfIdf, wordLogits, type SparseRow, type TermKind } from '../../model/heads/word-head.ts';
-import { countsByScope, type LinearPart, type LinearQuery, type Revised } from '../../protocol/wire/linear-sums.ts';
+import type { LinearPart, LinearQuery, Revised } from '../../protocol/wire/linear-sums.ts';
 import type { EncodedText } from '../batching/encode.ts';
 import { windowCount } from '../batching/windows.ts';
 import { countLabels } from '../collapse-detection.ts';
@@ -312,7 +312,7 @@ export class LinearSite {
     tensors: NamedTensors,
   ): Promise<{ readonly rows: readonly (readonly SparseRow[])[]; readonly width: number }> {
     const { train, encoder } = this.#options;
-    const [kind, isScoped] = [part === 'baseline' ? 'words' : part, countsByScope(part, this.#options)];
+    const [kind, isScoped] = [part === 'baseline' ? 'words' : part, tensors.has(`${part}/scoped`)];
     if (kind === 'head') {
       const { width, vectors } = expectDefined(encoder, 'encoder');
       const places = Uint16Array.from({ length: width }, (_, place) => place);
@@ -326,7 +326,7 @@ export class LinearSite {
     }
     const terms = tensorIn(tensors, `${kind}/terms`).values;
     const idf = tensorIn(tensors, `${kind}/idf`, terms.length).values;
-    const rows = await this.#remembered(part, [terms, idf], () =>
+    const rows = await this.#remembered(part, [terms, idf, isScoped], () =>
       this.#each(train, (text) => [tfIdf({ terms, idf }, countTerms(kind, sourceOf(text), isScoped))]),
     );
     return { rows, width: terms.length };

@@ -21,6 +21,8 @@ export function tuningPlan({ counts, isUnsolved, hasLearned }: KeptFacts, { revi
   if (!hasManyWindows(counts)) return {};
   if (isUnsolved) return { maxPasses: max };
   if (revision === undefined) return {};
-  const maxPasses = Math.min(max, Math.max(min, Math.round((windowsPerText * counts.rows) / counts.windows)));
-  return { maxPasses, ...(hasLearned && { readsKeyPassages: true }) };
+  const affordable = Math.min(max, Math.floor((windowsPerText * counts.rows) / counts.windows));
+  return hasLearned
+    ? { maxPasses: Math.max(min, affordable), readsKeyPassages: true }
+    : { maxPasses: Math.max(1, affordable) };
 }

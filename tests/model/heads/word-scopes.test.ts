@@ -41,3 +41,12 @@ it.each(['There is no', 'Her mother had'])('learns a label that depends on “%s
   expect(marginOf(`${cue} sepsis.`)).toBeGreaterThan(0);
   expect(marginOf('Sepsis.')).toBeLessThan(0);
 });
+
+it('counts every mention alike if the labels follow denied findings too', async () => {
+  const rows = Array.from({ length: 120 }, (_, row) =>
+    labelledText(`${row % 2 ? 'No' : 'Has'} ${row % 3 ? 'gout' : 'sepsis'}.`, row % 3 ? 0 : 1, row),
+  );
+  const head = await fittedWordHead(rows);
+  expect(head.counting).toBe('plain');
+  expect(wordLogits(head, ['Her mother had sepsis.'])[1]).toBeGreaterThan(0);
+});
