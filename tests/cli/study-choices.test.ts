@@ -10,7 +10,9 @@ it.each(taskNames.filter((task) => supports(task, 'fine-tuning')))(
   async (task) => {
     const { recipe } = (await planStudy({ ...study, task, labels: 'a,b' }, fakeContext())).choices;
     const { batch, learningRate, targets = ['q', 'v'] } = specOf(task).defaults;
-    expect(recipe).toMatchObject({ task, batch, learningRate, targets });
+    // The clinical encoder's LoRA has twice the learning rate after the linear stage.
+    const factor = task === 'classification' || task === 'multi-label' ? 2 : 1;
+    expect(recipe).toMatchObject({ task, batch, learningRate: factor * learningRate, targets });
     // Hospitals tell how many rows have each label for these alone.
     expect(recipe.restarts !== null).toBe(supports(task, 'restarts'));
   },

@@ -86,6 +86,11 @@ export class LinearHospital {
     return task && (await task.frameOf(task.asked && { gradient: initialAdapter(shape, -1), examples: 4, loss: 0.5 }));
   }
 
+  /** Returns the rows that this hospital would take for a step. */
+  drawFor(step: MessageOf<'step'>) {
+    return expectDefined(this.#parts, 'connection').step.taskOf(step, initialAdapter(shape))?.asked?.draw;
+  }
+
   get question(): FederationFrame & { readonly message: MessageOf<'linear-question'> } {
     const { message, tensors } = expectDefined(this.inbox.at(-1), 'question');
     if (message.kind !== 'linear-question') throw new TypeError(`the last message is a ${message.kind}`);

@@ -199,3 +199,16 @@ describe('a hospital', () => {
     expect(hospital.takes).toEqual([]);
   });
 });
+
+it('takes other rows for a step on key passages, so that two sums cannot isolate the long texts', async () => {
+  const federation = new LinearFederation();
+  const hospital = federation.hospital(0);
+  const steps = () =>
+    hospital.inbox.flatMap(({ message }) => (message.kind === 'step' && !message.sum?.isCount ? message : []));
+  await federation.answerUntil(() => steps().length > 0);
+  const step = expectDefined(steps()[0], 'step');
+  expect(hospital.drawFor({ ...step, readsKeyPassages: true })).not.toEqual(hospital.drawFor(step));
+  expect(() => hospital.drawFor({ ...step, readsKeyPassages: true, labelOffsets: undefined })).toThrow(
+    expect.objectContaining({ code: 'contribution-refused' }),
+  );
+});

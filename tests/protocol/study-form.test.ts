@@ -43,6 +43,7 @@ it('stands for the command', async () => {
     purpose: 'To sort letters.',
     task: 'classification',
     adapter: 'head',
+    model: form.model,
   };
   const more = { hospitals: 'St. Anna,Weißensee,Köln', together: 'steps', secureAggregation: true, simulated: true };
   expect(problemsOfForm(form)).toEqual([]);

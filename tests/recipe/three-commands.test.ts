@@ -86,17 +86,17 @@ it.each(['long.csv', 'short.csv'])('the three commands have the same recipe for 
 });
 
 it.each([
-  ['long.csv', false, 1],
-  ['long.csv', true, 6],
-  ['short.csv', true, 16],
+  ['long.csv', 2, 2],
+  ['long.csv', 6, 6],
+  ['short.csv', undefined, 16],
 ])(
-  'a study that does not know the rows of %s (unsolved: %s) ends up with the same recipe',
-  async (file, isUnsolved, passes) => {
+  'a study that does not know the rows of %s (at most %s passes) ends up with the same recipe',
+  async (file, maxPasses, passes) => {
     const simulated = await recipeOf(parseSimulateOptions({ ...rowsIn(file), ...virtual }, machine()));
     const asked = { ...office, model, task: 'classification', labels: 'no,yes' };
     const { recipe } = (await planStudy(asked, machine())).choices;
     // The server learns these from the first sum of the linear stage.
-    const [rows, known] = [48, { rounds: 2, isLong: file === 'long.csv', isUnsolved }];
+    const [rows, known] = [48, { rounds: 2, isLong: file === 'long.csv', maxPasses }];
     const [own, expected] = [recipe, simulated].map((one) => {
       const { rateShare, ...length } = expectDefined(
         steppingOf(one, () => 1),

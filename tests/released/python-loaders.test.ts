@@ -30,13 +30,13 @@ for code in given["loaders"]:
         results.append(str(error))
 print(json.dumps(results))`;
 
-// The encoder hardly tells these codes apart, so the word features are kept unless they are switched off.
-const codeOf = (row: number): string => ['qxzj', 'xqjz', 'zjqx', 'jzxq', 'qzxj', 'xjqz'][row % 6] ?? '';
+// The encoder leaves out a relative's disease, so a label that depends on it keeps the word features unless they are switched off.
+const diseases = 'asthma melanoma epilepsy lymphoma colitis sarcoma'.split(' ');
 const signs = 'cough rash fever nausea headache gout anaemia'.split(' ');
 const texts = [
-  'She fell. Code xqjz.',
-  'No xqjz and no cough.',
-  `${'He has a dry cough and a rash. '.repeat(12)}Code qxzj.`,
+  'She fell. Her mother had melanoma.',
+  'No melanoma and no cough.',
+  `${'He has a dry cough and a rash. '.repeat(12)}His father had gout.`,
 ];
 
 it.runIf(python).each([
@@ -47,16 +47,17 @@ it.runIf(python).each([
   const rows = Array.from(
     { length: 120 },
     (_, row) =>
-      `${row % 2 && !hasWords ? 'She fell. ' : ''}Day ${row} of ${signs[row % 7]}. Code ${codeOf(row)}.,${row % 2 ? 'yes' : 'no'}`,
+      `${row % 2 && !hasWords ? 'She fell. ' : ''}Day ${row} of ${signs[row % 7]}. Her mother had ${diseases[row % 6]}.,${row % 2 ? 'yes' : 'no'}`,
   );
   writeFileSync(join(folder, 'notes.csv'), ['note,label', ...rows].join('\n'));
   writeFileSync(join(folder, 'new.csv'), ['note', ...texts].join('\n'));
   for (const line of [
-    `train --data notes.csv --task classification --label label ${flags} --out run`,
+    `train --data notes.csv --task classification --label label ${flags} --arithmetic float32 --out run`,
     'predict --adapter run --data new.csv --out said.csv',
   ]) {
-    const words = `${line} --text note --engine onnx --arithmetic float32`.split(' ');
-    expect(await cliHere(words, folder, join(folder, 'home'))).toMatchObject({ exitCode: 0 });
+    const words = `${line} --text note`.split(' ');
+    const { lines } = await cliHere(words, folder, join(folder, 'home'));
+    expect(lines.at(-1)).toContain('"kind":"result"');
   }
   const said = z
     .array(z.object({ label: z.string(), 'p(yes)': z.coerce.number() }))
@@ -67,9 +68,8 @@ it.runIf(python).each([
   const given = { loaders, texts, base: join(root, 'assets/models/minilm-med'), folder: join(folder, 'run/adapter') };
   const printed = execFileSync(python ?? '', ['-c', program], { input: JSON.stringify(given), encoding: 'utf8' });
   // The oldest loader knows neither word features nor calibration, and returns the labels of the adapter alone.
+  const stopped = [expected, "'bias'", "'bias'", expect.any(Array)];
   expect(JSON.parse(printed)).toEqual(
-    hasWords
-      ? [expected, "'bias'", "'bias'", expect.any(Array)]
-      : [expected, expected, expected, said.map(({ label }) => label)],
+    hasWords ? stopped : [expected, expected, expected, said.map(({ label }) => label)],
   );
 });

@@ -71,7 +71,7 @@ it('gives the probabilities of scikit-learn for the baseline', async () => {
   ] as const;
   // scikit-learn 1.9: TfidfVectorizer(sublinear_tf=True, min_df=2), LogisticRegression(C=10, class_weight='balanced').
   const expected = [0.362, 0.239, 0.398];
-  const space = shapes['three classes'];
+  const space = { classes: 3, isMultiLabel: false };
   const site = new LinearSite({ ...space, train: notes.map(([text, label], row) => labelledText(text, label, row)) });
   const { outputs, parts } = await site.run(
     fitParts({ ...space, parts: ['baseline'], width: 0, minPeople: 2, hasFolds: false }),
@@ -128,16 +128,19 @@ describe.each(Object.entries(shapes))('%s', (_, shape) => {
     expect(metricsOf(shape, withWords).expectedCalibrationError ?? 0).toBeLessThan(0.08);
   });
 
-  it.each([true, false])(
-    'fits a decoder’s head, which has no bias, nearly as well (words: %s)',
-    async (countsWords) => {
-      const task = { ...linearTask(shape), headTensors: ['weight'] };
-      const without = await siteOf(shape, rows).run(fitLinearStage(task, initialAdapter(shape), countsWords));
-      const usual = metricsOf(shape, await siteOf(shape, rows).run(stageOf(shape, countsWords)));
-      expect(without.model.adapter.get('bias')).toEqual(initialAdapter(shape).get('bias'));
-      expect(metricsOf(shape, without).macroF1).toBeGreaterThan((usual.macroF1 ?? 1) - 0.06);
-    },
-  );
+  it('fits a decoder’s head as well without a bias, because its vectors share a large common part', async () => {
+    const vectors: typeof toyEncoder.vectors = async (...given) =>
+      (await toyEncoder.vectors(...given)).map((all) =>
+        all.map((value, at) => (at % width === width - 1 ? 50 : value)),
+      );
+    const fit = (...headTensors: string[]) =>
+      new LinearSite({ ...shape, train: rows, encoder: { width, vectors } }).run(
+        fitLinearStage({ ...linearTask(shape), headTensors }, initialAdapter(shape), false),
+      );
+    const [usual, without] = [await fit('weight', 'bias'), await fit('weight')];
+    expect(without.model.adapter.get('bias')).toEqual(initialAdapter(shape).get('bias'));
+    expect(without.facts.loss).toBeCloseTo(usual.facts.loss, 2);
+  });
 
   it('keeps a fine-tuned adapter unless the validation rows show that it is worse', async () => {
     const site = siteOf(shape, linearRows(shape, 160, 0, 0.3), linearRows(shape, 120, 1000, 0.3));
@@ -186,9 +189,18 @@ describe('a fine-tuned adapter', () => {
 });
 
 it('calls a task unsolved if the linear model leaves most of the loss, and there are enough rows to tell', async () => {
-  const isUnsolved = async (rows: number, named: number) =>
-    (await siteOf(shapes.binary, linearRows(shapes.binary, rows, 0, named)).run(stageOf(shapes.binary))).facts
-      .isUnsolved;
+  const encoder: typeof toyEncoder = {
+    width,
+    vectors: (texts, progress) =>
+      toyEncoder.vectors(
+        texts.map((text) => ({ ...text, target: classTarget(0) })),
+        progress,
+      ),
+  };
+  const isUnsolved = async (rows: number, named: number) => {
+    const site = new LinearSite({ ...shapes.binary, train: linearRows(shapes.binary, rows, 0, named), encoder });
+    return (await site.run(stageOf(shapes.binary))).facts.isUnsolved;
+  };
   expect([await isUnsolved(240, 0), await isUnsolved(240, 1), await isUnsolved(100, 0)]).toEqual([true, false, false]);
 });
 

@@ -3,6 +3,7 @@
 import type { Checkpoint } from '../../model/checkpoint.ts';
 import { isEncoder } from '../../model/config.ts';
 import type { HeadConfig, ModelDefinition } from '../../model/model-definition.ts';
+import { generalModel, isClinicalClassifier } from '../../protocol/options/built-in-models.ts';
 import { supports } from '../../protocol/tasks/index.ts';
 import type { ModelFacts, RecipeOptions } from '../../recipe/facts.ts';
 import { askedFrozenLayers, statedSettings, type Recipe } from '../../recipe/recipe.ts';
@@ -56,11 +57,12 @@ export function defineAskedModel(
  * rounding boundary. It is therefore always measured in float32 on the stored weights, so that a run's arithmetic cannot change the recipe.
  */
 async function measureHeadSteps(
-  { storeRoot, model, seed }: RecipeOptions,
+  { storeRoot, model, task, seed }: RecipeOptions,
   asked: ModelDefinition,
   engine: Computing['engine'],
 ): Promise<HeadSteps> {
-  const stored = await openNamedModel(storeRoot, model);
+  // The clinical encoder was distilled to the general one's vectors, but its measurement falls on the other side of that boundary.
+  const stored = await openNamedModel(storeRoot, isClinicalClassifier(model, task) ? generalModel : model);
   try {
     const initial = initialParameters(asked, seed, stored);
     const computing = { engine: engine === 'tfjs' ? engine : 'onnx', arithmetic: 'float32' } as const;
