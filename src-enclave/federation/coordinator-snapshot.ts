@@ -116,6 +116,7 @@ export const linearStateSchema = z.object({
       isTuned: z.boolean(),
       hasLearned: z.boolean(),
       isUnsolved: z.boolean(),
+      hasRandomHead: z.boolean().optional(),
     })
     .nullable(),
 });

@@ -193,7 +193,7 @@ export abstract class SteppingCoordinator extends LinearCoordinator {
     const isOfHead = isHeadStep(stepping, round);
     const gradientNorm = isOfHead
       ? this.#learnHead(mean)
-      : this.#optimiser.take(mean, this.#rate(), this.plan.weightDecay);
+      : this.#optimiser.take(mean, this.#rate(), this.plan.weightDecay, (name) => this.#rateOf(name));
     this.outbox.tell({ kind: 'step-completed', round, rounds, step, steps, loss, gradientNorm });
     if (isOfHead) return;
     this.change(withStep(stepping, loss, gradientNorm));
@@ -286,6 +286,12 @@ export abstract class SteppingCoordinator extends LinearCoordinator {
     return {
       labelOffsets: Array.from(offsets, (one) => Math.max(-maxLabelOffset, Math.min(maxLabelOffset, one))),
     };
+  }
+
+  #rateOf(tensor: string): number {
+    const { linear, rateOf } = this.plan;
+    const isSlowed = this.linear?.facts?.hasRandomHead && !linear?.task.headTensors.includes(tensor);
+    return rateOf(tensor) / (isSlowed ? (linear?.tuningFactor ?? 1) : 1);
   }
 
   /** Returns the factor by which the learning rates are multiplied in the current step. */

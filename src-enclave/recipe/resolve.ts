@@ -3,7 +3,7 @@
 
 import { deltaFor } from '../privacy/plan-noise.ts';
 import { fallbackDelta } from '../protocol/dp/dp-plan.ts';
-import { withTuningRate } from '../protocol/options/default-hyperparameters.ts';
+import { tuningFactor, withTuningRate } from '../protocol/options/default-hyperparameters.ts';
 import type { TrainingNumber } from '../protocol/results/run-events.ts';
 import { supports } from '../protocol/tasks/index.ts';
 import { isSecure } from '../protocol/wire/aggregation-rule.ts';
@@ -175,7 +175,14 @@ function linearStageOf(recipe: Recipe, { rounds }: FederationOptions, { options,
   const isHeadOnly = recipe.adapter === 'head' && recipe.sparse === undefined;
   const isFinal = isHeadOnly && !isTuningChosen(options) && (rounds === 1 || !options.given.includes('rounds'));
   const shape = { outputs: recipe.labels.length, width: model.hiddenSize, words };
-  return { words, revision, ...(isFinal && { isFinal }), maxBytes: maxSumBytes(shape) };
+  const factor = tuningFactor(options);
+  return {
+    words,
+    revision,
+    ...(factor > 1 && { tuningFactor: factor }),
+    ...(isFinal && { isFinal }),
+    maxBytes: maxSumBytes(shape),
+  };
 }
 
 function inSteps(recipe: Recipe, federation: FederationOptions, inputs: Inputs): Recipe {

@@ -1,6 +1,7 @@
 // Centralised training, with all rows at one site. The same recipe serves `train`, each fold of its cross-validation, and the local-only
 // and centralised baselines of a simulation.
 
+import { withStartRate } from '../protocol/options/default-hyperparameters.ts';
 import type { RunEvent } from '../protocol/results/run-events.ts';
 import { bytesOfStates } from '../training/activations/cut-parts.ts';
 import type { EncodedText } from '../training/batching/encode.ts';
@@ -56,9 +57,10 @@ type Training = {
 
 /** Returns a function that fine-tunes for all epochs, without validation, restarts or early stopping. */
 export function plainTuning(context: RunContext, { name, stream, numbers, toEvent }: Training): Tune<RunEvent> {
-  return async function* (texts, initial, labelOffsets, { maxPasses, passagesBy } = {}) {
+  return async function* (texts, initial, labelOffsets, { maxPasses, passagesBy, hasRandomHead } = {}) {
     const { plan } = context.prepared;
-    const own = withPasses(numbers(texts), plan.data.task, texts.length, maxPasses);
+    const given = withStartRate(numbers(texts), context.options, hasRandomHead);
+    const own = withPasses(given, plan.data.task, texts.length, maxPasses);
     const steps = own.epochs * Trainer.stepsPerEpoch(texts.length, own.batch);
     const options = trainerOptions({ ...plannedRecipe(plan), ...own }, steps, stream);
     const rules = labelOffsets && { roundRules: { labelOffsets } };

@@ -2,6 +2,7 @@
 
 import { join } from 'node:path';
 import { Failure } from '../base/failure.ts';
+import { withStartRate } from '../protocol/options/default-hyperparameters.ts';
 import type { RunEvent } from '../protocol/results/run-events.ts';
 import type { TrainOptions } from '../protocol/options/run-options.ts';
 import type { OpenDatasets } from '../registry/dataset-access.ts';
@@ -95,9 +96,9 @@ async function* trainToEnd(
  * disk, encrypted, unless they are already held in memory.
  */
 function watchedTuning(context: RunContext, options: TrainOptions): Tune<RunEvent> {
-  return async function* (texts, start, labelOffsets, { maxPasses, passagesBy } = {}) {
+  return async function* (texts, start, labelOffsets, { maxPasses, passagesBy, hasRandomHead } = {}) {
     const { definition, executor, session, plan, recipe: planned } = context.prepared;
-    const recipe = withPasses(planned, plan.data.task, texts.length, maxPasses);
+    const recipe = withPasses(withStartRate(planned, options, hasRandomHead), plan.data.task, texts.length, maxPasses);
     if (recipe.epochs > planned.epochs && context.state.progress === null) {
       const message = `The linear model leaves room for improvement, so fine-tuning will run for ${recipe.epochs} epochs.`;
       yield* context.emit({ kind: 'status', message });

@@ -53,4 +53,5 @@ it.each([
   const counts = { rows: 300, windows: 300 * windows, validationRows: 0, labels: [200, 100] };
   const facts = { counts, isUnsolved, hasLearned: true, isTuned: false, positive: 1, scales: [1], loss: 0.3 };
   expect(tuningPlan(facts, { revision })).toEqual(plan);
+  expect(tuningPlan({ ...facts, hasRandomHead: true }, { revision }).readsKeyPassages).toBeUndefined();
 });

@@ -45,12 +45,17 @@ import { fitAtSite } from '../../training/fields/fit-at-site.ts';
 export function localOnlyOptions(
   { terms, hospital }: Pick<InvitationBody, 'terms' | 'hospital'>,
   rows: number,
-  usual: { readonly isLong: boolean; readonly maxPasses?: number | undefined } | null = null,
+  usual: {
+    readonly isLong: boolean;
+    readonly maxPasses?: number | undefined;
+    readonly hasRandomHead?: boolean | undefined;
+  } | null = null,
 ): TrainerOptions {
   const { recipe, rounds, steps, hospitals } = terms;
   const { task, learningRate, headLearningRate } = recipe;
   const rates = { learningRate, headLearningRate };
-  const defaults = withTuningRate(defaultHyperparameters(recipe), { ...recipe, model: terms.model.name });
+  const plain = defaultHyperparameters(recipe);
+  const defaults = usual?.hasRandomHead ? plain : withTuningRate(plain, { ...recipe, model: terms.model.name });
   const numbers = usual
     ? withPasses(
         trainingRecipe(defaults, { ...usual, rows, task, open: trainingNumberSchema.options }),
@@ -80,9 +85,18 @@ async function* trainAndEvaluateLocalOnly(
   const [{ layout }, form, { judgeLinear }] = [definition, linearForm(invitation.terms.recipe), model.evaluator];
   if (form && judgeLinear) return judgeLinear(await fitAtSite(form, train, { signal }), test);
   const isHeadFirst = isReadWhole(invitation.terms.recipe) && hasLinearHead(definition);
-  const tune: Tune<HospitalEvent> = async function* (texts, start, labelOffsets, { maxPasses, passagesBy } = {}) {
+  const tune: Tune<HospitalEvent> = async function* (
+    texts,
+    start,
+    labelOffsets,
+    { maxPasses, passagesBy, hasRandomHead } = {},
+  ) {
     const options = {
-      ...localOnlyOptions(invitation, texts.length, isHeadFirst ? { isLong: areLong(texts), maxPasses } : null),
+      ...localOnlyOptions(
+        invitation,
+        texts.length,
+        isHeadFirst ? { isLong: areLong(texts), maxPasses, hasRandomHead } : null,
+      ),
       ...(labelOffsets && { roundRules: { labelOffsets } }),
       passagesBy,
     };

@@ -21,15 +21,26 @@ export function defaultHyperparameters({ adapter, task }: { readonly adapter: Ad
 /** After the linear stage, the head gives useful gradients from the first step, so the clinical encoder's adapter can take larger steps. */
 const tuningFactors = { lora: 2, prefix: 6, prompt: 1, head: 1 };
 
+type Tuned = { readonly model: string; readonly adapter: AdapterKind; readonly task: Task };
+
+export const tuningFactor = ({ model, adapter, task }: Tuned): number =>
+  isClinicalClassifier(model, task) ? tuningFactors[adapter] : 1;
+
 /** Adapts the default learning rate to fine-tuning that starts from the linear stage. */
 export function withTuningRate<Numbers extends { readonly learningRate: number }>(
   numbers: Numbers,
-  { model, adapter, task }: { readonly model: string; readonly adapter: AdapterKind; readonly task: Task },
+  tuned: Tuned,
 ): Numbers {
-  return {
-    ...numbers,
-    learningRate: numbers.learningRate * (isClinicalClassifier(model, task) ? tuningFactors[adapter] : 1),
-  };
+  return { ...numbers, learningRate: numbers.learningRate * tuningFactor(tuned) };
+}
+
+/** Undoes `withTuningRate` if fine-tuning starts from a random head, where large steps can keep it from learning at all. */
+export function withStartRate<Numbers extends { readonly learningRate: number }>(
+  numbers: Numbers,
+  tuned: Tuned,
+  hasRandomHead = false,
+): Numbers {
+  return hasRandomHead ? { ...numbers, learningRate: numbers.learningRate / tuningFactor(tuned) } : numbers;
 }
 
 function adapterRate(adapter: AdapterKind, task: Task): number {

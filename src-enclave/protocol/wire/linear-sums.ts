@@ -67,6 +67,8 @@ export const linearTermsSchema = z.strictObject({
   /** If false, only the classification head is fitted, and no word statistics are aggregated. */
   words: z.boolean(),
   revision: revisionSchema,
+  /** The adapter's learning rate is divided by this if the head has learned nothing, so that fine-tuning starts from a random one. */
+  tuningFactor: z.number().min(1).max(100).optional(),
   /** True if the linear model is the final result, and no training steps follow. */
   isFinal: z.literal(true).optional(),
   /** The maximum size of a query or a reply. */

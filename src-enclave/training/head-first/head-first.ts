@@ -40,7 +40,9 @@ export type Tune<Event> = (
   texts: readonly EncodedText[],
   start: Float32Array,
   labelOffsets: Float32Array | null,
-  afterLinear?: Pick<TuningPlan, 'maxPasses'> & Pick<TrainerOptions, 'passagesBy'>,
+  afterLinear?: Pick<TuningPlan, 'maxPasses'> &
+    Pick<TrainerOptions, 'passagesBy'> &
+    Pick<KeptModel['facts'], 'hasRandomHead'>,
 ) => AsyncGenerator<Event, Float32Array, void>;
 
 export type ToLearn<Event> = ProgressOptions & {
@@ -91,7 +93,11 @@ async function* learnWithLinearStage<Event>(toLearn: ToLearn<Event>): AsyncGener
   if (!isTuned) return { ...learnedOf(stage), fineTuning: tune === null ? 'head-only' : 'not-needed' };
   const offsets = priorOffsets(mixOf(train, evaluator.labels.length).prior, 'plain');
   const { maxPasses, readsKeyPassages } = tuningPlan(stage.facts, task);
-  const afterLinear = { ...(toLearn.canExtend && { maxPasses }), passagesBy: readsKeyPassages && frozen };
+  const afterLinear = {
+    ...(toLearn.canExtend && { maxPasses }),
+    passagesBy: readsKeyPassages && frozen,
+    hasRandomHead: stage.facts.hasRandomHead,
+  };
   const tuned = yield* tune(train, flatParameters(layout, stage.start), offsets, afterLinear);
   const kept = learnedOf(await site.run(chooseModel(task, stage, splitParameters(layout, tuned)), toLearn));
   return kept.isTuned

@@ -40,6 +40,8 @@ export type KeptFacts = {
   readonly hasLearned: boolean;
   /** True if the linear model's held-out loss is still high, and there are enough rows for fine-tuning to lower it (see `unsolved`). */
   readonly isUnsolved: boolean;
+  /** True if the head alone is no better than the label prior, so fine-tuning starts from a random one. Release 0.2.0 omits it. */
+  readonly hasRandomHead?: boolean | undefined;
 };
 
 export type KeptModel = { readonly model: CompleteModel; readonly facts: KeptFacts };
@@ -237,6 +239,7 @@ export function* fitLinearStage(task: LinearTask, initial: NamedTensors, countsW
   const isUnsolved =
     best.loss > (task.revision ? unsolved.lossShare : unsolved.earlierLossShare) * priorLoss &&
     counts.rows >= unsolved.minRows;
+  const hasRandomHead = !(headOnly.loss < maxLossShare * priorLoss);
   const hasLearned = best.loss < maxLossShare * priorLoss;
   return {
     model: {
@@ -252,10 +255,11 @@ export function* fitLinearStage(task: LinearTask, initial: NamedTensors, countsW
       isTuned: false,
       hasLearned,
       isUnsolved,
+      hasRandomHead,
     },
     baseline: countsWords
       ? { words: asWordHead(outputs, fitted.parts.slice(3)), decision: isSoftmax(outputs) ? null : ofBaseline }
       : null,
-    start: headOnly.loss < maxLossShare * priorLoss ? adapter : initial,
+    start: hasRandomHead ? initial : adapter,
   };
 }

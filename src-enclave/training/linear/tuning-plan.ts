@@ -16,13 +16,13 @@ export type TuningPlan = {
 };
 
 /** If the linear stage fits poorly, as it does when the label depends on word order, its head cannot point to the key passages. */
-export function tuningPlan({ counts, isUnsolved, hasLearned }: KeptFacts, { revision }: Revised): TuningPlan {
+export function tuningPlan({ counts, isUnsolved, hasRandomHead }: KeptFacts, { revision }: Revised): TuningPlan {
   const { min, max } = passesOverLongTexts;
   if (!hasManyWindows(counts)) return {};
   if (isUnsolved) return { maxPasses: max };
   if (revision === undefined) return {};
   const affordable = Math.min(max, Math.floor((windowsPerText * counts.rows) / counts.windows));
-  return hasLearned
-    ? { maxPasses: Math.max(min, affordable), readsKeyPassages: true }
-    : { maxPasses: Math.max(1, affordable) };
+  return hasRandomHead
+    ? { maxPasses: Math.max(1, affordable) }
+    : { maxPasses: Math.max(min, affordable), readsKeyPassages: true };
 }
