@@ -60,6 +60,16 @@ describe('an earlier checkpoint', () => {
     expect(train([metrics(30, 50), metrics(0, 0)])).toMatchObject({ epoch: 1, measure: 'f1', score: 0.5 });
   });
 
+  it('does not win by one of ten positives', () => {
+    const epochs = [1, 0].map((found) => ({
+      examples: 250,
+      loss: 1,
+      accuracy: 0.95,
+      finding: caseFigures({ label: 'yes', cases: 10, others: 240, found, falseAlarms: 3 }),
+    }));
+    expect(train(epochs)).toMatchObject({ epoch: 2, measure: 'f1' });
+  });
+
   it('is judged by macro-F1 where one of several labels dominates', () => {
     const rows = { examples: 1000, loss: 1, commonest: 0.9 };
     const epochs = [

@@ -167,6 +167,11 @@ describe('a fine-tuned adapter', () => {
     };
   }
 
+  it('is averaged with the linear stage unless it is clearly better', async () => {
+    const gainAfter = async (gain: number) => (await chosen(gain, 60, 0.3)).model.adapter.get('gain')?.values[0];
+    expect([await gainAfter(0.125), await gainAfter(3)]).toEqual([0.0625, 3]);
+  });
+
   it('wins a tie only if the validation set can calibrate it', async () => {
     expect((await chosen(0, 60, 0.5)).facts.isTuned).toBe(true);
     expect((await chosen(0, 20, 0.5)).facts.isTuned).toBe(false);

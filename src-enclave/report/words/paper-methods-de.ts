@@ -57,7 +57,8 @@ export const methodsDe: typeof methodsEn = {
     `Regeln mit Signalwörtern teilten die Wörter in bejahte, verneinte oder hypothetische und auf Angehörige bezogene ein; jede Gruppe wurde getrennt gezählt. Ein Term erhielt nur dann ein Gewicht für ein Label, wenn er bei mindestens ${people} Personen mit diesem Label vorkam (ohne Patienten-ID: in ${people} Dokumenten).`,
   keyPassages:
     'Sofern die Texte lang waren und die lineare Stufe sie gut vorhersagte, las ein Trainingsschritt nur die Fenster eines Textes mit dem größten Einfluss auf den Verlust des Klassifikationskopfs sowie ein zufälliges. Texte mit hohem Verlust und alle Validierungs- und Testtexte wurden vollständig gelesen.',
-  combined: 'Für den Vergleich wurde das trainierte Modell mit etwaigen Wortmerkmalen der linearen Stufe kombiniert.',
+  combined:
+    'Für den Vergleich wurde das trainierte Modell mit etwaigen Wortmerkmalen der linearen Stufe kombiniert. Zeigte ein ausreichend großer Validierungsdatensatz keinen klaren Gewinn, wurden seine Gewichte mit denen des vorherigen Modells gemittelt.',
   epochsOpen: 'nach der linearen Stufe automatisch festgelegt',
   epochsRun: (epochs, isOwn) =>
     `Nach der linearen Stufe lief das Training ${epochs} Epoche${epochs === '1' ? '' : 'n'} lang${isOwn ? ' auf den Dokumenten dieses Krankenhauses' : ''}.`,

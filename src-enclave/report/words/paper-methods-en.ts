@@ -51,7 +51,8 @@ export const methodsEn = {
     `Rules based on cue words sorted the words into affirmed, denied or hypothetical, and about a relative, and each group was counted separately. A term had a weight for a label only if it occurred for at least ${people} patients with that label (${people} documents, without patient IDs).`,
   keyPassages:
     'If the texts were long and the linear stage fitted them well, a training step read only the windows of a text that most influenced the classification head’s loss, and one at random. Texts with a high loss, and all validation and test texts, were read in full.',
-  combined: 'For the comparison, the trained model was combined with any word features of the linear stage.',
+  combined:
+    'For the comparison, the trained model was combined with any word features of the linear stage. If a sufficiently large validation set showed no clear gain, its weights were averaged with those of the preceding model.',
   epochsOpen: 'chosen automatically after the linear stage',
   epochsRun: (epochs: string, isOwn: boolean) =>
     `After the linear stage, training ran for ${epochs} epoch${epochs === '1' ? '' : 's'}${isOwn ? ' on this hospital’s documents' : ''}.`,

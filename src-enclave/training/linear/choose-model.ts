@@ -1,6 +1,7 @@
-// Decides on the validation rows of all sites whether a fine-tuned adapter replaces the best model so far. The two are compared by their
-// calibrated loss, because F1 on a few validation positives is mostly chance.
+// Combines a fine-tuned adapter with the best model so far, on the validation rows of all sites. An adapter that is clearly better replaces
+// that model, and otherwise the two are averaged. They are compared by their calibrated loss, because F1 on a few positives is mostly chance.
 
+import { expectDefined } from '../../base/expect.ts';
 import type { NamedTensors } from '../../base/named-tensors.ts';
 import { wordTensors } from '../../model/adapters/word-file.ts';
 import type { WordHead } from '../../model/heads/word-head.ts';
@@ -24,6 +25,8 @@ import { withPrefix, type Fit } from './sums.ts';
 const chanceLoss = 1.5;
 /** A model with at most this summed validation loss makes almost no mistakes. */
 const solvedLoss = 2 * chanceLoss;
+/** A gain is clear if it exceeds this multiple of the square root of the summed loss, with which its standard error grows. */
+const clearGain = 0.6;
 /** The validation rows, and the positives expected among them, that can calibrate a model about as well as cross-validation did. */
 const minToCalibrate = { rows: 50, cases: 5 };
 /** In runs of release 0.2.0, a fine-tuned model keeps the linear stage's threshold if the validation set has fewer positives than this. */
@@ -43,6 +46,16 @@ function withSteadyThreshold(decision: Decision | null, earlier: Decision | null
   const [own, kept] = [decision?.finding, earlier?.finding];
   if (!decision || !own || own.cases >= minCasesForThreshold || own.label !== kept?.label) return decision;
   return { ...decision, finding: { ...own, threshold: kept.fitted, fitted: kept.fitted } };
+}
+
+/** An averaged adapter resembles the model before it, so their thresholds are averaged too, each weighted by its held-out positives. */
+function withPooledThreshold(decision: Decision | null, earlier: Decision | null): Decision | null {
+  const [own, kept] = [decision?.finding, earlier?.finding];
+  if (!decision || !own || own.label !== kept?.label) return decision;
+  const mean = (own.cases * own.fitted + kept.cases * kept.fitted) / (own.cases + kept.cases);
+  // The decision records the true and false positives at each whole per cent.
+  const threshold = Math.min(99, Math.max(1, Math.round(100 * mean))) / 100;
+  return { ...decision, finding: { ...own, threshold, fitted: threshold } };
 }
 
 /** Returns helpers for scoring the validation rows with an adapter and the kept model's word-count models. */
@@ -97,43 +110,68 @@ export function* canImprove(task: LinearTask, kept: KeptModel): Fit<boolean> {
   return (yield* solvedWithoutWords(task, kept, validation.scoredWith(model.adapter))) === null;
 }
 
-/** Returns the blend of a fine-tuned adapter with the kept model's word features, or null if the kept model is better. */
-function* blendIfBetter(task: LinearTask, kept: KeptModel, heldOut: HeldOut, before: number): Fit<FittedBlend | null> {
+/** Returns the blend of an adapter with the kept model's word features. */
+function* withWords(task: LinearTask, kept: KeptModel, heldOut: HeldOut): Fit<FittedBlend> {
   const { scales, isTuned, counts } = kept.facts;
   // The prior weight of the adapter's logits. Fine-tuning tends to calibrate them, so the weight is expected between the linear head's
   // scale and 1, and their geometric mean is used.
   const centre = validationOf(task, kept).blendOf(scales.map((scale) => (isTuned ? scale : Math.sqrt(scale))));
-  const [fitted = { blend: centre, loss: 0 }] =
-    counts.validationRows > 0 ? yield* fitBlends(heldOut, [{ centre, precision: 1 }]) : [];
-  // The adapter builds on the kept model, so chance must not discard it. If it cannot be calibrated, it has to prove a gain instead.
-  const requiredGain = canCalibrate(task, kept.facts) ? -chanceLoss : isTuned ? 0 : chanceLoss;
-  return fitted.loss + requiredGain < before ? fitted : null;
+  const [fitted] = counts.validationRows > 0 ? yield* fitBlends(heldOut, [{ centre, precision: 1 }]) : [];
+  return fitted ?? { blend: centre, loss: 0 };
 }
 
-/**
- * Combines a fine-tuned adapter with the kept model's word features, unless it does not need them, and fits the calibration and the
- * threshold of the result. Returns the kept model if that is better. Without validation rows, the adapter always replaces it.
- */
-export function* chooseModel(task: LinearTask, kept: KeptModel, tuned: NamedTensors): Fit<KeptModel> {
-  const { model, facts } = kept;
-  const rows = facts.counts.validationRows;
-  const validation = validationOf(task, kept);
-  const heldOut = validation.scoredWith(tuned);
-  const before = rows > 0 && facts.hasLearned ? yield* validationLoss(kept, validation) : Infinity;
-  const alone = model.words && canCalibrate(task, facts) ? yield* solvedWithoutWords(task, kept, heldOut) : null;
-  const fitted = alone ?? (yield* blendIfBetter(task, kept, heldOut, before));
-  if (fitted === null) return kept;
+/** Averages the weights of two adapters, which acts like an ensemble of both at the cost of one (Wortsman et al. 2022, arXiv 2109.01903). */
+function halfway(from: NamedTensors, to: NamedTensors): NamedTensors {
+  return new Map(
+    [...to].map(([name, { shape, values }]) => {
+      const other = expectDefined(from.get(name), name).values;
+      return [name, { shape, values: values.map((value, at) => (value + (other[at] ?? 0)) / 2) }];
+    }),
+  );
+}
 
-  const counted = alone ? null : model.words;
-  const { scales, factorsOf, shift, calibrated } = unblend(heldOut, fitted.blend, hasBias(task) || counted !== null);
-  const [decision] = rows > 0 ? yield* fitDecisions(heldOut, [calibrated], { ...task, heldOutRows: rows }) : [];
-  const words = counted && rescaled(counted, factorsOf(1));
+type Candidate = FittedBlend & Pick<KeptModel['model'], 'adapter' | 'words'> & { readonly heldOut: HeldOut };
+
+/** Returns the adapter and the blend that replace the kept model, or null if it stays. */
+function* successorOf(task: LinearTask, kept: KeptModel, tuned: NamedTensors): Fit<Candidate | null> {
+  const [{ model, facts }, validation] = [kept, validationOf(task, kept)];
+  const { words } = model;
+  const before =
+    facts.counts.validationRows > 0 && facts.hasLearned ? yield* validationLoss(kept, validation) : Infinity;
+  const whole = { adapter: tuned, heldOut: validation.scoredWith(tuned) };
+  const fitted = { ...whole, words, ...(yield* withWords(task, kept, whole.heldOut)) };
+  if (!canCalibrate(task, facts) || before === Infinity)
+    return fitted.loss + (facts.isTuned ? 0 : chanceLoss) < before ? fitted : null;
+
+  const alone = yield* solvedWithoutWords(task, kept, whole.heldOut);
+  if (alone) return { ...whole, words: null, ...alone };
+  if (fitted.loss < before - clearGain * Math.sqrt(before)) return fitted;
+  // An adapter that did not start from the kept head cannot be averaged with it.
+  if (facts.hasRandomHead && !facts.isTuned) return fitted.loss + chanceLoss < before ? fitted : null;
+  const adapter = halfway(model.adapter, tuned);
+  const heldOut = validation.scoredWith(adapter);
+  const mean = { adapter, heldOut, words, ...(yield* withWords(task, kept, heldOut)) };
+  return mean.loss - chanceLoss < before ? mean : null;
+}
+
+/** Returns the model to keep after fine-tuning. Without validation rows, the fine-tuned adapter always replaces the kept one. */
+export function* chooseModel(task: LinearTask, kept: KeptModel, tuned: NamedTensors): Fit<KeptModel> {
+  const next = yield* successorOf(task, kept, tuned);
+  if (next === null) return kept;
+  const [{ model, facts }, { adapter, heldOut }] = [kept, next];
+  const rows = facts.counts.validationRows;
+  const { scales, factorsOf, shift, calibrated } = unblend(heldOut, next.blend, hasBias(task) || next.words !== null);
+  const [fitted] = rows > 0 ? yield* fitDecisions(heldOut, [calibrated], { ...task, heldOutRows: rows }) : [];
+  const own = withScales(fitted, scales);
+  const words = next.words && rescaled(next.words, factorsOf(1));
   return {
     model: {
-      adapter: withHead(tuned, task, (values, isBias) => (isBias && !words ? plus(values, shift) : values.slice())),
+      adapter: withHead(adapter, task, (values, isBias) => (isBias && !words ? plus(values, shift) : values.slice())),
       words: words && { ...words, bias: plus(words.bias, shift) },
-      decision: withSteadyThreshold(withScales(decision, scales), task.revision ? null : model.decision),
+      decision: task.revision
+        ? withPooledThreshold(own, adapter === tuned ? null : model.decision)
+        : withSteadyThreshold(own, model.decision),
     },
-    facts: { ...facts, scales, loss: fitted.loss / Math.max(1, rows), isTuned: true, hasLearned: true },
+    facts: { ...facts, scales, loss: next.loss / Math.max(1, rows), isTuned: true, hasLearned: true },
   };
 }
