@@ -61,27 +61,28 @@ const tasks: Readonly<Record<string, Task>> = {
     split: 'medquad_qtype',
     rows: 400,
     testRows: 300,
-    flags: '--data medquad.jsonl --task classification --text question --label qtype'.split(' '),
+    flags: '--data medquad.jsonl --model minilm-med --task classification --text question --label qtype'.split(' '),
   },
   ade: {
     split: 'ade',
     rows: 400,
     testRows: 300,
-    flags: '--data ade.csv --task classification --text sentence --label adverse'.split(' '),
+    flags: '--data ade.csv --model minilm-med --task classification --text sentence --label adverse'.split(' '),
   },
   symptoms: {
     split: 'symptoms',
     rows: 400,
     testRows: 300,
-    flags: '--data symptoms.csv --task classification --text symptoms --label condition'.split(' '),
+    flags: '--data symptoms.csv --model minilm-med --task classification --text symptoms --label condition'.split(' '),
   },
   abstracts: {
     split: 'medical_abstracts',
     rows: 240,
     testRows: 300,
-    flags: '--data medical_abstracts.csv --task classification --text medical_abstract --label condition_label'.split(
-      ' ',
-    ),
+    flags:
+      '--data medical_abstracts.csv --model minilm-med --task classification --text medical_abstract --label condition_label'.split(
+        ' ',
+      ),
   },
   pubmedqa: {
     split: 'pubmedqa',

@@ -136,7 +136,7 @@ it('the command writes a named GGUF file with its companions, and its digest in 
   expect(log).toContain(await sha256OfFile(join(folder, 'notes.gguf')));
 });
 
-it('warns when an adapter with the word pairs of an earlier release is exported', async () => {
+it('warns when an adapter with the word features of an earlier release is exported', async () => {
   const warningsOf = async (head: WordHead): Promise<string> => {
     const [adapter, out] = [
       await trainedModel('bert', { pooling: 'mean', words: head }),
@@ -147,5 +147,6 @@ it('warns when an adapter with the word pairs of an earlier release is exported'
     ).warnings.join('\n');
   };
   expect(await warningsOf(words)).toContain('word_head.safetensors was made by an earlier release');
-  expect(await warningsOf({ ...words, chars: words })).not.toContain('earlier release');
+  expect(await warningsOf({ ...words, chars: words })).toContain('can list the words of their letters');
+  expect(await warningsOf({ ...words, chars: words, counting: 'scoped' })).not.toContain('Train the model again');
 });

@@ -166,6 +166,7 @@ export async function saveAdapter(folder: string, save: SaveAdapter): Promise<vo
       await writeFileAtomically(join(folder, 'adapter_config.json'), JSON.stringify(folded?.fields ?? fields, null, 2));
     const described = sidecar && {
       ...storedSidecar(sidecar, definition),
+      ...(definition.words?.counting && { schema: 2 }),
       baseModel: adapterConfig.kind === 'head' ? save.baseModel : undefined,
       ...folded?.sidecar,
     };

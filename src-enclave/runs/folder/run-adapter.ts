@@ -85,7 +85,7 @@ export async function saveTrainedAdapter(
     omitsPlaceholder,
     decision,
     sidecar: {
-      schema: definition.words?.counting ? 2 : 1,
+      schema: 1,
       task,
       adapter: definition.adapterConfig.kind,
       pooling: head.kind === 'classification' ? head.pooling : null,
