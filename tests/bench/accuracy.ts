@@ -67,6 +67,8 @@ const data = {
   medquad: [
     '--data',
     join(dataFolder, 'medquad.jsonl'),
+    '--model',
+    'minilm-med',
     '--task',
     'classification',
     '--text',
@@ -79,6 +81,8 @@ const data = {
   abstracts: [
     '--data',
     join(dataFolder, 'medical_abstracts.csv'),
+    '--model',
+    'minilm-med',
     '--task',
     'classification',
     '--text',

@@ -70,6 +70,7 @@ describe('a run on the former letters', () => {
       hospitals: '2',
       rounds: '2',
       batch: '64',
+      arithmetic: 'float32',
       local: false,
     };
     const options = parseSimulateOptions(flags, { cores: 1, storeRoot: at('store') });
@@ -81,7 +82,9 @@ describe('a run on the former letters', () => {
     expect(adapterDigest(at('old-stopped'))).toBe(adapterDigest(at('old-whole')));
     cpSync(at('old-whole', 'adapter'), at('moved'), { recursive: true });
     for (const adapter of ['old-stopped/adapter', 'moved']) {
-      const { test } = resultOf(await run(`evaluate --adapter ${adapter} --model tiny --threads 1`));
+      const { test } = resultOf(
+        await run(`evaluate --adapter ${adapter} --model tiny --threads 1 --arithmetic float32`),
+      );
       expect(test?.loss).toBeCloseTo(federated?.loss ?? 0, 4);
     }
   });
