@@ -25,8 +25,8 @@ import { withPrefix, type Fit } from './sums.ts';
 const chanceLoss = 1.5;
 /** A model with at most this summed validation loss makes almost no mistakes. */
 const solvedLoss = 2 * chanceLoss;
-/** A gain is clear if it exceeds this multiple of the square root of the summed loss, with which its standard error grows. */
-const clearGain = 0.6;
+/** The precision of a blend's prior in later rounds. Its centre was fitted on the same rows, so a loose prior would drift further each time. */
+const laterPrecision = 4;
 /** The validation rows, and the positives expected among them, that can calibrate a model about as well as cross-validation did. */
 const minToCalibrate = { rows: 50, cases: 5 };
 /** In runs of release 0.2.0, a fine-tuned model keeps the linear stage's threshold if the validation set has fewer positives than this. */
@@ -116,7 +116,8 @@ function* withWords(task: LinearTask, kept: KeptModel, heldOut: HeldOut): Fit<Fi
   // The prior weight of the adapter's logits. Fine-tuning tends to calibrate them, so the weight is expected between the linear head's
   // scale and 1, and their geometric mean is used.
   const centre = validationOf(task, kept).blendOf(scales.map((scale) => (isTuned ? scale : Math.sqrt(scale))));
-  const [fitted] = counts.validationRows > 0 ? yield* fitBlends(heldOut, [{ centre, precision: 1 }]) : [];
+  const precision = task.revision && isTuned ? laterPrecision : 1;
+  const [fitted] = counts.validationRows > 0 ? yield* fitBlends(heldOut, [{ centre, precision }]) : [];
   return fitted ?? { blend: centre, loss: 0 };
 }
 
@@ -145,7 +146,8 @@ function* successorOf(task: LinearTask, kept: KeptModel, tuned: NamedTensors): F
 
   const alone = yield* solvedWithoutWords(task, kept, whole.heldOut);
   if (alone) return { ...whole, words: null, ...alone };
-  if (fitted.loss < before - clearGain * Math.sqrt(before)) return fitted;
+  // The standard error of a gain grows with the square root of the summed loss.
+  if (fitted.loss < before - Math.sqrt(before)) return fitted;
   // An adapter that did not start from the kept head cannot be averaged with it.
   if (facts.hasRandomHead && !facts.isTuned) return fitted.loss + chanceLoss < before ? fitted : null;
   const adapter = halfway(model.adapter, tuned);
