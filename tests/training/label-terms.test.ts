@@ -43,6 +43,24 @@ it('weighs only the terms that five people with the label share', async () => {
   expect(new Set(chars)).toEqual(new Set(countTerms('chars', ['rash']).keys()));
 });
 
+it('gives word weights to a label that every person has in one letter and lacks in another', async () => {
+  const rows = others.map((_, row) => ({
+    ...labelledText(row % 2 ? 'rash' : 'cough', row % 2, row),
+    person: `p${row >> 1}`,
+  }));
+  const head = await fittedWordHead(rows);
+  expect([...weightedTerms(head, 0), ...weightedTerms(head, 1)]).not.toEqual([]);
+});
+
+it('gives no word weights to a label that one person lacks in twenty letters', async () => {
+  const train = others.map((text, row) =>
+    row < 20 ? { ...text, person: 'her' } : letter(`knee ${text.source?.join()}`, row),
+  );
+  const site = new LinearSite({ ...shape, train, encoder: toyEncoder });
+  const { baseline } = await site.run(fitLinearStage(linearTask(shape), initialAdapter(shape), true));
+  expect(weightedTerms(expectDefined(baseline, 'baseline').words)).toEqual([]);
+});
+
 it('gives no word weights to a label that only one person lacks', async () => {
   const rows = others.map(({ source = [] }, row) => labelledText(source.join(), Number(row > 0), row));
   const head = await fittedWordHead(rows);

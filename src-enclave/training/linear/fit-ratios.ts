@@ -5,6 +5,7 @@ import { expectDefined } from '../../base/expect.ts';
 import { vectorOf } from '../../base/named-tensors.ts';
 import { sumBy, sumOf } from '../../base/sums.ts';
 import { minTermPeople, recipeRevision, type Revised } from '../../protocol/wire/linear-sums.ts';
+import { labelEntropy } from '../collapse-detection.ts';
 import { reader, type KindVocabulary } from './fit-vocabulary.ts';
 import { outputCount, type Outputs } from './outputs.ts';
 import { folds, sum, wideUnits, type Fit } from './sums.ts';
@@ -35,6 +36,20 @@ function sparseRatios(ratios: Float64Array, peopleWith: (term: number) => number
   return ratios.map((ratio, term) => ((merits[term] ?? 0) > firstLeftOut ? ratio : 0));
 }
 
+/**
+ * Returns a lower bound on the people who have a row without the label. Somebody with both kinds of row is counted with the label, but each
+ * person is in one fold, so every fold with such a row holds at least one.
+ */
+function peopleWithout(ofRows: Int32Array, ofPeople: Int32Array, output: number, outputs: number): number {
+  const without = (counts: Int32Array, fold: number): number => {
+    const ofFold = counts.subarray(-(fold + 1) * (outputs + 1));
+    return (ofFold[outputs] ?? 0) - (ofFold[output] ?? 0);
+  };
+  return sumOf(
+    Array.from({ length: folds }, (_, fold) => Math.max(without(ofPeople, fold), Math.sign(without(ofRows, fold)))),
+  );
+}
+
 /** The factors [terms, outputs] by which one fit scales the features of the word model, and those of the baseline. */
 export type TermFactors = { readonly ratios: Float32Array; readonly baseline: Float32Array };
 
@@ -45,7 +60,6 @@ function factorsOf(rowsWith: Count, peopleWith: Count | null, meanSquares: Float
   const [ratios, baseline] = [new Float32Array(width * outputs), new Float32Array(width * outputs)];
   for (let output = 0; output < outputs; output++) {
     const cases = rowsWith(width, output);
-    // If nearly every row has the label, the terms without a weight would list the few other letters.
     if (peopleWith && Math.min(peopleWith(width, output), rows - cases) < minTermPeople) continue;
     const dense = meanSquares.map((_, term) => {
       const [hits, all] = [rowsWith(term, output), rowsWith(term, outputs)];
@@ -91,15 +105,21 @@ export function* fitRatios(
   const count = outputCount(outputs);
   return (yield* countByLabel(vocabularies, outputs, { revision })).map(({ squares, ofRows, ofPeople }) => {
     const meanSquares = squares.map((all) => all / wideUnits / rows);
-    return Array.from({ length: models }, (_, model) =>
-      factorsOf(countOf(ofRows, count, model - 1), ofPeople && countOf(ofPeople, count, model - 1), meanSquares, count),
+    // If nearly everybody has a label, the terms without a weight would list the letters of the few others, so it gets no terms.
+    const isSafe = Array.from(
+      { length: count },
+      (_, output) => ofPeople && peopleWithout(ofRows, ofPeople, output, count) >= minTermPeople,
     );
+    return Array.from({ length: models }, (_, model) => {
+      const people = ofPeople && countOf(ofPeople, count, model - 1);
+      const ifSafe: Count | null = people && ((term, output) => (isSafe[output] ? people(term, output) : 0));
+      return factorsOf(countOf(ofRows, count, model - 1), ifSafe, meanSquares, count);
+    });
   });
 }
 
 /** The summed log loss of predicting the share of positives. */
-const lossOf = (cases: number, rows: number): number =>
-  sumBy([cases, rows - cases], (count) => (count > 0 ? count * Math.log(rows / count) : 0));
+const lossOf = (cases: number, rows: number): number => rows * (labelEntropy([cases, rows - cases]) ?? 0);
 
 /** Returns the information gain in nats of each label's most telling word, summed over the labels. */
 function* informationOf(words: KindVocabulary, outputs: Outputs): Fit<number> {
