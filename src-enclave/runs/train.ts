@@ -11,6 +11,7 @@ import { earlierWordsWarning } from '../model/adapters/word-file.ts';
 import { cutLimits } from '../training/activations/cut-parts.ts';
 import type { EncodedText } from '../training/batching/encode.ts';
 import type { Learned, Tune } from '../training/head-first/head-first.ts';
+import { FrozenModel } from '../training/head-first/frozen-model.ts';
 import { ModelSession } from '../training/model-session.ts';
 import { withPasses } from '../training/recipe.ts';
 import { Diverged, Trainer, type TrainerOptions } from '../training/trainer.ts';
@@ -110,7 +111,12 @@ function watchedTuning(context: RunContext, options: TrainOptions): Tune<RunEven
       if (cut > 0 && session.states === null && supports(plan.data.task, 'split')) {
         const split = { cut, format: 'fp32', noise: 0 } as const;
         const computed = yield* computeStates(context, cache, split, options.batch, new Map([[name, texts]]));
-        rows = { texts: computed.texts, session: new ModelSession(definition, executor, computed.states) };
+        const above = new ModelSession(definition, executor, computed.states);
+        rows = {
+          texts: computed.texts,
+          session: above,
+          passagesBy: passagesBy && new FrozenModel(above, passagesBy.initial),
+        };
       }
       const trainer = yield* trainToEnd(context, recipe, options.patience, rows, { start, labelOffsets });
       return context.state.best ?? trainer.parameters;
