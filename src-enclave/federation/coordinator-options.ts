@@ -34,7 +34,8 @@ export type CoordinatorOptions = {
   readonly contributions?: ContributionStore | undefined;
 };
 
-export type LinearPlan = LinearTerms & { readonly task: LinearTask };
+/** `initial` is the adapter before any training. */
+export type LinearPlan = LinearTerms & { readonly task: LinearTask; readonly initial: NamedTensors };
 
 export type SteppingPlan = {
   /** Returns the batch size, the steps per round and the learning-rate factor for the total row count of all hospitals. */

@@ -97,6 +97,17 @@ export type Pool = z.infer<typeof poolSchema>;
 
 const count = z.int().nonnegative();
 
+const factsSchema = z.object({
+  positive: count.nullable(),
+  counts: z.object({ rows: count, windows: count, validationRows: count, labels: z.array(count).readonly() }),
+  scales: z.array(z.number()).readonly(),
+  loss: z.number().min(0).max(1e30),
+  isTuned: z.boolean(),
+  hasLearned: z.boolean(),
+  isUnsolved: z.boolean(),
+  hasRandomHead: z.boolean().optional(),
+});
+
 export const linearStateSchema = z.object({
   /**
    * The progress of the linear stage, which fits linear models before fine-tuning. `choosing`: a round's steps are finished and its model
@@ -107,18 +118,9 @@ export const linearStateSchema = z.object({
   /** The hospitals that take part in the latest secure aggregation of the linear stage or of model selection, sorted by name. */
   members: z.array(z.string()),
   /** Facts about the model that the coordinator's adapter holds. Null until the model is fitted. */
-  facts: z
-    .object({
-      positive: count.nullable(),
-      counts: z.object({ rows: count, windows: count, validationRows: count, labels: z.array(count).readonly() }),
-      scales: z.array(z.number()).readonly(),
-      loss: z.number().min(0).max(1e30),
-      isTuned: z.boolean(),
-      hasLearned: z.boolean(),
-      isUnsolved: z.boolean(),
-      hasRandomHead: z.boolean().optional(),
-    })
-    .nullable(),
+  facts: factsSchema.nullable(),
+  /** Facts about the linear stage itself. Earlier releases did not store them. */
+  stageFacts: factsSchema.optional(),
 });
 export type LinearState = z.infer<typeof linearStateSchema>;
 

@@ -54,13 +54,13 @@ export function openStudyCoordinator(
     aggregation: terms.aggregation === 'fedavg' ? undefined : terms.aggregation,
     isUnattested: terms.unattested !== undefined,
   };
-  return [openCoordinator(options, studyStepping(terms), saved), contributions];
+  return [openCoordinator(options, studyStepping(terms, initialAdapter), saved), contributions];
 }
 
 /** Returns null for training in rounds. */
-function studyStepping(terms: StudyTerms): SteppingPlan | null {
+function studyStepping(terms: StudyTerms, initial: NamedTensors): SteppingPlan | null {
   const { steps, recipe } = terms;
-  const plan = coordinatorPlan(recipeOfTerms(terms), (tensor) => steps?.rates[tensor] ?? recipe.learningRate);
+  const plan = coordinatorPlan(recipeOfTerms(terms), (tensor) => steps?.rates[tensor] ?? recipe.learningRate, initial);
   if (plan === null || steps === undefined) return null;
   const startMs = steps.startSeconds === undefined ? undefined : steps.startSeconds * 1000;
   return { ...plan, leastRows: steps.leastRows, startMs };

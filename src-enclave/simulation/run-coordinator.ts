@@ -26,7 +26,8 @@ export function runCoordinator(
   const { plan, recipe, definition, initial } = prepared;
   const { rounds, aggregation } = expectDefined(plan.federation, 'federation');
   const rule = aggregation === 'fedavg' ? undefined : aggregation;
-  const stepping = coordinatorPlan(recipe, tensorRates(definition, recipe));
+  const untrained = splitParameters(definition.layout, initial);
+  const stepping = coordinatorPlan(recipe, tensorRates(definition, recipe), untrained);
   const completed = shared?.round ?? 0;
   const hasMemory = stepping !== null || rule?.server !== undefined || rule?.secure || rule?.adjustsLosses;
   if (saved === null && completed > 0 && hasMemory)
@@ -40,7 +41,7 @@ export function runCoordinator(
     completed,
     quorum: participants.length,
     planHash: sha256OfJson(plan),
-    initialAdapter: shared?.adapter ?? splitParameters(definition.layout, initial),
+    initialAdapter: shared?.adapter ?? untrained,
     deadlineMs: null,
     clock,
     aggregation: rule,

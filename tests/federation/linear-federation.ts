@@ -117,7 +117,12 @@ export class LinearFederation {
       restarts: 1,
       startMs,
       head: { steps: 2, rate: 0.1, penalty: 0.1, tensors: ['weight', 'bias'] },
-      linear: { words, maxBytes: 2 ** 24, task: { ...linearTask(shape), ...(isOfForm && { form: surgeryForm }) } },
+      linear: {
+        words,
+        maxBytes: 2 ** 24,
+        initial: initialAdapter(shape),
+        task: { ...linearTask(shape), ...(isOfForm && { form: surgeryForm }) },
+      },
     };
     const options = {
       participants: ids,

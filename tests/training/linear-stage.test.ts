@@ -13,7 +13,7 @@ import { evaluatorOf } from '../../src-enclave/tasks/index.ts';
 import { softmax } from '../../src-enclave/tasks/single-label/decision.ts';
 import type { EncodedText } from '../../src-enclave/training/batching/encode.ts';
 import { foldsOf } from '../../src-enclave/training/evaluation/folds.ts';
-import { canImprove, chooseModel } from '../../src-enclave/training/linear/choose-model.ts';
+import { canImprove, chooseAgain, chooseModel } from '../../src-enclave/training/linear/choose-model.ts';
 import { asWordHead, fitLinearStage, type KeptModel } from '../../src-enclave/training/linear/fit-linear.ts';
 import { fitParts } from '../../src-enclave/training/linear/fit-parts.ts';
 import { fitVocabularies, maxSumBytes } from '../../src-enclave/training/linear/fit-vocabulary.ts';
@@ -152,6 +152,16 @@ describe.each(Object.entries(shapes))('%s', (_, shape) => {
     expect(better.facts.isTuned).toBe(true);
     expect(metricsOf(shape, better, 0.3).macroF1).toBeGreaterThan((metricsOf(shape, stage, 0.3).macroF1 ?? 1) + 0.1);
     expect(await site.run(chooseModel(task, better, withGain(1)))).toBe(better);
+  });
+
+  it('ends a study with the model that one choice would give, unless an earlier round was clearly better', async () => {
+    const site = siteOf(shape, linearRows(shape, 160, 0, 0.3), linearRows(shape, 120, 1000, 0.3));
+    const [task, stage] = [linearTask(shape), await site.run(stageOf(shape))];
+    const withGain = (gain: number) => new Map([...stage.start, ...[...initialAdapter(shape, gain)].slice(0, 1)]);
+    const kept = await site.run(chooseModel(task, stage, withGain(2)));
+    const again = (gain: number) => site.run(chooseAgain(task, stage, kept, withGain(gain)));
+    expect(await again(2.1)).toEqual(await site.run(chooseModel(task, stage, withGain(2.1))));
+    for (const gain of [-1, 0.25]) expect(await again(gain)).toBe(kept);
   });
 });
 

@@ -5,7 +5,7 @@
 import { expectDefined } from '../../base/expect.ts';
 import type { NamedTensors } from '../../base/named-tensors.ts';
 import { decisionSchema } from '../../protocol/results/decision.ts';
-import { chooseModel } from '../../training/linear/choose-model.ts';
+import { chooseAgain, chooseModel } from '../../training/linear/choose-model.ts';
 import { fitLinearStage, type Baseline, type KeptModel } from '../../training/linear/fit-linear.ts';
 import { packModel, unpackModel, historyAfter, type ModelHistory } from '../../training/linear/published-model.ts';
 import type { Fit } from '../../training/linear/sums.ts';
@@ -142,10 +142,14 @@ export abstract class LinearCoordinator extends CommonCoordinator<SteppingState>
   }
 
   *#choose(): Fit<void> {
-    const { task } = expectDefined(this.linearPlan, 'linear plan');
+    const { task, initial } = expectDefined(this.linearPlan, 'linear plan');
     const published = unpackModel(this.adapter, task.labels.length);
     const before = { model: published, facts: expectDefined(this.linear?.facts, 'facts') };
-    const chosen = yield* whileFinite(chooseModel(task, before, this.values));
+    const [{ linear }, facts] = [published, this.linear?.stageFacts];
+    const stage = linear && facts && { model: { ...linear, adapter: new Map([...initial, ...linear.adapter]) }, facts };
+    const chosen = yield* whileFinite(
+      stage ? chooseAgain(task, stage, before, this.values) : chooseModel(task, before, this.values),
+    );
     this.#then = () => {
       const keep = (kept: KeptModel): boolean =>
         this.#keep(kept, published.baseline, historyAfter(published, kept.facts.isTuned, task.headTensors));
@@ -158,7 +162,12 @@ export abstract class LinearCoordinator extends CommonCoordinator<SteppingState>
    * Stores the model as the one to publish. Returns false and stores nothing if it is invalid, which a hospital's faulty input can cause.
    */
   #keep({ model, facts }: KeptModel, baseline: Baseline | null, history: ModelHistory): boolean {
-    const linear = { ...expectDefined(this.linear, 'linear stage'), stage: 'fitted', facts } as const;
+    const linear = {
+      ...expectDefined(this.linear, 'linear stage'),
+      stage: 'fitted',
+      facts,
+      ...(!facts.isTuned && { stageFacts: facts }),
+    } as const;
     const packed = packModel(model, baseline, history);
     const hasValidDecisions = [model, baseline].every(
       (one) => !one?.decision || decisionSchema.safeParse(one.decision).success,

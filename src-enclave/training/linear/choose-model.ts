@@ -25,12 +25,13 @@ import { withPrefix, type Fit } from './sums.ts';
 const chanceLoss = 1.5;
 /** A model with at most this summed validation loss makes almost no mistakes. */
 const solvedLoss = 2 * chanceLoss;
-/** The precision of a blend's prior in later rounds. Its centre was fitted on the same rows, so a loose prior would drift further each time. */
-const laterPrecision = 4;
 /** The validation rows, and the positives expected among them, that can calibrate a model about as well as cross-validation did. */
 const minToCalibrate = { rows: 50, cases: 5 };
 /** In runs of release 0.2.0, a fine-tuned model keeps the linear stage's threshold if the validation set has fewer positives than this. */
 const minCasesForThreshold = 20;
+
+/** Compares two summed losses. The standard error of their difference grows with the square root of their size. */
+const isClearlyBelow = (loss: number, other: number): boolean => loss < other - Math.sqrt(other);
 
 function rescaled(words: WordHead, byClass: ArrayLike<number>): WordHead {
   const times = (values: Float32Array): Float32Array =>
@@ -116,8 +117,7 @@ function* withWords(task: LinearTask, kept: KeptModel, heldOut: HeldOut): Fit<Fi
   // The prior weight of the adapter's logits. Fine-tuning tends to calibrate them, so the weight is expected between the linear head's
   // scale and 1, and their geometric mean is used.
   const centre = validationOf(task, kept).blendOf(scales.map((scale) => (isTuned ? scale : Math.sqrt(scale))));
-  const precision = task.revision && isTuned ? laterPrecision : 1;
-  const [fitted] = counts.validationRows > 0 ? yield* fitBlends(heldOut, [{ centre, precision }]) : [];
+  const [fitted] = counts.validationRows > 0 ? yield* fitBlends(heldOut, [{ centre, precision: 1 }]) : [];
   return fitted ?? { blend: centre, loss: 0 };
 }
 
@@ -146,8 +146,7 @@ function* successorOf(task: LinearTask, kept: KeptModel, tuned: NamedTensors): F
 
   const alone = yield* solvedWithoutWords(task, kept, whole.heldOut);
   if (alone) return { ...whole, words: null, ...alone };
-  // The standard error of a gain grows with the square root of the summed loss.
-  if (fitted.loss < before - Math.sqrt(before)) return fitted;
+  if (isClearlyBelow(fitted.loss, before)) return fitted;
   // An adapter that did not start from the kept head cannot be averaged with it.
   if (facts.hasRandomHead && !facts.isTuned) return fitted.loss + chanceLoss < before ? fitted : null;
   const adapter = halfway(model.adapter, tuned);
@@ -176,4 +175,15 @@ export function* chooseModel(task: LinearTask, kept: KeptModel, tuned: NamedTens
     },
     facts: { ...facts, scales, loss: next.loss / Math.max(1, rows), isTuned: true, hasLearned: true },
   };
+}
+
+/**
+ * Returns the model to keep after a later round of a study. The round's adapter is combined with the linear stage, as in `train`, because
+ * combining it with the previous round's model would fit the same validation rows again and again. That model stays if it is clearly better.
+ */
+export function* chooseAgain(task: LinearTask, stage: KeptModel, kept: KeptModel, tuned: NamedTensors): Fit<KeptModel> {
+  const rows = stage.facts.counts.validationRows;
+  const before = rows > 0 ? yield* validationLoss(kept, validationOf(task, kept)) : Infinity;
+  const next = yield* chooseModel(task, stage, tuned);
+  return next === stage || isClearlyBelow(before, rows * next.facts.loss) ? kept : next;
 }
