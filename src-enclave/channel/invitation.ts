@@ -93,7 +93,7 @@ export function makeInvitation(
     nonce,
     enrolmentSecret,
     ...(isSecure(terms.aggregation) && !terms.steps && { peersSecret: peersSecretOf(office, terms.id) }),
-    ...((terms.unattested ?? (terms.steps && (isSecure(terms.aggregation) || terms.steps.linear))) && {
+    ...((terms.unattested ?? terms.linear ?? (terms.steps && (isSecure(terms.aggregation) || terms.steps.linear))) && {
       membership: membershipOf(office, hospital),
     }),
   };

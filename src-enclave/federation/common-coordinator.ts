@@ -8,7 +8,13 @@ import type { AggregationRule } from '../protocol/wire/aggregation-rule.ts';
 import type { FederationMessage, RefusalCode } from '../protocol/wire/federation-messages.ts';
 import { adapterHash } from './adapter-hash.ts';
 import type { CoordinatorOptions } from './coordinator-options.ts';
-import type { CompletedRound, CoordinatorSnapshot, CoordinatorState, Outlier } from './coordinator-snapshot.ts';
+import type {
+  CompletedRound,
+  CoordinatorSnapshot,
+  CoordinatorState,
+  Outlier,
+  RoundOutcome,
+} from './coordinator-snapshot.ts';
 import type { CoordinatorStep } from './coordinator-step.ts';
 import { announcementOf, Outbox, publicationOf } from './outbox.ts';
 import { withOutlier } from './outliers.ts';
@@ -148,22 +154,12 @@ export abstract class CommonCoordinator<State extends CoordinatorState = Coordin
   }
 
   /** Publishes the round's result to all connected participants and moves to the next round. Returns false if this was the last round. */
-  protected endRound(
-    adapter: NamedTensors,
-    outcome: Omit<CompletedRound, 'round' | 'adapterHash'>,
-    change: Partial<State>,
-  ): boolean {
+  protected endRound(adapter: NamedTensors, outcome: RoundOutcome, change: Partial<State>): boolean {
     const { round, rounds } = this.state;
     const previous: CompletedRound = { round, adapterHash: adapterHash(adapter), ...outcome };
     this.#adapter = adapter;
     this.state = { ...this.state, ...change, round: round + 1, adapterHash: previous.adapterHash, previous };
     this.outbox.endRound(previous, rounds, adapter, this.everyone());
     return round < rounds;
-  }
-
-  /** Opens and announces the next round. No adapter is attached, because every connected participant has just been sent it. */
-  protected announceNext(): void {
-    this.openRound();
-    this.outbox.send(this.everyone(), announcementOf(this.state), null);
   }
 }

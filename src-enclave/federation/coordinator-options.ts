@@ -37,6 +37,8 @@ export type CoordinatorOptions = {
 /** `initial` is the adapter before any training. */
 export type LinearPlan = LinearTerms & { readonly task: LinearTask; readonly initial: NamedTensors };
 
+export type RoundCoordinatorOptions = CoordinatorOptions & { readonly linear?: LinearPlan | undefined };
+
 export type SteppingPlan = {
   /** Returns the batch size, the steps per round and the learning-rate factor for the total row count of all hospitals. */
   readonly lengthFor: (rows: number, afterLinear?: AfterLinearStage) => Pick<Stepping, 'batch' | 'steps' | 'rateShare'>;

@@ -64,6 +64,9 @@ const completedRoundSchema = z.object({
 });
 export type CompletedRound = z.infer<typeof completedRoundSchema>;
 
+const roundOutcomeSchema = completedRoundSchema.omit({ round: true, adapterHash: true });
+export type RoundOutcome = z.infer<typeof roundOutcomeSchema>;
+
 /** Row counts by label, for studies in which hospitals use logit-adjusted losses. */
 const labelsSchema = z.object({
   /** The counts of each hospital that has contributed to the current round. */
@@ -111,8 +114,7 @@ const factsSchema = z.object({
 export const linearStateSchema = z.object({
   /**
    * The progress of the linear stage, which fits linear models before fine-tuning. `choosing`: a round's steps are finished and its model
-   * is being selected. `abandoned`: the fit failed, for example because a hospital dropped out, so the head is trained by gradient steps
-   * instead.
+   * is being selected. `abandoned`: the fit failed, for example because a hospital dropped out, so training continues without it.
    */
   stage: z.enum(['fitting', 'fitted', 'choosing', 'abandoned']),
   /** The hospitals that take part in the latest secure aggregation of the linear stage or of model selection, sorted by name. */
@@ -121,6 +123,8 @@ export const linearStateSchema = z.object({
   facts: factsSchema.nullable(),
   /** Facts about the linear stage itself. Earlier releases did not store them. */
   stageFacts: factsSchema.optional(),
+  /** Set once the hospitals have been seen to take turns being online. All later fits use few sums. */
+  takesTurns: z.literal(true).optional(),
 });
 export type LinearState = z.infer<typeof linearStateSchema>;
 
@@ -205,8 +209,15 @@ export const coordinatorStateSchema = z.object({
   stepping: steppingSchema.optional(),
   /** Present only for training in rounds with secure aggregation. */
   summing: summingSchema.optional(),
+  /** The linear stage of training in rounds, once it has begun. */
+  linearStage: linearStateSchema.optional(),
+  /** The outcome of a round whose updates have been aggregated, while its model is being chosen. */
+  aggregated: roundOutcomeSchema.optional(),
 });
 export type CoordinatorState = z.infer<typeof coordinatorStateSchema>;
+
+export const linearStateOf = ({ stepping, linearStage }: CoordinatorState): LinearState | undefined =>
+  stepping?.linear ?? linearStage;
 
 /** Returns the participants that have not left the study. */
 export function remainingOf({

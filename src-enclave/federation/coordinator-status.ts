@@ -5,7 +5,7 @@ import { leftSentence, shortageSentences, type Shortage } from '../protocol/stud
 import type { WaitNote } from '../protocol/study/study.ts';
 import type { SumQuestion } from '../protocol/wire/secure-sum.ts';
 import { inWords, sentences } from '../protocol/words/sentence.ts';
-import { remainingOf, type CoordinatorState } from './coordinator-snapshot.ts';
+import { linearStateOf, remainingOf, type CoordinatorState } from './coordinator-snapshot.ts';
 import { awaitedIn, deadlineOf, shortageOf } from './office-orders.ts';
 import { membersOf, tuningRounds } from './adaptive-schedule.ts';
 import { hospitalNameIn, withHospitalNames, type NamingTerms } from '../protocol/words/hospital-names.ts';
@@ -186,10 +186,11 @@ export function describeLinearSums(
 ): string {
   return describe(state, nowMs, terms, ({ place, since, patience, list }) => {
     if (state.steering.isPaused) return `${place}: paused until the study office resumes the study.`;
-    const isFitting = state.stepping?.linear?.stage === 'fitting';
+    const isFitting = linearStateOf(state)?.stage !== 'choosing';
+    const turns = linearStateOf(state)?.takesTurns ? ', shortened because the hospitals take turns being online' : '';
     const what = isFitting ? 'fitting the linear models' : 'comparing the models on the validation sets';
     const waiting = missing.length === 0 ? '' : `; waiting for ${list(missing)} since ${since}; ${patience}`;
-    return `${place}: ${what} (secure aggregation, sum ${completed + 1})${waiting}.`;
+    return `${place}: ${what} (secure aggregation, sum ${completed + 1}${turns})${waiting}.`;
   });
 }
 

@@ -9,12 +9,13 @@ import { sha256Hex } from '../base/digest.ts';
 import { assertNever, expectDefined } from '../base/expect.ts';
 import type { NamedTensors } from '../base/named-tensors.ts';
 import { adapterHash } from './adapter-hash.ts';
-import { CommonCoordinator, type MessageOf } from './common-coordinator.ts';
-import type { CoordinatorOptions } from './coordinator-options.ts';
+import type { MessageOf } from './common-coordinator.ts';
+import type { RoundCoordinatorOptions } from './coordinator-options.ts';
 import type { ContributionStore } from './contribution-store.ts';
 import {
   damagedSnapshot,
   type CoordinatorSnapshot,
+  type CoordinatorState,
   type SavedCoordinator,
   type Receipt,
 } from './coordinator-snapshot.ts';
@@ -22,23 +23,22 @@ import type { CoordinatorStep } from './coordinator-step.ts';
 import { describeRounds } from './coordinator-status.ts';
 import { initialState } from './initial-state.ts';
 import { nextLabels, withLabels, withoutLabels } from './known-labels.ts';
-import { announcementOf, publicationOf } from './outbox.ts';
+import { publicationOf } from './outbox.ts';
+import { RoundCoordinator } from './round-coordinator.ts';
 import { readSent } from './decode-participant-frame.ts';
 import { describeOutliers } from './outliers.ts';
 import { awaitedIn, heardFrom, isOverdue, type SteeringOrder } from './office-orders.ts';
 import { hasOnlyFiniteValues, hasShapes, inOrderOf, shapesOf, type ExpectedShapes } from './tensor-checks.ts';
 import type { NamingTerms } from '../protocol/words/hospital-names.ts';
 
-export class Coordinator extends CommonCoordinator {
+export class Coordinator extends RoundCoordinator<CoordinatorState> {
   readonly #shapes: ExpectedShapes;
-  /** The server optimiser's state between rounds. */
-  #memory: NamedTensors = new Map();
   readonly #contributions: ContributionStore;
 
-  constructor(options: CoordinatorOptions) {
+  constructor(options: RoundCoordinatorOptions) {
     super(options, initialState(options));
     this.#contributions = options.contributions ?? new Map<string, NamedTensors>();
-    this.#shapes = shapesOf(options.initialAdapter);
+    this.#shapes = shapesOf(options.linear?.initial ?? options.initialAdapter);
   }
 
   /**
@@ -48,7 +48,10 @@ export class Coordinator extends CommonCoordinator {
    */
   static restore(
     { state, adapter, memory, contributions: kept = new Map<string, NamedTensors>() }: SavedCoordinator,
-    { contributions = new Map(kept), ...options }: Pick<CoordinatorOptions, 'clock' | 'aggregation' | 'contributions'>,
+    {
+      contributions = new Map(kept),
+      ...options
+    }: Pick<RoundCoordinatorOptions, 'clock' | 'aggregation' | 'contributions' | 'linear'>,
   ): Coordinator {
     const isWhole =
       adapterHash(adapter) === state.adapterHash &&
@@ -59,8 +62,7 @@ export class Coordinator extends CommonCoordinator {
       });
     if (!isWhole) throw damagedSnapshot();
     const coordinator = new Coordinator({ ...state, ...options, contributions, initialAdapter: adapter });
-    coordinator.resumeFrom(state);
-    coordinator.#memory = memory ?? new Map();
+    coordinator.resumeFrom(state, memory);
     return coordinator;
   }
 
@@ -75,11 +77,11 @@ export class Coordinator extends CommonCoordinator {
     return step;
   }
 
-  status(terms: NamingTerms = {}): string {
+  protected describeRound(terms: NamingTerms): string {
     return `${describeRounds(this.state, this.clock.now(), terms)}${describeOutliers(this.state, terms)}`;
   }
 
-  protected missing(): readonly string[] {
+  protected missingUpdates(): readonly string[] {
     return awaitedIn(this.state).filter((participant) => !this.#contributions.has(participant));
   }
 
@@ -90,20 +92,24 @@ export class Coordinator extends CommonCoordinator {
     return { ...super.snapshot(), contributions: new Map(contributions) };
   }
 
-  /** The server optimiser's state, or undefined if there is none. */
-  get memory(): NamedTensors | undefined {
-    return this.#memory.size === 0 ? undefined : this.#memory;
-  }
-
   protected handle(participant: string, frame: Uint8Array): void {
-    const sent = readSent(participant, frame, ['join', 'contribute', 'leave'], this.state, this.outbox);
+    const sent = readSent(
+      participant,
+      frame,
+      ['join', 'contribute', 'linear-answer', 'leave'],
+      this.state,
+      this.outbox,
+    );
     if (sent === null) return;
     const { message, tensors } = sent;
     switch (message.kind) {
       case 'leave':
         return this.#leave(participant);
       case 'join':
+        this.joinSums(message);
         return this.#join(participant);
+      case 'linear-answer':
+        return this.takeSum(message, tensors);
       case 'contribute':
         return this.#contribute(message, expectDefined(tensors, 'tensors'));
       default:
@@ -123,9 +129,9 @@ export class Coordinator extends CommonCoordinator {
     if (!this.state.isStarted) this.openRound();
     if (this.outbox.reportIfTooFew([participant], this.state)) return;
     if (this.#contributions.has(participant)) return;
-    // First send the previous round's result, which the participant may have missed. The current round starts from that adapter.
+    // First send the previous round's result, which the participant may have missed.
     if (previous !== null) this.outbox.send([participant], publicationOf(previous), this.adapter);
-    this.outbox.send([participant], announcementOf(this.state), previous === null ? this.adapter : null);
+    this.announce([participant]);
   }
 
   /** Removes a participant and its contribution to the current round. Its contributions to earlier rounds remain in the adapter. */
@@ -144,7 +150,7 @@ export class Coordinator extends CommonCoordinator {
 
   #contribute(message: MessageOf<'contribute'>, tensors: NamedTensors): void {
     const { participant, examples, loss, labels } = message;
-    const { round, isStarted, receipts, previous } = this.state;
+    const { round, isStarted, receipts, previous, aggregated } = this.state;
     const digest = digestOf(examples, loss, tensors);
     const isCounted = (list: readonly Receipt[] | undefined): boolean =>
       list?.some((receipt) => receipt.participant === participant && receipt.digest === digest) ?? false;
@@ -152,7 +158,10 @@ export class Coordinator extends CommonCoordinator {
       if (previous?.round === message.round && isCounted(previous.receipts)) return;
       return this.refuse(participant, 'late', message.round);
     }
-    if (message.round > round || !isStarted) return this.refuse(participant, 'wrong-round', message.round);
+    if (message.round === round && aggregated)
+      return isCounted(aggregated.receipts) ? undefined : this.refuse(participant, 'late');
+    if (message.round > round || !isStarted || !this.isTraining)
+      return this.refuse(participant, 'wrong-round', message.round);
     if (!hasShapes(tensors, this.#shapes)) return this.refuse(participant, 'malformed');
     if (!hasOnlyFiniteValues(tensors)) {
       this.noteOutlier({ participant, round, what: 'not-finite', times: 0 });
@@ -172,9 +181,8 @@ export class Coordinator extends CommonCoordinator {
     this.outbox.tell({ kind: 'contribution-accepted', round, participant, examples, loss, bytesUp, bytesDown });
   }
 
-  protected goOn(): void {
-    const { round, rounds, isStarted, quorum, steering } = this.state;
-    if (!isStarted || round > rounds || steering.isPaused) return;
+  protected advanceRound(): void {
+    const { quorum } = this.state;
     const wanted = isOverdue(this.state, this.clock.now()) ? quorum : Math.max(quorum, this.#awaited());
     if (this.#contributions.size >= wanted) this.#completeRound();
   }
@@ -196,17 +204,21 @@ export class Coordinator extends CommonCoordinator {
       throw new TypeError('aggregation produced tensors that do not match the adapter, or non-finite values');
     const examples = receipts.reduce((sum, receipt) => sum + receipt.examples, 0);
     const loss = receipts.reduce((sum, receipt) => sum + receipt.loss * (receipt.examples / examples), 0);
-    this.#memory = state === null ? new Map() : memoryOf(state);
+    this.optimiser = state === null ? new Map() : memoryOf(state);
     for (const { participant, kind: what, times } of standouts) this.noteOutlier({ participant, round, what, times });
     this.#contributions.clear();
     const outcome = { hospitals: receipts.length, examples, loss, receipts };
-    const isGoingOn = this.endRound(adapter, outcome, { receipts: [], labels: nextLabels(this.state.labels) });
-    if (isGoingOn) this.announceNext();
+    this.state = { ...this.state, receipts: [], labels: nextLabels(this.state.labels) };
+    this.concludeRound(
+      adapter,
+      outcome,
+      receipts.map(({ participant }) => participant),
+    );
   }
 
   #combine(contributions: readonly Contribution[]): CombinedRound {
     if (this.aggregation === undefined) return { adapter: federatedAverage(contributions), state: null, standouts: [] };
-    return combineRound(this.adapter, contributions, this.aggregation, stateOf(this.#memory, this.state.round - 1));
+    return combineRound(this.values, contributions, this.aggregation, stateOf(this.optimiser, this.state.round - 1));
   }
 
   /**

@@ -13,7 +13,7 @@ import { layoutOfSum, sumId } from './masked-part.ts';
 import { readSent } from './decode-participant-frame.ts';
 import { heardFrom, openedAt } from './office-orders.ts';
 import { withAway } from './adaptive-schedule.ts';
-import { SteppingCoordinator, type RoundOutcome } from './stepping-coordinator.ts';
+import { SteppingCoordinator, type RoundTotals } from './stepping-coordinator.ts';
 import { sumTensor, wordsOf } from './sum-tensor.ts';
 import { shapesOf } from './tensor-checks.ts';
 
@@ -135,7 +135,7 @@ export class MaskedCoordinator extends SteppingCoordinator {
       this.outbox.tell({ kind: 'part-counted', round: this.state.round, ...this.outbox.exchangeOf(participant) });
   }
 
-  protected closeRound(): RoundOutcome {
+  protected closeRound(): RoundTotals {
     const { stepping } = this.state;
     const {
       counted,

@@ -1,7 +1,7 @@
 // Creates or restores the right coordinator for a study or a simulation: for training in rounds or synchronous training, with or without
 // secure aggregation.
 
-import type { CoordinatorOptions, SteppingPlan } from './coordinator-options.ts';
+import type { RoundCoordinatorOptions, SteppingPlan } from './coordinator-options.ts';
 import type { CoordinatorSnapshot, SavedCoordinator } from './coordinator-snapshot.ts';
 import { Coordinator } from './coordinator.ts';
 import { MaskedCoordinator } from './masked-coordinator.ts';
@@ -22,11 +22,11 @@ export type AnyCoordinator = Pick<
  * @throws Failure run-invalid if the saved state is damaged.
  */
 export function openCoordinator(
-  options: CoordinatorOptions,
+  options: RoundCoordinatorOptions,
   stepping: SteppingPlan | null,
   saved: SavedCoordinator | null,
 ): AnyCoordinator {
-  const { clock, aggregation, contributions, isUnattested } = options;
+  const { clock, aggregation, contributions, isUnattested, linear } = options;
   if (stepping !== null) {
     const Stepping = aggregation?.secure === true ? MaskedCoordinator : StepCoordinator;
     return saved === null
@@ -36,6 +36,8 @@ export function openCoordinator(
   if (aggregation?.secure === true)
     return saved === null
       ? new SumCoordinator(options)
-      : SumCoordinator.restore(saved, { clock, aggregation, isUnattested });
-  return saved === null ? new Coordinator(options) : Coordinator.restore(saved, { clock, aggregation, contributions });
+      : SumCoordinator.restore(saved, { clock, aggregation, isUnattested, linear });
+  return saved === null
+    ? new Coordinator(options)
+    : Coordinator.restore(saved, { clock, aggregation, contributions, linear });
 }

@@ -10,7 +10,7 @@ export const linearStageAbandoned: Warning = {
   kind: 'warning',
   code: 'linear-stage-abandoned',
   message:
-    'A hospital dropped out, changed its data or sent invalid numbers while the linear models were being fitted. Fitting them again could reveal that hospital’s contribution, so the study continues without word features, and its model may be less accurate.',
+    'A hospital dropped out, declined, changed its data or sent invalid numbers while the linear models were being fitted. Fitting them again could reveal that hospital’s contribution, so the study continues without word features, and its model may be less accurate.',
 };
 
 export function planMismatch(id: string): Failure {

@@ -15,7 +15,7 @@ import {
 } from '../protocol/wire/federation-messages.ts';
 import { FrameError } from '../protocol/wire/tensor-frame.ts';
 import { adapterHash } from './adapter-hash.ts';
-import { LinearPart } from './linear/linear-part.ts';
+import { LinearPart, type LinearOptions } from './linear/linear-part.ts';
 import { describeNotice, invalid, linearStageAbandoned, planMismatch, warningOf } from './participant-notices.ts';
 import { StepPart, type StepAnswer, type Stepping } from './step-part.ts';
 import { SumPart, type SummingOptions } from './sum-part.ts';
@@ -46,6 +46,7 @@ export type Train<TrainingEvent> = (
   signal?: AbortSignal,
   /** The label counts of all hospitals in the previous round, if the plan requires them. */
   allLabels?: readonly number[],
+  afterLinear?: Of<'announce'>['afterLinear'],
 ) => AsyncGenerator<TrainingEvent, TrainingResult, void>;
 
 export type ParticipantOptions<TrainingEvent> = {
@@ -55,6 +56,8 @@ export type ParticipantOptions<TrainingEvent> = {
   readonly termsHash: string;
   readonly expectedShapes: ExpectedShapes;
   readonly train: Train<TrainingEvent> | Stepping<TrainingEvent>;
+  /** Given for training in rounds with a linear stage. It is null if this hospital takes no part in that stage's sums. */
+  readonly linear?: LinearOptions<TrainingEvent> | null | undefined;
   /** Given for training in rounds with secure aggregation. */
   readonly summing?: SummingOptions;
   /**
@@ -109,7 +112,8 @@ export class Participant<TrainingEvent> {
   #adapter: NamedTensors | null = null;
   readonly #sumPart: SumPart | null;
   readonly #stepPart: StepPart | null;
-  readonly #linearPart: LinearPart<TrainingEvent> | null;
+  readonly #linear: ParticipantOptions<TrainingEvent>['linear'];
+  #linearPart: LinearPart<TrainingEvent> | null = null;
   readonly #sender: Sender;
 
   constructor(options: ParticipantOptions<TrainingEvent>) {
@@ -118,8 +122,7 @@ export class Participant<TrainingEvent> {
     this.#sumPart = options.summing === undefined ? null : new SumPart(options.summing, this.#sender);
     const { train, expectedShapes } = options;
     this.#stepPart = typeof train === 'function' ? null : new StepPart(train, this.#sender, expectedShapes);
-    const linear = typeof train === 'function' ? undefined : train.linear;
-    this.#linearPart = linear ? new LinearPart(linear, this.#sender) : null;
+    this.#linear = typeof train === 'function' ? options.linear : train.linear;
   }
 
   /**
@@ -129,6 +132,7 @@ export class Participant<TrainingEvent> {
    */
   async *run(signal?: AbortSignal): AsyncGenerator<ParticipantEvent<TrainingEvent>, NamedTensors, void> {
     const { id, transport } = this.#options;
+    if (this.#linear) this.#linearPart = await LinearPart.open(this.#linear, this.#sender);
     const joining = { ...this.#stepPart?.joining, ...(this.#linearPart && { linear: this.#linearPart.member }) };
     await transport.send(encodeFrame({ kind: 'join', ...this.#sender, ...joining }, null));
     let waitingFor = 'the coordinator to start a round';
@@ -145,6 +149,7 @@ export class Participant<TrainingEvent> {
           const adapter = this.#announced(message, tensors);
           const { round, rounds, quorum, deadline } = message;
           yield { kind: 'announced', round, rounds, quorum, deadline };
+          if (this.#linearPart && round === 1 && !message.afterLinear) yield linearStageAbandoned;
           yield* this.#contribute(message, adapter, signal);
           waitingFor = `the result of round ${message.round}`;
           break;
@@ -153,7 +158,7 @@ export class Participant<TrainingEvent> {
         case 'step': {
           const { round, rounds, quorum } = message;
           // The message's deadline applies to one step, so none is reported for the round.
-          if (round > begunRound) yield { kind: 'announced', round, rounds, quorum, deadline: null };
+          if (round > begunRound && this.#stepPart) yield { kind: 'announced', round, rounds, quorum, deadline: null };
           begunRound = round;
           if (message.kind === 'linear-question') {
             yield* this.#addToSum(message, tensors, signal);
@@ -242,7 +247,7 @@ export class Participant<TrainingEvent> {
   }
 
   async *#contribute(
-    { round, rounds, labels: allLabels }: Of<'announce'>,
+    { round, rounds, labels: allLabels, afterLinear }: Of<'announce'>,
     adapter: NamedTensors,
     signal: AbortSignal | undefined,
   ): AsyncGenerator<ParticipantEvent<TrainingEvent>, void, void> {
@@ -250,7 +255,7 @@ export class Participant<TrainingEvent> {
     if (typeof train !== 'function')
       throw invalid('it requested a round of local training, but the study uses synchronous training');
     const outcome: { result: TrainingResult | null } = { result: null };
-    for await (const event of capturing(train(round, rounds, adapter, signal, allLabels), outcome))
+    for await (const event of capturing(train(round, rounds, adapter, signal, allLabels, afterLinear), outcome))
       yield { kind: 'training', round, event };
     const result = expectDefined(outcome.result, 'training result');
     this.#expectNumbers(result.adapter, result.loss, round);
@@ -343,7 +348,7 @@ export class Participant<TrainingEvent> {
 
   #fitting(tensors: NamedTensors | null): NamedTensors {
     if (tensors === null) throw invalid('a round was announced without its adapter');
-    const adapter = this.#linearPart ? adapterIn(tensors) : tensors;
+    const adapter = this.#linear === undefined ? tensors : adapterIn(tensors);
     if (!hasShapes(adapter, this.#options.expectedShapes) || !hasOnlyFiniteValues(tensors))
       throw new Failure(
         'adapter-mismatch',

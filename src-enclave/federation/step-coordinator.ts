@@ -12,7 +12,7 @@ import { readSent } from './decode-participant-frame.ts';
 import { beginShares, minHospitalsInStep, nextTurn, withRows } from './batch-schedule.ts';
 import { heardFrom, openedAt } from './office-orders.ts';
 import { withAway } from './adaptive-schedule.ts';
-import { SteppingCoordinator, type RoundOutcome } from './stepping-coordinator.ts';
+import { SteppingCoordinator, type RoundTotals } from './stepping-coordinator.ts';
 import { hasOnlyFiniteValues, hasShapes, inOrderOf, shapesOf } from './tensor-checks.ts';
 import type { StatusTerms } from './coordinator-status.ts';
 
@@ -126,7 +126,7 @@ export class StepCoordinator extends SteppingCoordinator {
     this.outbox.tell({ kind: 'contribution-accepted', participant, ...own, bytesUp, bytesDown });
   }
 
-  protected closeRound(): RoundOutcome {
+  protected closeRound(): RoundTotals {
     const { round, stepping } = this.state;
     const counted = stepping.shares.filter(({ examples }) => examples > 0);
     const examples = counted.reduce((sum, share) => sum + share.examples, 0);

@@ -5,9 +5,7 @@
 import { expectDefined } from '../base/expect.ts';
 import type { NamedTensors } from '../base/named-tensors.ts';
 import { adapterHash } from './adapter-hash.ts';
-import { maxLabelOffset } from '../protocol/wire/federation-messages.ts';
 import { hasManyWindows } from '../training/batching/windows.ts';
-import { mixOfCounts, priorOffsets } from '../training/linear/label-prior.ts';
 import { adapterIn } from '../training/linear/published-model.ts';
 import { tuningPlan } from '../training/linear/tuning-plan.ts';
 import type { MessageOf } from './common-coordinator.ts';
@@ -18,6 +16,8 @@ import {
   remainingOf,
   type CompletedRound,
   type CoordinatorSnapshot,
+  type CoordinatorState,
+  type LinearState,
   type SavedCoordinator,
   type Stepping,
 } from './coordinator-snapshot.ts';
@@ -41,15 +41,19 @@ import {
 import { StepOptimiser } from './step-optimiser.ts';
 import { copyOf } from './tensor-checks.ts';
 
-export type RoundOutcome = Pick<CompletedRound, 'hospitals' | 'examples' | 'loss'>;
+export type RoundTotals = Pick<CompletedRound, 'hospitals' | 'examples' | 'loss'>;
 
-export abstract class SteppingCoordinator extends LinearCoordinator {
+export abstract class SteppingCoordinator extends LinearCoordinator<
+  CoordinatorState & { readonly stepping: Stepping }
+> {
+  protected readonly linearPlan;
   protected readonly plan: SteppingPlan;
   readonly #optimiser: StepOptimiser;
 
   constructor(options: StepCoordinatorOptions) {
     super(options, { ...initialState(options), stepping: initialStepping });
     this.plan = options.stepping;
+    this.linearPlan = this.plan.linear && { ...this.plan.linear, waitMs: this.plan.startMs ?? null };
     this.#optimiser = new StepOptimiser(adapterIn(options.initialAdapter), options.stepping.rateOf);
   }
 
@@ -90,9 +94,8 @@ export abstract class SteppingCoordinator extends LinearCoordinator {
     return describeSteps(this.state, (id) => this.hasAnswered(id), nowMs, terms);
   }
 
-  protected get linearPlan() {
-    const { linear, startMs = null } = this.plan;
-    return linear && { ...linear, waitMs: startMs };
+  protected storeLinear(linear: LinearState): void {
+    this.change({ linear });
   }
 
   /** Starts training. It is called once enough hospitals have joined for the first step. */
@@ -101,7 +104,7 @@ export abstract class SteppingCoordinator extends LinearCoordinator {
   protected abstract endStep(): void;
   protected abstract openStep(step: number): void;
   /** Reports each hospital's participation in the round, resets the counters and returns the round's totals. */
-  protected abstract closeRound(): RoundOutcome;
+  protected abstract closeRound(): RoundTotals;
   /** Reports that these hospitals took part in a round that only fitted the linear models and had no gradient steps. */
   protected abstract countSums(members: readonly string[], loss: number): void;
   /** Returns true if the participant has responded to the current step. */
@@ -113,7 +116,7 @@ export abstract class SteppingCoordinator extends LinearCoordinator {
     if (this.isSumming) return this.advanceSums();
     if (!this.#isGathering) return this.endStep();
     if (this.present().size < quorum || (this.missing().length > 0 && !this.isOverdue)) return;
-    if (this.plan.linear && !this.linear) this.beginSums('fitting', [...this.present()]);
+    if (this.plan.linear && !this.linear) this.beginFit([...this.present()]);
     else this.begin();
   }
 
@@ -234,7 +237,7 @@ export abstract class SteppingCoordinator extends LinearCoordinator {
     if (step < steps) return this.openStep(step + 1);
     if (!this.linear?.facts) return this.#endSteps(this.#optimiser.copy());
     this.change({ asked: [] });
-    this.beginSums('choosing', [...this.present()]);
+    this.beginChoice([...this.present()]);
   }
 
   #endSteps(result: NamedTensors): void {
@@ -274,17 +277,7 @@ export abstract class SteppingCoordinator extends LinearCoordinator {
       ...(restarts > 0 && { begunAfter }),
       ...(headSteps > 0 && { labelWeights: labelWeightsOf(labelsOf(stepping)) }),
       ...(isHeadStep(stepping, round) && { isHeadOnly: true as const }),
-      ...(this.#afterLinear?.readsKeyPassages && { readsKeyPassages: true as const }),
-      ...this.#labelOffsets(),
-    };
-  }
-
-  #labelOffsets(): { readonly labelOffsets?: number[] } {
-    const [{ counts } = {}, task] = [this.linear?.facts ?? undefined, this.plan.linear?.task];
-    if (!counts || !task) return {};
-    const offsets = priorOffsets(mixOfCounts(counts.labels, counts.rows, task.isMultiLabel).prior, 'plain');
-    return {
-      labelOffsets: Array.from(offsets, (one) => Math.max(-maxLabelOffset, Math.min(maxLabelOffset, one))),
+      ...this.tuningRules,
     };
   }
 

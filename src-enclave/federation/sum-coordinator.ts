@@ -9,11 +9,10 @@ import type { NamedTensors } from '../base/named-tensors.ts';
 import { contextOf, type SumParameters } from '../secagg/sum-hospital.ts';
 import { SecureSum } from '../secagg/sum-server.ts';
 import { adapterHash } from './adapter-hash.ts';
-import { CommonCoordinator, type MessageOf } from './common-coordinator.ts';
-import type { CoordinatorOptions } from './coordinator-options.ts';
+import type { MessageOf } from './common-coordinator.ts';
+import type { RoundCoordinatorOptions } from './coordinator-options.ts';
 import {
   damagedSnapshot,
-  remainingOf,
   type CoordinatorSnapshot,
   type CoordinatorState,
   type Summing,
@@ -21,7 +20,7 @@ import {
 import type { CoordinatorStep } from './coordinator-step.ts';
 import { describeSums, type StatusTerms } from './coordinator-status.ts';
 import { initialState } from './initial-state.ts';
-import { announcementOf } from './outbox.ts';
+import { RoundCoordinator } from './round-coordinator.ts';
 import { readSent } from './decode-participant-frame.ts';
 import { awaitedIn, heardFrom, isOverdue, openedAt, type SteeringOrder } from './office-orders.ts';
 import { sumTensor, tensorOf, wordsOf } from './sum-tensor.ts';
@@ -34,13 +33,11 @@ type State = CoordinatorState & { readonly summing: Summing };
 const [shareOfDeadline, minWaitMs] = [0.1, 60_000];
 const maskedSum = 'masked sum';
 
-export type SumCoordinatorOptions = Omit<CoordinatorOptions, 'contributions'>;
+export type SumCoordinatorOptions = Omit<RoundCoordinatorOptions, 'contributions'>;
 
-export class SumCoordinator extends CommonCoordinator<State> {
+export class SumCoordinator extends RoundCoordinator<State> {
   /** The hospitals that have trained in the current round and are available for secure aggregation. */
   readonly #ready = new Set<string>();
-  /** The server optimiser's state between rounds. */
-  #memory: NamedTensors = new Map();
   #sum: SecureSum | null = null;
   readonly #isUnattested: boolean;
 
@@ -52,7 +49,7 @@ export class SumCoordinator extends CommonCoordinator<State> {
   /** Resumes from a snapshot. Participants must join again. @throws Failure run-invalid if the snapshot is damaged. */
   static restore(
     { state, adapter, memory = new Map() }: Pick<CoordinatorSnapshot, 'state' | 'adapter' | 'memory'>,
-    options: Pick<SumCoordinatorOptions, 'clock' | 'aggregation' | 'isUnattested'>,
+    options: Pick<SumCoordinatorOptions, 'clock' | 'aggregation' | 'isUnattested' | 'linear'>,
   ): SumCoordinator {
     const { summing, quorum } = state;
     const words = wordsOf(memory.get(maskedSum));
@@ -60,8 +57,7 @@ export class SumCoordinator extends CommonCoordinator<State> {
     if (summing === undefined || adapterHash(adapter) !== state.adapterHash || (closed !== null && words === null))
       throw damagedSnapshot();
     const coordinator = new SumCoordinator({ ...state, ...options, initialAdapter: adapter });
-    coordinator.resumeFrom({ ...state, summing });
-    coordinator.#memory = new Map([...memory].filter(([name]) => name !== maskedSum));
+    coordinator.resumeFrom({ ...state, summing }, new Map([...memory].filter(([name]) => name !== maskedSum)));
     if (closed?.proof !== undefined && words !== null)
       coordinator.#sum = SecureSum.restore(closed, words.slice(), quorum);
     // The sum starts again, with a new deadline so that the hospitals have time to reconnect.
@@ -79,34 +75,46 @@ export class SumCoordinator extends CommonCoordinator<State> {
     return step;
   }
 
-  protected goOn(): void {
-    while (this.#canMove() && (this.#sum === null ? this.#begin() : this.#advance(this.#sum)));
+  protected advanceRound(): void {
+    while (this.canAdvance && this.isTraining && (this.#sum === null ? this.#begin() : this.#advance(this.#sum)));
   }
 
-  status(terms: StatusTerms = {}): string {
+  protected describeRound(terms: StatusTerms): string {
     const adding = this.#sum && { stage: this.#sum.stage, awaited: this.awaited() };
     return describeSums(this.state, this.#ready, adding, this.clock.now(), terms);
   }
 
-  protected missing(): readonly string[] {
+  protected missingUpdates(): readonly string[] {
     if (this.#sum !== null) return this.#sum.awaited();
     return awaitedIn(this.state).filter((id) => !this.#ready.has(id));
   }
 
-  /** The server optimiser's state, and the masked sum if it is waiting to be unmasked. */
-  get memory(): NamedTensors | undefined {
+  /** Includes the masked sum if it is waiting to be unmasked. */
+  override get memory(): NamedTensors | undefined {
     const words = this.state.summing.closed === null ? null : (this.#sum?.sum ?? null);
-    const memory = new Map([...this.#memory, ...(words === null ? [] : [[maskedSum, tensorOf(words)] as const])]);
+    const memory = new Map([
+      ...(super.memory ?? []),
+      ...(words === null ? [] : [[maskedSum, tensorOf(words)] as const]),
+    ]);
     return memory.size === 0 ? undefined : memory;
   }
 
   protected handle(participant: string, frame: Uint8Array): void {
-    const sent = readSent(participant, frame, ['join', 'trained', 'sum-answer', 'leave'], this.state, this.outbox);
+    const sent = readSent(
+      participant,
+      frame,
+      ['join', 'trained', 'sum-answer', 'linear-answer', 'leave'],
+      this.state,
+      this.outbox,
+    );
     if (sent === null) return;
     const { message, tensors } = sent;
     switch (message.kind) {
       case 'join':
+        this.joinSums(message);
         return this.#join(participant);
+      case 'linear-answer':
+        return this.takeSum(message, tensors);
       case 'trained':
         return this.#trained(message);
       case 'sum-answer':
@@ -124,13 +132,13 @@ export class SumCoordinator extends CommonCoordinator<State> {
     this.state = heardFrom(this.state, participant);
     if (!this.welcome(participant)) return;
     // Announce the round even to a hospital that has sent its masked update. It still has its result, and may be needed to unmask the sum.
-    this.outbox.send([participant], announcementOf(this.state), this.state.previous === null ? this.adapter : null);
+    this.announce([participant]);
   }
 
   #trained({ participant, round }: MessageOf<'trained'>): void {
-    const { round: openRound } = this.state;
-    if (round < openRound) return this.refuse(participant, 'late', round);
-    if (round > openRound) return this.refuse(participant, 'wrong-round', round);
+    const { round: openRound, aggregated } = this.state;
+    if (round < openRound || (round === openRound && aggregated)) return this.refuse(participant, 'late', round);
+    if (round > openRound || !this.isTraining) return this.refuse(participant, 'wrong-round', round);
     this.#ready.add(participant);
     if (this.#sum === null) return;
     if (this.#sum.has(participant)) return this.#ask([participant]);
@@ -139,7 +147,7 @@ export class SumCoordinator extends CommonCoordinator<State> {
 
   #answered({ participant, round, attempt, answer }: MessageOf<'sum-answer'>, words: Uint32Array | null): void {
     this.state = heardFrom(this.state, participant);
-    if (round !== this.state.round) return;
+    if (round !== this.state.round || !this.isTraining) return;
     if (this.#sum === null || attempt !== this.state.summing.attempt) {
       // The response belongs to an abandoned attempt. Unless it is `forgotten`, it shows that the hospital has trained and is ready for the
       // next attempt.
@@ -158,11 +166,6 @@ export class SumCoordinator extends CommonCoordinator<State> {
     this.state = this.outbox.takeOut(participant, this.state, this.joined);
   }
 
-  #canMove(): boolean {
-    const { round, rounds, isStarted, quorum, steering } = this.state;
-    return isStarted && !steering.isPaused && round <= rounds && remainingOf(this.state).length >= quorum;
-  }
-
   /** Starts secure aggregation once all hospitals have trained, or the deadline has passed and a quorum has. Returns true if it started. */
   #begin(): boolean {
     const { quorum, round, planHash, summing } = this.state;
@@ -173,7 +176,7 @@ export class SumCoordinator extends CommonCoordinator<State> {
       context: contextOf(planHash, { round, attempt }),
       hospitals: [...this.#ready].toSorted(),
       fewest: quorum,
-      length: summandLength(this.adapter),
+      length: summandLength(this.values),
       ...this.#parameters,
     });
     this.#change({ attempt, isAdding: true, closed: null });
@@ -255,7 +258,7 @@ export class SumCoordinator extends CommonCoordinator<State> {
       hospitals: summing.closed?.joined.length ?? hospitals,
       mostRows: this.#parameters.mostRows,
     };
-    const totals = readTotals(this.adapter, words, hospitals, rounding);
+    const totals = readTotals(this.values, words, hospitals, rounding);
     const adapter = this.#combine(totals);
     if (!hasOnlyFiniteValues(adapter)) throw new TypeError('secure aggregation produced non-finite values');
     const { examples, loss, usual } = totals;
@@ -265,8 +268,8 @@ export class SumCoordinator extends CommonCoordinator<State> {
     }
     this.#sum = null;
     this.#ready.clear();
-    const next = { ...summing, isAdding: false, closed: null, usual: usual ?? summing.usual };
-    if (this.endRound(adapter, { hospitals, examples, loss, receipts: [] }, { summing: next })) this.announceNext();
+    this.#change({ isAdding: false, closed: null, usual: usual ?? summing.usual });
+    this.concludeRound(adapter, { hospitals, examples, loss, receipts: [] }, sum.hospitals.toSorted());
   }
 
   /** Applies the server optimiser, if there is one. It needs only the mean of the updates. */
@@ -274,9 +277,9 @@ export class SumCoordinator extends CommonCoordinator<State> {
     const { aggregation } = this;
     if (aggregation?.server === undefined) return adapter;
     const { clip: _clip, ...how } = aggregation;
-    const state = stateOf(this.#memory, this.state.round - 1);
-    const combined = combineRound(this.adapter, [{ participant: 'all', examples, tensors: adapter }], how, state);
-    this.#memory = combined.state === null ? new Map() : memoryOf(combined.state);
+    const state = stateOf(this.optimiser, this.state.round - 1);
+    const combined = combineRound(this.values, [{ participant: 'all', examples, tensors: adapter }], how, state);
+    this.optimiser = combined.state === null ? new Map() : memoryOf(combined.state);
     return combined.adapter;
   }
 

@@ -29,6 +29,7 @@ export type LinearHost<Event> = {
    * because subtracting two totals could reveal one hospital's or person's data. Null if the hospital runs in its server's process.
    */
   readonly journal: Pick<Journal, 'read' | 'write'> | null;
+  readonly keyJournal?: LinearOptions<Event>['keyJournal'];
   /** Tells the user about a long wait. */
   readonly status: (message: string) => Iterable<Event>;
   readonly onProgress?: ((event: LinearProgress) => void) | undefined;
@@ -58,7 +59,7 @@ function rowsToUse({ texts, aggregation }: Rows, maxWindows: number, form: Form 
 
 export function linearSums<Event>(
   rows: Rows,
-  { terms, form, validation, journal, status, onProgress }: LinearHost<Event>,
+  { terms, form, validation, journal, keyJournal, status, onProgress }: LinearHost<Event>,
   surroundings: Surroundings,
 ): LinearOptions<Event> {
   const membership = expectDefined(surroundings.membership, 'membership');
@@ -75,6 +76,7 @@ export function linearSums<Event>(
     terms,
     membership,
     journal,
+    keyJournal,
     rule: sumRule(rows, 'training'),
     validationRows: validation.length,
     rowsSha256: () => (fingerprint ??= fingerprintRows()),

@@ -4,12 +4,14 @@
 
 import type { NamedTensors } from '../base/named-tensors.ts';
 import { flatParameters, splitParameters, type ParameterLayout } from '../engine/parameter-layout.ts';
+import type { MessageOf } from '../federation/common-coordinator.ts';
 import { maskingOf, stepsCharged, type DistributedDpSgd } from '../federation/masked-part.ts';
-import type { Train } from '../federation/participant.ts';
+import type { ParticipantOptions, Train } from '../federation/participant.ts';
 import type { Stepping } from '../federation/step-part.ts';
 import { Failure } from '../base/failure.ts';
 import type { PrivacySpend } from '../protocol/dp/dp-plan.ts';
 import type { StudyTerms } from '../protocol/study/study.ts';
+import type { LinearTerms } from '../protocol/wire/linear-sums.ts';
 import type { Membership } from '../protocol/wire/masked-steps.ts';
 import { canHoldVectors } from '../recipe/resolve.ts';
 import { trainerOptions, type TrainerNumbers } from '../recipe/schedule.ts';
@@ -76,6 +78,12 @@ type StepHost<Event> = {
   readonly report: (step: AnsweredStep, examples: number) => AsyncIterable<Event> | Iterable<Event>;
 };
 
+/** What a hospital needs for the linear stage, in either training mode. */
+export type SiteHost<Event> = Pick<StepHost<Event>, 'frozen' | 'membership' | 'linear' | 'charge'>;
+
+const sumsOf = <Event>(site: Site, host: SiteHost<Event>) =>
+  host.linear && linearSums(site, host.linear, { ...host, expectPermitted: async () => await host.charge?.(null) });
+
 /**
  * Returns the functions with which a hospital responds to the server in synchronous training. The same request always gets the same
  * gradient, bit for bit.
@@ -90,8 +98,7 @@ export function stepTrainer<Event>(site: Site, host: StepHost<Event>): Stepping<
     rows: texts.length,
     masking: maskingOf(site, { membership: host.membership, noise: noise && { ...noise, journal: host.journal } }),
     ...(host.sendsLabelCounts && { labels: countLabels(texts, site.classes) }),
-    linear:
-      host.linear && linearSums(site, host.linear, { ...host, expectPermitted: async () => await host.charge?.(null) }),
+    linear: sumsOf(site, host),
     answer: async function* (question, signal) {
       const { round, step, steps, before, ahead, part, rate } = question;
       const startMs = performance.now();
@@ -134,25 +141,51 @@ export function stepsPerRound({ texts, numbers, noise, rounds }: Site): number {
   return noise ? noise.steps / rounds : numbers.epochs * Trainer.stepsPerEpoch(texts.length, numbers.batch);
 }
 
+type StageHost = { readonly terms: LinearTerms; readonly frozen: () => Promise<FrozenModel> };
+
+/** Applies what the linear stage found to a round's options. @param found Undefined if the stage was abandoned. */
+async function afterLinearStage(
+  options: TrainerOptions,
+  { texts, classes, noise }: Site,
+  { terms, frozen }: StageHost,
+  found: MessageOf<'announce'>['afterLinear'],
+): Promise<TrainerOptions> {
+  const slowed = { ...options, learningRate: options.learningRate / (terms.tuningFactor ?? 1) };
+  if (found === undefined || noise !== null) return slowed;
+  const model = found.readsKeyPassages && (await frozen());
+  const offsets = found.labelOffsets?.length === classes && { labelOffsets: Float32Array.from(found.labelOffsets) };
+  return {
+    ...(found.hasRandomHead ? slowed : options),
+    roundRules: { ...offsets, ...options.roundRules },
+    passagesBy: model && canHoldVectors(model.session.definition.config, windowCount(texts)) ? model : undefined,
+  };
+}
+
 /**
  * Returns the function with which a hospital trains one round (FedAvg). That function throws Failure not-permitted for a round that the
  * privacy budget was not planned for.
  */
-export function roundTrainer<Event>(site: Site, layout: ParameterLayout, runRound: RunRound<Event>): Train<Event> {
+export function roundTrainer<Event>(
+  site: Site,
+  layout: ParameterLayout,
+  runRound: RunRound<Event>,
+  stage?: StageHost,
+): Train<Event> {
   const { texts, classes, numbers, noise, rounds, aggregation } = site;
   const steps = stepsPerRound(site);
-  return async function* (round, _rounds, adapter, signal, allLabels) {
+  return async function* (round, _rounds, adapter, signal, allLabels, afterLinear) {
     if (noise !== null && round > rounds)
       throw new Failure(
         'not-permitted',
         `The server requested round ${round}, but the privacy budget (ε) covers only ${rounds}. No update was sent. Tell the study office.`,
       );
     const start = flatParameters(layout, adapter);
-    const options = {
+    const usual = {
       ...trainerOptions(numbers, rounds * steps, site.hospitals.indexOf(site.name), round),
       ...roundRules(aggregation, { round, start, texts, allLabels: allLabels ?? null }, classes),
       ...(noise && { privacy: await dpSgdOptions(noise, steps) }),
     };
+    const options = stage ? await afterLinearStage(usual, site, stage, afterLinear) : usual;
     const spent = noise && privacySpent(noise, round * steps);
     const trained = yield* runRound({ round, adapter, options, spent }, signal);
     if (trained === null) return { adapter, examples: texts.length, loss: 0 };
@@ -163,5 +196,19 @@ export function roundTrainer<Event>(site: Site, layout: ParameterLayout, runRoun
       loss: noise ? 0 : trained.meanLoss,
       ...reportedLabelCounts(aggregation, texts, classes),
     };
+  };
+}
+
+/** Returns a hospital's parts in training in rounds. With differential privacy it abstains from the linear stage, whose sums are exact. */
+export function roundParts<Event>(
+  site: Site,
+  layout: ParameterLayout,
+  runRound: RunRound<Event>,
+  host: SiteHost<Event>,
+): Pick<ParticipantOptions<Event>, 'train' | 'linear'> {
+  const stage = host.linear && host.frozen && { terms: host.linear.terms, frozen: host.frozen };
+  return {
+    train: roundTrainer(site, layout, runRound, stage),
+    linear: stage && (site.noise === null ? sumsOf(site, host) : null),
   };
 }

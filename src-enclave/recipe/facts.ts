@@ -16,6 +16,8 @@ export type FederationOptions = {
   /** The speed of the slowest hospital's connection in Mbit/s. */
   readonly line: number;
   readonly split: Split | null;
+  /** True if Cloister's coordinator aggregates no rounds, because a Flower strategy does or the study only validates a model. */
+  readonly lacksCoordinator?: boolean;
   /**
    * True if messages are encrypted with one-time pads from a limited, pre-shared supply (a pad book). The linear stage is then skipped,
    * because its messages would use up that supply.
@@ -35,6 +37,8 @@ export type ModelFacts = {
   readonly hiddenSize: number;
   /** True if the head is a new linear layer on one vector for each text. */
   readonly hasLinearHead: boolean;
+  /** The names of the head's tensors. */
+  readonly headTensors: readonly string[];
   /** True if training continues from the classifier that the model was published with. */
   readonly hasPublishedHead: boolean;
   /**

@@ -33,6 +33,8 @@ export type FederationRecipe = {
   readonly aggregation: Aggregation;
   /** The settings of synchronous training. Null for training in rounds (FedAvg) and for a split model. */
   readonly steps: StepsRecipe | null;
+  /** The linear stage of training in rounds. */
+  readonly linear?: LinearTerms | undefined;
 };
 
 /** `epochs` counts the passes of one round. In synchronous training it can be a fraction. */

@@ -6,7 +6,7 @@ import { fallbackDelta } from '../protocol/dp/dp-plan.ts';
 import { tuningFactor, withTuningRate } from '../protocol/options/default-hyperparameters.ts';
 import type { TrainingNumber } from '../protocol/results/run-events.ts';
 import { supports } from '../protocol/tasks/index.ts';
-import { isSecure } from '../protocol/wire/aggregation-rule.ts';
+import { isRobust, isSecure } from '../protocol/wire/aggregation-rule.ts';
 import { recipeRevision as revision, type LinearTerms, type Revised } from '../protocol/wire/linear-sums.ts';
 import { fittingBatch, meanSteps } from '../training/batching/fitting-batch.ts';
 import { dpPasses, dpRecipe } from '../training/dp/dp-recipe.ts';
@@ -155,12 +155,29 @@ function centralised(recipe: Recipe, { options, model, data }: Inputs): Recipe {
   return { ...recipe, ...trainingRecipe(given, { rows: data.rows, task, open, isLong }) };
 }
 
-function inRounds(
-  recipe: Recipe,
-  { rounds, aggregation, split }: FederationOptions,
-  { options, data }: Inputs,
-): Recipe {
-  const federated = { ...recipe, restarts: null, federation: { rounds, aggregation, steps: null } };
+/** Returns the linear stage of training in rounds, or undefined if there can be none. */
+function stageBeforeRounds(recipe: Recipe, federation: FederationOptions, inputs: Inputs): LinearTerms | undefined {
+  // One malicious hospital can spoil a secure sum, which a Byzantine-robust rule is chosen to prevent.
+  if (
+    !recipe.headFirst ||
+    recipe.privacy ||
+    federation.split ||
+    federation.lacksCoordinator ||
+    isRobust(federation.aggregation)
+  )
+    return undefined;
+  const { isFinal: _isFinal, ...linear } = linearStageOf(recipe, federation, inputs);
+  return { ...linear, headTensors: [...inputs.model.headTensors] };
+}
+
+function inRounds(recipe: Recipe, federation: FederationOptions, inputs: Inputs): Recipe {
+  const [{ rounds, aggregation, split }, { options, data }] = [federation, inputs];
+  const linear = stageBeforeRounds(recipe, federation, inputs);
+  const federated = {
+    ...(linear && openNumbers(options).includes('learningRate') ? withTuningRate(recipe, options) : recipe),
+    restarts: null,
+    federation: { rounds, aggregation, steps: null, ...(linear && { linear }) },
+  };
   if (data === null || !openNumbers(options).includes('batch')) return federated;
   const rows = (split ? [data] : data.hospitals).map((party) => party.rows);
   return { ...federated, batch: fittingBatch(recipe.batch, (size) => rounds * recipe.epochs * meanSteps(rows, size)) };

@@ -12,6 +12,7 @@ import { maxGradientNorm } from '../training/recipe.ts';
 import { expectDefined } from '../base/expect.ts';
 import { passesOf, statedSettings, type Recipe, type SharedOptions } from './recipe.ts';
 import { warmupOf } from './schedule.ts';
+import { linearStageIn } from '../protocol/wire/linear-sums.ts';
 
 /** Returns the `training` section of plan.json. */
 export function plannedTraining(recipe: Recipe): RunPlan['training'] {
@@ -35,12 +36,13 @@ export function plannedTraining(recipe: Recipe): RunPlan['training'] {
 /** Returns the recipe's part of the `federation` section of plan.json. */
 export function plannedFederation({ federation, split }: Recipe) {
   const { rounds, aggregation, steps } = expectDefined(federation, 'federation');
+  const linear = federation && linearStageIn(federation);
   return {
     rounds,
     aggregation,
     ...(steps && { together: 'steps' as const }),
     ...(steps?.head && { headSteps: steps.head }),
-    ...(steps?.linear && { linear: steps.linear }),
+    ...(linear && { linear }),
     ...(split && { split }),
   };
 }
@@ -83,16 +85,17 @@ export function recipeOfRun({ data, training, privacy, federation }: RunPlan, op
       rounds: federation.rounds,
       aggregation: federation.aggregation,
       steps: federation.together === 'steps' ? steps : null,
+      ...(federation.together !== 'steps' && federation.linear && { linear: federation.linear }),
     },
   };
 }
 
-type RecipeTerms = Pick<StudyTerms, 'recipe' | 'rounds' | 'aggregation' | 'steps'>;
+type RecipeTerms = Pick<StudyTerms, 'recipe' | 'rounds' | 'aggregation' | 'steps' | 'linear'>;
 
 /** Returns the recipe's part of study.json. The server has no model, so the terms list the learning rate of each tensor. */
 export function termsOfRecipe(recipe: Recipe, definition: ModelDefinition): RecipeTerms {
   const { frozenLayers, headFirst, restarts, federation, ...settings } = recipe;
-  const { rounds, aggregation, steps } = expectDefined(federation, 'federation');
+  const { rounds, aggregation, steps, linear } = expectDefined(federation, 'federation');
   const passes = passesOf(recipe);
   const terms = {
     rounds,
@@ -104,7 +107,7 @@ export function termsOfRecipe(recipe: Recipe, definition: ModelDefinition): Reci
       ...(headFirst && recipe.split && !recipe.privacy && { headFirst: true as const }),
     },
   };
-  if (steps === null) return terms;
+  if (steps === null) return { ...terms, ...(linear && { linear }) };
   const rateOf = tensorRates(definition, recipe);
   const rates = definition.layout.entries.map(({ name }) => [name, rateOf(name)] as const);
   // study.json has no field for a training length that depends on the loss. It is recorded by listing `epochs` among the hyperparameters
@@ -125,18 +128,19 @@ export function termsOfRecipe(recipe: Recipe, definition: ModelDefinition): Reci
 }
 
 /** Returns the recipe of a study, whichever release created it. */
-export function recipeOfTerms({ recipe, rounds, aggregation, steps }: RecipeTerms): Recipe {
+export function recipeOfTerms({ recipe, rounds, aggregation, steps, linear }: RecipeTerms): Recipe {
   const { from: _from, describedLabels: _described, keptLayers = 0, headFirst, ...settings } = recipe;
-  const { words = false, revision } = steps?.linear ?? {};
+  const { words = false, revision } = steps?.linear ?? linear ?? {};
   return {
     ...settings,
     ...(steps && { epochs: steps.passes / rounds }),
     frozenLayers: keptLayers,
-    headFirst: headFirst || steps?.head ? { words, ...(revision && { revision }) } : null,
+    headFirst: headFirst || steps?.head || linear ? { words, ...(revision && { revision }) } : null,
     restarts: steps?.restarts ?? null,
     federation: {
       rounds,
       aggregation,
+      ...(linear && { linear }),
       steps: steps
         ? {
             fitted: steps.fitted,

@@ -1,6 +1,6 @@
 // Pairwise masks for synchronous training, with one message per step (Bonawitz et al., arXiv 1611.04482, without dropout recovery). Each
 // mask is a PRF of the server's request, so the sum is random if hospitals were sent different requests (Pasquini, Francati and Ateniese,
-// arXiv 2111.07380). Keys last for one connection, so they are never stored and no mask from an earlier process is reused.
+// arXiv 2111.07380). By default a key lasts for one connection, so it is never stored and no mask from an earlier process is reused.
 
 import { createCipheriv, createDecipheriv, createHmac, randomBytes } from 'node:crypto';
 import { expectDefined } from '../base/expect.ts';
@@ -34,8 +34,7 @@ export class StepMasks {
   readonly #peers = new Map<string, Peer>();
   readonly member: Member;
 
-  constructor(owner: Owner, rows: number) {
-    const seed = randomBytes(32);
+  constructor(owner: Owner, rows: number, seed: Uint8Array = randomBytes(32)) {
     const key = publicKeyOf(seed);
     this.#owner = owner;
     this.#shared = Buffer.from(owner.membership.shared, 'base64');

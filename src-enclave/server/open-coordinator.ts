@@ -11,7 +11,7 @@ import type { StudyTerms } from '../protocol/study/study.ts';
 import { serverLayersId } from './server-layers.ts';
 import { ContributionFiles } from './contribution-files.ts';
 import type { StudyDatabase } from './study-database.ts';
-import { coordinatorPlan } from './stepping-plan.ts';
+import { coordinatorPlan, linearPlanOf } from './stepping-plan.ts';
 import { recipeOfTerms } from '../recipe/stored.ts';
 
 type Opening = {
@@ -52,6 +52,7 @@ export function openStudyCoordinator(
     clock,
     contributions,
     aggregation: terms.aggregation === 'fedavg' ? undefined : terms.aggregation,
+    linear: linearPlanOf(recipeOfTerms(terms), initialAdapter),
     isUnattested: terms.unattested !== undefined,
   };
   return [openCoordinator(options, studyStepping(terms, initialAdapter), saved), contributions];

@@ -1,11 +1,26 @@
-// Builds the coordinator's plan for synchronous training, for both a server and an in-process simulation.
+// Builds the coordinator's plans for the linear stage and for synchronous training, for both a server and an in-process simulation.
 
 import type { NamedTensors } from '../base/named-tensors.ts';
-import type { SteppingPlan } from '../federation/coordinator-options.ts';
+import type { LinearPlan, SteppingPlan } from '../federation/coordinator-options.ts';
 import { hasLabelSets } from '../protocol/tasks/index.ts';
 import type { Recipe } from '../recipe/recipe.ts';
 import { steppingOf } from '../recipe/schedule.ts';
 import { evaluatorOf } from '../tasks/index.ts';
+import { linearStageIn } from '../protocol/wire/linear-sums.ts';
+
+/** Returns undefined if the recipe has no linear stage. @param initial The adapter before any training. */
+export function linearPlanOf(recipe: Recipe, initial: NamedTensors): LinearPlan | undefined {
+  const linear = recipe.federation && linearStageIn(recipe.federation);
+  if (!linear) return undefined;
+  const task = {
+    ...evaluatorOf(recipe),
+    isMultiLabel: hasLabelSets(recipe.task),
+    headTensors: linear.headTensors ?? recipe.federation?.steps?.head?.tensors ?? [],
+    form: recipe.form,
+    revision: linear.revision,
+  };
+  return { ...linear, task, initial };
+}
 
 /** Returns null for training in rounds. */
 export function coordinatorPlan(
@@ -14,14 +29,5 @@ export function coordinatorPlan(
   initial: NamedTensors,
 ): SteppingPlan | null {
   const plan = steppingOf(recipe, rateOf);
-  const linear = recipe.federation?.steps?.linear;
-  if (!plan || !linear) return plan;
-  const task = {
-    ...evaluatorOf(recipe),
-    isMultiLabel: hasLabelSets(recipe.task),
-    headTensors: plan.head?.tensors ?? [],
-    form: recipe.form,
-    revision: linear.revision,
-  };
-  return { ...plan, linear: { ...linear, task, initial } };
+  return plan && { ...plan, linear: linearPlanOf(recipe, initial) };
 }

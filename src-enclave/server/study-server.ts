@@ -32,6 +32,7 @@ import { StudyDatabase, studyDatabaseFile } from './study-database.ts';
 import { StudyPolicy } from './study-policy.ts';
 import { StudyCounts } from './study-counts.ts';
 import type { StudyServerOptions } from './study-server-options.ts';
+import { linearStageIn } from '../protocol/wire/linear-sums.ts';
 
 /** The maximum number of transfers held in memory at once, in each direction. */
 const transfersAtOnce = 8;
@@ -332,7 +333,7 @@ export class StudyServer {
       partials,
       largestBytes:
         work === null
-          ? frameBytesUpperBound(initialAdapter) + (terms.steps?.linear?.maxBytes ?? 0)
+          ? frameBytesUpperBound(initialAdapter) + (linearStageIn(terms)?.maxBytes ?? 0)
           : maxPartBytes(work.limits),
       onNote: (bytes) => this.#presence.note(hospital, bytes),
     });

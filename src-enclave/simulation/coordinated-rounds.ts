@@ -18,7 +18,7 @@ import type { FollowRound } from './simulation-parts.ts';
 type Contribution = Omit<Extract<RunEvent, { kind: 'contribution' }>, 'kind' | 'round'>;
 
 type RoundsOptions = {
-  readonly participants: readonly Pick<ParticipantOptions<RunEvent>, 'id' | 'train'>[];
+  readonly participants: readonly Pick<ParticipantOptions<RunEvent>, 'id' | 'train' | 'linear'>[];
   readonly followRound: FollowRound;
   /** For split training, where the server is the only participant: returns each hospital's contribution to a round. */
   readonly contributionsTo?: (round: number, loss: number, adapter: NamedTensors) => readonly Contribution[];
@@ -66,30 +66,35 @@ export async function* coordinatedRounds(
   }
 }
 
+async function journalWithinRound(context: RunContext, coordinator: AnyCoordinator): Promise<void> {
+  const { state } = context;
+  state.coordinator = coordinator.snapshot();
+  // The linear stage may have replaced the adapter that the round began with.
+  state.shared &&= { ...state.shared, adapter: coordinator.adapter };
+  await context.journal();
+}
+
 async function* handleEvent(
   context: RunContext,
   event: Exclude<FederationEvent<RunEvent>, { kind: 'round-completed' }>,
   coordinator: AnyCoordinator,
   isDue: (step: number) => boolean,
 ): AsyncGenerator<RunEvent, void, void> {
-  const { state } = context;
   switch (event.kind) {
     case 'training':
       return yield event.event;
     case 'step-completed':
       if (!isDue(event.step) || event.step === event.steps) return;
-      state.coordinator = coordinator.snapshot();
-      // If there is only one round, the linear stage has replaced the adapter that the round began with.
-      state.shared &&= { ...state.shared, adapter: coordinator.adapter };
-      await context.journal();
+      await journalWithinRound(context, coordinator);
       return await context.pausePoint();
     case 'contribution-accepted': {
       const { round, participant: hospital, examples, loss, bytesUp, bytesDown } = event;
       yield* context.emit({ kind: 'contribution', round, hospital, examples, loss, bytesUp, bytesDown });
       // In synchronous training, contributions are reported at the end of the round and journalled with it.
       if (coordinator.state.stepping !== undefined) return;
-      state.coordinator = coordinator.snapshot();
-      return await context.journal();
+      // Secure aggregation can complete the round at once, and the round's own entry then follows.
+      if (coordinator.state.round > round) return;
+      return await journalWithinRound(context, coordinator);
     }
     case 'warning':
     case 'message-refused':

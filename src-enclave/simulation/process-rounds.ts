@@ -16,6 +16,7 @@ import type { RunRounds } from './simulation-parts.ts';
 import { accountingParty } from '../runs/plan/plan-dp-sgd.ts';
 import { openSimulatedStudy } from './simulated-study.ts';
 import type { PrivacySpend } from '../protocol/dp/dp-plan.ts';
+import { linearStageIn } from '../protocol/wire/linear-sums.ts';
 
 /** The name under which this process queues with the virtual hospitals for compute time, to evaluate the shared adapter. */
 const ownTurn = 'this computer';
@@ -41,7 +42,7 @@ export const roundsOnProcesses: RunRounds = async function* (context, options, f
     const { keptLayers = 0 } = study.terms.recipe;
     const { frozen, texts } = prepared;
     const lent = executorToLend(prepared.session, prepared.executor, keptLayers, Object.values(texts));
-    const sharesVectors = frozen !== null && study.terms.steps?.linear !== undefined;
+    const sharesVectors = frozen !== null && linearStageIn(study.terms) !== undefined;
     const engine = new EngineLender(
       sharesVectors ? withVectors(lent, frozen, [...texts.train, ...texts.validation]) : lent,
     );

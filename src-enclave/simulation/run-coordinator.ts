@@ -9,7 +9,7 @@ import { openCoordinator, type AnyCoordinator } from '../federation/open-coordin
 import type { PreparedRun } from '../runs/prepare-run.ts';
 import type { RunState } from '../runs/folder/run-state.ts';
 import { tensorRates } from '../training/optimizer/tensor-rates.ts';
-import { coordinatorPlan } from '../server/stepping-plan.ts';
+import { coordinatorPlan, linearPlanOf } from '../server/stepping-plan.ts';
 
 type Planned = Pick<PreparedRun, 'plan' | 'recipe' | 'definition' | 'initial'>;
 
@@ -28,8 +28,10 @@ export function runCoordinator(
   const rule = aggregation === 'fedavg' ? undefined : aggregation;
   const untrained = splitParameters(definition.layout, initial);
   const stepping = coordinatorPlan(recipe, tensorRates(definition, recipe), untrained);
+  const linear = linearPlanOf(recipe, untrained);
   const completed = shared?.round ?? 0;
-  const hasMemory = stepping !== null || rule?.server !== undefined || rule?.secure || rule?.adjustsLosses;
+  const hasMemory =
+    stepping !== null || linear !== undefined || rule?.server !== undefined || rule?.secure || rule?.adjustsLosses;
   if (saved === null && completed > 0 && hasMemory)
     throw new Failure(
       'run-invalid',
@@ -45,6 +47,7 @@ export function runCoordinator(
     deadlineMs: null,
     clock,
     aggregation: rule,
+    linear,
   };
   // In split training, runs of earlier releases list the hospitals as participants instead of the server.
   const state = saved && { ...saved.state, participants: participants.toSorted(), quorum: participants.length };

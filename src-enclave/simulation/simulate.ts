@@ -63,7 +63,9 @@ class Simulation {
     const { evaluation } = await this.#context.judge(trained, split, Infinity, trained.decision);
     yield* this.#context.emit(evaluationEvent('federated', null, round, split, evaluation));
     if (round !== 1 || round === this.#options.rounds) return;
-    if (trained.logits) yield* reportLinearModel(this.#context, trained, evaluation.metrics, split);
+    // In training in rounds, the first round has already fine-tuned the linear model.
+    if (trained.logits && this.#options.together === 'steps')
+      yield* reportLinearModel(this.#context, trained, evaluation.metrics, split);
     yield* this.#context.evaluateEarly(evaluation.metrics, trained.parameters);
     const worse = worseThanLocalOnly(evaluation.metrics, await this.#context.folder.events());
     if (worse !== null) yield* this.#context.emit({ kind: 'warning', ...worse });
@@ -101,7 +103,10 @@ class Simulation {
     const { prepared, state } = this.#context;
     const { layout } = prepared.definition;
     // Hospitals that fit a head together use the run's engine to compute the frozen model's outputs for their texts.
-    if (prepared.plan.federation?.headSteps !== undefined && (state.shared?.round ?? 0) === 0)
+    if (
+      (prepared.plan.federation?.headSteps ?? prepared.recipe.federation?.linear) !== undefined &&
+      (state.shared?.round ?? 0) === 0
+    )
       yield* readOnce(this.#context, Object.values(prepared.texts).flat());
     if (state.shared === null) {
       if (!linearForm(prepared.plan.data)) yield* this.#evaluateShared(this.#untrained(), 0);

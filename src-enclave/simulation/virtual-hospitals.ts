@@ -12,7 +12,7 @@ import type { RunContext } from '../runs/run-context.ts';
 import { coordinatedRounds } from './coordinated-rounds.ts';
 import { evaluationEvent } from './measured.ts';
 import type { RunRounds } from './simulation-parts.ts';
-import { roundTrainer, stepsPerRound, stepTrainer, type RunRound, type Site } from '../local/trainer.ts';
+import { roundParts, stepsPerRound, stepTrainer, type RunRound, type Site, type SiteHost } from '../local/trainer.ts';
 import { validationShare } from '../local/linear-sums.ts';
 import { minRowsPerHospital } from '../training/federated/stepping-plan.ts';
 import { trainerNumbers } from '../recipe/schedule.ts';
@@ -26,11 +26,9 @@ export const roundsOfHospitals: RunRounds = async function* (context, options, f
   const participants = [...rows].map(([name, texts]) => {
     const noise = plannedNoise(plan, name, context.folder.path);
     const site = { ...federation, name, texts, classes: labels.length, numbers: trainerNumbers(recipe), noise };
-    const train =
-      options.together === 'steps'
-        ? virtualSteps(context, site, office)
-        : roundTrainer(site, definition.layout, virtualRound(context, site));
-    return { id: name, train };
+    const host = virtualHost(context, site, office);
+    if (options.together === 'steps') return { id: name, train: virtualSteps(context, site, host) };
+    return { id: name, ...roundParts(site, definition.layout, virtualRound(context, site), host) };
   });
   yield* coordinatedRounds(context, { participants, followRound });
 };
@@ -65,21 +63,28 @@ function virtualRound(context: RunContext, site: Site): RunRound<RunEvent> {
   };
 }
 
-/** Sets up a hospital for synchronous training. A step's event is written to the run's folder before the gradient is sent. */
-function virtualSteps(context: RunContext, site: Site, office: KeyObject): Stepping<RunEvent> {
-  const { session, plan, frozen, texts } = context.prepared;
+function virtualHost(context: RunContext, site: Site, office: KeyObject): SiteHost<RunEvent> {
+  const { plan, frozen, texts } = context.prepared;
   const terms = plan.federation?.linear;
   const validation = validationShare(texts.validation, site.hospitals.indexOf(site.name), site.hospitals.length);
-  return stepTrainer(site, {
-    session: () => session,
+  return {
     frozen: frozen === null ? undefined : () => Promise.resolve(frozen),
-    minRows: minRowsPerHospital,
-    sendsLabelCounts: plan.training.restarts !== undefined,
     membership: membershipOf(office, site.name),
-    journal: null,
     // No progress is reported, because the run has already passed all texts through the frozen model.
     linear: terms && { terms, form: plan.data.form, validation, journal: null, status: () => [] },
     charge: (spent) => context.permit(spent),
+  };
+}
+
+/** Sets up a hospital for synchronous training. A step's event is written to the run's folder before the gradient is sent. */
+function virtualSteps(context: RunContext, site: Site, host: SiteHost<RunEvent>): Stepping<RunEvent> {
+  const { session, plan } = context.prepared;
+  return stepTrainer(site, {
+    ...host,
+    session: () => session,
+    minRows: minRowsPerHospital,
+    sendsLabelCounts: plan.training.restarts !== undefined,
+    journal: null,
     report: (step) =>
       context.emit({
         kind: 'step',

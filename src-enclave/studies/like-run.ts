@@ -19,6 +19,7 @@ import { passesOf, type Recipe, type SharedOptions } from '../recipe/recipe.ts';
 import { recipeOfRun, recipeOfTerms } from '../recipe/stored.ts';
 import { openNamedModel } from '../runs/run-model.ts';
 import { clinicalModel, defaultModel } from '../protocol/options/built-in-models.ts';
+import { linearStageIn } from '../protocol/wire/linear-sums.ts';
 
 /** A flag whose value is `undefined` cancels the run's value. The app's form uses this for a field that was cleared. */
 type Flags = Readonly<Record<string, unknown>>;
@@ -182,7 +183,7 @@ export function withNumbersOf(like: LikeRun, asked: TrainOptions, federation: Fe
 }
 
 const countsWords = ({ federation, headFirst }: Recipe): boolean =>
-  (federation === null ? headFirst : federation.steps?.linear)?.words === true;
+  (federation === null ? headFirst : linearStageIn(federation))?.words === true;
 
 /** Groups the settings of a recipe by topic. A field that is not named here is compared as `other`. */
 function byTopic(recipe: Recipe): Partial<Record<LikeTopic, unknown>> {
@@ -205,7 +206,7 @@ function byTopic(recipe: Recipe): Partial<Record<LikeTopic, unknown>> {
     batch: [batch, hasSmallerBatches, fitted.includes('batch')],
     passes: [passesOf(recipe), !privacy && isLengthOpen(recipe), federation?.steps?.linear?.isFinal],
     learningRates: [learningRate, headLearningRate, fitted.includes('learningRate')],
-    headFirst: headFirst !== null && !privacy && (isSynchronous(recipe) || split !== undefined),
+    headFirst: headFirst !== null && !privacy && (isSynchronous(recipe) || (split ?? federation?.linear) !== undefined),
     restarts: restarts ?? 0,
     ...(federation && { rounds: federation.rounds, aggregation: federation.aggregation }),
     other,

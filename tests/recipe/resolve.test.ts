@@ -15,6 +15,7 @@ const model: ModelFacts = {
   layers: 6,
   hiddenSize: 384,
   hasLinearHead: true,
+  headTensors: ['classifier.weight', 'classifier.bias'],
   hasPublishedHead: false,
   headSteps,
   adapterBytes: () => 300_000,

@@ -10,7 +10,7 @@ import { termsHash } from '../../channel/invitation.ts';
 import type { Transport } from '../../channel/transport.ts';
 import { adapterHash } from '../../federation/adapter-hash.ts';
 import { modelToValidate, type CountEvent } from '../../federation/counts/count-part.ts';
-import { Participant, type Conversation, type ParticipantEvent, type Train } from '../../federation/participant.ts';
+import { Participant, type Conversation, type ParticipantEvent } from '../../federation/participant.ts';
 import { summingOf } from '../../federation/sum-part.ts';
 import { forgetNoiseKey } from '../../privacy/noise-key.ts';
 import type { HospitalEvent } from '../../protocol/study/hospital-events.ts';
@@ -32,7 +32,7 @@ import { adapterShapes, type HospitalModel } from './hospital-model.ts';
 import { expectConnectable, hospitalLink, padBookLasts, toHospitalEvent, verified } from './hospital-link.ts';
 import { HospitalConnection, type Connect, type HospitalConnectionEvent } from './hospital-connection.ts';
 import { HospitalStatusFile } from './hospital-status-file.ts';
-import { hospitalSite, plannedLearning, effectivePrivacy } from './hospital-site.ts';
+import { hospitalSite, linearHostOf, plannedLearning, effectivePrivacy } from './hospital-site.ts';
 import { clear } from './message-contents.ts';
 import { journalledRound } from './round-training.ts';
 import { HospitalCounts } from './hospital-counts.ts';
@@ -40,7 +40,7 @@ import { HospitalResult } from './hospital-result.ts';
 import { takeBack, takeSplitPart, type SplitEvent } from './split-part.ts';
 import { stepAnswers } from './synchronous-training.ts';
 import { whileOpen, type ParentServices, type Opened } from './open-study-resources.ts';
-import { roundTrainer } from '../../local/trainer.ts';
+import { roundParts } from '../../local/trainer.ts';
 
 export type HospitalSurroundings = ParentServices & {
   readonly connect: Connect;
@@ -207,14 +207,15 @@ class HospitalRun {
       termsHash: termsHash(terms),
       expectedShapes: adapterShapes(this.#model),
       ...summingOf(terms, { journal: this.#folder.sums, peersSecret, membership }),
-      train: terms.steps ? stepAnswers(this.#model, this.#invitation, this.#folder, show) : this.#localTrainer(),
+      ...(terms.steps
+        ? { train: stepAnswers(this.#model, this.#invitation, this.#folder, show) }
+        : this.#roundParts(show)),
     });
     return participant.run(signal);
   }
 
-  /** Returns the function that trains one round locally (FedAvg). */
-  #localTrainer(): Train<LocalEvent> {
-    const { definition, train, inputsSha256 } = this.#model;
+  #roundParts(show: (event: HospitalEvent) => void) {
+    const { definition, train, inputsSha256, frozen } = this.#model;
     const site = hospitalSite({
       invitation: this.#invitation,
       job: this.#job,
@@ -234,7 +235,8 @@ class HospitalRun {
         after: (round, session, parameters) => this.#evaluateOwn(round, session, parameters),
       },
     );
-    return roundTrainer(site, definition.layout, runRound);
+    const linear = linearHostOf(this.#model, this.#invitation.terms, this.#folder, show);
+    return roundParts(site, definition.layout, runRound, { frozen, linear, membership: this.#invitation.membership });
   }
 
   async *#withHiddenStates(

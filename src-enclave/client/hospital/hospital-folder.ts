@@ -12,6 +12,7 @@ import { openJournal, type Journal } from '../../base/journal.ts';
 import { jsonOrNull } from '../../base/json.ts';
 import { readTextIfThere } from '../../base/read-if-exists.ts';
 import type { CheckedInvitation } from '../../channel/invitation.ts';
+import { replaceKey } from '../../federation/linear/lasting-key.ts';
 import { forgetNoiseKey } from '../../privacy/noise-key.ts';
 import { countTopics } from '../../protocol/study/count-terms.ts';
 import { sumMemorySchema, withoutSecrets } from '../../secagg/sum-hospital.ts';
@@ -57,6 +58,8 @@ export class HospitalFolder {
   readonly sums: Journal;
   /** Records the one set of hospitals and rows for which this hospital has contributed to the sums of the linear stage. */
   readonly linear: Journal;
+  /** The key for those sums, in training in rounds. */
+  readonly linearKey?: Journal | undefined;
   readonly #lock: FolderLock;
   readonly #events: FileHandle;
   readonly #isNew: boolean;
@@ -72,6 +75,7 @@ export class HospitalFolder {
       training: Journal;
       sums: Journal;
       linear: Journal;
+      linearKey: Journal | undefined;
       events: FileHandle;
       isNew: boolean;
       record: StudyRecord;
@@ -85,6 +89,7 @@ export class HospitalFolder {
     this.training = parts.training;
     this.sums = parts.sums;
     this.linear = parts.linear;
+    this.linearKey = parts.linearKey;
     this.#events = parts.events;
     this.#isNew = parts.isNew;
     this.#record = parts.record;
@@ -95,7 +100,7 @@ export class HospitalFolder {
   /** @throws Failure data-folder-in-use, not-approved, state-newer, run-invalid, disk-full, no-permission. */
   static async open(
     path: string,
-    { invitation: { hospital }, termsHash, officeKey }: CheckedInvitation,
+    { invitation: { hospital, terms }, termsHash, officeKey }: CheckedInvitation,
     now: Date,
   ): Promise<HospitalFolder> {
     let lock: FolderLock | null = null;
@@ -133,6 +138,7 @@ export class HospitalFolder {
         training,
         sums,
         linear: await openJournal(path, 'linear'),
+        linearKey: terms.linear && (await openJournal(path, 'linear-key')),
         events,
         isNew,
         record,
@@ -235,6 +241,7 @@ export class HospitalFolder {
    */
   async deleteSecrets(): Promise<void> {
     await forgetNoiseKey(this.path);
+    if (this.linearKey) await replaceKey(this.linearKey);
     const counts = await Promise.all(countTopics.map(async (topic) => await openJournal(this.path, `counts-${topic}`)));
     for (const journal of [this.sums, ...counts]) {
       const entry = await journal.read();

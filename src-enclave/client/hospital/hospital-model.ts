@@ -201,7 +201,7 @@ export async function openHospitalModel(
 
 async function rowsFor(
   model: StudyModel,
-  { recipe, steps, rounds, hospitals, counts }: StudyTerms,
+  { recipe, steps, linear, rounds, hospitals, counts }: StudyTerms,
   { job, data, kept }: { job: RowsJob; data: Pick<DataQuestions, 'openData'>; kept: KeptRows | null },
 ): Promise<
   Pick<
@@ -255,7 +255,7 @@ async function rowsFor(
       : null;
   const validation = isFollowed ? encode(examples.validation) : [];
   const place = hospitals.indexOf(job.hospital ?? '');
-  const isDealt = steps?.linear !== undefined && job.data.rows !== undefined;
+  const isDealt = (steps?.linear ?? linear) !== undefined && job.data.rows !== undefined;
   return {
     train,
     heldOut: isDealt ? encode(validationShare(examples.validation, place, hospitals.length)) : validation,

@@ -13,7 +13,11 @@ import { textsByPerson } from '../../training/dp/dp-sgd.ts';
 import { scheduleOf } from '../../training/dp/dp-recipe.ts';
 import type { HospitalModel } from './hospital-model.ts';
 import { privacySpent } from '../../local/site-noise.ts';
+import type { LinearHost } from '../../local/linear-sums.ts';
+import type { HospitalEvent, LinearProgress } from '../../protocol/study/hospital-events.ts';
+import type { HospitalFolder } from './hospital-folder.ts';
 import type { Site } from '../../local/trainer.ts';
+import { linearStageIn } from '../../protocol/wire/linear-sums.ts';
 
 type Training = {
   readonly invitation: Pick<InvitationBody, 'terms' | 'hospital' | 'validates'>;
@@ -90,4 +94,25 @@ export function hospitalSite({ invitation: { terms, hospital }, job, model, fold
     ...(unattested && { unattested }),
   };
   return { ...federation, name: hospital, texts, classes: recipe.labels.length, numbers, noise };
+}
+
+/** Returns what this hospital needs for the linear stage, or undefined if the terms have none. */
+export function linearHostOf(
+  { heldOut }: Pick<HospitalModel, 'heldOut'>,
+  terms: StudyTerms,
+  folder: Pick<HospitalFolder, 'linear' | 'linearKey'>,
+  onProgress?: (event: LinearProgress) => void,
+): LinearHost<Extract<HospitalEvent, { kind: 'status' }>> | undefined {
+  const stage = linearStageIn(terms);
+  return (
+    stage && {
+      terms: stage,
+      form: terms.recipe.form,
+      validation: heldOut,
+      journal: folder.linear,
+      keyJournal: folder.linearKey,
+      status: (message) => [{ kind: 'status', message }],
+      onProgress,
+    }
+  );
 }

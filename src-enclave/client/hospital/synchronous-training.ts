@@ -8,7 +8,7 @@ import type { InvitationBody } from '../../protocol/study/study.ts';
 import type { HospitalFolder } from './hospital-folder.ts';
 import type { HospitalModel } from './hospital-model.ts';
 import { stepTrainer } from '../../local/trainer.ts';
-import { hospitalSite } from './hospital-site.ts';
+import { hospitalSite, linearHostOf } from './hospital-site.ts';
 
 type StepEvent = Extract<HospitalEvent, { kind: 'step' | 'status' }>;
 
@@ -18,7 +18,7 @@ export function stepAnswers(
   folder: Pick<HospitalFolder, 'path' | 'sums' | 'linear'>,
   onProgress?: (event: LinearProgress) => void,
 ): Stepping<StepEvent> {
-  const { train, heldOut, session, frozen } = model;
+  const { train, session, frozen } = model;
   const plan = expectDefined(invitation.terms.steps, 'steps');
   // In synchronous training the hospitals add DP noise jointly, so only the terms determine it.
   const site = hospitalSite({ invitation, job: {}, model, folder: folder.path });
@@ -29,14 +29,7 @@ export function stepAnswers(
     sendsLabelCounts: plan.restarts !== undefined,
     membership: invitation.membership,
     journal: folder.sums,
-    linear: plan.linear && {
-      terms: plan.linear,
-      form: invitation.terms.recipe.form,
-      validation: heldOut,
-      journal: folder.linear,
-      status: (message) => [{ kind: 'status', message }],
-      onProgress,
-    },
+    linear: linearHostOf(model, invitation.terms, folder, onProgress),
     report: (step, examples) => [
       { kind: 'step', ...step, ...(site.noise === null && { passes: examples / train.length }) },
     ],

@@ -53,13 +53,14 @@ function whoTookPart(last: OfficeRound, view: OfficeView): CardSection {
   };
 }
 
-function whatWasSent({ recipe, steps, aggregation, counts }: StudyTerms): string {
+function whatWasSent({ recipe, steps, linear, aggregation, counts }: StudyTerms): string {
   if (counts?.given !== undefined)
     return `The study did not train a model. It validated the adapter ${escaped(counts.given.name)}.`;
   if (recipe.split !== undefined)
     return 'Hospitals sent the hidden states of their texts, and the server trained on them (split training).';
   const sent = steps === undefined ? 'their adapters after each round' : 'a gradient in each step';
-  const sums = steps?.linear ? 'Hospitals fitted the linear models jointly, using secure aggregation. ' : '';
+  const sums =
+    (steps?.linear ?? linear) ? 'Hospitals fitted the linear models jointly, using secure aggregation. ' : '';
   if (steps?.linear?.isFinal) return sums.trimEnd();
   return `${sums}Hospitals sent ${sent}${isSecure(aggregation) ? ' with secure aggregation: the server saw only their total' : ', which the server could read'}.`;
 }

@@ -10,9 +10,15 @@ import type { Fit, SumRequest } from '../../training/linear/sums.ts';
 import type { MessageOf } from '../common-coordinator.ts';
 
 export type SumQuestion = Pick<MessageOf<'linear-question'>, 'sum' | 'members' | 'query' | 'repeated'>;
-type Send = (hospitals: readonly string[], question: SumQuestion, tensors: NamedTensors) => void;
+/** `isNew` is false if the request is repeated for a hospital that has reconnected. */
+type Send = (hospitals: readonly string[], question: SumQuestion, tensors: NamedTensors, isNew: boolean) => void;
 
-type OpenSum = { readonly id: string; readonly answered: Set<string>; readonly total: Uint32Array };
+type OpenSum = {
+  readonly id: string;
+  readonly asked: Set<string>;
+  readonly answered: Set<string>;
+  readonly total: Uint32Array;
+};
 type Running = { readonly members: readonly string[]; readonly fit: Fit<void>; request: SumRequest | null };
 
 export class FitOverHospitals {
@@ -23,6 +29,9 @@ export class FitOverHospitals {
   #asked = 0;
   /** The number of sums that the current fit has received. */
   completed = 0;
+  /** The number of sums in a row that have waited for a hospital to reconnect. */
+  interruptedSums = 0;
+  #isInterrupted = false;
 
   get isRunning(): boolean {
     return this.#running !== null;
@@ -30,8 +39,14 @@ export class FitOverHospitals {
 
   /** Registers a hospital's connection. A new key changes the pairwise masks, so a sum in progress is requested again. */
   join(hospital: string, member: Member): void {
+    const isSameKey = this.#connections.get(hospital)?.member.key === member.key;
     this.#connections.set(hospital, { member, tensors: new Map() });
-    if (this.#running?.members.includes(hospital)) this.#sum = null;
+    if (!this.#running?.members.includes(hospital)) return;
+    if (!isSameKey) this.#sum = null;
+    else if (!this.hasAnswered(hospital)) {
+      this.#sum?.asked.delete(hospital);
+      this.#isInterrupted = true;
+    }
   }
 
   /**
@@ -74,13 +89,15 @@ export class FitOverHospitals {
     const running = this.#running;
     if (running === null) return;
     const total = this.#sum?.answered.size === running.members.length ? this.#sum.total : null;
+    if (total !== null)
+      [this.interruptedSums, this.#isInterrupted] = [this.#isInterrupted ? this.interruptedSums + 1 : 0, false];
     if (running.request === null || total !== null) {
       const next = total === null ? running.fit.next() : running.fit.next(total);
       if (next.done === true) return this.stop();
       [running.request, this.#sum] = [next.value, null];
       if (total !== null) this.completed++;
     }
-    if (this.#sum === null && running.members.every((id) => this.#connections.has(id)))
+    if (this.#sum?.asked.size !== running.members.length && running.members.every((id) => this.#connections.has(id)))
       this.#ask(running.members, running.request, send);
   }
 
@@ -90,10 +107,18 @@ export class FitOverHospitals {
       return connection ? [{ id, connection }] : [];
     });
     const members = connections.map(({ id, connection }) => ({ id, ...connection.member }));
-    const sum = sha256OfJson([this.#asked++, members.map(({ key }) => key)]);
-    this.#sum = { id: sum, answered: new Set(), total: new Uint32Array(length) };
+    const isNew = this.#sum === null;
+    this.#sum ??= {
+      id: sha256OfJson([this.#asked++, members.map(({ key }) => key)]),
+      asked: new Set(),
+      answered: new Set(),
+      total: new Uint32Array(length),
+    };
+    const { id: sum, asked } = this.#sum;
     const groups = new Map<string, { readonly repeated: string[]; readonly hospitals: string[] }>();
     for (const { id, connection } of connections) {
+      if (asked.has(id)) continue;
+      asked.add(id);
       const repeated = [...tensors].flatMap(([name, tensor]) => (connection.tensors.get(name) === tensor ? name : []));
       const group = groups.get(repeated.join()) ?? { repeated, hospitals: [] };
       groups.set(repeated.join(), group);
@@ -105,6 +130,7 @@ export class FitOverHospitals {
         hospitals,
         { sum, members, query, repeated },
         new Map([...tensors].filter(([name]) => !repeated.includes(name))),
+        isNew,
       );
   }
 }

@@ -1,23 +1,33 @@
-// The part of a synchronous-training coordinator that runs secure aggregation between steps. It fits linear models before the first step
-// (the linear stage), and after each round chooses between the fine-tuned adapter and the model kept so far. It always publishes a complete
-// model.
+// The part of a coordinator that runs secure aggregation outside training. It fits linear models before training begins (the linear stage),
+// and after each round combines the fine-tuned adapter with them. It always publishes a complete model.
 
 import { expectDefined } from '../../base/expect.ts';
 import type { NamedTensors } from '../../base/named-tensors.ts';
 import { decisionSchema } from '../../protocol/results/decision.ts';
-import { chooseAgain, chooseModel } from '../../training/linear/choose-model.ts';
-import { fitLinearStage, type Baseline, type KeptModel } from '../../training/linear/fit-linear.ts';
+import { maxLabelOffset } from '../../protocol/wire/federation-messages.ts';
+import { chooseAgain, chooseModel, chooseUnvalidated } from '../../training/linear/choose-model.ts';
+import { fitLinearStage, type Baseline, type KeptModel, type LinearTask } from '../../training/linear/fit-linear.ts';
+import { mixOfCounts, priorOffsets } from '../../training/linear/label-prior.ts';
 import { packModel, unpackModel, historyAfter, type ModelHistory } from '../../training/linear/published-model.ts';
 import type { Fit } from '../../training/linear/sums.ts';
+import { tuningPlan } from '../../training/linear/tuning-plan.ts';
 import { CommonCoordinator, type MessageOf } from '../common-coordinator.ts';
 import type { LinearPlan } from '../coordinator-options.ts';
-import { linearStateSchema, type CoordinatorState, type LinearState, type Stepping } from '../coordinator-snapshot.ts';
+import { linearStateOf, linearStateSchema, type CoordinatorState, type LinearState } from '../coordinator-snapshot.ts';
 import { awaitedIn, heardFrom, isOverdue, openedAt } from '../office-orders.ts';
 import { sumTensor, wordsOf } from '../sum-tensor.ts';
 import { hasOnlyFiniteValues } from '../tensor-checks.ts';
 import { FitOverHospitals } from './fit-over-hospitals.ts';
 
-export type SteppingState = CoordinatorState & { readonly stepping: Stepping };
+type Plan = LinearPlan & {
+  /** How long a sum of the linear stage waits. If null, it waits as long as a round or step. */
+  readonly waitMs: number | null;
+  /** Set for training in rounds, where hospitals need not be online together or take part in the sums. */
+  readonly allowsTurns?: true;
+};
+
+/** The hospitals are taken to be online in turns once this many sums in a row have waited for one of them to reconnect. */
+const sumsToSeeTurns = 3;
 
 /**
  * Wraps a fit so that it returns null instead of sending a non-finite value. Hospitals refuse such values, and one wrong total can cause
@@ -30,15 +40,18 @@ function* whileFinite<Result>(fit: Fit<Result>): Fit<Result | null> {
   return next.value;
 }
 
-export abstract class LinearCoordinator extends CommonCoordinator<SteppingState> {
+export abstract class LinearCoordinator<State extends CoordinatorState> extends CommonCoordinator<State> {
   readonly #sums = new FitOverHospitals();
   /** The hospitals that declined the current sum. */
   readonly #declined = new Set<string>();
+  /** The hospitals that joined without a key for the sums, as they do if they use differential privacy of their own. */
+  readonly #abstaining = new Set<string>();
   /** The callback to run after the current fit. The fit sets it once it has its result. */
   #then: (() => void) | null = null;
 
   /** The plan of the linear stage, or undefined if the study has none. */
-  protected abstract get linearPlan(): (LinearPlan & { readonly waitMs: number | null }) | undefined;
+  protected abstract readonly linearPlan: Plan | undefined;
+  protected abstract storeLinear(linear: LinearState): void;
   /** The newest values of the adapter. */
   protected abstract get values(): NamedTensors;
   /** Called when the linear stage has ended. `start` is the adapter to fine-tune, or null if the stage was abandoned. */
@@ -47,7 +60,7 @@ export abstract class LinearCoordinator extends CommonCoordinator<SteppingState>
   protected abstract afterChoice(): void;
 
   protected get linear(): LinearState | undefined {
-    return this.state.stepping.linear;
+    return linearStateOf(this.state);
   }
 
   /** True while the coordinator waits for the hospitals' inputs to the linear stage or to model selection, rather than for gradients. */
@@ -66,7 +79,9 @@ export abstract class LinearCoordinator extends CommonCoordinator<SteppingState>
   /** Registers a hospital's key for the sums. Returns false if the study has a linear stage and the hospital sent no key for it. */
   protected joinSums({ participant, linear }: MessageOf<'join'>): boolean {
     this.#declined.delete(participant);
+    this.#abstaining.delete(participant);
     if (linear !== undefined) this.#sums.join(participant, linear);
+    else if (this.linearPlan?.allowsTurns) this.#abstaining.add(participant);
     return linear !== undefined || this.linearPlan === undefined;
   }
 
@@ -76,8 +91,37 @@ export abstract class LinearCoordinator extends CommonCoordinator<SteppingState>
       this.#declined.add(participant);
   }
 
-  protected beginSums(stage: 'fitting' | 'choosing', members: readonly string[]): void {
-    this.#change({ facts: null, ...this.linear, stage, members: [...members] });
+  /** How the hospitals fine-tune after the linear stage. It is empty if there was none. */
+  protected get tuningRules(): Pick<MessageOf<'step'>, 'readsKeyPassages' | 'labelOffsets'> {
+    const [facts, plan] = [this.linear?.facts, this.linearPlan];
+    if (!facts || !plan) return {};
+    const { prior } = mixOfCounts(facts.counts.labels, facts.counts.rows, plan.task.isMultiLabel);
+    const clamped = (offset: number): number => Math.max(-maxLabelOffset, Math.min(maxLabelOffset, offset));
+    return {
+      ...(tuningPlan(facts, plan).readsKeyPassages && { readsKeyPassages: true }),
+      labelOffsets: Array.from(priorOffsets(prior, 'plain'), clamped),
+    };
+  }
+
+  protected beginFit(present: readonly string[]): void {
+    const members = present.filter((id) => !this.#abstaining.has(id));
+    // If too few take part, the stage begins with all, and is abandoned at once because of those that abstain.
+    this.#beginSums('fitting', members.length >= this.state.quorum ? members : present);
+  }
+
+  /**
+   * Starts to choose the round's model. The validation sets are not consulted if too few hospitals can contribute theirs, or before the last
+   * round if the hospitals take turns.
+   */
+  protected beginChoice(present: readonly string[]): void {
+    const { round, rounds, quorum } = this.state;
+    const members = present.filter((id) => !this.#abstaining.has(id));
+    const isSkipped = members.length < quorum || (this.linear?.takesTurns && round < rounds);
+    this.#beginSums('choosing', this.linearPlan?.allowsTurns && isSkipped ? [] : members);
+  }
+
+  #beginSums(stage: 'fitting' | 'choosing', members: readonly string[]): void {
+    this.storeLinear({ facts: null, ...this.linear, stage, members: [...members] });
     this.#sums.stop();
     this.#declined.clear();
     this.restartSumClock();
@@ -85,15 +129,20 @@ export abstract class LinearCoordinator extends CommonCoordinator<SteppingState>
   }
 
   protected advanceSums(): void {
-    const { members, stage } = expectDefined(this.linear, 'linear stage');
+    const linear = expectDefined(this.linear, 'linear stage');
+    const { members, stage } = linear;
+    if (this.linearPlan?.allowsTurns && !linear.takesTurns && this.#sums.interruptedSums >= sumsToSeeTurns) {
+      this.storeLinear({ ...linear, takesTurns: true });
+      if (stage === 'choosing') return this.beginChoice(members);
+    }
     const awaited = awaitedIn(this.state);
     const late = isOverdue(this.state, this.clock.now()) ? this.missingSums() : [];
-    const lost = members.filter((id) => !awaited.includes(id) || late.includes(id) || this.#declined.has(id));
+    const lost = members.filter((id) => !awaited.includes(id) || late.includes(id) || this.#refuses(id));
     if (lost.length > 0 && this.#continueWithout(lost)) return;
     if (!this.#sums.isRunning) this.#sums.start(members, stage === 'fitting' ? this.#fit() : this.#choose());
     const { round, rounds, planHash, quorum } = this.state;
-    this.#sums.advance((hospitals, question, tensors) => {
-      this.restartSumClock();
+    this.#sums.advance((hospitals, question, tensors, isNew) => {
+      if (isNew) this.restartSumClock();
       this.outbox.send(hospitals, { kind: 'linear-question', round, rounds, planHash, quorum, ...question }, tensors);
     });
     const then = this.#then;
@@ -113,10 +162,11 @@ export abstract class LinearCoordinator extends CommonCoordinator<SteppingState>
       // A hospital that joined after the selection began may complete the quorum.
       const others = awaitedIn(this.state).filter((id) => this.joined.has(id) && !lost.includes(id));
       const members = rest.length >= quorum ? rest : others;
-      if (members.length >= quorum) this.beginSums('choosing', members);
-      return members.length >= quorum;
+      const canChoose = members.length >= quorum || this.linearPlan?.allowsTurns === true;
+      if (canChoose) this.beginChoice(members);
+      return canChoose;
     }
-    if (rest.length < quorum && lost.every((id) => awaitedIn(this.state).includes(id) && !this.#declined.has(id)))
+    if (rest.length < quorum && lost.every((id) => awaitedIn(this.state).includes(id) && !this.#refuses(id)))
       return false;
     // Comparing a repeated fit with the first one would reveal the missing hospital's contribution, so the linear stage is abandoned
     // instead.
@@ -124,16 +174,27 @@ export abstract class LinearCoordinator extends CommonCoordinator<SteppingState>
     return true;
   }
 
+  #refuses(hospital: string): boolean {
+    return this.#declined.has(hospital) || this.#abstaining.has(hospital);
+  }
+
+  get #task(): LinearTask {
+    return {
+      ...expectDefined(this.linearPlan, 'linear plan').task,
+      hasFewSums: () => this.linear?.takesTurns === true,
+    };
+  }
+
   #abandon(missing: readonly string[]): void {
     this.#sums.stop();
-    this.#change({ ...expectDefined(this.linear, 'linear stage'), stage: 'abandoned' });
+    this.storeLinear({ ...expectDefined(this.linear, 'linear stage'), stage: 'abandoned' });
     this.outbox.tell({ kind: 'linear-stage-abandoned', round: this.state.round, missing });
     this.afterLinearStage(null);
   }
 
   *#fit(): Fit<void> {
     const plan = expectDefined(this.linearPlan, 'linear plan');
-    const stage = yield* whileFinite(fitLinearStage(plan.task, this.values, plan.words));
+    const stage = yield* whileFinite(fitLinearStage(this.#task, this.values, plan.words));
     this.#then = () => {
       const history: ModelHistory = plan.revision === undefined ? {} : { fineTuning: 'not-reached' };
       if (stage && this.#keep(stage, stage.baseline, history)) this.afterLinearStage(stage.start);
@@ -142,13 +203,18 @@ export abstract class LinearCoordinator extends CommonCoordinator<SteppingState>
   }
 
   *#choose(): Fit<void> {
-    const { task, initial } = expectDefined(this.linearPlan, 'linear plan');
+    const task = this.#task;
+    const { initial } = expectDefined(this.linearPlan, 'linear plan');
     const published = unpackModel(this.adapter, task.labels.length);
     const before = { model: published, facts: expectDefined(this.linear?.facts, 'facts') };
     const [{ linear }, facts] = [published, this.linear?.stageFacts];
     const stage = linear && facts && { model: { ...linear, adapter: new Map([...initial, ...linear.adapter]) }, facts };
     const chosen = yield* whileFinite(
-      stage ? chooseAgain(task, stage, before, this.values) : chooseModel(task, before, this.values),
+      this.linear?.members.length === 0
+        ? chooseUnvalidated(task, stage ?? before, this.values)
+        : stage
+          ? chooseAgain(task, stage, before, this.values)
+          : chooseModel(task, before, this.values),
     );
     this.#then = () => {
       const keep = (kept: KeptModel): boolean =>
@@ -181,7 +247,7 @@ export abstract class LinearCoordinator extends CommonCoordinator<SteppingState>
     )
       return false;
     this.replaceAdapter(packed);
-    this.#change(linear);
+    this.storeLinear(linear);
     return true;
   }
 
@@ -192,9 +258,5 @@ export abstract class LinearCoordinator extends CommonCoordinator<SteppingState>
   protected restartSumClock(): void {
     const waitMs = this.linear?.stage === 'fitting' ? this.linearPlan?.waitMs : null;
     this.state = openedAt(this.state, this.clock.now(), waitMs);
-  }
-
-  #change(linear: LinearState): void {
-    this.state = { ...this.state, stepping: { ...this.state.stepping, linear } };
   }
 }

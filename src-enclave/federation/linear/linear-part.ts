@@ -18,6 +18,7 @@ import type { MessageOf } from '../common-coordinator.ts';
 import { checkedRows, unsafeRequest } from '../masked-part.ts';
 import { sumTensor, tensorOf } from '../sum-tensor.ts';
 import { hasOnlyFiniteValues } from '../tensor-checks.ts';
+import { openLastingKey, type KeyJournal, type LastingKey } from './lasting-key.ts';
 
 export type LinearOptions<Event> = {
   readonly terms: LinearTerms;
@@ -31,6 +32,8 @@ export type LinearOptions<Event> = {
    * simulation.
    */
   readonly journal: Pick<Journal, 'read' | 'write'> | null;
+  /** Stores a key that outlasts the connection. It is given for training in rounds. */
+  readonly keyJournal?: KeyJournal | undefined;
   /** Checks permission and computes the contribution. `takes` selects the validation rows that count; by default all do. */
   readonly contribute: (
     question: Question,
@@ -45,16 +48,22 @@ export class LinearPart<Event> {
   readonly #options: LinearOptions<Event>;
   readonly #sender: Sender;
   readonly #masks: StepMasks;
+  readonly #key: LastingKey | undefined;
   /** The tensors of the last request. The server omits from the next request any that have not changed. */
   #tensors: NamedTensors = new Map();
   readonly #digests = new WeakMap<NamedTensor, string>();
   #exactSum: string | null = null;
 
-  constructor(options: LinearOptions<Event>, sender: Sender) {
+  constructor(options: LinearOptions<Event>, sender: Sender, key?: LastingKey) {
+    this.#key = key;
     this.#options = options;
     this.#sender = sender;
     const owner = { id: sender.participant, termsHash: sender.planHash, membership: options.membership };
-    this.#masks = new StepMasks(owner, 0);
+    this.#masks = new StepMasks(owner, 0, key?.seed);
+  }
+
+  static async open<Event>(options: LinearOptions<Event>, sender: Sender): Promise<LinearPart<Event>> {
+    return new LinearPart(options, sender, options.keyJournal && (await openLastingKey(options.keyJournal)));
   }
 
   get member(): Member {
@@ -90,7 +99,9 @@ export class LinearPart<Event> {
     if (words.byteLength > terms.maxBytes) throw unsafeRequest('asked for more data in one sum than the terms allow');
     // The masks depend on the whole request, so the sum is random if the server sent different requests to different hospitals.
     const digests = [...tensors].map(([name, tensor]) => `${name} ${this.#digestOf(tensor)}`).toSorted();
-    this.#masks.hide(words, members, `linear ${sha256OfJson([sum, query, digests, members])}`);
+    const request = `linear ${sha256OfJson([sum, query, digests, members])}`;
+    await this.#key?.record(request, words);
+    this.#masks.hide(words, members, request);
     return encodeFrame(answer, new Map([[sumTensor, tensorOf(words)]]));
   }
 

@@ -199,7 +199,8 @@ export function plannedRecipe({ seed, data, adapter, training }: RunPlan) {
 
 /** Returns true if the linear stage decides the main model's epochs, so that `training.epochs` is only their minimum. */
 export const areEpochsOpen = ({ training, federation }: RunPlan): boolean =>
-  training.headFirst?.canExtend === true && (federation === null || federation.linear !== undefined);
+  training.headFirst?.canExtend === true &&
+  (federation === null || (federation.together === 'steps' && federation.linear !== undefined));
 
 export const stepNumbers = {
   loss: z.number(),

@@ -7,7 +7,7 @@ import { z } from 'zod';
 import { expectDefined } from '../../base/expect.ts';
 import { groupBy } from '../../base/group-by.ts';
 import { isSecure } from '../wire/aggregation-rule.ts';
-import { minTermPeople } from '../wire/linear-sums.ts';
+import { linearStageIn, minTermPeople } from '../wire/linear-sums.ts';
 import { clauses, sentence, sentences, type Argument, type Sentence } from '../words/sentence.ts';
 import { minContributors } from './contributors.ts';
 import { countsAlone, countTopics, namedFor, minShownCount, type CountTopic } from './count-terms.ts';
@@ -100,10 +100,10 @@ const takesSteps = ({ mode, terms }: Study): boolean => mode === 'steps' && !lin
 
 const ifAbandoned = (content: Sentence): Sentence => sentence('disclosures.ifAbandoned', { content });
 
-function linearSum({ mode, terms }: Study, content: Sentence, reveals: Argument): Entry | false {
+function linearSum({ mode, terms, hasNoise }: Study, content: Sentence, reveals: Argument): Entry | false {
   return (
-    mode === 'steps' &&
-    terms.steps?.linear !== undefined && { ...summed(minContributors(terms, 'training')), content, reveals }
+    (mode === 'steps' || (mode === 'rounds' && !hasNoise)) &&
+    linearStageIn(terms) !== undefined && { ...summed(minContributors(terms, 'training')), content, reveals }
   );
 }
 
@@ -117,14 +117,14 @@ function testTopics({ terms, hospital, mode }: Study): readonly CountTopic[] {
 const isAloneIn = ({ terms, hospital }: Study, topic: CountTopic): boolean =>
   countsAlone(terms, topic, hospital ?? namedFor(terms, topic)[0] ?? '');
 
-function testResults({ terms: { counts, recipe, steps }, mode }: Study): Sentence {
+function testResults({ terms: { counts, recipe, steps, linear }, mode }: Study): Sentence {
   const isTraining = mode !== 'none';
   const content = sentence(
     `${recipe.form ? 'forms.terms' : 'disclosures'}.${isTraining ? 'testCounts' : 'validationCounts'}`,
     {
       models: [
         sentence('disclosures.models.study'),
-        countsLinearStage(steps?.linear) && sentence('disclosures.models.linear'),
+        countsLinearStage(steps?.linear ?? linear) && sentence('disclosures.models.linear'),
         recipe.form
           ? sentence('forms.terms.keywordRule')
           : isTraining && !recipe.privacy && sentence('disclosures.models.baseline'),
@@ -245,25 +245,25 @@ const table: Readonly<Record<DisclosureKind, (study: Study) => Entry | false>> =
       ? linearSum(study, sentence('forms.terms.counts'), false)
       : linearSum(
           study,
-          sentence('disclosures.linearSums', { size: study.terms.steps?.linear?.maxBytes }),
+          sentence('disclosures.linearSums', { size: linearStageIn(study.terms)?.maxBytes }),
           sentence('disclosures.linearSumsReveal'),
         ),
 
   'score-histograms': (study) =>
-    takesSteps(study) &&
+    !linearForm(study.terms.recipe) &&
     linearSum(study, sentence('disclosures.scoreHistograms'), sentence('disclosures.scoreHistogramsReveal')),
 
   'word-sums': (study) =>
-    study.terms.steps?.linear?.words === true &&
+    linearStageIn(study.terms)?.words === true &&
     linearSum(
       study,
       sentence(study.terms.recipe.form ? 'forms.terms.wordSums' : 'disclosures.wordSums', {
-        size: study.terms.steps.linear.maxBytes,
+        size: linearStageIn(study.terms)?.maxBytes,
       }),
       sentence(
         study.terms.recipe.form
           ? 'forms.terms.wordSumsReveal'
-          : study.terms.steps.linear.revision
+          : linearStageIn(study.terms)?.revision
             ? 'disclosures.wordSumsRevealPeople'
             : 'disclosures.wordSumsReveal',
         {

@@ -125,6 +125,8 @@ const termFieldsSchema = z.strictObject({
   attestsHospitals: z.literal(true).optional(),
   /** Present for synchronous training (FedSGD). If absent, the hospitals train in rounds (FedAvg). */
   steps: stepsSchema.optional(),
+  /** The linear stage of training in rounds, which is fitted before round 1 is trained. */
+  linear: linearTermsSchema.optional(),
   /** The counts that the hospitals add up. If absent, there are none. */
   counts: countTermsSchema.optional(),
   /** The minimum number of contributions for a round to end at its deadline. */
@@ -181,6 +183,11 @@ export const termsSchema = termFieldsSchema
       !steps?.linear ||
       ((steps.head ?? recipe.form) !== undefined && !recipe.privacy && (rounds === 1 || !steps.linear.isFinal)),
     'a linear stage needs training steps for the head, no differential privacy, and a single round if no fine-tuning follows',
+  )
+  .refine(
+    ({ linear, steps, flower, recipe: { split, privacy, form } }) =>
+      !linear || (linear.headTensors !== undefined && !(linear.isFinal ?? steps ?? flower ?? split ?? privacy ?? form)),
+    'a linear stage before rounds needs a whole classifier on Cloister’s own server, and no differential privacy',
   )
   .refine(
     ({ recipe: { task, form, extractor, labels, split }, steps, counts, flower }) =>

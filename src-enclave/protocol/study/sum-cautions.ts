@@ -17,8 +17,8 @@ const given = <Item>(items: readonly (Item | false | undefined)[]): Item[] =>
 
 const trainsIn = ({ counts }: StudyTerms, { validates }: Reader): boolean => !validates && !counts?.given;
 
-const hasTrainingSums = ({ aggregation, steps, hospitals }: StudyTerms): boolean =>
-  hospitals.length > 1 && (isSecure(aggregation) || steps?.linear !== undefined);
+const hasTrainingSums = ({ aggregation, steps, linear, hospitals }: StudyTerms): boolean =>
+  hospitals.length > 1 && (isSecure(aggregation) || (steps?.linear ?? linear) !== undefined);
 
 /**
  * Returns the cautions about a study's sums.
@@ -39,9 +39,10 @@ export function sumCautions(terms: StudyTerms, privacy: WantedPrivacy | undefine
   const needsAll = isUnattestedAndNeedsAll(terms);
   return given([
     hasSums &&
-      (steps ?? needsAll) &&
+      (steps ?? terms.linear ?? needsAll) &&
       sentence(steps && recipe.privacy ? 'contributors.officeAndNoise' : 'contributors.office'),
-    ((hasSums && !steps && !needsAll) || (hasCountSums && !terms.unattested)) && sentence('contributors.invitation'),
+    ((hasSums && !steps && isSecure(terms.aggregation) && !needsAll) || (hasCountSums && !terms.unattested)) &&
+      sentence('contributors.invitation'),
     trains && !needsAll && (hasSums || hasCountSums) && sentence('contributors.difference'),
     hasFeasibility && sentence(hides ? 'counts.terms.rounded' : 'counts.terms.exact', { smallest }),
     hasScores && sentence(hides ? 'counts.terms.grouped' : 'counts.terms.listsRows', { smallest }),

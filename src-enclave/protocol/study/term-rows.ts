@@ -174,7 +174,7 @@ export function labelMeanings({ recipe, meanings = {} }: StudyTerms): readonly {
   });
 }
 
-function training({ recipe, rounds, steps }: StudyTerms): Rows {
+function training({ recipe, rounds, steps, linear = steps?.linear }: StudyTerms): Rows {
   if (linearForm(recipe))
     return [
       ['trains', sentence('forms.terms.trains')],
@@ -198,8 +198,8 @@ function training({ recipe, rounds, steps }: StudyTerms): Rows {
     ],
     [
       'first',
-      steps?.linear
-        ? linearStage(steps.linear)
+      linear
+        ? linearStage(linear, steps === undefined)
         : steps?.head &&
           sentence(steps.head.isUnweighed ? 'terms.headStepsUnweighed' : 'terms.headSteps', {
             steps: steps.head.steps,
@@ -212,22 +212,22 @@ function training({ recipe, rounds, steps }: StudyTerms): Rows {
   ];
 }
 
-function linearStage({ words, isFinal, revision }: LinearTerms): Sentence {
+function linearStage({ words, isFinal, revision }: LinearTerms, isInRounds: boolean): Sentence {
   return sentences(
     sentence(words ? 'terms.linear.stage' : 'terms.linear.headOnly'),
     sentence(isFinal ? 'terms.linear.isFinal' : revision ? 'terms.linear.thenCombined' : 'terms.linear.thenSteps'),
-    sentence('terms.linear.abandoned'),
+    sentence(isInRounds ? 'terms.linear.inRounds' : 'terms.linear.abandoned'),
   );
 }
 
-function linearCautions({ steps, aggregation, recipe }: StudyTerms): Rows {
-  if (!steps?.linear) return [];
+function linearCautions({ steps, linear = steps?.linear, aggregation, recipe }: StudyTerms): Rows {
+  if (!linear) return [];
   const isClipped = aggregation !== 'fedavg' && aggregation.clip !== undefined && !isSecure(aggregation);
   return [
     ['caution', isClipped && sentence('terms.linear.unclipped')],
     [
       'caution',
-      steps.linear.words &&
+      linear.words &&
         sentence(recipe.form ? 'forms.terms.wordList' : 'terms.linear.wordList', { people: minTermPeople }),
     ],
   ];

@@ -5,6 +5,7 @@
 import { trainsEmbeddings } from '../options/recorded.ts';
 import { isSecure, minHospitalsInSum, type Aggregation } from '../wire/aggregation-rule.ts';
 import type { CountTerms } from './count-terms.ts';
+import { linearStageIn } from '../wire/linear-sums.ts';
 
 /** What an invitation has in place of an attestation policy if its server is not attested, as on Flower. */
 export const noPolicy = '{}';
@@ -30,13 +31,14 @@ type Terms = Server & {
   readonly aggregation: Aggregation;
   readonly recipe: Parameters<typeof trainsEmbeddings>[0] & { readonly split?: unknown; readonly privacy?: unknown };
   readonly steps?: { readonly linear?: { readonly words: boolean } | undefined } | undefined;
+  readonly linear?: { readonly words: boolean } | undefined;
   readonly counts?: CountTerms | undefined;
 };
 
 /** Returns why the terms are not allowed on an unattested server. Returns null if they are, or if the study has another kind of server. */
 export function unattestedProblem(terms: Terms): string | null {
   if (terms.unattested === undefined) return null;
-  const { hospitals, minimumHospitals, aggregation, recipe, steps, counts } = terms;
+  const { hospitals, minimumHospitals, aggregation, recipe, counts } = terms;
   const reasons = [
     terms.isSimulated && 'is a real study. Remove --simulated',
     terms.flower !== undefined && 'runs on Cloister’s own server. Remove --flower',
@@ -63,7 +65,7 @@ export function unattestedProblem(terms: Terms): string | null {
     minimumHospitals < hospitals.length &&
       recipe.privacy === undefined &&
       'needs all hospitals in every sum, or the server could compare totals with and without a hospital. Remove --minimum, or add --epsilon',
-    steps?.linear?.words &&
+    linearStageIn(terms)?.words &&
       'cannot use word counts, which the linear extractor needs, because the server could use them to look up a rare word such as a name. Use a generative --model for structured extraction',
     counts?.results === 'by-hospital' &&
       'cannot report results by hospital, because the server would see them. Use --results pooled',

@@ -64,6 +64,10 @@ function minContributions({ rule, hostile = 1 }: Pick<AggregationRule, 'rule' | 
   }
 }
 
+/** True for a Byzantine-robust rule. */
+export const isRobust = (aggregation: Aggregation): boolean =>
+  aggregation !== 'fedavg' && minContributions(aggregation) > 1;
+
 /**
  * The minimum number of hospitals for secure aggregation. With two, each could subtract its own contribution from the sum and learn the
  * other's.

@@ -34,6 +34,13 @@ export function senderOf({ id, termsHash }: { readonly id: string; readonly term
 /** A loss. It is bounded so that the weighted mean stays finite. */
 const lossSchema = z.number().min(-1e30).max(1e30);
 
+const tuningShape = {
+  /** After a linear stage: set if a step reads only the key passages of long texts. */
+  readsKeyPassages: z.literal(true).optional(),
+  /** After a linear stage: the offset that the loss adds to each label's logit. */
+  labelOffsets: z.array(z.number().min(-maxLabelOffset).max(maxLabelOffset)).max(1000).optional(),
+};
+
 export const refusalCodeSchema = z.enum([
   'late',
   'duplicate',
@@ -94,6 +101,8 @@ export const federationMessageSchema = z.discriminatedUnion('kind', [
     deadline: z.iso.datetime().nullable(),
     /** The total label counts of the previous round's contributors. */
     labels: labelsSchema,
+    /** Present once the linear stage has been fitted. `hasRandomHead` is true if its head had learned nothing and was not used. */
+    afterLinear: z.strictObject({ ...tuningShape, hasRandomHead: z.boolean() }).optional(),
   }),
   /** Participant → coordinator, with the trained adapter attached (its values, not the update). `loss` is the mean training loss. */
   z.strictObject({
@@ -149,10 +158,7 @@ export const federationMessageSchema = z.discriminatedUnion('kind', [
     /** If the terms fit the head first: the weight of a row with each label, and whether this step trains only the head. */
     labelWeights: z.array(z.number().min(labelWeightRange[0]).max(labelWeightRange[1])).max(1000).optional(),
     isHeadOnly: z.literal(true).optional(),
-    /** After a linear stage: set if the step reads only the key passages of long texts. */
-    readsKeyPassages: z.literal(true).optional(),
-    /** After a linear stage: the offset that the loss adds to each label's logit. */
-    labelOffsets: z.array(z.number().min(-maxLabelOffset).max(maxLabelOffset)).max(1000).optional(),
+    ...tuningShape,
     /** The step after which training restarted with lower learning rates because nothing was learned. Absent without a restart. */
     begunAfter: stepSchema.optional(),
     /** Present with secure aggregation. `part` then counts the steps of all rounds, and `batch` the rows of all hospitals. */

@@ -69,6 +69,8 @@ export const linearTermsSchema = z.strictObject({
   revision: revisionSchema,
   /** The adapter's learning rate is divided by this if the head has learned nothing, so that fine-tuning starts from a random one. */
   tuningFactor: z.number().min(1).max(100).optional(),
+  /** The names of the head's tensors, for training in rounds. Synchronous training lists them with its head-only steps. */
+  headTensors: z.array(z.string().max(400)).min(1).max(2).optional(),
   /** True if the linear model is the final result, and no training steps follow. */
   isFinal: z.literal(true).optional(),
   /** The maximum size of a query or a reply. */
@@ -78,3 +80,12 @@ export const linearTermsSchema = z.strictObject({
     .max(2 ** 28),
 });
 export type LinearTerms = z.infer<typeof linearTermsSchema>;
+
+type WithStage<Stage> = { readonly linear?: Stage | null | undefined };
+
+/** Returns the linear stage of a study's terms or of a recipe's federation, in either training mode. */
+export const linearStageIn = <Stage>({
+  steps,
+  linear,
+}: WithStage<Stage> & { readonly steps?: WithStage<Stage> | null | undefined }): Stage | undefined =>
+  steps?.linear ?? linear ?? undefined;

@@ -40,7 +40,7 @@ type Known = Pick<OfficeSource, 'terms' | 'threshold'> & {
   readonly fineTuning: Training['fineTuning'];
 };
 
-function trainingOf({ recipe, steps, aggregation }: StudyTerms, hospitals: number, rounds: number): Training {
+function trainingOf({ recipe, steps, linear, aggregation }: StudyTerms, hospitals: number, rounds: number): Training {
   const { privacy } = recipe;
   return {
     mode: recipe.split ? 'split' : steps ? 'steps' : 'rounds',
@@ -54,7 +54,7 @@ function trainingOf({ recipe, steps, aggregation }: StudyTerms, hospitals: numbe
       optionClauses('training', { ...recipe, frozenLayers: recipe.keptLayers }),
     ),
     epochs: steps?.linear && steps.fitted.includes('epochs') ? null : (steps?.passes ?? recipe.epochs),
-    linear: steps?.linear ?? null,
+    linear: steps?.linear ?? linear ?? null,
     privacy: privacy ? { ...privacy, isOwn: false } : null,
     from: recipe.from ?? null,
   };

@@ -90,6 +90,7 @@ export async function modelFactsOf(
     layers: config.layers,
     hiddenSize: config.hiddenSize,
     hasLinearHead: hasLinearHead(asked),
+    headTensors: [...asked.headParameterNames],
     hasPublishedHead: head.kind === 'classification' && head.isPublished === true,
     headSteps: isMeasured ? await measureHeadSteps(options, asked, engine) : null,
     adapterBytes: (frozenLayers) => {

@@ -95,7 +95,7 @@ function canCalibrate({ revision }: LinearTask, { counts, positive }: KeptFacts)
 /** Returns the blend of an adapter without word features if it makes almost no mistakes on the validation rows, and otherwise null. */
 function* solvedWithoutWords(task: LinearTask, { model, facts }: KeptModel, heldOut: HeldOut): Fit<FittedBlend | null> {
   const { blendOf } = validationOf(task, { model: { ...model, words: null }, facts });
-  const [fitted] = yield* fitBlends(heldOut, [{ centre: blendOf(facts.scales.map(() => 1)), precision: 1 }]);
+  const [fitted] = yield* fitBlends(heldOut, [{ centre: blendOf(facts.scales.map(() => 1)), precision: 1 }], task);
   return fitted && fitted.loss <= solvedLoss ? fitted : null;
 }
 
@@ -117,7 +117,7 @@ function* withWords(task: LinearTask, kept: KeptModel, heldOut: HeldOut): Fit<Fi
   // The prior weight of the adapter's logits. Fine-tuning tends to calibrate them, so the weight is expected between the linear head's
   // scale and 1, and their geometric mean is used.
   const centre = validationOf(task, kept).blendOf(scales.map((scale) => (isTuned ? scale : Math.sqrt(scale))));
-  const [fitted] = counts.validationRows > 0 ? yield* fitBlends(heldOut, [{ centre, precision: 1 }]) : [];
+  const [fitted] = counts.validationRows > 0 ? yield* fitBlends(heldOut, [{ centre, precision: 1 }], task) : [];
   return fitted ?? { blend: centre, loss: 0 };
 }
 
@@ -144,7 +144,7 @@ function* successorOf(task: LinearTask, kept: KeptModel, tuned: NamedTensors): F
   if (!canCalibrate(task, facts) || before === Infinity)
     return fitted.loss + (facts.isTuned ? 0 : chanceLoss) < before ? fitted : null;
 
-  const alone = yield* solvedWithoutWords(task, kept, whole.heldOut);
+  const alone = task.hasFewSums?.() ? null : yield* solvedWithoutWords(task, kept, whole.heldOut);
   if (alone) return { ...whole, words: null, ...alone };
   if (isClearlyBelow(fitted.loss, before)) return fitted;
   // An adapter that did not start from the kept head cannot be averaged with it.
@@ -177,13 +177,19 @@ export function* chooseModel(task: LinearTask, kept: KeptModel, tuned: NamedTens
   };
 }
 
+/** Combines the adapter with the linear stage without any sum, as if there were no validation rows. The result is not calibrated. */
+export function chooseUnvalidated(task: LinearTask, { model, facts }: KeptModel, tuned: NamedTensors): Fit<KeptModel> {
+  return chooseModel(task, { model, facts: { ...facts, counts: { ...facts.counts, validationRows: 0 } } }, tuned);
+}
+
 /**
  * Returns the model to keep after a later round of a study. The round's adapter is combined with the linear stage, as in `train`, because
  * combining it with the previous round's model would fit the same validation rows again and again. That model stays if it is clearly better.
  */
 export function* chooseAgain(task: LinearTask, stage: KeptModel, kept: KeptModel, tuned: NamedTensors): Fit<KeptModel> {
   const rows = stage.facts.counts.validationRows;
-  const before = rows > 0 ? yield* validationLoss(kept, validationOf(task, kept)) : Infinity;
+  if (kept.facts.counts.validationRows === 0) return yield* chooseModel(task, stage, tuned);
+  const before = yield* validationLoss(kept, validationOf(task, kept));
   const next = yield* chooseModel(task, stage, tuned);
   return next === stage || isClearlyBelow(before, rows * next.facts.loss) ? kept : next;
 }

@@ -1,5 +1,6 @@
 // Blends the held-out logits of several models (stacking: Wolpert 1992), and fits calibration and thresholds on histograms of the blend.
 
+import { expectDefined } from '../../base/expect.ts';
 import type { NamedTensor } from '../../base/named-tensors.ts';
 import { classTarget, type Targeted } from '../../model/objectives/objective.ts';
 import type { Decision } from '../../protocol/results/decision.ts';
@@ -8,7 +9,7 @@ import type { Evaluator } from '../evaluation/evaluation.ts';
 import { reader } from './fit-vocabulary.ts';
 import { inLockstep, minimise, type Evaluation, type Position } from './lbfgs.ts';
 import { isSoftmax, outputCount, toClasses, type Outputs } from './outputs.ts';
-import { binCount, binWidth, sum, wideUnits, type Fit } from './sums.ts';
+import { binCount, binWidth, sum, wideUnits, type Fit, type Pace } from './sums.ts';
 
 /** Describes rows that the blended models were not trained on, and the tensors that sites need to score them. */
 export type HeldOut = {
@@ -84,7 +85,50 @@ function blendSearch({ outputs, prior }: HeldOut, { centre, precision }: BlendPr
 /** `loss` is summed over the held-out rows and includes the prior's penalty. */
 export type FittedBlend = { readonly blend: Blend; readonly loss: number };
 
-export function* fitBlends(heldOut: HeldOut, priors: readonly BlendPrior[]): Fit<readonly FittedBlend[]> {
+/** The logarithms of the factors that a grid tries for the language model's weight and for that of the word models. */
+const gridWeights = [0, -0.5, 0.5, -1, 1, -2];
+/** The shares of the label prior that a grid adds to the offsets. */
+const gridOffsets = [0, -0.5, 0.5];
+
+/** Fits the blends with one sum, by trying a grid of the variables that all labels share. */
+function* bestOnGrid(heldOut: HeldOut, priors: readonly BlendPrior[]): Fit<readonly FittedBlend[]> {
+  const count = heldOut.prior.length;
+  const grids = priors.map((prior) => {
+    const [search, { centre }] = [blendSearch(heldOut, prior), prior];
+    const shared = centre.length / count;
+    const hasWords = centre.subarray(count, -count).some((weight) => weight !== 0);
+    return gridWeights.flatMap((ofModel) =>
+      (hasWords ? gridWeights : [0]).flatMap((ofWords) =>
+        gridOffsets.map((offset) => {
+          const point = new Float64Array(shared + centre.length).fill(ofWords, 1, shared - 1);
+          [point[0], point[shared - 1]] = [ofModel, offset];
+          return {
+            blend: search.blendAt(point),
+            lossOf: (total: Evaluation) => search.evaluationAt(point, total).value,
+          };
+        }),
+      ),
+    );
+  });
+  const totals = [
+    ...(yield* evaluateBlends(
+      heldOut,
+      grids.flat().map(({ blend }) => blend),
+    )),
+  ];
+  return grids.map((grid) =>
+    grid
+      .map(({ blend, lossOf }) => ({ blend, loss: lossOf(expectDefined(totals.shift(), 'total')) }))
+      .reduce((best, one) => (one.loss < best.loss ? one : best)),
+  );
+}
+
+export function* fitBlends(
+  heldOut: HeldOut,
+  priors: readonly BlendPrior[],
+  { hasFewSums }: Pace,
+): Fit<readonly FittedBlend[]> {
+  if (hasFewSums?.()) return yield* bestOnGrid(heldOut, priors);
   const searches = priors.map((prior) => ({ ...blendSearch(heldOut, prior), losses: new Map<Float64Array, number>() }));
   function* evaluate(positions: readonly Position[]): Fit<readonly (Evaluation | null)[]> {
     const blends = searches.flatMap(({ blendAt }, at) => (positions[at] ? [blendAt(positions[at].point)] : []));

@@ -12,7 +12,7 @@ import { fitBlends, fitDecisions, type Blend, type HeldOut } from './fit-blend.t
 import { fitParts, type FittedPart, type FittedParts, type RowCounts } from './fit-parts.ts';
 import { mixOfCounts, priorShare } from './label-prior.ts';
 import { isSoftmax, toClasses, toOutputs, type Outputs } from './outputs.ts';
-import type { Fit } from './sums.ts';
+import type { Fit, Pace } from './sums.ts';
 import type { Form } from '../../protocol/tasks/fields/form.ts';
 import { fitExtractor } from '../fields/fit-extractor.ts';
 
@@ -46,14 +46,15 @@ export type KeptFacts = {
 
 export type KeptModel = { readonly model: CompleteModel; readonly facts: KeptFacts };
 
-export type LinearTask = Pick<Evaluator, 'labels' | 'fitDecision'> & {
-  readonly isMultiLabel: boolean;
-  readonly revision?: Revised['revision'];
-  /** The names of the head's weight and bias among the adapter's tensors. A decoder's head has no bias. */
-  readonly headTensors: readonly string[];
-  /** Set for structured extraction, whose linear stage fits the linear extractor instead. */
-  readonly form?: Form | undefined;
-};
+export type LinearTask = Pick<Evaluator, 'labels' | 'fitDecision'> &
+  Pace & {
+    readonly isMultiLabel: boolean;
+    readonly revision?: Revised['revision'];
+    /** The names of the head's weight and bias among the adapter's tensors. A decoder's head has no bias. */
+    readonly headTensors: readonly string[];
+    /** Set for structured extraction, whose linear stage fits the linear extractor instead. */
+    readonly form?: Form | undefined;
+  };
 
 export const hasBias = ({ headTensors }: LinearTask): boolean => headTensors.length > 1;
 
@@ -213,13 +214,14 @@ export function* fitLinearStage(task: LinearTask, initial: NamedTensors, countsW
     width,
     hasFolds: true,
     revision: task.revision,
+    hasFewSums: task.hasFewSums,
     lacksBias: !hasBias(task),
   });
   const { outputs, counts } = fitted;
   const { heldOut, meanOf, priorLoss } = outOfFold(fitted);
 
   const priors = [meanOf(['head'], 1), meanOf(blended, 1)].map((centre) => ({ centre, precision: 0.2 }));
-  const [headOnly, all] = yield* fitBlends(heldOut, priors);
+  const [headOnly, all] = yield* fitBlends(heldOut, priors, task);
   if (!headOnly || !all) throw new TypeError('a blend is missing');
   const hasWords = countsWords && all.loss + costOfWords < headOnly.loss;
   const best = hasWords ? all : headOnly;

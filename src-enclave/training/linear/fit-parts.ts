@@ -11,7 +11,7 @@ import { fitVocabularies, reader, type KindVocabulary } from './fit-vocabulary.t
 import { balancedWeights } from './label-prior.ts';
 import { inLockstep, minimise, type Evaluation, type Position } from './lbfgs.ts';
 import { isSoftmax, outputCount, type LabelSpace, type Outputs } from './outputs.ts';
-import { folds, sum, wideUnits, type Fit } from './sums.ts';
+import { folds, sum, wideUnits, type Fit, type Pace } from './sums.ts';
 
 /**
  * `penalty` multiplies half the squared norm of the weights, and is added to a loss that is summed over rows. `maxEvaluations` limits the
@@ -24,6 +24,9 @@ export const settings = {
   baseline: { penalty: 0.05, maxEvaluations: 24 },
 };
 
+/** The limit on evaluations if the hospitals take turns being online. */
+const fewEvaluations = 6;
+
 /** A finding's few terms carry the whole norm of a row, so they need a stronger penalty than the dense word models of release 0.2.0. */
 const sparsePenalty = 3;
 
@@ -33,21 +36,22 @@ function penaltyOf(part: LinearPart, outputs: Outputs, { revision }: Revised): n
   return revision && (part === 'words' || part === 'chars') ? sparsePenalty : settings[part].penalty;
 }
 
-export type PartsOptions = LabelSpace & {
-  readonly parts: readonly LinearPart[];
-  /** The length of the encoder's vectors, or 0 without a head. */
-  readonly width: number;
-  /** The names of the classes. With two classes they help to decide which one is the finding. */
-  readonly labels?: readonly string[];
-  /**
-   * The minimum number of people whose texts must contain a term for it to enter the vocabulary. The default suits a model that is saved.
-   */
-  readonly minPeople?: number;
-  readonly hasFolds: boolean;
-  /** True for a decoder's head, which has no bias in transformers. */
-  readonly lacksBias?: boolean;
-  readonly revision?: Revised['revision'];
-};
+export type PartsOptions = LabelSpace &
+  Pace & {
+    readonly parts: readonly LinearPart[];
+    /** The length of the encoder's vectors, or 0 without a head. */
+    readonly width: number;
+    /** The names of the classes. With two classes they help to decide which one is the finding. */
+    readonly labels?: readonly string[];
+    /**
+     * The minimum number of people whose texts must contain a term for it to enter the vocabulary. The default suits a model that is saved.
+     */
+    readonly minPeople?: number;
+    readonly hasFolds: boolean;
+    /** True for a decoder's head, which has no bias in transformers. */
+    readonly lacksBias?: boolean;
+    readonly revision?: Revised['revision'];
+  };
 
 /** Totals over the training rows of all sites. `labels` has the rows of each class. */
 export type RowCounts = {
@@ -165,7 +169,7 @@ function* describeParts(options: PartsOptions, models: number) {
   const kinds = [...new Set(options.parts.map(kindOf))].filter((kind) => kind !== 'head');
   const vocabularies = yield* fitVocabularies(kinds, { people, minPeople, outputs: count });
   const asked = vocabularies.filter(({ kind }) => options.parts.includes(kind));
-  const weighed = options.revision ? yield* withCounting(asked, outputs) : asked;
+  const weighed = options.revision ? yield* withCounting(asked, outputs, options) : asked;
   const factors = yield* fitRatios(weighed, outputs, { ...counts, models, revision: options.revision });
 
   // The fixed-point scale cannot overflow: a row adds at most its weight times its norm to a gradient, and the weights add up to the number
@@ -253,7 +257,9 @@ export function* fitParts(options: PartsOptions): Fit<FittedParts> {
 
   const searches = parts.flatMap(({ name, width }) =>
     Array.from({ length: models }, () =>
-      minimise(new Float64Array((width + 1) * count), settings[name].maxEvaluations),
+      minimise(new Float64Array((width + 1) * count), () =>
+        options.hasFewSums?.() ? fewEvaluations : settings[name].maxEvaluations,
+      ),
     ),
   );
   const points = yield* inLockstep(searches, evaluate);

@@ -8,7 +8,7 @@ import { minTermPeople, recipeRevision, type Revised } from '../../protocol/wire
 import { labelEntropy } from '../collapse-detection.ts';
 import { reader, type KindVocabulary } from './fit-vocabulary.ts';
 import { outputCount, type Outputs } from './outputs.ts';
-import { folds, sum, wideUnits, type Fit } from './sums.ts';
+import { folds, sum, wideUnits, type Fit, type Pace } from './sums.ts';
 
 /** The maximum number of words, and of character n-grams, that have a weight for one label. */
 const maxTermsOfLabel = 500;
@@ -152,6 +152,7 @@ const costOfPlain = { factor: 1.02, nats: 10 };
 export function* withCounting(
   vocabularies: readonly KindVocabulary[],
   outputs: Outputs,
+  { hasFewSums }: Pace,
 ): Fit<readonly KindVocabulary[]> {
   const scoped = (one: KindVocabulary): KindVocabulary => ({
     ...one,
@@ -159,7 +160,7 @@ export function* withCounting(
     tensors: [...one.tensors, [`${one.kind}/scoped`, vectorOf(Float32Array.of(1))]],
   });
   const [words] = vocabularies;
-  if (words === undefined) return [];
+  if (words === undefined || hasFewSums?.()) return vocabularies.map(scoped);
   const [ofPlain, ofScoped] = [yield* informationOf(words, outputs), yield* informationOf(scoped(words), outputs)];
   const isPlain = ofPlain > costOfPlain.factor * ofScoped + costOfPlain.nats;
   return vocabularies.map((one) => (isPlain ? { ...one, counting: 'plain' } : scoped(one)));

@@ -38,16 +38,18 @@ function newtonDirection(gradient: Float64Array, steps: readonly Step[]): Float6
   return direction;
 }
 
-export function* minimise(start: Float64Array, maxEvaluations: number): Search {
+/** @param limit The maximum number of evaluations, which a function can lower during the search. */
+export function* minimise(start: Float64Array, limit: number | (() => number)): Search {
+  const maxEvaluations = typeof limit === 'number' ? () => limit : limit;
   let here = { point: start, ...(yield start) };
   let evaluations = 1;
   let steps: readonly Step[] = [];
-  while (evaluations < maxEvaluations) {
+  while (evaluations < maxEvaluations()) {
     const direction = newtonDirection(here.gradient, steps);
     const slope = dot(direction, here.gradient);
     if (!(slope > 0)) break;
     let next = here;
-    for (let length = 1; next === here && evaluations < maxEvaluations; length /= 2, evaluations++) {
+    for (let length = 1; next === here && evaluations < maxEvaluations(); length /= 2, evaluations++) {
       const point = addTimes(here.point.slice(), -length, direction);
       const tried = yield point;
       if (tried.value <= here.value - 1e-4 * length * slope) next = { point, ...tried };

@@ -12,6 +12,14 @@ export type SumRequest = Question & { readonly length: number };
 /** A fit yields requests and receives the contributions of all sites, added modulo 2^32. */
 export type Fit<Result> = Generator<SumRequest, Result, Uint32Array>;
 
+export type Pace = {
+  /**
+   * Returns true if the hospitals take turns being online, so that each sum takes long. A fit then gives up a little accuracy for fewer sums.
+   * This may become true during a fit.
+   */
+  readonly hasFewSums?: (() => boolean) | undefined;
+};
+
 /** Integers that are added up. A `wide` total may reach 2^47 and takes two words; a `narrow` one may reach 2^31. */
 export type Sums = { readonly wide?: readonly Integers[]; readonly narrow?: readonly Integers[] };
 type Integers = ArrayLike<number>;

@@ -19,6 +19,7 @@ import { correctGuessesPerHundred } from '../privacy/epsilon-choice.tsx';
 import { canWorkOutOthers } from '../privacy/who-sees.tsx';
 import { useCountSentences, type TermsReader } from '../counts/study-count-words.ts';
 import { UnattestedNote } from './unattested.tsx';
+import { linearStageIn } from '../../../src-enclave/protocol/wire/linear-sums.ts';
 
 /** The maximum number of label definitions shown. More would push the agreement form off the screen. */
 const meaningsShown = 8;
@@ -48,7 +49,7 @@ export function PlainTerms({
   const trained = [
     t('studies.plain.learns', { count: hospitals.length - 1, others: format.count(hospitals.length - 1) }),
     leaves,
-    ...(steps?.linear?.words ? [t('studies.plain.wordCounts', { people: format.count(minTermPeople) })] : []),
+    ...(linearStageIn(terms)?.words ? [t('studies.plain.wordCounts', { people: format.count(minTermPeople) })] : []),
     epsilon === null
       ? t('studies.plain.noNoise')
       : t(recipe.split ? 'privacy.plainSplit' : 'privacy.plain', {
