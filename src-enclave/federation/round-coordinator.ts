@@ -2,6 +2,7 @@
 // runs before round 1 is announced. Each round's average is then combined with it and published, and the next round trains on from the
 // average itself.
 
+import { withServerRate } from '../aggregation/server-rate.ts';
 import { expectDefined } from '../base/expect.ts';
 import type { NamedTensors } from '../base/named-tensors.ts';
 import { underPrefix, withPrefix } from '../training/linear/sums.ts';
@@ -91,7 +92,10 @@ export abstract class RoundCoordinator<State extends CoordinatorState> extends L
   /** Ends the round with the hospitals' average, once that has been combined with the linear stage, if there is one. */
   protected concludeRound(average: NamedTensors, outcome: RoundOutcome, contributors: readonly string[]): void {
     if (!this.linear?.facts) return this.#publish(average, outcome);
-    this.#average = average;
+    const { maxServerRate = 1, task } = expectDefined(this.linearPlan, 'linear plan');
+    const rate = this.linear.facts.hasRandomHead ? 1 : Math.min(maxServerRate, Math.sqrt(contributors.length));
+    // The head is already fitted, and its updates mostly follow each hospital's label frequencies.
+    this.#average = withServerRate(this.values, average, rate, task.headTensors);
     this.state = { ...this.state, aggregated: outcome };
     this.beginChoice(contributors);
   }

@@ -1,6 +1,7 @@
 // The one place that decides how a new run or study trains. It is pure, and it does not know which command called it: the result
 // depends only on the options, the model and the data. A run that is resumed reads its recipe instead (stored.ts).
 
+import { maxServerRate } from '../aggregation/server-rate.ts';
 import { deltaFor } from '../privacy/plan-noise.ts';
 import { fallbackDelta } from '../protocol/dp/dp-plan.ts';
 import { tuningFactor, withTuningRate } from '../protocol/options/default-hyperparameters.ts';
@@ -167,7 +168,9 @@ function stageBeforeRounds(recipe: Recipe, federation: FederationOptions, inputs
   )
     return undefined;
   const { isFinal: _isFinal, ...linear } = linearStageOf(recipe, federation, inputs);
-  return { ...linear, headTensors: [...inputs.model.headTensors] };
+  const { aggregation } = federation;
+  const isMean = aggregation === 'fedavg' || (aggregation.rule === 'mean' && aggregation.server === undefined);
+  return { ...linear, headTensors: [...inputs.model.headTensors], ...(isMean && { maxServerRate }) };
 }
 
 function inRounds(recipe: Recipe, federation: FederationOptions, inputs: Inputs): Recipe {

@@ -31,10 +31,18 @@ describe.each([
       });
   });
 
+  it('extends the adapter’s mean update by the server’s learning rate', async () => {
+    const study = new LinearRounds({ isSecure, maxServerRate: 1.5 });
+    await study.together();
+    expect(study.hospital(0).trained.map(({ gain }) => gain)).toEqual(
+      [0, 1.5, 3].map((gain) => expect.closeTo(gain, 3)),
+    );
+  });
+
   it('needs few sums if the hospitals are never online together', async () => {
     const study = new LinearRounds({ isSecure, words: true });
     await study.inTurns();
-    expect(study.hospital(0).sums).toBeLessThanOrEqual(17);
+    expect(study.hospital(0).sums).toBeLessThanOrEqual(25);
     expect(study.models.map(({ decision }) => decision?.rows)).toEqual([undefined, undefined, 100]);
     expect(study.models.at(-1)?.adapter.get('gain')?.values[0]).toBeCloseTo(3, 3);
     expect(study.models.at(-1)?.words?.terms.length).toBeGreaterThan(10);

@@ -18,10 +18,15 @@ import { deliver, fakeClock, memoryJournal, planHash } from './toy-federation.ts
 export const shape = shapes.binary;
 export const deadlineMs = 600_000;
 
-type Setting = { readonly isSecure: boolean; readonly words?: boolean; readonly abstaining?: number };
+type Setting = {
+  readonly isSecure: boolean;
+  readonly words?: boolean;
+  readonly abstaining?: number;
+  readonly maxServerRate?: number;
+};
 
-const termsOf = ({ words = false }: Setting) =>
-  ({ words, revision: 2, maxBytes: maxSumBytes({ outputs: 2, width, words }) }) as const;
+const termsOf = ({ words = false, maxServerRate }: Setting) =>
+  ({ words, maxServerRate, revision: 2, maxBytes: maxSumBytes({ outputs: 2, width, words }) }) as const;
 
 /** A hospital whose training raises the adapter's gain by 1, which makes the model better in each round. */
 function toyHospital(place: number, setting: Setting) {

@@ -212,10 +212,11 @@ function training({ recipe, rounds, steps, linear = steps?.linear }: StudyTerms)
   ];
 }
 
-function linearStage({ words, isFinal, revision }: LinearTerms, isInRounds: boolean): Sentence {
+function linearStage({ words, isFinal, revision, maxServerRate }: LinearTerms, isInRounds: boolean): Sentence {
   return sentences(
     sentence(words ? 'terms.linear.stage' : 'terms.linear.headOnly'),
     sentence(isFinal ? 'terms.linear.isFinal' : revision ? 'terms.linear.thenCombined' : 'terms.linear.thenSteps'),
+    maxServerRate !== undefined && sentence('terms.linear.serverRate', { rate: maxServerRate }),
     sentence(isInRounds ? 'terms.linear.inRounds' : 'terms.linear.abandoned'),
   );
 }

@@ -71,6 +71,8 @@ export const linearTermsSchema = z.strictObject({
   tuningFactor: z.number().min(1).max(100).optional(),
   /** The names of the head's tensors, for training in rounds. Synchronous training lists them with its head-only steps. */
   headTensors: z.array(z.string().max(400)).min(1).max(2).optional(),
+  /** For training in rounds: the largest factor by which the server extends the adapter's mean update (aggregation/server-rate.ts). */
+  maxServerRate: z.number().min(1).max(2).optional(),
   /** True if the linear model is the final result, and no training steps follow. */
   isFinal: z.literal(true).optional(),
   /** The maximum size of a query or a reply. */

@@ -24,8 +24,8 @@ export const settings = {
   baseline: { penalty: 0.05, maxEvaluations: 24 },
 };
 
-/** The limit on evaluations if the hospitals take turns being online. */
-const fewEvaluations = 6;
+/** The limit on evaluations if the hospitals take turns being online. With eight, the head learned nothing of the sample letters. */
+const fewEvaluations = 14;
 
 /** A finding's few terms carry the whole norm of a row, so they need a stronger penalty than the dense word models of release 0.2.0. */
 const sparsePenalty = 3;
@@ -258,7 +258,7 @@ export function* fitParts(options: PartsOptions): Fit<FittedParts> {
   const searches = parts.flatMap(({ name, width }) =>
     Array.from({ length: models }, () =>
       minimise(new Float64Array((width + 1) * count), () =>
-        options.hasFewSums?.() ? fewEvaluations : settings[name].maxEvaluations,
+        Math.min(options.hasFewSums?.() ? fewEvaluations : Infinity, settings[name].maxEvaluations),
       ),
     ),
   );

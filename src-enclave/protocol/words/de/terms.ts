@@ -73,7 +73,8 @@ export const terms = {
     abandoned:
       'Fällt ein Krankenhaus in dieser Stufe endgültig aus, werden die Summen nicht wiederholt, und der Kopf wird in Schritten trainiert',
     inRounds:
-      'Krankenhäuser, die nicht gleichzeitig online sind, verbinden sich für diese Summen jeweils bis zu etwa 20 weitere Male. Ein Krankenhaus mit eigenem ε nimmt an ihnen nicht teil. Fällt ein Krankenhaus in dieser Stufe endgültig aus, beginnen die Runden ohne lineare Stufe',
+      'Krankenhäuser, die nicht gleichzeitig online sind, verbinden sich für diese Summen jeweils bis zu etwa 25 weitere Male. Ein Krankenhaus mit eigenem ε nimmt an ihnen nicht teil. Fällt ein Krankenhaus in dieser Stufe endgültig aus, beginnen die Runden ohne lineare Stufe',
+    serverRate: 'Der Server multipliziert das mittlere Update des Adapters mit bis zu {{rate}}',
     unclipped: 'der Server kann den Anteil eines Krankenhauses an den Summen der linearen Stufe nicht begrenzen',
     wordList:
       'das fertige Modell enthält die Wörter und Zeichen-n-Gramme, die bei {{people}} oder mehr Personen vorkommen, mit Gewichten, die zeigen, zu welchen Labels sie gehören. Geben Ihre Daten nicht an, zu wem eine Zeile gehört, zählt jede Zeile als eine Person',

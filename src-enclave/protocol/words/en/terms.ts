@@ -72,7 +72,8 @@ export const terms = {
     abandoned:
       'If a hospital drops out of this stage permanently, the stage’s sums are not repeated, and the head is trained in synchronous steps instead',
     inRounds:
-      'Hospitals that are not online together each connect up to about 20 more times for these sums. A hospital with its own ε takes no part in them. If a hospital drops out of this stage permanently, the rounds begin without a linear stage',
+      'Hospitals that are not online together each connect up to about 25 more times for these sums. A hospital with its own ε takes no part in them. If a hospital drops out of this stage permanently, the rounds begin without a linear stage',
+    serverRate: 'The server multiplies the adapter’s mean update by up to {{rate}}',
     unclipped: 'the server cannot clip an individual hospital’s contribution to the sums of the linear stage',
     wordList:
       'the resulting model lists the words and character n-grams that occur in the texts of {{people}} or more people, with weights that show which labels they are associated with. If your data has no patient ID, every row counts as one person',
