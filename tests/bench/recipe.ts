@@ -2,7 +2,8 @@
 // baseline.
 // Usage: node tests/bench/recipe.ts DATA_FOLDER [--tasks cancer,rare] [--seeds 1,2,3] [--settings 'A;B'] [--with 'FLAGS'] [--rows N] [--test N]
 // Each of the settings is a command with its flags; `train` alone is the defaults. `study` deals the rows to four non-IID hospitals and
-// runs `serve` and `join` with secure aggregation. --with is added to all of them. --rows trains on so many
+// runs `serve` and `join` with secure aggregation. `turns` is such a study in rounds, without secure aggregation, with one hospital
+// online at a time. --with is added to all of them. --rows trains on so many
 // rows, other ones for each seed, in place of a set's training part; --test tests on at most so many.
 
 import { spawn } from 'node:child_process';
@@ -213,7 +214,7 @@ async function run(args: readonly string[]): Promise<RunResult> {
 const hospitals = ['ash', 'birch', 'cedar', 'dahlia'];
 
 /** Deals the training rows as `simulate` does by default, with label skew (Dirichlet, α = 0.5). Held-out rows are dealt in turn. */
-async function study(given: readonly string[], { file, flags, split }: Data, seed: number) {
+async function study(given: readonly string[], { file, flags, split }: Data, seed: number, takesTurns: boolean) {
   const folder = mkdtempSync(join(scratch, 'study-'));
   const [, task = '', ...columns] = words(flags);
   const column = columns.at(-1) ?? '';
@@ -234,10 +235,12 @@ async function study(given: readonly string[], { file, flags, split }: Data, see
     writeFileSync(join(folder, `${name}.json`), JSON.stringify({ train, val, test, labels: split.labels }));
     return [name, ['--data', resolve(file), '--split', `${name}.json`, ...columns]] as const;
   });
-  const terms = `--task ${task} --together steps --secure-aggregation --results pooled --seed ${seed}`;
+  const mode = takesTurns ? '--together rounds' : '--together steps --secure-aggregation --results pooled';
+  const terms = `--task ${task} ${mode} --seed ${seed}`;
   const startMs = performance.now();
   const { view, saved } = await runRealStudy({
     folder,
+    takesTurns,
     study: [...words(terms), '--labels', split.labels.join(), ...given],
     hospitals: Object.fromEntries(joining),
   });
@@ -301,8 +304,13 @@ for (const task of values.tasks.split(','))
       const data = ['--data', file, '--split', splitFile, ...words(flags)];
       const [command = '', ...given] = words(settings);
       const { model, linear, baseline, outcome, seconds, adapter } =
-        command === 'study'
-          ? await study([...given, ...words(values.with)], { file, flags, split: { ...split, train, val, test } }, seed)
+        command === 'study' || command === 'turns'
+          ? await study(
+              [...given, ...words(values.with)],
+              { file, flags, split: { ...split, train, val, test } },
+              seed,
+              command === 'turns',
+            )
           : await here([command, ...given, ...data, ...words(values.with), '--seed', String(seed), '--out', out]);
       print([task, settings, seed, ...[model, linear, baseline].flatMap(figures), outcome ?? '', seconds.toFixed(0)]);
       if (adapter === null) continue;

@@ -5,6 +5,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { z } from 'zod';
+import { createSerialQueue } from '../../src-enclave/base/serial-queue.ts';
 import { officeViewSchema } from '../../src-enclave/protocol/study/office.ts';
 import { builtProgram } from './built-programs.ts';
 import { startServer } from './federation/server-process.ts';
@@ -20,19 +21,31 @@ export type RealStudy = {
   readonly hospitals: Readonly<Record<string, readonly string[]>>;
   /** Called with each hospital's process. If it is killed, the hospital joins again. */
   readonly onJoin?: (hospital: string, child: ChildProcess) => void;
+  /** If set, one hospital is online at a time. Its process is killed as soon as it waits for another hospital. */
+  readonly takesTurns?: boolean;
 };
 
 /** Returns the office's view at the end, and the folders of the rounds that it saved. */
-export async function runRealStudy({ folder, study, hospitals, onJoin }: RealStudy) {
+export async function runRealStudy({ folder, study, hospitals, onJoin, takesTurns }: RealStudy) {
   const stop = new AbortController();
   const place = { cwd: folder, env: { ...process.env, CLOISTER_HOME: join(folder, 'store') }, signal: stop.signal };
-  async function run(args: readonly string[], onStart?: (child: ChildProcess) => void): Promise<unknown> {
+  const inTurn = createSerialQueue();
+  async function start(args: readonly string[], hasTurn: boolean, onStart?: (child: ChildProcess) => void) {
     const child = spawn(process.execPath, [builtProgram('cloister'), ...args, '--json'], place);
     const ended = new Promise<number | null>((resolve) => child.on('exit', resolve).on('error', resolve));
     let printed = '';
-    child.stdout.setEncoding('utf8').on('data', (chunk: string) => (printed += chunk));
+    child.stdout.setEncoding('utf8').on('data', (chunk: string) => {
+      printed += chunk;
+      if (hasTurn && /"hospitals":\[".*"kind":"waiting"/.test(chunk)) child.kill('SIGKILL');
+    });
     onStart?.(child);
     const [errors, code] = await Promise.all([text(child.stderr), ended]);
+    return { errors, code, printed };
+  }
+  async function run(args: readonly string[], onStart?: (child: ChildProcess) => void): Promise<unknown> {
+    const { errors, code, printed } = await (takesTurns && args[0] === 'join'
+      ? inTurn(() => start(args, true, onStart))
+      : start(args, false, onStart));
     if (code === null && !stop.signal.aborted) return await run(args, onStart);
     if (code !== 0) throw new Error(`${args.join(' ')} failed: ${errors}${printed.slice(-1000)}`);
     return JSON.parse(printed.trim().split('\n').at(-1) ?? '');
