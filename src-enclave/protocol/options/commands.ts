@@ -3,12 +3,12 @@
 
 import { choice, parsed, text, toggle, whole } from './option.ts';
 import {
-  acceleratorOptions,
   adapterOptions,
   computeOptions,
   dataOptions,
   descriptionOptions,
   privacyOptions,
+  protectionOptions,
   registeredOptions,
   shieldingOptions,
   simulationOptions,
@@ -67,7 +67,8 @@ export const commandOptions = {
   simulate: {
     ...trainingRows,
     'Model and adapter:': adapterOptions,
-    'Federation:': { ...simulationOptions, ...acceleratorOptions, ...computeOptions },
+    'Federation:': { ...simulationOptions, ...computeOptions },
+    'Protections (these do not change the training mode):': { ...protectionOptions, ...shieldingOptions },
     'Training:': { ...trainingOptions, words, answers },
     'Differential privacy:': { ...privacyOptions, ...descriptionOptions },
     'Output:': runFolder,

@@ -85,10 +85,12 @@ function conflictsOf(choices: Choices): readonly Conflict[] {
     ['together', !isPlain && together === 'steps' && `steps cannot be combined with ${flag}`],
     ['weights', isSplit && (choices.weights ?? 'stored') !== 'stored' && 'needs --method federated'],
     ['engine', !isPlain && engine === 'tfjs' && `cannot be tfjs with ${flag}`],
-    ['accelerator', acceleratorProblem(method === 'shielded', choices)],
+    ['accelerator', acceleratorProblem(method === 'shielded' || choices.shielded === true, choices)],
+    ['shielded', choices.shielded === true && isSplit && `cannot be combined with ${flag}: this is not implemented`],
+    ['engine', isPlain && choices.shielded === true && engine === 'tfjs' && 'cannot be tfjs with --shielded'],
     // Only simulations are checked here. A study's aggregation rule is validated with its terms, which hospitals check too.
     [
-      'aggregate',
+      choices.secureAggregation === true && aggregate === null ? 'secureAggregation' : 'aggregate',
       'hospitals' in choices &&
         typeof choices.hospitals === 'number' &&
         aggregationProblem(ruleOf(choices) ?? 'fedavg', {
@@ -190,7 +192,8 @@ export function impliesRounds(choices: Choices, given: readonly string[]): boole
  * Returns the rule from `--aggregate`. In synchronous training, secure aggregation is forced in two cases: with differential privacy,
  * because each hospital adds only a share of the noise, and on Flower, which supports nothing else.
  */
-export function ruleOf({ aggregate = null, together, epsilon, flower = null }: Choices): AggregationRule | null {
-  const needsMasks = together === 'steps' && (epsilon !== null || flower !== null);
+export function ruleOf(choices: Choices): AggregationRule | null {
+  const { aggregate = null, secureAggregation = false, together, epsilon, flower = null } = choices;
+  const needsMasks = secureAggregation || (together === 'steps' && (epsilon !== null || flower !== null));
   return needsMasks ? { ...(aggregate ?? defaultAggregation), secure: true } : aggregate;
 }

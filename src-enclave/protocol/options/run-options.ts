@@ -139,7 +139,7 @@ export function resolveRunOptions(
   expectExtractorOptions(shared.task, surroundings.given, choices.model);
   // If the user sets either learning rate, neither rate is adjusted automatically.
   const hasRates = choices.learningRate !== null || choices.headLearningRate !== null;
-  const isShielded = 'method' in choices ? choices.method === 'shielded' : choices.shielded;
+  const isShielded = choices.shielded || ('method' in choices && choices.method === 'shielded');
   const usual = defaultHyperparameters({ ...choices, ...shared });
   const headLearningRate = choices.headLearningRate ?? (isHead ? choices.learningRate : null) ?? usual.headLearningRate;
   // As in the SPF paper, LoRA goes on the attention output projection when attention heads are trained directly.
@@ -187,8 +187,9 @@ type FederationMode = Pick<SimulateOptions, 'together' | 'aggregate'>;
 
 function federationModeOf(choices: SimulateChoices, given: readonly string[]): FederationMode {
   const { together, method } = choices;
+  // Pads select rounds only in a study, where released scripts rely on that.
   return {
-    together: together ?? (impliesRounds(choices, given) ? 'rounds' : null),
+    together: together ?? (impliesRounds({ ...choices, channel: 'keystream' }, given) ? 'rounds' : null),
     aggregate: ruleOf(choices) ?? (method === 'split' ? 'fedavg' : defaultAggregation),
   };
 }

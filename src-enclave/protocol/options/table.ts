@@ -303,6 +303,14 @@ export const simulationOptions = {
   ),
 };
 
+/** The protections that simulations and studies share. */
+export const protectionOptions = {
+  secureAggregation: toggle('use secure aggregation, so that the server sees only the total of all hospitals’ updates'),
+  channel: choice('<mode>', ['keystream', 'pad'], 'encryption of the connection: keystream, or pad for one-time pads', {
+    default: 'keystream',
+  }),
+};
+
 export const studyOptions = {
   title: text('<text>', 'title of the study', { isNeeded: true }),
   office: text('<text>', 'name of the study office, which runs the study and signs its invitations', {
@@ -324,7 +332,7 @@ export const studyOptions = {
     'in split training, keep the adapter on the server, which serves predictions instead of sending it; the operator can read it unless the state disk is encrypted',
   ),
   secureAggregation: toggle(
-    'use secure aggregation, so that the server sees only the total of all hospitals’ updates; same as --aggregate secure. Trains in rounds unless you pass --together steps',
+    `${protectionOptions.secureAggregation.help}; same as --aggregate secure. Trains in rounds unless you pass --together steps`,
   ),
   minimum: whole(1, 10_000, 'minimum number of hospitals that must contribute for a round to end at its deadline', {
     otherwise: '2; 3 with --secure-aggregation; all with --unattested, unless you pass --epsilon',
@@ -352,9 +360,7 @@ export const studyOptions = {
   validate: text('<adapter>', 'run a validation study without training, in which all hospitals evaluate this adapter'),
   closed: toggle('prevent the study office from adding hospitals later'),
   attestedHospitals: toggle('admit only hospitals that pass attestation with the measured image (docs/server.md)'),
-  channel: choice('<mode>', ['keystream', 'pad'], 'encryption of the connection: keystream, or pad for one-time pads', {
-    default: 'keystream',
-  }),
+  channel: protectionOptions.channel,
   licence: text('<text>', 'licence of the model', { otherwise: 'Apache-2.0 for the built-in model' }),
   simulated: toggle('use simulated attestation, which does not verify the server; for testing only'),
   unattested: toggle(

@@ -272,6 +272,7 @@ export async function readRunOptions(
     maskStyle: 'padded',
     meanings: null,
     arithmetic: 'float32',
+    ...(made === 'simulate' && { secureAggregation: false, channel: 'keystream', shielded: false }),
     ...(made === 'simulate' ? { together: 'rounds', aggregate: 'fedavg' } : { newHead: true }),
   };
   // Only the plan names a sample's file. A run that stopped before saving its plan has not trained yet.
