@@ -107,6 +107,7 @@ function adapterConfig(options: AdapterChoices, config: ModelConfig, cut: number
         kind: 'prefix',
         virtualTokens: options.virtualTokens,
         projectionSize: options.projection ? config.hiddenSize : null,
+        ...(cut > 0 && { frozenLayers: cut }),
       };
     case 'prompt':
       if (cut > 0)

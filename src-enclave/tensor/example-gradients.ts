@@ -48,8 +48,11 @@ export function exampleGradients(
 ): readonly Tensor[] {
   const op = operators(graph);
   const nodes = reachableNodes(graph, [loss]);
-  const shared = sharedNodes(nodes, targets, batch);
-  const users = nodes.filter((node) => !shared.has(node) && node.inputs.some((input) => shared.has(input.node)));
+  const differentiated = nodes.filter(({ operation }) => operation.kind !== 'stopGradient');
+  const shared = sharedNodes(differentiated, targets, batch);
+  const users = differentiated.filter(
+    (node) => !shared.has(node) && node.inputs.some((input) => shared.has(input.node)),
+  );
   const unknown = [
     ...[...shared].filter(({ operation }) => !rearrangingKinds.has(operation.kind)),
     ...users.filter(({ operation }) => !combiningKinds.has(operation.kind)),

@@ -100,3 +100,26 @@ it('a borrower of the engine gets the same bits from the states of its lender, w
     (await own.predict(others, 8, parameters)).logits,
   );
 });
+
+it('applies the prefixes of frozen layers without training them', async () => {
+  const {
+    definition: { config },
+    executor,
+  } = opened();
+  const texts = tinyTexts(meanHead(), 6);
+  const stepWith = async (frozenLayers: number) => {
+    const prefix = { kind: 'prefix', virtualTokens: 1, projectionSize: null, frozenLayers } as const;
+    const definition = new ModelDefinition(config, prefix, meanHead());
+    const session = openSession(definition, executor, frozenLayers, [texts]);
+    const { loss, gradients } = await session.step(texts, 8, texts.length, someParameters(definition), dropout);
+    return { loss, gradients: [...gradients] };
+  };
+  const [whole, frozen] = [await stepWith(0), await stepWith(kept)];
+  const lower = 2 * kept * config.hiddenSize;
+  expect(frozen.loss).toBeCloseTo(whole.loss, 5);
+  expect(Math.hypot(...whole.gradients.slice(0, lower))).toBeGreaterThan(0);
+  expect(Math.hypot(...frozen.gradients.slice(0, lower))).toBe(0);
+  expect(frozen.gradients.slice(lower)).toEqual(
+    whole.gradients.slice(lower).map((value): unknown => expect.closeTo(value, 5)),
+  );
+});

@@ -10,6 +10,8 @@ export type PrefixConfig = {
   readonly virtualTokens: number;
   /** The width of the reparameterising MLP, or null if there is none. */
   readonly projectionSize: number | null;
+  /** The number of lower layers whose prefixes get no gradient. It affects only training, so a saved adapter does not record it. */
+  readonly frozenLayers?: number;
 };
 
 export type KeyValueShape = { readonly layers: number; readonly keyValueHeads: number; readonly headDim: number };
@@ -48,7 +50,7 @@ export function prefixTable(graph: Graph, config: PrefixConfig, shape: KeyValueS
 export function prefixAdapter(config: PrefixConfig, shape: KeyValueShape): Adapter {
   const tokenSize = shape.keyValueHeads * shape.headDim;
   const width = shape.layers * 2 * tokenSize;
-  const { virtualTokens, projectionSize } = config;
+  const { virtualTokens, projectionSize, frozenLayers = 0 } = config;
   const linear = (weight: string, bias: string, outputSize: number, inputSize: number): AdapterParameter[] => {
     const init = { kind: 'uniform', bound: 1 / Math.sqrt(inputSize) } as const;
     return [
@@ -77,7 +79,8 @@ export function prefixAdapter(config: PrefixConfig, shape: KeyValueShape): Adapt
       const part = (index: number): Tensor => {
         const columns = op.slice(table, 1, index * tokenSize, (index + 1) * tokenSize);
         const heads = op.transpose(op.reshape(columns, [virtualTokens, shape.keyValueHeads, shape.headDim]), [1, 0, 2]);
-        return op.reshape(heads, [1, shape.keyValueHeads, virtualTokens, shape.headDim]);
+        const prefix = op.reshape(heads, [1, shape.keyValueHeads, virtualTokens, shape.headDim]);
+        return index < 2 * frozenLayers ? op.stopGradient(prefix) : prefix;
       };
       return {
         virtualTokens,

@@ -71,6 +71,10 @@ class CachedStates implements CutStates {
   }
 }
 
+/** The cache computes the frozen layers without the adapter's values. P-tuning v2 has prefixes in those layers too, so it cannot use it. */
+const canCache = ({ adapterConfig }: ModelDefinition, kept: number): boolean =>
+  kept > 0 && adapterConfig.kind !== 'prefix';
+
 /**
  * Opens a session for a model whose first `kept` layers (possibly 0) are frozen, with nothing trainable before them.
  * @param parts All texts that the session will be used on, grouped into sets that are requested together.
@@ -85,7 +89,7 @@ export function openSession(
   const bytes = parts
     .flat()
     .reduce((sum, text) => sum + text.ids.length * bytesPerToken(formatOf(text), hiddenSize), 0);
-  if (kept === 0 || bytes > maxCacheBytes) return new ModelSession(definition, executor);
+  if (!canCache(definition, kept) || bytes > maxCacheBytes) return new ModelSession(definition, executor);
   if (executor instanceof RemoteExecutor) return new ModelSession(definition, executor, { cut: kept, read: null });
   return new ModelSession(definition, executor, new CachedStates(new ModelSession(definition, executor), kept, parts));
 }
@@ -100,7 +104,7 @@ export function executorToLend(
   kept: number,
   parts: readonly (readonly EncodedText[])[],
 ): Executor {
-  if (kept === 0) return executor;
+  if (!canCache(definition, kept)) return executor;
   // The lender may have too many texts to cache although a borrower does not. In that case, only the requested texts are cached.
   const lent = states?.read ? states : new CachedStates(new ModelSession(definition, executor), kept, []);
   return withStates(executor, lent, parts.flat().flatMap(windowsOf), definition.config.hiddenSize);
