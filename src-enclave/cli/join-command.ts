@@ -11,6 +11,9 @@ import { allRoundsAreComplete, describeWaitNote } from '../federation/coordinato
 import type { HospitalEvent } from '../protocol/study/hospital-events.ts';
 import { fileChoiceNames, fileChoicesOf, type HospitalJob } from '../protocol/study/hospital-job.ts';
 import { fallbackDelta } from '../protocol/dp/dp-plan.ts';
+import { choicesOfHospital } from '../protocol/combinations/choices.ts';
+import { expectCombination, reasonText } from '../protocol/combinations/refusals.ts';
+import { linearForm } from '../protocol/options/reading.ts';
 import type { TrainOptions } from '../protocol/options/run-options.ts';
 import { confirmationCode } from '../protocol/study/key-code.ts';
 import { rowsUsed } from '../protocol/study/rows-used.ts';
@@ -40,17 +43,8 @@ import { sayCountStatus } from '../protocol/words/count-words.ts';
 import { countLines, keptLines } from '../report/describe-counts.ts';
 import { localDate, localTime, withLocalTimes } from '../report/local-time.ts';
 
-const placeFlags = [
-  'threads',
-  'weights',
-  'engine',
-  'arithmetic',
-  'shielded',
-  'masks',
-  'accelerator',
-  'epsilon',
-  'delta',
-] as const;
+const placeFlags = ['threads', 'weights', 'engine', 'arithmetic', 'epsilon', 'delta'] as const;
+const shieldingFlags = ['shielded', 'masks', 'accelerator'] as const;
 const defaultReattestMinutes = 30;
 
 /**
@@ -259,29 +253,32 @@ async function join(file: string, { flags: given, open, store }: WithDatasets, a
   if (!isComparing) expectServerAllowed(terms);
   const approved = await approve(checked, link.folder, asked);
   const evidence = isComparing ? {} : await hospitalEvidence(terms, given);
-  const { task, labels, split } = terms.recipe;
+  const { task, labels, split, extractor } = terms.recipe;
+  // Earlier releases accepted --shielded with a registered dataset here, so it is ignored instead of refused.
+  const skipsShielding = given['shielded'] === true && linearForm(terms.recipe) !== undefined;
+  if (skipsShielding) {
+    const message = `--shielded is ignored. ${reasonText('linearReadsWords')}`;
+    tell({ kind: 'warning', message }, message);
+  }
   const ownFlags = Object.fromEntries(
-    [...fileChoiceNames, ...placeFlags].flatMap((name) => (given[name] === undefined ? [] : [[name, given[name]]])),
+    [...fileChoiceNames, ...placeFlags, ...(skipsShielding ? [] : shieldingFlags)].flatMap((name) =>
+      given[name] === undefined ? [] : [[name, given[name]]],
+    ),
   );
   const hasData = ownFlags['data'] !== undefined;
   const dataset = optionalText(given, 'dataset');
   if (dataset !== null && hasData) throw new Failure('option-invalid', '--data cannot be combined with --dataset.');
   if (dataset === null && given['sign'] !== undefined)
     throw new Failure('option-invalid', '--sign requires --dataset.');
-  const described = { task, ...(labels.length > 0 ? { labels: labels.join(',') } : {}) };
+  const described = {
+    task,
+    ...(extractor && { model: terms.model.name }),
+    ...(labels.length > 0 ? { labels: labels.join(',') } : {}),
+  };
   const options = parseTrainOptions({ ...ownFlags, ...(hasData ? described : {}) }, context);
   expectRegistered(terms, dataset);
   const { shielding: masks, threads } = options;
-  if (masks !== null && terms.recipe.split !== undefined)
-    throw new Failure(
-      'option-invalid',
-      '--shielded is not available in a split study, where the server does the training. Remove --shielded.',
-    );
-  if (terms.recipe.sparse !== undefined && options.weights !== 'stored')
-    throw new Failure(
-      'option-invalid',
-      'This study trains rows of the base model’s weights, which must be identical at every hospital. Remove --shielded and --weights.',
-    );
+  expectCombination(choicesOfHospital(terms, { shielded: masks !== null, weights: options.weights }));
   if (given['showOwn'] === true && terms.counts?.results !== 'by-hospital')
     throw new Failure('option-invalid', 'This study’s terms do not include per-hospital results. Remove --show-own.');
   const part = { folder: link.folder, terms, hospital, termsHash, isCompared: isComparing };

@@ -20,7 +20,7 @@ import {
 import { studySchema, type TrainOptions } from '../protocol/options/run-options.ts';
 import { flowerFlag } from './flower-flags.ts';
 import { requiredText, optionalText } from './read-flags.ts';
-import { impliesRounds, ruleOf } from '../protocol/options/conflicts.ts';
+import { expectCombinable, impliesRounds, ruleOf } from '../protocol/options/conflicts.ts';
 import { adapterOptions, trainingOptions } from '../protocol/options/table.ts';
 import { countTermsOf } from '../protocol/study/count-terms.ts';
 import { withGivenFlags } from '../studies/given-adapter.ts';
@@ -38,7 +38,7 @@ import {
   tidyName,
 } from '../protocol/study/real-names.ts';
 import { readForm, type FormChoice } from '../data/forms/read-form.ts';
-import { expectExtractorOptions, isLinearExtractor } from '../protocol/tasks/fields/options.ts';
+import { isLinearExtractor } from '../protocol/tasks/fields/options.ts';
 import { hasFields } from '../protocol/tasks/index.ts';
 import { isBuiltInModel } from '../protocol/options/built-in-models.ts';
 
@@ -162,7 +162,7 @@ export async function planStudy(
   const given = withSecure(await withEarlierFlags(await withGivenFlags(like?.flags ?? flags, storeRoot), storeRoot));
   const chosen = withDefaultModel(parse(studySchema, given), given);
   const { title, office, purpose, cut, deadline, channel, model, line } = chosen;
-  expectExtractorOptions(chosen.task, Object.keys(flags), model);
+  expectCombinable(chosen, chosen.task, Object.keys(flags));
   const federation = federationOf(given, chosen);
   const asked = trainingOf(given, chosen, context);
   const training = like === null ? asked : withNumbersOf(like, asked, federation);

@@ -26,7 +26,7 @@ import type { ModelSession } from '../training/model-session.ts';
 import { isActivelySampled } from '../protocol/datasets/dataset.ts';
 import type { OpenDataset, OpenDatasets } from '../registry/dataset-access.ts';
 import { FrozenModel } from '../training/head-first/frozen-model.ts';
-import { expectSupport, supports } from '../protocol/tasks/index.ts';
+import { supports } from '../protocol/tasks/index.ts';
 import type { Evaluator } from '../training/evaluation/evaluation.ts';
 import { promptNotes, reasoningLeftOut } from '../tasks/generation/reasoning.ts';
 import { evaluatorOf } from '../tasks/index.ts';
@@ -180,8 +180,7 @@ function federationOf(options: SimulateOptions, config: ModelConfig): Federation
 }
 
 /** @throws Failure option-invalid if cross-validation was asked for and no head is fitted first. */
-function expectFolds({ task, headFirst }: Recipe, canHold: boolean): void {
-  expectSupport(task, 'folds');
+function expectFolds({ headFirst }: Recipe, canHold: boolean): void {
   if (headFirst !== null) return;
   throw new Failure(
     'option-invalid',
@@ -205,7 +204,6 @@ async function prepareWith(
   const command = 'hospitals' in options ? 'simulate' : 'train';
   // Invalid options are refused before any data is read.
   const federation = 'hospitals' in options ? federationOf(options, config) : null;
-  if (federation?.split) expectSupport(options.task, 'split');
   expectAskedLayers({ ...options, federation }, config.layers);
   const { dataset: chosen, registered } = await openChosenData(
     options,

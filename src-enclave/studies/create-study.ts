@@ -20,7 +20,7 @@ import { expectDpCompatible } from '../runs/plan/plan-dp-sgd.ts';
 import { makeNewFolder } from '../base/new-folder.ts';
 import { beginFrom } from '../runs/plan/earlier-adapter.ts';
 import { chooseReading } from '../runs/plan/choose-reading.ts';
-import { writes, expectSupport, specOf } from '../protocol/tasks/index.ts';
+import { writes, specOf } from '../protocol/tasks/index.ts';
 import { withPooling } from '../runs/choose-pooling.ts';
 import { prefersMeanPooling } from '../model/heads/published-classifier.ts';
 import { writeFlowerStudy } from './flower-study.ts';
@@ -57,8 +57,7 @@ export type StudyChoices = Omit<
 export async function resolveStudyRecipe(
   asked: Omit<RecipeOptions, 'reading'> & Pick<Recipe, 'form'>,
 ): Promise<Resolved> {
-  const { task, classes, federation } = asked;
-  if (federation?.split) expectSupport(task, 'split');
+  const { task, classes } = asked;
   if (!writes(task) && classes.length < (specOf(task).target.kind === 'class' ? 2 : 1))
     throw new Failure('option-invalid', '--labels is required. List the study’s labels in order, separated by commas.');
   const checkpoint = await openNamedModel(asked.storeRoot, asked.model);

@@ -129,7 +129,7 @@ export async function likeRun(run: EarlierRun, explicit: Flags, storeRoot: strin
       isPrivate === (recipe.privacy !== undefined) &&
       (chosen['cut'] === undefined) === (recipe.split === undefined);
     const inherited = {
-      ...(keepsHyperparameters && recipe.adapter === 'lora' && !recipe.split && { frozenLayers: recipe.frozenLayers }),
+      ...(keepsHyperparameters && !recipe.split && { frozenLayers: recipe.frozenLayers }),
       ...(isPrivate && recipe.privacy?.delta !== fallbackDelta && { delta: recipe.privacy?.delta }),
       ...(hasSameLabels && { meanings: options.meanings }),
     };

@@ -107,6 +107,9 @@ export { minTermPeople } from '../../src-enclave/protocol/wire/linear-sums.ts';
 export type { StudyRecipe, StudyTerms } from '../../src-enclave/protocol/study/study.ts';
 export { allowsProbing, lacksEvidence } from '../../src-enclave/protocol/study/unattested.ts';
 export * from '../../src-enclave/protocol/study/study-form.ts';
+export { choicesOfHospital, choicesOfRun, secureAggregation } from '../../src-enclave/protocol/combinations/choices.ts';
+export { reasonText, refusalsOf, whyRefused } from '../../src-enclave/protocol/combinations/refusals.ts';
+export type { Choices } from '../../src-enclave/protocol/combinations/settings.ts';
 export { confirmationCode } from '../../src-enclave/protocol/study/key-code.ts';
 export { padUseOf, type PadUse } from '../../src-enclave/protocol/study/pad-use.ts';
 export { likeSentence, type LikeTopic } from '../../src-enclave/protocol/study/like-topics.ts';
@@ -119,7 +122,14 @@ export { labelMeanings, noisyStudy, termRows, type TermRow } from '../../src-enc
 export { aggregationClauses } from '../../src-enclave/protocol/wire/aggregation-clauses.ts';
 export { unconfirmedOf } from '../../src-enclave/protocol/datasets/records.ts';
 export { spanParts, type Span } from '../../src-enclave/protocol/tasks/spans/offsets.ts';
-export { catalogues, clauses, inWords, sentence, type Sentence } from '../../src-enclave/protocol/words/sentence.ts';
+export {
+  catalogues,
+  clauses,
+  inWords,
+  sentence,
+  wordsFor,
+  type Sentence,
+} from '../../src-enclave/protocol/words/sentence.ts';
 export { countAwaited, isCalledOff, pendingCount, type CountView } from '../../src-enclave/protocol/study/counts.ts';
 export { describeCount, sayCountStatus } from '../../src-enclave/protocol/words/count-words.ts';
 export { neededFor, needsAllHospitals } from '../../src-enclave/protocol/study/contributors.ts';

@@ -98,7 +98,7 @@ it.each([
 });
 
 it.each([
-  ['simulate --task chat --model tiny --method split', /Split training does not support the task chat/],
+  ['simulate --task chat --model tiny --method split', /--task chat cannot be combined with --method split/],
   ['train --task pretraining --model tiny --system Briefly.', /pretraining does not support --system/],
   ['train --task pretraining --model tiny --thinking', /pretraining does not support --thinking/],
   ['train --model tiny', /rows\.jsonl: --task chat --text conversation --answer completion/],

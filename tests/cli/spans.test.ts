@@ -75,7 +75,7 @@ it.each([
 it('refuses what needs a head that is fitted first', async () => {
   const { run } = await place(20);
   expect(refusalOf(await run('train --folds 3 --out run'), 'option-invalid')).toContain(
-    'spans does not support --folds',
+    '--task spans cannot be combined with --folds',
   );
 });
 

@@ -97,8 +97,8 @@ it('trains on redacted letters, evaluates, and writes forms by letter, by patien
   for (const [line, reason] of [
     [`${predict} x.csv --per-patient highest`, '"side" has no highest value'],
     [`${predict} x.csv --redcap`, '--per-patient'],
-    [`train ${data} --label side --epochs 2`, 'does not support --epochs'],
-    [`train ${data} --label side --folds 5`, 'does not support --folds'],
+    [`train ${data} --label side --epochs 2`, '--epochs cannot be combined with the linear extractor'],
+    [`train ${data} --label side --folds 5`, '--task fields cannot be combined with --folds'],
     ['export run --format onnx --out exported', 'is a linear extractor'],
   ] as const)
     expect(await here(line), line).toMatchObject({ code: 'option-invalid', message: expect.stringContaining(reason) });

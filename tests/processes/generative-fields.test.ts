@@ -74,7 +74,7 @@ it('quotes every value before and after training, and shows the linear extractor
   }
   for (const [line, reason] of [
     [`train ${data} --model ./tiny --label weight --epsilon 8`, 'Define the form with --schema'],
-    [`simulate ${data} ${model} --method split`, 'needs the whole model'],
+    [`simulate ${data} ${model} --method split`, '--task fields cannot be combined with --method split'],
     [`evaluate ${data} --model ./tiny --label drug`, 'Pass both --model and --schema'],
     [`evaluate ${data} --adapter run --schema form.json`, 'without --adapter'],
     ['export run --format onnx --out exported', 'needs constrained decoding'],
@@ -109,7 +109,9 @@ it('trains with differential privacy in a study, and pools its results without a
   const { folder, read } = set;
   const how = '--licence MIT --secure-aggregation --results pooled --together steps --epochs 1 --epsilon 8';
   const study = `--task fields --model ${join(folder, 'tiny')} --schema form.json ${how}`.split(' ');
-  const { view, saved } = await runRealStudy({ folder, study, hospitals: hospitalsIn(set) });
+  const hospitals = hospitalsIn(set);
+  hospitals['ash']?.push('--shielded', '--epsilon', '8');
+  const { view, saved } = await runRealStudy({ folder, study, hospitals });
   expect(JSON.parse(read('study/study.json'))).toMatchObject({ recipe: { privacy: { epsilon: 8 } } });
   expect(read(`${saved[0]}/README.md`)).toContain('trained with differential privacy (ε 8');
   const { form } = view.counts?.[0]?.pooled?.model ?? {};

@@ -97,7 +97,9 @@ it('makes studies that mean what they meant, and says what their server sees', a
   expect(terms).toMatchObject({ aggregation: { secure: true }, minimumHospitals: 3, steps: {}, recipe: { dpSgd: {} } });
   expect(terms?.steps).not.toHaveProperty('restarts');
   expect(said).not.toContain('The server sees each');
-  expect((await study('--together steps --epsilon 3', 'ash,birch')).said).toMatch(/at least 3 hospitals in every step/);
+  expect((await study('--together steps --epsilon 3', 'ash,birch')).said).toMatch(
+    /Secure aggregation needs three hospitals/,
+  );
   expect((await study('--together steps --epsilon 3 --batch 8')).said).toMatch(
     /--batch cannot be combined with --epsilon/,
   );

@@ -121,6 +121,8 @@ describe('cloister simulate --method shielded', () => {
 
   it('says that faults need hospitals of their own', async () => {
     const end = await runHere(['simulate', '--method', 'shielded', '--faults', 'cut'], folder);
-    expect(refusalOf(end, 'option-invalid')).toBe('--faults needs --method federated.');
+    expect(refusalOf(end, 'option-invalid')).toBe(
+      '--faults cannot be combined with --method shielded. Fault injection is implemented only for federated training without shielding.',
+    );
   });
 });

@@ -217,10 +217,9 @@ describe('--frozen-layers', () => {
   it('is refused with a reason where it cannot apply', async () => {
     const flags = { frozenLayers: '1' };
     expect(() => parseTrainOptions({ ...flags, cut: '1' }, machine())).toThrow('both set the number of frozen layers');
-    expect(() => parseTrainOptions({ ...flags, adapter: 'prefix' }, machine())).toThrow('needs --adapter lora');
+    expect(() => parseTrainOptions({ ...flags, adapter: 'prompt' }, machine())).toThrow('lie below');
     expect(() => parseTrainOptions({ ...flags, targets: 'embeddings' }, machine())).toThrow('lie below');
-    expect(() => parseSimulateOptions({ ...flags, method: 'shielded' }, machine())).toThrow('adapts all layers');
-    await expect(studyWith({ ...flags, cut: '1' })).rejects.toThrow('a split model already freezes');
+    await expect(studyWith({ ...flags, cut: '1' })).rejects.toThrow('A split model already freezes');
     await expect(studyWith({ frozenLayers: '2' })).rejects.toThrow('--frozen-layers must be at most 1');
   });
 });

@@ -77,7 +77,7 @@ it('refuses what would tell of single people', async () => {
     refusalOf(await runHere(['train', ...data, ...settings, ...flags], folder), 'option-invalid');
   expect(await refusal('--patience', '1')).toMatch(/--patience cannot be combined with --epsilon/);
   expect(await refusal('--adapter', 'lora', '--dora')).toMatch(
-    /--epsilon needs an adapter that supports per-patient gradients/,
+    /--dora cannot be combined with --epsilon\. Differential privacy needs per-patient gradients/,
   );
 });
 

@@ -13,7 +13,7 @@ import {
   trainSchema,
   type SimulateOptions,
 } from '../../protocol/options/run-options.ts';
-import { minHospitalsInSum } from '../../protocol/wire/aggregation-rule.ts';
+import { isShieldedInRounds, simulatesSecurely } from '../../protocol/combinations/choices.ts';
 import { hasFields } from '../../protocol/tasks/index.ts';
 
 export type ChoiceSurroundings = {
@@ -83,9 +83,10 @@ export function optionsOf(
     return { ...resolveRunOptions(kind, choices, surroundings), ...(!isForm && { foldsIfFew: defaultFolds }) };
   }
   const { kind, data, budgetSeconds, method: chosen, ...same } = choice;
-  const { kind: method, isMasked, ...ofMethod } = { isMasked: false, ...chosen };
-  const masks = isMasked && same.hospitals >= minHospitalsInSum && { together: 'steps', aggregate: 'secure' };
-  const federation = { ...ofMethod, ...masks, method, partition: partitions[data], budget: budgetSeconds };
+  const { kind: method, isMasked: _isMasked, ...ofMethod } = { isMasked: false, ...chosen };
+  const masks = simulatesSecurely(choice) && { together: 'steps', aggregate: 'secure' };
+  const how = method === 'shielded' && !isShieldedInRounds(chosen) ? { shielded: true } : { method };
+  const federation = { ...ofMethod, ...masks, ...how, partition: partitions[data], budget: budgetSeconds };
   // If the user wants hospitals with different data, `partition` does not count as chosen: the sample letters already differ enough when
   // each stays with its own hospital.
   const given = data === 'different' ? named : [...named, 'partition'];

@@ -1,5 +1,6 @@
 // Estimates how long a run would take on this computer, before it is started.
 
+import { isShieldedInRounds } from '../../protocol/combinations/choices.ts';
 import { isEncoder, type ModelConfig } from '../../model/config.ts';
 import type { RunEstimateRequest, TimeEstimate } from '../../protocol/contracts/enclave-contract.ts';
 import { usualThreads } from '../../protocol/options/run-options.ts';
@@ -26,7 +27,7 @@ const shieldedFactor = 5;
 function shapeOf({ choice, task, train, heldOut, tokens }: RunEstimateRequest, config: ModelConfig): RunShape {
   const isSimulated = choice.kind === 'simulate';
   const method = isSimulated ? choice.method : ({ kind: 'federated' } as const);
-  const isPlain = method.kind === 'federated' && choice.epsilon === null;
+  const isPlain = method.kind !== 'split' && !isShieldedInRounds(method) && choice.epsilon === null;
   const isHeadFirst = supports(task, 'head-first') && (isSimulated || choice.epsilon === null);
   const isInOnePiece = choice.maxTokens !== null && choice.maxTokens <= config.maxPositions;
   const isLong = !writes(task) && !isInOnePiece && tokens > longTokens;

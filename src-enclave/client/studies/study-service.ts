@@ -8,6 +8,8 @@ import { z } from 'zod';
 import { describePolicy } from '../../attestation/policy-file.ts';
 import { dataFolders } from '../../base/data-root.ts';
 import { asFailure, Failure, hasCode, orFail } from '../../base/failure.ts';
+import { choicesOfHospital } from '../../protocol/combinations/choices.ts';
+import { expectCombination } from '../../protocol/combinations/refusals.ts';
 import { move } from '../../base/move.ts';
 import { expectServerAllowed, isServerForbidden } from '../../channel/attestation-rule.ts';
 import { readInvitation, type CheckedInvitation } from '../../channel/invitation.ts';
@@ -234,9 +236,8 @@ export function createStudyService(options: StudyServiceOptions): StudyService {
 
     async setAccelerator({ id, accelerator }) {
       const { folder, agreement } = await agreed(id);
-      const { recipe } = (await folder.invitation()).invitation.terms;
-      if (accelerator !== null && (recipe.split !== undefined || recipe.sparse !== undefined))
-        throw new Failure('option-invalid', 'This study trains layers that an accelerator cannot compute.');
+      const { terms } = (await folder.invitation()).invitation;
+      expectCombination(choicesOfHospital(terms, { shielded: accelerator !== null }));
       await folder.keepAgreement({ ...agreement, accelerator });
       return await recordOf(id);
     },

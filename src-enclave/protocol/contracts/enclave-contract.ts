@@ -95,7 +95,7 @@ const within = ({ min, max }: { readonly min: number; readonly max: number }) =>
 /** The training method of a simulation, with the options that are specific to each method. */
 const trainingMethodSchema = z.discriminatedUnion('kind', [
   z.strictObject({
-    kind: z.literal('federated'),
+    kind: z.enum(['federated', 'shielded']),
     /** True to use synchronous training with secure aggregation, provided that there are enough hospitals for it. */
     isMasked: z.boolean().optional(),
   }),
@@ -106,7 +106,6 @@ const trainingMethodSchema = z.discriminatedUnion('kind', [
     /** The fraction of the base model's attention heads and weight rows that the server trains besides the adapter. Null means none. */
     spf: z.number().min(0.01).max(1).nullable(),
   }),
-  z.strictObject({ kind: z.literal('shielded') }),
 ]);
 
 /**
@@ -132,7 +131,7 @@ export const simulationChoiceSchema = z.strictObject({
   study: recordIdSchema.nullable().default(null),
   maxTokens: lengthLimitSchema,
   budgetSeconds: z.number().positive().nullable().default(null),
-  /** The ε for differential privacy, or null to train without it. It cannot be used with a split model. */
+  /** The ε for differential privacy, or null to train without it. */
   epsilon: epsilonSchema.nullable().default(null),
 });
 export type SimulationChoice = z.infer<typeof simulationChoiceSchema>;

@@ -1,4 +1,5 @@
-// Detects options that cannot be combined in `train`, `simulate` and `study`. Conflicts are reported before any data is read.
+// Checks the options of `train`, `simulate` and `study` against each other before any data is read. Settings that cannot be combined are
+// listed in combinations/table.ts. This file adds the options that only refine another one, and the options that imply a setting.
 
 import type { z } from 'zod';
 import { aggregationProblem, defaultAggregation, needsRounds, type AggregationRule } from '../wire/aggregation-rule.ts';
@@ -6,8 +7,10 @@ import { acceleratorProblem } from './accelerator-options.ts';
 import type { commandOptions } from './commands.ts';
 import type { ChosenIn } from './option-schemas.ts';
 import { complainTo } from './option-values.ts';
-import { hasFields, supports } from '../tasks/index.ts';
-import { isLinearExtractor } from '../tasks/fields/options.ts';
+import { hasFields, supports, type Task } from '../tasks/index.ts';
+import { Failure } from '../../base/failure.ts';
+import { expectCombination } from '../combinations/refusals.ts';
+import { shieldedFlag } from '../combinations/settings.ts';
 
 type Commands = typeof commandOptions;
 type Simulate = ChosenIn<Commands['simulate']>;
@@ -16,111 +19,33 @@ type Study = ChosenIn<Commands['study']>;
 type Choices = (Simulate | Train | Study) &
   Partial<Omit<Simulate & Train & Omit<Study, 'hospitals'>, 'hospitals' | 'task'>>;
 
-/** Returns the training method and the flag that selected it. */
-function methodOf(choices: Choices): readonly [method: Simulate['method'], flag: string] {
-  if (choices.method !== undefined) return [choices.method, `--method ${choices.method}`];
-  if (choices.shielded === true) return ['shielded', '--shielded'];
-  return 'title' in choices && choices.cut !== null ? ['split', '--cut'] : ['federated', ''];
-}
+const isSplit = (choices: Choices): boolean => ('title' in choices ? choices.cut !== null : choices.method === 'split');
 
 /** The name of an option and the message about its conflict. The message is false or null if there is no conflict. */
 type Conflict = readonly [option: string, says: string | false | null];
 
-function frozenLayersProblem(choices: Choices, frozenLayers: number): string | null {
-  const [method, flag] = methodOf(choices);
-  if (method === 'split')
-    return `cannot be combined with ${flag}: a split model already freezes the layers at the hospitals`;
-  if (choices.cut !== null) return 'cannot be combined with --cut: both set the number of frozen layers';
-  if (frozenLayers === 0) return null;
-  if (method === 'shielded') return `cannot be combined with ${flag}: shielded training adapts all layers`;
-  if (choices.adapter !== 'lora') return 'needs --adapter lora';
-  return choices.targets.includes('embeddings')
-    ? 'cannot be combined with --targets embeddings: the embeddings lie below the frozen layers'
-    : null;
-}
-
 function conflictsOf(choices: Choices): readonly Conflict[] {
-  const {
-    adapter,
-    cut,
-    frozenLayers,
-    delta,
-    together,
-    engine,
-    aggregate,
-    noise = 0,
-    faults = [],
-    patience = 0,
-  } = choices;
-  const [method, flag] = methodOf(choices);
-  const [isSplit, isPlain, hasNoise] = [method === 'split', method === 'federated', choices.epsilon !== null];
-  const sharesNoise = hasNoise && together === 'steps';
+  const { adapter, cut, frozenLayers, delta, noise = 0 } = choices;
+  const hasNoise = choices.epsilon !== null;
   const isStudy = 'title' in choices;
-  const needsSplit = `needs ${isStudy ? '--cut' : '--method split'}`;
+  const needsSplit = !isSplit(choices) && `needs ${isStudy ? '--cut' : '--method split'}`;
   const isOfForm = choices.task !== null && hasFields(choices.task);
-  const isLinear = isLinearExtractor(choices);
-  const { secure: _secure, ...rule } = aggregate ?? defaultAggregation;
-  const needsSums = 'cannot be used for --task fields: the linear extractor is fitted from sums over all hospitals';
   return [
     ['schema', choices.schema !== null && !isOfForm && `needs --task fields${isStudy ? '' : ' and --data'}`],
-    [
-      'method',
-      isOfForm &&
-        (choices.method ?? 'federated') !== 'federated' &&
-        `${method} cannot be used for --task fields: an extractor needs the whole model at each hospital`,
-    ],
-    ['together', isLinear && together === 'rounds' && (choices.validate ?? null) === null && `rounds ${needsSums}`],
-    ['aggregate', isLinear && needsRounds(rule) && `with this rule ${needsSums}`],
-    ['channel', isLinear && choices.channel === 'pad' && `pad ${needsSums}, which would use up a pad book`],
     ['dora', choices.dora && adapter !== 'lora' && 'needs --adapter lora'],
     ['biases', choices.biases && adapter !== 'lora' && 'needs --adapter lora'],
-    ['cut', method === 'shielded' && cut !== null && `cannot be combined with ${flag}`],
-    ['cut', isSplit && cut === 0 && `must be at least 1 with ${flag}`],
-    ['cut', choices.method === 'federated' && (cut ?? 0) > 0 && adapter !== 'lora' && 'needs --adapter lora'],
-    ['frozenLayers', frozenLayers !== null && frozenLayersProblem(choices, frozenLayers)],
-    ['noise', !isSplit && noise !== 0 && needsSplit],
-    ['states', isStudy && !isSplit && choices.states !== 'fp16' && needsSplit],
-    ['keepModel', !isSplit && choices.keepModel === true && needsSplit],
-    ['faults', !isPlain && faults.length > 0 && 'needs --method federated'],
-    ['together', !isPlain && together === 'steps' && `steps cannot be combined with ${flag}`],
-    ['weights', isSplit && (choices.weights ?? 'stored') !== 'stored' && 'needs --method federated'],
-    ['engine', !isPlain && engine === 'tfjs' && `cannot be tfjs with ${flag}`],
-    ['accelerator', acceleratorProblem(method === 'shielded' || choices.shielded === true, choices)],
-    ['shielded', choices.shielded === true && isSplit && `cannot be combined with ${flag}: this is not implemented`],
-    ['engine', isPlain && choices.shielded === true && engine === 'tfjs' && 'cannot be tfjs with --shielded'],
-    // Only simulations are checked here. A study's aggregation rule is validated with its terms, which hospitals check too.
+    ['cut', isSplit(choices) && cut === 0 && 'must be at least 1 with --method split'],
     [
-      choices.secureAggregation === true && aggregate === null ? 'secureAggregation' : 'aggregate',
-      'hospitals' in choices &&
-        typeof choices.hospitals === 'number' &&
-        aggregationProblem(ruleOf(choices) ?? 'fedavg', {
-          contributions: choices.hospitals,
-          adapter,
-          hasDora: choices.dora,
-          hasLabels: choices.task === null || supports(choices.task, 'label-counts'),
-          isInSteps: together === 'steps',
-          isSplit,
-        }),
+      'frozenLayers',
+      frozenLayers !== null &&
+        cut !== null &&
+        !isSplit(choices) &&
+        'cannot be combined with --cut: both set the number of frozen layers',
     ],
-    [
-      'flower',
-      (choices.flower ?? null) !== null &&
-        together === 'steps' &&
-        (choices.dora || choices.projection || (choices.spf ?? null) !== null) &&
-        'cannot be combined with --dora, --projection or --spf: the Flower app saves the trained tensors unconverted, and PEFT could not load them',
-    ],
-    [
-      'attestedHospitals',
-      choices.attestedHospitals === true &&
-        (isSplit || choices.simulated === true || (choices.flower ?? null) !== null) &&
-        'cannot be combined with --simulated, --cut or --flower',
-    ],
-    [
-      'like',
-      (choices.like ?? null) !== null &&
-        (choices.validate ?? null) !== null &&
-        'cannot be combined with --validate: a validation study does not train a model',
-    ],
+    ['noise', noise !== 0 && needsSplit],
+    ['states', isStudy && choices.states !== 'fp16' && needsSplit],
+    ['keepModel', choices.keepModel === true && needsSplit],
+    ['accelerator', acceleratorProblem(shieldedFlag(choices) !== false, choices)],
     ['delta', !hasNoise && delta !== null && 'needs --epsilon'],
     [
       'meanings',
@@ -136,41 +61,45 @@ function conflictsOf(choices: Choices): readonly Conflict[] {
         choices.meanings !== null &&
         'cannot be combined with --from: both set the initial head',
     ],
-    [
-      'batch',
-      (sharesNoise || (hasNoise && isSplit)) &&
-        choices.batch !== null &&
-        `cannot be combined with --epsilon ${isSplit ? `and ${flag}` : 'in synchronous training'}: each step samples a fixed fraction of all patients, and their number is not disclosed`,
-    ],
-    [
-      'aggregate',
-      sharesNoise &&
-        aggregate?.mostRows !== undefined &&
-        'cannot include most-rows with --epsilon in synchronous training',
-    ],
-    [
-      'epsilon',
-      hasNoise &&
-        aggregate?.adjustsLosses === true &&
-        'cannot be combined with --aggregate adjusted: hospitals would reveal their label counts',
-    ],
-    [
-      'folds',
-      hasNoise &&
-        (choices.folds ?? null) !== null &&
-        'cannot be combined with --epsilon: each fold would spend the privacy budget of the same patients again',
-    ],
-    [
-      'patience',
-      hasNoise &&
-        patience > 0 &&
-        'cannot be combined with --epsilon: the stopping point could reveal information about individual patients',
-    ],
   ];
 }
 
 export function checkConflicts(choices: Choices, context: z.RefinementCtx): void {
   for (const [option, says] of conflictsOf(choices)) if (typeof says === 'string') complainTo(context)(option, says);
+}
+
+const countOf = (names: string | number | null | undefined) =>
+  typeof names === 'string' ? names.split(',').length : names;
+
+/**
+ * Checks a command's options against the table of combinations.
+ * @param task The task, which may come from a dataset or a sample. @param given The names of the options that the user gave.
+ * @throws Failure option-invalid.
+ */
+export function expectCombinable(choices: Choices, task: Task, given: readonly string[]): void {
+  const command = 'title' in choices ? 'study' : 'hospitals' in choices ? 'simulate' : 'train';
+  const hospitals = 'hospitals' in choices ? countOf(choices.hospitals) : null;
+  const aggregate = ruleOf(choices);
+  expectCombination({
+    ...choices,
+    command,
+    task,
+    given,
+    aggregate,
+    hospitals,
+    validators: countOf(choices.validators),
+  });
+  // The parameters of a study's rule are validated with its terms, where `--minimum` sets the number of contributions.
+  if (command !== 'simulate' || !hospitals || aggregate === null) return;
+  const problem = aggregationProblem(aggregate, {
+    contributions: hospitals,
+    adapter: choices.adapter,
+    hasDora: choices.dora,
+    hasLabels: supports(task, 'label-counts'),
+    isInSteps: choices.together === 'steps',
+    isSplit: isSplit(choices),
+  });
+  if (problem !== null) throw new Failure('option-invalid', `--aggregate ${problem}.`);
 }
 
 /**
@@ -180,7 +109,8 @@ export function checkConflicts(choices: Choices, context: z.RefinementCtx): void
 export function impliesRounds(choices: Choices, given: readonly string[]): boolean {
   const { aggregate = null, epsilon, channel } = choices;
   return (
-    methodOf(choices)[0] !== 'federated' ||
+    isSplit(choices) ||
+    choices.method === 'shielded' ||
     (aggregate !== null && needsRounds(aggregate)) ||
     epsilon !== null ||
     channel === 'pad' ||

@@ -14,9 +14,10 @@ import { trainingNumberSchema, type MaskMode, type Task, type TrainingNumber } f
 import { samples } from '../datasets/samples.ts';
 import { specOf } from '../tasks/index.ts';
 import { commandOptions } from './commands.ts';
-import { checkConflicts, impliesRounds, ruleOf } from './conflicts.ts';
+import { checkConflicts, expectCombinable, impliesRounds, ruleOf } from './conflicts.ts';
 import { schemaOf } from './option-schemas.ts';
-import { isLinearExtractor, expectExtractorOptions } from '../tasks/fields/options.ts';
+import { isLinearExtractor, linearModel } from '../tasks/fields/options.ts';
+import { expectCombination } from '../combinations/refusals.ts';
 
 function checkModelOrAdapter(
   { adapter, model }: { readonly adapter: string | null; readonly model: string | null },
@@ -136,7 +137,7 @@ export function resolveRunOptions(
 ): SimulateOptions | TrainOptions {
   const isHead = choices.adapter === 'head';
   const shared = resolveShared(choices, surroundings);
-  expectExtractorOptions(shared.task, surroundings.given, choices.model);
+  expectCombinable(choices, shared.task, surroundings.given);
   // If the user sets either learning rate, neither rate is adjusted automatically.
   const hasRates = choices.learningRate !== null || choices.headLearningRate !== null;
   const isShielded = choices.shielded || ('method' in choices && choices.method === 'shielded');
@@ -197,7 +198,8 @@ function federationModeOf(choices: SimulateChoices, given: readonly string[]): F
 /** Fills in the dependent defaults for `evaluate`, as resolveRunOptions does for training. */
 export function resolveEvaluateOptions(choices: EvaluateChoices, surroundings: RunSurroundings): EvaluateOptions {
   const shared = resolveShared(choices, surroundings);
-  expectExtractorOptions(shared.task, choices.maxTokens === null ? [] : ['maxTokens']);
+  if (choices.maxTokens !== null)
+    expectCombination({ command: 'train', task: shared.task, model: linearModel, given: ['maxTokens'] });
   return { ...choices, ...shared };
 }
 

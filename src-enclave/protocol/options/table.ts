@@ -148,10 +148,15 @@ export const trainingOptions = {
     default: 0,
     recorded: 'if-chosen',
   }),
-  frozenLayers: whole(0, 1000, 'number of lower layers without LoRA; their output is computed once per text', {
-    otherwise: '0',
-    recorded: 'apart',
-  }),
+  frozenLayers: whole(
+    0,
+    1000,
+    'number of lower layers that are not trained; with LoRA, their output is computed once per text',
+    {
+      otherwise: '0',
+      recorded: 'apart',
+    },
+  ),
   maxTokens: whole(8, 65_536, 'truncate texts to this many tokens; the result reports the truncation', {
     otherwise: 'no truncation',
   }),

@@ -1,14 +1,16 @@
 // The app's form for a new study: its schema, the validation of each field, and its translation into the flags of `cloister study`.
 
 import { z } from 'zod';
+import { secureAggregation } from '../combinations/choices.ts';
+import { refusalsOf } from '../combinations/refusals.ts';
+import type { Choices, Setting } from '../combinations/settings.ts';
 import { modelNameSchema } from '../contracts/app-records.ts';
 import { LabelSpelling } from '../datasets/label-spelling.ts';
 import { epsilonSchema } from '../dp/dp-plan.ts';
 import { adapterKindSchema, taskSchema } from '../results/run-events.ts';
 import { schemaFileSchema, formSchema } from '../tasks/fields/form.ts';
-import { isLinearExtractor } from '../tasks/fields/options.ts';
 import { hasFields, specOf, writes } from '../tasks/index.ts';
-import { minHospitalsInSum } from '../wire/aggregation-rule.ts';
+import { defaultAggregation } from '../wire/aggregation-rule.ts';
 import { isServerAddress, termsSchema } from './study.ts';
 import { runIdSchema } from '../results/run-record.ts';
 import { likeTopicSchema } from './like-topics.ts';
@@ -60,24 +62,20 @@ const problemCodes = [
   'noLabel',
   'labelTwice',
   'meaningAlone',
-  'headWrites',
   'badName',
   'hiddenCharacter',
   'nameTwice',
   'namesAlike',
   'fewHospitals',
-  'fewForMasks',
   'needsResults',
-  'aloneHasNoNoise',
-  'noiseNeedsMasks',
   'badAddress',
   'plainAddress',
   'portTaken',
   'noPolicy',
-  'needsAttestation',
+  'combination',
 ] as const;
 
-/** A validation problem in one field of the form. `what` is the label or name at fault. */
+/** A validation problem in one field of the form. `what` is the label or name at fault, or the key of the reason for a `combination`. */
 const formProblemSchema = z.object({
   field: studyFormSchema.keyof().exclude(['like']),
   code: z.enum(problemCodes),
@@ -104,13 +102,42 @@ export const labelsOfForm = ({ task, labels }: StudyForm): StudyForm['labels'] =
     .map(({ name, meaning }) => ({ name: name.trim(), meaning: meaning.trim() }))
     .filter(({ name, meaning }) => name !== '' || meaning !== '');
 
+/** States the form as choices that the table of combinations can check. It corresponds to `flagsOfForm`. */
+export function choicesOfForm(form: StudyForm): Choices {
+  const { task, model, adapter, together, epsilon, results, compareAlone, feasibility } = form;
+  const unattested = form.serving === 'unattested';
+  return {
+    command: 'study',
+    task,
+    model,
+    ...(!hasFields(task) && { adapter, together }),
+    aggregate: form.hasMasks || unattested ? secureAggregation : defaultAggregation,
+    epsilon,
+    unattested,
+    hospitals: typedNames(form.hospitals).length,
+    validators: typedNames(form.validators).length,
+    results: results === 'none' ? null : results,
+    compareAlone,
+    feasibility,
+  };
+}
+
+/** The field that shows a refusal which involves the setting. */
+const fieldOf: Partial<Record<Setting, FormProblem['field']>> = {
+  head: 'adapter',
+  linearExtractor: 'model',
+  fewHospitals: 'hospitals',
+  fewValidators: 'validators',
+  byHospital: 'results',
+  compareAlone: 'results',
+  dp: 'epsilon',
+};
+
 type Found = readonly [FormProblem['field'], FormProblem['code'], found: boolean | string | undefined];
 
-/** Returns the first problem of each field, in the order of the form. */
+/** Returns the first problem of each field. */
 export function problemsOfForm(form: StudyForm): readonly FormProblem[] {
   const { task, serving } = form;
-  const isUnattested = serving === 'unattested';
-  const hasMasks = form.hasMasks || isUnattested;
   const labels = labelsOfForm(form);
   const names = labels.map(({ name }) => name);
   const spelling = new LabelSpelling();
@@ -129,16 +156,13 @@ export function problemsOfForm(form: StudyForm): readonly FormProblem[] {
     ['extracted', 'missing', hasFields(task) && form.extracted === undefined],
     ['labels', 'labelTwice', names.find((name, at) => names.indexOf(spelling.of(name)) < at)],
     ['licence', 'missing', form.licence?.trim() === ''],
-    ['adapter', 'headWrites', form.adapter === 'head' && writes(task)],
     ...(wrong && wrongIn ? [[wrongIn, wrong.code, wrong.what] as const] : []),
     ['hospitals', 'fewHospitals', hospitals.length < 2],
-    ['hospitals', 'fewForMasks', hasMasks && hospitals.length < minHospitalsInSum],
-    ['validators', 'fewForMasks', isUnattested && validators.length > 0 && validators.length < minHospitalsInSum],
-    ['model', 'needsAttestation', isUnattested && isLinearExtractor(form)],
-    ['results', 'needsAttestation', isUnattested && form.results === 'by-hospital'],
     ['results', 'needsResults', form.results === 'none' && (validators.length > 0 || form.compareAlone)],
-    ['results', 'aloneHasNoNoise', form.compareAlone && form.epsilon !== null],
-    ['epsilon', 'noiseNeedsMasks', form.epsilon !== null && form.together === 'steps' && !hasMasks],
+    ...refusalsOf(choicesOfForm(form)).map(
+      ({ reason, settings }) =>
+        [settings.flatMap((setting) => fieldOf[setting] ?? [])[0] ?? 'task', 'combination', reason] as const,
+    ),
     ['server', 'badAddress', !isServerAddress(server) || !URL.canParse(server)],
     ['server', 'plainAddress', serving === 'here' && server.startsWith('wss:')],
     ['policy', 'noPolicy', serving === 'attested' && form.policy === null],

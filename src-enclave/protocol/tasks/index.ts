@@ -65,9 +65,7 @@ export const supports = (task: Task, feature: Feature): boolean =>
 
 /** The error messages for unsupported features that a user can request. Other unsupported features are skipped automatically. */
 const refusals = {
-  split: (task) => `Split training does not support the task ${task}. Use federated training instead.`,
   'system-prompt': (task) => `The task ${task} does not support --system. Remove that option.`,
-  folds: (task) => `The task ${task} does not support --folds. Remove that option.`,
   mistakes: (task) =>
     `Misclassified rows can be listed only for models that predict one label per row, not for the task ${task}.`,
   'fine-tuning': (task) =>

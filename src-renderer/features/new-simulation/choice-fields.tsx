@@ -7,6 +7,8 @@ import {
   defaultModel,
   formRanges,
   simulationChoiceSchema,
+  whyRefused,
+  type Choices,
   type SimulationChoice,
 } from '../../../src-main/contract/index.ts';
 import { Card } from '../../components/card.tsx';
@@ -117,9 +119,14 @@ export function PartitionField({ control }: PartProps): ReactElement {
 export function AdapterFields({
   control,
   adapter,
+  task,
   children,
-}: PartProps & { readonly adapter: SimulationChoice['adapter']; readonly children: ReactNode }): ReactElement {
-  const { t } = useTexts();
+}: PartProps &
+  Pick<Choices, 'task'> & {
+    readonly adapter: SimulationChoice['adapter'];
+    readonly children: ReactNode;
+  }): ReactElement {
+  const { t, language } = useTexts();
   return (
     <Card title={t('common.adapter')}>
       <div className="stack loose">
@@ -135,7 +142,12 @@ export function AdapterFields({
               options={[
                 { id: 'lora', title: t('runs.adapter.loraPlain'), help: t('runs.newSimulation.loraHelp') },
                 { id: 'prefix', title: t('runs.adapter.prefixPlain'), help: t('runs.newSimulation.prefixHelp') },
-                { id: 'head', title: t('runs.adapter.head'), help: t('runs.newSimulation.headHelp') },
+                {
+                  id: 'head',
+                  title: t('runs.adapter.head'),
+                  help: t('runs.newSimulation.headHelp'),
+                  blockedReason: whyRefused({ command: 'train', task, adapter: 'head' }, language),
+                },
               ]}
             />
           )}

@@ -1,7 +1,13 @@
 // Lets the user choose the training method of a simulation (federated, split or shielded) and that method's options.
 
 import type { ReactElement } from 'react';
-import { minHospitalsInSum, type ModelRecord, type SimulationChoice } from '../../../src-main/contract/index.ts';
+import {
+  secureAggregation,
+  whyRefused,
+  type Choices,
+  type ModelRecord,
+  type SimulationChoice,
+} from '../../../src-main/contract/index.ts';
 import { Card } from '../../components/card.tsx';
 import { Checkbox } from '../../components/checkbox.tsx';
 import { Note } from '../../components/note.tsx';
@@ -16,7 +22,7 @@ type SplitMethod = Extract<Method, { kind: 'split' }>;
 export const chosenFirst: Readonly<Record<Method['kind'], Method>> = {
   federated: { kind: 'federated', isMasked: true },
   split: { kind: 'split', cut: null, spf: null },
-  shielded: { kind: 'shielded' },
+  shielded: { kind: 'shielded', isMasked: true },
 };
 
 type CutModel = Pick<ModelRecord, 'name' | 'layers'> | null;
@@ -40,11 +46,13 @@ type MethodCardProps = {
   readonly onChange: (value: Method) => void;
   /** The model to be trained, or null while the models are loading. */
   readonly model: CutModel;
-  readonly hospitals: number;
+  /** The rest of the form, which can rule out a method or secure aggregation. */
+  readonly choices: Choices;
 };
 
-export function MethodCard({ value, onChange, model, hospitals }: MethodCardProps): ReactElement {
-  const { t } = useTexts();
+export function MethodCard({ value, onChange, model, choices }: MethodCardProps): ReactElement {
+  const { t, language } = useTexts();
+  const whyNotSecure = whyRefused({ ...choices, aggregate: secureAggregation }, language, 'secure');
   return (
     <Card title={t('method.title')}>
       <div className="stack">
@@ -59,17 +67,20 @@ export function MethodCard({ value, onChange, model, hospitals }: MethodCardProp
               id: 'split',
               title: t('method.split'),
               help: t('method.splitHelp'),
-              blockedReason: deepestCut(model) === 0 ? t('method.oneLayer') : undefined,
+              blockedReason:
+                deepestCut(model) === 0
+                  ? t('method.oneLayer')
+                  : whyRefused({ ...choices, method: 'split' }, language, 'split'),
             },
             { id: 'shielded', title: t('shielding.method'), help: t('shielding.methodHelp') },
           ]}
         />
-        {value.kind === 'federated' ? (
+        {value.kind !== 'split' ? (
           <Checkbox
-            isSelected={value.isMasked === true && hospitals >= minHospitalsInSum}
-            isDisabled={hospitals < minHospitalsInSum}
+            isSelected={value.isMasked === true && whyNotSecure === undefined}
+            isDisabled={whyNotSecure !== undefined}
             onChange={(isMasked) => onChange({ ...value, isMasked })}
-            help={t('method.masksHelp')}
+            help={whyNotSecure ?? t('method.masksHelp')}
           >
             {t('method.masks')}
           </Checkbox>

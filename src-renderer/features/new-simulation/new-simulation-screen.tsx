@@ -5,11 +5,14 @@ import { useEffect, useState, type ReactElement } from 'react';
 import { zodResolver } from '@hookform/resolvers/zod';
 import { Controller, useForm } from 'react-hook-form';
 import {
+  choicesOfRun,
   modelForTask,
   isActivelySampled,
   isLinearExtractor,
+  reasonText,
   simulationChoiceSchema,
   trainingChoiceSchema,
+  whyRefused,
   type ChosenRun,
   type SimulationChoice,
 } from '../../../src-main/contract/index.ts';
@@ -48,7 +51,7 @@ const withoutTuning = { method: initial.method, data: 'alike', maxTokens: null, 
 
 /** @param chosen The dataset to preselect, if the user came from its page. */
 export function NewSimulationScreen({ chosen }: { readonly chosen: string | null }): ReactElement {
-  const { t } = useTexts();
+  const { t, language } = useTexts();
   const { control, handleSubmit, watch, getValues, setValue, formState } = useForm<Fields, unknown, SimulationChoice>({
     // The form starts with the schema's defaults filled in, so its values already have the schema's output shape.
     resolver: zodResolver(simulationChoiceSchema),
@@ -100,9 +103,12 @@ export function NewSimulationScreen({ chosen }: { readonly chosen: string | null
   const models = useApp((state) => state.models);
   const model = models?.find(({ name }) => name === (fields.model ?? initial.model)) ?? null;
   const cutProblem = useCutProblem(fields.method ?? initial.method, model);
+  const conflict = parsed.success ? whyRefused(choicesOfRun(runOf(parsed.data), task), language) : undefined;
   const blockedReason = isBusy
     ? t('runs.newSimulation.busy')
-    : (refusal ?? (needsSchema ? t('forms.needsSchema') : isSimulation && !isForm ? cutProblem : undefined));
+    : (refusal ??
+      conflict ??
+      (needsSchema ? t('forms.needsSchema') : isSimulation && !isForm ? cutProblem : undefined));
   const submit = handleSubmit(start);
   const setEpsilon = (epsilon: number | null): void => {
     const [hadNoise, hasNoise] = [(fields.epsilon ?? null) !== null, epsilon !== null];
@@ -154,11 +160,12 @@ export function NewSimulationScreen({ chosen }: { readonly chosen: string | null
       <BasicFields control={control} isSimulation={isSimulation} hasRounds={!isLinear} />
       {isLinear ? (
         <p className="t2">
-          {t('forms.extractor')} {t('forms.noPrivacy')}
+          {t('forms.extractor')} {reasonText('linearIsExact', language)}
         </p>
       ) : data.dataset === null ? null : (
         people
       )}
+      {conflict !== undefined && <Note tone="caution">{conflict}</Note>}
       {needsSchema && <Note tone="caution">{t('forms.needsSchema')}</Note>}
       {isForm ? (
         isSimulation && <CompareFields control={control} />
@@ -173,14 +180,14 @@ export function NewSimulationScreen({ chosen }: { readonly chosen: string | null
                   value={field.value ?? initial.method}
                   onChange={field.onChange}
                   model={model}
-                  hospitals={hospitals}
+                  choices={{ command: 'simulate', task, adapter, hospitals }}
                 />
               )}
             />
           ) : null}
           <div className={isSimulation ? 'split even' : undefined}>
             {isSimulation ? <PartitionField control={control} /> : null}
-            <AdapterFields control={control} adapter={adapter}>
+            <AdapterFields control={control} adapter={adapter} task={task}>
               <LengthField
                 value={fields.maxTokens ?? null}
                 onChange={(limit) => setValue('maxTokens', limit)}

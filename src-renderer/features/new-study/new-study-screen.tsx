@@ -4,6 +4,7 @@
 import { useState, type ReactElement } from 'react';
 import {
   problemsOfForm,
+  wordsFor,
   type FailureRecord,
   type FormProblem,
   type StudyForm,
@@ -73,13 +74,10 @@ function NewStudy({
   const [isPending, setPending] = useState(false);
   const form = { ...first, ...changed };
   const problems = found === null ? [] : [...problemsOfForm(form), ...found];
-  const words = ({ field, code, what }: FormProblem): string => {
-    if (code === 'needsAttestation')
-      return t(field === 'model' ? 'newStudy.blocked.extractor' : 'newStudy.blocked.byHospital');
-    if (code === 'fewForMasks' && form.serving === 'unattested')
-      return t(field === 'validators' ? 'newStudy.blocked.fewValidators' : 'newStudy.blocked.fewHospitals');
-    return t(`newStudy.problems.${code}`, { what });
-  };
+  const words = ({ code, what }: FormProblem): string =>
+    code === 'combination'
+      ? (wordsFor(`combinations.${what}`, {}, language) ?? what)
+      : t(`newStudy.problems.${code}`, { what });
   const act = async (work: () => Promise<void>): Promise<void> => {
     setPending(true);
     setFailure(null);

@@ -2,13 +2,16 @@
 
 import { useState, type ReactElement } from 'react';
 import {
+  choicesOfForm,
   modelForTask,
   hasFields,
   isLinearExtractor,
   labelsOfForm,
+  reasonText,
   specOf,
   taskSchema,
   typedNames,
+  whyRefused,
   writes,
   type FormProblem,
   type StudyForm,
@@ -115,10 +118,12 @@ export function LearnedCard(props: FieldsProps): ReactElement {
             options={models.map(({ name }) => ({
               id: name,
               label: name,
-              blockedReason:
-                form.serving === 'unattested' && isLinearExtractor({ task: form.task, model: name })
-                  ? t('newStudy.blocked.extractor')
-                  : undefined,
+              blockedReason: whyRefused(
+                choicesOfForm({ ...form, model: name }),
+                language,
+                'linearExtractor',
+                'unattested',
+              ),
             }))}
             help={form.licence === null ? undefined : t('newStudy.modelHelp')}
             error={errorOf('model')}
@@ -133,7 +138,11 @@ export function LearnedCard(props: FieldsProps): ReactElement {
               options={[
                 { id: 'lora', label: t('runs.adapter.loraPlain') },
                 { id: 'prefix', label: t('runs.adapter.prefixPlain') },
-                { id: 'head', label: t('runs.adapter.head') },
+                {
+                  id: 'head',
+                  label: t('runs.adapter.head'),
+                  blockedReason: whyRefused(choicesOfForm({ ...form, adapter: 'head' }), language, 'head'),
+                },
               ]}
             />
           )}
@@ -210,7 +219,7 @@ function Labels({ form: { labels }, onChange, errorOf }: FieldsProps): ReactElem
 
 export function HospitalsCard(props: FieldsProps): ReactElement {
   const { form, onChange, errorOf } = props;
-  const { t, format } = useTexts();
+  const { t, format, language } = useTexts();
   const field = useField(props);
   const helpOf = (typed: string): string => {
     const names = typedNames(typed);
@@ -236,8 +245,7 @@ export function HospitalsCard(props: FieldsProps): ReactElement {
           options={(['pooled', 'by-hospital', 'none'] as const).map((id) => ({
             id,
             label: t(`newStudy.results.${id}`),
-            blockedReason:
-              form.serving === 'unattested' && id === 'by-hospital' ? t('newStudy.blocked.byHospital') : undefined,
+            blockedReason: whyRefused(choicesOfForm({ ...form, results: id }), language, 'byHospital'),
           }))}
         />
         <Checkbox isSelected={form.compareAlone} onChange={(compareAlone) => onChange({ compareAlone })}>
@@ -258,7 +266,7 @@ export function HospitalsCard(props: FieldsProps): ReactElement {
 }
 
 export function ProtectionCard({ form, onChange, errorOf }: FieldsProps): ReactElement {
-  const { t } = useTexts();
+  const { t, language } = useTexts();
   const { task, adapter, together } = form;
   const isUnattested = form.serving === 'unattested';
   const error = errorOf('epsilon');
@@ -275,11 +283,19 @@ export function ProtectionCard({ form, onChange, errorOf }: FieldsProps): ReactE
             id,
             title: t(`newStudy.${id}`),
             help: t(`newStudy.${id}Help`),
-            blockedReason: isUnattested && id === 'sealed' ? t('newStudy.blocked.sealed') : undefined,
+            blockedReason:
+              id === 'sealed'
+                ? whyRefused(
+                    { ...choicesOfForm(form), aggregate: { rule: 'mean' } },
+                    language,
+                    'notSecure',
+                    'unattested',
+                  )
+                : undefined,
           }))}
         />
         {isLinearExtractor(form) ? (
-          <p className="t2 sm">{t('forms.noPrivacy')}</p>
+          <p className="t2 sm">{reasonText('linearIsExact', language)}</p>
         ) : (
           <EpsilonChoice
             value={form.epsilon}
@@ -305,7 +321,7 @@ const maxPolicyBytes = 1_000_000;
 /** @param props `isSplit` is true if the study takes over split training from a simulation. */
 export function ServerCard(props: FieldsProps & { readonly isSplit: boolean }): ReactElement {
   const { form, onChange, errorOf } = props;
-  const { t } = useTexts();
+  const { t, language } = useTexts();
   const field = useField(props);
   const usual = addressHere(useApp((state) => state.offices) ?? []);
   const [policyName, setPolicyName] = useState<string>();
@@ -327,7 +343,9 @@ export function ServerCard(props: FieldsProps & { readonly isSplit: boolean }): 
           onChange={choose}
           options={(['attested', 'unattested', 'here', 'simulated'] as const).map((id) => ({
             tag: id === 'attested' ? <Tag tone="accent">{t('newStudy.recommended')}</Tag> : undefined,
-            blockedReason: props.isSplit && id === 'unattested' ? t('newStudy.blocked.split') : undefined,
+            blockedReason: props.isSplit
+              ? whyRefused({ command: 'study', method: 'split', unattested: id === 'unattested' }, language)
+              : undefined,
             id,
             title: t(`newStudy.${id}`),
             help: t(`newStudy.${id}Help`),

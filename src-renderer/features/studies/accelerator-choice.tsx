@@ -1,7 +1,13 @@
 // Lets the user choose what computes a study's frozen layers at this hospital: the study's own process or an untrusted accelerator.
 
 import { useState, type ReactElement } from 'react';
-import { studyAcceleratorSchema, type StudyAccelerator, type StudyView } from '../../../src-main/contract/index.ts';
+import {
+  choicesOfHospital,
+  refusalsOf,
+  studyAcceleratorSchema,
+  type StudyAccelerator,
+  type StudyView,
+} from '../../../src-main/contract/index.ts';
 import { Button } from '../../components/button.tsx';
 import { Card } from '../../components/card.tsx';
 import { RadioGroup } from '../../components/radio-group.tsx';
@@ -14,12 +20,12 @@ import { useTexts } from '../../i18n/use-texts.ts';
 const places = ['none', 'here', 'elsewhere'] as const;
 type Place = (typeof places)[number];
 
-/** Returns true for an ongoing study that trains here and can use an accelerator. Split learning and sparse training cannot. */
-export function canHaveAccelerator({ state, agreement, validates, terms: { recipe } }: StudyView): boolean {
-  // A validating hospital that chose an accelerator in an earlier release can still switch it off.
-  if (validates && !agreement?.accelerator) return false;
-  const isUnderWay = agreement !== null && state !== 'finished' && state !== 'left';
-  return isUnderWay && recipe.split === undefined && recipe.sparse === undefined;
+/** Returns true for an ongoing study that trains here and can use an accelerator. */
+export function canHaveAccelerator({ state, agreement, validates, terms }: StudyView): boolean {
+  if (agreement === null || state === 'finished' || state === 'left') return false;
+  // A hospital that chose an accelerator in an earlier release can always switch it off.
+  if (agreement.accelerator) return true;
+  return !validates && refusalsOf(choicesOfHospital(terms, { shielded: true })).length === 0;
 }
 
 function placeOf(accelerator: StudyAccelerator | null): Place {

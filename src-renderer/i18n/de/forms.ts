@@ -8,7 +8,6 @@ export const forms: Texts<typeof english> = {
   columnsHelp: 'Wählen Sie „{{use}}“ für jedes Feld des Formulars. Eine leere Zelle bedeutet „nicht angegeben“.',
   linearExtractor: 'Linearer Extraktor',
   extractor: 'Das eingebaute Modell trainiert einen linearen Extraktor, der keine Trainingseinstellungen hat.',
-  noPrivacy: 'Der lineare Extraktor unterstützt keine Differential Privacy.',
   datesRead: 'Das Formular hat ein Datumsfeld. Datumsangaben in Ihren Texten werden daher vor der Schwärzung gelesen.',
   schema: 'Formulardefinition',
   schemaHelp: 'Wählen Sie ein JSON Schema oder ein REDCap Data Dictionary.',

@@ -77,16 +77,6 @@ export const newStudy: Texts<typeof english> = {
   hereHelp: 'Cloister führt den Server aus, ohne Attestierung. Für öffentliche oder erfundene Daten.',
   simulated: 'Simuliert, auf einem anderen Computer',
   simulatedHelp: 'Ein Betreiber führt den Server aus, ohne Attestierung. Für öffentliche oder erfundene Daten.',
-  blocked: {
-    sealed: 'Ein nicht attestierter Server darf das Update eines einzelnen Krankenhauses nicht sehen.',
-    byHospital: 'Ein nicht attestierter Server darf die Ergebnisse eines einzelnen Krankenhauses nicht sehen.',
-    extractor:
-      'Dieses Modell extrahiert mit Worthäufigkeiten, in denen ein nicht attestierter Server einen Namen nachschlagen könnte. Wählen Sie ein generatives Modell.',
-    split:
-      'Ihre Simulation verwendet Split Learning, aus dem ein nicht attestierter Server Texte rekonstruieren könnte.',
-    fewHospitals: 'Ein nicht attestierter Server braucht mindestens drei trainierende Krankenhäuser.',
-    fewValidators: 'Ein nicht attestierter Server braucht mindestens drei nur validierende Krankenhäuser oder keines.',
-  },
   addressHere:
     '127.0.0.1 ist nur von diesem Computer aus erreichbar. Für andere Computer geben Sie seinen Netzwerknamen ein.',
   address: 'Fragen Sie den Serverbetreiber. Beispiel: wss://study.example.org:7443.',
@@ -103,21 +93,14 @@ export const newStudy: Texts<typeof english> = {
     noLabel: 'Geben Sie mindestens ein Label ein.',
     labelTwice: 'Das Label „{{what}}“ kommt doppelt vor. Entfernen Sie das Duplikat.',
     meaningAlone: 'Geben Sie ein Label für die Definition „{{what}}“ ein.',
-    headWrites: 'Ein generatives Modell hat keinen Klassifikationskopf. Wählen Sie eine andere Trainingsmethode.',
     badName: 'Der Name „{{what}}“ braucht einen Buchstaben oder eine Ziffer und darf höchstens 120 Zeichen haben.',
     hiddenCharacter: 'Der Name „{{what}}“ enthält ein unsichtbares Zeichen oder Steuerzeichen. Tippen Sie ihn neu ein.',
     namesAlike:
       '„{{what}}“ ähnelt einem anderen Namen in der Studie zu sehr. Ergänzen Sie bei einem der beiden den Ort.',
     nameTwice: '{{what}} kommt doppelt vor. Geben Sie jedem Krankenhaus einen eigenen Namen.',
     fewHospitals: 'Geben Sie mindestens zwei Krankenhäuser ein, eines je Zeile.',
-    fewForMasks:
-      'Sichere Aggregation braucht drei Krankenhäuser. Fügen Sie eines hinzu, oder lassen Sie den Server jedes Update sehen.',
     needsResults:
       'Validierende Krankenhäuser und der Vergleich brauchen Testergebnisse. Wählen Sie, welche die Studienleitung erhält, oder entfernen Sie beide Optionen.',
-    aloneHasNoNoise:
-      'Das eigene Modell eines Krankenhauses wird ohne Differential Privacy trainiert. Verzichten Sie auf den Vergleich oder auf Differential Privacy.',
-    noiseNeedsMasks:
-      'Beim synchronen Training braucht Differential Privacy sichere Aggregation. Wählen Sie „Nur die Summe“, oder trainieren Sie in Runden.',
     badAddress: 'Geben Sie die Adresse als ws://NAME:PORT ein, mit TLS als wss://NAME:PORT.',
     plainAddress:
       'Ein Server auf diesem Computer verwendet kein TLS. Beginnen Sie die Adresse mit ws://. Nachrichten werden trotzdem verschlüsselt.',

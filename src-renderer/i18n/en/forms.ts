@@ -7,7 +7,6 @@ export const forms = defineTexts({
   columnsHelp: 'Choose “{{use}}” for each field of the form. An empty cell means “not stated”.',
   linearExtractor: 'Linear extractor',
   extractor: 'The built-in model fits a linear extractor, which has no training settings.',
-  noPrivacy: 'The linear extractor does not support differential privacy.',
   datesRead: 'The form has a date field, so the dates in your texts are read before redaction.',
   schema: 'Form definition',
   schemaHelp: 'Choose a JSON Schema or a REDCap data dictionary.',

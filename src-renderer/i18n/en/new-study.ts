@@ -70,15 +70,6 @@ export const newStudy = defineTexts({
   hereHelp: 'Cloister runs the server, without attestation. For public or made-up data.',
   simulated: 'Simulated, on another computer',
   simulatedHelp: 'An operator runs the server, without attestation. For public or made-up data.',
-  blocked: {
-    sealed: 'An unattested server must not see a single hospital’s update.',
-    byHospital: 'An unattested server must not see a single hospital’s results.',
-    extractor:
-      'This model extracts with word counts, in which an unattested server could look up a name. Choose a generative model.',
-    split: 'Your simulation uses split training, from which an unattested server could recover texts.',
-    fewHospitals: 'An unattested server needs at least three training hospitals.',
-    fewValidators: 'An unattested server needs at least three validation-only hospitals, or none.',
-  },
   addressHere: 'Only this computer can reach 127.0.0.1. For other computers, enter this computer’s network name.',
   address: 'Ask the server operator. Example: wss://study.example.org:7443.',
   policyHelp: 'Lists the server hardware and software that hospitals accept. Ask the server operator for this file.',
@@ -93,20 +84,13 @@ export const newStudy = defineTexts({
     noLabel: 'Enter at least one label.',
     labelTwice: 'The label “{{what}}” appears twice. Remove the duplicate.',
     meaningAlone: 'Enter a label for the definition “{{what}}”.',
-    headWrites: 'A generative model has no classification head to train. Choose another training method.',
     badName: 'The name “{{what}}” must contain a letter or digit, and have at most 120 characters.',
     hiddenCharacter: 'The name “{{what}}” contains an invisible or control character. Type the name again.',
     namesAlike: '“{{what}}” looks too much like another name in the study. Add the town to one of them.',
     nameTwice: '{{what}} appears twice. Give each hospital a unique name.',
     fewHospitals: 'Enter at least two hospitals, one per line.',
-    fewForMasks:
-      'Secure aggregation needs three hospitals. Add a hospital, or let the server see each hospital’s update.',
     needsResults:
       'Validation-only hospitals and the comparison need test results. Choose which results the study office gets, or remove both options.',
-    aloneHasNoNoise:
-      'A hospital’s own model is trained without differential privacy. Turn off either the comparison or differential privacy.',
-    noiseNeedsMasks:
-      'In synchronous training, differential privacy needs secure aggregation. Choose “Only the total”, or train in rounds.',
     badAddress: 'Enter the address as ws://NAME:PORT, or as wss://NAME:PORT for TLS.',
     plainAddress:
       'A server on this computer does not use TLS, so begin the address with ws://. Messages are still encrypted.',

@@ -142,7 +142,7 @@ async function makeStudy(app: RunningApp): Promise<void> {
   await type(page, 'Validation-only hospitals', 'Lakeside');
   await type(page, 'Server address', `ws://127.0.0.1:${await freePort()}`);
   await press(page, 'Review terms');
-  await see(page, 'Secure aggregation needs three hospitals. Add a hospital');
+  await see(page, 'Secure aggregation needs three hospitals. With two');
   await type(page, 'Training hospitals', 'Northfield\nSt. Anna\nRiverside');
   await press(page, 'Review terms');
   await see(page, 'Model updates are sent with secure aggregation');

@@ -14,6 +14,7 @@ import { software } from './software.ts';
 import { sourceKinds, encodings } from './sources.ts';
 import { refusals } from './refusals.ts';
 import { machineChecks } from './machine-checks.ts';
+import { combinations } from './combinations.ts';
 import { contributors } from './contributors.ts';
 import { counts } from './counts.ts';
 import { desktop } from './desktop.ts';
@@ -33,6 +34,7 @@ export const de: Texts<Catalogue> = {
   aggregation,
   calibration,
   cases,
+  combinations,
   contributors,
   counts,
   desktop,

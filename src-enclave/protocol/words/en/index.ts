@@ -13,6 +13,7 @@ import { software } from './software.ts';
 import { sourceKinds, encodings } from './sources.ts';
 import { refusals } from './refusals.ts';
 import { machineChecks } from './machine-checks.ts';
+import { combinations } from './combinations.ts';
 import { contributors } from './contributors.ts';
 import { counts } from './counts.ts';
 import { desktop } from './desktop.ts';
@@ -30,6 +31,7 @@ export const en = {
   aggregation,
   calibration,
   cases,
+  combinations,
   contributors,
   counts,
   desktop,

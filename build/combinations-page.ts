@@ -1,0 +1,70 @@
+// Generates docs/combinations.md from the table of combinations. `node build/combinations-page.ts` writes the page, and
+// tests/protocol/combinations.test.ts fails when it is out of date.
+
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { format, resolveConfig } from 'prettier';
+import { reasonText } from '../src-enclave/protocol/combinations/refusals.ts';
+import { definitionOf } from '../src-enclave/protocol/combinations/settings.ts';
+import { rules, type Rule } from '../src-enclave/protocol/combinations/table.ts';
+
+export const pagePath = join(import.meta.dirname, '../docs/combinations.md');
+
+function row({ reason, sides }: Rule): string {
+  const [one = [], other = [], within] = sides.map((side) => side.map((setting) => definitionOf(setting).title));
+  return `| ${other.join(', ')}${within ? ` in ${within.join(' or ')}` : ''} | ${one.join(', ')} | ${reasonText(reason)} |`;
+}
+
+const table = (isInherent: boolean): string =>
+  [
+    '| setting | cannot be combined with | reason |',
+    '| - | - | - |',
+    ...rules.filter((rule) => rule.isInherent === isInherent).map(row),
+  ].join('\n');
+
+export async function combinationsPage(): Promise<string> {
+  const page = `# Combining settings
+
+<!-- Do not edit this page. Change src-enclave/protocol/combinations/table.ts, and run \`node build/combinations-page.ts\`. -->
+
+Task, adapter, training mode, executor, protections and transport are independent settings. You can combine them freely, except as listed here.
+Cloister refuses a listed combination before it reads any data, with the same reason on the command line and in the app.
+
+| setting | choices |
+| - | - |
+| [task](tasks.md) | \`--task\`; with the built-in model, \`--task fields\` selects [the linear extractor](fields.md) |
+| adapter | \`--adapter\`, \`--dora\`, \`--projection\`, \`--spf\`, \`--targets\`, \`--frozen-layers\` |
+| [training mode](federated-training.md) | centralised (\`train\`), synchronous (\`--together steps\`), in rounds (\`--together rounds\`), [split](split.md) (\`simulate --method split\`, \`study --cut\`) |
+| executor | \`--engine\`, \`--weights\`, [\`--shielded\`](shielding.md) |
+| protections | \`--secure-aggregation\`, [\`--epsilon\`](privacy.md) |
+| transport and server | [\`--channel pad\`](channel.md), [\`--flower\`](flower.md), [\`--unattested\`](unattested.md) |
+
+## Inherent conflicts
+
+These combinations have no meaning, or would defeat a protection. Where a setting needs secure aggregation, the command line turns it on.
+
+${table(true)}
+
+## Not implemented
+
+${table(false)}
+
+## Other checks
+
+- An option that refines another needs it: \`--dora\` needs \`--adapter lora\`, and \`--delta\` needs \`--epsilon\`.
+- Limits on numbers, such as the depth of a cut or the hospitals that a robust rule needs, are checked separately.
+- Each hospital validates a study's signed terms itself, whichever software created them.
+- In a study of the linear extractor, \`join --shielded\` warns and continues without an accelerator.
+
+## What is tested
+
+| test | what it covers |
+| - | - |
+| \`tests/protocol/combinations.test.ts\` | Every refusal above, with a model that does not exist, and the same reasons in the app's forms. |
+| \`tests/processes/pairwise.test.ts\` | Trains every allowed pair of mode, task, adapter, frozen layers, shielding, secure aggregation and differential privacy. |
+| \`tests/processes/pairwise-studies.test.ts\` | Creates a study for each of those settings with pads, Flower and an unattested server. \`npm run soak\` also trains those with pads and with rounds on Flower. |
+`;
+  return await format(page, { ...(await resolveConfig(pagePath)), filepath: pagePath });
+}
+
+if (import.meta.main) writeFileSync(pagePath, await combinationsPage());
