@@ -160,6 +160,7 @@ export default defineConfig({
             'tests/ledger/killed-writer.test.ts',
             'tests/ledger/tampering.test.ts',
             'tests/processes/chaos.test.ts',
+            'tests/processes/pairwise-studies.test.ts',
             'tests/processes/promises.test.ts',
             'tests/processes/simulation.test.ts',
             'tests/secagg/secure-sum.test.ts',
