@@ -12,6 +12,8 @@ import type { ContributionStore } from './contribution-store.ts';
 import type { Stepping } from './coordinator-snapshot.ts';
 
 export type CoordinatorOptions = {
+  /** True if the only participant is the server of a split model. Its result may be a complete model, and is published as it is. */
+  readonly isSplit?: boolean | undefined;
   /** The ids of the permitted participants. Each is unique and has 1 to 128 characters. */
   readonly participants: readonly string[];
   readonly rounds: number;

@@ -30,15 +30,18 @@ import { describeOutliers } from './outliers.ts';
 import { awaitedIn, heardFrom, isOverdue, type SteeringOrder } from './office-orders.ts';
 import { hasOnlyFiniteValues, hasShapes, inOrderOf, shapesOf, type ExpectedShapes } from './tensor-checks.ts';
 import type { NamingTerms } from '../protocol/words/hospital-names.ts';
+import { adapterIn } from '../training/linear/published-model.ts';
 
 export class Coordinator extends RoundCoordinator<CoordinatorState> {
   readonly #shapes: ExpectedShapes;
+  readonly #isSplit: boolean;
   readonly #contributions: ContributionStore;
 
   constructor(options: RoundCoordinatorOptions) {
     super(options, initialState(options));
     this.#contributions = options.contributions ?? new Map<string, NamedTensors>();
-    this.#shapes = shapesOf(options.linear?.initial ?? options.initialAdapter);
+    this.#shapes = shapesOf(adapterIn(options.initialAdapter));
+    this.#isSplit = options.isSplit === true;
   }
 
   /**
@@ -51,7 +54,7 @@ export class Coordinator extends RoundCoordinator<CoordinatorState> {
     {
       contributions = new Map(kept),
       ...options
-    }: Pick<RoundCoordinatorOptions, 'clock' | 'aggregation' | 'contributions' | 'linear'>,
+    }: Pick<RoundCoordinatorOptions, 'clock' | 'aggregation' | 'contributions' | 'linear' | 'isSplit'>,
   ): Coordinator {
     const isWhole =
       adapterHash(adapter) === state.adapterHash &&
@@ -162,7 +165,8 @@ export class Coordinator extends RoundCoordinator<CoordinatorState> {
       return isCounted(aggregated.receipts) ? undefined : this.refuse(participant, 'late');
     if (message.round > round || !isStarted || !this.isTraining)
       return this.refuse(participant, 'wrong-round', message.round);
-    if (!hasShapes(tensors, this.#shapes)) return this.refuse(participant, 'malformed');
+    if (!hasShapes(this.#isSplit ? adapterIn(tensors) : tensors, this.#shapes))
+      return this.refuse(participant, 'malformed');
     if (!hasOnlyFiniteValues(tensors)) {
       this.noteOutlier({ participant, round, what: 'not-finite', times: 0 });
       return this.refuse(participant, 'not-finite');
@@ -171,7 +175,7 @@ export class Coordinator extends RoundCoordinator<CoordinatorState> {
       if (isCounted(receipts)) return;
       return this.refuse(participant, 'duplicate');
     }
-    this.#contributions.set(participant, inOrderOf(this.#shapes, tensors));
+    this.#contributions.set(participant, this.#isSplit ? tensors : inOrderOf(this.#shapes, tensors));
     this.state = {
       ...heardFrom(this.state, participant),
       receipts: [...receipts, { participant, examples, loss, digest }],
@@ -200,7 +204,7 @@ export class Coordinator extends RoundCoordinator<CoordinatorState> {
       },
     }));
     const { adapter, state, standouts } = this.#combine(contributions);
-    if (!hasShapes(adapter, this.#shapes) || !hasOnlyFiniteValues(adapter))
+    if (!hasShapes(adapterIn(adapter), this.#shapes) || !hasOnlyFiniteValues(adapter))
       throw new TypeError('aggregation produced tensors that do not match the adapter, or non-finite values');
     const examples = receipts.reduce((sum, receipt) => sum + receipt.examples, 0);
     const loss = receipts.reduce((sum, receipt) => sum + receipt.loss * (receipt.examples / examples), 0);

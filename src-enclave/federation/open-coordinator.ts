@@ -26,7 +26,7 @@ export function openCoordinator(
   stepping: SteppingPlan | null,
   saved: SavedCoordinator | null,
 ): AnyCoordinator {
-  const { clock, aggregation, contributions, isUnattested, linear } = options;
+  const { clock, aggregation, contributions, isUnattested, linear, isSplit } = options;
   if (stepping !== null) {
     const Stepping = aggregation?.secure === true ? MaskedCoordinator : StepCoordinator;
     return saved === null
@@ -39,5 +39,5 @@ export function openCoordinator(
       : SumCoordinator.restore(saved, { clock, aggregation, isUnattested, linear });
   return saved === null
     ? new Coordinator(options)
-    : Coordinator.restore(saved, { clock, aggregation, contributions, linear });
+    : Coordinator.restore(saved, { clock, aggregation, contributions, linear, isSplit });
 }

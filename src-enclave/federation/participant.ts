@@ -65,6 +65,8 @@ export type ParticipantOptions<TrainingEvent> = {
    * missed.
    */
   readonly hasFarewell?: boolean;
+  /** True for the server of a split model, whose results may be complete models. */
+  readonly isSplit?: boolean;
 };
 
 export type ParticipantEvent<TrainingEvent> =
@@ -317,7 +319,7 @@ export class Participant<TrainingEvent> {
 
   /** Checks the shapes and finiteness of a result that was computed locally. */
   #expectNumbers(tensors: NamedTensors, loss: number, round: number): void {
-    if (!hasShapes(tensors, this.#options.expectedShapes))
+    if (!hasShapes(this.#options.isSplit ? adapterIn(tensors) : tensors, this.#options.expectedShapes))
       throw new TypeError('training produced tensors that do not match the adapter');
     if (!Number.isFinite(loss) || !hasOnlyFiniteValues(tensors))
       throw new Failure(
@@ -348,7 +350,7 @@ export class Participant<TrainingEvent> {
 
   #fitting(tensors: NamedTensors | null): NamedTensors {
     if (tensors === null) throw invalid('a round was announced without its adapter');
-    const adapter = this.#linear === undefined ? tensors : adapterIn(tensors);
+    const adapter = this.#linear !== undefined || this.#options.isSplit ? adapterIn(tensors) : tensors;
     if (!hasShapes(adapter, this.#options.expectedShapes) || !hasOnlyFiniteValues(tensors))
       throw new Failure(
         'adapter-mismatch',

@@ -21,6 +21,7 @@ import { isTuningChosen } from './schedule.ts';
 import { maxExtractorBytes } from '../training/fields/fit-extractor.ts';
 import type { Form } from '../protocol/tasks/fields/form.ts';
 import { linearForm } from '../protocol/options/reading.ts';
+import { splitWithLinearStage } from './split.ts';
 
 type Inputs = { readonly options: RecipeOptions; readonly model: ModelFacts; readonly data: DataFacts | null };
 
@@ -54,6 +55,8 @@ export function resolveRecipe(options: RecipeOptions, model: ModelFacts, data: D
   };
   const form = linearForm(recipe);
   if (form !== undefined) return { recipe: extractorOnly(recipe, form, federation), proposal: null };
+  const split = splitWithLinearStage(recipe, options, data);
+  if (split !== null) return { recipe: split, proposal: null };
   const hasTuningRate =
     headFirst && !recipe.privacy && !federation?.hasPadBooks && openNumbers(options).includes('learningRate');
   const afterLinear = hasTuningRate ? withTuningRate(recipe, options) : recipe;

@@ -16,8 +16,8 @@ export type TrainerNumbers = TrainingNumbers & {
 };
 
 /** Returns the share of steps in which the learning rates rise. Training in rounds has no warm-up by default. */
-export function warmupOf({ warmup, federation }: Recipe): number {
-  return warmup ?? (federation === null || federation.steps !== null ? warmupFraction : 0);
+export function warmupOf({ warmup, federation, split }: Recipe): number {
+  return warmup ?? (federation === null || federation.steps !== null || split?.linear ? warmupFraction : 0);
 }
 
 /** Returns the hyperparameters that `trainerOptions` needs, with the default warm-up filled in. */

@@ -134,6 +134,7 @@ export function recipeOfTerms({ recipe, rounds, aggregation, steps, linear }: Re
   return {
     ...settings,
     ...(steps && { epochs: steps.passes / rounds }),
+    ...(recipe.split?.linear && { epochs: recipe.split.linear.epochs }),
     frozenLayers: keptLayers,
     headFirst: headFirst || steps?.head || linear ? { words, ...(revision && { revision }) } : null,
     restarts: steps?.restarts ?? null,

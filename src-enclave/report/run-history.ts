@@ -87,7 +87,7 @@ export class RunHistory {
   get epochsRun(): number | undefined {
     if (this.plan === null || this.result === null) return undefined;
     const { data, training, federation } = this.plan;
-    if ((federation ? federation.linear : training.headFirst) === undefined) return undefined;
+    if ((federation ? (federation.split ?? federation).linear : training.headFirst) === undefined) return undefined;
     const steps = federation ? this.#federatedSteps : this.#step;
     return Math.round((10 * steps) / Math.ceil(data.train / training.batchSize)) / 10;
   }

@@ -48,6 +48,7 @@ export function openStudyCoordinator(
     quorum: isSplit ? 1 : terms.minimumHospitals,
     planHash: hash,
     initialAdapter,
+    isSplit,
     deadlineMs: terms.deadlineSeconds === null || isSplit ? null : terms.deadlineSeconds * 1000,
     clock,
     contributions,

@@ -29,16 +29,16 @@ import { hospitalNameIn } from '../protocol/words/hospital-names.ts';
 /** The participant id of the server, which is the only participant in the rounds of a split study. */
 export const serverLayersId = 'server';
 
-type ServerLayersStep = Omit<Extract<SplitMessage, { kind: 'step' }>, 'kind' | 'round'>;
+export type ServerLayersStep = Omit<Extract<SplitMessage, { kind: 'step' }>, 'kind' | 'round'>;
 
 /** A round's result with its evaluation on the hospitals' held-out rows. That is null if they sent none, or under differential privacy. */
 type ServerLayersResult = TrainingResult & { readonly evaluation: Evaluation | null };
 
-/** Trains one round on all examples, starting from `adapter`. After a restart it resumes from its own journal. */
+/** Trains one round on all examples, after the round that produced `published`. After a restart it resumes from its own journal. */
 type TrainServerLayers = (
   examples: CutExamples,
   round: number,
-  adapter: NamedTensors,
+  adapters: Readonly<Record<'published' | 'initial', NamedTensors>>,
   signal?: AbortSignal,
 ) => AsyncGenerator<ServerLayersStep, ServerLayersResult, void>;
 
@@ -324,7 +324,8 @@ export class ServerLayers {
   async #train(transport: ReturnType<typeof memoryTransport>['client'], signal: AbortSignal): Promise<void> {
     const { termsHash, initialAdapter, work, send } = this.#options;
     const oneRound = async function* (this: ServerLayers, round: number, _rounds: number, adapter: NamedTensors) {
-      const result = yield* work.train(await this.#examples(signal), round, adapter, signal);
+      const adapters = { published: adapter, initial: initialAdapter };
+      const result = yield* work.train(await this.#examples(signal), round, adapters, signal);
       this.#evaluation = result.evaluation;
       return result;
     };
@@ -333,6 +334,7 @@ export class ServerLayers {
       transport,
       termsHash,
       expectedShapes: shapesOf(initialAdapter),
+      isSplit: true,
       train: oneRound.bind(this),
     });
     for await (const event of participant.run(signal)) {

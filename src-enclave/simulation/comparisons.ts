@@ -52,7 +52,7 @@ async function* trainAndTest(
     return await context.testOther({ parameters: yield* tune(rows.train, initial, null) }, limit);
   }
   // Training in rounds fixes the number of epochs, unless the DP-SGD recipe chose it.
-  const arePassesOpen = options.together === 'steps' || options.dpSgd !== undefined;
+  const arePassesOpen = options.together === 'steps' || (options.dpSgd ?? plan.federation?.split?.linear) !== undefined;
   const open = options.open.filter((number) => number !== 'epochs' || arePassesOpen);
   const usual = withTuningRate(defaultHyperparameters(options), options);
   const given = { ...ofFederation, ...Object.fromEntries(open.map((number) => [number, usual[number]])) };

@@ -36,6 +36,7 @@ export async function* coordinatedRounds(
   const coordinator = runCoordinator(prepared, ids, state);
   const whole = participants.map((participant) => ({
     ...participant,
+    isSplit: prepared.recipe.split !== undefined,
     termsHash: sha256OfJson(plan),
     expectedShapes: new Map(definition.layout.entries.map(({ name, shape }) => [name, shape])),
     ...summingOf({ aggregation, hospitals: ids, minimumHospitals: ids.length }, inOneProcess),

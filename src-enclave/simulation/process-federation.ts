@@ -344,7 +344,7 @@ export class ProcessFederation {
           this.note(`${hospital} has sent ${formatBytes(event.totalBytes)} of encrypted hidden states.`);
         break;
       case 'evaluation':
-        this.#eventsOf(event.round, hospital).own ??= event;
+        if (!event.isShared) this.#eventsOf(event.round, hospital).own ??= event;
         break;
       case 'contributed':
         this.#eventsOf(event.round, hospital).contributed ??= event;

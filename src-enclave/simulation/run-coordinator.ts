@@ -41,6 +41,7 @@ export function runCoordinator(
     participants,
     rounds,
     completed,
+    isSplit: recipe.split !== undefined,
     quorum: participants.length,
     planHash: sha256OfJson(plan),
     initialAdapter: shared?.adapter ?? untrained,

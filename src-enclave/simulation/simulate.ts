@@ -73,7 +73,8 @@ class Simulation {
 
   #untrained(): Trained {
     const { initial: parameters, frozen, plan } = this.#context.prepared;
-    if (frozen === null || plan.federation?.linear === undefined) return { parameters };
+    if (frozen === null || (plan.federation?.linear ?? plan.federation?.split?.linear) === undefined)
+      return { parameters };
     return { parameters, logits: (texts) => frozen.logitsAt(parameters, texts, this.#context) };
   }
 

@@ -5,22 +5,20 @@
 import { join } from 'node:path';
 import { expectDefined } from '../base/expect.ts';
 import type { NamedTensors } from '../base/named-tensors.ts';
-import { splitParameters } from '../engine/parameter-layout.ts';
-import type { TrainingResult } from '../federation/participant.ts';
+import type { Train } from '../federation/participant.ts';
 import type { RunEvent } from '../protocol/results/run-events.ts';
 import { encodeTensorFrame } from '../protocol/wire/tensor-frame.ts';
 import { formatBytes } from '../report/format.ts';
-import { trainerOptions, trainerNumbers } from '../recipe/schedule.ts';
 import { serverParty, plannedNoise } from '../runs/plan/plan-dp-sgd.ts';
 import { computeStates } from '../runs/split/compute-states.ts';
 import { hiddenStatesFolder } from '../storage/sent-states.ts';
 import { HiddenStates } from '../server/hidden-states.ts';
 import { serverLayersId } from '../server/server-layers.ts';
 import { cutLimits } from '../training/activations/cut-parts.ts';
-import { startFromHead } from '../training/head-first/fit-head.ts';
-import { FrozenModel } from '../training/head-first/frozen-model.ts';
-import { ModelSession } from '../training/model-session.ts';
-import { Trainer } from '../training/trainer.ts';
+import { validationShare } from '../local/linear-sums.ts';
+import { journalEvery } from '../runs/run-context.ts';
+import { SplitTrainer } from '../runs/split/split-trainer.ts';
+import { journalPace } from '../training/resumable-training.ts';
 import { coordinatedRounds } from './coordinated-rounds.ts';
 import type { RunRounds } from './simulation-parts.ts';
 import { dpSgdOptions, privacySpent } from '../local/site-noise.ts';
@@ -28,62 +26,64 @@ import { dpSgdOptions, privacySpent } from '../local/site-noise.ts';
 /** The name of the server's training in the journal. It must match the journals of released versions. */
 const name = 'back half';
 
-export const splitRounds: RunRounds = async function* (context, { epochs, batch, rounds }, followRound) {
+export const splitRounds: RunRounds = async function* (context, { batch, rounds }, followRound) {
   const { prepared, state, folder } = context;
   const { definition, executor, plan, recipe, initial } = prepared;
   const split = expectDefined(plan.federation?.split, 'split');
   const hospitals = expectDefined(prepared.hospitals, 'hospitals');
   if (state.shared?.round === rounds) return;
-  const cache = new HiddenStates(join(folder.path, hiddenStatesFolder), cutLimits(definition, plan.data));
+  const cache = new HiddenStates(join(folder.path, hiddenStatesFolder), cutLimits(definition, { ...plan.data, split }));
   try {
-    const { sent, texts, states } = yield* computeStates(context, cache, split, batch, hospitals);
-    const session = new ModelSession(definition, executor, states);
+    const heldOutOf = (place: number) =>
+      split.linear ? validationShare(prepared.texts.validation, place, hospitals.size) : [];
+    const { sent, ...examples } = yield* computeStates(context, cache, split, batch, hospitals, heldOutOf);
     for (const [hospital, { bytes }] of sent) {
       const message = `${hospital} has sent ${formatBytes(bytes)} of encrypted hidden states.`;
       yield* context.emit({ kind: 'status', message });
     }
     const noise = plannedNoise(plan, serverParty, folder.path);
-    const steps = noise ? noise.steps / rounds : epochs * Trainer.stepsPerEpoch(texts.length, batch);
-    const fitted = noise ? null : prepared.frozen && startFromHead(new FrozenModel(session, initial), texts, context);
-    const options = {
-      ...trainerOptions(trainerNumbers(recipe), rounds * steps),
-      ...(fitted && { roundRules: { labelOffsets: fitted.labelOffsets } }),
-    };
-    const start = fitted && state.progress?.party !== name ? await fitted.parameters() : initial;
-    const train = async function* (round: number): AsyncGenerator<RunEvent, TrainingResult, void> {
-      const upToNow = noise && { privacy: await dpSgdOptions(noise, round * steps) };
-      // One optimiser spans all rounds, so each round continues from its previous state.
-      const trainer = yield* context.train(
+    const privacy = noise ? await dpSgdOptions(noise, noise.steps) : null;
+    const trainer = new SplitTrainer({ definition, executor, recipe, rounds, initial, examples, privacy });
+    const train: Train<RunEvent> = async function* (round, _rounds, published) {
+      const spent = noise ? privacySpent(noise, (round * noise.steps) / rounds) : null;
+      // Charge the privacy budget in advance, so that steps begun before a crash are accounted for.
+      await context.permit(spent);
+      return yield* trainer.round(
+        { round, published },
         {
-          name,
-          isRound: true,
-          session,
-          privacySpentAfter: noise ? () => privacySpent(noise, round * steps) : undefined,
+          saved: state.progress?.party === name ? state.progress : null,
+          isDue: journalPace(journalEvery),
+          write: async (snapshot) => {
+            state.progress = { party: name, snapshot };
+            await context.journal();
+          },
         },
-        texts,
-        { ...options, epochs: round * epochs, ...upToNow },
-        { initial: start },
-        (step) => {
-          const position = { ...step, steps: rounds * steps };
-          return { kind: 'step', setting: 'federated', hospital: null, round, ...position };
+        async function* ({ before, ahead, roundPasses: _passes, ...step }) {
+          const position = { ...step, step: before + step.step, steps: before + step.steps + ahead };
+          const event: RunEvent = {
+            kind: 'step',
+            setting: 'federated',
+            hospital: null,
+            round,
+            ...position,
+            ...(split.linear && { before, ahead }),
+          };
+          await context.record(event, spent);
+          yield event;
         },
+        context,
       );
-      const snapshot = trainer.snapshot();
-      // Reset the sum of losses for the next round.
-      state.progress = { party: name, snapshot: { ...snapshot, lossSum: 0 } };
-      const adapter = splitParameters(definition.layout, trainer.parameters);
-      return { adapter, examples: texts.length, loss: noise ? 0 : snapshot.lossSum / steps };
     };
     const contributionsTo = (round: number, loss: number, adapter: NamedTensors) => {
       const bytesDown = encodeTensorFrame(null, adapter).length;
-      return [...sent].map(([hospital, { bytes, examples }]) => {
+      return [...sent].map(([hospital, { bytes, examples: rows }]) => {
         // Hidden states are uploaded only once, in the first round.
         const bytesUp = round === 1 ? bytes : 0;
-        return { hospital, examples, loss, bytesUp, bytesDown };
+        return { hospital, examples: rows, loss, bytesUp, bytesDown };
       });
     };
     yield* coordinatedRounds(context, { participants: [{ id: serverLayersId, train }], followRound, contributionsTo });
-    await session.dispose();
+    await trainer.dispose();
     state.progress = null;
   } finally {
     for (const hospital of hospitals.keys()) await cache.remove(hospital);

@@ -152,7 +152,8 @@ export async function likeRun(run: EarlierRun, explicit: Flags, storeRoot: strin
 
 const isSynchronous = ({ federation }: Recipe): boolean => federation === null || federation.steps !== null;
 
-const isLengthOpen = ({ federation, headFirst }: Recipe): boolean =>
+const isLengthOpen = ({ federation, headFirst, split }: Recipe): boolean =>
+  split?.linear?.fitted.includes('epochs') ??
   (federation === null ? headFirst?.canExtend : federation.steps?.isLengthOpen) === true;
 
 /** Returns the study's options with the run's batch size, passes and learning rates, except those that a flag sets. */
@@ -168,7 +169,7 @@ export function withNumbersOf(like: LikeRun, asked: TrainOptions, federation: Fe
   const numbers = {
     ...recipe,
     batch: Math.max(recipe.batch, minBatch),
-    epochs: isInSteps ? passesOf(recipe) / federation.rounds : recipe.epochs,
+    epochs: isInSteps || recipe.split?.linear ? passesOf(recipe) / federation.rounds : recipe.epochs,
   };
   const inherited = trainingNumberSchema.options.filter(isInherited);
   // The DP-SGD schedule does not depend on the rows. It is derived again, so that it agrees with the study's rounds and flags.
@@ -182,8 +183,8 @@ export function withNumbersOf(like: LikeRun, asked: TrainOptions, federation: Fe
   };
 }
 
-const countsWords = ({ federation, headFirst }: Recipe): boolean =>
-  (federation === null ? headFirst : linearStageIn(federation))?.words === true;
+const countsWords = ({ federation, headFirst, split }: Recipe): boolean =>
+  (federation === null ? headFirst : (split?.linear ?? linearStageIn(federation)))?.words === true;
 
 /** Groups the settings of a recipe by topic. A field that is not named here is compared as `other`. */
 function byTopic(recipe: Recipe): Partial<Record<LikeTopic, unknown>> {
@@ -194,14 +195,14 @@ function byTopic(recipe: Recipe): Partial<Record<LikeTopic, unknown>> {
   // These fields are not compared: the pooling is copied whenever the model is the same, and the epochs are compared as part of the passes
   // over the data.
   const { pooling: _pooling, readsMean: _readsMean, epochs: _epochs, ...other } = last;
-  const fitted = privacy ? [] : (federation?.steps?.fitted ?? []);
+  const fitted = privacy ? [] : (federation?.steps?.fitted ?? split?.linear?.fitted ?? []);
   return {
     task,
     labels,
     reading: [maxTokens, whole, window, system],
     adapter: [adapter, rank, alpha, dropout, targets, rslora, dora, biases, virtualTokens, projection, sparse],
     frozenLayers,
-    mode: [federation === null, isSynchronous(recipe), split],
+    mode: [federation === null, isSynchronous(recipe), split && { ...split, linear: split.linear !== undefined }],
     privacy: [privacy, dpSgd],
     batch: [batch, hasSmallerBatches, fitted.includes('batch')],
     passes: [passesOf(recipe), !privacy && isLengthOpen(recipe), federation?.steps?.linear?.isFinal],

@@ -306,7 +306,11 @@ export class ModelSession {
     }
     const windowLogits = await this.#ofWindows(texts, 'logits', parameters, signal);
     const logits = texts.map((text, place) =>
-      plusWords(poolWindows(expectDefined(windowLogits[place], 'logits'), classes).logits, words, text.source),
+      plusWords(
+        poolWindows(expectDefined(windowLogits[place], 'logits'), classes).logits,
+        words,
+        text.source ?? text.bags,
+      ),
     );
     return {
       logits: joined(logits.map((row) => Float32Array.from(row))),

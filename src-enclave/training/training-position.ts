@@ -12,6 +12,8 @@ const roundSchema = z.object({
   /** The hashes of the adapter that the round starts from, and of everything that it is trained on. */
   base: hash,
   inputs: hash,
+  /** In split training: the step after which the sum of losses began. Earlier releases omit it, and sum from the first step. */
+  lossSince: z.int().nonnegative().optional(),
 });
 type TrainedRound = z.infer<typeof roundSchema>;
 const headerSchema = roundSchema.extend({ step: z.int().positive(), lossSum: z.number() });

@@ -107,6 +107,20 @@ it('sends nothing about a dataset that is not permitted, and still lets the hosp
   expect([inSteps.sentFrames(), cut.sentFrames()]).toEqual([1, 1]);
 });
 
+it('opens a part of hidden states, and refuses words that the terms lack, unknown fields and another key', async () => {
+  const { transport, sentFrames } = open(split);
+  const key = Buffer.alloc(32, 1);
+  const part = (more: object, under = key): Uint8Array =>
+    sealRecords(under, { width: 1, format: 'fp32', texts: [{ tokens: 1, label: 0, answer: [], ...more }] }, []);
+  await transport.send(
+    encodeSplitMessage({ kind: 'offer', planHash: hash, key: key.toString('base64'), parts: [hash] }),
+  );
+  await transport.send(part({}));
+  for (const refused of [part({ words: [['fever', '', '']] }), part({ age: 71 }), part({}, Buffer.alloc(32, 2))])
+    await expect(transport.send(refused)).rejects.toMatchObject({ code: 'contribution-refused' });
+  expect(sentFrames()).toBe(2);
+});
+
 it('charges a round before it is trained and again before it is sent, and logs it once before it leaves', async () => {
   const order: unknown[] = [];
   const planned = { noiseMultiplier: 1, sampleRate: 0.1, steps: 0, planned: 20, party: 'ash', sharesPeople: false };

@@ -50,6 +50,7 @@ async function searchStudy(flags: string, letters: readonly string[]) {
   return {
     files,
     found: [...found, ...inMessages, ...decoded.flatMap(({ tensors }) => wordsInTerms(tensors ?? new Map()))],
+    inParts: wordsInBytes(aboutParts),
     showsHerLabel: messages.some(({ labels }) => (labels?.[2] ?? 0) > 0) || aboutParts.includes('"label":2'),
     terms: describeTerms(study.terms).join('\n'),
     read: (file: string) => readFileSync(join(folder, file), 'utf8'),
@@ -69,7 +70,11 @@ it.each([
   ],
   ['differential privacy', '--together steps --epochs 1 --epsilon 8', null],
   ['rounds', '--together rounds', null],
-  ['split training', '--cut 1', /hidden states[^\n]* its label or response\. All of this can be read by the server/],
+  [
+    'split training without words',
+    '--cut 1 --epochs 1 --no-words',
+    /hidden states[^\n]* its label, [^.]*\. All of this can be read by the server/,
+  ],
 ])('%s shows none of her words, and her label only where the terms say so', async (_, flags, statement) => {
   const { files, found, showsHerLabel, terms } = await searchStudy(flags, canaryLetters(6));
   expect(files.filter((file) => file.startsWith('study/results/'))).toEqual(
@@ -78,6 +83,13 @@ it.each([
   expect(found).toEqual([]);
   expect(showsHerLabel).toBe(statement !== null);
   expect(terms).toMatch(statement ?? /^Sent/m);
+});
+
+it('shows her words, but no identifier, only to the enclave of a split study, as its terms say', async () => {
+  const { found, inParts, terms } = await searchStudy('--cut 1 --epochs 1', canaryLetters(6));
+  expect(new Set(inParts)).toEqual(new Set(['concealed', 'zorvanitis', 'bridegroom']));
+  expect(found).toEqual(inParts);
+  expect(terms).toMatch(/its words in alphabetical order[^\n]* read by the server/);
 });
 
 it('lists her words, but no identifier, if her letters count as many people; terms and card say so', async () => {

@@ -33,11 +33,14 @@ import { adapterDigest, recordedEvents } from '../support/cli-runs.ts';
 import { withoutBaseline } from '../support/run-metrics.ts';
 import { defaultPositions, makeExecutor, runOnce } from '../support/golden-models.ts';
 import { writeTinyModel } from '../support/tiny-model.ts';
+import { adapterIn } from '../../src-enclave/training/linear/published-model.ts';
 
 let folder = '';
 let data: readonly string[] = [];
 let flags: readonly string[] = [];
 let end: CliEnd;
+/** With a rate of one's own there is no linear stage, so training begins with a random head and its adapter is always kept. */
+let plain: CliEnd;
 
 beforeAll(async () => {
   folder = mkdtempSync(join(tmpdir(), 'cloister-split-'));
@@ -48,12 +51,12 @@ beforeAll(async () => {
     '--hospitals 1 --partition iid --rounds 2 --batch 8 --max-tokens 32 --threads 1 --no-local --compare';
   flags = [...data, '--model', model, ...`${method} ${settings}`.split(' ')];
   end = await runCli(['simulate', ...flags, '--out', 'run'], { folder });
+  plain = await runCli(['simulate', ...flags, '--learning-rate', '0.002', '--out', 'plain'], { folder });
 });
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
-it('trains step by step as if the data lay in one place', async () => {
-  // With a rate of one's own, both begin with the same random head.
-  const { events } = await runCli(['simulate', ...flags, '--learning-rate', '0.002', '--out', 'plain'], { folder });
+it('trains step by step as if the data lay in one place', () => {
+  const { events } = plain;
   const losses = (setting: string): readonly number[] =>
     events.flatMap((event) => (event.kind === 'step' && event.setting === setting ? [event.loss] : []));
   const [split, centralised] = [losses('federated'), losses('centralised')];
@@ -104,7 +107,7 @@ it('goes on without the rounds that ended while a hospital was away', async () =
   let last: { readonly round: number; readonly hash: string } | null = null;
   const already = { steps: new Map(), evaluations: new Set<string>(), contributions: new Set<string>(), rounds: 0 };
   for await (const told of new ProcessFederation(parts).run(already))
-    if (told.kind === 'round-completed') last = { round: told.event.round, hash: adapterHash(told.adapter) };
+    if (told.kind === 'round-completed') last = { round: told.event.round, hash: adapterHash(adapterIn(told.adapter)) };
   expect(isCut).toBe(true);
   await prepared.dispose();
   const base = openCheckpoint(join(folder, 'tiny'));
@@ -122,11 +125,19 @@ it('sends hidden states once and keeps none of them', () => {
 });
 
 it('leaves an adapter that evaluates to the metrics of the run', async () => {
-  const evaluated = await runHere(
-    ['evaluate', '--adapter', 'run', ...data, '--threads', '1', '--arithmetic', 'float32'],
-    folder,
-  );
-  expect(resultOf(evaluated).test).toEqual(withoutBaseline(resultOf(end).federated));
+  const evaluated = async (run: string) =>
+    resultOf(
+      await runHere(['evaluate', '--adapter', run, ...data, '--threads', '1', '--arithmetic', 'float32'], folder),
+    ).test;
+  expect(await evaluated('plain')).toEqual(withoutBaseline(resultOf(plain).federated));
+  // After a linear stage, a run applies the head to cached vectors in float64.
+  const { loss, brier = 0, auroc, macroF1 } = expectDefined(resultOf(end).federated, 'metrics');
+  expect(await evaluated('run')).toMatchObject({
+    auroc,
+    macroF1,
+    loss: expect.closeTo(loss, 6),
+    brier: expect.closeTo(brier, 6),
+  });
 });
 
 const hasModules = (...names: readonly string[]): boolean =>
@@ -137,10 +148,13 @@ it('is merged into the base by the script of docs/split.md', ({ skip }) => {
   const page = readFileSync(join(import.meta.dirname, '../../docs/split.md'), 'utf8');
   const [, script] = /```python\n([\s\S]*?)```/.exec(page) ?? [];
   writeFileSync(join(folder, 'merge.py'), expectDefined(script, 'script'));
-  const ended = spawnSync('python3', ['merge.py', 'tiny', 'run/adapter', 'merged'], { cwd: folder, encoding: 'utf8' });
+  const ended = spawnSync('python3', ['merge.py', 'tiny', 'plain/adapter', 'merged'], {
+    cwd: folder,
+    encoding: 'utf8',
+  });
   expect(ended.stderr).toBe('');
   const [base, merged] = [openCheckpoint(join(folder, 'tiny')), openCheckpoint(join(folder, 'merged'))];
-  const { definition, parameters } = loadAdapter(join(folder, 'run/adapter'), base.config);
+  const { definition, parameters } = loadAdapter(join(folder, 'plain/adapter'), base.config);
   const rows = expectDefined(definition.sparseRows, 'sparse rows');
   expect(rows.size).toBe(4);
   for (const [path, chosen] of rows) {
@@ -170,11 +184,11 @@ print(json.dumps(model(ids).last_hidden_state.flatten().tolist()))
 it('is then used by PEFT as it is here', async ({ skip }) => {
   skip(!existsSync(join(folder, 'merged')) || !hasModules('torch', 'peft'), 'python3 has no torch and PEFT');
   const ids = [2, 40, 41, 99, 3];
-  const words = ['-c', peftScript, 'merged', 'run/adapter', JSON.stringify(ids)];
+  const words = ['-c', peftScript, 'merged', 'plain/adapter', JSON.stringify(ids)];
   const { stdout, stderr } = spawnSync('python3', words, { cwd: folder, encoding: 'utf8' });
   const given = z.array(z.number(), { error: stderr }).parse(JSON.parse(stdout || 'null'));
   const base = openCheckpoint(join(folder, 'tiny'));
-  const { definition, parameters } = loadAdapter(join(folder, 'run/adapter'), base.config);
+  const { definition, parameters } = loadAdapter(join(folder, 'plain/adapter'), base.config);
   const executor = makeExecutor('onnx', base);
   const shape = { batch: 1, tokens: ids.length };
   const inputs = {

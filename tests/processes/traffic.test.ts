@@ -85,7 +85,17 @@ const modes: Readonly<Record<string, Mode>> = {
     disclosed: ['adapter'],
   },
   'split training': {
-    flags: `${two} --cut 1 --rounds 1`,
+    flags: `${two} --cut 1 --rounds 1 --epochs 1`,
+    messages: 'offer(key,parts) sealed-part',
+    disclosed: ['hidden-states', 'text-words'],
+  },
+  'split training with --no-words': {
+    flags: `${one} --cut 1 --rounds 1 --epochs 1 --no-words`,
+    messages: 'offer(key,parts) sealed-part',
+    disclosed: ['hidden-states'],
+  },
+  'split training with --noise 0.5': {
+    flags: `${one} --cut 1 --rounds 1 --epochs 1 --noise 0.5`,
     messages: 'offer(key,parts) sealed-part',
     disclosed: ['hidden-states'],
   },

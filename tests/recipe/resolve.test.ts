@@ -49,7 +49,10 @@ describe('the batch size in rounds', () => {
   });
 
   it('depends on all rows if the server trains on them', () => {
-    expect(batchFor([200, 200], { split: { cut: 3, format: 'fp16', noise: 0 } })).toBe(16);
+    const split = { cut: 3, format: 'fp16', noise: 0 } as const;
+    expect(batchFor([200, 200], { split }, { learningRate: '0.001' })).toBe(16);
+    // After a linear stage, the server aims at as many steps as synchronous training.
+    expect(batchFor([200, 200], { split })).toBe(8);
   });
 
   it('stays as the user chose it, and as a run began with it', () => {

@@ -13,19 +13,40 @@ import { sampleTerms } from '../support/federation/sample-terms.ts';
 import { makeStudyOnDisk } from '../support/federation/study-on-disk.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 import { meanHead, tinyTexts } from '../training/tiny-models.ts';
-import { classTarget, classOf } from '../../src-enclave/model/objectives/objective.ts';
+import { classTarget } from '../../src-enclave/model/objectives/objective.ts';
+import type { TrainingResult } from '../../src-enclave/federation/participant.ts';
+import { countTerms, termKinds } from '../../src-enclave/model/heads/word-head.ts';
+import { wordBagOf } from '../../src-enclave/model/heads/word-scopes.ts';
+import type { SplitLinear } from '../../src-enclave/protocol/results/run-events.ts';
+import type { EncodedText } from '../../src-enclave/training/batching/encode.ts';
+import { unpackModel } from '../../src-enclave/training/linear/published-model.ts';
 
-it('ends with the same adapter whether it was stopped or not', async () => {
+const linear: SplitLinear = { words: true, revision: 2, epochs: 1, fitted: [] };
+
+/** The first five rows with the label 1 have the word "rare". */
+async function openStudy(hasLinearStage: boolean) {
   const folder = temporaryFolder();
-  const split = { cut: 1, format: 'fp32', noise: 0 } as const;
+  const split = { cut: 1, format: 'fp32', noise: 0, ...(hasLinearStage && { linear }) } as const;
   const sparse = { ratio: 0.5, ranking: 'joint' } as const;
   const { terms, study } = await makeStudyOnDisk(folder, {
-    rounds: 2,
-    recipe: { ...sampleTerms().recipe, labels: ['false', 'true'], batch: 2, split, sparse },
+    rounds: 3,
+    recipe: {
+      ...sampleTerms().recipe,
+      labels: ['false', 'true'],
+      batch: 2,
+      split,
+      sparse,
+      ...(hasLinearStage && { headFirst: true }),
+    },
   });
   const file = readSafetensorsFile(`${study}/${studyFiles.initialAdapter}`);
   const initial: NamedTensors = new Map([...file.tensors.keys()].map((name) => [name, floatTensor(file, name)]));
-  const texts = tinyTexts(meanHead(), 50).map((text) => ({ ...text, target: classTarget(classOf(text) % 2) }));
+  const texts: readonly EncodedText[] = tinyTexts(meanHead(), 50).map((text, row) => ({
+    ...text,
+    target: classTarget(row % 2),
+    fold: row % 5,
+    bags: [wordBagOf(row % 2 === 0 ? 'no fever' : row < 10 ? 'rare fever' : 'fever')],
+  }));
   const states = texts.map((text, index) => {
     const random = createRandom(index, 'states');
     return Float32Array.from({ length: text.ids.length * 32 }, () => random.normal());
@@ -41,25 +62,61 @@ it('ends with the same adapter whether it was stopped or not', async () => {
     },
   };
 
-  /** Trains both rounds; the process ends after each of the given steps of round 1. */
-  const train = async (stops: readonly number[]): Promise<string> => {
+  /** Trains a round on each set of examples. In round 2, the process ends after each of the given steps. */
+  const train = async (inRounds: readonly CutExamples[], stops: readonly number[] = []) => {
     const state = temporaryFolder();
     const open = async () => await openServerLayers(terms, { storeRoot: `${folder}/store`, threads: 1, folder: state });
-    for (const stop of stops) {
-      const server = await open();
-      for await (const { step } of server.train(examples, 1, initial)) if (step === stop) break;
-      await server.close();
-    }
-    const server = await open();
-    let adapter = initial;
-    for (const round of [1, 2]) {
-      const running = server.train(examples, round, adapter);
+    let server = await open();
+    const results: TrainingResult[] = [];
+    for (const [done, own] of inRounds.entries()) {
+      const adapters = { published: results.at(-1)?.adapter ?? initial, initial };
+      for (const stop of done === 1 ? stops : []) {
+        for await (const { step } of server.train(own, 2, adapters)) if (step === stop) break;
+        await server.close();
+        server = await open();
+      }
+      const running = server.train(own, done + 1, adapters);
       let next = await running.next();
       while (next.done !== true) next = await running.next();
-      ({ adapter } = next.value);
+      results.push(next.value);
     }
     await server.close();
-    return adapterHash(adapter);
+    return results;
   };
-  expect(await train([21, 24])).toBe(await train([]));
+  return { examples, train };
+}
+
+it.each([false, true])(
+  'has the same results whether it was stopped or not (linear stage: %s)',
+  async (hasLinearStage) => {
+    const { examples, train } = await openStudy(hasLinearStage);
+    // Without validation rows, the fine-tuned adapter is always kept.
+    const all = { ...examples, heldOut: [] };
+    const resultsWith = async (stops: readonly number[]) =>
+      (await train([all, all, all], stops)).map(({ adapter, loss }) => [adapterHash(adapter), loss]);
+    const calm = await resultsWith([]);
+    expect(new Set(calm.map(([hash]) => hash)).size).toBe(3);
+    expect(await resultsWith([21, 24])).toEqual(calm);
+  },
+);
+
+it('stops publishing a word when a withdrawal leaves fewer than five people who have it', async () => {
+  const { examples, train } = await openStudy(true);
+  const results = await train([examples, examples, { ...examples, texts: examples.texts.slice(2) }]);
+  const [rare = 0] = countTerms('words', ['rare']).keys();
+  const listed = results.map(({ adapter }) => {
+    const { words, baseline } = unpackModel(adapter, 2);
+    return [words, baseline?.words].map((head) => head?.terms.includes(rare));
+  });
+  expect(listed).toEqual([
+    [true, true],
+    [true, true],
+    [false, false],
+  ]);
+});
+
+it.each(termKinds)('counts the same %s in a bag of words as in its text', (kind) => {
+  const pair = ['Fever, but no cough. Her mother had fever; 3.5 mg, fever again.', 'Übelkeit ohne Fieber 发烧'];
+  for (const isScoped of [false, true])
+    expect(countTerms(kind, pair.map(wordBagOf), isScoped)).toEqual(countTerms(kind, pair, isScoped));
 });

@@ -43,7 +43,7 @@ function splitTerms(change: Partial<StudyTerms> = {}): StudyTerms {
 }
 
 /** Adds the sum of all hidden states to every number. */
-const train: ServerLayersWork['train'] = async function* ({ texts, heldOut, states }, round, adapter) {
+const train: ServerLayersWork['train'] = async function* ({ texts, heldOut, states }, round, { published: adapter }) {
   let sum = 0;
   for (const text of texts) sum += (await states.read(text)).reduce((total, value) => total + value, 0);
   yield { step: 1, steps: 1, loss: sum, learningRate: 1, gradientNorm: 1, tokens: texts.length, seconds: 0 };

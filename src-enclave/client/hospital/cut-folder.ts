@@ -10,8 +10,13 @@ import { readTextIfThere } from '../../base/read-if-exists.ts';
 import type { StatesProgress } from '../../protocol/results/run-events.ts';
 import { nameOfSealed, sealRecords } from '../../storage/sealed-records.ts';
 import { areVoided, maybeAtServer, removeParts, statesFiles } from '../../storage/sent-states.ts';
-import { bytesOfStates, computePart, planParts, type CutOptions } from '../../training/activations/cut-parts.ts';
-import type { EncodedText } from '../../training/batching/encode.ts';
+import {
+  bytesOfStates,
+  computePart,
+  partsOf,
+  type CutOptions,
+  type CutTexts,
+} from '../../training/activations/cut-parts.ts';
 import type { ModelSession } from '../../training/model-session.ts';
 
 const { madeFor: marker, partSuffix: suffix, served } = statesFiles;
@@ -21,9 +26,6 @@ export function cutKeyOf(device: KeyObject, termsHash: string): Uint8Array {
   const secret = device.export({ type: 'pkcs8', format: 'der' });
   return new Uint8Array(hkdfSync('sha256', secret, termsHash, 'cloister hidden states v1', 32));
 }
-
-/** The texts whose hidden states are sent. The server evaluates on `heldOut` (the validation set) but never trains on it. */
-type CutTexts = { readonly trained: readonly EncodedText[]; readonly heldOut: readonly EncodedText[] };
 
 export class CutFolder {
   readonly #folder: string;
@@ -89,9 +91,7 @@ export class CutFolder {
     if ((await readTextIfThere(join(this.#folder, served))) !== null) return;
     const { format } = options;
     const width = session.definition.config.hiddenSize;
-    const planned = (texts: readonly EncodedText[], isHeldOut: boolean) =>
-      planParts(texts, width, format).map(([from, to]) => ({ texts: texts.slice(from, to), isHeldOut }));
-    const plan = [...planned(trained, false), ...planned(heldOut, true)];
+    const plan = partsOf({ trained, heldOut }, width, format);
     const totalBytes = bytesOfStates([...trained, ...heldOut], width, format);
     const first = (await this.#files()).length;
     let doneBytes = plan.slice(0, first).reduce((sum, { texts }) => sum + bytesOfStates(texts, width, format), 0);

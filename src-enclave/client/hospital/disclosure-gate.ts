@@ -15,7 +15,16 @@ import {
 } from '../../protocol/study/disclosures.ts';
 import { type InvitationBody, type StudyTerms } from '../../protocol/study/study.ts';
 import { isSecure } from '../../protocol/wire/aggregation-rule.ts';
-import { contentAskedFor, contentsOf, questionIn, type Content, type Question } from './message-contents.ts';
+import {
+  contentAskedFor,
+  contentsOf,
+  contentsOfPart,
+  offeredKeyIn,
+  questionIn,
+  type Content,
+  type Question,
+} from './message-contents.ts';
+import { areSealedRecords } from '../../storage/sealed-records.ts';
 
 type RegisteredDataset = {
   /** Checks permission and withdrawals, and charges the budget. The argument is null for anything without differential privacy. */
@@ -66,9 +75,14 @@ export class DisclosureGate {
     const { terms, hasNoise } = this.#options;
     const study = { isSplit: terms.recipe.split !== undefined, isSecure: isSecure(terms.aggregation), hasNoise };
     this.#question = null;
+    let offeredKey: Uint8Array | null = null;
     return {
       send: async (frame, use) => {
-        const contents = contentsOf(frame, { ...study, question: this.#question });
+        const isPart = study.isSplit && areSealedRecords(frame);
+        if (study.isSplit && !isPart) offeredKey = offeredKeyIn(frame) ?? offeredKey;
+        const contents = isPart
+          ? await contentsOfPart(frame, offeredKey)
+          : contentsOf(frame, { ...study, question: this.#question });
         if (contents === null) throw undeclared('this kind of message');
         await this.#inTurn(async () => {
           await this.#expectPermitted(contents);

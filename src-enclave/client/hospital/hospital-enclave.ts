@@ -245,10 +245,10 @@ class HospitalRun {
     signal: AbortSignal,
   ): AsyncGenerator<ParticipantEvent<LocalEvent>, NamedTensors | null, void> {
     const { terms } = this.#invitation;
-    const { train, validation, inputsSha256 } = this.#model;
+    const { train, heldOut, inputsSha256 } = this.#model;
     const hasNoise = terms.recipe.privacy !== undefined;
-    // The validation set's hidden states are not sent in a simulation, which evaluates the model itself, or with DP, where hospitals do.
-    const texts = { trained: train, heldOut: this.#job.evaluatesShared && !hasNoise ? validation : [] };
+    // The validation set is not sent with DP, where hospitals evaluate the model. A simulation sends it only for the linear stage.
+    const texts = { trained: train, heldOut: split.linear || (this.#job.evaluatesShared && !hasNoise) ? heldOut : [] };
     const path = join(this.#folder.path, hiddenStatesFolder);
     const hash = termsHash(terms);
     const key = cutKeyOf(this.#folder.device.privateKey, hash);
@@ -265,7 +265,8 @@ class HospitalRun {
       try {
         const session = this.#model.session();
         const parameters = await this.#model.initial();
-        const options = { ...split, batchSize: terms.recipe.batch, ...(hasNoise && { people: numberPeople(train) }) };
+        const people = hasNoise || split.linear ? numberPeople(train) : undefined;
+        const options = { ...split, batchSize: terms.recipe.batch, people };
         for await (const progress of folder.fill(session, texts, parameters, options, signal))
           yield { kind: 'states', doing: 'compute', ...progress };
       } finally {

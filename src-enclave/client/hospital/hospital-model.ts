@@ -255,7 +255,7 @@ async function rowsFor(
       : null;
   const validation = isFollowed ? encode(examples.validation) : [];
   const place = hospitals.indexOf(job.hospital ?? '');
-  const isDealt = (steps?.linear ?? linear) !== undefined && job.data.rows !== undefined;
+  const isDealt = (steps?.linear ?? linear ?? recipe.split?.linear) !== undefined && job.data.rows !== undefined;
   return {
     train,
     heldOut: isDealt ? encode(validationShare(examples.validation, place, hospitals.length)) : validation,

@@ -7,9 +7,15 @@ import type { Disclosure, DisclosureKind } from '../../protocol/study/disclosure
 import { countFrameBody, countMessageSchema, type CountMessage } from '../../protocol/wire/count-messages.ts';
 import { federationMessageSchema, type FederationMessage } from '../../protocol/wire/federation-messages.ts';
 import { isAboutWords } from '../../protocol/wire/linear-sums.ts';
-import { noStatesKey, splitMessageSchema, type SplitMessage } from '../../protocol/wire/split-messages.ts';
+import {
+  noStatesKey,
+  splitMessageSchema,
+  type CutText,
+  type SplitMessage,
+} from '../../protocol/wire/split-messages.ts';
 import { FrameError, readFrameHeader } from '../../protocol/wire/tensor-frame.ts';
-import { areSealedRecords } from '../../storage/sealed-records.ts';
+import { openRecords } from '../../storage/sealed-records.ts';
+import { partAboutSchema } from '../../training/activations/cut-parts.ts';
 
 export type Content = Pick<Disclosure, 'kind' | 'protection'> & { readonly topic?: CountTopic };
 
@@ -115,7 +121,10 @@ const offered = ({ key }: { readonly key: string }): Content =>
 const split: Declarations<SplitMessage> = {
   offer: { planHash: control, key: offered, parts: offered },
   withdraw: {},
-  predict: { texts: question, tensors: question },
+  predict: {
+    texts: ({ texts }) => (texts.some(({ words }) => words) ? clear('question-words') : question),
+    tensors: question,
+  },
   write: {
     prompts: question,
     promptTokens: question,
@@ -185,12 +194,40 @@ function declaredIn<Message extends { readonly kind: string }>(
   return contents.every((content) => content !== null) ? contents : null;
 }
 
+const states = clear('hidden-states');
+const textFields: Readonly<Record<keyof CutText, Content>> = {
+  tokens: states,
+  label: states,
+  answer: states,
+  labels: states,
+  tags: states,
+  windows: states,
+  person: states,
+  fold: states,
+  words: clear('text-words'),
+};
+
+/** Returns what an encrypted part of hidden states contains, or null if the offered key does not open it or any of it is not declared. */
+export async function contentsOfPart(part: Uint8Array, key: Uint8Array | null): Promise<readonly Content[] | null> {
+  const opened = key && (await openRecords(part, key).catch(() => null));
+  const texts = partAboutSchema.safeParse(opened?.about).data?.texts;
+  if (texts === undefined) return null;
+  const sent = Object.entries(textFields).filter(([name]) => texts.some((text) => name in text));
+  return [states, ...sent.map(([, content]) => content)];
+}
+
+/** Returns the key in an offer of hidden states, or null if the frame holds something else. */
+export function offeredKeyIn(frame: Uint8Array): Uint8Array | null {
+  const message = splitMessageSchema.safeParse(headerOf(frame)?.message).data;
+  return message?.kind === 'offer' ? Buffer.from(message.key, 'base64') : null;
+}
+
 /** Returns what a frame that the hospital is about to send contains, or null if any of it is not declared. */
 export function contentsOf(frame: Uint8Array, context: FrameContext): readonly Content[] | null {
   const ofCounts = countFrameBody(frame);
   if (ofCounts !== null) return declaredIn(counts, countMessageSchema, ofCounts, context);
   if (!context.isSplit) return declaredIn(federation, federationMessageSchema, frame, context);
-  return areSealedRecords(frame) ? [clear('hidden-states')] : declaredIn(split, splitMessageSchema, frame, context);
+  return declaredIn(split, splitMessageSchema, frame, context);
 }
 
 /** Returns the question in a frame from the server, or null if the frame holds something else. */

@@ -58,7 +58,8 @@ export async function askServer(
         gate: gateWithoutRows(invitation, log),
         takePart: async function* (transport, ended) {
           yield* [];
-          const front = frontModel(model.session(), model.executor(), split.cut, initial, asking(transport, tell));
+          const ask = asking(transport, tell);
+          const front = frontModel(model.session(), model.executor(), split.cut, initial, ask, split.linear?.words);
           let written = 0;
           for await (const answer of answersOf(model, front, recipe, job, ended)) {
             const from = Math.max(0, told - written);

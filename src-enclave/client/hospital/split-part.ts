@@ -17,6 +17,7 @@ import {
 } from '../../protocol/wire/split-messages.ts';
 import { FrameError } from '../../protocol/wire/tensor-frame.ts';
 import type { CutFolder } from './cut-folder.ts';
+import { adapterIn } from '../../training/linear/published-model.ts';
 
 export type SplitEvent = Extract<HospitalEvent, { kind: 'status' | 'states' | 'server-step' | 'evaluation' }>;
 
@@ -161,7 +162,7 @@ function checked(
   tensors: NamedTensors | null,
   expectedShapes: ExpectedShapes,
 ): NamedTensors {
-  if (tensors === null || !hasShapes(tensors, expectedShapes) || !hasOnlyFiniteValues(tensors))
+  if (tensors === null || !hasShapes(adapterIn(tensors), expectedShapes) || !hasOnlyFiniteValues(tensors))
     throw new Failure(
       'adapter-mismatch',
       'The server sent an adapter whose tensors do not match the approved terms. Check that this computer and the server run the same version of Cloister.',

@@ -57,7 +57,7 @@ function whatWasSent({ recipe, steps, linear, aggregation, counts }: StudyTerms)
   if (counts?.given !== undefined)
     return `The study did not train a model. It validated the adapter ${escaped(counts.given.name)}.`;
   if (recipe.split !== undefined)
-    return 'Hospitals sent the hidden states of their texts, and the server trained on them (split training).';
+    return `Hospitals sent the hidden states${recipe.split.linear?.words ? ' and the words' : ''} of their texts, and the server trained on them (split training).`;
   const sent = steps === undefined ? 'their adapters after each round' : 'a gradient in each step';
   const sums =
     (steps?.linear ?? linear) ? 'Hospitals fitted the linear models jointly, using secure aggregation. ' : '';

@@ -23,12 +23,12 @@ export const contendersOf = ({ hasLinearStage }: Counted): readonly Contender[] 
   contenders.filter((name) => hasLinearStage === true || name !== 'linear');
 
 /** Returns the parts of the terms that determine the layout. */
-export const countedIn = ({ recipe: { task, labels, form }, counts, steps, linear }: StudyTerms): Counted => ({
+export const countedIn = ({ recipe: { task, labels, form, split }, counts, steps, linear }: StudyTerms): Counted => ({
   task,
   labels,
   form,
   jsonFields: counts?.jsonFields,
-  hasLinearStage: countsLinearStage(steps?.linear ?? linear),
+  hasLinearStage: countsLinearStage(steps?.linear ?? linear ?? split?.linear),
 });
 
 export const generationMetricNames = ['exactMatch', 'rouge1', 'rouge2', 'rougeL'] as const;

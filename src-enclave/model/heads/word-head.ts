@@ -5,7 +5,7 @@
 import { crc32 } from 'node:zlib';
 import { expectDefined } from '../../base/expect.ts';
 import { groupBy } from '../../base/group-by.ts';
-import { splitWords, wordsByScope } from './word-scopes.ts';
+import { wordLists, type WordSource } from './word-scopes.ts';
 
 /** Terms are whole numbers that float32 holds exactly, because all tensors of an adapter are float32. */
 export const termBits = 24;
@@ -37,8 +37,14 @@ export type WordHead = TermWeights & {
 export type SparseRow = { readonly places: Uint16Array | Int32Array; readonly values: Float32Array };
 
 /** Hashes each word with CRC-32, seeded with the text's index, so that the same word gets different hashes in the two texts of a pair. */
-export function wordsOf(...texts: readonly string[]): Uint32Array {
-  return Uint32Array.from(texts.flatMap((text, number) => splitWords(text).map((word) => crc32(word, number))));
+export function wordsOf(...texts: readonly WordSource[]): Uint32Array {
+  return Uint32Array.from(
+    texts.flatMap((text, number) =>
+      wordLists(text, false)
+        .flat()
+        .map((word) => crc32(word, number)),
+    ),
+  );
 }
 
 /**
@@ -73,10 +79,14 @@ export function termCounts(words: Uint32Array): ReadonlyMap<number, number> {
  * Counts the terms of one kind in a text, or in the two texts of a pair.
  * @param isScoped If true, a word that is denied or about a relative has other hashes than the affirmed word.
  */
-export function countTerms(kind: TermKind, texts: readonly string[], isScoped = false): ReadonlyMap<number, number> {
+export function countTerms(
+  kind: TermKind,
+  texts: readonly WordSource[],
+  isScoped = false,
+): ReadonlyMap<number, number> {
   const counts = new Map<number, number>();
   for (const [number, text] of texts.entries())
-    for (const [scope, words] of (isScoped ? wordsByScope(text) : [splitWords(text)]).entries()) {
+    for (const [scope, words] of wordLists(text, isScoped).entries()) {
       const seed = number + 2 * scope;
       for (const [word, all] of groupBy(words, (one) => one))
         counted(kind === 'words' ? [crc32(word, seed)] : gramsOf(word, seed), counts, all.length);
@@ -131,7 +141,7 @@ export function addProduct({ places, values }: SparseRow, matrix: Float32Array, 
       sums[column] = (sums[column] ?? 0) + (values[at] ?? 0) * (matrix[(places[at] ?? 0) * columns + column] ?? 0);
 }
 
-export function wordLogits(head: WordHead, texts: readonly string[]): Float64Array {
+export function wordLogits(head: WordHead, texts: readonly WordSource[]): Float64Array {
   const [{ chars }, isScoped] = [head, head.counting === 'scoped'];
   const logits = Float64Array.from(head.bias);
   const words = chars === null ? termCounts(wordsOf(...texts)) : countTerms('words', texts, isScoped);
@@ -145,7 +155,7 @@ export function wordLogits(head: WordHead, texts: readonly string[]): Float64Arr
 export function plusWords(
   logits: Float64Array,
   head: WordHead | null,
-  texts: readonly string[] | undefined,
+  texts: readonly WordSource[] | undefined,
 ): Float64Array {
   if (head === null) return logits;
   return wordLogits(head, expectDefined(texts, 'source text')).map((logit, label) => logit + (logits[label] ?? 0));

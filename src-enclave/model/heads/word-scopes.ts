@@ -36,3 +36,17 @@ export function wordsByScope(text: string): readonly (readonly string[])[] {
         for (const word of piece.split(' ')) if (word !== '') found[place % found.length]?.push(word);
   return found;
 }
+
+/** The words of a text without their order: for each list of `wordsByScope`, its words sorted and joined by spaces. */
+export type WordBag = readonly string[];
+
+/** What the word models read. A text and its bag of words have the same terms. */
+export type WordSource = string | WordBag;
+
+export const wordBagOf = (text: string): WordBag => wordsByScope(text).map((words) => words.toSorted().join(' '));
+
+/** Returns the words of a text or a bag: one list for each scope, or a single list. */
+export function wordLists(source: WordSource, isScoped: boolean): readonly (readonly string[])[] {
+  if (typeof source === 'string') return isScoped ? wordsByScope(source) : [splitWords(source)];
+  return isScoped ? source.map(splitWords) : [source.flatMap(splitWords)];
+}

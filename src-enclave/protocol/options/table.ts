@@ -140,7 +140,7 @@ export const trainingOptions = {
   }),
   warmup: real(0, 1, 'fraction of steps over which the learning rates warm up from 0, before they decay to 0', {
     value: '<share>',
-    otherwise: '0.06; 0 for training in rounds and split training',
+    otherwise: '0.06; 0 in rounds, and in split training without a linear stage',
     recorded: 'if-chosen',
     isShare: true,
   }),

@@ -51,6 +51,13 @@ export const sparseSchema = z.strictObject({
   ratio: z.number().positive().max(1),
   ranking: z.enum(adapterOptions.spfRanking.values),
 });
+const splitLinearSchema = linearTermsSchema.pick({ words: true, revision: true, tuningFactor: true }).extend({
+  /** The planned epochs of fine-tuning, divided by the number of rounds. */
+  epochs: z.number().positive().max(1e6),
+  /** The hyperparameters that the server adapts to the rows and to the result of the linear stage. */
+  fitted: z.array(trainingNumberSchema).max(4),
+});
+export type SplitLinear = z.infer<typeof splitLinearSchema>;
 export const splitSchema = z.strictObject({
   cut: z.int().min(1).max(1000),
   format: z.enum(federationOptions.states.values),
@@ -58,6 +65,8 @@ export const splitSchema = z.strictObject({
   noise: z.number().min(0).max(100),
   /** True if the server keeps the trained model and answers the hospitals' queries with it. Absent if the hospitals receive adapters. */
   keepsModel: z.literal(true).optional(),
+  /** Present if the server fits a linear stage and publishes complete models. With `words`, hospitals send the words of each text. */
+  linear: splitLinearSchema.optional(),
 });
 export type Split = z.infer<typeof splitSchema>;
 /**
@@ -200,7 +209,7 @@ export function plannedRecipe({ seed, data, adapter, training }: RunPlan) {
 /** Returns true if the linear stage decides the main model's epochs, so that `training.epochs` is only their minimum. */
 export const areEpochsOpen = ({ training, federation }: RunPlan): boolean =>
   training.headFirst?.canExtend === true &&
-  (federation === null || (federation.together === 'steps' && federation.linear !== undefined));
+  (federation === null || (federation.together === 'steps' ? federation : federation.split)?.linear !== undefined);
 
 export const stepNumbers = {
   loss: z.number(),
@@ -208,6 +217,15 @@ export const stepNumbers = {
   gradientNorm: z.number(),
   tokens: z.int(),
   seconds: z.number(),
+};
+
+/** The schedule that the server of a split study has planned after its linear stage. */
+export const splitSchedule = {
+  /** The numbers of steps in earlier and in later rounds. */
+  before: z.int().nonnegative().optional(),
+  ahead: z.int().nonnegative().optional(),
+  /** The mean epochs of a round of fine-tuning. */
+  roundPasses: z.number().positive().optional(),
 };
 
 /** The progress of computing or sending hidden states. */

@@ -38,7 +38,7 @@ export type Contender = (typeof contenders)[number];
 export const otherContenders = ['tuned', 'linear', 'baseline', 'alone'] as const;
 
 /** True if the terms list the linear stage among the models whose test results are counted. */
-export const countsLinearStage = (linear: LinearTerms | undefined): boolean =>
+export const countsLinearStage = (linear: Pick<LinearTerms, 'revision' | 'isFinal'> | undefined): boolean =>
   linear?.revision !== undefined && linear.isFinal !== true;
 
 const pooledSchema = z.object({

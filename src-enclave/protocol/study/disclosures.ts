@@ -24,7 +24,9 @@ export const disclosureKinds = [
   'head-gradient',
   'validation-metrics',
   'hidden-states',
+  'text-words',
   'question-states',
+  'question-words',
   'presence',
   'linear-sums',
   'score-histograms',
@@ -124,7 +126,7 @@ function testResults({ terms: { counts, recipe, steps, linear }, mode }: Study):
     {
       models: [
         sentence('disclosures.models.study'),
-        countsLinearStage(steps?.linear ?? linear) && sentence('disclosures.models.linear'),
+        countsLinearStage(steps?.linear ?? linear ?? recipe.split?.linear) && sentence('disclosures.models.linear'),
         recipe.form
           ? sentence('forms.terms.keywordRule')
           : isTraining && !recipe.privacy && sentence('disclosures.models.baseline'),
@@ -226,10 +228,36 @@ const table: Readonly<Record<DisclosureKind, (study: Study) => Entry | false>> =
       // In split training the server adds the DP-SGD noise, so ε covers the trained model but not the hidden states that the server
       // receives.
       needs: hasNoise ? 'charge' : 'permission',
-      content: sentence(hasNoise ? 'disclosures.statesByPerson' : 'disclosures.states', {
-        layer: terms.recipe.split?.cut,
-      }),
+      content: sentence(
+        hasNoise
+          ? 'disclosures.statesByPerson'
+          : terms.recipe.split?.linear
+            ? 'disclosures.statesWithFolds'
+            : 'disclosures.states',
+        {
+          layer: terms.recipe.split?.cut,
+        },
+      ),
       reveals: sentence('disclosures.statesReveal'),
+    },
+
+  'text-words': ({ mode, terms }) =>
+    mode === 'split' &&
+    terms.recipe.split?.linear?.words === true && {
+      ...clear('server'),
+      content: sentence('disclosures.textWords'),
+      reveals: sentence(terms.recipe.split.keepsModel ? 'disclosures.textWordsKept' : 'disclosures.textWordsReveal', {
+        people: minTermPeople,
+      }),
+    },
+
+  'question-words': ({ mode, terms: { recipe } }) =>
+    mode === 'split' &&
+    recipe.split?.keepsModel === true &&
+    recipe.split.linear?.words === true && {
+      ...clear('server'),
+      content: sentence('disclosures.questionWords'),
+      needs: 'nothing',
     },
 
   'question-states': ({ mode, terms }) =>

@@ -4,7 +4,13 @@
 import { z } from 'zod';
 import { loggedDisclosureSchema } from './disclosures.ts';
 import { officeNewsSchema, officeOrderSchema } from './office.ts';
-import { metricsSchema, metricsWithConfusion, statesSchema, stepNumbers } from '../results/run-events.ts';
+import {
+  metricsSchema,
+  metricsWithConfusion,
+  statesSchema,
+  splitSchedule,
+  stepNumbers,
+} from '../results/run-events.ts';
 import { privacySpendSchema, wantedPrivacySchema } from '../dp/dp-plan.ts';
 import { waitNoteSchema } from './study.ts';
 import { countTopics } from './count-terms.ts';
@@ -64,6 +70,7 @@ export const hospitalEventSchema = z.discriminatedUnion('kind', [
   /** In a split study: an optimiser step of the server, on the hidden states of all hospitals. */
   z.object({
     kind: z.literal('server-step'),
+    ...splitSchedule,
     round,
     step: z.int().positive(),
     steps: z.int().positive(),

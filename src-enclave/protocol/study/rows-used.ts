@@ -38,6 +38,14 @@ export function passesIn(events: readonly HospitalEvent[], round?: number): numb
     : steps.reduce((sum, { passes = 0 }) => sum + passes, 0);
 }
 
+/** Returns the epochs of a split study with a linear stage in these rounds, or null if the hospital saw none of the server's steps. */
+function serverPasses(events: readonly HospitalEvent[], rounds: readonly number[]): number | null {
+  const last = events.findLast((event) => event.kind === 'server-step');
+  if (last?.roundPasses === undefined) return null;
+  // Round 1 has steps only if it is the only round.
+  return last.roundPasses * rounds.filter((round) => round > 1 || last.round === 1).length;
+}
+
 export function rowsUsed(
   { steps, recipe }: Pick<StudyTerms, 'steps' | 'recipe'>,
   events: readonly HospitalEvent[],
@@ -59,6 +67,12 @@ export function rowsUsed(
   const rounds = [...counted].flatMap(([round, count]) => (count > 0 && round <= last ? [round] : []));
   return {
     rounds: rounds.toSorted((one, other) => one - other),
-    passes: hasNoise ? null : steps === undefined ? rounds.length * recipe.epochs : passesIn(events),
+    passes: hasNoise
+      ? null
+      : recipe.split?.linear
+        ? serverPasses(events, rounds)
+        : steps === undefined
+          ? rounds.length * recipe.epochs
+          : passesIn(events),
   };
 }

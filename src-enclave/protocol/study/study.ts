@@ -208,6 +208,10 @@ export const termsSchema = termFieldsSchema
     ({ recipe: { split, privacy, dpSgd, headFirst } }) => !split || !privacy || (dpSgd !== undefined && !headFirst),
     'split training with differential privacy needs dpSgd and cannot use headFirst',
   )
+  .refine(
+    ({ recipe: { split, headFirst } }) => !split?.linear || (headFirst && !(split.linear.words && split.noise > 0)),
+    'the linear stage of split training needs headFirst, and cannot use words if the hidden states have noise',
+  )
   .superRefine((terms, context) => {
     const message = namesProblem(terms, everyoneIn(terms));
     if (message !== null) context.addIssue({ code: 'custom', path: ['names'], message });

@@ -20,6 +20,7 @@ import { allowsProbing } from './unattested.ts';
 import { hospitalNameIn } from '../words/hospital-names.ts';
 import { hasDates } from '../tasks/fields/form.ts';
 import { fieldSentence } from '../words/form-words.ts';
+import type { SplitLinear } from '../results/run-events.ts';
 
 /** One row of the terms. Its heading is the catalogue entry `terms.topics.<topic>`. */
 export type TermRow = { readonly topic: keyof Catalogue['terms']['topics']; readonly says: Argument };
@@ -184,7 +185,9 @@ function training({ recipe, rounds, steps, linear = steps?.linear }: StudyTerms)
   const batch = recipe.hasSmallerBatches ? sentence('terms.upTo', { batch: recipe.batch }) : recipe.batch;
   const drawn = dpSgd
     ? sentence('terms.dpSchedule', dpSgd)
-    : recipe.privacy && recipe.hasSmallerBatches && sentence('terms.dpBatches', { epochs });
+    : recipe.split?.linear
+      ? splitPasses(recipe, recipe.split.linear, rounds)
+      : recipe.privacy && recipe.hasSmallerBatches && sentence('terms.dpBatches', { epochs });
   const isLinearOnly = steps?.linear?.isFinal === true;
   const schedule = steps
     ? sentence('terms.inSteps', { each: drawn || sentence('terms.stepRows', { batch, passes: steps.passes }) })
@@ -283,10 +286,22 @@ function aggregationRows(terms: StudyTerms): Rows {
   ];
 }
 
+function splitPasses({ batch, task }: StudyRecipe, { epochs, fitted }: SplitLinear, rounds: number): Sentence {
+  const passes = Math.max(1, Math.round(rounds * epochs));
+  const most = Math.max(passes, specOf(task).defaults.maxEpochs);
+  return sentence('terms.stepRows', {
+    batch: fitted.includes('batch') ? sentence('terms.upTo', { batch }) : batch,
+    passes: fitted.includes('epochs') ? sentence('terms.upTo', { batch: most }) : passes,
+  });
+}
+
 function splitRows(terms: StudyTerms, split: NonNullable<StudyTerms['recipe']['split']>): Rows {
   const { deadlineSeconds: time, minimumHospitals: minimum, recipe } = terms;
-  const { cut: layer, format, noise } = split;
+  const { cut: layer, format, noise, linear } = split;
+  const stage = sentence(linear?.words ? 'terms.linear.stage' : 'terms.linear.headOnly');
   return [
+    ['first', linear && sentences(stage, sentence('terms.linear.thenCombined'))],
+    ['caution', linear?.words && sentence('terms.linear.wordList', { people: minTermPeople })],
     ['states', sentence(noise > 0 ? 'terms.noisyStates' : 'terms.states', { format, noise })],
     [
       'trained',

@@ -4,7 +4,7 @@
 
 import { z } from 'zod';
 import type { NamedTensors } from '../../base/named-tensors.ts';
-import { metricsWithConfusion } from '../results/run-events.ts';
+import { metricsWithConfusion, splitSchedule } from '../results/run-events.ts';
 import { decodeTensorFrame, encodeTensorFrame, FrameError } from './tensor-frame.ts';
 
 const hash = z.string().regex(/^[0-9a-f]{64}$/);
@@ -26,8 +26,12 @@ export const cutTextSchema = z
     tags: z.array(z.int().min(-1)).optional(),
     /** The number of tokens in each window, if the text spans several windows. */
     windows: z.array(z.int().positive()).min(2).optional(),
-    /** With DP-SGD: texts from one sender that have the same number belong to the same person. */
+    /** With DP-SGD or a linear stage: texts from one sender that have the same number belong to the same person. */
     person: z.int().nonnegative().optional(),
+    /** With a linear stage: which of its five cross-validation folds a training text is in. */
+    fold: z.int().min(0).max(4).optional(),
+    /** With word features: for the text, or each text of a pair, its sorted words in each of the three scopes (a `WordBag`). */
+    words: z.array(z.array(z.string()).length(3).readonly()).min(1).max(2).optional(),
   })
   .refine(({ tokens, windows = [tokens] }) => windows.reduce((sum, length) => sum + length, 0) === tokens)
   .refine(({ tokens, tags }) => tags === undefined || tags.length === tokens)
@@ -61,6 +65,7 @@ export const splitMessageSchema = z.discriminatedUnion('kind', [
     round,
     step: z.int().positive(),
     steps: z.int().positive(),
+    ...splitSchedule,
     loss: z.number(),
     learningRate: z.number(),
     gradientNorm: z.number(),
@@ -89,7 +94,7 @@ export const splitMessageSchema = z.discriminatedUnion('kind', [
   z.strictObject({ kind: z.literal('predict'), texts: z.array(cutTextSchema).min(1).max(maxBatchSize) }),
   /** Server → hospital, after a query: the number of other hospitals whose queries are being answered in turn with this one. */
   z.strictObject({ kind: z.literal('busy'), others: z.int().positive() }),
-  /** Server → hospital: the reply to `predict`, with the tensors `logits` and `rowLosses` attached. */
+  /** Server → hospital: the reply to `predict`, with the tensors `logits` (calibrated, if the model is) and `rowLosses` attached. */
   z.strictObject({ kind: z.literal('predicted') }),
   /** Hospital → server, if the server keeps the model: starts generation. The tensor `hidden` of the padded prompts is attached. */
   z.strictObject({

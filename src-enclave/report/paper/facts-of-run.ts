@@ -12,7 +12,7 @@ import { simplerModelsOf, type Evaluation, type PaperDataset, type PaperFacts, t
 function trainingOf(plan: RunPlan): Training {
   const { federation, training, privacy, adapter } = plan;
   const recipe = plannedRecipe(plan);
-  const linear = federation === null ? training.headFirst : federation.linear;
+  const linear = federation === null ? training.headFirst : (federation.split ?? federation).linear;
   return {
     mode: federation === null ? 'central' : federation.split ? 'split' : (federation.together ?? 'rounds'),
     hospitals: federation?.hospitals.length ?? 1,
@@ -21,7 +21,9 @@ function trainingOf(plan: RunPlan): Training {
     adapter: adapterSentence(recipe),
     isLora: adapter.kind === 'lora',
     settings: clauses(optionClauses('adapter', recipe), optionClauses('training', recipe)),
-    epochs: areEpochsOpen(plan) ? null : training.epochs * (federation?.together === 'steps' ? federation.rounds : 1),
+    epochs: areEpochsOpen(plan)
+      ? null
+      : training.epochs * (federation?.together === 'steps' || federation?.split ? federation.rounds : 1),
     linear: linear ?? null,
     privacy: privacy ? { epsilon: privacy.epsilon, delta: privacy.delta, isOwn: false } : null,
     from: adapter.from ?? null,

@@ -41,7 +41,7 @@ type Known = Pick<OfficeSource, 'terms' | 'threshold'> & {
 };
 
 function trainingOf({ recipe, steps, linear, aggregation }: StudyTerms, hospitals: number, rounds: number): Training {
-  const { privacy } = recipe;
+  const { privacy, split } = recipe;
   return {
     mode: recipe.split ? 'split' : steps ? 'steps' : 'rounds',
     hospitals,
@@ -53,8 +53,10 @@ function trainingOf({ recipe, steps, linear, aggregation }: StudyTerms, hospital
       optionClauses('adapter', recipe),
       optionClauses('training', { ...recipe, frozenLayers: recipe.keptLayers }),
     ),
-    epochs: steps?.linear && steps.fitted.includes('epochs') ? null : (steps?.passes ?? recipe.epochs),
-    linear: steps?.linear ?? linear ?? null,
+    epochs: (split?.linear ?? (steps?.linear && steps))?.fitted.includes('epochs')
+      ? null
+      : (steps?.passes ?? Math.round((split?.linear?.epochs ?? recipe.epochs) * (split ? rounds : 1))),
+    linear: steps?.linear ?? linear ?? split?.linear ?? null,
     privacy: privacy ? { ...privacy, isOwn: false } : null,
     from: recipe.from ?? null,
   };

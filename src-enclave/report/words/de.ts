@@ -269,8 +269,8 @@ export const de: ReportWords = {
     epochsPerRound: 'Epochen je Runde',
     openLength: '; in späteren Runden je nach Lernfortschritt mehr oder weniger',
     split: 'Split-Training',
-    splitValue: ({ cut, format, noise }) =>
-      `${counted('Schicht', 'Schichten')(cut)} in den Krankenhäusern, der Rest auf dem Server; Hidden States als ${format}, ${noise === 0 ? 'ohne Rauschen' : `mit Rauschen ${number(noise)}`}`,
+    splitValue: ({ cut, format, noise, linear }) =>
+      `${counted('Schicht', 'Schichten')(cut)} in den Krankenhäusern, der Rest auf dem Server; Hidden States als ${format}, ${noise === 0 ? 'ohne Rauschen' : `mit Rauschen ${number(noise)}`}${linear?.words ? '; auch die Wörter jedes Textes werden gesendet' : ''}`,
     frozen: 'Eingefrorene Schichten',
     frozenValue: (layers) => `die ersten ${count(layers)}, einmal berechnet`,
     norm: 'Gradientennorm',

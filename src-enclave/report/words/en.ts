@@ -269,8 +269,8 @@ export const en = {
     /** Appended to the number of epochs if synchronous training may run longer or stop earlier. */
     openLength: '; more or fewer in later rounds, depending on progress',
     split: 'Split training',
-    splitValue: ({ cut, format, noise }: Split) =>
-      `${counted('layer', 'layers')(cut)} at the hospitals, the rest on the server; hidden states as ${format}, ${noise === 0 ? 'without noise' : `with noise ${number(noise)}`}`,
+    splitValue: ({ cut, format, noise, linear }: Split) =>
+      `${counted('layer', 'layers')(cut)} at the hospitals, the rest on the server; hidden states as ${format}, ${noise === 0 ? 'without noise' : `with noise ${number(noise)}`}${linear?.words ? '; the words of each text are sent too' : ''}`,
     frozen: 'Frozen layers',
     frozenValue: (layers: number) => `the first ${count(layers)}, computed once`,
     norm: 'Gradient norm',

@@ -9,7 +9,7 @@ import {
   bytesOfStates,
   computePart,
   numberPeople,
-  planParts,
+  partsOf,
   type CutOptions,
 } from '../../training/activations/cut-parts.ts';
 import type { EncodedText } from '../../training/batching/encode.ts';
@@ -17,31 +17,38 @@ import type { RunContext } from '../run-context.ts';
 
 type Sent = { readonly offer: Offer; readonly bytes: number; readonly examples: number };
 
-/** @param hospitals The texts of each hospital, by hospital name. */
+/**
+ * @param hospitals The training texts of each hospital, by hospital name.
+ * @param heldOutOf Returns the validation texts of the hospital with this index.
+ */
 export async function* computeStates(
   context: Pick<RunContext, 'prepared' | 'signal' | 'progress'>,
   cache: HiddenStates,
   split: Omit<CutOptions, 'batchSize'>,
   batchSize: number,
   hospitals: ReadonlyMap<string, readonly EncodedText[]>,
+  heldOutOf: (place: number) => readonly EncodedText[] = () => [],
 ): AsyncGenerator<RunEvent, CutExamples & { readonly sent: ReadonlyMap<string, Sent> }, void> {
   const { prepared, signal } = context;
   const { session, initial } = prepared;
   const width = session.definition.config.hiddenSize;
   const bytesOf = (texts: readonly EncodedText[]): number => bytesOfStates(texts, width, split.format);
-  const totalBytes = bytesOf([...hospitals.values()].flat());
+  const totalBytes = bytesOf([...hospitals.values()].flatMap((texts, place) => [...texts, ...heldOutOf(place)]));
   const sent = new Map<string, Sent>();
   let doneBytes = 0;
-  for (const [hospital, texts] of hospitals) {
+  for (const [place, [hospital, texts]] of [...hospitals].entries()) {
     yield* context.progress({ kind: 'states', hospital, doneBytes, totalBytes });
     const key = randomBytes(32);
     const parts: string[] = [];
-    const options = { ...split, batchSize, people: prepared.plan.privacy && numberPeople(texts) };
+    const options = { ...split, batchSize, people: (prepared.plan.privacy ?? split.linear) && numberPeople(texts) };
     let bytes = 0;
     await cache.missing(hospital, { key, parts });
-    for (const [from, to] of planParts(texts, width, split.format)) {
-      const part = texts.slice(from, to);
-      const { about, records } = await computePart(session, part, initial, options, signal);
+    for (const { texts: part, isHeldOut } of partsOf(
+      { trained: texts, heldOut: heldOutOf(place) },
+      width,
+      split.format,
+    )) {
+      const { about, records } = await computePart(session, part, initial, { ...options, isHeldOut }, signal);
       const sealed = sealRecords(key, about, records);
       parts.push(nameOfSealed(key, sealed));
       await cache.keep(hospital, { key, parts }, sealed);

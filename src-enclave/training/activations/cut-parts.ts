@@ -1,9 +1,10 @@
 // Computes a hospital's hidden states for a split model, in chunks ("parts") that are sent and stored one at a time. Each part also carries
 // what the server needs to know about a text: its length, its labels and the tokens of its response, but never its input tokens.
+// For a linear stage it also carries the fold and, if the terms say so, the words of each text.
 
 import { z } from 'zod';
 import { expectDefined } from '../../base/expect.ts';
-import { splitSchema } from '../../protocol/results/run-events.ts';
+import { splitSchema, type Split } from '../../protocol/results/run-events.ts';
 import { cutTextSchema, type CutText } from '../../protocol/wire/split-messages.ts';
 import type { EncodedText } from '../batching/encode.ts';
 import { targetKindOf, type ModelDefinition } from '../../model/model-definition.ts';
@@ -11,6 +12,8 @@ import type { Reading } from '../../protocol/options/reading.ts';
 import type { ModelSession } from '../model-session.ts';
 import { classTarget, classOf, type Target } from '../../model/objectives/objective.ts';
 import { addNoise, bytesPerToken, encodeStates, type StateFormat } from './state-bytes.ts';
+import { wordBagOf } from '../../model/heads/word-scopes.ts';
+import { foldOf } from '../linear/site.ts';
 
 /** The target size in bytes of one chunk of hidden states. A chunk ends with the text that makes it reach this size. */
 const partBytes = 1 << 22;
@@ -36,16 +39,26 @@ export type CutLimits = {
   readonly classes: number;
   /** The kind of target, if it is neither a single class nor a completion. */
   readonly learns?: 'labels' | 'tokens' | undefined;
+  /** True if every text comes with its words. Otherwise none may. */
+  readonly hasWords?: boolean;
 };
 
 export function cutLimits(
   { config, head }: Pick<ModelDefinition, 'config' | 'head'>,
-  { maxTokens, window }: Reading,
+  { maxTokens, window, split }: Reading & { readonly split?: Split | undefined },
 ): CutLimits {
   const [vocabulary, classes] = head.kind === 'classification' ? [0, head.classes] : [config.vocabSize, 0];
   const kind = targetKindOf(head);
   const learns = kind === 'labels' || kind === 'tokens' ? kind : undefined;
-  return { width: config.hiddenSize, maxTokens, window, vocabulary, classes, learns };
+  return {
+    width: config.hiddenSize,
+    maxTokens,
+    window,
+    vocabulary,
+    classes,
+    learns,
+    hasWords: split?.linear?.words === true,
+  };
 }
 
 /** Returns an upper bound on the size of a part, and of any other message from a hospital in a split study. */
@@ -58,10 +71,11 @@ export function maxPartBytes({ width, maxTokens }: CutLimits): number {
 /** Returns true if the texts' metadata is within the model's limits. It comes from a hospital and cannot be trusted. */
 export function areWithin(
   texts: readonly CutText[],
-  { maxTokens, window, vocabulary, classes, learns }: CutLimits,
+  { maxTokens, window, vocabulary, classes, learns, hasWords = false }: CutLimits,
 ): boolean {
   return texts.every(
-    ({ tokens, windows, label, labels, answer, tags }) =>
+    ({ tokens, windows, label, labels, answer, tags, words }) =>
+      (words !== undefined) === hasWords &&
       tokens <= maxTokens &&
       (window === undefined ? windows === undefined : (windows ?? [tokens]).every((length) => length <= window)) &&
       (tags ? 'tokens' : labels && 'labels') === learns &&
@@ -78,9 +92,10 @@ export type CutOptions = {
   /** The standard deviation of the Gaussian noise, as a fraction of each row's own standard deviation. 0 adds no noise. */
   readonly noise: number;
   readonly batchSize: number;
+  readonly linear?: Split['linear'];
   /**
-   * The result of `numberPeople` for all texts that are sent. It is given under DP-SGD, where the trainer must know which texts belong to
-   * the same person.
+   * The result of `numberPeople` for all training texts. It is given for DP-SGD and for the linear stage, which must know which texts
+   * belong to the same person.
    */
   readonly people?: ReadonlyMap<string | undefined, number> | undefined;
 };
@@ -107,6 +122,16 @@ export function planParts(
   return parts;
 }
 
+/** The texts whose hidden states are sent. The server evaluates and calibrates on `heldOut` (the validation set) but never trains on it. */
+export type CutTexts = { readonly trained: readonly EncodedText[]; readonly heldOut: readonly EncodedText[] };
+
+/** Returns the texts of each part, in the order in which the parts are sent. */
+export function partsOf({ trained, heldOut }: CutTexts, width: number, format: StateFormat) {
+  const planned = (texts: readonly EncodedText[], isHeldOut: boolean) =>
+    planParts(texts, width, format).map(([from, to]) => ({ texts: texts.slice(from, to), isHeldOut }));
+  return [...planned(trained, false), ...planned(heldOut, true)];
+}
+
 export function bytesOfStates(texts: readonly EncodedText[], width: number, format: StateFormat): number {
   return texts.reduce((sum, { ids }) => sum + ids.length, 0) * bytesPerToken(format, width);
 }
@@ -116,7 +141,7 @@ export async function computePart(
   session: ModelSession,
   texts: readonly EncodedText[],
   parameters: Float32Array,
-  { cut, format, noise, batchSize, people, isHeldOut = false }: CutOptions & { readonly isHeldOut?: boolean },
+  { cut, format, noise, batchSize, people, linear, isHeldOut = false }: CutOptions & { readonly isHeldOut?: boolean },
   signal?: AbortSignal,
 ): Promise<{ readonly about: PartAbout; readonly records: readonly Uint8Array[] }> {
   const { config } = session.definition;
@@ -133,9 +158,11 @@ export async function computePart(
       records.set(text, encodeStates(own, width, format));
     }
   }
+  const describe = await textDescriber(linear?.words === true);
   const told = texts.map((text) => {
+    if (isHeldOut) return describe(text);
     const person = people?.get(text.person);
-    return { ...withoutWords(text), ...(person === undefined ? {} : { person }) };
+    return { ...describe(text), ...(person === undefined ? {} : { person }), ...(linear && { fold: foldOf(text) }) };
   });
   const about = { width, format, isHeldOut, texts: told };
   return { about, records: texts.map((text) => expectDefined(records.get(text), 'record')) };
@@ -153,12 +180,23 @@ export function withoutWords(text: EncodedText): CutText {
   return { tokens: ids.length, label: classOf(text), answer, ...several, ...(windows && { windows: [...windows] }) };
 }
 
+/** Returns the function that describes a text to the server. With `sendsWords`, it adds the words outside the detected identifiers. */
+export async function textDescriber(sendsWords: boolean): Promise<(text: EncodedText) => CutText> {
+  if (!sendsWords) return withoutWords;
+  // The redaction module is slow to load, so it is imported only when it is needed.
+  const { withoutIdentifiers } = await import('../../data/identifiers/default-redaction.ts');
+  return (text) => ({
+    ...withoutWords(text),
+    words: expectDefined(text.source, 'source text').map((one) => wordBagOf(withoutIdentifiers(one))),
+  });
+}
+
 /**
  * Rebuilds model inputs from the metadata, with zeros in place of the input tokens.
  * @param sender The sender's name, which keeps its person numbers distinct from those of other senders.
  */
 export function textsBehindCut(texts: readonly CutText[], sender = ''): readonly EncodedText[] {
-  return texts.map(({ tokens, label, labels, answer, tags, windows, person }) => {
+  return texts.map(({ tokens, label, labels, answer, tags, windows, person, fold, words: bags }) => {
     const words = Array.from({ length: tokens - answer.length }, () => 0);
     const target: Target = tags
       ? { kind: 'tokens', tags: Int16Array.from(tags) }
@@ -168,6 +206,14 @@ export function textsBehindCut(texts: readonly CutText[], sender = ''): readonly
           ? { kind: 'completion', start: words.length }
           : classTarget(label);
     const whose = person === undefined ? {} : { person: `${sender} ${person}` };
-    return { ids: [...words, ...answer], typeIds: [], target, ...(windows && { windows }), ...whose };
+    return {
+      ids: [...words, ...answer],
+      typeIds: [],
+      target,
+      ...(windows && { windows }),
+      ...whose,
+      ...(fold === undefined ? {} : { fold }),
+      ...(bags && { bags }),
+    };
   });
 }

@@ -9,13 +9,14 @@ import type { Executor } from '../../engine/executor.ts';
 import type { ModelDefinition } from '../../model/model-definition.ts';
 import type { SplitMessage, SplitQuestion } from '../../protocol/wire/split-messages.ts';
 import { labelledCount } from '../batching/collate.ts';
-import { areWithin, textsBehindCut, withoutWords, type CutLimits } from './cut-parts.ts';
+import { areWithin, textDescriber, textsBehindCut, type CutLimits } from './cut-parts.ts';
 import { readingWindows } from './cut-states.ts';
 import type { EncodedText } from '../batching/encode.ts';
 import { chooseFromLogits, TextGenerator, type ChooseNext, type NextTokens } from '../generation/generation.ts';
 import { ModelSession, type AnsweringModel } from '../model-session.ts';
 import type { TextBatch } from '../generation/text-batch.ts';
 import { joined } from '../batching/window-steps.ts';
+import type { Decision } from '../../protocol/results/decision.ts';
 
 type SplitAnswer = { readonly message: SplitMessage; readonly tensors: NamedTensors | null };
 
@@ -30,6 +31,7 @@ function asHidden(values: Float32Array, width: number): NamedTensors {
 /**
  * Returns the hospital's side of a split model.
  * @param parameters The values that the front layers had during training, which are the study's initial values.
+ * @param sendsWords True if the study's terms have word features.
  */
 export function frontModel(
   session: ModelSession,
@@ -37,6 +39,7 @@ export function frontModel(
   cut: number,
   parameters: Float32Array,
   ask: Ask,
+  sendsWords = false,
 ): AnsweringModel {
   const { definition } = session;
   const { hiddenSize } = definition.config;
@@ -46,7 +49,7 @@ export function frontModel(
     isCut: true,
     predict: async (texts, batchSize, _, signal) => {
       const states = await session.hiddenStates(texts, batchSize, cut, parameters, signal);
-      const question = { kind: 'predict', texts: texts.map(withoutWords) } as const;
+      const question = { kind: 'predict', texts: texts.map(await textDescriber(sendsWords)) } as const;
       const { tensors } = await ask(question, asHidden(joined(states), hiddenSize), signal);
       return {
         logits: tensors?.get('logits')?.values ?? new Float32Array(),
@@ -71,6 +74,16 @@ export function frontModel(
   };
 }
 
+/** Returns the logits [texts, classes] whose softmax, or sigmoid in a multi-label task, gives the calibrated probabilities. */
+function calibrated(logits: Float32Array, classes: number, decision: Decision | null): Float32Array {
+  if (decision === null) return logits;
+  const { scale, finding, labels } = decision;
+  return logits.map((logit, at) => {
+    const own = labels?.[at % classes] ?? { scale, shift: finding?.label === at % classes ? finding.shift : 0 };
+    return own.scale * logit + own.shift;
+  });
+}
+
 type Writing = {
   readonly texts: TextBatch;
   readonly choose: (logits: Float32Array) => NextTokens;
@@ -83,6 +96,7 @@ export class BackModel {
   readonly #definition: ModelDefinition;
   readonly #parameters: Float32Array;
   readonly #limits: CutLimits;
+  readonly #decision: Decision | null;
   readonly #session: ModelSession;
   readonly #generator: TextGenerator;
   readonly #hidden = new WeakMap<EncodedText, Float32Array>();
@@ -95,10 +109,12 @@ export class BackModel {
     cut: number,
     parameters: Float32Array,
     limits: CutLimits,
+    decision: Decision | null = null,
   ) {
     this.#definition = definition;
     this.#parameters = parameters;
     this.#limits = limits;
+    this.#decision = decision;
     const read = async (text: EncodedText): Promise<Float32Array> =>
       await Promise.resolve(expectDefined(this.#hidden.get(text), 'hidden states'));
     this.#session = new ModelSession(definition, executor, { cut, read: readingWindows(read, limits.width) });
@@ -140,7 +156,8 @@ export class BackModel {
     }
     const { logits, rowLosses } = await this.#session.predict(texts, texts.length, this.#parameters);
     const tensors = new Map([['rowLosses', named(rowLosses, [rowLosses.length])]]);
-    if (logits.length > 0) tensors.set('logits', named(logits, [logits.length]));
+    if (logits.length > 0)
+      tensors.set('logits', named(calibrated(logits, this.#limits.classes, this.#decision), [logits.length]));
     return { message: { kind: 'predicted' }, tensors };
   }
 

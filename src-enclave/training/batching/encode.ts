@@ -14,6 +14,7 @@ import { objectives } from '../../model/objectives/index.ts';
 import type { TokenIds } from './token-pool.ts';
 import { cutIntoWindows } from './cut-windows.ts';
 import type { FieldValue, Form } from '../../protocol/tasks/fields/form.ts';
+import type { WordBag } from '../../model/heads/word-scopes.ts';
 
 /** A letter with the value of each field of its form. */
 export type FilledForm = { readonly text: string; readonly values: readonly FieldValue[] };
@@ -46,6 +47,10 @@ export type EncodedText = {
    * split model.
    */
   readonly source?: readonly string[];
+  /** On the server's side of a split model: the words of each text in `source`, without the identifiers that the hospital detected. */
+  readonly bags?: readonly WordBag[];
+  /** On the server's side of a split model: the row's cross-validation fold in the linear stage. */
+  readonly fold?: number;
   /** Set for structured extraction. */
   readonly filled?: FilledForm;
   /** Set for a generative extractor, which is evaluated by letting it fill the form with these settings. */

@@ -1,7 +1,7 @@
 // Adapts the batch size to the amount of data if the user did not set it. Small datasets need small batches, because an adapter hardly
 // moves in twenty steps, however large they are (docs/accuracy.md).
 
-import type { StudyTerms } from '../../protocol/study/study.ts';
+import type { StudyRecipe } from '../../protocol/study/study.ts';
 import { Trainer } from '../trainer.ts';
 import { sumOf } from '../../base/sums.ts';
 
@@ -23,7 +23,13 @@ export function meanSteps(rowsOfEach: readonly number[], batch: number): number 
 }
 
 /** Returns the batch size of a study's participant that has this many training rows. */
-export function batchInStudy({ recipe, rounds }: Pick<StudyTerms, 'recipe' | 'rounds'>, rows: number): number {
+export function batchInStudy(
+  {
+    recipe,
+    rounds,
+  }: { readonly recipe: Pick<StudyRecipe, 'batch' | 'epochs' | 'hasSmallerBatches'>; readonly rounds: number },
+  rows: number,
+): number {
   const { batch, epochs, hasSmallerBatches } = recipe;
   if (hasSmallerBatches !== true) return batch;
   return fittingBatch(batch, (size) => rounds * epochs * Trainer.stepsPerEpoch(rows, size));

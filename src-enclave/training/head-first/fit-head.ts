@@ -1,4 +1,4 @@
-// Fits the head that the server of a split model starts from. That server has only hidden states, not text, so it fits no word-count model.
+// Fits the head that the server of a split model starts from, in runs and studies that began before split training had a linear stage.
 
 import type { EncodedText } from '../batching/encode.ts';
 import { headOf } from '../linear/fit-linear.ts';
@@ -9,12 +9,12 @@ import { expectDefined } from '../../base/expect.ts';
 import { shifted, type FrozenModel } from './frozen-model.ts';
 
 /** Returns the parameters to start from, and the offsets that the loss adds to the logits from then on. */
-export function startFromHead(frozen: FrozenModel, texts: readonly EncodedText[], progress: ProgressOptions) {
+export function startFromHead(frozen: FrozenModel, texts: readonly EncodedText[]) {
   const { labelSpace, encoder, lacksBias } = frozen;
   const { prior } = mixOf(texts, labelSpace.classes);
   return {
     labelOffsets: priorOffsets(prior, 'plain'),
-    parameters: async (): Promise<Float32Array> => {
+    parameters: async (progress: ProgressOptions): Promise<Float32Array> => {
       const fit = fitParts({ ...labelSpace, parts: ['head'], width: encoder.width, hasFolds: false, lacksBias });
       const { outputs, parts } = await new LinearSite({ ...labelSpace, train: texts, encoder }).run(fit, progress);
       const head = Float64Array.from(headOf(outputs, expectDefined(parts[0], 'head')));

@@ -73,7 +73,9 @@ export function asLearned(
 ): Omit<Learned, 'isTuned'> {
   const parameters = flatParameters(frozen.session.definition.layout, adapter);
   const logits: Learned['logits'] = async (texts) =>
-    (await frozen.logitsAt(parameters, texts, progress)).map((row, at) => plusWords(row, words, texts[at]?.source));
+    (await frozen.logitsAt(parameters, texts, progress)).map((row, at) =>
+      plusWords(row, words, texts[at]?.source ?? texts[at]?.bags),
+    );
   return { parameters, words, decision, baseline, logits };
 }
 

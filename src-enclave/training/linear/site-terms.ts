@@ -7,6 +7,7 @@ import { countTerms, termBits, type SparseRow, type TermKind } from '../../model
 import type { Revised } from '../../protocol/wire/linear-sums.ts';
 import type { SiteRow } from './site-gradients.ts';
 import { bucketCount, folds, termsInBucket, toWide } from './sums.ts';
+import type { WordSource } from '../../model/heads/word-scopes.ts';
 
 const halfBits = termBits / 2;
 const halfMask = 2 ** halfBits - 1;
@@ -41,7 +42,7 @@ export class SiteTerms {
   }
 
   /** Counts each of one person's terms once. @param rows The texts of each of that person's rows. */
-  addPerson(rows: readonly (readonly string[])[], kinds: readonly TermKind[], { revision }: Revised): void {
+  addPerson(rows: readonly (readonly WordSource[])[], kinds: readonly TermKind[], { revision }: Revised): void {
     // One vocabulary serves both ways of counting, between which the fit chooses later.
     const ways = revision ? [false, true] : [false];
     for (const kind of kinds)

@@ -66,12 +66,13 @@ type Scoring = Extract<LinearQuery, { scoredBy: unknown }>;
 const rowsBetweenPauses = 64;
 
 /** A row's fold is a hash of its person, or else of its tokens, so it does not depend on which site holds the row. */
-const foldOf = ({ person, ids }: EncodedText): number => crc32(person ?? Int32Array.from(ids)) % folds;
+export const foldOf = ({ fold, person, ids }: EncodedText): number =>
+  fold ?? crc32(person ?? Int32Array.from(ids)) % folds;
 /** Groups rows by person. A row without a known person counts as a person of its own. */
 const byPerson = <Row extends { readonly person?: string | undefined }>(rows: readonly Row[]) => [
   ...groupBy(rows, (row) => row.person ?? row).values(),
 ];
-const sourceOf = ({ source }: EncodedText): readonly string[] => expectDefined(source, 'source text');
+const sourceOf = ({ source, bags }: EncodedText) => expectDefined(source ?? bags, 'source text');
 const filledOf = ({ filled }: EncodedText) => expectDefined(filled, 'filled form');
 
 const malformed = (): Failure =>
@@ -186,12 +187,9 @@ export class LinearSite {
             .flatMap(({ text }) => featuresIn(form, text, redaction?.findIdentifiers(text) ?? []));
           return terms.addTerms('words', features);
         }
-        const rows = own.map(sourceOf);
-        terms.addPerson(
-          redaction ? rows.map((texts) => texts.map(redaction.withoutIdentifiers)) : rows,
-          kinds,
-          this.#options,
-        );
+        // A bag of words has no source text, and was redacted by the hospital that sent it.
+        const rows = own.map((text) => (redaction && text.source?.map(redaction.withoutIdentifiers)) ?? sourceOf(text));
+        terms.addPerson(rows, kinds, this.#options);
       });
       return terms;
     });

@@ -50,6 +50,7 @@ export function PlainTerms({
     t('studies.plain.learns', { count: hospitals.length - 1, others: format.count(hospitals.length - 1) }),
     leaves,
     ...(linearStageIn(terms)?.words ? [t('studies.plain.wordCounts', { people: format.count(minTermPeople) })] : []),
+    ...(recipe.split?.linear?.words ? [t('studies.plain.splitWords', { people: format.count(minTermPeople) })] : []),
     epsilon === null
       ? t('studies.plain.noNoise')
       : t(recipe.split ? 'privacy.plainSplit' : 'privacy.plain', {

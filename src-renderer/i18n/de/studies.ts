@@ -74,6 +74,8 @@ export const studies: Texts<typeof english> = {
       'Nach jeder der {{rounds}} Runden wird ein verschlüsseltes Modell-Update (etwa {{size}}) gesendet. Der Server kann es lesen.',
     leavesSteps:
       'Bei jedem Trainingsschritt wird ein verschlüsseltes Modell-Update (etwa {{size}}) gesendet, berechnet aus mindestens {{rows}} Ihrer Zeilen. Der Server kann es lesen.',
+    splitWords:
+      'Die Enklave erhält außerdem die Wörter jedes Textes, ohne die gefundenen Identifikatoren. Das fertige Modell enthält die Wörter, die in den Texten von mindestens {{people}} Personen vorkommen.',
     leavesSplit:
       'Die Hidden States Ihrer Texte (ihre interne Darstellung im Modell) werden einmal verschlüsselt gesendet. Aus ihnen lässt sich Text rekonstruieren; entschlüsseln kann sie nur die Enklave des Servers.',
     words:

@@ -66,6 +66,8 @@ export const studies = defineTexts({
       'An encrypted model update (about {{size}}) is sent after each of {{rounds}} rounds. The server can read it.',
     leavesSteps:
       'An encrypted model update (about {{size}}) is sent at each training step, computed from at least {{rows}} of your rows. The server can read it.',
+    splitWords:
+      'The enclave also receives the words of each text, without the identifiers that were found. The resulting model lists the words that at least {{people}} people have in their texts.',
     leavesSplit:
       'The hidden states of your texts (the model’s internal representation of them) are sent once, encrypted. Text can be recovered from them, and only the server’s enclave can decrypt them.',
     words:

@@ -255,6 +255,7 @@ export async function openRecordedStudy({ folder, flags, rowsOf, ash, ...options
   return {
     terms,
     sent,
+    connectAs,
     serverLog,
     stop,
     join: async (hospital: string) => await acting.run(hospital, takePart, hospital),

@@ -32,6 +32,14 @@ export const disclosures = {
     'einmal: die Hidden States des Modells in Schicht {{layer}} für jeden Ihrer Trainings- und Validierungstexte, mit seiner Länge und seinem Label oder seiner Antwort',
   statesByPerson:
     'einmal: die Hidden States des Modells in Schicht {{layer}} für jeden Ihrer Trainingstexte, mit seiner Länge, seinem Label oder seiner Antwort und der Angabe, welche Texte zu einer Person gehören',
+  statesWithFolds:
+    'einmal: die Hidden States des Modells in Schicht {{layer}} für jeden Ihrer Trainings- und Validierungstexte, mit seiner Länge, seinem Label und der Angabe, welche Trainingstexte zu einer Person oder zu einem Teil der Kreuzvalidierung gehören',
+  textWords:
+    'zu jedem dieser Texte: seine Wörter in alphabetischer Reihenfolge, ohne die gefundenen Identifikatoren, und welche davon verneint sind oder Angehörige betreffen',
+  textWordsKept: 'Die Enklave des Servers kann die Wörter jedes Textes lesen',
+  textWordsReveal:
+    'Die Enklave des Servers kann die Wörter jedes Textes lesen. Die Krankenhäuser und die Studienleitung erhalten das Modell und die TF-IDF-Baseline, die nur Wörter und Zeichen-n-Gramme gewichten, die bei {{people}} oder mehr Personen vorkommen',
+  questionWords: 'zu jeder Frage: ihre Wörter, in derselben Form',
   statesReveal:
     'Aus Hidden States lässt sich Text wiederherstellen; sie sind daher so schutzbedürftig wie Ihre Patientendaten',
   questionStates: 'wenn Sie das Modell fragen: die Hidden States Ihrer Frage',
@@ -64,6 +72,8 @@ export const disclosures = {
     'head-gradient': 'Gradienten des Kopfs',
     'validation-metrics': 'Validierungskennzahlen',
     'hidden-states': 'Hidden States von Texten',
+    'text-words': 'Wörter von Texten',
+    'question-words': 'Wörter von Fragen',
     'question-states': 'Hidden States von Fragen',
     'linear-sums': 'Summen für die linearen Modelle',
     'score-histograms': 'Score-Histogramme',

@@ -28,6 +28,14 @@ export const disclosures = {
     'once: the model’s hidden states at layer {{layer}} for each of your training and validation texts, with its length and its label or response',
   statesByPerson:
     'once: the model’s hidden states at layer {{layer}} for each of your training texts, with its length, its label or response, and which texts belong to one person',
+  statesWithFolds:
+    'once: the model’s hidden states at layer {{layer}} for each of your training and validation texts, with its length and its label, and which training texts belong to one person or cross-validation fold',
+  textWords:
+    'with each of these texts: its words in alphabetical order, excluding detected identifiers, and which of them are denied or about a relative',
+  textWordsKept: 'The server’s enclave can read the words of each text',
+  textWordsReveal:
+    'The server’s enclave can read the words of each text. The hospitals and the study office receive the model and the TF-IDF baseline, which weigh only words and character n-grams that occur in the texts of {{people}} or more people',
+  questionWords: 'with each query: its words, in the same form',
   statesReveal: 'Text can be recovered from hidden states, so they are as sensitive as your records',
   questionStates: 'when you query the model: the hidden states of your query',
   linearSums:
@@ -59,6 +67,8 @@ export const disclosures = {
     'head-gradient': 'gradients of the head',
     'validation-metrics': 'validation metrics',
     'hidden-states': 'hidden states of texts',
+    'text-words': 'words of texts',
+    'question-words': 'words of queries',
     'question-states': 'hidden states of queries',
     'linear-sums': 'sums for the linear models',
     'score-histograms': 'score histograms',
