@@ -244,9 +244,10 @@ export class PadBook {
    */
   async eraseSkipped(end = this.marks.receivedBelow): Promise<void> {
     const zeros = Buffer.alloc(Math.max(0, Math.min(pieceBytes, end - this.#erasedBelow)));
-    for (; this.#erasedBelow < end; this.#erasedBelow += zeros.length) {
-      const length = Math.min(zeros.length, end - this.#erasedBelow);
-      await this.#file.write(zeros, 0, length, this.#startOf('receive') + this.#erasedBelow);
+    for (let at = this.#erasedBelow; at < end; at += zeros.length) {
+      const length = Math.min(zeros.length, end - at);
+      await this.#file.write(zeros, 0, length, this.#startOf('receive') + at);
+      this.#erasedBelow = Math.max(this.#erasedBelow, at + length);
     }
   }
 
@@ -260,6 +261,7 @@ export class PadBook {
     // all-zero pad.
     if (length >= 32 && bytes.subarray(0, 32).every((byte) => byte === 0)) throw new ChannelError('pad-reused');
     await this.#file.write(Buffer.alloc(length), 0, length, start);
+    if (direction === 'receive' && at === this.#erasedBelow) this.#erasedBelow += length;
     return bytes;
   }
 

@@ -22,21 +22,20 @@ function headerOf(at: number, length: number): Buffer {
   return header;
 }
 
+/** @param pad Must start at a multiple of four bytes in its buffer, because four bytes are XORed at a time. */
 function xor(bytes: Uint8Array, pad: Uint8Array): Buffer {
-  const result = Buffer.from(bytes);
+  const result = Buffer.from(new Uint8Array(bytes).buffer);
   const words = bytes.length >> 2;
   const last = words * 4;
-  // XOR four bytes at a time. The inputs are copied because they may not be aligned.
-  const left = new Uint32Array(new Uint8Array(bytes.subarray(0, last)).buffer);
-  const right = new Uint32Array(new Uint8Array(pad.subarray(0, last)).buffer);
+  const left = new Int32Array(result.buffer, 0, words);
+  const right = new Int32Array(pad.buffer, pad.byteOffset, words);
   for (let index = 0; index < words; index++) left[index] = (left[index] ?? 0) ^ (right[index] ?? 0);
-  result.set(new Uint8Array(left.buffer));
   for (let index = last; index < bytes.length; index++) result[index] = (bytes[index] ?? 0) ^ (pad[index] ?? 0);
   return result;
 }
 
 const tagOf = (header: Uint8Array, ciphertext: Uint8Array, key: Uint8Array): Uint8Array =>
-  poly1305(Buffer.concat([header, ciphertext]), key);
+  poly1305.create(key).update(header).update(ciphertext).digest();
 
 export class PadWriter {
   readonly #book: PadBook;

@@ -165,6 +165,10 @@ export class TransferTransport implements Transport {
       if (frame.length <= this.#directBytes)
         await this.#messages.send(Buffer.concat([Buffer.from([type.small]), frame]), use ?? 'counts');
       else await this.#sendLarge(frame, use ?? 'adapters');
+    }).catch((error: unknown) => {
+      // The reader must learn this reason too. A server passes it on to the hospital, which would otherwise reconnect for ever.
+      if (error instanceof ChannelError && error.code === 'pad-empty') this.#end(error);
+      throw error;
     });
   }
 

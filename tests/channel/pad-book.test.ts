@@ -46,6 +46,17 @@ describe('a pad book', () => {
     await book.close();
   });
 
+  it('erases exactly the skipped bytes, also after a gap of more than one mebibyte', async () => {
+    const { b } = await made(2e6);
+    const book = await PadBook.open(b);
+    await book.eraseSkipped(1_100_000);
+    await book.eraseSkipped(1_200_000);
+    await book.close();
+    const pad = readFileSync(join(b, 'pad.bin'));
+    expect(pad.subarray(0, 1_200_000).some(Boolean)).toBe(false);
+    expect(pad.subarray(1_200_000, 1_200_032).some(Boolean)).toBe(true);
+  });
+
   it('is the same random bytes on both sides, for their owner alone', async () => {
     const { a, b } = await made(1000);
     const [one, two] = [readFileSync(join(a, 'pad.bin')), readFileSync(join(b, 'pad.bin'))];
