@@ -89,7 +89,7 @@ export const verifyFlags: readonly FlagGroup[] = [
 ];
 
 export const padCreateFlags: readonly FlagGroup[] = [
-  ['Options:', ['--size <bytes>', 'amount of data that each side can send, such as 200MB', '100MB']],
+  ['Options:', ['--size <bytes>', 'amount of data that each side can send, such as 1GB', '200MB']],
   output,
 ];
 

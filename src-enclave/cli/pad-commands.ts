@@ -76,7 +76,7 @@ export async function runPadCommand(
 ): Promise<void> {
   switch (action) {
     case 'create': {
-      const halfBytes = parseSize(typeof given['size'] === 'string' ? given['size'] : '100MB');
+      const halfBytes = parseSize(typeof given['size'] === 'string' ? given['size'] : '200MB');
       const folders = { a: join(folder, 'a'), b: join(folder, 'b') };
       await makeNewFolder(folder);
       await createPadBook(folders, halfBytes, new Date());

@@ -97,8 +97,8 @@ function federationOf(given: GivenFlags, chosen: Chosen): FederationOptions {
   return {
     rounds,
     line,
-    hasPadBooks: chosen.channel === 'pad',
     together: chosen.together ?? (impliesRounds(chosen, Object.keys(given)) ? 'rounds' : null),
+    keepsRounds: chosen.channel === 'pad',
     lacksCoordinator: chosen.flower !== null || chosen.validate !== null,
     aggregation: ruleOf(chosen) ?? (cut === null && chosen.flower === null ? defaultAggregation : 'fedavg'),
     split: cut === null ? null : { cut, format, noise, ...(chosen.keepModel && { keepsModel: true }) },

@@ -40,6 +40,8 @@ import { inWords } from '../protocol/words/sentence.ts';
 import { localDate } from '../report/local-time.ts';
 import { hospitalNameIn } from '../protocol/words/hospital-names.ts';
 import { describeNameProblem, identifierOf, nameProblem, tidyName } from '../protocol/study/real-names.ts';
+import { padBytesNeeded } from '../recipe/pad-need.ts';
+import { formatCount } from '../report/format.ts';
 
 type Place = Pick<InvitationBody, 'server' | 'policy' | 'authority'> & { readonly days: number };
 
@@ -84,6 +86,7 @@ export async function makeStudy(path: string, asked: Invocation): Promise<void> 
       confirmationCode: code,
       terms,
       ...files,
+      ...(terms.channel === 'pad' && { padBookBytes: padBytesNeeded(terms, usualRows) }),
       ...(differences && { differences }),
       ...(warnings.length > 0 && { warnings }),
     },
@@ -92,6 +95,7 @@ export async function makeStudy(path: string, asked: Invocation): Promise<void> 
       ...reason,
       ...(differences === null ? [] : ['', inWords(likeSentence(differences), 'en')]),
       ...secureAggregationHint(terms),
+      ...(terms.channel === 'pad' ? ['', ...padBookAdvice(terms)] : []),
       ...(terms.unattested
         ? ['', 'Give the server’s operator only the server file, never this folder or the hospitals’ invitations.']
         : []),
@@ -107,6 +111,18 @@ export async function makeStudy(path: string, asked: Invocation): Promise<void> 
       ...(files === null ? ['Next, run cloister invite for each hospital.'] : nextSteps(path, terms, files)),
     ],
   );
+}
+
+/** The numbers of training rows at each hospital for which the size of a pad book is stated. */
+const [usualRows, manyRows] = [1000, 10_000];
+
+function padBookAdvice(terms: StudyTerms): readonly string[] {
+  const [usual, large] = [usualRows, manyRows].map((rows) => `${padBytesNeeded(terms, rows) / 1e6}MB`);
+  const command = `Create a pad book for each hospital: cloister pad create FOLDER --size ${usual}`;
+  if (terms.recipe.split)
+    return [command, 'Add the size of that hospital’s hidden states, which cloister simulate --method split reports.'];
+  const rows = `That covers up to ${formatCount(usualRows)} training rows at each hospital. For ${formatCount(manyRows)} rows, use ${large}.`;
+  return usual === large ? [command] : [command, rows];
 }
 
 /** Returns a note that the server sees each hospital's update, if the study could use secure aggregation but does not. */

@@ -18,11 +18,8 @@ export type FederationOptions = {
   readonly split: Split | null;
   /** True if Cloister's coordinator aggregates no rounds, because a Flower strategy does or the study only validates a model. */
   readonly lacksCoordinator?: boolean;
-  /**
-   * True if messages are encrypted with one-time pads from a limited, pre-shared supply (a pad book). The linear stage is then skipped,
-   * because its messages would use up that supply.
-   */
-  readonly hasPadBooks?: boolean;
+  /** True if a head is trained for all rounds although the linear stage would suffice. Scripts rely on the rounds of studies with pads. */
+  readonly keepsRounds?: boolean;
 };
 
 export type RecipeOptions = SharedOptions & {

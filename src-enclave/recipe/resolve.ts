@@ -2,6 +2,7 @@
 // depends only on the options, the model and the data. A run that is resumed reads its recipe instead (stored.ts).
 
 import { maxServerRate } from '../aggregation/server-rate.ts';
+import { expectDefined } from '../base/expect.ts';
 import { deltaFor } from '../privacy/plan-noise.ts';
 import { fallbackDelta } from '../protocol/dp/dp-plan.ts';
 import { tuningFactor, withTuningRate } from '../protocol/options/default-hyperparameters.ts';
@@ -14,10 +15,11 @@ import { dpPasses, dpRecipe } from '../training/dp/dp-recipe.ts';
 import { proposeTogether, type Proposal } from '../training/federated/recommend-mode.ts';
 import { steppingPlan } from '../training/federated/stepping-plan.ts';
 import { maxSumBytes } from '../training/linear/fit-vocabulary.ts';
+import { tuningPlan } from '../training/linear/tuning-plan.ts';
 import { trainingRecipe } from '../training/recipe.ts';
 import type { DataFacts, FederationOptions, ModelFacts, RecipeOptions } from './facts.ts';
-import { askedFrozenLayers, passesOf, statedSettings, type Recipe } from './recipe.ts';
-import { isTuningChosen } from './schedule.ts';
+import { askedFrozenLayers, statedSettings, type Recipe } from './recipe.ts';
+import { isTuningChosen, steppingOf } from './schedule.ts';
 import { maxExtractorBytes } from '../training/fields/fit-extractor.ts';
 import type { Form } from '../protocol/tasks/fields/form.ts';
 import { linearForm } from '../protocol/options/reading.ts';
@@ -57,8 +59,7 @@ export function resolveRecipe(options: RecipeOptions, model: ModelFacts, data: D
   if (form !== undefined) return { recipe: extractorOnly(recipe, form, federation), proposal: null };
   const split = splitWithLinearStage(recipe, options, data);
   if (split !== null) return { recipe: split, proposal: null };
-  const hasTuningRate =
-    headFirst && !recipe.privacy && !federation?.hasPadBooks && openNumbers(options).includes('learningRate');
+  const hasTuningRate = headFirst && !recipe.privacy && openNumbers(options).includes('learningRate');
   const afterLinear = hasTuningRate ? withTuningRate(recipe, options) : recipe;
   if (federation === null) return { recipe: centralised(afterLinear, inputs), proposal: null };
   if (federation.together === 'rounds') return { recipe: inRounds(recipe, federation, inputs), proposal: null };
@@ -193,10 +194,15 @@ function inRounds(recipe: Recipe, federation: FederationOptions, inputs: Inputs)
  * Returns the settings of the linear stage. If only the head is trained, this stage completes the training (`isFinal`), unless the user's
  * options ask for fine-tuning or for several rounds.
  */
-function linearStageOf(recipe: Recipe, { rounds }: FederationOptions, { options, model }: Inputs): LinearTerms {
+function linearStageOf(
+  recipe: Recipe,
+  { rounds, keepsRounds }: FederationOptions,
+  { options, model }: Inputs,
+): LinearTerms {
   const words = recipe.headFirst?.words === true;
   const isHeadOnly = recipe.adapter === 'head' && recipe.sparse === undefined;
-  const isFinal = isHeadOnly && !isTuningChosen(options) && (rounds === 1 || !options.given.includes('rounds'));
+  const isFinal =
+    isHeadOnly && !isTuningChosen(options) && (rounds === 1 || !(keepsRounds || options.given.includes('rounds')));
   const shape = { outputs: recipe.labels.length, width: model.hiddenSize, words };
   const factor = tuningFactor(options);
   return {
@@ -213,7 +219,7 @@ function inSteps(recipe: Recipe, federation: FederationOptions, inputs: Inputs):
   const { task, open } = options;
   const isPrivate = recipe.privacy !== undefined;
   const head = recipe.headFirst === null || isPrivate ? null : model.headSteps;
-  const linear = head === null || federation.hasPadBooks ? null : linearStageOf(recipe, federation, inputs);
+  const linear = head === null ? null : linearStageOf(recipe, federation, inputs);
   const [rounds, { aggregation }] = [linear?.isFinal ? 1 : federation.rounds, federation];
   // A collapse is detected by comparing the loss with what the label counts alone would give.
   const restarts = recipe.restarts && supports(task, 'restarts') ? recipe.restarts : null;
@@ -247,13 +253,22 @@ function inSteps(recipe: Recipe, federation: FederationOptions, inputs: Inputs):
 /** The row count assumed when estimating the network traffic of a study whose rows are unknown. */
 const supposedRows = 1000;
 
-function proposalFor(recipe: Recipe, { line }: FederationOptions, { model, data }: Inputs): Proposal {
-  const { task, batch, frozenLayers, federation } = recipe;
+function proposalFor(recipe: Recipe, { line, aggregation }: FederationOptions, { model, data }: Inputs): Proposal {
+  const { frozenLayers, federation } = recipe;
   const rounds = federation?.rounds ?? 1;
-  const plan = steppingPlan({ task, rounds, passes: passesOf(recipe), batch, open: federation?.steps?.fitted ?? [] });
+  const plan = expectDefined(
+    steppingOf(recipe, () => recipe.learningRate),
+    'plan of the steps',
+  );
+  const { head, linear } = federation?.steps ?? {};
+  // The linear stage takes the first round and replaces the head-only steps. The estimate assumes that it fits well.
+  const tuning = linear ? Math.max(1, rounds - 1) : rounds;
+  const { maxPasses } = linear && data ? tuningPlan({ counts: data, isUnsolved: false }, linear) : {};
+  const known = { rounds: tuning, isLong: maxPasses !== undefined, maxPasses };
   return proposeTogether({
     labelCounts: data && data.hospitals.map(({ labelCounts }) => labelCounts),
-    steps: (federation?.steps?.head?.steps ?? 0) + rounds * plan.lengthFor(data?.rows ?? supposedRows).steps,
+    steps: (linear ? 0 : (head?.steps ?? 0)) + tuning * plan.lengthFor(data?.rows ?? supposedRows, known).steps,
+    isSecure: isSecure(aggregation),
     adapterBytes: model.adapterBytes(frozenLayers),
     megabitsPerSecond: line,
   });

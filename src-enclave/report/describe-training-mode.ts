@@ -19,7 +19,7 @@ export function describeTrainingMode(
     stepSeconds === null
       ? ''
       : `, plus ${formatDuration(steps * stepSeconds)} of computation on a computer like this one`;
-  const cost = `${formatCount(steps)} steps, ${formatBytes(bytesEachWay)} each way per hospital: ${line}${computing}`;
+  const cost = `${formatCount(steps)} steps, up to ${formatBytes(bytesEachWay)} each way per hospital: ${line}${computing}`;
   switch (reason) {
     case 'differ':
       return `The hospitals use synchronous training, because their data differs and averaging their adapters would work poorly (${cost}).`;

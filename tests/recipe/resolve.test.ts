@@ -111,12 +111,15 @@ describe('the linear stage', () => {
     expect(stageOf({}, { adapter: 'head', epochs: '2' })?.steps?.linear?.isFinal).toBeUndefined();
   });
 
-  it('is left out with pad books, differential privacy or a chosen learning rate', () => {
-    const others = [
-      stageOf({ hasPadBooks: true }),
-      stageOf({}, { epsilon: '3' }),
-      stageOf({}, { learningRate: '0.01' }),
-    ];
-    expect(others.map((federation) => federation?.steps?.linear)).toEqual([null, null, null]);
+  it('is not counted among the estimated steps, which include the epochs over key passages', () => {
+    const letters = { ...dataOf([200, 200], true), windows: 8000 };
+    expect(resolve(letters, {}).proposal).toMatchObject({ steps: 100, bytesEachWay: 15e6 });
+    const aggregation = { rule: 'mean', secure: true } as const;
+    expect(resolve(letters, { aggregation }).proposal).toMatchObject({ steps: 50, bytesEachWay: 15e6 });
+  });
+
+  it('is left out with differential privacy or a chosen learning rate', () => {
+    const others = [stageOf({}, { epsilon: '3' }), stageOf({}, { learningRate: '0.01' })];
+    expect(others.map((federation) => federation?.steps?.linear)).toEqual([null, null]);
   });
 });

@@ -35,7 +35,7 @@ describe('how hospitals train together', () => {
       expect(proposeTogether({ ...builtIn, labelCounts }).together).toBe('steps');
     expect(reasonFor(different)).toContain('because their data differs');
     expect(reasonFor(null)).toContain('because their data may differ');
-    expect(reasonFor(alike)).toContain('200 steps, 30.0 MB each way per hospital: 1 min 8 s at 10 Mbit/s');
+    expect(reasonFor(alike)).toContain('200 steps, up to 30.0 MB each way per hospital: 1 min 8 s at 10 Mbit/s');
   });
 
   it('announces no steps if only the linear stage runs', () => {

@@ -29,11 +29,12 @@ import { CutFolder, cutKeyOf } from './cut-folder.ts';
 import { DisclosureGate, type GateOptions } from './disclosure-gate.ts';
 import type { HospitalFolder } from './hospital-folder.ts';
 import { adapterShapes, type HospitalModel } from './hospital-model.ts';
-import { expectConnectable, hospitalLink, padBookLasts, toHospitalEvent, verified } from './hospital-link.ts';
+import { expectConnectable, hospitalLink, toHospitalEvent, verified } from './hospital-link.ts';
 import { HospitalConnection, type Connect, type HospitalConnectionEvent } from './hospital-connection.ts';
 import { HospitalStatusFile } from './hospital-status-file.ts';
 import { hospitalSite, linearHostOf, plannedLearning, effectivePrivacy } from './hospital-site.ts';
 import { clear } from './message-contents.ts';
+import { checkPadSupply } from './pad-supply.ts';
 import { journalledRound } from './round-training.ts';
 import { HospitalCounts } from './hospital-counts.ts';
 import { HospitalResult } from './hospital-result.ts';
@@ -121,7 +122,8 @@ class HospitalRun {
       this.#surroundings.emit(event, atMs);
     }
     await this.#reportRows();
-    for (const event of await padBookLasts(terms, this.#job.padFolder)) await this.#emit(event);
+    const opened = { invitation: this.#invitation, job: this.#job, folder: this.#folder, model: this.#model };
+    for await (const event of checkPadSupply(opened)) await this.#emit(event);
     if (validates) {
       const { round, tensors } = await this.#runWithReconnect(modelToValidate);
       this.#adapterHash = adapterHash(tensors);

@@ -56,10 +56,9 @@ export class HospitalFolder {
   readonly training: Journal;
   /** The state of secure aggregation that must survive a restart. */
   readonly sums: Journal;
-  /** Records the one set of hospitals and rows for which this hospital has contributed to the sums of the linear stage. */
-  readonly linear: Journal;
-  /** The key for those sums, in training in rounds. */
+  /** The key for the sums of the linear stage, in training in rounds. */
   readonly linearKey?: Journal | undefined;
+  #linear: Journal;
   readonly #lock: FolderLock;
   readonly #events: FileHandle;
   readonly #isNew: boolean;
@@ -88,13 +87,24 @@ export class HospitalFolder {
     this.device = parts.device;
     this.training = parts.training;
     this.sums = parts.sums;
-    this.linear = parts.linear;
     this.linearKey = parts.linearKey;
+    this.#linear = parts.linear;
     this.#events = parts.events;
     this.#isNew = parts.isNew;
     this.#record = parts.record;
     this.officeKey = parts.officeKey;
     this.#renewal = parts.renewal;
+  }
+
+  /** Records the one set of hospitals and rows for which this hospital has contributed to the sums of the linear stage. */
+  get linear(): Journal {
+    return this.#linear;
+  }
+
+  /** Makes `linear` name a set that no request matches, so that this process declines every sum over its training rows. Nothing is saved. */
+  declineLinearStage(): void {
+    const entry = { sequence: 1, bytes: new TextEncoder().encode('declined') };
+    this.#linear = { ...this.#linear, read: () => Promise.resolve(entry) };
   }
 
   /** @throws Failure data-folder-in-use, not-approved, state-newer, run-invalid, disk-full, no-permission. */

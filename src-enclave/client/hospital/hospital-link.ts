@@ -4,12 +4,10 @@
 import { systemClock } from '../../base/clock.ts';
 import { Failure } from '../../base/failure.ts';
 import { expectServerAllowed } from '../../channel/attestation-rule.ts';
-import { readPadBookStatus, PadBook } from '../../channel/pad-book.ts';
+import { PadBook } from '../../channel/pad-book.ts';
 import type { HospitalEvent } from '../../protocol/study/hospital-events.ts';
 import type { HospitalJob, LeavingJob } from '../../protocol/study/hospital-job.ts';
-import { padUseOf } from '../../protocol/study/pad-use.ts';
-import type { InvitationBody, StudyTerms } from '../../protocol/study/study.ts';
-import { formatBytes, formatCount } from '../../report/format.ts';
+import type { InvitationBody } from '../../protocol/study/study.ts';
 import { expectSoftwareApproved } from '../../runs/study-software.ts';
 import type { FlowerLink } from './flower-link.ts';
 import type { HospitalFolder } from './hospital-folder.ts';
@@ -65,19 +63,6 @@ export function expectConnectable(
   // A virtual hospital, which is assigned its rows, connects only to a server of its own simulation.
   if (job.data.rows === null) expectServerAllowed(invitation.terms);
   hospitalLink(invitation, job, folder, connect);
-}
-
-/**
- * Returns a status event that says how long the pad book will last, before any of it is used. Empty if the study has no pad book or is a
- * split study.
- */
-export async function padBookLasts(terms: StudyTerms, padFolder: string | null): Promise<readonly HospitalEvent[]> {
-  if (terms.channel !== 'pad' || padFolder === null || terms.recipe.split !== undefined) return [];
-  const { left } = await readPadBookStatus(padFolder);
-  const { bytes, each } = padUseOf(terms);
-  const count = Math.floor(Math.min(left.send, left.receive) / bytes);
-  const message = `The pad book has enough one-time pads for about ${formatCount(count)} ${each}${count === 1 ? '' : 's'} at ${formatBytes(bytes)} in each direction. Each new connection uses about 1 MB more.`;
-  return [{ kind: 'status', message }];
 }
 
 /** The extra connection options for a study that runs on a Flower SuperLink. */

@@ -11,6 +11,8 @@ type Prospect = {
   /** The number of steps in all rounds. */
   readonly steps: number;
   readonly adapterBytes: number;
+  /** True with secure aggregation, which sends gradients as 32-bit integers. */
+  readonly isSecure?: boolean;
   /** The bandwidth of the slowest hospital in each direction. */
   readonly megabitsPerSecond: number;
 };
@@ -19,7 +21,7 @@ export type Proposal = {
   readonly together: Together;
   readonly reason: 'differ' | 'unknown' | 'alike' | 'slow-line';
   readonly steps: number;
-  /** The bytes that a hospital sends, and also receives, if it takes part in every step. */
+  /** The bytes that a hospital sends if it takes part in every step. It receives no more than that. */
   readonly bytesEachWay: number;
   /** The total time spent on the network. */
   readonly lineSeconds: number;
@@ -57,11 +59,13 @@ export function proposeTogether(prospect: Prospect): Proposal {
   const lineSeconds = (2 * bytesEachWay * 8) / (megabitsPerSecond * 1e6) + steps * roundTripSeconds;
   const isAlike = labelCounts !== null && labelSkew(labelCounts) < maxSimilarSkew;
   const isSlow = lineSeconds > (isAlike ? maxNetworkSeconds.alike : maxNetworkSeconds.differing);
+  // A protection must not change the mode, so its traffic is added only after the choice.
+  const secureBytes = prospect.isSecure ? bytesEachWay : 0;
   return {
     together: isSlow ? 'rounds' : 'steps',
     reason: isSlow ? 'slow-line' : labelCounts === null ? 'unknown' : isAlike ? 'alike' : 'differ',
     steps,
-    bytesEachWay,
-    lineSeconds,
+    bytesEachWay: bytesEachWay + secureBytes,
+    lineSeconds: lineSeconds + (secureBytes * 8) / (megabitsPerSecond * 1e6),
   };
 }

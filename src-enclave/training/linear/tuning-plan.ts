@@ -15,8 +15,12 @@ export type TuningPlan = {
   readonly readsKeyPassages?: true | undefined;
 };
 
+type TuningFacts = Pick<KeptFacts, 'isUnsolved' | 'hasRandomHead'> & {
+  readonly counts: Pick<KeptFacts['counts'], 'rows' | 'windows'>;
+};
+
 /** If the linear stage fits poorly, as it does when the label depends on word order, its head cannot point to the key passages. */
-export function tuningPlan({ counts, isUnsolved, hasRandomHead }: KeptFacts, { revision }: Revised): TuningPlan {
+export function tuningPlan({ counts, isUnsolved, hasRandomHead }: TuningFacts, { revision }: Revised): TuningPlan {
   const { min, max } = passesOverLongTexts;
   if (!hasManyWindows(counts)) return {};
   if (isUnsolved) return { maxPasses: max };
