@@ -1,5 +1,6 @@
 // Handles `--from ADAPTER`: the model and the adapter's shape default to those of that adapter, unless the user gives other values.
 
+import { clinicalModel } from '../protocol/options/built-in-models.ts';
 import type { GivenFlags } from './invocation.ts';
 import { optionalText } from './read-flags.ts';
 
@@ -8,6 +9,11 @@ export async function withEarlierFlags(given: GivenFlags, storeRoot: string): Pr
   const from = optionalText(given, 'from');
   if (from === null || given['resume'] !== undefined) return given;
   const { flagsOfAdapter } = await import('../runs/plan/earlier-adapter.ts');
-  const earlier = await flagsOfAdapter(from, optionalText(given, 'model'), storeRoot);
+  const earlier = await flagsOfAdapter(
+    from,
+    optionalText(given, 'model'),
+    storeRoot,
+    given['demo'] === true ? clinicalModel : null,
+  );
   return { ...earlier, ...given, model: earlier['model'] };
 }

@@ -18,16 +18,22 @@ import {
   trainSchema,
   usualThreads,
 } from '../protocol/options/run-options.ts';
-import { clinicalModel, defaultModel, generalModel } from '../protocol/options/built-in-models.ts';
+import { defaultModel } from '../protocol/options/built-in-models.ts';
+import { withDemoDefaults } from './demo-defaults.ts';
 
 type Machine = Pick<CliContext, 'cores' | 'storeRoot'> & Pick<RunSurroundings, 'datasetTask'>;
 
 /** @throws Failure `option-invalid` that names the flag and what it accepts. */
 export function parseSimulateOptions(given: GivenFlags, machine: Machine): SimulateOptions {
-  // `npm run simulate` always passes the clinical encoder, but the linear extractor exists only for the general one.
-  const isExtractor = given['model'] === clinicalModel && (given['task'] ?? machine.datasetTask) === 'fields';
-  const choices = parse(simulateSchema, isExtractor ? { ...given, model: generalModel } : given);
-  return withDefaultModel(resolveRunOptions('simulate', choices, surroundings(given, machine)), given);
+  const { demo, ...own } = given;
+  const resolve = (defaults: GivenFlags): SimulateOptions => {
+    const flags = { ...defaults, ...given };
+    return withDefaultModel(
+      resolveRunOptions('simulate', parse(simulateSchema, flags), surroundings(own, machine)),
+      flags,
+    );
+  };
+  return demo === true ? withDemoDefaults(own, given['task'] ?? machine.datasetTask, resolve) : resolve({});
 }
 
 /** @throws Failure `option-invalid` that names the flag and what it accepts. */

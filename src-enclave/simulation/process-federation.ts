@@ -6,7 +6,7 @@ import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { expectDefined } from '../base/expect.ts';
-import { throwIfCancelled } from '../base/failure.ts';
+import { hasCode, throwIfCancelled } from '../base/failure.ts';
 import type { NamedTensors } from '../base/named-tensors.ts';
 import type { EngineLender } from '../engine/remote/engine-lender.ts';
 import { HospitalKilled, startHospital, type DataKeeper, type HospitalProcess } from '../host/hospital-host.ts';
@@ -16,6 +16,7 @@ import type { Exchanged, RunEvent } from '../protocol/results/run-events.ts';
 import { decodeTensorFrame } from '../protocol/wire/tensor-frame.ts';
 import { formatBytes } from '../report/format.ts';
 import { evaluationEvent } from './measured.ts';
+import { ObservedProtections } from './observed-protections.ts';
 import type { OrderedTurns } from './ordered-turns.ts';
 import { localSocket } from '../host/local-socket.ts';
 import { simulatedServer, startServerChild, type ServerChild } from './server-child.ts';
@@ -68,6 +69,7 @@ type ProcessFederationOptions = {
 
 export class ProcessFederation {
   readonly study: SimulatedStudy;
+  readonly protections = new ObservedProtections();
   readonly #signal: AbortSignal;
   readonly #turns: OrderedTurns;
   readonly #hooks: FaultHooks | null;
@@ -86,6 +88,7 @@ export class ProcessFederation {
   readonly #socket = localSocket();
   #server: ServerChild | null = null;
   #restarting: Promise<void> = Promise.resolve();
+  #keepers: readonly Promise<void>[] = [];
   #fault: unknown = null;
   #wake: (() => void) | null = null;
   #isOver = false;
@@ -106,7 +109,7 @@ export class ProcessFederation {
     this.#signal.addEventListener('abort', onAbort, { once: true });
     try {
       this.#server = await startServerChild(this.study, this.#socket.path);
-      for (const hospital of hospitals) void this.#keepRunning(hospital);
+      this.#keepers = hospitals.map((name) => this.#keepRunning(name).catch((error: unknown) => this.#fail(error)));
       for (let round = already.rounds + 1; round <= rounds; round++) {
         if (this.study.terms.steps !== undefined) yield* this.#ofSteps(round, already);
         for (const hospital of hospitals) yield* this.#ofHospital(round, hospital, already);
@@ -270,10 +273,11 @@ export class ProcessFederation {
     return bytes ?? { hospital, bytesUp: 0, bytesDown: 0 };
   }
 
-  /** Runs a hospital and restarts it whenever it is killed. Any other failure ends the run. */
+  /** Runs a hospital and restarts it whenever it is killed or needs a new pad book. Any other failure ends the run. */
   async #keepRunning(hospital: string): Promise<void> {
     const job = this.study.job(hospital, simulatedServer);
     let vainStarts = 0;
+    await this.study.pads?.issue(hospital);
     while (!this.#finished.has(hospital) && !this.#isOver) {
       const engine = this.#engine.lend();
       const started = startHospital({
@@ -282,8 +286,10 @@ export class ProcessFederation {
         turns: this.#turns.of(hospital),
         ...(this.#data === null ? {} : { data: this.#data }),
         compute: engine.answer,
+        onCounted: async ({ disclosures = [] }) => this.protections.disclosed(disclosures),
         onEvent: (event) => {
           if (event.kind === 'finished') this.#finished.add(hospital);
+          if (event.kind === 'verified') this.protections.verifiers.add(hospital);
           if (event.kind !== 'connecting' && event.kind !== 'verified') vainStarts = 0;
           this.#onHospitalEvent(hospital, event);
         },
@@ -296,8 +302,10 @@ export class ProcessFederation {
       try {
         await started.ended;
       } catch (error) {
-        const isHopeless = !(error instanceof HospitalKilled) || ++vainStarts > maxFailedStarts;
-        if (isHopeless && !this.#isOver) return this.#fail(error);
+        if (this.#isOver) break;
+        if (hasCode(error, 'pad-unusable') && (await this.study.pads?.isSpent(hospital)))
+          await this.study.pads?.issue(hospital);
+        else if (!(error instanceof HospitalKilled) || ++vainStarts > maxFailedStarts) throw error;
       }
       if (!this.#isOver) await engine.end();
     }
@@ -379,7 +387,7 @@ export class ProcessFederation {
   async #end(): Promise<void> {
     this.#isOver = true;
     for (const hospital of this.#running.values()) hospital.stop();
-    await Promise.all([...this.#running.values()].map(async ({ ended }) => await ended.catch(() => {})));
+    await Promise.all(this.#keepers);
     await this.#restarting;
     await this.#server?.stop();
     this.#socket.remove();

@@ -14,7 +14,7 @@ import { placeOf, ProcessFederation, type AlreadyReported } from './process-fede
 import { OrderedTurns } from './ordered-turns.ts';
 import type { RunRounds } from './simulation-parts.ts';
 import { accountingParty } from '../runs/plan/plan-dp-sgd.ts';
-import { openSimulatedStudy } from './simulated-study.ts';
+import { openSimulatedStudy, type SimulatedStudy } from './simulated-study.ts';
 import type { PrivacySpend } from '../protocol/dp/dp-plan.ts';
 import { linearStageIn } from '../protocol/wire/linear-sums.ts';
 
@@ -22,10 +22,28 @@ import { linearStageIn } from '../protocol/wire/linear-sums.ts';
 const ownTurn = 'this computer';
 
 export const roundsOnProcesses: RunRounds = async function* (context, options, followRound) {
+  const study = await openSimulatedStudy(context.folder.path, context.prepared, options, toHex(simulatedMeasurement()));
+  if (study.terms.channel !== options.channel)
+    yield* context.emit({
+      kind: 'status',
+      message: 'One-time pads are off: the disk has too little space for pad books.',
+    });
+  // A run that was killed has left its books behind.
+  await study.pads?.remove();
+  try {
+    yield* remainingRounds(study, context, options, followRound);
+  } finally {
+    await study.pads?.remove();
+  }
+};
+
+async function* remainingRounds(
+  study: SimulatedStudy,
+  ...[context, options, followRound]: Parameters<RunRounds>
+): ReturnType<RunRounds> {
   const { prepared, state, signal, folder } = context;
   const hospitals = [...expectDefined(prepared.hospitals, 'hospitals').keys()];
   const turns = new OrderedTurns([ownTurn, ...hospitals]);
-  const study = await openSimulatedStudy(folder.path, prepared, options, toHex(simulatedMeasurement()));
   if (expectDefined(state.shared, 'shared adapter').round < options.rounds) {
     const { faults } = options;
     const schedule = faults.length === 0 ? null : new FaultSchedule(faults, hospitals);
@@ -71,9 +89,12 @@ export const roundsOnProcesses: RunRounds = async function* (context, options, f
         endTurn();
       }
     }
+    if (options.demo || options.secureAggregation || study.pads !== null)
+      for await (const message of federation.protections.lines(study.pads))
+        yield* context.emit({ kind: 'status', message });
     yield* schedule?.conclusions(context, federation) ?? [];
   }
-};
+}
 
 type Contribution = Extract<RunEvent, { kind: 'contribution' }>;
 const isContribution = (event: RunEvent): event is Contribution => event.kind === 'contribution';

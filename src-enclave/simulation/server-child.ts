@@ -45,6 +45,7 @@ export async function startServerChild(study: SimulatedStudy, socket: string): P
       socket,
       '--evidence',
       'simulated',
+      ...(study.pads === null ? [] : ['--pads', study.pads.serverFolder]),
     ],
     // The child is detached because Ctrl-C reaches the whole process group, and the server should stop only when told to. Its log is
     // ignored.

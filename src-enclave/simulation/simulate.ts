@@ -3,10 +3,13 @@
 // be started.
 
 import { expectDefined } from '../base/expect.ts';
+import { Failure } from '../base/failure.ts';
 import type { NamedTensors } from '../base/named-tensors.ts';
 import { flatParameters, splitParameters } from '../engine/parameter-layout.ts';
+import { serialExecutor } from '../engine/serial-executor.ts';
+import type { OpenEngine } from '../runs/compute/run-engine.ts';
 import type { RunEvent } from '../protocol/results/run-events.ts';
-import type { SimulateOptions } from '../protocol/options/run-options.ts';
+import { isDemoDefault, type SimulateOptions } from '../protocol/options/run-options.ts';
 import { chosenOptions } from '../runs/plan/chosen-options.ts';
 import { localOnlyTestRows, evaluationBatch, quickCheckRows } from '../runs/evaluation/evaluated-rows.ts';
 import { readOnce } from '../runs/centralised.ts';
@@ -137,6 +140,25 @@ class Simulation {
   }
 }
 
+/**
+ * Returns a sentence for each default protection that gave way.
+ * @throws Failure option-invalid if the user asked for one-time pads where there are no connections.
+ */
+function protectionNotes(options: SimulateOptions, hasProcesses: boolean): readonly string[] {
+  const { notes = [] } = options.demoDefaults ?? {};
+  if (hasProcesses || options.channel !== 'pad') return notes;
+  const reason = 'the hospitals run in one process here, so they have no connections to encrypt';
+  if (isDemoDefault(options, 'channel')) return [...notes, `One-time pads are off: ${reason}.`];
+  throw new Failure('option-invalid', `One-time pads cannot be used: ${reason}. Use cloister simulate instead.`);
+}
+
+const sharedEngine =
+  (open: OpenEngine): OpenEngine =>
+  async (...choices) => {
+    const engine = await open(...choices);
+    return { ...engine, executor: serialExecutor(engine.executor) };
+  };
+
 /** Runs a simulated federation and writes a run folder. The last event is `result`. */
 export async function* simulate(
   given: SimulateOptions,
@@ -151,7 +173,11 @@ export async function* simulate(
   }: SimulationParts = {},
 ): AsyncGenerator<RunEvent, void, void> {
   const { options: asked, resumed } = await chosenOptions(given);
-  const ready = await prepareRun(asked, datasets, openEngine, { signal, onReading });
+  const notes = protectionNotes(asked, runRounds !== undefined);
+  // Shielded hospitals run in this process, which owns the accelerators, unless they need real connections. They then borrow its engine.
+  const lendsShielded = asked.shielding !== null && (asked.channel === 'pad' || asked.faults.length > 0);
+  const open = lendsShielded && openEngine ? sharedEngine(openEngine) : openEngine;
+  const ready = await prepareRun(asked, datasets, open, { signal, onReading });
   const whole = { prepared: ready, options: withResolved(asked, ready.recipe) };
   // A resumed run keeps its plan, so the time budget applies only to a new run.
   const { prepared, options, warnings } =
@@ -173,10 +199,12 @@ export async function* simulate(
         kind: 'status',
         message: describeTrainingMode(ready.proposal, options.line, null, isLinearOnly),
       });
+    for (const message of notes) yield* context.emit({ kind: 'status', message });
     const simulation = new Simulation(context, options);
     const here = options.method === 'split' ? splitRounds : roundsOfHospitals;
-    // With shielding, the hospitals run in this process, because it owns the accelerators.
-    const trained = yield* simulation.federated(options.shielding === null ? (runRounds ?? here) : here);
+    const trained = yield* simulation.federated(
+      options.shielding === null || lendsShielded ? (runRounds ?? here) : here,
+    );
     if (yield* mayCompare(context, options)) {
       if (options.local) yield* localOnlyBaselines(context, options, await simulation.sharedAnswers(trained));
       if (options.compare) yield* centralisedBaseline(context, options);

@@ -11,7 +11,7 @@ import { makeInvitation, parseStudySecret, readInvitation, readTerms, termsHash 
 import { splitParameters } from '../engine/parameter-layout.ts';
 import { adapterHash } from '../federation/adapter-hash.ts';
 import { fileChoicesOf, type HospitalJob } from '../protocol/study/hospital-job.ts';
-import type { SimulateOptions } from '../protocol/options/run-options.ts';
+import { isDemoDefault, type SimulateOptions } from '../protocol/options/run-options.ts';
 import { studyFiles, type StudyTerms } from '../protocol/study/study.ts';
 import { encodeTensorFrame } from '../protocol/wire/tensor-frame.ts';
 import { writeStudy } from '../studies/create-study.ts';
@@ -20,6 +20,7 @@ import { textsSha256 } from '../training/batching/encode.ts';
 import { quickCheckRows } from '../runs/evaluation/evaluated-rows.ts';
 import type { Policy } from '../attestation/context.ts';
 import { termsOfRecipe } from '../recipe/stored.ts';
+import { SimulatedPads } from './simulated-pads.ts';
 
 const dayMs = 86_400_000;
 /** Returns an unsigned policy that is valid for a year. */
@@ -34,7 +35,7 @@ export function simulatedPolicy(nowMs: number, accept: Policy): string {
   return JSON.stringify({ schema: 1, policy, signatures: [] });
 }
 
-function termsOf(prepared: PreparedRun): StudyTerms {
+function termsOf(prepared: PreparedRun, channel: StudyTerms['channel']): StudyTerms {
   const { plan, recipe, definition, initial, baseModel } = prepared;
   const hospitals = expectDefined(prepared.hospitals, 'hospitals');
   const tensors = splitParameters(definition.layout, initial);
@@ -50,7 +51,7 @@ function termsOf(prepared: PreparedRun): StudyTerms {
     hospitals: [...hospitals.keys()],
     minimumHospitals: hospitals.size,
     deadlineSeconds: null,
-    channel: 'keystream',
+    channel,
     initialAdapter: adapterHash(tensors),
     adapterBytes: encodeTensorFrame(null, tensors).length,
   };
@@ -62,6 +63,8 @@ export type SimulatedStudy = {
   readonly policyFile: string;
   readonly policyText: string;
   readonly serverState: string;
+  /** Null if the connections use no one-time pads. */
+  readonly pads: SimulatedPads | null;
   readonly job: (hospital: string, server: string, policy?: string) => HospitalJob;
 };
 
@@ -74,18 +77,22 @@ export async function openSimulatedStudy(
   const folder = join(runFolder, 'federation');
   const policyFile = join(folder, 'policy.json');
   await mkdir(folder, { recursive: true, mode: 0o700 });
+  const padsFor = (terms: StudyTerms) => new SimulatedPads(join(folder, 'pads'), terms, prepared.texts.train.length);
   if (!existsSync(join(folder, studyFiles.terms))) {
     await writeFileAtomically(
       policyFile,
       simulatedPolicy(Date.now(), { allowSimulated: true, measurement: [measurement] }),
     );
-    const terms = termsOf(prepared);
+    const asked = termsOf(prepared, options.channel);
+    const givesWay = isDemoDefault(options, 'channel') && !(await padsFor(asked).fitsOnDisk());
+    const terms: StudyTerms = givesWay ? { ...asked, channel: 'keystream' } : asked;
     await writeStudy(folder, terms, splitParameters(prepared.definition.layout, prepared.initial));
   }
   const terms = readTerms(await readFile(join(folder, studyFiles.terms)));
   const policyText = await readFile(policyFile, 'utf8');
   const secret = parseStudySecret(await readFile(join(folder, studyFiles.secret)));
   const office = createPrivateKey(await readFile(join(folder, studyFiles.officeKey)));
+  const pads = terms.channel === 'pad' ? padsFor(terms) : null;
   const isTogether = terms.steps !== undefined;
   const inputs = new Map<string, string>();
   // A registered dataset is not fingerprinted, because people may be withdrawn from it during the run.
@@ -97,6 +104,7 @@ export async function openSimulatedStudy(
     policyFile,
     policyText,
     serverState: join(folder, 'server'),
+    pads,
     job: (hospital, server, policy = policyText) => {
       const expiresAt = new Date(Date.now() + dayMs).toISOString();
       const invitation = makeInvitation({ terms, server, hospital, expiresAt, policy }, secret, office);
@@ -123,7 +131,7 @@ export async function openSimulatedStudy(
           rows: [...expectDefined(prepared.hospitalRows?.get(hospital), 'rows')],
           inputsSha256: inputs.get(hospital),
         },
-        padFolder: null,
+        padFolder: pads?.folderOf(hospital) ?? null,
         // In synchronous training all hospitals compute at the same time, so they do not take turns.
         hasTurns: !isTogether,
         ownRows: quickCheckRows,

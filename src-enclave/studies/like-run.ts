@@ -6,7 +6,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { Failure } from '../base/failure.ts';
 import { defaultPooling } from '../model/heads/published-classifier.ts';
 import { fallbackDelta } from '../protocol/dp/dp-plan.ts';
-import type { SimulateOptions, TrainOptions } from '../protocol/options/run-options.ts';
+import { isDemoDefault, type SimulateOptions, type TrainOptions } from '../protocol/options/run-options.ts';
 import { adapterOptions, federationOptions } from '../protocol/options/table.ts';
 import { trainingNumberSchema, type RunPlan, type TrainingNumber } from '../protocol/results/run-events.ts';
 import { likeTopicSchema, type LikeTopic } from '../protocol/study/like-topics.ts';
@@ -88,6 +88,14 @@ function federationFlags({ federation, split, privacy }: Recipe, explicit: Flags
   return { rounds, together, ...(explicit['aggregate'] === undefined && aggregationFlags(federation.aggregation)) };
 }
 
+/** A study takes only the protections that the user chose, because those of `--demo` would demand pad books and three hospitals. */
+function protectionFlags(options: SimulateOptions): Flags {
+  return {
+    ...(options.channel === 'pad' && !isDemoDefault(options, 'channel') && { channel: 'pad' }),
+    ...(isDemoDefault(options, 'secureAggregation') && { secureAggregation: undefined }),
+  };
+}
+
 /** Returns the run's model, unless that is the clinical encoder and the study's own flags call for the general one. */
 function inheritedModel({ model }: EarlierRun['options'], explicit: Flags): string {
   const task = taskNames.find((name) => name === explicit['task']) ?? 'classification';
@@ -115,6 +123,7 @@ export async function likeRun(run: EarlierRun, explicit: Flags, storeRoot: strin
     const chosen: Flags = {
       ...modelFlags(run),
       ...federationFlags(recipe, explicit),
+      ...('hospitals' in options && protectionFlags(options)),
       epsilon: recipe.privacy?.epsilon,
       ...explicit,
       model,

@@ -39,7 +39,8 @@ it('keeps minilm-med for other tasks and for Flower', () => {
 it('resumes a run on its own model with the flags of npm run simulate', async () => {
   const resume = temporaryFolder();
   writeFileSync(join(resume, 'options.json'), JSON.stringify(parseSimulateOptions({ model: 'added' }, machine)));
-  const resumed = (model: string) => chosenOptions(parseSimulateOptions({ sample: 'letters', model, resume }, machine));
-  expect((await resumed('minilm-clinical')).options.model).toBe('added');
-  await expect(resumed('minilm-med')).rejects.toThrow(/--model differs/);
+  const resumed = (flags = {}) => chosenOptions(parseSimulateOptions({ demo: true, ...flags, resume }, machine));
+  expect((await resumed()).options.model).toBe('added');
+  for (const model of ['minilm-med', 'minilm-clinical'])
+    await expect(resumed({ model })).rejects.toThrow(/--model differs/);
 });

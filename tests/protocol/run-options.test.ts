@@ -31,6 +31,10 @@ describe('accelerators on other computers', () => {
 describe('defaults', () => {
   it('are the reference recipe for a bare simulation', () => {
     expect(simulate({})).toEqual({
+      demo: false,
+      secureAggregation: false,
+      channel: 'keystream',
+      shielded: false,
       sample: 'pairs',
       schema: null,
       answers: 50,

@@ -65,6 +65,11 @@ const described = {
 
 export const commandOptions = {
   simulate: {
+    'Preset:': {
+      demo: toggle(
+        'default to --sample letters --model minilm-clinical --secure-aggregation --channel pad, as npm run simulate does; each gives way to your other flags',
+      ),
+    },
     ...trainingRows,
     'Model and adapter:': adapterOptions,
     'Federation:': { ...simulationOptions, ...computeOptions },

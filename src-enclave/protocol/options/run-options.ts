@@ -104,7 +104,16 @@ type ResolvedTrainingOptions = {
 };
 
 export type SimulateOptions = Omit<Resolved<SimulateChoices, Dependent>, 'aggregate'> &
-  ResolvedTrainingOptions & { readonly aggregate: Aggregation };
+  ResolvedTrainingOptions & {
+    readonly aggregate: Aggregation;
+    /** The names of the options that `--demo` set, and a sentence for each of its protections that gave way. */
+    readonly demoDefaults?: { readonly applied: readonly string[]; readonly notes: readonly string[] };
+  };
+
+/** Returns true if `--demo` set this option, rather than the user. */
+export const isDemoDefault = ({ demoDefaults }: SimulateOptions, name: keyof SimulateChoices): boolean =>
+  demoDefaults?.applied.includes(name) === true;
+
 export type TrainOptions = Resolved<TrainChoices, Dependent> & ResolvedTrainingOptions;
 export type EvaluateOptions = Resolved<EvaluateChoices, 'task' | 'batch' | 'threads'>;
 type OnMachine<Choices> = Readonly<Omit<Choices, 'threads'>> & { readonly threads: number; readonly storeRoot: string };

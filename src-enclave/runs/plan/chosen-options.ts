@@ -40,10 +40,8 @@ export async function chosenOptions<T extends Options>(options: T): Promise<{ op
   const current: Readonly<Record<string, unknown>> = options;
   for (const name of options.given) {
     if (name === 'arithmetic' && current[name] === 'auto') continue;
-    // `npm run simulate` always passes --sample, so the resumed run's own data takes precedence.
+    // Released scripts may pass any --sample, because the resumed run's own data takes precedence.
     if (name === 'sample') continue;
-    // The same holds for its --model.
-    if (name === 'model' && command === 'simulate' && options.model === clinicalModel) continue;
     // A run that started from a folded adapter saved the clinical encoder, even if --model named the general one.
     if (name === 'model' && options.model === generalModel && saved[name] === clinicalModel) continue;
     if (

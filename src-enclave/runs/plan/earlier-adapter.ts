@@ -9,19 +9,19 @@ import type { Checkpoint } from '../../model/checkpoint.ts';
 import type { AdapterConfig, ModelDefinition } from '../../model/model-definition.ts';
 import { adapterFolder } from '../../model/adapters/adapter-folder.ts';
 import { baseModelOf, openAdapter } from '../open-adapter.ts';
-import { clinicalModel } from '../../protocol/options/built-in-models.ts';
 
 /**
  * Returns the options that the adapter was trained with, as command-line flags.
+ * @param defaultModel The model for an adapter that Cloister did not save, unless one is chosen.
  * @throws Failure adapter-invalid, adapter-mismatch, and the failures of opening its model.
  */
 export async function flagsOfAdapter(
   from: string,
   chosen: string | null,
   storeRoot: string,
+  defaultModel: string | null = null,
 ): Promise<Readonly<Record<string, string | boolean>>> {
-  // `npm run simulate` always passes the clinical encoder, so the model that a Cloister adapter records takes precedence.
-  const model = chosen === clinicalModel && readSidecar(adapterFolder(from)) !== null ? null : chosen;
+  const model = chosen ?? (readSidecar(adapterFolder(from)) === null ? defaultModel : null);
   const { checkpoint, definition } = await openAdapter({ adapter: from, model, weights: 'stored', storeRoot });
   checkpoint.close();
   const baseModel = await baseModelOf(adapterFolder(from), model, storeRoot);

@@ -1,0 +1,65 @@
+// The protection flags of `simulate`, and the defaults of `npm run simulate`.
+
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, it } from 'vitest';
+import type { GivenFlags } from '../../src-enclave/cli/invocation.ts';
+import { parseSimulateOptions } from '../../src-enclave/cli/parse-options.ts';
+import { isSecure } from '../../src-enclave/protocol/wire/aggregation-rule.ts';
+import { chosenOptions } from '../../src-enclave/runs/plan/chosen-options.ts';
+import { simulate } from '../../src-enclave/simulation/simulate.ts';
+import { temporaryFolder } from '../support/temporary-folder.ts';
+
+const parse = (flags: GivenFlags) => parseSimulateOptions(flags, { cores: 1, storeRoot: '' });
+
+it('leaves the mode open with the new protection flags, and selects rounds with the released ones', () => {
+  expect(parse({ secureAggregation: true, channel: 'pad', shielded: true })).toMatchObject({
+    together: null,
+    aggregate: { secure: true },
+    channel: 'pad',
+    shielding: 'book',
+  });
+  for (const flags of [{ aggregate: 'secure' }, { method: 'shielded' }]) expect(parse(flags).together).toBe('rounds');
+});
+
+it.each([
+  [{}, true],
+  [{ rounds: '2', batch: '4' }, true],
+  [{ epsilon: '3' }, true],
+  [{ method: 'shielded' }, true],
+  [{ aggregate: 'secure' }, true],
+  [{ adapter: 'prefix' }, true],
+  [{ hospitals: '2' }, false],
+  [{ method: 'split' }, false],
+  [{ aggregate: 'median' }, false],
+  [{ batch: '8' }, false],
+])('keeps the mode of %j, and says if secure aggregation gives way', (flags, isOn) => {
+  const options = parse({ demo: true, ...flags });
+  const { together, batch } = parse(flags);
+  expect(options).toMatchObject({ together, batch, sample: 'letters', model: 'minilm-clinical', channel: 'pad' });
+  expect(isSecure(options.aggregate)).toBe(isOn);
+  expect(options.demoDefaults?.notes.join()).toMatch(isOn ? /^$/ : /^Secure aggregation is off: \S/);
+});
+
+it('gives way to the user’s sample, model and channel, and to the linear extractor', () => {
+  const own = { sample: 'pairs', model: 'minilm-med', channel: 'keystream' };
+  const notes = [expect.stringContaining('One-time pads are off')];
+  expect(parse({ demo: true, ...own })).toMatchObject({ ...own, demoDefaults: { notes } });
+  expect(parse({ demo: true, task: 'fields', data: 'a.csv', text: 'a', label: 'b' }).model).toBe('minilm-med');
+});
+
+it('refuses a protection that was asked for and cannot be applied', async () => {
+  expect(() => parse({ demo: true, secureAggregation: true, hospitals: '2' })).toThrow(/hospitals/);
+  const inOneProcess = simulate(parse({ channel: 'pad' }), new AbortController().signal);
+  await expect(inOneProcess.next()).rejects.toThrow(/no connections to encrypt/);
+});
+
+it('adds no protection to a run of an earlier release', async () => {
+  const resume = temporaryFolder();
+  const earlier = { ...parse({}), secureAggregation: undefined, channel: undefined, shielded: undefined };
+  writeFileSync(join(resume, 'options.json'), JSON.stringify(earlier));
+  const { options } = await chosenOptions(parse({ demo: true, resume }));
+  expect([options.channel, isSecure(options.aggregate)]).toEqual(['keystream', false]);
+  for (const flags of [{ secureAggregation: true }, { channel: 'pad' }, { shielded: true }])
+    await expect(chosenOptions(parse({ ...flags, resume }))).rejects.toThrow(/differs from the value saved/);
+});
