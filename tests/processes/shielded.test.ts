@@ -119,10 +119,8 @@ describe('cloister simulate --method shielded', () => {
     expect(end.events[0]).toMatchObject({ plan: { shielding: 'book', model: { weights: 'int8 rows' } } });
   });
 
-  it('says that faults need hospitals of their own', async () => {
-    const end = await runHere(['simulate', '--method', 'shielded', '--faults', 'cut'], folder);
-    expect(refusalOf(end, 'option-invalid')).toBe(
-      '--faults cannot be combined with --method shielded. Fault injection is implemented only for federated training without shielding.',
-    );
+  it('survives a cut connection', async () => {
+    const flags = '--method shielded --hospitals 2 --rounds 2 --no-local --faults cut'.split(' ');
+    expect(resultOf(await runHere(['simulate', ...small, ...flags], folder)).federated?.examples).toBe(8);
   });
 });

@@ -62,7 +62,7 @@ export const rules: readonly Rule[] = [
   // Shielding and faults
   notImplemented('shieldedEngine', ['tfjs'], ['shielded']),
   notImplemented('sameWeights', ['shielded', 'quantised'], ['spf'], ['joining']),
-  notImplemented('faultsNeedProcesses', ['faults'], ['split', 'shielded']),
+  notImplemented('faultsNeedProcesses', ['faults'], ['split']),
 
   // Aggregation
   inherent('secureHidesUpdates', ['individualRule', 'adjusted'], ['secure']),

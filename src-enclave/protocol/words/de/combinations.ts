@@ -47,7 +47,7 @@ export const combinations = {
   shieldedEngine: 'Die Abschirmung ist nur für die Standard-Engine implementiert.',
   sameWeights:
     'Diese Studie trainiert Zeilen der Gewichte des Basismodells, die in jedem Krankenhaus gleich sein müssen. Abschirmung und Quantisierung runden sie.',
-  faultsNeedProcesses: 'Störungen lassen sich nur bei föderiertem Training ohne Abschirmung simulieren.',
+  faultsNeedProcesses: 'Störungen lassen sich bei einem geteilten Modell nicht simulieren.',
   secureHidesUpdates:
     'Diese Regel braucht das Update oder die Label-Anzahlen jedes Krankenhauses. Bei sicherer Aggregation sieht der Server aber nur die Summe.',
   secureNeedsThree:

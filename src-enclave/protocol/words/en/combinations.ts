@@ -39,7 +39,7 @@ export const combinations = {
   shieldedEngine: 'Shielding is implemented only for the default engine.',
   sameWeights:
     'This study trains rows of the base model’s weights, which must be identical at every hospital. Shielding and quantisation round them.',
-  faultsNeedProcesses: 'Fault injection is implemented only for federated training without shielding.',
+  faultsNeedProcesses: 'Fault injection is not implemented for split training.',
   secureHidesUpdates:
     'This rule needs each hospital’s update or label counts, but with secure aggregation the server sees only the total.',
   secureNeedsThree:
