@@ -4,6 +4,7 @@ import { classTarget } from '../../src-enclave/model/objectives/objective.ts';
 import type { EncodedText } from '../../src-enclave/training/batching/encode.ts';
 import { windowsOf } from '../../src-enclave/training/batching/windows.ts';
 import { keyPassages } from '../../src-enclave/training/head-first/key-passages.ts';
+import { steppingPlan } from '../../src-enclave/training/federated/stepping-plan.ts';
 import { tuningPlan } from '../../src-enclave/training/linear/tuning-plan.ts';
 
 /** Each window is one token, and its logit for the second class is that token minus 10. */
@@ -54,4 +55,19 @@ it.each([
   const facts = { counts, isUnsolved, hasLearned: true, isTuned: false, positive: 1, scales: [1], loss: 0.3 };
   expect(tuningPlan(facts, { revision })).toEqual(plan);
   expect(tuningPlan({ ...facts, hasRandomHead: true }, { revision }).readsKeyPassages).toBeUndefined();
+});
+
+it.each([
+  [false, { batch: 8, passes: 2, steps: 50 }],
+  [true, { batch: 16, passes: 3, steps: 38 }],
+])('gives letters a third epoch only with the larger batches of secure aggregation (%s)', (isMasked, length) => {
+  const plan = steppingPlan({
+    task: 'classification',
+    rounds: 3,
+    passes: 3,
+    batch: 16,
+    open: ['batch', 'epochs'],
+    isMasked,
+  });
+  expect(plan.lengthFor(400, { rounds: 2, isLong: true, maxPasses: 2 })).toMatchObject(length);
 });

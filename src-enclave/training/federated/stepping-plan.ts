@@ -3,12 +3,15 @@
 
 import type { Task, TrainingNumber } from '../../protocol/results/run-events.ts';
 import { minRowsInSum } from '../../protocol/wire/masked-steps.ts';
+import { passesOverLongTexts } from '../linear/tuning-plan.ts';
 import { trainingRecipe, warmupFraction, withPasses } from '../recipe.ts';
 
 /** The minimum batch size of one hospital. A gradient of only one or two rows would reveal their content (docs/security.md). */
 export const minRowsPerHospital = 4;
 /** At least two hospitals take part in each step. */
 const minBatch = 2 * minRowsPerHospital;
+/** Secure aggregation doubles the smallest batch and so halves the steps of an epoch. Long texts get a third epoch to make up for it. */
+const minSecurePasses = 3;
 
 type ToTrain = {
   readonly task: Task;
@@ -68,7 +71,8 @@ export function steppingPlan({
         { batch: isMasked ? Math.max(given, minBatchRows) : given, epochs: passes, ...rates },
         { rows, task, open, isLong: known.isLong, minBatchRows },
       );
-      const { batch, epochs } = withPasses(recipe, task, rows, open.includes('epochs') ? known.maxPasses : undefined);
+      const maxPasses = isMasked && known.maxPasses === passesOverLongTexts.min ? minSecurePasses : known.maxPasses;
+      const { batch, epochs } = withPasses(recipe, task, rows, open.includes('epochs') ? maxPasses : undefined);
       const steps = Math.ceil((epochs * Math.ceil(rows / batch)) / known.rounds);
       return { batch, passes: epochs, steps, rateShare: recipe.learningRate };
     },
