@@ -5,8 +5,13 @@ import { Failure } from '../base/failure.ts';
 import type { Checkpoint } from '../model/checkpoint.ts';
 import type { ModelDefinition } from '../model/model-definition.ts';
 import { acceptsDescriptions } from '../protocol/dp/noise-costs.ts';
-import { affirmativeLabel } from '../protocol/results/decision.ts';
-import { hasLabelSets, type Task } from '../protocol/tasks/index.ts';
+import { samples } from '../protocol/datasets/samples.ts';
+import { describableLabels, type Descriptions } from '../protocol/dp/descriptions.ts';
+import { clearLabel } from '../protocol/dp/fixed-label.ts';
+import type { TrainOptions } from '../protocol/options/run-options.ts';
+import type { RunPlan } from '../protocol/results/run-events.ts';
+import type { Recipe } from '../recipe/recipe.ts';
+import { hasLabelSets } from '../protocol/tasks/index.ts';
 import { describeHead } from '../training/dp/described-head.ts';
 import { isLinearProbe } from '../training/head-first/frozen-model.ts';
 import { withPlainSession } from '../local/open-model.ts';
@@ -30,40 +35,71 @@ export function meaningsOf(text: string, labels: readonly string[]): Record<stri
 type Start = {
   readonly checkpoint: Checkpoint;
   readonly definition: ModelDefinition;
-  readonly task: Task;
-  readonly labels: readonly string[];
+  readonly recipe: Recipe;
   /** The parameters that training starts from. They are changed in place. */
   readonly initial: Float32Array;
 };
 
-/** Returns the labels whose descriptions were used, or null if this model and task can use none of them. */
+type Described = {
+  /** The labels whose descriptions were used. */
+  readonly labels: string[];
+  /** The descriptions as a run's plan records them. */
+  readonly planned: { readonly descriptions?: Descriptions };
+  /** The recipe to train this head with. */
+  readonly recipe: Recipe;
+};
+
+/**
+ * Sets the initial head. Returns null if this model and task can use none of the descriptions.
+ * @param isEarlier True for a run that release 0.2.0 began.
+ */
 export async function startFromDescriptions(
-  meanings: Readonly<Record<string, string>>,
-  { checkpoint, definition, task, labels, initial }: Start,
-): Promise<string[] | null> {
+  meanings: Descriptions,
+  { checkpoint, definition, recipe, initial }: Start,
+  isEarlier = false,
+): Promise<Described | null> {
+  const { task, labels, dpSgd } = recipe;
   if (!acceptsDescriptions({ task, adapter: definition.adapterConfig.kind }) || !isLinearProbe(definition)) return null;
-  // In a yes/no task only the description of "yes" is used. A description of "no", such as "no thrombosis" or "all others", resembles
-  // either the positive texts or nothing in particular.
-  const affirmative = hasLabelSets(task) ? null : affirmativeLabel(labels);
-  const given = new Map(Object.entries(meanings));
-  const descriptions = new Map<number, string>();
-  for (const [index, label] of labels.entries()) {
-    const description = given.get(label);
-    if (description !== undefined && (affirmative ?? index) === index) descriptions.set(index, description);
-  }
-  if (descriptions.size === 0) return null;
+  const usable = describableLabels(task, labels);
+  const used = Object.entries(meanings).filter(([label]) => usable.includes(label));
+  if (used.length === 0) return null;
+  const byIndex = new Map(used.map(([label, description]) => [labels.indexOf(label), description]));
+  const isOneOfTwo = !hasLabelSets(task) && labels.length === 2 && used.length === 1;
+  const schedule = dpSgd && isOneOfTwo && !isEarlier ? { ...dpSgd, fixedLabel: byIndex.has(0) ? 1 : 0 } : null;
+  const kind = isEarlier ? 'earlier' : schedule ? 'oneLabel' : 'allLabels';
   await withPlainSession(checkpoint, definition, (session) =>
-    describeHead(session, checkpoint.tokenizer(), descriptions, initial),
+    describeHead(session, checkpoint.tokenizer(), byIndex, initial, kind),
   );
-  return labels.filter((_, index) => descriptions.has(index));
+  clearLabel(initial, schedule?.fixedLabel);
+  return {
+    labels: labels.filter((_, index) => byIndex.has(index)),
+    planned: isEarlier ? {} : { descriptions: Object.fromEntries(used) },
+    recipe: schedule ? { ...recipe, dpSgd: schedule } : recipe,
+  };
+}
+
+type Chosen = Pick<TrainOptions, 'meanings' | 'data' | 'dataset' | 'task' | 'epsilon' | 'from'>;
+
+function sampleDescriptions({ data, dataset, task, epsilon, from }: Chosen): Descriptions {
+  const isLetters = data === null && dataset === null && task === samples.letters.task;
+  return isLetters && epsilon !== null && from === null ? samples.letters.meanings : {};
 }
 
 /**
- * Applies the `--meanings` of a run. A study also shows descriptions in its terms, but a run has no other use for them.
- * @throws Failure option-invalid if they cannot be used.
+ * Applies the `--meanings` of a run, or else the descriptions of its sample.
+ * @param saved The plan of the run that is resumed or repeated, which keeps the head that it began with.
+ * @throws Failure option-invalid if `--meanings` cannot be used. A study also shows them in its terms, but a run has no other use for them.
  */
-export async function startRunFromDescriptions(meanings: string, start: Start): Promise<string[]> {
-  const described = await startFromDescriptions(meaningsOf(meanings, start.labels), start);
+export async function startRunFromDescriptions(
+  options: Chosen,
+  saved: RunPlan | null,
+  start: Start,
+): Promise<Described | null> {
+  const recorded = saved?.privacy?.descriptions;
+  if (options.meanings === null)
+    return await startFromDescriptions(saved ? (recorded ?? {}) : sampleDescriptions(options), start);
+  const isEarlier = saved !== null && recorded === undefined;
+  const described = await startFromDescriptions(meaningsOf(options.meanings, start.recipe.labels), start, isEarlier);
   if (described !== null) return described;
   throw new Failure(
     'option-invalid',

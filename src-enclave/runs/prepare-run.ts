@@ -267,11 +267,17 @@ async function prepareWith(
   const saved = await earlierPlan(options);
   const data = dataFactsOf(train.texts, sites);
   const open = { ...stated, reading };
-  const { recipe, proposal } = saved
+  const { recipe: resolved, proposal } = saved
     ? { recipe: recipeOfRun(saved, options), proposal: null }
     : resolveRecipe(open, await modelFactsOf(checkpoint, open, asked, computing.engine), data);
-  if (folds !== null) expectFolds(recipe, canHoldVectors(config, data.windows));
-  const definition = defineRecipeModel(checkpoint, { ...recipe, labels: [...dataset.labels] }, published ?? undefined);
+  if (folds !== null) expectFolds(resolved, canHoldVectors(config, data.windows));
+  const labelled = { ...resolved, labels: [...dataset.labels] };
+  const definition = defineRecipeModel(checkpoint, labelled, published ?? undefined);
+  const initial = initialParameters(definition, options.seed, checkpoint);
+  const from = options.from && beginFrom(options.from, checkpoint, { definition, labels: dataset.labels }, initial);
+  const start = { checkpoint, definition, recipe: labelled, initial };
+  const described = await startRunFromDescriptions(options, saved, start);
+  const recipe = described?.recipe ?? resolved;
   const splitsByHash = options.splitsByHash === true;
   const privacy = planPrivacy(recipe, definition, { train: train.texts, hospitals: textsByHospital, splitsByHash });
   const ownNoise = isAlone ? privacy?.parties['train'] : undefined;
@@ -283,10 +289,6 @@ async function prepareWith(
     reading,
     options.answers,
   );
-  const initial = initialParameters(definition, options.seed, checkpoint);
-  const from = options.from && beginFrom(options.from, checkpoint, { definition, labels: dataset.labels }, initial);
-  const start = { checkpoint, definition, task: dataset.task, labels: dataset.labels, initial };
-  const describedLabels = options.meanings === null ? null : await startRunFromDescriptions(options.meanings, start);
 
   const plan: RunPlan = {
     schema: 1,
@@ -316,7 +318,7 @@ async function prepareWith(
     adapter: {
       ...describeAdapter(recipe, definition),
       ...(from && { from }),
-      ...(describedLabels && { describedLabels }),
+      ...(described && { describedLabels: described.labels }),
       ...(isAlone && definition.head.kind !== 'languageModel' && { classifier: published ? 'published' : 'new' }),
     },
     training: {
@@ -327,7 +329,7 @@ async function prepareWith(
     },
     ...(computing.arithmetic === 'float32' ? {} : { arithmetic: computing.arithmetic }),
     ...(shielding === null ? {} : { shielding }),
-    ...(privacy && { privacy }),
+    ...(privacy && { privacy: { ...privacy, ...described?.planned } }),
     federation:
       'hospitals' in options
         ? {

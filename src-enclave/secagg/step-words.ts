@@ -1,6 +1,8 @@
 // Encodes a hospital's gradient for one step as fixed-point 32-bit integers that add up modulo 2^32, and decodes their sum. The server has
 // no influence on the scale.
 
+import { clearLabel } from '../protocol/dp/fixed-label.ts';
+
 /**
  * Gradient values and the loss are clamped to ± this value. The hospitals' weights add up to about 1, and the sum has room for twice that.
  */
@@ -42,6 +44,7 @@ const supposedPeople = 4096;
 
 export type NoiseShare = {
   readonly clipNorm: number;
+  readonly fixedLabel?: number | undefined;
   /** The noise multiplier of the sum over all hospitals. */
   readonly noiseMultiplier: number;
   /** The share of the variance that this hospital adds (`noiseShare`). */
@@ -68,6 +71,7 @@ export function noisyWords(sum: Float32Array, share: NoiseShare, normal: () => n
   const deviation = deviationOfShare(share, sum.length);
   const words = new Uint32Array(sum.length + 1);
   for (let i = 0; i < sum.length; i++) words[i] = Math.round(scale * (sum[i] ?? 0)) + Math.round(deviation * normal());
+  clearLabel(words.subarray(0, -1), share.fixedLabel);
   return words;
 }
 

@@ -90,10 +90,10 @@ export async function createStudy(
     const definition = defineRecipeModel(checkpoint, recipe);
     const initial = initialParameters(definition, recipe.seed, checkpoint);
     const from = earlier && beginFrom(earlier, checkpoint, { definition, labels: recipe.labels }, initial);
-    const start = { checkpoint, definition, task: recipe.task, labels: recipe.labels, initial };
+    const start = { checkpoint, definition, recipe, initial };
     const hasNewHead = from === undefined && others.counts?.given === undefined;
-    const describedLabels = recipe.privacy && hasNewHead && (await startFromDescriptions(others.meanings ?? {}, start));
-    const { steps, ...agreed } = termsOfRecipe(recipe, definition);
+    const described = recipe.privacy && hasNewHead ? await startFromDescriptions(others.meanings ?? {}, start) : null;
+    const { steps, ...agreed } = termsOfRecipe(described?.recipe ?? recipe, definition);
     const given = await givenTerms(others.counts, agreed.recipe, choices);
     const validated = others.counts?.given?.name;
     expectSendable(definition);
@@ -111,7 +111,7 @@ export async function createStudy(
       recipe: {
         ...(given ?? agreed).recipe,
         ...(from && { from }),
-        ...(describedLabels && { describedLabels }),
+        ...(described && { describedLabels: described.labels }),
       },
       ...(steps && { steps: { ...steps, ...(startSeconds !== undefined && { startSeconds }) } }),
       ...(unattested && { unattested: { serverKey: serverKeyOf(secret) } }),

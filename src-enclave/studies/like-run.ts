@@ -5,6 +5,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { Failure } from '../base/failure.ts';
 import { defaultPooling } from '../model/heads/published-classifier.ts';
+import { meaningsFlag } from '../protocol/dp/descriptions.ts';
 import { fallbackDelta } from '../protocol/dp/dp-plan.ts';
 import { isDemoDefault, type SimulateOptions, type TrainOptions } from '../protocol/options/run-options.ts';
 import { adapterOptions, federationOptions } from '../protocol/options/table.ts';
@@ -140,7 +141,7 @@ export async function likeRun(run: EarlierRun, explicit: Flags, storeRoot: strin
     const inherited = {
       ...(keepsHyperparameters && !recipe.split && { frozenLayers: recipe.frozenLayers }),
       ...(isPrivate && recipe.privacy?.delta !== fallbackDelta && { delta: recipe.privacy?.delta }),
-      ...(hasSameLabels && { meanings: options.meanings }),
+      ...(hasSameLabels && { meanings: options.meanings ?? meaningsFlag(run.plan.privacy?.descriptions) }),
     };
     const flags = Object.entries({ ...inherited, ...chosen }).filter(([, value]) => (value ?? false) !== false);
     const { readsMean } = options;

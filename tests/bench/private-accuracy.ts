@@ -16,6 +16,8 @@ import { sumOf } from '../../src-enclave/base/sums.ts';
 import { parseSimulateOptions, parseTrainOptions } from '../../src-enclave/cli/parse-options.ts';
 import { noiseCost, plannedNoise } from '../../src-enclave/protocol/dp/noise-costs.ts';
 import type { RunPlan } from '../../src-enclave/protocol/results/run-events.ts';
+import { samples } from '../../src-enclave/protocol/datasets/samples.ts';
+import { samplePath, splitBeside } from '../../src-enclave/runs/run-data.ts';
 import { train } from '../../src-enclave/runs/train.ts';
 import { simulate } from '../../src-enclave/simulation/simulate.ts';
 import { FrozenModel, isLinearProbe } from '../../src-enclave/training/head-first/frozen-model.ts';
@@ -42,6 +44,9 @@ const ways: Readonly<Record<string, Readonly<Record<string, string | boolean>>>>
   steps: { together: 'steps', local: false },
   masks: { together: 'steps', aggregate: 'secure', local: false },
   rounds: { together: 'rounds', local: false },
+  'secure-rounds': { together: 'rounds', aggregate: 'secure', local: false },
+  // At this learning rate the head stays as it began, which measures the description alone.
+  untrained: { headLearningRate: '1e-8', epochs: '1' },
 };
 
 const rows = z.array(z.int());
@@ -104,7 +109,17 @@ function codiEsp(task: string): z.infer<typeof splitSchema> {
   return { file, labels, train: training, extra: [], val: [], test: [...val, ...test] };
 }
 
+/** The sample always brings its description, so without --meanings it is read as an ordinary file. */
+function filesOf(task: string): { data: string; split: string } {
+  if (task === 'letters') return { data: samplePath(task), split: splitBeside(samplePath(task)) };
+  const { file, extra, ...split } = task in splits ? splitSchema.parse(splits[task]) : codiEsp(task);
+  if (values.rows !== undefined) split.train = [...split.train, ...extra].slice(0, Number(values.rows));
+  writeFileSync(join(scratch, 'split.json'), JSON.stringify(split));
+  return { data: resolve(folder, file), split: join(scratch, 'split.json') };
+}
+
 const columns: Readonly<Record<string, Readonly<Record<string, string>>>> = {
+  letters: { task: samples.letters.task, ...samples.letters.columns },
   ade: { task: 'classification', text: 'sentence', label: 'adverse' },
   rqe: { task: 'pair', text: 'chq', pair: 'faq', label: 'entails' },
   cancer: { task: 'classification', text: 'text', label: 'label' },
@@ -167,35 +182,37 @@ print(
   'of each seed',
   'announced cost',
   'AUROC',
+  'of each seed',
   'sensitivity',
   'specificity',
   'PPV',
 );
 for (const task of values.tasks.split(',').flatMap((name) => (name === 'rare' ? Object.keys(rareCodes) : [name]))) {
-  const { file, extra, ...split } = task in splits ? splitSchema.parse(splits[task]) : codiEsp(task);
-  if (values.rows !== undefined) split.train = [...split.train, ...extra].slice(0, Number(values.rows));
-  writeFileSync(join(scratch, 'split.json'), JSON.stringify(split));
-  const data = {
-    ...expectDefined(columns[task in rareCodes ? 'cancer' : task], task),
-    ...(values.meanings && { meanings: expectDefined(meanings[task], `a description for ${task}`) }),
-    data: resolve(folder, file),
-    split: join(scratch, 'split.json'),
-  };
+  const data =
+    task === 'letters' && values.meanings
+      ? { sample: task }
+      : {
+          ...expectDefined(columns[task in rareCodes ? 'cancer' : task], task),
+          ...(values.meanings && { meanings: expectDefined(meanings[task], `a description for ${task}`) }),
+          ...filesOf(task),
+        };
   for (const way of values.ways.split(';')) {
     const [name = '', epsilon] = way.split(' ');
     const results = [];
     for (const seed of values.seeds.split(','))
       results.push(await run({ ...data, ...expectDefined(ways[name], name), seed, ...(epsilon && { epsilon }) }));
     const each = results.map(({ accuracy, microF1 }) => accuracy ?? microF1 ?? 0);
-    const noise = plannedNoise(expectDefined(results[0], 'result').plan);
+    const { plan } = expectDefined(results[0], 'result');
+    const noise = plannedNoise(plan);
     print(
       task,
-      split.train.length,
+      plan.data.train,
       way,
       meanPercent(each),
       each.map(percent).join(', '),
       (noise && noiseCost(...noise)) ?? '',
       meanPercent(results.map(({ auroc }) => auroc)),
+      results.map(({ auroc }) => meanPercent([auroc])).join(', '),
       meanPercent(results.map(({ finding, microRecall }) => finding?.sensitivity?.value ?? microRecall)),
       meanPercent(results.map(({ finding }) => finding?.specificity?.value)),
       meanPercent(results.map(({ finding, microPrecision }) => finding?.ppv?.value ?? microPrecision)),

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { gradientNorm } from '../../src-enclave/training/optimizer/clip.ts';
 import { ClippedSums, DpSgdGradients, textsByPerson, type DpSgdOptions } from '../../src-enclave/training/dp/dp-sgd.ts';
+import { noisyWords } from '../../src-enclave/secagg/step-words.ts';
 import { Trainer } from '../../src-enclave/training/trainer.ts';
 import type { EncodedText } from '../../src-enclave/training/batching/encode.ts';
 import type { ModelSession } from '../../src-enclave/training/model-session.ts';
@@ -101,6 +102,27 @@ describe.each([
     }
   });
 });
+
+it.each([0, 1])(
+  'with label %i fixed, the other gets the whole clipping norm and noise on every value',
+  async (fixedLabel) => {
+    const head = { ...meanHead(), classes: 2 };
+    const session = tinySession('bert', head, { kind: 'head' });
+    const [texts, parameters] = [tinyTexts(head, 1), someParameters(session.definition)];
+    const width = session.definition.config.hiddenSize;
+    const isTrained = Array.from(
+      parameters,
+      (_, at) => (at < 2 * width ? Math.floor(at / width) : at % 2) !== fixedLabel,
+    );
+    const options = { ...privacy, sampleRate: 1, clipNorm: 0.01, fixedLabel };
+    const { sum } = await new ClippedSums(texts, options).of(session, '1', parameters);
+    expect(gradientNorm(sum)).toBeCloseTo(0.01, 6);
+    const noise = await new DpSgdGradients(texts, { ...options, sampleRate: 1e-9 }).of(session, '1', parameters);
+    const share = noisyWords(new Float32Array(sum.length), { ...options, share: 1 }, () => 1).subarray(0, -1);
+    for (const values of [sum, noise.gradients, share])
+      expect(Array.from(values, (value) => value !== 0)).toEqual(isTrained);
+  },
+);
 
 describe('a step that hides people', () => {
   it('draws the same again for the same question, and other noise for another', async () => {

@@ -80,6 +80,7 @@ export function hospitalSite({ invitation: { terms, hospital }, job, model, fold
   const noise = wanted && {
     ...planNoise(schedule, wanted.epsilon, wanted.delta),
     clipNorm: schedule.clipNorm,
+    fixedLabel: schedule.fixedLabel,
     key: () => noiseKeyIn(folder),
     party: hospital,
     sharesPeople: isByPerson(texts),

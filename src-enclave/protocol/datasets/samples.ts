@@ -9,6 +9,8 @@ export const samples = {
     task: 'classification',
     columns: { text: 'letter', label: 'thrombosis' },
     labels: ['no', 'yes'],
+    /** With differential privacy, the head starts from this description unless the user gives another. */
+    meanings: { yes: 'deep vein thrombosis or pulmonary embolism' },
   },
   pairs: {
     file: 'sample-pairs.csv',

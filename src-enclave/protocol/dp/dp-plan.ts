@@ -21,6 +21,8 @@ export const dpScheduleSchema = z.strictObject({
   /** The total number of steps. Every round has an equal share of them. */
   steps: z.int().min(1).max(1e8),
   clipNorm: z.number().positive(),
+  /** The index of the label whose weights stay zero, in a head with two labels (fixed-label.ts). */
+  fixedLabel: z.int().min(0).max(1).optional(),
 });
 export type DpSchedule = z.infer<typeof dpScheduleSchema>;
 
@@ -42,6 +44,9 @@ export const plannedPrivacySchema = z.strictObject({
   isByPerson: z.boolean(),
   /** The clipping norm of one person's gradient. */
   mostLength: z.number().positive(),
+  fixedLabel: dpScheduleSchema.shape.fixedLabel,
+  /** The descriptions that the initial head was computed from, by label. Runs of release 0.2.0 have them only in their options. */
+  descriptions: z.record(z.string(), z.string()).optional(),
   /**
    * The accuracy of the best possible membership inference attack, from 0.5 (chance) to 1. The attacker sees the model and knows all the
    * other data.

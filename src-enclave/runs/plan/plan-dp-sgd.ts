@@ -87,6 +87,7 @@ export function planPrivacy(
     ...wanted,
     isByPerson: [...parties.values()].some(isByPerson),
     mostLength: scheduleOf(recipe, most, rounds).clipNorm,
+    ...(recipe.dpSgd?.fixedLabel !== undefined && { fixedLabel: recipe.dpSgd.fixedLabel }),
     rightGuesses: Math.max(...[...known.values()].map((noise) => bestAttackAccuracy([noise]))),
     parties: Object.fromEntries(ofEach),
   };
@@ -119,5 +120,6 @@ export function plannedNoise(plan: RunPlan, party: string, folder: string): Site
   const { privacy } = plan;
   const noise = privacy?.parties[party];
   if (privacy === undefined || noise === undefined) return null;
-  return { ...noise, ...accountingParty(plan, party), clipNorm: privacy.mostLength, key: () => noiseKeyIn(folder) };
+  const { mostLength: clipNorm, fixedLabel } = privacy;
+  return { ...noise, ...accountingParty(plan, party), clipNorm, fixedLabel, key: () => noiseKeyIn(folder) };
 }

@@ -1,5 +1,5 @@
 // Initialises a linear head from a description of each label. Under DP-SGD a few positives cannot outweigh the noise, but a head that
-// already responds to "pleural effusion" finds them. Only the descriptions and the fixed passages below are read, never a patient's text,
+// already responds to "pleural effusion" finds them. Only the descriptions and fixed, made-up texts are read, never a patient's text,
 // so this uses none of the privacy budget. The result is an ordinary head (docs/adapter-format.md).
 
 import { expectDefined } from '../../base/expect.ts';
@@ -8,51 +8,30 @@ import type { TextTokenizer } from '../../model/tokenizer/text-tokenizer.ts';
 import { classesOf } from '../../model/model-definition.ts';
 import { classTarget } from '../../model/objectives/objective.ts';
 import type { ModelSession } from '../model-session.ts';
-
-/** Made-up clinical passages that name no finding. A description is inserted between the two sentences of each. */
-const neutralPassages = [
-  [
-    'A 54-year-old woman was admitted to the hospital with symptoms that had begun two weeks earlier.',
-    'She had no known allergies.',
-  ],
-  [
-    'The patient is a man with a medical history of several chronic diseases.',
-    'He takes his usual medication and lives with his family.',
-  ],
-  [
-    'On physical examination the patient was in good general condition.',
-    'The vital signs were stable and there were no other findings.',
-  ],
-  [
-    'Laboratory tests were requested on admission.',
-    'Most values were within the normal range, and the tests were repeated the next day.',
-  ],
-  [
-    'An imaging study was performed and compared with the previous one.',
-    'The findings were discussed with the specialist.',
-  ],
-  [
-    'Further tests confirmed the diagnosis.',
-    'Treatment was started, and the symptoms improved over the following days.',
-  ],
-  ['The procedure was performed without complications.', 'The patient recovered well and was transferred to the ward.'],
-  [
-    'The patient was discharged home after one week.',
-    'At the follow-up visit six months later there were no new complaints.',
-  ],
-] as const;
+import { affirmingSentences, backgroundPassages, earlierPassages, nonAffirmingSentences } from './description-texts.ts';
 
 /**
- * How much a logit rises when a vector moves one "spread" in its label's direction. A spread is the root mean square distance of the
- * neutral passages' vectors from their mean, a unit that suits every encoder's scale. A larger value withstands more noise, but training
- * then corrects a poor description more slowly.
+ * The scales of a head. They are in "spreads", the root mean square distance of the background passages' vectors from their mean, a unit
+ * that suits every encoder. A window's logit is zero at `thresholdInSpreads` from that mean in a label's direction. A larger
+ * `logitsPerSpread` withstands more noise, but training then corrects a poor description more slowly.
  */
-const logitsPerSpread = 30;
-/** A window has a logit of zero when it lies this many spreads from the neutral mean in a label's direction. */
-const thresholdInSpreads = 1 / 3;
+const scales = {
+  /** Only one label's weights are trained, so they get the whole signal. */
+  oneLabel: { logitsPerSpread: 22, thresholdInSpreads: 0.22 },
+  allLabels: { logitsPerSpread: 44, thresholdInSpreads: 0.22 },
+  /** A run of release 0.2.0 resumes from the head that it began with. */
+  earlier: { logitsPerSpread: 30, thresholdInSpreads: 1 / 3 },
+} as const;
+/** The weight of what separates an affirmed finding from a mere mention, relative to what separates it from other findings. */
+const affirmationWeight = 0.5;
 const maxPassageTokens = 256;
 
 const minus = (a: Float64Array, b: Float64Array): Float64Array => a.map((value, at) => value - (b[at] ?? 0));
+
+function unit(vector: Float64Array): Float64Array {
+  const norm = Math.sqrt(dot(vector, vector));
+  return vector.map((value) => value / norm);
+}
 
 function meanOf(vectors: readonly Float64Array[]): Float64Array {
   const first = expectDefined(vectors[0], 'a vector');
@@ -60,8 +39,8 @@ function meanOf(vectors: readonly Float64Array[]): Float64Array {
 }
 
 /**
- * Overwrites the weights and the bias of each described label in `head`. The weights point in the direction in which the description
- * moves the vector of a neutral passage.
+ * Overwrites the weights and the bias of each described label in `head`. The weights point in the direction of sentences that affirm the
+ * description, and away from both other clinical text and sentences that only mention it.
  * @param session A session of a model whose only trained part is a linear head.
  * @param descriptions The description of each label, by the label's index.
  * @param head The weights [classes, width], followed by the biases.
@@ -71,24 +50,32 @@ export async function describeHead(
   tokenizer: TextTokenizer,
   descriptions: ReadonlyMap<number, string>,
   head: Float32Array,
+  kind: keyof typeof scales,
 ): Promise<void> {
   const { hiddenSize: width, maxPositions } = session.definition.config;
   const limits = { maxTokens: Math.min(maxPassageTokens, maxPositions), cut: 'longest-first' } as const;
-  const read = async (inserted: string): Promise<readonly Float64Array[]> => {
-    const texts = neutralPassages.map(([before, after]) => {
-      const words = tokenizer.encode(`${before} ${inserted}${after}`, { addSpecialTokens: false });
+  const read = async (passages: readonly string[]): Promise<readonly Float64Array[]> => {
+    const texts = passages.map((passage) => {
+      const words = tokenizer.encode(passage, { addSpecialTokens: false });
       const { ids, typeIds } = tokenizer.join(words.ids, null, limits);
       return { ids, typeIds, target: classTarget(0) };
     });
     return (await session.vectors(texts, head)).map((vector) => Float64Array.from(vector));
   };
-  const neutral = await read('');
+  const neutral = await read(kind === 'earlier' ? earlierPassages('') : backgroundPassages());
   const centre = meanOf(neutral);
   const deviations = neutral.map((vector) => minus(vector, centre));
   const spread = Math.sqrt(deviations.reduce((sum, deviation) => sum + dot(deviation, deviation), 0) / neutral.length);
+  const directionOf = async (description: string): Promise<Float64Array> => {
+    if (kind === 'earlier') return minus(meanOf(await read(earlierPassages(`${description}. `))), centre);
+    const affirmed = meanOf(await read(affirmingSentences(description)));
+    const affirmation = unit(minus(affirmed, meanOf(await read(nonAffirmingSentences(description)))));
+    return unit(minus(affirmed, centre)).map((value, at) => value + affirmationWeight * (affirmation[at] ?? 0));
+  };
+  const { logitsPerSpread, thresholdInSpreads } = scales[kind];
   const firstBias = classesOf(session.definition.head) * width;
   for (const [label, description] of descriptions) {
-    const direction = minus(meanOf(await read(`${description}. `)), centre);
+    const direction = await directionOf(description);
     const scale = logitsPerSpread / spread / Math.sqrt(dot(direction, direction));
     // A model with very few positions may cut the description off.
     if (!Number.isFinite(scale)) continue;

@@ -5,15 +5,15 @@ import { expectDefined } from '../../base/expect.ts';
 import { sha256Hex } from '../../base/digest.ts';
 import { bytesOf } from '../../model/weights/float-buffer.ts';
 import { addNoise, secretDraws } from '../../privacy/noise.ts';
+import type { DpSchedule } from '../../protocol/dp/dp-plan.ts';
+import { clearLabel } from '../../protocol/dp/fixed-label.ts';
 import { fittingTexts, longestOf } from '../batching/step-memory.ts';
 import type { EncodedText } from '../batching/encode.ts';
 import { addScaled } from '../batching/window-steps.ts';
 import { FrozenModel, isLinearProbe } from '../head-first/frozen-model.ts';
 import type { ModelSession } from '../model-session.ts';
 
-type Sampling = {
-  readonly sampleRate: number;
-  readonly clipNorm: number;
+type Sampling = Omit<DpSchedule, 'steps'> & {
   /** The secret key for sampling and noise (privacy/noise.ts). */
   readonly key: Uint8Array;
 };
@@ -110,7 +110,7 @@ export class ClippedSums {
   async #addOfHead(session: ModelSession, people: People, parameters: Float32Array, signal?: AbortSignal) {
     if (this.#frozen?.session !== session) this.#frozen = new FrozenModel(session, parameters);
     await this.#frozen.read(this.#texts, { signal });
-    return this.#frozen.addClippedGradients(people, this.#sampling.clipNorm, parameters, this.#sum);
+    return this.#frozen.addClippedGradients(people, this.#sampling, parameters, this.#sum);
   }
 
   async #addOfAdapter(session: ModelSession, people: People, parameters: Float32Array, signal?: AbortSignal) {
@@ -164,12 +164,13 @@ export class DpSgdGradients {
    * no noise.
    */
   async of(...asked: Parameters<ClippedSums['of']>): Promise<StepGradients> {
-    const { key, noiseMultiplier, clipNorm } = this.#privacy;
+    const { key, noiseMultiplier, clipNorm, fixedLabel } = this.#privacy;
     const { sum, people, loss, tokens } = await this.#sums.of(...asked);
     // The noise is derived from the secret key, the step's name and a hash of the sum. If a repeated step gives a different sum, it gets
     // independent noise, so subtracting the two results does not cancel the noise.
     const { normal } = secretDraws(key, `noise ${asked[1]} ${sha256Hex(bytesOf(sum))}`);
     addNoise(sum, { deviation: noiseMultiplier * clipNorm, people: this.#sums.expectedPeople }, normal);
+    clearLabel(sum, fixedLabel);
     return { gradients: sum, loss: people === 0 ? 0 : loss / people, tokens };
   }
 }

@@ -24,7 +24,7 @@ type Source = {
   readonly frozen?: (() => Promise<FrozenModel>) | undefined;
 };
 
-export type Sampling = Pick<DpSchedule, 'sampleRate' | 'clipNorm'> & {
+export type Sampling = Omit<DpSchedule, 'steps'> & {
   /** Returns the secret key for sampling and noise (privacy/noise.ts). */
   readonly key: () => Promise<Uint8Array>;
 };

@@ -6,6 +6,8 @@ import { flatParameters } from '../../engine/parameter-layout.ts';
 import { isEncoder } from '../../model/config.ts';
 import { poolWindows } from '../../model/heads/window-pooling.ts';
 import type { ModelDefinition } from '../../model/model-definition.ts';
+import type { DpSchedule } from '../../protocol/dp/dp-plan.ts';
+import { clearLabel } from '../../protocol/dp/fixed-label.ts';
 import type { EncodedText } from '../batching/encode.ts';
 import type { LabelSpace } from '../linear/outputs.ts';
 import type { Encoder, ProgressOptions } from '../linear/site.ts';
@@ -159,7 +161,7 @@ export class FrozenModel {
   /** For each group of cached texts, clips the head's mean gradient and adds it to `sum`. Returns the sum of the groups' mean losses. */
   addClippedGradients(
     groups: readonly (readonly EncodedText[])[],
-    clipNorm: number,
+    { clipNorm, fixedLabel }: Pick<DpSchedule, 'clipNorm' | 'fixedLabel'>,
     parameters: Float32Array,
     sum: Float32Array,
   ): number {
@@ -170,6 +172,7 @@ export class FrozenModel {
     for (const texts of groups) {
       const rows = texts.map((text) => ({ row: this.vectorsOf(text), target: text.target }));
       loss += addLossGradient(this.features, rows, weights, head, own.fill(0)) / texts.length;
+      clearLabel(own, fixedLabel);
       let squares = 0;
       for (let at = 0; at < own.length; at++) squares += (own[at] ?? 0) * (own[at] ?? 0);
       const factor = Math.min(1 / texts.length, clipNorm / Math.sqrt(squares));
