@@ -3,6 +3,7 @@
 import { passesOverLongTexts } from '../training/linear/tuning-plan.ts';
 import { assertNever } from '../base/expect.ts';
 import { adapterWithTargets } from '../report/adapter-name.ts';
+import { choiceSentences } from '../protocol/dp/costly-choices.ts';
 import { costSentence, plannedNoise } from '../protocol/dp/noise-costs.ts';
 import { describePrivacy } from '../report/describe-privacy.ts';
 import {
@@ -23,7 +24,7 @@ import { en } from '../report/words/en.ts';
 import { reportedLoss } from '../protocol/dp/dp-plan.ts';
 import { linearForm, isReadWhole } from '../protocol/options/reading.ts';
 import { printable } from './invocation.ts';
-import { inWords, sentence } from '../protocol/words/sentence.ts';
+import { inWords } from '../protocol/words/sentence.ts';
 import { aggregationClauses } from '../protocol/wire/aggregation-clauses.ts';
 import { fieldSentence } from '../protocol/words/form-words.ts';
 
@@ -177,9 +178,8 @@ function describePlan(plan: RunPlan, isResumed: boolean): string {
     lines.push(
       `Privacy  ${describePrivacy(plan.privacy, plan.adapter.from)}`,
       `         ${inWords(costSentence(...noise))}`,
+      ...choiceSentences(noise[0], plan.adapter).map((said) => `         ${inWords(said)}`),
     );
-  const labels = plan.adapter.describedLabels;
-  if (labels) lines.push(`         ${inWords(sentence('noise.described', { labels }))}`);
   if (federation?.split !== undefined)
     lines.push(`Split    ${en.plan.splitValue(federation.split)}`, `         ${en.exchange.readable.states}`);
   if (federation)

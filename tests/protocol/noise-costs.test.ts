@@ -1,4 +1,6 @@
 import { expect, it } from 'vitest';
+import { noiseFor } from '../../src-enclave/protocol/dp/calibrate-noise.ts';
+import { choiceSentences } from '../../src-enclave/protocol/dp/costly-choices.ts';
 import {
   minPeopleNeeded,
   minPositives,
@@ -44,6 +46,25 @@ it('needs more positives for a smaller ε and where each hospital adds all the n
 it('states the positives that are needed where the data is not known', () => {
   expect(inWords(sizeSentence(run, null))).toContain('about 280 patients in total, and about 70 with each label');
   expect(sizeSentence({ ...run, task: 'generation' }, null)?.code).toBe('noise.needs');
+});
+
+it.each([
+  [{}, { describedLabels: ['yes'] }, []],
+  [{}, {}, ['--meanings']],
+  [{ noise: 'each' }, {}, ['--meanings', '--together steps']],
+  [{ noise: 'each', hospitals: 2 }, {}, ['--meanings']],
+  [{ adapter: 'lora' }, {}, ['--adapter head']],
+  [{ adapter: 'lora' }, { from: 'earlier' }, []],
+  [{}, { classifier: 'published' }, []],
+  [{ task: 'pair' }, {}, []],
+  [{ task: 'generation', adapter: 'lora', noise: 'each' }, {}, []],
+] as const)('recommends only the better choices that are open to %j with %j', (chosen, start, flags) => {
+  const said = choiceSentences({ ...run, task: 'classification', ...chosen }, start);
+  for (const language of ['en', 'de'] as const) expect(inWords(said, language).match(/--[^.]+/g) ?? []).toEqual(flags);
+});
+
+it('finds the noise for an ε just below where the accountant returns infinity', () => {
+  expect(noiseFor(2, (noise) => (noise < 0.45 ? Infinity : 1 / noise))).toBeCloseTo(0.5, 5);
 });
 
 const withPositives = (positives: number | null) => [

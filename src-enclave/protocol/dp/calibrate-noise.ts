@@ -28,7 +28,8 @@ export function noiseFor(wanted: number, epsilonOf: (noiseMultiplier: number) =>
   }
   // Find the root by regula falsi, with the Illinois correction so that both ends of the bracket move.
   for (let last = 0; high - low > precision;) {
-    const cut = (high * above - low * below) / (above - below);
+    // The accountant returns an infinite ε for very little noise, which cannot be interpolated.
+    const cut = above === Infinity ? (low + high) / 2 : (high * above - low * below) / (above - below);
     const middle = Math.min(high - precision / 2, Math.max(low + precision / 2, cut));
     const value = excess(middle);
     if (value > 0) {

@@ -81,7 +81,7 @@ export function minPeopleNeeded(run: NoisyRun): number {
   return Number((minSignal / signalOf(run)).toPrecision(2));
 }
 
-const labelsWholeTexts = (task: Task): boolean => specOf(task).target.kind === 'class' || hasLabelSets(task);
+export const labelsWholeTexts = (task: Task): boolean => specOf(task).target.kind === 'class' || hasLabelSets(task);
 
 /** Returns how many people each label needs in all hospitals together, or null if the task does not label whole texts. */
 export function minPositives(run: NoisyRun): number | null {

@@ -3,7 +3,8 @@
 import { minTermPeople, type LinearTerms } from '../wire/linear-sums.ts';
 import { attackAccuracyPercent, type WantedPrivacy } from '../dp/dp-plan.ts';
 import { epsilonInTwoHospitals, gaussianAttackAccuracy } from '../dp/gaussian-noise.ts';
-import { acceptsDescriptions, costSentence, sizeSentence, type NoisyRun } from '../dp/noise-costs.ts';
+import { choiceSentences } from '../dp/costly-choices.ts';
+import { costSentence, sizeSentence, type NoisyRun } from '../dp/noise-costs.ts';
 import { linearForm, isReadWhole } from '../options/reading.ts';
 import { adapterSentence, optionClauses, trainsEmbeddings } from '../options/recorded.ts';
 import { specOf } from '../tasks/index.ts';
@@ -347,11 +348,6 @@ function privacyRows(terms: StudyTerms, { epsilon, delta }: WantedPrivacy): Rows
     ['caution', recipe.from !== undefined && sentence('terms.parentOutsideEpsilon', { from: recipe.from })],
     ['cost', costSentence(run, null)],
     ['caution', sizeSentence(run, null)],
-    [
-      'cost',
-      recipe.describedLabels
-        ? sentence('noise.described', { labels: recipe.describedLabels })
-        : acceptsDescriptions(run) && recipe.from === undefined && sentence('noise.undescribed'),
-    ],
+    ...choiceSentences(run, recipe).map((said) => ['cost', said] as const),
   ];
 }

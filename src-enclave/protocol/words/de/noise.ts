@@ -13,7 +13,12 @@ export const noise = {
   described:
     'Das Training geht von den Beschreibungen dieser Labels aus, was bei seltenen Befunden hilft und kein Privacy-Budget verbraucht: {{labels}}.',
   undescribed:
-    'Das Training geht nicht von Beschreibungen der Labels aus. Die Studienleitung kann sie angeben (--meanings), was bei seltenen Befunden hilft.',
+    'Ohne Beschreibungen der Labels war die AUROC in Benchmarks bei ε 3 um {{min}} bis {{max}} Punkte niedriger, am stärksten bei seltenen Befunden. Die Labels zu beschreiben ist besser und verbraucht kein Privacy-Budget.',
+  rounds:
+    'Beim Training in Runden war die AUROC in Benchmarks bei ε 3 mit vier Krankenhäusern um bis zu {{max}} Punkte niedriger. Synchrones Training mit sicherer Aggregation braucht weniger Rauschen.',
+  adapter:
+    'Mit einem Adapter (LoRA) war die Genauigkeit in einem Benchmark bei ε 8 um {{points}} Punkte niedriger. Bei einem Encoder wie dem eingebauten Modell ist es besser und schneller, nur den Klassifikationskopf zu trainieren.',
+  withFlag: '{{advice}} Die Option heißt {{flag}}.',
   tooFew:
     '{{people}} Patienten sind zu wenige für ε {{epsilon, epsilon}}: Das Modell lernt voraussichtlich wenig oder nichts. Das Training braucht etwa {{fewest}} Patienten oder ein größeres ε.',
 };

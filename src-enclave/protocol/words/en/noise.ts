@@ -12,7 +12,12 @@ export const noise = {
   described:
     'Training starts from the descriptions of these labels, which helps with rare findings and uses no privacy budget: {{labels}}.',
   undescribed:
-    'Training does not start from descriptions of the labels. The study office can add them (--meanings) to help with rare findings.',
+    'Training without descriptions of the labels lowered AUROC by {{min}} to {{max}} points in benchmarks at ε 3, most for rare findings. Describing the labels is better and uses no privacy budget.',
+  rounds:
+    'Training in rounds lowered AUROC by up to {{max}} points in benchmarks at ε 3 with four hospitals. Synchronous training with secure aggregation needs less noise.',
+  adapter:
+    'Training an adapter (LoRA) lowered accuracy by {{points}} points in a benchmark at ε 8. With an encoder such as the built-in model, training only the classification head is better and faster.',
+  withFlag: '{{advice}} The option is {{flag}}.',
   tooFew:
     '{{people}} patients are too few for ε {{epsilon, epsilon}}: expect the model to learn little or nothing. Training needs about {{fewest}} patients, or a larger ε.',
 };
