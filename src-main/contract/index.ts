@@ -77,7 +77,14 @@ export { writtenRows, writtenWords } from '../../src-enclave/protocol/words/gene
 export { noteInWords, type DataNote } from '../../src-enclave/protocol/words/note-words.ts';
 export { createFormat, formatIn, type Format } from '../../src-enclave/protocol/words/number-format.ts';
 export { gaussianAttackAccuracy } from '../../src-enclave/protocol/dp/gaussian-noise.ts';
-export { costSentence, sizeSentence, type NoisyRun } from '../../src-enclave/protocol/dp/noise-costs.ts';
+export { costlyChoices } from '../../src-enclave/protocol/dp/costly-choices.ts';
+export { describableLabels, meaningsFlag } from '../../src-enclave/protocol/dp/descriptions.ts';
+export {
+  acceptsDescriptions,
+  costSentence,
+  sizeSentence,
+  type NoisyRun,
+} from '../../src-enclave/protocol/dp/noise-costs.ts';
 export {
   attackAccuracyPercent,
   reportedLoss,

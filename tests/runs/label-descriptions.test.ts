@@ -3,6 +3,12 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
+import { parseTrainOptions } from '../../src-enclave/cli/parse-options.ts';
+import { optionsOf } from '../../src-enclave/client/runs/choice-options.ts';
+import { chosenRunSchema } from '../../src-enclave/protocol/contracts/enclave-contract.ts';
+import { samples } from '../../src-enclave/protocol/datasets/samples.ts';
+import { meaningsFlag } from '../../src-enclave/protocol/dp/descriptions.ts';
+import { prepareRun } from '../../src-enclave/runs/prepare-run.ts';
 import { termsSchema, type StudyTerms } from '../../src-enclave/protocol/study/study.ts';
 import { termRows } from '../../src-enclave/protocol/study/term-rows.ts';
 import { inWords } from '../../src-enclave/protocol/words/sentence.ts';
@@ -83,6 +89,41 @@ it.each([
   expect(refusalOf(await runHere(['train', ...words], folder), 'option-invalid')).toContain(reason);
 });
 
+async function prepared(options: Parameters<typeof prepareRun>[0]) {
+  const run = await prepareRun({ ...options, threads: 1, arithmetic: 'float32' }, null);
+  await run.dispose();
+  return run;
+}
+
+it.each([
+  [{}, samples.letters.meanings],
+  [{ meanings: meaningsFlag({ yes: 'clot; embolus', no: ' ' }) }, { yes: 'clot, embolus' }],
+  [{ adapter: 'lora' }, undefined],
+])('the app’s simulation of the sample with %j starts from %j', async (chosen, descriptions) => {
+  const folder = temporaryFolder();
+  const choice = chosenRunSchema.parse({ epsilon: 3, adapter: 'head', ...chosen });
+  const { plan } = await prepared(optionsOf(choice, folder, { cores: 1, modelsFolder: folder }));
+  expect(plan.privacy?.descriptions).toEqual(descriptions);
+});
+
+it('a run whose plan records no descriptions resumes from the head that it began with', async () => {
+  const folder = temporaryFolder();
+  const options = parseTrainOptions(
+    { sample: 'letters', epsilon: '3', adapter: 'head' },
+    { cores: 1, storeRoot: folder },
+  );
+  const { plan } = await prepared(options);
+  const privacy = { ...plan.privacy, descriptions: undefined, fixedLabel: undefined };
+  writeFileSync(join(folder, 'plan.json'), JSON.stringify({ ...plan, privacy }));
+  const dpSgd = { sampleRate: 0.25, steps: 120, clipNorm: 1 };
+  const resumed = { ...options, dpSgd, resume: { kind: 'folder', path: folder } } as const;
+  expect((await prepared(resumed)).plan.adapter.describedLabels).toBeUndefined();
+  const earlier = await prepared({ ...resumed, meanings: 'yes=pleural effusion' });
+  expect(earlier.plan.privacy).toEqual(privacy);
+  // This is the bias that the code of release 0.2.0 computes for this encoder.
+  expect(earlier.initial.at(-1)).toBeCloseTo(-2.5047, 3);
+});
+
 async function studyWith(flags: readonly string[]): Promise<{ terms: StudyTerms; printed: string }> {
   const folder = temporaryFolder();
   const study = 'study pilot --title T --office O --purpose P --hospitals ash,birch,cedar --simulated';
@@ -101,9 +142,10 @@ it('a study with ε starts from the description of "yes" alone, and its terms sa
   const plain = await studyWith(['--epsilon', '3']);
   const one = await studyWith(['--epsilon', '3', ...described]);
   const both = await studyWith(['--epsilon', '3', '--meanings', 'yes=pleural effusion; no=all others']);
-  expect(plain.printed).toContain('The study office can add them (--meanings)');
+  expect(plain.printed).toMatch(/without descriptions .* lowered AUROC by \d+ to \d+ points.* --meanings/);
   expect(one.printed).toContain('Training starts from the descriptions of these labels');
   expect(both.terms.recipe.describedLabels).toEqual(['yes']);
+  expect([plain, one].map(({ terms }) => terms.recipe.dpSgd?.fixedLabel)).toEqual([undefined, 0]);
   expect(one.terms.initialAdapter).not.toBe(plain.terms.initialAdapter);
   expect(both.terms.initialAdapter).toBe(one.terms.initialAdapter);
 });

@@ -129,6 +129,8 @@ export const simulationChoiceSchema = z.strictObject({
   /** A registered dataset, and the study whose records permit its use. Null selects the sample letters. */
   dataset: datasetNameSchema.nullable().default(null),
   study: recordIdSchema.nullable().default(null),
+  /** With `epsilon`: the descriptions of the labels, written as for `--meanings`. */
+  meanings: z.string().min(1).optional(),
   maxTokens: lengthLimitSchema,
   budgetSeconds: z.number().positive().nullable().default(null),
   /** The ε for differential privacy, or null to train without it. */

@@ -72,6 +72,8 @@ export const startTrialSchema = z.object({
   crossValidates: z.boolean().default(false),
   /** The ε for differential privacy, or null to train without it. */
   epsilon: epsilonSchema.nullable().default(null),
+  /** With `epsilon`: the descriptions of the labels, written as for `--meanings`. */
+  meanings: z.string().min(1).optional(),
 });
 
 /** The preview of a file before a test run, with identifiers redacted and texts truncated. */

@@ -44,6 +44,7 @@ import { MethodCard, useCutProblem } from './method-card.tsx';
 import { DifferentialPrivacyCard } from './people-card.tsx';
 import { TimeAhead } from './duration-estimate.tsx';
 import { useTextLengths } from './use-text-lengths.ts';
+import { useLabelDescriptions } from '../privacy/label-descriptions.tsx';
 import './new-simulation.css';
 
 /** The settings that are hidden for structured extraction. */
@@ -66,7 +67,9 @@ export function NewSimulationScreen({ chosen }: { readonly chosen: string | null
   // The sample dataset is always used for a simulation, because its purpose is to demonstrate training across hospitals.
   const isSimulation = (fields.dataset ?? null) === null || ownKind === 'simulate';
   const runOf = (typed: SimulationChoice): ChosenRun => {
-    const asked = isForm ? { ...typed, ...withoutTuning, ...(isLinear && { epsilon: null }) } : typed;
+    const asked = isForm
+      ? { ...typed, ...withoutTuning, ...(isLinear && { epsilon: null }) }
+      : { ...typed, ...descriptions.choice };
     return isSimulation
       ? asked
       : trainingChoiceSchema.strip().parse({ ...asked, kind: 'train', crossValidates: folds.crossValidates });
@@ -94,6 +97,11 @@ export function NewSimulationScreen({ chosen }: { readonly chosen: string | null
     () => setValue('model', modelForTask(task, getValues('model') ?? initial.model)),
     [task, getValues, setValue],
   );
+  const descriptions = useLabelDescriptions(data.dataset, own?.labels ?? [], {
+    task,
+    adapter: fields.adapter ?? initial.adapter,
+    epsilon: fields.epsilon ?? null,
+  });
   const isForm = own?.form !== undefined;
   const isLinear = isLinearExtractor({ task: own?.task ?? null, model: fields.model ?? initial.model });
   const needsSchema = isForm && !isLinear && (fields.epsilon ?? null) !== null && own.declaredForm === undefined;
@@ -128,6 +136,7 @@ export function NewSimulationScreen({ chosen }: { readonly chosen: string | null
       method={isSimulation ? (fields.method ?? initial.method) : null}
       value={fields.epsilon ?? null}
       onChange={setEpsilon}
+      descriptions={descriptions}
     />
   );
   return (

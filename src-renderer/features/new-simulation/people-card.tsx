@@ -7,6 +7,7 @@ import { Note } from '../../components/note.tsx';
 import { useApp } from '../../app/use-app.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { EpsilonChoice } from '../privacy/epsilon-choice.tsx';
+import { LabelDescriptionFields, type LabelDescriptions } from '../privacy/label-descriptions.tsx';
 import { usePrivacyAccount } from '../privacy/use-account.ts';
 
 type DifferentialPrivacyCardProps = {
@@ -19,6 +20,7 @@ type DifferentialPrivacyCardProps = {
   /** The chosen ε, or null for no differential privacy. */
   readonly value: number | null;
   readonly onChange: (epsilon: number | null) => void;
+  readonly descriptions: LabelDescriptions;
 };
 
 export function DifferentialPrivacyCard({
@@ -28,6 +30,7 @@ export function DifferentialPrivacyCard({
   method,
   value,
   onChange,
+  descriptions,
 }: DifferentialPrivacyCardProps): ReactElement {
   const { t, format } = useTexts();
   const entry = useApp(({ registered: all }) => all?.find(({ card }) => card.dataset === dataset));
@@ -47,7 +50,10 @@ export function DifferentialPrivacyCard({
           onChange={onChange}
           people={entry?.filled?.trainingPeople ?? people}
           trained={{ task, labels: labels.length, adapter, noise, hospitals }}
-        />
+          isDescribed={dataset === null || descriptions.choice.meanings !== undefined}
+        >
+          <LabelDescriptionFields {...descriptions} />
+        </EpsilonChoice>
         {account === null || account.budget === null ? null : (
           <Note tone={value === null ? 'caution' : 'neutral'}>
             {t('privacy.choice.budget', {

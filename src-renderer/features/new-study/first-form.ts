@@ -45,6 +45,7 @@ export function firstForm({ run, plan, card, finding, records, offices, models }
   const labels = plan?.data.labels ?? (card?.toLabel ?? card)?.labels ?? [];
   const hospital = (consent ?? consents.at(-1))?.hospital;
   const sought = finding?.description ?? '';
+  const described = new Map(Object.entries(plan?.privacy?.descriptions ?? {}));
   const federation = plan?.federation ?? null;
   const used = plan?.data.form ?? card?.form;
   // Differential privacy does not cover a form, so the schema's version of the dataset's form replaces the one that depends on its rows.
@@ -59,7 +60,7 @@ export function firstForm({ run, plan, card, finding, records, offices, models }
     task,
     labels: (labels.length === 0 ? ['', ''] : labels).map((name) => ({
       name,
-      meaning: /^(?:yes|ja)$/i.test(name) ? sought : '',
+      meaning: described.get(name) ?? (/^(?:yes|ja)$/i.test(name) ? sought : ''),
     })),
     model,
     licence: licenceOf(model),

@@ -3,6 +3,7 @@
 import { useState, type ReactElement } from 'react';
 import {
   choicesOfForm,
+  defaultModel,
   modelForTask,
   hasFields,
   isLinearExtractor,
@@ -270,6 +271,8 @@ export function ProtectionCard({ form, onChange, errorOf }: FieldsProps): ReactE
   const { task, adapter, together } = form;
   const isUnattested = form.serving === 'unattested';
   const error = errorOf('epsilon');
+  // As on the command line, turning on differential privacy replaces the default adapter with a head.
+  const prefersHead = form.epsilon === null && adapter === 'lora' && form.model === defaultModel('classification');
   const hospitals = Math.max(2, typedNames(form.hospitals).length);
   return (
     <Card title={t('newStudy.protection')}>
@@ -299,8 +302,9 @@ export function ProtectionCard({ form, onChange, errorOf }: FieldsProps): ReactE
         ) : (
           <EpsilonChoice
             value={form.epsilon}
-            onChange={(epsilon) => onChange({ epsilon })}
+            onChange={(epsilon) => onChange({ epsilon, ...(epsilon !== null && prefersHead && { adapter: 'head' }) })}
             people={null}
+            isDescribed={form.labels.some(({ meaning }) => meaning.trim() !== '')}
             trained={{
               task,
               labels: labelsOfForm(form).length,

@@ -1,8 +1,9 @@
 // Lets the user choose a level of differential privacy (ε) before training. It explains what the level means for one person and how much
 // accuracy it has cost in other runs.
 
-import type { ReactElement } from 'react';
+import type { ReactElement, ReactNode } from 'react';
 import {
+  costlyChoices,
   costSentence,
   inWords,
   attackAccuracyPercent,
@@ -31,10 +32,22 @@ type EpsilonChoiceProps = {
   /** The number of people across all hospitals, or null if it is not known yet. */
   readonly people: number | null;
   readonly trained: Omit<NoisyRun, 'epsilon'>;
+  /** Whether a label has a description. It is absent if the user cannot change how the model is trained, who then gets no advice. */
+  readonly isDescribed?: boolean;
+  /** Further fields. They come before the advice, so that they do not move when it disappears. */
+  readonly children?: ReactNode;
 };
 
-export function EpsilonChoice({ value, onChange, asked = null, people, trained }: EpsilonChoiceProps): ReactElement {
-  const { t, format } = useTexts();
+export function EpsilonChoice({
+  value,
+  onChange,
+  asked = null,
+  people,
+  trained,
+  isDescribed,
+  children,
+}: EpsilonChoiceProps): ReactElement {
+  const { t, format, language } = useTexts();
   const first =
     asked === null ? t('privacy.choice.none') : t('privacy.choice.asAsked', { epsilon: format.epsilon(asked) });
   const offered = levels.filter((level) => asked === null || level < asked);
@@ -59,6 +72,13 @@ export function EpsilonChoice({ value, onChange, asked = null, people, trained }
         <>
           <p>{t('privacy.choice.guesses', { right: format.count(correctGuessesPerHundred(epsilon)) })}</p>
           <Cost run={{ ...trained, epsilon }} people={people} />
+          {children}
+          {isDescribed !== undefined &&
+            costlyChoices(trained, isDescribed).map(({ advice }) => (
+              <Note key={advice.code} tone="caution">
+                {inWords(advice, language)}
+              </Note>
+            ))}
         </>
       )}
     </div>

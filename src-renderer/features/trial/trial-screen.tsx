@@ -35,6 +35,7 @@ import { KindChoice, type RunKind } from '../new-simulation/kind-choice.tsx';
 import { LengthField } from '../new-simulation/length-field.tsx';
 import { TimeAhead } from '../new-simulation/duration-estimate.tsx';
 import { EpsilonChoice } from '../privacy/epsilon-choice.tsx';
+import { LabelDescriptionFields, useLabelDescriptions } from '../privacy/label-descriptions.tsx';
 import { FileReading, useFileReading } from './file-reading.tsx';
 import { OwnFileCard } from './own-file-card.tsx';
 import {
@@ -172,7 +173,9 @@ function TrialForm({ view, answer: chosen, ticket, reading, readingChoice }: Tri
   const { rows, testShare } = trialRows(source.rowsEstimate);
   const heldOut = Math.floor(testShare * rows);
   const folds = useFolds(kind === 'train' && epsilon === null, lengths, heldOut);
-  const asked = { kind, maxTokens, epsilon, crossValidates: folds.crossValidates };
+  const labels = understood.checked?.labels.map(({ label }) => label) ?? [];
+  const descriptions = useLabelDescriptions(answer, labels, { task, adapter: 'head', epsilon });
+  const asked = { kind, maxTokens, epsilon, crossValidates: folds.crossValidates, ...descriptions.choice };
   const trained = {
     task: columns.pair === null ? 'classification' : 'pair',
     labels: source.columns.find(({ name }) => name === columns.answer)?.distinct ?? 0,
@@ -239,7 +242,15 @@ function TrialForm({ view, answer: chosen, ticket, reading, readingChoice }: Tri
           <FoldsChoice {...folds} />
           <div className="split even">
             <div className="stack">
-              <EpsilonChoice value={epsilon} onChange={setEpsilon} people={rows - heldOut} trained={trained} />
+              <EpsilonChoice
+                value={epsilon}
+                onChange={setEpsilon}
+                people={rows - heldOut}
+                trained={trained}
+                isDescribed={descriptions.choice.meanings !== undefined}
+              >
+                <LabelDescriptionFields {...descriptions} />
+              </EpsilonChoice>
               {epsilon === null ? null : <p className="t2 sm">{t('trial.rowsHidden')}</p>}
             </div>
             <LengthField value={maxTokens} onChange={setMaxTokens} lengths={lengths} />

@@ -12,6 +12,9 @@ export const privacy: Texts<typeof english> = {
       'Differential Privacy fügt beim Training Rauschen hinzu und begrenzt so, was ein Modell über eine Person verrät. Ohne sie ist das Modell am genauesten, kann aber Informationen über einzelne Patienten preisgeben.',
     asAsked: 'Wie die Studie es verlangt: ε {{epsilon}}',
     level: 'ε {{epsilon}}',
+    description: 'Beschreibung des Labels „{{label}}“',
+    descriptionHelp:
+      'Benennen Sie den Befund wie in den Texten, etwa „Pleuraerguss“. Kopieren Sie nichts aus einer Patientenakte, denn Differential Privacy schützt die Beschreibung nicht.',
     guesses:
       'Differential Privacy fügt beim Training Rauschen hinzu; ein kleineres ε schützt stärker. Wer das Modell und alle übrigen Einträge kennt und rät, ob eine bestimmte Person in den Daten war, liegt höchstens in etwa {{right}} von 100 Fällen richtig; ein Münzwurf trifft in 50. Ohne Patienten-ID gilt das je Zeile statt je Person.',
     budget:

@@ -11,6 +11,9 @@ export const privacy = defineTexts({
       'Differential privacy adds random noise during training to limit what a model reveals about any one person. Without it the model is most accurate, but may reveal information about individual patients.',
     asAsked: 'As the study requires: ε {{epsilon}}',
     level: 'ε {{epsilon}}',
+    description: 'Description of the label “{{label}}”',
+    descriptionHelp:
+      'Name the finding as the texts do, such as “pleural effusion”. Do not copy from a patient’s record, because differential privacy does not cover the description.',
     guesses:
       'Differential privacy adds random noise during training; a smaller ε protects more. An attacker who has the model and all other records and guesses whether a given person was in the data is right at most about {{right}} times in 100; a coin is right 50 times. If the data has no patient ID, this applies to each row rather than each person.',
     budget:
