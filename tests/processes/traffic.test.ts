@@ -65,8 +65,8 @@ const modes: Readonly<Record<string, Mode>> = {
   },
   rounds: {
     flags: `${two} ${rounds} --aggregate adjusted`,
-    messages: 'join progress(steps) contribute(examples,labels,loss,tensors) farewell',
-    disclosed: ['row-count', 'label-counts', 'training-loss', 'adapter'],
+    messages: 'join(linear) linear-answer(tensors) progress(steps) contribute(examples,labels,loss,tensors) farewell',
+    disclosed: ['row-count', 'label-counts', 'training-loss', 'adapter', ...linear],
   },
   'rounds in which one hospital chooses differential privacy': {
     flags: `${two} ${rounds}`,
@@ -76,8 +76,8 @@ const modes: Readonly<Record<string, Mode>> = {
   },
   'rounds with secure aggregation': {
     flags: `${three} ${rounds} --secure-aggregation`,
-    messages: 'join trained sum-answer sum-answer(tensors) farewell',
-    disclosed: ['adapter'],
+    messages: 'join(linear) linear-answer(tensors) trained sum-answer sum-answer(tensors) farewell',
+    disclosed: ['adapter', ...linear],
   },
   'rounds with secure aggregation and differential privacy': {
     flags: `${three} ${rounds} --secure-aggregation --epsilon 8`,
@@ -123,8 +123,8 @@ const modes: Readonly<Record<string, Mode>> = {
   'feasibility and results by hospital': {
     flags: `--hospitals ash,birch,cedar,dahlia ${rounds} --secure-aggregation --feasibility --results by-hospital`,
     ash: { showsOwn: true },
-    messages: `${summedCounts('feasibility')} join trained sum-answer sum-answer(tensors) farewell ${summedCounts('results')} results/own(tensors)`,
-    disclosed: ['adapter', 'feasibility-counts', 'test-counts', 'own-test-counts'],
+    messages: `${summedCounts('feasibility')} join(linear) linear-answer(tensors) trained sum-answer sum-answer(tensors) farewell ${summedCounts('results')} results/own(tensors)`,
+    disclosed: ['adapter', 'feasibility-counts', 'test-counts', 'own-test-counts', ...linear],
   },
   validation: {
     flags: `${two} ${rounds} --validators elm,fir,gum`,

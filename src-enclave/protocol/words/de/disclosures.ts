@@ -44,7 +44,7 @@ export const disclosures = {
     'Aus Hidden States lässt sich Text wiederherstellen; sie sind daher so schutzbedürftig wie Ihre Patientendaten',
   questionStates: 'wenn Sie das Modell fragen: die Hidden States Ihrer Frage',
   linearSums:
-    'in der linearen Stufe und nach jeder Runde mit Schritten: einige Dutzend Summen von jeweils bis zu {{size, bytes}}, mit den Zahlen Ihrer Zeilen, Personen und Labels, dem Mittel der Vektoren des Modells, Verlusten und Gradienten',
+    'in der linearen Stufe und nach jeder Runde des Fine-Tunings: einige Dutzend Summen von jeweils bis zu {{size, bytes}}, mit den Zahlen Ihrer Zeilen, Personen und Labels, dem Mittel der Vektoren des Modells, Verlusten und Gradienten',
   linearSumsReveal:
     'Ein Server, der vom Protokoll abweicht, könnte mit diesen Summen etwas über einzelne Zeilen herausfinden, aber nicht, welches Krankenhaus sie hat',
   scoreHistograms: 'Histogramme zurückgehaltener Scores nach Label',

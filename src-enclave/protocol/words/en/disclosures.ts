@@ -39,7 +39,7 @@ export const disclosures = {
   statesReveal: 'Text can be recovered from hidden states, so they are as sensitive as your records',
   questionStates: 'when you query the model: the hidden states of your query',
   linearSums:
-    'in the linear stage and after each round of training steps: several dozen sums of up to {{size, bytes}} each, with your numbers of rows, people and labels, the mean of the model’s vectors, losses and gradients',
+    'in the linear stage and after each round of fine-tuning: several dozen sums of up to {{size, bytes}} each, with your numbers of rows, people and labels, the mean of the model’s vectors, losses and gradients',
   linearSumsReveal:
     'A server that departs from the protocol could use these sums to learn about individual rows, but not which hospital has them',
   scoreHistograms: 'histograms of held-out scores by label',
