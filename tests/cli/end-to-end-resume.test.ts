@@ -101,11 +101,18 @@ describe('a simulation on processes that was killed and interrupted, again and a
     // After the first hospital's contribution to the second round.
     await killedAt(nth(17, federatedStep), ...resume);
     // In the second hospital that trains alone.
-    if (isSoak) await killedAt(nth(14, localStep), ...resume);
-    else await runHere(resume, folder, nth(14, localStep));
+    await killedAt(nth(14, localStep), ...resume);
     const result = resultOf(await run('simulate', '--resume', '--out', 'often'));
     expect(outcomeOf('often')).toEqual(outcomeOf('calm'));
     await expectWholeRecord(result);
+  });
+
+  it('can continue in one process if it has no linear stage, whose state only its server holds', async () => {
+    const plain = (out: string) => [...simulation(out), '--learning-rate', '0.002', '--no-local'];
+    resultOf(await run(...plain('plain')));
+    await killedAt(nth(29, federatedStep), ...plain('mixed'));
+    resultOf(await run('simulate', '--resume', 'mixed'));
+    expect(outcomeOf('mixed')).toEqual(outcomeOf('plain'));
   });
 });
 

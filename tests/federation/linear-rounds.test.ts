@@ -98,10 +98,12 @@ describe.each([
     const study = new LinearRounds({ isSecure });
     await study.together(() => hasGone(study));
     study.hospital(3).disconnect();
+    const runOthers = () => study.together(() => false, study.hospitals.slice(0, 3));
+    await runOthers();
+    expect(study.coordinator.status()).toContain('waiting for h3');
     for (let waits = 0; waits < 5; waits++) {
-      await study.together(() => false, study.hospitals.slice(0, 3));
-      if (waits === 0) expect(study.coordinator.status()).toContain('waiting for h3');
       await study.wait(deadlineMs + 1);
+      await runOthers();
     }
     expect(study.models.map((model) => model.isComplete)).toEqual([isComplete, isComplete, isComplete]);
   });

@@ -13,7 +13,7 @@ import type { RunEvent } from '../../src-enclave/protocol/results/run-events.ts'
 import { alteredWire, flipBit } from '../support/altered-wire.ts';
 import { writeSmallData } from '../support/cli-data.ts';
 import { runHere } from '../support/cli-here.ts';
-import { refusalOf, resultOf, runCli, type CliEnd } from '../support/cli-process.ts';
+import { resultOf, runCli, type CliEnd } from '../support/cli-process.ts';
 import { adapterDigest } from '../support/cli-runs.ts';
 import { writeTinyModel } from '../support/tiny-model.ts';
 import { builtProgram } from '../support/built-programs.ts';

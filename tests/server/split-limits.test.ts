@@ -4,6 +4,7 @@ import { expect, it } from 'vitest';
 import type { ServerLayersWork } from '../../src-enclave/server/server-layers.ts';
 import { sealRecords } from '../../src-enclave/storage/sealed-records.ts';
 import { maxPartBytes } from '../../src-enclave/training/activations/cut-parts.ts';
+import { openGate } from '../support/federation/open-gate.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 import { invitationFor, openedToyServer, refusedBy, toyTerms, type ToyJoin } from './toy-study.ts';
 
@@ -22,6 +23,10 @@ it('refuses what is larger than a part can be', async () => {
     await transport.send(sealRecords(new Uint8Array(32), null, [new Uint8Array(maxPartBytes(limits))]));
     return new Map();
   };
-  const refused = await refusedBy(server, { invitation: invitationFor('ash', { terms }), change: { takePart } });
+  const invitation = invitationFor('ash', { terms });
+  // An honest hospital's gate would block this part before it reached the server.
+  const gate = openGate(invitation);
+  gate.guard = (transport) => transport;
+  const refused = await refusedBy(server, { invitation, change: { takePart, gate } });
   expect(refused).toMatchObject({ code: 'transfer-too-large' });
 });

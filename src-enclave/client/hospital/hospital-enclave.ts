@@ -17,15 +17,13 @@ import type { HospitalEvent } from '../../protocol/study/hospital-events.ts';
 import { encodeTensorFrame } from '../../protocol/wire/tensor-frame.ts';
 import type { HospitalJob } from '../../protocol/study/hospital-job.ts';
 import type { InvitationBody, StudyRecipe } from '../../protocol/study/study.ts';
-import { describeHospitalPrivacy } from '../../report/describe-privacy.ts';
-import { isByPerson } from '../../runs/plan/plan-dp-sgd.ts';
-import { fewCasesIn } from '../../runs/plan/run-warnings.ts';
 import { evaluationBatch } from '../../runs/evaluation/evaluated-rows.ts';
 import { evaluateModel, evenlySpread } from '../../training/evaluation/evaluation.ts';
 import type { ModelSession } from '../../training/model-session.ts';
 import { numberPeople } from '../../training/activations/cut-parts.ts';
 import { hiddenStatesFolder, removeParts } from '../../storage/sent-states.ts';
 import { CutFolder, cutKeyOf } from './cut-folder.ts';
+import { describeRows } from './describe-rows.ts';
 import { DisclosureGate, type GateOptions } from './disclosure-gate.ts';
 import type { HospitalFolder } from './hospital-folder.ts';
 import { adapterShapes, type HospitalModel } from './hospital-model.ts';
@@ -121,8 +119,9 @@ class HospitalRun {
       this.#counts.hear(event);
       this.#surroundings.emit(event, atMs);
     }
-    await this.#reportRows();
     const opened = { invitation: this.#invitation, job: this.#job, folder: this.#folder, model: this.#model };
+    if (this.#job.evaluatesShared)
+      for (const event of [...describeRows(opened), ...this.#counts.warnings()]) await this.#emit(event);
     for await (const event of checkPadSupply(opened)) await this.#emit(event);
     if (validates) {
       const { round, tensors } = await this.#runWithReconnect(modelToValidate);
@@ -177,22 +176,6 @@ class HospitalRun {
     } finally {
       await this.#status.written;
     }
-  }
-
-  /** Reports before training how many rows are used for what, with any notes and warnings about them. */
-  async #reportRows(): Promise<void> {
-    if (!this.#job.evaluatesShared) return;
-    const { train, validation, test, notes } = this.#model;
-    const held = `${validation.length} for validation, ${test.length} for testing`;
-    const few = fewCasesIn(this.#model, this.#model.labels);
-    const cases = few && `The test set has too few “${few.label}” rows (${few.count}) to measure sensitivity reliably.`;
-    const { terms, validates } = this.#invitation;
-    const hidden = validates ? null : effectivePrivacy(terms, this.#job);
-    const rows = validates ? `${test.length} for testing` : `${train.length} for training, ${held}`;
-    const noise = hidden && describeHospitalPrivacy(hidden, isByPerson(train));
-    for (const message of [`Rows: ${rows}.`, ...notes, cases, noise])
-      if (message !== null) await this.#emit({ kind: 'status', message });
-    for (const warning of this.#counts.warnings()) await this.#emit(warning);
   }
 
   #inRounds(

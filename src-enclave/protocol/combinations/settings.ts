@@ -118,10 +118,11 @@ const definitions = {
 
   steps: phrase('synchronous training', ({ together }) => together === 'steps'),
   // A validation study is stored as one with rounds, although it does not train.
-  rounds: phrase(
-    'training in rounds',
-    ({ together, flower, validate }) => !validate && (together ? together === 'rounds' : flower),
-  ),
+  rounds: {
+    title: 'training in rounds',
+    chosenBy: ({ together, flower, validate }) =>
+      !validate && (together ? together === 'rounds' && '--together rounds' : Boolean(flower) && 'training in rounds'),
+  },
   split: { title: 'split training', chosenBy: splitFlag },
   aggregate: {
     title: '`--aggregate`, secure aggregation',

@@ -19,7 +19,6 @@ import { correctGuessesPerHundred } from '../privacy/epsilon-choice.tsx';
 import { canWorkOutOthers } from '../privacy/who-sees.tsx';
 import { useCountSentences, type TermsReader } from '../counts/study-count-words.ts';
 import { UnattestedNote } from './unattested.tsx';
-import { linearStageIn } from '../../../src-enclave/protocol/wire/linear-sums.ts';
 
 /** The maximum number of label definitions shown. More would push the agreement form off the screen. */
 const meaningsShown = 8;
@@ -49,7 +48,7 @@ export function PlainTerms({
   const trained = [
     t('studies.plain.learns', { count: hospitals.length - 1, others: format.count(hospitals.length - 1) }),
     leaves,
-    ...(linearStageIn(terms)?.words ? [t('studies.plain.wordCounts', { people: format.count(minTermPeople) })] : []),
+    ...((steps ?? terms).linear?.words ? [t('studies.plain.wordCounts', { people: format.count(minTermPeople) })] : []),
     ...(recipe.split?.linear?.words ? [t('studies.plain.splitWords', { people: format.count(minTermPeople) })] : []),
     epsilon === null
       ? t('studies.plain.noNoise')
