@@ -30,8 +30,7 @@ it.each([
   const command = [...`${words} --epsilon ${epsilon} --max-tokens 16 --threads 1 --out run`.split(' '), ...data];
   const stopped = await runHere(command, folder, (event) => event.kind === 'step' && event.step === 50);
   const end = await runHere([...command, '--resume'], folder);
-  // Only a simulation can be stopped here.
-  expect([stopped.exitCode, resultOf(end).hiding?.epsilon]).toEqual([words === 'train' ? 0 : 130, epsilon]);
+  expect([stopped.exitCode, resultOf(end).hiding?.epsilon]).toEqual([130, epsilon]);
   const { adapter, training, privacy } = planSchema.parse(
     JSON.parse(readFileSync(join(folder, 'run/plan.json'), 'utf8')),
   );
