@@ -46,7 +46,9 @@ export function PlainTerms({
   })();
   const counted = useCountSentences(study);
   const trained = [
-    t('studies.plain.learns', { count: hospitals.length - 1, others: format.count(hospitals.length - 1) }),
+    recipe.split
+      ? t('studies.plain.learnsSplit')
+      : t('studies.plain.learns', { count: hospitals.length - 1, others: format.count(hospitals.length - 1) }),
     leaves,
     ...((steps ?? terms).linear?.words ? [t('studies.plain.wordCounts', { people: format.count(minTermPeople) })] : []),
     ...(recipe.split?.linear?.words ? [t('studies.plain.splitWords', { people: format.count(minTermPeople) })] : []),

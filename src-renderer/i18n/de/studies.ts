@@ -64,6 +64,7 @@ export const studies: Texts<typeof english> = {
     invitedAs: 'Diese Einladung gilt für {{hospital}}.',
     trainedAt: 'Das Modell wird hier trainiert: {{names}}.',
     asksValidator: '{{office}} bittet Sie, ein Modell zu testen',
+    learnsSplit: 'Die Enklave des Servers trainiert das Modell mit den Daten, die jedes Krankenhaus sendet.',
     learns_one:
       'Das Modell lernt auf diesem Computer aus Ihren Zeilen, gemeinsam mit {{others}} weiteren Krankenhaus. Es werden keine Zeilen gesendet.',
     learns_other:

@@ -56,6 +56,7 @@ export const studies = defineTexts({
     invitedAs: 'This invitation is for {{hospital}}.',
     trainedAt: 'The model is trained at {{names}}.',
     asksValidator: '{{office}} asks you to test a model',
+    learnsSplit: 'The server’s enclave trains the model on the data that each hospital sends.',
     learns_one:
       'The model learns from your rows on this computer, together with {{others}} other hospital. No rows are sent.',
     learns_other:
