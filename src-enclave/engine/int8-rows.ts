@@ -11,29 +11,38 @@ export type Int8Rows = {
 
 const LARGEST = 127;
 
+export const allocateInt8Rows = (rows: number, columns: number): Int8Rows => ({
+  values: new Int8Array(new SharedArrayBuffer(rows * columns)),
+  scales: new Float32Array(new SharedArrayBuffer(rows * 4)),
+});
+
+/** Quantises one row and returns its scale, which is not finite if a value is not. */
+function quantiseRow(row: Float32Array, target: Int8Array): number {
+  // Magnitudes are ordered like their bits, with infinity and NaN last, and integers are faster to compare.
+  const bits = new Int32Array(row.buffer, row.byteOffset, row.length);
+  let largest = 0;
+  for (let i = 0; i < bits.length; i++) largest = Math.max(largest, (bits[i] ?? 0) & 0x7f_ff_ff_ff);
+  const scale = Math.fround((new Float32Array(Int32Array.of(largest).buffer)[0] ?? 0) / LARGEST);
+  if (scale > 0)
+    // Truncating a positive number equals Math.round here, without its unpredictable branch.
+    for (let i = 0; i < row.length; i++)
+      target[i] = Math.max(-LARGEST, Math.min(LARGEST, (((row[i] ?? 0) / scale + 256.5) | 0) - 256));
+  return scale;
+}
+
 /**
  * Rounds each value to the nearest multiple of its row's scale, which is the row's largest magnitude / 127.
+ * @param into Zero-filled arrays for the result.
  * @throws RangeError if a value is not finite or the length is not a multiple of `rows`.
  */
-export function quantiseRows(matrix: Float32Array, rows: number): Int8Rows {
+export function quantiseRows(matrix: Float32Array, rows: number, into?: Int8Rows): Int8Rows {
   const columns = rows === 0 ? 0 : matrix.length / rows;
   if (!Number.isInteger(columns)) throw new RangeError(`${matrix.length} values cannot be divided into ${rows} rows`);
-  const values = new Int8Array(new SharedArrayBuffer(matrix.length));
-  const scales = new Float32Array(new SharedArrayBuffer(rows * 4));
+  const { values, scales } = into ?? allocateInt8Rows(rows, columns);
   for (let row = 0; row < rows; row++) {
     const [start, end] = [row * columns, (row + 1) * columns];
-    let largest = 0;
-    for (let i = start; i < end; i++) {
-      const magnitude = Math.abs(matrix[i] ?? 0);
-      // The negated comparison also catches NaN.
-      if (!(magnitude < Number.POSITIVE_INFINITY)) throw new RangeError(`row ${row} has a value that is not finite`);
-      if (magnitude > largest) largest = magnitude;
-    }
-    const scale = Math.fround(largest / LARGEST);
-    scales[row] = scale;
-    if (scale === 0) continue;
-    for (let i = start; i < end; i++)
-      values[i] = Math.max(-LARGEST, Math.min(LARGEST, Math.round((matrix[i] ?? 0) / scale)));
+    scales[row] = quantiseRow(matrix.subarray(start, end), values.subarray(start, end));
+    if (!Number.isFinite(scales[row])) throw new RangeError(`row ${row} has a value that is not finite`);
   }
   return { values, scales };
 }

@@ -1,6 +1,9 @@
 import fc from 'fast-check';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { dequantiseRows, quantiseRows } from '../../src-enclave/engine/int8-rows.ts';
+import { withInt8Rows } from '../../src-enclave/model/weights/int8-store.ts';
+import { copiedRows } from '../../src-enclave/model/weights/row-ranges.ts';
+import type { WeightStore } from '../../src-enclave/model/weights/weight-store.ts';
 
 const columns = 5;
 const matrices = fc
@@ -46,8 +49,29 @@ describe('int8 rows', () => {
     );
   });
 
+  it('round like Math.round, also at ties', () => {
+    const row = Float32Array.of(-127, -2.5, -0.5, -0.500_000_06, 0.499_999_97, 0.5, 1.5, 126.5);
+    expect(quantiseRows(row, 1).values).toEqual(Int8Array.from(row, Math.round));
+  });
+
+  it('are the same if a store quantises a range of a large matrix in pieces', () => {
+    const shape = [2200, 4096];
+    const all = new Float32Array(2200 * 4096).map((_, i) => (i % 1009) - (i >> 12));
+    const read = vi.fn<WeightStore['read']>((_name, _shared, rows) => copiedRows(all, shape, rows, false));
+    const tensors = new Map([['w', { name: 'w', shape, format: 'F32', region: null } as const]]);
+    const pieces = withInt8Rows({ tensors, read, int8Rows: () => null, close: () => {} }).int8Rows('w', {
+      from: 64,
+      to: 2200,
+    });
+    const whole = quantiseRows(all.subarray(64 * 4096), 2200 - 64);
+    expect(read).toHaveBeenCalledTimes(2);
+    expect(pieces?.scales).toEqual(whole.scales);
+    expect(pieces?.values.findIndex((value, i) => value !== whole.values[i])).toBe(-1);
+  });
+
   it('refuse what is not a number, and rows that do not fit', () => {
     expect(() => quantiseRows(Float32Array.of(1, Number.NaN), 1)).toThrow(/row 0 has a value that is not finite/);
+    expect(() => quantiseRows(Float32Array.of(1, -Infinity), 2)).toThrow(/row 1 has a value that is not finite/);
     expect(() => quantiseRows(new Float32Array(5), 2)).toThrow(RangeError);
   });
 });

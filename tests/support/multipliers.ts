@@ -26,7 +26,7 @@ export class PlainMultiplier implements Multiplier {
   readonly matrices = new Map<number, RingMatrix>();
 
   async load(id: number, matrix: RingMatrix): Promise<void> {
-    this.matrices.set(id, matrix);
+    this.matrices.set(id, structuredClone(matrix));
   }
 
   async multiply(id: number, rows: Uint8Array, answer: Uint8Array): Promise<void> {
@@ -53,7 +53,7 @@ export class Recorder implements Multiplier {
   }
 
   async load(id: number, matrix: RingMatrix): Promise<void> {
-    this.matrices.set(id, matrix);
+    this.matrices.set(id, structuredClone(matrix));
     await this.#multiplier.load(id, matrix);
   }
 

@@ -13,7 +13,7 @@ import {
   type FrameHead,
   type FrameKind,
 } from './accelerator-wire.ts';
-import { freeWhole } from './free-whole.ts';
+import { freeWhole } from '../bulk-memory.ts';
 import { openRing } from './ring-choice.ts';
 
 /** Connections are limited because anyone who can reach the port may connect, and each connection gets its own engine. */

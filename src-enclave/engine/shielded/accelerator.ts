@@ -4,7 +4,14 @@
 import { connect, type Socket } from 'node:net';
 import { z } from 'zod';
 import { Failure } from '../../base/failure.ts';
-import { decodeHead, encodeHead, HEAD_BYTES, socketAddress, type FrameKind } from './accelerator-wire.ts';
+import {
+  decodeHead,
+  encodeHead,
+  HEAD_BYTES,
+  socketAddress,
+  type FrameHead,
+  type FrameKind,
+} from './accelerator-wire.ts';
 import type { Multiplier, RingMatrix } from './multiplier.ts';
 
 type Awaited = {
@@ -100,22 +107,23 @@ export class Accelerator implements Multiplier {
     });
   }
 
-  async load(id: number, { values, inner, outer }: RingMatrix): Promise<void> {
-    const loaded = this.#await('loaded', new Uint8Array());
-    this.#socket.write(encodeHead({ kind: 'load', matrix: id, inner, outer, byteLength: values.length }));
-    this.#socket.write(new Uint8Array(values.buffer, values.byteOffset, values.length));
-    await loaded;
-  }
-
-  async multiply(id: number, rows: Uint8Array, answer: Uint8Array): Promise<void> {
-    const answered = this.#await('answer', answer);
-    this.#socket.write(encodeHead({ kind: 'multiply', matrix: id, inner: 0, outer: 0, byteLength: rows.length }));
-    // Also wait for the write to finish, however early a response arrives, because the operating system reads `rows` until then. Otherwise
+  async #request(head: Omit<FrameHead, 'byteLength'>, bytes: Uint8Array, response: Promise<unknown>): Promise<void> {
+    this.#socket.write(encodeHead({ ...head, byteLength: bytes.length }));
+    // Also wait for the write to finish, however early a response arrives, because the operating system reads `bytes` until then. Otherwise
     // the caller could reuse this memory for values without a one-time pad, and those would be sent to the accelerator.
     const written = new Promise<void>((resolve, reject) => {
-      this.#socket.write(rows, (error) => (error == null ? resolve() : reject(lost())));
+      this.#socket.write(bytes, (error) => (error == null ? resolve() : reject(lost())));
     });
-    await Promise.all([answered, written]);
+    await Promise.all([response, written]);
+  }
+
+  async load(matrix: number, { values, inner, outer }: RingMatrix): Promise<void> {
+    const bytes = new Uint8Array(values.buffer, values.byteOffset, values.length);
+    await this.#request({ kind: 'load', matrix, inner, outer }, bytes, this.#await('loaded', new Uint8Array()));
+  }
+
+  async multiply(matrix: number, rows: Uint8Array, answer: Uint8Array): Promise<void> {
+    await this.#request({ kind: 'multiply', matrix, inner: 0, outer: 0 }, rows, this.#await('answer', answer));
   }
 
   async dispose(): Promise<void> {

@@ -3,6 +3,7 @@
 
 import { Failure } from '../../base/failure.ts';
 import type { Block } from '../block-heap.ts';
+import { eraseBytes } from '../bulk-memory.ts';
 import type { Kernels } from './kernels.ts';
 import { drawPads } from './mask-stream.ts';
 import type { Multiplier, RingMatrix } from './multiplier.ts';
@@ -116,8 +117,7 @@ export class Exchanger {
   /** Zeroes and frees a one-time pad R and its product R·W, once that product has been computed. */
   burn({ masks, products }: PadPage): void {
     const burn = (...blocks: readonly Block[]): void => {
-      // `fill` writes shared memory one element at a time, so 8-byte elements make it faster.
-      for (const block of blocks) this.#kernels.doubles(block, block.byteLength / 8).fill(0);
+      for (const block of blocks) eraseBytes(this.#kernels.bytes(block, block.byteLength));
       this.#kernels.give(...blocks);
     };
     products.then(

@@ -1,6 +1,7 @@
 // Computes X·W mod 2³² with the int16 kernels. The low and high 16 bits of X are multiplied separately, and the sums wrap modulo 2³².
 
 import { expectDefined } from '../../base/expect.ts';
+import { copyBytes } from '../bulk-memory.ts';
 import { makePlan } from '../wasm/plan/make-plan.ts';
 import { Values, type Value } from '../wasm/plan/values.ts';
 import { Machine } from '../wasm/run/machine.ts';
@@ -62,8 +63,7 @@ export class HalfWordProduct implements Multiplier {
         parameters: new Float32Array(),
         dropout: { seed: 0, step: 0 },
       });
-      const { buffer, byteOffset, byteLength } = expectDefined(sums, 'sums');
-      answer.set(new Uint8Array(buffer, byteOffset, byteLength), 4 * from * outer);
+      copyBytes(expectDefined(sums, 'sums'), answer.subarray(4 * from * outer));
     }
   }
 

@@ -7,7 +7,7 @@ export type RingMatrix = { readonly values: Int8Array; readonly inner: number; r
 export interface Multiplier {
   /** A name for display and for run records. */
   readonly name: string;
-  /** Stores a matrix under an ID that the caller chooses, until the multiplier is disposed of. */
+  /** Stores a copy of a matrix under an ID that the caller chooses, until the multiplier is disposed of. */
   load(id: number, matrix: RingMatrix): Promise<void>;
   /**
    * Multiplies `rows` (the bytes of int32 [rows, inner]) by matrix `id` mod 2³², and writes int32 [rows, outer] to `answer`. The caller

@@ -7,7 +7,7 @@ import { onnxRuntimeVersion } from '../onnx/runtime-version.ts';
 import { InferenceSession, Tensor } from 'onnxruntime-node';
 import { writeOnnxModel } from '../onnx/model-writer.ts';
 import type { Block } from '../block-heap.ts';
-import { freeWhole } from './free-whole.ts';
+import { copyBytes, freeWhole } from '../bulk-memory.ts';
 import { Kernels } from './kernels.ts';
 import type { Multiplier, RingMatrix } from './multiplier.ts';
 import { productModel, type RingForm } from './ring-model.ts';
@@ -198,7 +198,7 @@ export class RingProduct implements Multiplier {
 
 /** Copies rows between buffers with different strides (in bytes). The smaller stride is the number of bytes copied per row. */
 function copyRows(source: Uint8Array, stride: number, target: Uint8Array, at: number, targetStride: number): void {
-  if (stride === targetStride) return target.set(source, at);
+  if (stride === targetStride) return copyBytes(source, target.subarray(at));
   const width = Math.min(stride, targetStride);
   for (let row = 0; row * stride < source.length; row++)
     target.set(source.subarray(row * stride, row * stride + width), at + row * targetStride);

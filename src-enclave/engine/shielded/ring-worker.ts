@@ -3,6 +3,7 @@
 
 import { parentPort, workerData } from 'node:worker_threads';
 import { expectDefined } from '../../base/expect.ts';
+import { freeWhole } from '../bulk-memory.ts';
 import { inRuntime, leaveRuntime } from '../runtime-thread.ts';
 import type { ThreadOptions, ThreadReply, ThreadRequest } from './ring-thread.ts';
 import { openRing } from './ring-choice.ts';
@@ -13,8 +14,9 @@ const product = openRing(threads, 'processor');
 
 async function handleRequest(request: ThreadRequest): Promise<void> {
   const ring = await product;
-  if (request.kind === 'load') await ring.load(request.id, request.matrix);
-  else await ring.multiply(request.id, request.rows, request.answer);
+  if (request.kind === 'multiply') return await ring.multiply(request.id, request.rows, request.answer);
+  await ring.load(request.id, request.matrix);
+  freeWhole(request.matrix.values);
 }
 
 // Fail loudly, or the sender of an unreadable request would wait for ever.

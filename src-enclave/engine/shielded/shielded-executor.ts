@@ -9,6 +9,7 @@ import type { Tensor } from '../../tensor/graph.ts';
 import type { CompiledProgram, Executor, Program, RunInputs, RunOutputs, WeightSource } from '../executor.ts';
 import { sharedFloats } from '../parameter-layout.ts';
 import type { Block } from '../block-heap.ts';
+import { freeWhole } from '../bulk-memory.ts';
 import { Exchanger, type OnMisbehaviour, type ShieldingCosts } from './exchanger.ts';
 import { Kernels } from './kernels.ts';
 import { PadQueue } from './mask-book.ts';
@@ -68,6 +69,11 @@ export class ShieldedExecutor implements Executor {
     return this.#exchanger.costs;
   }
 
+  /** The name that the accelerator has reported for itself. */
+  get acceleratorName(): string {
+    return this.#parts.accelerator.name;
+  }
+
   async #matrix({ weights, transposed }: Exchange): Promise<ShieldedMatrix> {
     const key = `${transposed} ${weights.join()}`;
     const known = this.#matrices.get(key);
@@ -81,6 +87,7 @@ export class ShieldedExecutor implements Executor {
     );
     this.#matrices.set(key, matrix);
     await this.#exchanger.load(matrix, ring);
+    freeWhole(ring.values);
     return matrix;
   }
 

@@ -1,7 +1,7 @@
 // Prepares a frozen matrix for shielding: the integers for the multipliers, and the scales, norm bound and secret check vectors that stay
 // in the enclave.
 
-import { randomBytes } from 'node:crypto';
+import { randomFillSync } from 'node:crypto';
 import { expectDefined } from '../../base/expect.ts';
 import type { WeightSource } from '../executor.ts';
 import type { Int8Rows } from '../int8-rows.ts';
@@ -59,16 +59,6 @@ function sideBySide(parts: readonly Int8Rows[], transposed: boolean): RingMatrix
   return { values: target, inner, outer, scales: all };
 }
 
-function largestColumnNorm({ values, inner, outer }: RingMatrix): number {
-  const squares = new Float64Array(outer);
-  for (let row = 0; row < inner; row++)
-    for (let column = 0; column < outer; column++) {
-      const value = values[row * outer + column] ?? 0;
-      squares[column] = (squares[column] ?? 0) + value * value;
-    }
-  return Math.sqrt(squares.reduce((largest, square) => Math.max(largest, square), 1));
-}
-
 function byFours(vectors: readonly Int32Array[]): Int32Array {
   const target = new Int32Array(vectors.length * (vectors[0]?.length ?? 0));
   for (const [index, vector] of vectors.entries())
@@ -76,18 +66,32 @@ function byFours(vectors: readonly Int32Array[]): Int32Array {
   return target;
 }
 
-/** Computes W·v exactly and returns its low and high halves as signed 32-bit integers. */
-function timesChecks({ values, inner, outer }: RingMatrix, check: Int32Array): readonly [Int32Array, Int32Array] {
-  const [low, high] = [new Int32Array(inner), new Int32Array(inner)];
-  for (let row = 0; row < inner; row++) {
-    let sum = 0;
-    for (let column = 0; column < outer; column++)
-      // Each term is below 2³⁸, so the sum is exact in float64. If it were ever rounded, correct results would be rejected.
-      sum += (values[row * outer + column] ?? 0) * (check[column] ?? 0);
-    high[row] = Math.round(sum / 2 ** 32);
-    low[row] = sum - (high[row] ?? 0) * 2 ** 32;
+type Checks = readonly [Int32Array, Int32Array];
+
+/** Returns a row's products with both check vectors, and adds the squares of its values to `squares`. */
+function readRow(row: Int8Array, [first, second]: Checks, squares: Float64Array): readonly number[] {
+  let one = 0;
+  let other = 0;
+  for (let column = 0; column < row.length; column++) {
+    const value = row[column] ?? 0;
+    // Each term is below 2³⁸, so the sums are exact in float64. If one were ever rounded, correct results would be rejected.
+    one += value * (first[column] ?? 0);
+    other += value * (second[column] ?? 0);
+    squares[column] = (squares[column] ?? 0) + value * value;
   }
-  return [low, high];
+  return [one, other];
+}
+
+/** Computes the largest column norm, and W·v for both check vectors as the signed 32-bit low halves followed by the high halves. */
+function summarise({ values, inner, outer }: RingMatrix, checks: Checks) {
+  const squares = new Float64Array(outer);
+  const sums = Array.from({ length: inner }, (_, row) =>
+    readRow(values.subarray(row * outer, (row + 1) * outer), checks, squares),
+  );
+  const halves = [(sum: number) => sum | 0, (sum: number) => Math.round(sum / 2 ** 32)].flatMap((half) =>
+    [0, 1].map((check) => Int32Array.from(sums, (both) => half(both[check] ?? 0))),
+  );
+  return { halves, largestNorm: Math.sqrt(squares.reduce((largest, square) => Math.max(largest, square), 1)) };
 }
 
 /** @throws TypeError if the weights are not stored as int8 rows. */
@@ -101,14 +105,11 @@ export function prepareMatrix(
   const parts = names.map((name) => expectDefined(weights.int8Rows(name), `int8 rows of ${name}`));
   const { scales, ...ring } = sideBySide(parts, transposed);
   const { inner, outer } = ring;
-  const checks = [0, 1].map(() => {
-    const bytes = randomBytes(4 * outer);
-    return new Int32Array(Uint8Array.from(bytes).buffer);
-  });
-  const halves = checks.map((check) => timesChecks(ring, check));
+  const checks: Checks = [randomFillSync(new Int32Array(outer)), randomFillSync(new Int32Array(outer))];
+  const { halves, largestNorm } = summarise(ring, checks);
   const ones = (length: number): Float32Array => new Float32Array(length).fill(1);
   // Leave a margin: rounding moves a row by at most √inner / 2, and its norm is computed in float64.
-  const bound = ((2 ** 31 - 1) / largestColumnNorm(ring) - Math.sqrt(inner) / 2) * (1 - 2 ** -20);
+  const bound = ((2 ** 31 - 1) / largestNorm - Math.sqrt(inner) / 2) * (1 - 2 ** -20);
   if (bound < 1) throw new RangeError(`${names.join()}: the matrix is too large for products below 2^31`);
   return {
     ring,
@@ -121,7 +122,7 @@ export function prepareMatrix(
       operandFactors: kernels.keep(transposed ? scales : ones(inner)),
       resultFactors: kernels.keep(transposed ? ones(outer) : scales),
       resultChecks: kernels.keep(byFours(checks)),
-      operandChecks: kernels.keep(byFours([...halves.map(([low]) => low), ...halves.map(([, high]) => high)])),
+      operandChecks: kernels.keep(byFours(halves)),
     },
   };
 }

@@ -4,6 +4,7 @@ import { parentPort, workerData } from 'node:worker_threads';
 import { expectDefined } from '../../base/expect.ts';
 import { asError } from '../../base/failure.ts';
 import type { Shape } from '../../tensor/operation.ts';
+import { copyBytes } from '../bulk-memory.ts';
 import type { ThreadRequest, Reply } from '../engine-thread.ts';
 import type { RunInputs } from '../executor.ts';
 import { leaveRuntime } from '../runtime-thread.ts';
@@ -55,7 +56,7 @@ function run({ id, given, targets, gradients }: Extract<WasmRequest, { kind: 'ru
   }
   const outputs = targets.map((target, index) => {
     const values = expectDefined(results[index], 'result');
-    target?.set(values);
+    if (target) copyBytes(values, target);
     return target ? null : values.slice();
   });
   return { outputs };

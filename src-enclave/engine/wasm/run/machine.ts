@@ -7,6 +7,7 @@ import { Worker } from 'node:worker_threads';
 import { expectDefined } from '../../../base/expect.ts';
 import { ownModule, sourceOptions } from '../../../base/source-program.ts';
 import { roundUp } from '../../../base/round-up.ts';
+import { copyBytes } from '../../bulk-memory.ts';
 import type { IncrementalInputs, RunInputs } from '../../executor.ts';
 import { openCompiler, type CompileKernel, type KernelDesign } from '../kernels/compile.ts';
 import type { Plan } from '../plan/steps.ts';
@@ -148,6 +149,7 @@ export class Machine {
       const target = new Float32Array(memory, addresses[buffer], values.length);
       if (filling && source.kind === 'input' && filled.has(source.name))
         for (const start of filling.starts) target.set(values.subarray(start, start + filling.length), start);
+      else if (values instanceof Float32Array) copyBytes(values, target);
       else target.set(values);
     }
     const progress = startProgress(scratches.length);
