@@ -47,6 +47,7 @@ function describe({
     names[row.kind],
     milliseconds(row.milliseconds),
     `${formatScore(row.ratio)} x`,
+    milliseconds(row.enclaveCpuMs),
     ...(row.kind === 'plain'
       ? ['', '', '', '', '', '']
       : [
@@ -58,7 +59,18 @@ function describe({
           row.preparingMs === 0 ? '' : milliseconds(row.preparingMs),
         ]),
   ]);
-  const heads = ['Mode', 'time', 'vs plain', 'requests', 'sent', 'received', 'masking', 'waiting', 'ahead'];
+  const heads = [
+    'Mode',
+    'time',
+    'vs plain',
+    'enclave CPU',
+    'requests',
+    'sent',
+    'received',
+    'masking',
+    'waiting',
+    'ahead',
+  ];
   return [
     `${model}, ${batch} texts of ${tokens} tokens, median of ${steps} interleaved steps, ${threads} threads`,
     `Accelerator: ${accelerator}, a process on this computer`,
@@ -66,7 +78,8 @@ function describe({
     '',
     ...alignColumns([heads, ...cells]),
     '',
+    'enclave CPU: the CPU time of the trusted process alone, which is what shielding is meant to reduce.',
     'masking: local time to quantise, apply and remove one-time pads, and verify. waiting: time spent waiting for the accelerator. ahead: time to precompute pads.',
-    'This benchmark runs the accelerator on the same CPU, so it measures overhead and shows no speed-up.',
+    'This benchmark runs the accelerators on the same CPU, so the time of a step shows no speed-up.',
   ];
 }

@@ -3,8 +3,7 @@
 // `--layers` and `--threads` (2) make another step.
 
 import { spawnSync } from 'node:child_process';
-import { randomFillSync } from 'node:crypto';
-import { appendFileSync, mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
@@ -17,16 +16,13 @@ import { untrained } from '../../src-enclave/runs/open-adapter.ts';
 import { initialParameters } from '../../src-enclave/runs/run-model.ts';
 import { ModelSession } from '../../src-enclave/training/model-session.ts';
 import { gradientNorm } from '../../src-enclave/training/optimizer/clip.ts';
-import { ggufPieces, type GgufTensorContent } from '../support/gguf-writer.ts';
+import { writeRandomModel } from './random-model.ts';
 
 const shapes = new Map([
   ['3b', { hidden: 3072, inner: 8192, layers: 28, heads: 24, isTied: true }],
   ['8b', { hidden: 4096, inner: 14_336, layers: 32, heads: 32, isTied: false }],
 ]);
-const [vocabulary, keyValueHeads, headDim] = [128_256, 8, 128];
-/** What a block of Q4_K begins with, so that its random steps have the mean 0 and the deviation 0.02. */
-const blockHead = [0x75, 0x08, 0x2d, 0x14, ...Array<number>(8).fill(0xa0), 0, 0, 0, 0];
-const bytesOf = (values: number): number => (values / 256) * 144;
+const [vocabulary, keyValueHeads] = [128_256, 8];
 
 const { values: options, positionals } = parseArgs({
   allowPositionals: true,
@@ -37,51 +33,6 @@ const { values: options, positionals } = parseArgs({
     tokens: { type: 'string', default: '2048' },
   },
 });
-
-function writeModel(
-  path: string,
-  { hidden, inner, layers, heads, isTied }: NonNullable<ReturnType<typeof shapes.get>>,
-): void {
-  const blocks = randomFillSync(new Uint8Array(bytesOf(vocabulary * hidden)));
-  for (let at = 0; at < blocks.length; at += bytesOf(256)) blocks.set(blockHead, at);
-  const matrix = (rows: number, columns: number): GgufTensorContent => ({
-    typeId: 12,
-    dimensions: [columns, rows],
-    bytes: blocks.subarray(0, bytesOf(rows * columns)),
-  });
-  const ones = { typeId: 0, dimensions: [hidden], bytes: new Uint8Array(new Float32Array(hidden).fill(1).buffer) };
-  const ofLayer = Object.entries({
-    attn_norm: ones,
-    attn_q: matrix(hidden, hidden),
-    attn_k: matrix(keyValueHeads * headDim, hidden),
-    attn_v: matrix(keyValueHeads * headDim, hidden),
-    attn_output: matrix(hidden, hidden),
-    ffn_norm: ones,
-    ffn_gate: matrix(inner, hidden),
-    ffn_up: matrix(inner, hidden),
-    ffn_down: matrix(hidden, inner),
-  });
-  const count = Number(options.layers ?? layers);
-  const metadata = {
-    'general.architecture': 'llama',
-    'llama.embedding_length': hidden,
-    'llama.feed_forward_length': inner,
-    'llama.block_count': count,
-    'llama.attention.head_count': heads,
-    'llama.attention.head_count_kv': keyValueHeads,
-    'llama.context_length': 131_072,
-  };
-  const inLayers = Array.from({ length: count }, (_, layer) =>
-    ofLayer.map(([name, tensor]) => [`blk.${layer}.${name}.weight`, tensor] as const),
-  );
-  const tensors = {
-    'token_embd.weight': matrix(vocabulary, hidden),
-    'output_norm.weight': ones,
-    ...(isTied ? {} : { 'output.weight': matrix(vocabulary, hidden) }),
-    ...Object.fromEntries(inLayers.flat()),
-  };
-  for (const piece of ggufPieces(metadata, tensors)) appendFileSync(path, piece);
-}
 
 function sayUsed(what: string): void {
   const { userCPUTime, systemCPUTime, maxRSS } = process.resourceUsage();
@@ -120,7 +71,7 @@ else if (shape) {
   const folder = mkdtempSync(join(tmpdir(), 'cloister-large-'));
   try {
     const path = join(folder, 'model.gguf');
-    writeModel(path, shape);
+    writeRandomModel(path, { ...shape, vocabulary, keyValueHeads, layers: Number(options.layers ?? shape.layers) });
     // A process of its own, so that writing the model does not count.
     spawnSync(process.execPath, [...process.argv.slice(1), '--measure', path], { stdio: 'inherit' });
   } finally {

@@ -4,13 +4,11 @@
 import { expectDefined } from '../../base/expect.ts';
 import { createRandom } from '../../base/random.ts';
 import type { CompiledProgram } from '../../engine/executor.ts';
-import { Accelerator } from '../../engine/shielded/accelerator.ts';
 import { noCosts, type ShieldingCosts } from '../../engine/shielded/exchanger.ts';
-import { sharingThreads, type Multiplier } from '../../engine/shielded/multiplier.ts';
-import { RingThread } from '../../engine/shielded/ring-thread.ts';
-import { ShieldedExecutor } from '../../engine/shielded/shielded-executor.ts';
+import type { ShieldedExecutor } from '../../engine/shielded/shielded-executor.ts';
 import { cpuExecutor } from '../../engine/processor-executor.ts';
 import type { Accelerators } from '../../host/accelerator-host.ts';
+import { withInt8Rows } from '../../model/weights/int8-store.ts';
 import { weightSource } from '../../model/weights/weight-source.ts';
 import { plainReading } from '../../protocol/options/reading.ts';
 import type { Arithmetic } from '../../protocol/results/run-events.ts';
@@ -19,7 +17,7 @@ import { batchInputs } from '../../training/batching/collate.ts';
 import { ModelSession } from '../../training/model-session.ts';
 import { expectRoom } from '../plan/choose-reading.ts';
 import { chooseArithmetic } from './model-computing.ts';
-import { innerExecutor } from './shielded-engine.ts';
+import { createShieldedExecutor } from './shielded-engine.ts';
 import { defineModel, initialParameters, openNamedModel } from '../run-model.ts';
 import { kindOf } from '../../tasks/index.ts';
 
@@ -36,6 +34,8 @@ type StepCost = ShieldingCosts & {
   readonly milliseconds: number;
   /** The step's time divided by the time of the unshielded step. */
   readonly ratio: number;
+  /** The CPU time of all threads of this process, including precomputed pads. It excludes the accelerators. */
+  readonly enclaveCpuMs: number;
 };
 
 export type CostTable = {
@@ -72,26 +72,24 @@ export async function measureShieldedCosts(
 ): Promise<CostTable> {
   const { model, batch, threads, storeRoot } = options;
   const tokens = options.maxTokens ?? plainReading.maxTokens;
-  const checkpoint = await openNamedModel(storeRoot, model, 'int8');
+  const checkpoint = await openNamedModel(storeRoot, model, options.weights);
   const task = checkpoint.config.modelType === 'bert' ? 'pair' : 'generation';
   const definition = defineModel(checkpoint, options, { task, classes: 2 });
   expectRoom(definition, { maxTokens: tokens });
-  const weights = weightSource(checkpoint.weights);
   const arithmetic = options.arithmetic === 'auto' ? await chooseArithmetic(checkpoint, options) : options.arithmetic;
   const host = await start(kinds.includes('two-accelerators') ? 2 : 1, threads);
-  const [first = '', second] = host.addresses;
-  // The other variants take their turns between this executor's steps, so idle sessions must be kept for longer than usual.
-  const plain = cpuExecutor(arithmetic, weights, { threads, sleepAfterMs: 60_000 });
-  const accelerator = new Accelerator(first);
-  const shielded = (at: Accelerator, masks: Multiplier): ShieldedExecutor =>
-    new ShieldedExecutor({
-      weights,
-      inner: innerExecutor(weights, threads),
-      accelerator: at,
-      masks,
+  const shielded = (count: number): ShieldedExecutor =>
+    createShieldedExecutor(weightSource(withInt8Rows(checkpoint.weights)), {
+      threads,
+      addresses: host.addresses.slice(0, count),
     });
-  const book = shielded(accelerator, new RingThread(sharingThreads(threads)));
-  const two = second === undefined ? null : shielded(new Accelerator(first), new Accelerator(second));
+  // Only the requested variants get an executor, so that the memory of a single variant can be measured.
+  const book = kinds.includes('book') || kinds.includes('ready') ? shielded(1) : null;
+  const two = kinds.includes('two-accelerators') ? shielded(2) : null;
+  // The other variants take their turns between this executor's steps, so idle sessions must be kept for longer than usual.
+  const plain = kinds.includes('plain')
+    ? cpuExecutor(arithmetic, weightSource(checkpoint.weights), { threads, sleepAfterMs: 60_000 })
+    : null;
   try {
     const random = createRandom(options.seed, 'costs');
     const texts = Array.from({ length: batch }, () => ({
@@ -99,27 +97,31 @@ export async function measureShieldedCosts(
       typeIds: Array.from({ length: tokens }, () => 0),
       target: kindOf(task).anyTarget(tokens),
     }));
-    const { bucket, inputs } = batchInputs(texts, new ModelSession(definition, plain).shape(batch), batch);
+    const session = new ModelSession(definition, expectDefined(plain ?? book ?? two, 'executor'));
+    const { bucket, inputs } = batchInputs(texts, session.shape(batch), batch);
     const program = definition.program(bucket, 'train');
     const parameters = initialParameters(definition, options.seed, checkpoint);
-    const inBook: Subject = { step: await book.compile(program), costs: book.costs };
+    const inBook = book && { step: await book.compile(program), costs: book.costs };
     const subjects: Readonly<Record<CostKind, Subject | null>> = {
-      plain: { step: await plain.compile(program), costs: noCosts() },
+      plain: plain && { step: await plain.compile(program), costs: noCosts() },
       ready: inBook,
       book: inBook,
       'two-accelerators': two && { step: await two.compile(program), costs: two.costs },
     };
-    const measured = new Map<CostKind, { milliseconds: number; costs: ShieldingCosts }[]>();
+    const measured = new Map<CostKind, { milliseconds: number; cpuMs: number; costs: ShieldingCosts }[]>();
     for (let step = 0; step <= steps; step++)
       for (const kind of kinds) {
         const subject = expectDefined(subjects[kind], kind);
+        const usage = process.cpuUsage();
         if (kind === 'ready') await subject.step.prepare?.();
         const startedMs = performance.now();
         await subject.step.run({ inputs, parameters, dropout: { seed: options.seed, step } });
         const milliseconds = performance.now() - startedMs;
+        const { user, system } = process.cpuUsage(usage);
+        const cpuMs = (user + system) / 1000;
         // The first step of each variant is a warm-up and is not counted.
         if (step > 0)
-          measured.set(kind, [...(measured.get(kind) ?? []), { milliseconds, costs: { ...subject.costs } }]);
+          measured.set(kind, [...(measured.get(kind) ?? []), { milliseconds, cpuMs, costs: { ...subject.costs } }]);
         Object.assign(subject.costs, noCosts());
       }
     const plainMs = median((measured.get('plain') ?? []).map(({ milliseconds }) => milliseconds));
@@ -130,6 +132,7 @@ export async function measureShieldedCosts(
         kind,
         milliseconds,
         ratio: milliseconds / plainMs,
+        enclaveCpuMs: middle(({ cpuMs }) => cpuMs),
         exchanges: middle(({ costs }) => costs.exchanges),
         bytesOut: middle(({ costs }) => costs.bytesOut),
         bytesIn: middle(({ costs }) => costs.bytesIn),
@@ -139,9 +142,10 @@ export async function measureShieldedCosts(
         waitingMs: middle(({ costs }) => costs.waitingMs),
       };
     });
-    return { model: checkpoint.name, accelerator: accelerator.name, arithmetic, batch, tokens, steps, threads, rows };
+    const accelerator = (book ?? two)?.acceleratorName ?? '';
+    return { model: checkpoint.name, accelerator, arithmetic, batch, tokens, steps, threads, rows };
   } finally {
-    await Promise.all([plain.dispose(), book.dispose(), two?.dispose()]);
+    await Promise.all([plain?.dispose(), book?.dispose(), two?.dispose()]);
     await host.stop();
     checkpoint.close();
   }

@@ -84,14 +84,14 @@ type ExecutorChoice = {
 /**
  * Creates the executor for the work that stays in this process. It uses the int16 kernels for their attention; no frozen linear reaches it.
  */
-export const innerExecutor = (weights: WeightSource, threads: number): Executor =>
+const innerExecutor = (weights: WeightSource, threads: number): Executor =>
   createExecutor({ engine: 'onnx', arithmetic: 'int16' }, weights, threads);
 
 /** Creates a shielded executor. A problem with an accelerator is reported not here, but by the first program that runs. */
 export function createShieldedExecutor(
   weights: WeightSource,
   { threads, addresses: [first = '', second], onMisbehaviour }: ExecutorChoice,
-): Executor {
+): ShieldedExecutor {
   return new ShieldedExecutor({
     weights,
     inner: innerExecutor(weights, threads),
