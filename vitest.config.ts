@@ -61,7 +61,7 @@ const releaseStudies = [
   'tests/main/services/{office-runs,runs,shielded,study-accelerator}.test.ts',
   'tests/processes/{api,approved-software,chaos,chat-study,field-study,join,join-registered,labelling,multi-label}.test.ts',
   'tests/processes/{optimiser-options,pads,registered-data,spans-study,study-in-app,tutorial,tutorial-study}.test.ts',
-  'tests/processes/{generative-fields,label-forms,taking-turns}.test.ts',
+  'tests/processes/{all-protections,generative-fields,label-forms,taking-turns}.test.ts',
   'tests/runs/{masked-run,round-budget}.test.ts',
   'tests/server/image.test.ts',
   'tests/simulation/{begin-again,dp-recipe,early-stopping,membership}.test.ts',

@@ -3,7 +3,8 @@
 // Usage: node tests/bench/recipe.ts DATA_FOLDER [--tasks cancer,rare] [--seeds 1,2,3] [--settings 'A;B'] [--with 'FLAGS'] [--rows N] [--test N]
 // Each of the settings is a command with its flags; `train` alone is the defaults. `study` deals the rows to four non-IID hospitals and
 // runs `serve` and `join` with secure aggregation. `turns` is such a study in rounds, without secure aggregation, with one hospital
-// online at a time. --with is added to all of them. --rows trains on so many
+// online at a time. `protected` adds pad books to `study`, and its first hospital is shielded and is killed once during training.
+// --with is added to all of them. --rows trains on so many
 // rows, other ones for each seed, in place of a set's training part; --test tests on at most so many.
 
 import { spawn } from 'node:child_process';
@@ -19,7 +20,7 @@ import { createRandom } from '../../src-enclave/base/random.ts';
 import { partitionDirichlet } from '../../src-enclave/data/partition.ts';
 import { validationShare } from '../../src-enclave/local/linear-sums.ts';
 import { mentionNotes, type Mention } from './mention-notes.ts';
-import { runRealStudy } from '../support/real-study.ts';
+import { killInTraining, runRealStudy } from '../support/real-study.ts';
 import type { Pooled } from '../../src-enclave/protocol/study/counts.ts';
 import { runEventSchema, type Metrics, type RunResult } from '../../src-enclave/protocol/results/run-events.ts';
 
@@ -214,7 +215,8 @@ async function run(args: readonly string[]): Promise<RunResult> {
 const hospitals = ['ash', 'birch', 'cedar', 'dahlia'];
 
 /** Deals the training rows as `simulate` does by default, with label skew (Dirichlet, α = 0.5). Held-out rows are dealt in turn. */
-async function study(given: readonly string[], { file, flags, split }: Data, seed: number, takesTurns: boolean) {
+async function study(given: readonly string[], { file, flags, split }: Data, seed: number, kind: string) {
+  const [takesTurns, isProtected] = [kind === 'turns', kind === 'protected'];
   const folder = mkdtempSync(join(scratch, 'study-'));
   const [, task = '', ...columns] = words(flags);
   const column = columns.at(-1) ?? '';
@@ -233,17 +235,30 @@ async function study(given: readonly string[], { file, flags, split }: Data, see
     const [val, test] = [split.val, split.test].map((all) => validationShare(all, at, hospitals.length));
     const train = dealt[at]?.map((place) => split.train[place]);
     writeFileSync(join(folder, `${name}.json`), JSON.stringify({ train, val, test, labels: split.labels }));
-    return [name, ['--data', resolve(file), '--split', `${name}.json`, ...columns]] as const;
+    return [
+      name,
+      [
+        '--data',
+        resolve(file),
+        '--split',
+        `${name}.json`,
+        ...columns,
+        ...(isProtected && at === 0 ? ['--shielded'] : []),
+      ],
+    ] as const;
   });
   const mode = takesTurns ? '--together rounds' : '--together steps --secure-aggregation --results pooled';
   const terms = `--task ${task} ${mode} --seed ${seed}`;
   const startMs = performance.now();
+  const { onJoin, hasResumed } = killInTraining('ash');
   const { view, saved } = await runRealStudy({
     folder,
     takesTurns,
+    ...(isProtected && { onJoin, padSize: '750MB' }),
     study: [...words(terms), '--labels', split.labels.join(), ...given],
     hospitals: Object.fromEntries(joining),
   });
+  if (isProtected && !hasResumed()) throw new Error('No hospital was killed during training.');
   const { model, linear, baseline } = view.counts?.[0]?.pooled ?? {};
   const seconds = (performance.now() - startMs) / 1000;
   return {
@@ -303,15 +318,14 @@ for (const task of values.tasks.split(','))
       const out = join(mkdtempSync(join(scratch, 'run-')), 'run');
       const data = ['--data', file, '--split', splitFile, ...words(flags)];
       const [command = '', ...given] = words(settings);
-      const { model, linear, baseline, outcome, seconds, adapter } =
-        command === 'study' || command === 'turns'
-          ? await study(
-              [...given, ...words(values.with)],
-              { file, flags, split: { ...split, train, val, test } },
-              seed,
-              command === 'turns',
-            )
-          : await here([command, ...given, ...data, ...words(values.with), '--seed', String(seed), '--out', out]);
+      const { model, linear, baseline, outcome, seconds, adapter } = ['study', 'protected', 'turns'].includes(command)
+        ? await study(
+            [...given, ...words(values.with)],
+            { file, flags, split: { ...split, train, val, test } },
+            seed,
+            command,
+          )
+        : await here([command, ...given, ...data, ...words(values.with), '--seed', String(seed), '--out', out]);
       print([task, settings, seed, ...[model, linear, baseline].flatMap(figures), outcome ?? '', seconds.toFixed(0)]);
       if (adapter === null) continue;
       // Hospitals group their scores before pooling them, which lowers the AUROC. The test set is public here, so it can be exact.

@@ -1,7 +1,7 @@
 // A study through the commands that its people use: `study`, `serve`, `join` and `office follow`, each in a process of its own.
 
 import { spawn, type ChildProcess } from 'node:child_process';
-import { writeFileSync } from 'node:fs';
+import { mkdirSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { z } from 'zod';
@@ -23,10 +23,23 @@ export type RealStudy = {
   readonly onJoin?: (hospital: string, child: ChildProcess) => void;
   /** If set, one hospital is online at a time. Its process is killed as soon as it waits for another hospital. */
   readonly takesTurns?: boolean;
+  /** If set, the study requires one-time pads, and each hospital gets a book of this size in `books/NAME/a`. */
+  readonly padSize?: string | undefined;
 };
 
+/** Returns an `onJoin` that kills a hospital once, at its third training step, and a check that this has happened. */
+export function killInTraining(victim: string) {
+  let steps = 0;
+  const onJoin = (hospital: string, child: ChildProcess): void => {
+    child.stdout?.on('data', (lines: string) => {
+      if (hospital === victim && lines.includes('"kind":"step"') && ++steps === 3) child.kill('SIGKILL');
+    });
+  };
+  return { onJoin, hasResumed: () => steps > 3 };
+}
+
 /** Returns the office's view at the end, and the folders of the rounds that it saved. */
-export async function runRealStudy({ folder, study, hospitals, onJoin, takesTurns }: RealStudy) {
+export async function runRealStudy({ folder, study, hospitals, onJoin, takesTurns, padSize }: RealStudy) {
   const stop = new AbortController();
   const place = { cwd: folder, env: { ...process.env, CLOISTER_HOME: join(folder, 'store') }, signal: stop.signal };
   const inTurn = createSerialQueue();
@@ -53,16 +66,42 @@ export async function runRealStudy({ folder, study, hospitals, onJoin, takesTurn
 
   const names = Object.keys(hospitals);
   const about = `--title Study --office Office --purpose Test --hospitals ${names.join()} --simulated`.split(' ');
-  const { termsHash } = z.object({ termsHash: z.string() }).parse(await run(['study', 'study', ...about, ...study]));
+  const withPads = (...flags: readonly string[]): readonly string[] => (padSize === undefined ? [] : flags);
+  const { termsHash } = z
+    .object({ termsHash: z.string() })
+    .parse(await run(['study', 'study', ...about, ...study, ...withPads('--channel', 'pad')]));
   const policyFile = join(folder, 'policy.json');
   writeFileSync(policyFile, simulatedPolicy);
-  const server = await startServer({ study: join(folder, 'study'), policyFile, state: join(folder, 'state') });
+  const pads = join(folder, 'pads');
+  if (padSize !== undefined) {
+    mkdirSync(pads);
+    for (const name of names) {
+      await run(['pad', 'create', `books/${name}`, '--size', padSize]);
+      renameSync(join(folder, 'books', name, 'b'), join(pads, name));
+    }
+  }
+  const server = await startServer({
+    study: join(folder, 'study'),
+    policyFile,
+    state: join(folder, 'state'),
+    more: withPads('--pads', pads),
+  });
   try {
     const where = `--study study --policy policy.json --server ws://127.0.0.1:${server.port}`.split(' ');
     for (const name of names) await run(['invite', ...where, '--hospital', name, '--out', `${name}.cloister-study`]);
     const joined = Object.entries(hospitals).map(([name, flags]) =>
-      run(['join', `${name}.cloister-study`, '--approve', termsHash, '--state', name, ...flags], (child) =>
-        onJoin?.(name, child),
+      run(
+        [
+          'join',
+          `${name}.cloister-study`,
+          '--approve',
+          termsHash,
+          '--state',
+          name,
+          ...flags,
+          ...withPads('--pad', `books/${name}/a`),
+        ],
+        (child) => onJoin?.(name, child),
       ),
     );
     const [followed] = await Promise.all([run(['office', 'follow', 'study']), ...joined]);
