@@ -255,7 +255,10 @@ async function rowsFor(
       : null;
   const validation = isFollowed ? encode(examples.validation) : [];
   const place = hospitals.indexOf(job.hospital ?? '');
-  const isDealt = (steps?.linear ?? linear ?? recipe.split?.linear) !== undefined && job.data.rows !== undefined;
+  const stage = steps?.linear ?? linear ?? recipe.split?.linear;
+  // Virtual hospitals share one validation set. Release 0.2.0 also divided that of a real hospital, and its running studies must keep
+  // their rows, or the hospital would stop contributing exact sums (linear-part.ts). The linear extractor uses no validation rows.
+  const isDealt = stage !== undefined && (job.data.rows !== null || stage.revision === undefined);
   return {
     train,
     heldOut: isDealt ? encode(validationShare(examples.validation, place, hospitals.length)) : validation,
