@@ -57,6 +57,8 @@ type Data = {
   readonly file: string;
   readonly flags: string;
   readonly split: Omit<z.infer<typeof splitSchema>, 'file'>;
+  /** Each hospital's rows in a study. Without them, the training rows are dealt with label skew. */
+  readonly shares?: readonly (readonly number[])[] | undefined;
 };
 
 function stored(task: string, flags: string): Data {
@@ -140,17 +142,19 @@ function codiEsp(language: 'en' | 'es', codes: readonly string[] | null): Data {
   };
 }
 
-/** The sample letters. Seed 1 has the sample's own split, and every other seed draws parts of the same sizes. */
+/** The sample letters. Seed 1 has the sample's own split and hospitals, and every other seed draws parts of the same sizes. */
 function letters(seed: number): Data {
   const sample = join(import.meta.dirname, '../../assets/samples/sample-discharge-letters');
   const own = splitSchema
     .pick({ train: true, val: true, test: true })
+    .extend({ hospitals: z.object({ hospital: z.array(rowNumbers) }) })
     .parse(JSON.parse(readFileSync(`${sample}.split.json`, 'utf8')));
   const all = [...own.train, ...own.val, ...own.test];
   const rows = seed === 1 ? all : createRandom(seed, 'letters').shuffle(all);
   const [train, val, test] = [rows.splice(0, own.train.length), rows.splice(0, own.val.length), rows];
   const flags = '--task classification --text letter --label thrombosis';
-  return { file: `${sample}.csv`, flags, split: { train, extra: [], val, test, labels: ['no', 'yes'] } };
+  const shares = seed === 1 ? own.hospitals.hospital : undefined;
+  return { file: `${sample}.csv`, flags, shares, split: { train, extra: [], val, test, labels: ['no', 'yes'] } };
 }
 
 /** All sentences without an adverse effect, and so few with one that they are 4 %; each seed has others. */
@@ -186,6 +190,7 @@ function mentions(asked: Mention, seed: number): Data {
 
 const tasks: Readonly<Record<string, (seed: number) => Data>> = {
   letters,
+  'letters-skewed': (seed) => ({ ...letters(seed), shares: undefined }),
   cancer: () => codiEsp('en', null),
   codes: () => codiEsp('en', rareCodes),
   chapters: () => codiEsp('en', chapters),
@@ -215,7 +220,7 @@ async function run(args: readonly string[]): Promise<RunResult> {
 const hospitals = ['ash', 'birch', 'cedar', 'dahlia'];
 
 /** Deals the training rows as `simulate` does by default, with label skew (Dirichlet, α = 0.5). Held-out rows are dealt in turn. */
-async function study(given: readonly string[], { file, flags, split }: Data, seed: number, kind: string) {
+async function study(given: readonly string[], { file, flags, split, shares }: Data, seed: number, kind: string) {
   const [takesTurns, isProtected] = [kind === 'turns', kind === 'protected'];
   const folder = mkdtempSync(join(scratch, 'study-'));
   const [, task = '', ...columns] = words(flags);
@@ -233,7 +238,8 @@ async function study(given: readonly string[], { file, flags, split }: Data, see
   const dealt = partitionDirichlet(labels, hospitals.length, 0.5, createRandom(seed, 'partition'), 8);
   const joining = hospitals.map((name, at) => {
     const [val, test] = [split.val, split.test].map((all) => validationShare(all, at, hospitals.length));
-    const train = dealt[at]?.map((place) => split.train[place]);
+    const train =
+      shares?.[at]?.filter((row) => split.train.includes(row)) ?? dealt[at]?.map((place) => split.train[place]);
     writeFileSync(join(folder, `${name}.json`), JSON.stringify({ train, val, test, labels: split.labels }));
     return [
       name,
@@ -253,7 +259,7 @@ async function study(given: readonly string[], { file, flags, split }: Data, see
   const { onJoin, hasResumed } = killInTraining('ash');
   const { view, saved } = await runRealStudy({
     folder,
-    takesTurns,
+    takesTurns: takesTurns ? 'cut' : undefined,
     ...(isProtected && { onJoin, padSize: '750MB' }),
     study: [...words(terms), '--labels', split.labels.join(), ...given],
     hospitals: Object.fromEntries(joining),
@@ -304,7 +310,7 @@ print(head);
 print(head.map(() => '---'));
 for (const task of values.tasks.split(','))
   for (const seed of values.seeds.split(',').map(Number)) {
-    const { file, flags, split } = expectDefined(tasks[task], task)(seed);
+    const { file, flags, split, shares } = expectDefined(tasks[task], task)(seed);
     const all = [...split.train, ...split.extra];
     const start = ((seed - 1) * Number(values.rows)) % all.length;
     const train =
@@ -321,7 +327,7 @@ for (const task of values.tasks.split(','))
       const { model, linear, baseline, outcome, seconds, adapter } = ['study', 'protected', 'turns'].includes(command)
         ? await study(
             [...given, ...words(values.with)],
-            { file, flags, split: { ...split, train, val, test } },
+            { file, flags, shares, split: { ...split, train, val, test } },
             seed,
             command,
           )

@@ -20,7 +20,7 @@ async function studyOf(flags: Readonly<Record<string, string>>, takesTurns: bool
   const printed: Record<string, string[]> = {};
   const { saved } = await runRealStudy({
     folder,
-    takesTurns,
+    takesTurns: takesTurns ? 'killed' : undefined,
     study: '--task classification --labels no,yes --model tiny --licence MIT --rounds 2'.split(' '),
     hospitals: Object.fromEntries(hospitals),
     onJoin: (name, child) => {

@@ -8,10 +8,13 @@ import { z } from 'zod';
 import { createSerialQueue } from '../../src-enclave/base/serial-queue.ts';
 import { officeViewSchema } from '../../src-enclave/protocol/study/office.ts';
 import { builtProgram } from './built-programs.ts';
+import { connectionTurns } from './connection-turns.ts';
 import { startServer } from './federation/server-process.ts';
 import { simulatedPolicy } from './federation/study-on-disk.ts';
 
 const resultSchema = z.object({ view: officeViewSchema, saved: z.array(z.string()) });
+
+const isWaiting = (lines: string): boolean => /"hospitals":\[".*"kind":"waiting"/.test(lines);
 
 export type RealStudy = {
   /** All paths are relative to it, and `store` in it is the commands' data folder. */
@@ -21,8 +24,8 @@ export type RealStudy = {
   readonly hospitals: Readonly<Record<string, readonly string[]>>;
   /** Called with each hospital's process. If it is killed, the hospital joins again. */
   readonly onJoin?: (hospital: string, child: ChildProcess) => void;
-  /** If set, one hospital is online at a time. Its process is killed as soon as it waits for another hospital. */
-  readonly takesTurns?: boolean;
+  /** If set, one hospital is online at a time. As soon as it waits for another, its process is killed or its connection is cut. */
+  readonly takesTurns?: 'killed' | 'cut' | undefined;
   /** If set, the study requires one-time pads, and each hospital gets a book of this size in `books/NAME/a`. */
   readonly padSize?: string | undefined;
 };
@@ -49,14 +52,14 @@ export async function runRealStudy({ folder, study, hospitals, onJoin, takesTurn
     let printed = '';
     child.stdout.setEncoding('utf8').on('data', (chunk: string) => {
       printed += chunk;
-      if (hasTurn && /"hospitals":\[".*"kind":"waiting"/.test(chunk)) child.kill('SIGKILL');
+      if (hasTurn && isWaiting(chunk)) child.kill('SIGKILL');
     });
     onStart?.(child);
     const [errors, code] = await Promise.all([text(child.stderr), ended]);
     return { errors, code, printed };
   }
   async function run(args: readonly string[], onStart?: (child: ChildProcess) => void): Promise<unknown> {
-    const { errors, code, printed } = await (takesTurns && args[0] === 'join'
+    const { errors, code, printed } = await (takesTurns === 'killed' && args[0] === 'join'
       ? inTurn(() => start(args, true, onStart))
       : start(args, false, onStart));
     if (code === null && !stop.signal.aborted) return await run(args, onStart);
@@ -87,8 +90,14 @@ export async function runRealStudy({ folder, study, hospitals, onJoin, takesTurn
     more: withPads('--pads', pads),
   });
   try {
-    const where = `--study study --policy policy.json --server ws://127.0.0.1:${server.port}`.split(' ');
-    for (const name of names) await run(['invite', ...where, '--hospital', name, '--out', `${name}.cloister-study`]);
+    const turns = takesTurns === 'cut' ? connectionTurns(server.port, stop.signal) : null;
+    const invite = async (name: string, port: number, file = name): Promise<void> => {
+      const where = `--study study --policy policy.json --server ws://127.0.0.1:${port}`.split(' ');
+      await run(['invite', ...where, '--hospital', name, '--out', `${file}.cloister-study`]);
+    };
+    for (const name of names) await invite(name, (await turns?.open(name)) ?? server.port);
+    // The office connects to the address of its last invitation, and must not take a turn.
+    if (turns) await invite(names[0] ?? '', server.port, 'unused');
     const joined = Object.entries(hospitals).map(([name, flags]) =>
       run(
         [
@@ -101,7 +110,10 @@ export async function runRealStudy({ folder, study, hospitals, onJoin, takesTurn
           ...flags,
           ...withPads('--pad', `books/${name}/a`),
         ],
-        (child) => onJoin?.(name, child),
+        (child) => {
+          child.stdout?.on('data', (lines: string) => isWaiting(lines) && turns?.endTurn(name));
+          onJoin?.(name, child);
+        },
       ),
     );
     const [followed] = await Promise.all([run(['office', 'follow', 'study']), ...joined]);
