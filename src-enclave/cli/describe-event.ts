@@ -3,6 +3,8 @@
 import { passesOverLongTexts } from '../training/linear/tuning-plan.ts';
 import { assertNever } from '../base/expect.ts';
 import { adapterWithTargets } from '../report/adapter-name.ts';
+import { costOfRounds } from '../report/describe-training-mode.ts';
+import { labelSkew, maxSimilarSkew } from '../training/federated/recommend-mode.ts';
 import { choiceSentences } from '../protocol/dp/costly-choices.ts';
 import { costSentence, plannedNoise } from '../protocol/dp/noise-costs.ts';
 import { describePrivacy } from '../report/describe-privacy.ts';
@@ -140,6 +142,11 @@ function describeRecipe({ epochs, headFirst, folds }: RunPlan['training']): stri
   return folds === undefined ? head : `${head}; ${folds}-fold cross-validation`;
 }
 
+function hasSkewedRounds({ federation }: RunPlan): boolean {
+  if (federation?.linear === undefined || federation.together === 'steps') return false;
+  return labelSkew(federation.hospitals.map(({ labelCounts }) => labelCounts)) >= maxSimilarSkew;
+}
+
 function describePlan(plan: RunPlan, isResumed: boolean): string {
   const lines = isResumed ? ['Resuming an earlier run.'] : [];
   const { adapter, data, federation, model } = plan;
@@ -187,6 +194,7 @@ function describePlan(plan: RunPlan, isResumed: boolean): string {
       `Plan     ${plural(federation.hospitals.length, 'hospital', 'hospitals')}, ${plural(federation.rounds, 'round', 'rounds')}${federation.together === 'steps' ? ' of synchronous training' : ''}, partition ${federation.partition}, seed ${plan.seed}`,
     );
   else lines.push(`Plan     ${describeRecipe(plan.training)}, seed ${plan.seed}`);
+  if (hasSkewedRounds(plan)) lines.push(`         ${costOfRounds}`);
   if (!federation && plan.training.headFirst !== undefined)
     lines.push(
       `         the fine-tuned adapter${plan.training.headFirst.words ? ', combined with the word features,' : ''} is kept unless the validation set favours the linear model`,

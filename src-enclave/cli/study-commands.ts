@@ -25,7 +25,7 @@ import { describeTerms } from './describe-terms.ts';
 import { optionalText, readPolicy, requiredText, wholeNumber } from './read-flags.ts';
 import { localRecords } from './local-records.ts';
 import { planStudy } from './study-choices.ts';
-import { describeTrainingMode } from '../report/describe-training-mode.ts';
+import { costOfRounds, describeTrainingMode } from '../report/describe-training-mode.ts';
 import { confirmationCode } from '../protocol/study/key-code.ts';
 import { studyFiles, type InvitationBody, type StudyTerms } from '../protocol/study/study.ts';
 import { noPolicy } from '../protocol/study/unattested.ts';
@@ -92,6 +92,7 @@ export async function makeStudy(path: string, asked: Invocation): Promise<void> 
     },
     [
       ...describeTerms(terms),
+      ...(terms.linear === undefined ? [] : ['', costOfRounds]),
       ...reason,
       ...(differences === null ? [] : ['', inWords(likeSentence(differences), 'en')]),
       ...secureAggregationHint(terms),

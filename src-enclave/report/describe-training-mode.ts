@@ -31,3 +31,7 @@ export function describeTrainingMode(
       return `The hospitals train in rounds, because the network is too slow for synchronous training (${cost}).`;
   }
 }
+
+/** The figure is that of the sample letters in docs/accuracy.md#with-protections. */
+export const costOfRounds =
+  'Training in rounds lost about 10 points of AUROC in a benchmark in which the hospitals’ label frequencies differed widely. If they differ, synchronous training (--together steps) is better.';

@@ -143,6 +143,25 @@ describe('plain lines', () => {
     expect(context.stdout.text).toContain('Resuming an earlier run.');
   });
 
+  it.each([
+    [undefined, [10, 90], true],
+    [undefined, [85, 15], false],
+    ['steps', [10, 90], false],
+  ] as const)(
+    'name the cost of rounds only if label frequencies differ (mode %s, counts %j)',
+    (together, counts, isCostly) => {
+      const hospitals = [[90, 10], [...counts]].map((labelCounts, at) => ({ id: `${at}`, examples: 100, labelCounts }));
+      const linear = { words: true, maxBytes: 1 };
+      const plan = {
+        ...samplePlan,
+        federation: samplePlan.federation && { ...samplePlan.federation, together, hospitals, linear },
+      };
+      expect(
+        describeEvent({ kind: 'started', startedAt: '', resumed: false, plan })?.includes('--together steps'),
+      ).toBe(isCostly);
+    },
+  );
+
   it('describe every adapter and a run without federation', () => {
     const describePlan = (changes: Partial<typeof samplePlan>) =>
       describeEvent({ kind: 'started', startedAt: '', resumed: false, plan: { ...samplePlan, ...changes } });

@@ -35,7 +35,7 @@ const roundTripSeconds = 0.1;
  */
 const maxNetworkSeconds = { alike: 3600, differing: 86_400 } as const;
 /** Label distributions count as similar if `labelSkew` is below this value. */
-const maxSimilarSkew = 0.1;
+export const maxSimilarSkew = 0.1;
 
 /**
  * Returns the share of rows that would have to move for all hospitals to have the same label distribution. It ranges from 0 to nearly 1,

@@ -49,7 +49,8 @@ export const newStudy: Texts<typeof english> = {
   steps: 'Synchrones Training',
   stepsHelp: 'Alle Krankenhäuser sind gleichzeitig online. Am genauesten.',
   rounds: 'Training in Runden',
-  roundsHelp: 'Jedes Krankenhaus trainiert nach eigenem Zeitplan.',
+  roundsHelp:
+    'Jedes Krankenhaus trainiert nach eigenem Zeitplan. Bei stark verschiedenen Label-Häufigkeiten kann das 10 AUROC-Punkte kosten.',
   maxTokensHelp: 'Leer lassen, um Texte vollständig zu lesen.',
   namesHelp: 'Ein Name je Zeile, etwa Universitätsklinikum Köln.',
   names_one: '{{count}} Krankenhaus: {{names}}',

@@ -48,7 +48,8 @@ export const newStudy = defineTexts({
   steps: 'Synchronous training',
   stepsHelp: 'All hospitals are online at the same time. Most accurate.',
   rounds: 'Training in rounds',
-  roundsHelp: 'Each hospital trains on its own schedule.',
+  roundsHelp:
+    'Each hospital trains on its own schedule. If their label frequencies differ widely, this can cost 10 points of AUROC.',
   maxTokensHelp: 'Leave empty to read texts in full.',
   namesHelp: 'One name per line, such as St. Mary’s Hospital.',
   names_one: '{{count}} hospital: {{names}}',
