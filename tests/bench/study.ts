@@ -1,248 +1,148 @@
-// npm run study: how the ways to train together compare, on public medical text sets: LoRA, LoRA with SPF and P-tuning v2, each
-// with all data in one place, together in steps and in rounds, split, and each hospital alone. It can be stopped at any time; the same command goes on,
-// also on another computer: what is known is in OUT/results.jsonl, a line for each run, and the table is written after every run.
-// Usage: npm run study -- DATA_FOLDER [--out docs/study] [--seeds 1,2,3] [--tasks rqe,qtype,ade,symptoms,abstracts,pubmedqa,answers]
-//        [--ways steps,rounds,split] [--partitions dirichlet:0.5,iid] [--methods lora,lora-spf,prefix] [--rounds 3] [--threads N] [--longest 300]
-// Runs that took longer than --longest seconds with the first seed are left out with the others.
-// The task answers is for a model that writes, named by --writer (SmolLM2-135M-Instruct.Q4_1.gguf); without one it is left out.
-// In steps and in one place everything is as `cloister simulate` has it where nobody chooses.
-// DATA_FOLDER holds rqe_train.csv, rqe_test.csv, medquad.jsonl, ade.csv, symptoms.csv, medical_abstracts.csv, pubmedqa.jsonl and splits.json.
+// `npm run study` compares the paper's two methods with local-only, centralised and plain federated training (docs/study/README.md).
+// Usage: npm run study -- DATA_FOLDER [--out docs/study] [--writer MODEL] [--tasks cancer,ade] [--columns plain,split] [--seeds 1] [--threads 1]
+// It skips the runs that OUT/runs.jsonl already has, resumes an interrupted one, and rewrites OUT/table.md after every run.
 
-import { spawn } from 'node:child_process';
-import { appendFileSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { appendFileSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { cpus } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
-import { z } from 'zod';
-import { runEventSchema, type RunEvent } from '../../src-enclave/protocol/results/run-events.ts';
-import { readStudyResults, studyFacts, studyRows, type StudyResult } from './study-results.ts';
-import { studyPage, studyTable } from './study-table.ts';
-import { answersSplit } from './public-sets.ts';
+import { sha256OfJson } from '../../src-enclave/base/digest.ts';
+import { expectDefined } from '../../src-enclave/base/expect.ts';
+import type { Metrics } from '../../src-enclave/protocol/results/run-events.ts';
+import { chooseRows, datasets, readRows } from './comparison/datasets.ts';
+import { measuredRun, type MeasuredRun } from './comparison/measured-run.ts';
+import { columns, readResults, scoresSchema, type Column, type Result } from './comparison/results.ts';
+import { comparisonPage } from './comparison/table.ts';
+
+/** Everything else has its default. The local-only models are part of the plain simulation. */
+const commands: Readonly<Record<Exclude<Column, 'local'>, string>> = {
+  centralised: 'train',
+  plain: 'simulate',
+  shielded: 'simulate --no-local --shielded',
+  'shielded-prefix': 'simulate --no-local --shielded --adapter prefix',
+  split: 'simulate --no-local --method split',
+  'split-spf': 'simulate --no-local --method split --spf 0.5',
+};
+const retiredFlags = ['ways', 'partitions', 'methods', 'rounds', 'longest'];
 
 const { positionals, values } = parseArgs({
   allowPositionals: true,
   options: {
     out: { type: 'string', default: 'docs/study' },
-    seeds: { type: 'string', default: '1,2,3' },
-    tasks: { type: 'string', default: 'rqe,qtype,ade,symptoms,abstracts,pubmedqa,answers' },
-    ways: { type: 'string', default: 'steps,rounds,split' },
-    partitions: { type: 'string', default: 'dirichlet:0.5,iid' },
-    methods: { type: 'string', default: 'lora,lora-spf,prefix' },
-    rounds: { type: 'string', default: '3' },
-    threads: { type: 'string', default: '2' },
-    longest: { type: 'string', default: '300' },
+    seeds: { type: 'string', default: '1' },
+    tasks: { type: 'string', default: 'cancer,abstracts,ade,rqe,symptoms,answers' },
+    columns: { type: 'string', default: columns.join() },
+    threads: { type: 'string', default: '1' },
     writer: { type: 'string' },
+    ...Object.fromEntries(retiredFlags.map((name) => [name, { type: 'string' }] as const)),
   },
 });
-const [dataFolder] = positionals;
-if (dataFolder === undefined) throw new Error('usage: npm run study -- DATA_FOLDER');
-const list = (text: string): readonly string[] => text.split(',').filter((part) => part !== '');
-const { out } = values;
-const work = 'study';
-mkdirSync(out, { recursive: true });
-mkdirSync(join(work, 'runs'), { recursive: true });
+const resultsFile = join(values.out, 'runs.jsonl');
+const work = join(values.out, 'unfinished');
+const say = (line: string): boolean => process.stderr.write(`${line}\n`);
+const writeTable = (): void => writeFileSync(join(values.out, 'table.md'), comparisonPage(readResults(resultsFile)));
 
-type Task = {
-  /** In splits.json. */
-  readonly split: string;
-  /** To train on and to test on, at most: so many that a run takes minutes on two cores. */
-  readonly rows: number;
-  readonly testRows: number;
-  readonly flags: readonly string[];
-};
-const tasks: Readonly<Record<string, Task>> = {
-  rqe: {
-    split: 'rqe',
-    rows: 400,
-    testRows: 300,
-    flags: '--data rqe_train.csv --task pair --text chq --pair faq --label entails'.split(' '),
-  },
-  qtype: {
-    split: 'medquad_qtype',
-    rows: 400,
-    testRows: 300,
-    flags: '--data medquad.jsonl --model minilm-med --task classification --text question --label qtype'.split(' '),
-  },
-  ade: {
-    split: 'ade',
-    rows: 400,
-    testRows: 300,
-    flags: '--data ade.csv --model minilm-med --task classification --text sentence --label adverse'.split(' '),
-  },
-  symptoms: {
-    split: 'symptoms',
-    rows: 400,
-    testRows: 300,
-    flags: '--data symptoms.csv --model minilm-med --task classification --text symptoms --label condition'.split(' '),
-  },
-  abstracts: {
-    split: 'medical_abstracts',
-    rows: 240,
-    testRows: 300,
-    flags:
-      '--data medical_abstracts.csv --model minilm-med --task classification --text medical_abstract --label condition_label'.split(
-        ' ',
-      ),
-  },
-  pubmedqa: {
-    split: 'pubmedqa',
-    rows: 240,
-    testRows: 300,
-    flags: '--data pubmedqa.jsonl --task context --text question --pair context --label decision'.split(' '),
-  },
-  answers: {
-    split: 'answers',
-    rows: 64,
-    testRows: 30,
-    flags: [
-      '--data',
-      'medquad.jsonl',
-      '--model',
-      values.writer ?? '',
-      ...'--task generation --text question --answer answer --max-tokens 96'.split(' '),
-    ],
-  },
-};
-const methods: Readonly<Record<string, readonly string[]>> = {
-  lora: [],
-  'lora-spf': ['--spf', '0.5', '--spf-ranking', 'joint'],
-  prefix: ['--adapter', 'prefix'],
-};
-
-const rowNumbers = z.array(z.int());
-const splitSchema = z.object({
-  train: rowNumbers,
-  val: rowNumbers,
-  test: rowNumbers,
-  labels: z.array(z.string()).optional(),
-  hospitals: z.record(z.string(), z.array(rowNumbers)).optional(),
-});
-const jsonOf = (path: string): unknown => JSON.parse(readFileSync(path, 'utf8'));
-const splits = {
-  ...z.record(z.string(), z.unknown()).parse(jsonOf(join(dataFolder, 'splits.json'))),
-  answers: answersSplit(dataFolder),
-};
-/** In rounds, a hospital with a hundred rows or fewer needs small batches to take enough steps. */
-const batchInRounds = '4';
-const validationRows = 16;
-
-/** As many rows, evenly taken from all. */
-function thinned(all: readonly number[], most: number): readonly number[] {
-  const step = Math.max(1, all.length / most);
-  return all.filter((_, index) => Math.floor(index / step) !== Math.floor((index - 1) / step));
+function chosenNames<Name extends string>(flag: 'tasks' | 'columns', known: readonly Name[]): readonly Name[] {
+  const asked = values[flag].split(',').filter((name) => name !== '');
+  return asked.map((name) => {
+    const found = known.find((one) => one === name);
+    if (found === undefined) throw new Error(`--${flag} takes ${known.join(', ')}, but not ${name}.`);
+    return found;
+  });
 }
 
-/** The split of a task as a file of our format. */
-function splitFile({ split, rows: mostRows, testRows }: Task): string {
-  const { hospitals = {}, train, val, test, labels } = splitSchema.parse(new Map(Object.entries(splits)).get(split));
-  const kept = thinned(train, mostRows);
-  const parts = Object.entries(hospitals).map(([name, shares]) => [
-    name.replace('_', ':'),
-    shares.map((rows) => rows.filter((row) => kept.includes(row))),
-  ]);
-  const file = join(work, `${split}.split.json`);
+/** Writes the chosen rows and their split, and returns the flags that train on them. */
+function prepare(dataFolder: string, name: string) {
+  const dataset = expectDefined(datasets[name], name);
+  const { train, validation, test } = chooseRows(readRows(dataFolder, dataset), dataset);
+  const all = [...train, ...validation, ...test];
+  const rows = sha256OfJson(all).slice(0, 8);
+  if (readResults(resultsFile).some((result) => result.dataset === name && result.rows !== rows))
+    throw new Error(`${resultsFile} has results for other rows of ${dataset.file}. Choose another folder with --out.`);
+  const [data, split] = [join(work, `${name}.jsonl`), join(work, `${name}.split.json`)];
+  const places = [...all.keys()];
+  writeFileSync(data, all.map((row) => `${JSON.stringify(row)}\n`).join(''));
   writeFileSync(
-    file,
-    JSON.stringify({
-      ...(labels === undefined ? {} : { labels }),
-      train: kept,
-      val: thinned(val, validationRows),
-      test: thinned(test, testRows),
-      hospitals: Object.fromEntries(parts),
-    }),
+    split,
+    JSON.stringify({ train: places.splice(0, train.length), val: places.splice(0, validation.length), test: places }),
   );
-  return file;
+  const { task } = dataset;
+  const model = task === 'generation' ? expectDefined(values.writer, '--writer') : 'minilm-clinical';
+  const settings = { data, split, task, ...dataset.columns, model, threads: values.threads };
+  return { dataset: name, rows, flags: Object.entries(settings).flatMap(([flag, value]) => [`--${flag}`, value]) };
 }
 
-const resultsFile = join(out, 'results.jsonl');
-const known = new Map(
-  (existsSync(resultsFile) ? readStudyResults(resultsFile) : []).map((result) => [result.name, result]),
-);
-
-async function cloister(args: readonly string[]): Promise<number | null> {
-  const main = join(import.meta.dirname, 'cloister-here.ts');
-  const child = spawn(process.execPath, [main, ...args], { stdio: ['ignore', 'ignore', 'inherit'] });
-  return await new Promise((resolve) => child.on('close', resolve));
+function figures(metrics: Metrics, cpuSeconds: number | undefined) {
+  return {
+    test: scoresSchema.parse(metrics),
+    linearStage: scoresSchema.optional().parse(metrics.linearStage),
+    baseline: scoresSchema.optional().parse(metrics.baseline),
+    fineTuning: metrics.fineTuning,
+    cpuSeconds: cpuSeconds === undefined ? null : Math.round(cpuSeconds),
+  };
 }
 
-function eventsOf(folder: string): readonly RunEvent[] {
-  const lines = readFileSync(join(folder, 'metrics.jsonl'), 'utf8').trimEnd().split('\n');
-  return lines.map((line) => runEventSchema.parse(JSON.parse(line)));
-}
-
-/** Does a run, or goes on with it where it was interrupted, unless its result is known. */
-async function run(name: string, args: readonly string[]): Promise<void> {
-  if (known.has(name)) return;
-  const folder = join(work, 'runs', name.replaceAll(/[ :]/g, '-'));
-  const since = performance.now();
-  const isContinued = existsSync(folder) && (await cloister(['simulate', '--out', folder, '--resume'])) === 0;
-  if (!isContinued) {
-    rmSync(folder, { recursive: true, force: true });
-    const code = await cloister(['simulate', ...args, '--out', folder]);
-    if (code !== 0) throw new Error(`${name} ended with exit code ${code}; start the same command to go on`);
-  }
-  const events = eventsOf(folder);
-  const last = events.at(-1);
-  if (last?.kind !== 'result') throw new Error(`${name} left no result`);
-  const result: StudyResult = {
-    name,
-    ...(last.centralised ? { centralised: last.centralised } : {}),
-    ...(last.federated ? { federated: last.federated } : {}),
-    ...(last.localOnly ? { localOnly: last.localOnly } : {}),
-    bytesUp: events.reduce((sum, event) => sum + (event.kind === 'contribution' ? event.bytesUp : 0), 0),
-    seconds: Math.round((performance.now() - since) / 1000),
-    machine: `${cpus()[0]?.model.trim() ?? 'unknown processor'}, ${cpus().length} cores`,
+function resultsOf(
+  run: Pick<Result, 'dataset' | 'column' | 'seed' | 'rows'>,
+  { events, cpu }: MeasuredRun,
+): readonly Result[] {
+  const { plan } = expectDefined(
+    events.find((event) => event.kind === 'started'),
+    'plan',
+  );
+  const { federated, test, localOnly } = expectDefined(
+    events.find((event) => event.kind === 'result'),
+    'result',
+  );
+  const rounds = events.filter((event) => event.kind === 'round');
+  const main: Result = {
+    ...run,
+    model: plan.model.name,
+    ...figures(expectDefined(federated ?? test, 'test metrics'), cpu?.main),
+    bytes: rounds.reduce((sum, { bytesUp = 0, bytesDown = 0 }) => sum + bytesUp + bytesDown, 0),
+    machine: cpus()[0]?.model.trim() ?? 'unknown processor',
     date: new Date().toISOString().slice(0, 10),
   };
-  known.set(name, result);
-  appendFileSync(resultsFile, `${JSON.stringify(result)}\n`);
-  process.stdout.write(`${name}: ${result.seconds} s\n`);
-  write();
+  return localOnly ? [main, { ...main, column: 'local', ...figures(localOnly, cpu?.local), bytes: 0 }] : [main];
 }
 
-const [seeds, partitions, ways] = [list(values.seeds), list(values.partitions), list(values.ways)];
-/** Answers that are written have no labels that hospitals could differ in. */
-const partitionsOf = (task: string): readonly string[] => (task === 'answers' ? ['iid'] : partitions);
-const rows = list(values.tasks)
-  .filter((task) => task !== 'answers' || values.writer !== undefined)
-  .flatMap((task) =>
-    partitionsOf(task).flatMap((partition) => list(values.methods).map((method) => ({ task, partition, method }))),
-  );
-type Row = (typeof rows)[number];
-const nameOf = ({ task, partition, method }: Row, seed: string): string => `${task} ${partition} ${method} ${seed}`;
-const splitNameOf = (row: Row, seed: string): string => `${nameOf(row, seed)} split`;
-const stepsNameOf = (row: Row, seed: string): string => `${nameOf(row, seed)} steps`;
-
-function write(): void {
-  const results = [...known.values()];
-  const [found, facts] = [studyRows(results), studyFacts(results)];
-  writeFileSync(join(out, 'table.md'), studyTable(found, facts));
-  writeFileSync(join(out, 'table.html'), studyPage(found, facts));
+async function measure(
+  { dataset, rows, flags }: ReturnType<typeof prepare>,
+  column: keyof typeof commands,
+  seed: number,
+): Promise<void> {
+  const isSame = (result: Result): boolean =>
+    result.dataset === dataset && result.column === column && result.seed === seed;
+  if (readResults(resultsFile).some(isSame)) return;
+  say(`Running ${dataset}, ${column}, seed ${seed}.`);
+  const folder = join(work, `${dataset}-${column}-${seed}`);
+  const run = await measuredRun([...commands[column].split(' '), ...flags, '--seed', String(seed)], folder);
+  const results = resultsOf({ dataset, column, seed, rows }, run);
+  appendFileSync(resultsFile, results.map((result) => `${JSON.stringify(result)}\n`).join(''));
+  writeTable();
+  rmSync(folder, { recursive: true });
 }
 
-function isWorthwhile(name: typeof nameOf, row: Row, seed: string): boolean {
-  const [first = seed] = seeds;
-  return seed === first || (known.get(name(row, first))?.seconds ?? 0) <= Number(values.longest);
+async function compare(dataFolder: string | undefined): Promise<void> {
+  if (dataFolder === undefined) throw new Error('Usage: npm run study -- DATA_FOLDER. See docs/study/README.md.');
+  for (const name of retiredFlags)
+    if (name in values) say(`--${name} has no effect any more. Choose runs with --tasks and --columns.`);
+  const asked = chosenNames('tasks', Object.keys(datasets));
+  const wanted = chosenNames('columns', columns).map((column) => (column === 'local' ? 'plain' : column));
+  const tasks = asked.filter((name) => datasets[name]?.task !== 'generation' || values.writer !== undefined);
+  if (tasks.length < asked.length) say('The generative row is skipped, because --writer does not name a model.');
+  mkdirSync(work, { recursive: true });
+  // All files are checked before the first run, which may take hours.
+  const prepared = tasks.map((name) => prepare(dataFolder, name));
+  for (const seed of values.seeds.split(',').map(Number))
+    for (const dataset of prepared) for (const column of wanted) await measure(dataset, column, seed);
+  writeTable();
+  process.stdout.write(comparisonPage(readResults(resultsFile)));
 }
 
-// Of what is known already, also from elsewhere.
-write();
-for (const seed of seeds) {
-  for (const row of rows) {
-    const [task, method] = [tasks[row.task], methods[row.method]];
-    if (task === undefined) throw new Error(`--tasks knows ${Object.keys(tasks).join(', ')}`);
-    if (method === undefined) throw new Error(`--methods knows ${Object.keys(methods).join(', ')}`);
-    const data = task.flags.map((flag) => (/^\w+\.(csv|jsonl)$/.test(flag) ? join(dataFolder, flag) : flag));
-    const common = [...data, '--split', splitFile(task), '--seed', seed, '--threads', values.threads];
-    const flags = [...common, '--partition', row.partition, ...method];
-    const inRounds = [...flags, '--batch', batchInRounds, '--rounds', values.rounds];
-    const isFirst = row.partition === partitionsOf(row.task)[0];
-    const inSteps = [...flags, '--together', 'steps', '--no-local', ...(isFirst ? ['--compare'] : [])];
-    if (ways.includes('steps') && isWorthwhile(stepsNameOf, row, seed)) await run(stepsNameOf(row, seed), inSteps);
-    if (ways.includes('rounds') && isWorthwhile(nameOf, row, seed)) await run(nameOf(row, seed), inRounds);
-    if (ways.includes('split') && isWorthwhile(splitNameOf, row, seed))
-      await run(splitNameOf(row, seed), [...inRounds, '--method', 'split', '--no-local']);
-  }
+try {
+  await compare(positionals[0]);
+} catch (error) {
+  say(error instanceof Error ? error.message : String(error));
+  process.exitCode = 1;
 }
-write();
-process.stdout.write(readFileSync(join(out, 'table.md'), 'utf8'));

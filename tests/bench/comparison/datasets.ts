@@ -1,0 +1,137 @@
+// The public datasets of the comparison, and the rows that it takes from each. Rows are chosen by a hash of their content, so the choice
+// does not depend on the order of a file and nobody picks it.
+
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { parse } from 'csv-parse/sync';
+import { z } from 'zod';
+import { sha256OfJson } from '../../../src-enclave/base/digest.ts';
+import { groupBy } from '../../../src-enclave/base/group-by.ts';
+import type { Task } from '../../../src-enclave/protocol/tasks/index.ts';
+
+type Part = 'train' | 'validation' | 'test';
+type Row = Readonly<Record<string, string>>;
+
+export type Dataset = {
+  readonly title: string;
+  readonly file: string;
+  readonly task: Task;
+  /** The file's column for each flag of `cloister simulate`. */
+  readonly columns: { readonly text: string } & Row;
+  /** Only one row is taken for each value of this column, so that the rows are independent. The default is the text. */
+  readonly group?: string;
+  /** The column that holds the publisher's own split. */
+  readonly part?: string;
+  readonly sizes: Readonly<Record<Part, number>>;
+  readonly isEligible?: (row: Row) => boolean;
+};
+
+const shortTexts = { train: 400, validation: 100, test: 600 };
+const longTexts = { train: 240, validation: 60, test: 300 };
+
+export const datasets: Readonly<Record<string, Dataset>> = {
+  cancer: {
+    title: 'CodiEsp cancer',
+    file: 'codiesp-en.jsonl',
+    task: 'classification',
+    columns: { text: 'text', label: 'label' },
+    part: 'part',
+    sizes: { train: 500, validation: 250, test: 250 },
+  },
+  abstracts: {
+    title: 'Medical Abstracts',
+    file: 'medical_abstracts.csv',
+    task: 'classification',
+    columns: { text: 'medical_abstract', label: 'condition_label' },
+    sizes: longTexts,
+  },
+  ade: {
+    title: 'Adverse drug effects',
+    file: 'ade.csv',
+    task: 'classification',
+    columns: { text: 'sentence', label: 'adverse' },
+    group: 'pmid',
+    sizes: shortTexts,
+  },
+  rqe: {
+    title: 'RQE question pairs',
+    file: 'rqe_train.csv',
+    task: 'pair',
+    columns: { text: 'chq', pair: 'faq', label: 'entails' },
+    sizes: shortTexts,
+  },
+  symptoms: {
+    title: 'Symptom2Disease',
+    file: 'symptoms.csv',
+    task: 'classification',
+    columns: { text: 'symptoms', label: 'condition' },
+    sizes: shortTexts,
+  },
+  qtype: {
+    title: 'MedQuAD question types',
+    file: 'medquad.jsonl',
+    task: 'classification',
+    columns: { text: 'question', label: 'qtype' },
+    group: 'focus',
+    sizes: shortTexts,
+  },
+  pubmedqa: {
+    title: 'PubMedQA',
+    file: 'pubmedqa.jsonl',
+    task: 'context',
+    columns: { text: 'question', pair: 'context', label: 'decision' },
+    sizes: longTexts,
+  },
+  answers: {
+    title: 'MedQuAD answers',
+    file: 'medquad.jsonl',
+    task: 'generation',
+    columns: { text: 'question', answer: 'answer' },
+    group: 'focus',
+    sizes: { train: 120, validation: 16, test: 40 },
+    isEligible: ({ answer = '' }) => answer.length <= 120,
+  },
+};
+
+/** @throws Error if a row lacks a column that the dataset needs. */
+export function readRows(folder: string, { file, columns, group, part }: Dataset): readonly Row[] {
+  const content = readFileSync(join(folder, file), 'utf8');
+  const rows: unknown = file.endsWith('.csv')
+    ? parse(content, { columns: true, bom: true })
+    : JSON.parse(`[${content.trim().replaceAll('\n', ',')}]`);
+  const needed = [...Object.values(columns), group ?? [], part ?? []].flat();
+  const read = z.array(z.object(Object.fromEntries(needed.map((name) => [name, z.string().trim()])))).safeParse(rows);
+  if (!read.success) throw new Error(`Every row of ${file} needs text in the columns ${needed.join(', ')}.`);
+  return read.data;
+}
+
+const firstOfEach = (groups: Iterable<readonly Row[]>): readonly Row[] =>
+  [...groups].flatMap((rows) => rows.slice(0, 1));
+
+/** Keeps one row for each input, and none for an input that occurs with different targets. */
+function distinct(rows: readonly Row[], { text, pair = text, label, answer }: Dataset['columns']): readonly Row[] {
+  const byInput = [...groupBy(rows, (row) => JSON.stringify([row[text], row[pair]])).values()];
+  return firstOfEach(byInput.filter((same) => groupBy(same, (row) => row[label ?? answer ?? '']).size === 1));
+}
+
+function byHash(rows: readonly Row[], keyOf: (row: Row) => unknown = (row) => row): Row[] {
+  return rows
+    .map((row) => ({ row, hash: sha256OfJson(keyOf(row)) }))
+    .toSorted((a, b) => (a.hash < b.hash ? -1 : 1))
+    .map(({ row }) => row);
+}
+
+/** Fills the test, validation and training sets in turn, in the order of the groups' hashes. @throws Error if rows run out. */
+export function chooseRows(all: readonly Row[], dataset: Dataset): Readonly<Record<Part, readonly Row[]>> {
+  const { file, columns, group = columns.text, part: published, sizes, isEligible = () => true } = dataset;
+  const groupOf = (row: Row): string | undefined => row[group];
+  const candidates = distinct(byHash(all.filter(isEligible)), columns);
+  const unused = byHash(firstOfEach(groupBy(candidates, groupOf).values()), groupOf);
+  const take = (part: Part): readonly Row[] => {
+    const pool = published === undefined ? unused : all.filter((row) => row[published] === part);
+    if (pool.length < sizes[part])
+      throw new Error(`${file} has only ${pool.length} of ${sizes[part]} rows for the ${part} set.`);
+    return pool.splice(0, sizes[part]);
+  };
+  return { test: take('test'), validation: take('validation'), train: take('train') };
+}
