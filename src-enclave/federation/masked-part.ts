@@ -5,7 +5,6 @@
 
 import { createHmac } from 'node:crypto';
 import { z } from 'zod';
-import { sumOf } from '../base/sums.ts';
 import { sha256Hex, sha256OfJson } from '../base/digest.ts';
 import { expectDefined } from '../base/expect.ts';
 import { Failure } from '../base/failure.ts';
@@ -17,15 +16,21 @@ import { flatParameters, layOutParameters, type ParameterLayout } from '../engin
 import { bytesOf } from '../model/weights/float-buffer.ts';
 import { secretDraws } from '../privacy/noise.ts';
 import { allowsMembers, noiseShare, sumRule, type SumRule, type SumTerms } from '../protocol/study/contributors.ts';
-import { maxHeadRows } from '../protocol/study/study.ts';
 import { minHospitalsInSum, isSecure } from '../protocol/wire/aggregation-rule.ts';
 import { encodeFrame, type Sender } from '../protocol/wire/federation-messages.ts';
-import { minRowsInSum, type Member, type Membership, type StepSum } from '../protocol/wire/masked-steps.ts';
+import {
+  minOtherRowsInSum,
+  minRowsInSum,
+  type Member,
+  type Membership,
+  type StepSum,
+} from '../protocol/wire/masked-steps.ts';
 import { StepMasks } from '../secagg/step-masks.ts';
 import { noisyWords, wordsOfMean } from '../secagg/step-words.ts';
 import type { Draw, Sampling } from '../training/federated/step-gradients.ts';
 import { adapterHash } from './adapter-hash.ts';
 import type { MessageOf } from './common-coordinator.ts';
+import { takenRows } from './step-rows.ts';
 import { sumTensor, tensorOf } from './sum-tensor.ts';
 import type { ExpectedShapes } from './tensor-checks.ts';
 
@@ -59,12 +64,19 @@ export type MaskingOptions = SumRule & {
   readonly noise: DistributedDpSgd | null;
   /** True if the server is not attested. Every hospital then contributes rows to every step. */
   readonly isUnattested?: boolean;
+  /** The minimum number of a step's rows outside any one hospital. Null for the terms of earlier releases, which have none. */
+  readonly minOtherRows?: number | null;
+  /** Called for each request with the row counts that its members have authenticated. */
+  readonly onMemberRows?: ((rows: ReadonlyMap<string, number>) => void) | undefined;
 };
 
 /** Returns the options for secure aggregation, or undefined if the study does not use it. */
 export function maskingOf(
   terms: SumTerms,
-  { membership, noise }: { readonly membership?: Membership | undefined; readonly noise: DistributedDpSgd | null },
+  {
+    membership,
+    ...own
+  }: Pick<MaskingOptions, 'noise' | 'minOtherRows' | 'onMemberRows'> & { readonly membership?: Membership | undefined },
 ): MaskingOptions | undefined {
   const { aggregation, hospitals } = terms;
   if (!isSecure(aggregation)) return undefined;
@@ -73,7 +85,7 @@ export function maskingOf(
     membership: expectDefined(membership, 'membership'),
     hospitals,
     mostRows: aggregation.mostRows,
-    noise,
+    ...own,
     isUnattested: terms.unattested !== undefined,
   };
 }
@@ -173,8 +185,9 @@ export class MaskedPart {
     // Cap the row counts, because a hospital that claims more rows than the terms allow would shrink the others' share of each batch.
     const { mostRows = Infinity } = this.#options;
     const rows = checkedRows(this.#masks, members, this.#options).map((claimed) => Math.min(claimed, mostRows));
-    // `name` hashes everything that the response depends on. It excludes the keys, so it is the same after a restart.
     const ids = members.map(({ id }) => id);
+    this.#options.onMemberRows?.(new Map(ids.map((id, at) => [id, rows[at] ?? 0])));
+    // `name` hashes everything that the response depends on. It excludes the keys, so it is the same after a restart.
     const name = sha256OfJson([
       part,
       batch,
@@ -216,11 +229,11 @@ export class MaskedPart {
   }
 
   #work(question: Question, { name, place, rows }: Asked): Work {
-    const { noise, hospitals, membership, isUnattested } = this.#options;
-    const { part, batch, labelWeights, labelOffsets, isHeadOnly, sum } = question;
+    const { noise, hospitals, membership, isUnattested, minOtherRows = minOtherRowsInSum } = this.#options;
+    const { batch, labelWeights, labelOffsets, isHeadOnly, sum } = question;
     if (noise !== null) return this.#dpSgdWork(question, name, noise);
-    // Rows are selected deterministically only if the sum includes all hospitals of the study. For any other set they are sampled secretly
-    // for each request, so that subtracting two sums isolates no hospital.
+    // Steps move through shuffled epochs only if the sum includes all hospitals of the study. For any other set, rows are sampled again
+    // for each request, so that subtracting two sums isolates no hospital. The hospital's secret enters both (step-gradients.ts).
     const isOfAll = sum.members.length === hospitals.length && sum.members.every(({ id }) => hospitals.includes(id));
     // Row counts are randomised if the study has a linear stage, because that stage may already have revealed the exact total of a
     // different set of hospitals.
@@ -238,7 +251,7 @@ export class MaskedPart {
         ...passagesIn(question),
       ]);
     const always = isUnattested ? rows.length : minHospitalsInSum;
-    const { weight, ...taken } = takenRows({ part, batch, isHeadOnly }, { place, rows, own: this.#own.rows }, always);
+    const { weight, ...taken } = takenRows(question, { place, rows, own: this.#own.rows }, { always, minOtherRows });
     return {
       draw: taken.count === 0 ? null : { kind: 'rows', order, ...taken },
       wordsOf: (gradient, loss) => wordsOfMean({ gradient, loss }, weight),
@@ -297,27 +310,3 @@ type Work = {
   /** Returns the integers to mask, or null if this DP-SGD step was already used for a different request. */
   readonly wordsOf: (gradient: Float32Array, loss: number) => Uint32Array | Promise<Uint32Array | null>;
 };
-
-/**
- * Returns the range of rows that a hospital uses in a step, and the weight of their mean gradient. All hospitals move through their rows at
- * the same relative pace, so a step resembles a batch of the pooled data. A hospital uses at most about half of its rows, because a
- * contribution that is identical in two sums would cancel in their difference and expose the rest.
- * @param always This many of the largest hospitals contribute rows to every step, even if one of them dwarfs the others.
- */
-function takenRows(
-  { part, batch, isHeadOnly }: Pick<Question, 'part' | 'batch' | 'isHeadOnly'>,
-  { place, rows, own }: Omit<Asked, 'name'> & { readonly own: number },
-  always: number,
-): { readonly from: number; readonly count: number; readonly pace: number; readonly weight: number } {
-  const shareOf = (some: readonly number[]): number => sumOf(some) / sumOf(rows);
-  const share = shareOf(rows.slice(place, place + 1));
-  const half = Math.ceil(own / 2);
-  const isLarge = rows.filter((count, at) => (count - (rows[place] ?? 0) || place - at) > 0).length < always;
-  const pace = Math.min(half, isHeadOnly ? maxHeadRows : Math.max(batch * share, isLarge ? 1 : 0));
-  // Stagger the hospitals' turns, so that all steps have a similar number of rows.
-  const ahead = batch * shareOf(rows.slice(0, place));
-  const begun = isHeadOnly ? 0 : part * pace + (ahead % 1);
-  const from = Math.floor(begun);
-  const count = Math.floor(begun + pace) - from;
-  return { from, count, pace, weight: (share * count) / pace };
-}

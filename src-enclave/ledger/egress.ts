@@ -43,7 +43,16 @@ export function egressEvent(study: string, now: CountedBytes, before: CountedByt
 const sentAs = { clear: 'by-name', 'secure-sum': 'masked', sealed: 'sealed' } as const;
 
 function disclosureEvent(study: string, disclosure: LoggedDisclosure): AuditEvent {
-  const { kind, protection, readers, minContributors, coveredByEpsilon, round, topic } = disclosure;
+  const { kind, protection, readers, minContributors, coveredByEpsilon, round, topic, responses } = disclosure;
+  if (responses !== undefined)
+    return {
+      action: 'responses.counted',
+      role: 'system',
+      outcome: 'done',
+      study,
+      ids: { kind },
+      counts: { responses },
+    };
   return {
     action: topic === undefined ? 'contribution.sent' : 'counts.sent',
     role: 'system',

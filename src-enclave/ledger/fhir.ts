@@ -91,6 +91,7 @@ const meanings: Readonly<Record<AuditAction, readonly [Category, Crud]>> = {
   'privacy.spent': ['activity', 'E'],
   'contribution.sent': ['export', 'E'],
   'counts.sent': ['export', 'R'],
+  'responses.counted': ['export', 'E'],
   'model.received': ['import', 'C'],
   'adapter.exported': ['export', 'R'],
   'adapter.continued': ['activity', 'R'],

@@ -5,7 +5,7 @@
 import type { NamedTensors } from '../base/named-tensors.ts';
 import { flatParameters, splitParameters, type ParameterLayout } from '../engine/parameter-layout.ts';
 import type { MessageOf } from '../federation/common-coordinator.ts';
-import { maskingOf, stepsCharged, type DistributedDpSgd } from '../federation/masked-part.ts';
+import { maskingOf, stepsCharged, type DistributedDpSgd, type MaskingOptions } from '../federation/masked-part.ts';
 import type { ParticipantOptions, Train } from '../federation/participant.ts';
 import type { Stepping } from '../federation/step-part.ts';
 import { Failure } from '../base/failure.ts';
@@ -44,7 +44,9 @@ export type Site = Pick<
 /** A finished step. `step` and `steps` count within the round; `before` and `ahead` are the steps of earlier and later rounds. */
 export type AnsweredStep = TimedStep & Readonly<Record<'round' | 'before' | 'ahead', number>>;
 
-type StepHost<Event> = {
+type StepHost<Event> = Pick<MaskingOptions, 'minOtherRows' | 'onMemberRows'> & {
+  /** The secret that rows are sampled with. Without it they follow from the seed alone, as in a simulation. */
+  readonly samplingSecret?: string | undefined;
   readonly session: () => ModelSession;
   /** Returns the model before any training. It is given if the head is fitted first. */
   readonly frozen: (() => Promise<FrozenModel>) | undefined;
@@ -91,12 +93,23 @@ const sumsOf = <Event>(site: Site, host: SiteHost<Event>) =>
 export function stepTrainer<Event>(site: Site, host: StepHost<Event>): Stepping<Event> {
   const { texts, numbers, noise } = site;
   const stream = site.hospitals.indexOf(site.name);
-  const gradients = new StepGradients({ texts, seed: numbers.seed, stream, frozen: host.frozen });
+  const gradients = new StepGradients({
+    texts,
+    seed: numbers.seed,
+    stream,
+    frozen: host.frozen,
+    secret: host.samplingSecret,
+  });
   const windows = windowCount(texts);
   const minBatch = Math.min(host.minRows, texts.length);
   return {
     rows: texts.length,
-    masking: maskingOf(site, { membership: host.membership, noise: noise && { ...noise, journal: host.journal } }),
+    masking: maskingOf(site, {
+      membership: host.membership,
+      minOtherRows: host.minOtherRows ?? null,
+      onMemberRows: host.onMemberRows,
+      noise: noise && { ...noise, journal: host.journal },
+    }),
     ...(host.sendsLabelCounts && { labels: countLabels(texts, site.classes) }),
     linear: sumsOf(site, host),
     answer: async function* (question, signal) {

@@ -5,11 +5,12 @@ import { sumBy } from '../base/sums.ts';
 import { termKinds } from '../model/heads/word-head.ts';
 import { padUseOf } from '../protocol/study/pad-use.ts';
 import type { StudyTerms } from '../protocol/study/study.ts';
-import { hasLabelSets, specOf } from '../protocol/tasks/index.ts';
+import { hasLabelSets } from '../protocol/tasks/index.ts';
 import { linearParts, linearStageIn, type LinearTerms } from '../protocol/wire/linear-sums.ts';
 import { settings } from '../training/linear/fit-parts.ts';
 import { maxTerms } from '../training/linear/fit-vocabulary.ts';
 import { binCount, bucketCount, folds, termsInBucket } from '../training/linear/sums.ts';
+import { maxSteps } from './response-limits.ts';
 
 const valueBytes = 4;
 /** An allowance for the counts of a study's results, and for three connections, each of which discards up to 4 MiB. */
@@ -43,23 +44,6 @@ function linearBytes(terms: StudyTerms, { words: hasWords, maxBytes }: LinearTer
   const received = (rounds + 1) * (valueBytes * wordModels + 5 * adapterBytes);
   const smallSums = maxSums * (messageBytes(terms) + 100 * outputs) + 4 * valueBytes * binCount * outputs;
   return valueBytes * weights * (folds + 1) * outputs + Math.max(sent, received) + (rounds + 1) * smallSums;
-}
-
-/** Returns an upper bound for the steps of synchronous training on at most `rows` rows, with every restart and extension. */
-function maxSteps(terms: StudyTerms, rows: number): number {
-  const { recipe, rounds, steps } = terms;
-  if (steps === undefined) return 0;
-  if (recipe.dpSgd !== undefined) return recipe.dpSgd.steps;
-  const { enoughSteps, maxEpochs } = specOf(recipe.task).defaults;
-  const isLengthOpen = steps.fitted.includes('epochs');
-  const minBatch = steps.fitted.includes('batch') ? Math.min(recipe.batch, 2 * steps.leastRows) : recipe.batch;
-  // Smaller batches and more epochs are chosen only while there are too few steps, and each such change at most doubles them.
-  const adapted = Math.max(steps.passes, isLengthOpen ? maxEpochs : 0) * Math.ceil(rows / minBatch);
-  const planned = Math.max(steps.passes * Math.ceil(rows / recipe.batch), Math.min(2 * enoughSteps, adapted));
-  const tuningRounds = Math.max(1, linearStageIn(terms) ? rounds - 1 : rounds);
-  // A restart repeats at most the first round, and the last round can be doubled.
-  const repeated = (steps.restarts ?? 0) + (isLengthOpen && rounds > 1 ? 1 : 0);
-  return (steps.head?.steps ?? 0) + rounds + (tuningRounds + repeated) * Math.ceil(planned / tuningRounds);
 }
 
 /**

@@ -8,6 +8,7 @@ import type { TrainOptions } from '../protocol/options/run-options.ts';
 import type { HeadSteps, RunPlan, TrainingNumber, Method } from '../protocol/results/run-events.ts';
 import type { StudyRecipe } from '../protocol/study/study.ts';
 import type { LinearTerms } from '../protocol/wire/linear-sums.ts';
+import type { minOtherRowsInSum } from '../protocol/wire/masked-steps.ts';
 import type { Aggregation } from '../protocol/wire/aggregation-rule.ts';
 
 /** The settings of synchronous training (FedSGD). */
@@ -26,6 +27,8 @@ export type StepsRecipe = {
    * fallback. Null if there is no such stage.
    */
   readonly linear: LinearTerms | null;
+  /** The minimum number of a secure sum's rows outside any one hospital. */
+  readonly minOtherRows?: typeof minOtherRowsInSum;
 };
 
 export type FederationRecipe = {

@@ -10,6 +10,7 @@ import type { TrainingNumber } from '../protocol/results/run-events.ts';
 import { supports } from '../protocol/tasks/index.ts';
 import { isRobust, isSecure } from '../protocol/wire/aggregation-rule.ts';
 import { recipeRevision as revision, type LinearTerms, type Revised } from '../protocol/wire/linear-sums.ts';
+import { minOtherRowsInSum } from '../protocol/wire/masked-steps.ts';
 import { fittingBatch, meanSteps } from '../training/batching/fitting-batch.ts';
 import { dpPasses, dpRecipe } from '../training/dp/dp-recipe.ts';
 import { proposeTogether, type Proposal } from '../training/federated/recommend-mode.ts';
@@ -223,8 +224,13 @@ function inSteps(recipe: Recipe, federation: FederationOptions, inputs: Inputs):
   const [rounds, { aggregation }] = [linear?.isFinal ? 1 : federation.rounds, federation];
   // A collapse is detected by comparing the loss with what the label counts alone would give.
   const restarts = recipe.restarts && supports(task, 'restarts') ? recipe.restarts : null;
+  const stages = {
+    head,
+    linear,
+    ...(isSecure(aggregation) && !isPrivate && ({ minOtherRows: minOtherRowsInSum } as const)),
+  };
   if (data === null) {
-    const steps = { head, linear, fitted: open, isLengthOpen: open.includes('epochs') };
+    const steps = { ...stages, fitted: open, isLengthOpen: open.includes('epochs') };
     return { ...recipe, restarts, federation: { rounds, aggregation, steps } };
   }
   const isLong = head !== null && data.isLong;
@@ -246,7 +252,7 @@ function inSteps(recipe: Recipe, federation: FederationOptions, inputs: Inputs):
     learningRate: recipe.learningRate * rateShare,
     headLearningRate: recipe.headLearningRate * rateShare,
     restarts,
-    federation: { rounds, aggregation, steps: { head, linear, fitted: [], isLengthOpen } },
+    federation: { rounds, aggregation, steps: { ...stages, fitted: [], isLengthOpen } },
   };
 }
 

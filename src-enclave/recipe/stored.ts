@@ -42,6 +42,7 @@ export function plannedFederation({ federation, split }: Recipe) {
     aggregation,
     ...(steps && { together: 'steps' as const }),
     ...(steps?.head && { headSteps: steps.head }),
+    ...(steps?.minOtherRows && { minOtherRows: steps.minOtherRows }),
     ...(linear && { linear }),
     ...(split && { split }),
   };
@@ -70,6 +71,7 @@ export function recipeOfRun({ data, training, privacy, federation }: RunPlan, op
     isLengthOpen: training.isLengthOpen === true,
     head: federation?.headSteps ?? null,
     linear: federation?.linear ?? null,
+    ...(federation?.minOtherRows && { minOtherRows: federation.minOtherRows }),
   };
   return {
     ...statedSettings(options),
@@ -117,6 +119,7 @@ export function termsOfRecipe(recipe: Recipe, definition: ModelDefinition): Reci
     ...terms,
     steps: {
       leastRows: minRowsPerHospital,
+      ...(steps.minOtherRows && { minOtherRows: steps.minOtherRows }),
       passes,
       fitted: [...length, ...steps.fitted],
       ...(restarts !== null && { restarts }),
@@ -148,6 +151,7 @@ export function recipeOfTerms({ recipe, rounds, aggregation, steps, linear }: Re
             isLengthOpen: steps.fitted.includes('epochs'),
             head: steps.head ?? null,
             linear: steps.linear ?? null,
+            ...(steps.minOtherRows && { minOtherRows: steps.minOtherRows }),
           }
         : null,
     },

@@ -131,6 +131,8 @@ export class DurableRounds {
       state.round === before.round &&
       state.rounds === before.rounds &&
       state.left === before.left &&
+      // Hospitals refuse to go back to the linear stage, or to change its outcome.
+      state.stepping.linear?.stage === before.stepping?.linear?.stage &&
       // With differential privacy, hospitals never answer an earlier step again, so every step must be saved.
       (this.#options.terms.recipe.privacy === undefined || state.stepping.step === before.stepping?.step) &&
       state.steering === before.steering;

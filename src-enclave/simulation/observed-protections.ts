@@ -18,7 +18,9 @@ export class ObservedProtections {
   readonly #updates: LoggedDisclosure[] = [];
 
   disclosed(disclosures: readonly LoggedDisclosure[]): void {
-    this.#updates.push(...disclosures.filter(({ kind }) => updateKinds.has(kind)));
+    this.#updates.push(
+      ...disclosures.filter(({ kind, responses }) => updateKinds.has(kind) && responses === undefined),
+    );
   }
 
   /** Yields one line for each protection. After a resume, the figures cover only the resumed part. */

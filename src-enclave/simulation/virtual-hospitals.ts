@@ -83,6 +83,7 @@ function virtualSteps(context: RunContext, site: Site, host: SiteHost<RunEvent>)
     ...host,
     session: () => session,
     minRows: minRowsPerHospital,
+    minOtherRows: plan.federation?.minOtherRows ?? null,
     sendsLabelCounts: plan.training.restarts !== undefined,
     journal: null,
     report: (step) =>

@@ -29,6 +29,7 @@ import { releaseToStudy, type StudyRelease } from './release-to-study.ts';
 import type { Recipe } from '../recipe/recipe.ts';
 import type { RecipeOptions } from '../recipe/facts.ts';
 import { resolveRecipe, type Resolved } from '../recipe/resolve.ts';
+import { responseLimitsOf } from '../recipe/response-limits.ts';
 import { termsOfRecipe } from '../recipe/stored.ts';
 import { defineAskedModel, defineRecipeModel, modelFactsOf, expectAskedLayers } from '../runs/plan/model-facts.ts';
 import { startFromDescriptions } from '../runs/label-descriptions.ts';
@@ -103,7 +104,7 @@ export async function createStudy(
         startPrefix(session, checkpoint.tokenizer(), initial),
       );
     const adapter = validated === undefined ? splitParameters(definition.layout, initial) : givenFiles(validated);
-    const terms: StudyTerms = {
+    const settings: StudyTerms = {
       schema: 1,
       ...others,
       ...agreed,
@@ -119,6 +120,7 @@ export async function createStudy(
       initialAdapter: adapterHash(adapter),
       adapterBytes: encodeTensorFrame(null, adapter).length,
     };
+    const terms: StudyTerms = { ...settings, limits: responseLimitsOf(settings) };
     const problem = unattestedProblem(terms);
     if (problem !== null) throw new Failure('option-invalid', problem);
     const checked = termsSchema.safeParse(terms);

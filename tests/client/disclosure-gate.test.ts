@@ -1,11 +1,13 @@
 // The disclosure gate by itself. tests/processes/traffic.test.ts shows what whole studies send through it.
 
-import { expect, it } from 'vitest';
+import { appendFileSync } from 'node:fs';
+import { describe, expect, it } from 'vitest';
 import { Failure } from '../../src-enclave/base/failure.ts';
 import { vectorOf } from '../../src-enclave/base/named-tensors.ts';
 import { memoryTransport } from '../../src-enclave/channel/transport.ts';
 import { DisclosureGate, type GateOptions } from '../../src-enclave/client/hospital/disclosure-gate.ts';
 import { clear } from '../../src-enclave/client/hospital/message-contents.ts';
+import { noJournal, openResponseJournal } from '../../src-enclave/client/hospital/response-journal.ts';
 import type { StudyTerms } from '../../src-enclave/protocol/study/study.ts';
 import { encodeCountFrame } from '../../src-enclave/protocol/wire/count-messages.ts';
 import { encodeFrame } from '../../src-enclave/protocol/wire/federation-messages.ts';
@@ -13,6 +15,7 @@ import { encodeSplitMessage, noStatesKey } from '../../src-enclave/protocol/wire
 import { encodeTensorFrame } from '../../src-enclave/protocol/wire/tensor-frame.ts';
 import { sealRecords } from '../../src-enclave/storage/sealed-records.ts';
 import { sampleTerms } from '../support/federation/sample-terms.ts';
+import { temporaryFolder } from '../support/temporary-folder.ts';
 
 const hash = 'ab'.repeat(32);
 const sender = { participant: 'ash', planHash: hash };
@@ -23,11 +26,8 @@ const split = { recipe: { ...sampleTerms().recipe, split: { cut: 1, format: 'fp3
 
 const contribution = (round: number, more: object = {}): Uint8Array =>
   encodeFrame({ kind: 'contribute', round, ...sender, examples: 80, loss: 0, ...more }, values);
-const announce = (round: number): Uint8Array =>
-  encodeFrame(
-    { kind: 'announce', round, rounds: 2, planHash: hash, adapterHash: hash, quorum: 1, deadline: null },
-    null,
-  );
+const announce = (round: number, adapterHash = hash): Uint8Array =>
+  encodeFrame({ kind: 'announce', round, rounds: 2, planHash: hash, adapterHash, quorum: 1, deadline: null }, null);
 const step = (more: object = {}): Uint8Array => {
   const place = { round: 1, rounds: 1, step: 1, steps: 1, before: 0, ahead: 0, part: 0, batch: 16, rate: 1 };
   return encodeFrame({ kind: 'step', ...place, planHash: hash, quorum: 1, deadline: null, ...more }, values);
@@ -42,6 +42,8 @@ function open(terms: Partial<StudyTerms>, options: Partial<GateOptions> = {}) {
     hospital: 'ash',
     hasNoise: false,
     rows: 'a file',
+    rowsSha256: '',
+    journal: noJournal,
     log: async () => {},
     ...options,
   });
@@ -64,6 +66,7 @@ it.each<[string, Partial<StudyTerms>, Uint8Array, Partial<GateOptions>?]>([
   ['a readable adapter under secure aggregation', { aggregation: secure }, contribution(1)],
   ['a readable row count under secure aggregation', { steps, aggregation: secure }, join({ rows: 80 })],
   ['a gradient that nobody asked for', { steps }, gradient],
+  ['an adapter that nobody asked for', {}, contribution(1)],
   ['an adapter of a validator', { counts: { results: 'pooled' } }, contribution(1), { validates: true }],
   ['hidden states in a study that is not split', {}, sealRecords(new Uint8Array(32), null, [])],
   ['a question to a model that the server does not keep', split, encodeSplitMessage({ kind: 'go-on' }, values)],
@@ -151,10 +154,11 @@ it('charges a round before it is trained and again before it is sent, and logs i
 });
 
 it('sends nothing that the audit log could not take', async () => {
-  const { transport, sentFrames } = open(
+  const { transport, ask, sentFrames } = open(
     {},
     { log: async () => await Promise.reject(new Failure('disk-full', 'Full.')) },
   );
+  await ask(announce(1));
   await expect(transport.send(contribution(1))).rejects.toMatchObject({ code: 'disk-full' });
   expect(sentFrames()).toBe(0);
 });
@@ -164,4 +168,82 @@ it('drops a progress note under secure aggregation, because it would show the nu
   await open({}).gate.report(clear('row-count'), () => sent.push('plain'));
   await open({ aggregation: secure }).gate.report(clear('row-count'), () => sent.push('secure'));
   expect(sent).toEqual(['plain']);
+});
+
+describe('the schedule', () => {
+  const otherModel = (number: number): string => String(number).padStart(64, '0');
+  const masked = encodeFrame({ kind: 'masked-gradient', ...sender, sum: hash }, values);
+  const summed = (more: object): Uint8Array => step({ sum: { members: [] }, ...more });
+  const head = { steps: 60, rate: 1, penalty: 1, tensors: ['sum'] };
+  const inSums = { steps: { ...steps, head }, aggregation: secure };
+
+  it.each<[RegExp, Partial<StudyTerms>, readonly Uint8Array[]]>([
+    [/round 4 of a study with 3 rounds/, {}, [announce(3), announce(4)]],
+    [/already over/, {}, [announce(2), announce(1)]],
+    [/already over/, {}, [announce(1), announce(1), announce(1, otherModel(1))]],
+    [/same request more than 20 times/, {}, Array.from({ length: 21 }, () => announce(1))],
+    [/changed the batch size/, inSums, [summed({ part: 101 }), summed({ part: 138, batch: 17 })]],
+    [/already over/, inSums, [summed({ step: 1 }), summed({ step: 2 })]],
+    [/already over/, inSums, [summed({}), summed({ part: 1, isHeadOnly: true })]],
+    [
+      /more than 60 steps/,
+      inSums,
+      Array.from({ length: 61 }, (_, part) => summed({ part, step: 2, isHeadOnly: true })),
+    ],
+  ])('stops at the last of these requests: %s', async (reason, terms, requests) => {
+    const { transport, ask, sentFrames } = open(terms);
+    const respondToAll = async (): Promise<void> => {
+      for (const request of requests)
+        await ask(request).then(() => transport.send(terms.steps ? masked : contribution(1)));
+    };
+    await expect(respondToAll()).rejects.toThrow(reason);
+    expect(sentFrames()).toBe(requests.length - 1);
+  });
+
+  it('limits the gradients by the row counts that the hospitals authenticated, and logs their number', async () => {
+    const limits = {
+      gradients: 2,
+      gradientsPerThousandRows: 2,
+      linearSums: 0,
+      validationSums: 0,
+      repeats: 0,
+      rollbacks: 0,
+    };
+    const logged: unknown[] = [];
+    const { gate, transport, ask } = open(
+      { ...inSums, limits },
+      { log: (all) => Promise.resolve(void logged.push(...all)) },
+    );
+    gate.onMemberRows(new Map(Object.entries({ ash: 900, birch: 500, cedar: 100 })));
+    const respond = (part: number) => ask(summed({ part })).then(() => transport.send(masked));
+    for (const part of [0, 1, 2, 3, 2]) await respond(part);
+    await expect(respond(4)).rejects.toThrow(/more than 4 gradients/);
+    await gate.logResponses();
+    expect(logged.at(-1)).toMatchObject({ kind: 'gradient', responses: 4 });
+  });
+
+  it('sends the test results of one model only, and no update after them', async () => {
+    const { gate, transport, ask } = open({ counts: { results: 'by-hospital' } });
+    const results = encodeCountFrame({ kind: 'own', topic: 'results' }, values);
+    for (const _ of ['first', 'again']) await transport.send(results);
+    gate.published = { round: 3, adapterHash: otherModel(1) };
+    await expect(transport.send(results)).rejects.toThrow(/test results of a second model/);
+    await ask(announce(3));
+    await expect(transport.send(contribution(3))).rejects.toThrow(/after the test results/);
+  });
+
+  it('survives restarts and a torn last line, and refuses to go on with a damaged journal', async () => {
+    const folder = temporaryFolder();
+    const respondAfterRestart = async (model: number): Promise<void> => {
+      const { transport, ask } = open({ minimumHospitals: 3 }, { journal: await openResponseJournal(folder) });
+      await ask(announce(1, otherModel(model)));
+      await transport.send(contribution(1));
+      appendFileSync(`${folder}/responses.jsonl`, '{"kind":"ada');
+    };
+    for (const model of [0, 1, 2, 3]) await respondAfterRestart(model);
+    await expect(respondAfterRestart(4)).rejects.toThrow(/repeated a step or stage more than 3 times/);
+    await respondAfterRestart(0);
+    appendFileSync(`${folder}/responses.jsonl`, '\n');
+    await expect(respondAfterRestart(0)).rejects.toMatchObject({ code: 'run-invalid' });
+  });
 });

@@ -17,10 +17,10 @@ import { sampleTerms } from '../support/federation/sample-terms.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 
 /** The same terms, whoever signs them: policy and server are not part of what was agreed to by its hash. */
-function invitationOfSomeOffice(): CheckedInvitation {
+function invitationOfSomeOffice(terms = sampleTerms()): CheckedInvitation {
   const office = generateKeyPairSync('ed25519').privateKey;
   const expiresAt = new Date(Date.now() + 60_000).toISOString();
-  const given = { terms: sampleTerms(), server: 'ws://memory:1', hospital: 'ash', expiresAt, policy: '{}' };
+  const given = { terms, server: 'ws://memory:1', hospital: 'ash', expiresAt, policy: '{}' };
   return readInvitation(Buffer.from(makeInvitation(given, randomBytes(32), office)));
 }
 
@@ -34,6 +34,22 @@ it.each([true, false])('keeps the sample letters that a study began with (earlie
     await folder.close();
     expect(await readsFormerLetters(path)).toBe(isEarlier);
   }
+});
+
+it('keeps a sampling secret of its own, except in a simulated study and in one that began with an earlier release', async () => {
+  const steps = { leastRows: 4, passes: 1, fitted: [], rates: {} };
+  const [path, real] = [temporaryFolder(), invitationOfSomeOffice(sampleTerms({ steps, isSimulated: false }))];
+  const secretIn = async (where: string, invitation = real): Promise<string | undefined> => {
+    const folder = await HospitalFolder.open(where, invitation, new Date());
+    await folder.close();
+    return folder.samplingSecret;
+  };
+  const secret = await secretIn(path);
+  expect(await secretIn(path)).toBe(secret);
+  expect(await secretIn(temporaryFolder())).not.toBe(secret);
+  expect(await secretIn(temporaryFolder(), invitationOfSomeOffice(sampleTerms({ steps })))).toBeUndefined();
+  rmSync(join(path, 'sampling-secret.json'));
+  expect(await secretIn(path)).toBeUndefined();
 });
 
 it('takes no second invitation that another key has signed', async () => {

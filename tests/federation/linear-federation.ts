@@ -6,6 +6,7 @@ import type { MessageOf } from '../../src-enclave/federation/common-coordinator.
 import type { SteppingPlan } from '../../src-enclave/federation/coordinator-options.ts';
 import type { CoordinatorEvent, CoordinatorStep } from '../../src-enclave/federation/coordinator-step.ts';
 import { LinearPart, type LinearOptions } from '../../src-enclave/federation/linear/linear-part.ts';
+import type { MaskingOptions } from '../../src-enclave/federation/masked-part.ts';
 import { openCoordinator, type AnyCoordinator } from '../../src-enclave/federation/open-coordinator.ts';
 import { StepPart } from '../../src-enclave/federation/step-part.ts';
 import { shapesOf } from '../../src-enclave/federation/tensor-checks.ts';
@@ -35,6 +36,7 @@ export class LinearHospital {
   inbox: FederationFrame[] = [];
   /** For each sum that it added to: the validation rows that counted, or undefined if all rows did. */
   readonly takes: (readonly boolean[] | undefined)[] = [];
+  onMemberRows: MaskingOptions['onMemberRows'];
   readonly #setting: Required<Setting>;
   readonly #journal = memoryJournal();
   #parts: { readonly linear: LinearPart<never>; readonly step: StepPart } | null = null;
@@ -69,7 +71,7 @@ export class LinearHospital {
       },
     };
     const masking = this.#setting.isSecure
-      ? { hospitals: ids, fewest: 3, mostRows: undefined, membership, noise: null }
+      ? { hospitals: ids, fewest: 3, mostRows: undefined, membership, noise: null, onMemberRows: this.onMemberRows }
       : undefined;
     const stepping = { rows: train.length, labels: [train.length - 8, 8], masking, linear };
     const step = new StepPart(stepping, sender, shapesOf(initialAdapter(shape)));
@@ -107,8 +109,11 @@ export class LinearFederation {
   coordinator: AnyCoordinator;
   readonly #open: (saved: ReturnType<AnyCoordinator['snapshot']> | null) => AnyCoordinator;
 
-  constructor({ isSecure = true, words = false, rounds = 2, isOfForm = false }: Setting = {}) {
-    this.hospitals = ids.map((_, place) => new LinearHospital(place, { isSecure, words, rounds, isOfForm }));
+  constructor(
+    { isSecure = true, words = false, rounds = 2, isOfForm = false }: Setting = {},
+    Hospital = LinearHospital,
+  ) {
+    this.hospitals = ids.map((_, place) => new Hospital(place, { isSecure, words, rounds, isOfForm }));
     const stepping: SteppingPlan = {
       lengthFor: () => ({ batch: 16, steps: 3, rateShare: 1 }),
       leastRows: 4,
@@ -164,8 +169,7 @@ export class LinearFederation {
     this.#take(this.coordinator.tick());
   }
 
-  restartServer(): void {
-    const { state, ...rest } = this.coordinator.snapshot();
+  restartServer({ state, ...rest } = this.coordinator.snapshot()): void {
     this.coordinator = this.#open({ ...rest, state: structuredClone(state) });
     for (const hospital of this.hospitals) this.join(hospital);
   }

@@ -41,7 +41,8 @@ describe('steps under masks', () => {
     const federation = new MaskedFederation({ rows: [1000, 500, 20, 20, 60] });
     await federation.finish();
     const taken = federation.hospitals.map((hospital) => takenBy(hospital).reduce((sum, rows) => sum + rows, 0));
-    expect([taken[0], taken[1], taken[4]]).toEqual([80, 40, 8]);
+    // The second hospital's share is 5 rows a step. It takes more, so that 8 rows of each step are outside the first.
+    expect([taken[0], taken[1], taken[4]]).toEqual([80, 52, 8]);
     expect(taken[2]).toBeLessThanOrEqual(2);
   });
 

@@ -151,7 +151,7 @@ it.each(Object.entries(modes))('%s sends only what its terms disclose', async (_
   const hasOwnNoise = ash !== undefined && 'privacy' in ash;
   const approved = disclosuresOf(terms, { ...reader, hasNoise: hasOwnNoise || terms.recipe.privacy !== undefined });
   expect(new Set(approved.map(({ kind }) => kind))).toEqual(new Set(['presence', ...disclosed, ...unused]));
-  for (const { round: _round, topic: _topic, ...entry } of logged)
+  for (const { round: _round, topic: _topic, responses: _responses, ...entry } of logged)
     expect(approved).toContainEqual(expect.objectContaining(entry));
   const printed = describeTerms(terms, reader).join('\n');
   // A line states this condition once, before all the items that depend on it.

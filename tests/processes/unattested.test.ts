@@ -175,6 +175,29 @@ it.each([
   ).toBeLessThan(0.01);
 });
 
+it('samples rows with a secret, so that the seed in the terms does not tell which rows a sum covers', async () => {
+  const modelOf = async (): Promise<string | undefined> => {
+    const { events } = expectDefined(
+      (await recordStudy(studyOf(`${modes.steps} --epochs 1`))).hospitals.get('ash'),
+      'ash',
+    );
+    // Each study installs its own recorder.
+    vi.restoreAllMocks();
+    return events.find((event) => event.kind === 'finished')?.adapterHash;
+  };
+  expect(await modelOf()).not.toBe(await modelOf());
+});
+
+it('stops every hospital when the server tries a second model on the rows of one step', async () => {
+  const { ends, sentBy } = await withLyingServer('steps', ({ message, tensors }) => ({
+    message: message.kind === 'step' ? { ...message, part: 0 } : message,
+    tensors,
+  }));
+  expect(await Promise.all(ends)).toEqual(hospitals.map(() => refusal('step or stage that was already over')));
+  // Each has sent its row count and one gradient.
+  expect(hospitals.map((hospital) => withNumbers(sentBy(hospital)).length)).toEqual([2, 2, 2, 2]);
+});
+
 describe('in rounds', () => {
   const asking =
     (change: (question: SumQuestion, to: string) => SumQuestion | SumQuestion[]): Lie =>

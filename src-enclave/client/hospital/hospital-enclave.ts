@@ -81,8 +81,6 @@ class HospitalRun {
   readonly #counts: HospitalCounts;
   /** The last round whose result has been reported. The server sends a result again to a hospital that reconnects. */
   #lastPublished = 0;
-  /** The hash of the most recently published adapter. */
-  #adapterHash = '';
 
   constructor(opened: Opened, surroundings: HospitalSurroundings) {
     const { invitation, job, folder, model } = opened;
@@ -106,6 +104,8 @@ class HospitalRun {
               expectPermitted: surroundings.data.expectPermitted,
               planned: plannedLearning({ ...opened, folder: folder.path }),
             },
+      rowsSha256: model.inputsSha256,
+      journal: folder.responses,
       log: surroundings.log,
     });
     this.#counts = new HospitalCounts(opened, this.#gate);
@@ -125,7 +125,7 @@ class HospitalRun {
     for await (const event of checkPadSupply(opened)) await this.#emit(event);
     if (validates) {
       const { round, tensors } = await this.#runWithReconnect(modelToValidate);
-      this.#adapterHash = adapterHash(tensors);
+      this.#gate.published = { round, adapterHash: adapterHash(tensors) };
       return await this.#finish(tensors, round);
     }
     const final = await this.#runWithReconnect(this.#train.bind(this));
@@ -173,6 +173,9 @@ class HospitalRun {
           await this.#emit(event);
         }
       }
+    } catch (error) {
+      if (hasCode(error, 'contribution-refused')) await this.#gate.logResponses();
+      throw error;
     } finally {
       await this.#status.written;
     }
@@ -193,7 +196,7 @@ class HospitalRun {
       expectedShapes: adapterShapes(this.#model),
       ...summingOf(terms, { journal: this.#folder.sums, peersSecret, membership }),
       ...(terms.steps
-        ? { train: stepAnswers(this.#model, this.#invitation, this.#folder, show) }
+        ? { train: stepAnswers(this.#model, this.#invitation, this.#folder, show, this.#gate.onMemberRows) }
         : this.#roundParts(show)),
     });
     return participant.run(signal);
@@ -298,15 +301,17 @@ class HospitalRun {
 
   async #finish(adapter: NamedTensors | null, rounds: number): Promise<void> {
     await forgetNoiseKey(this.#folder.path);
+    const { adapterHash: hash } = this.#gate.published;
     const tested = adapter && (await this.#result.saveAndTest(adapter));
     if (tested !== null)
       await this.#emit({ kind: 'evaluation', round: rounds, isShared: true, split: 'test', ...tested.evaluation });
     if (this.#counts.wantsTest) {
-      await this.#runWithReconnect(this.#counts.afterTesting(tested && (await tested.contenders()), this.#adapterHash));
+      await this.#runWithReconnect(this.#counts.afterTesting(tested && (await tested.contenders()), hash));
       await this.#result.deleteLocalOnlyModel();
     }
     const folder = adapter && this.#result.folder;
-    await this.#emit({ kind: 'finished', adapterHash: this.#adapterHash, rounds, folder });
+    await this.#gate.logResponses();
+    await this.#emit({ kind: 'finished', adapterHash: hash, rounds, folder });
     await this.#status.written;
   }
 
@@ -341,7 +346,7 @@ class HospitalRun {
         yield event.event;
         return;
       case 'round-completed': {
-        this.#adapterHash = event.adapterHash;
+        this.#gate.published = { round: event.round, adapterHash: event.adapterHash };
         if (event.round <= this.#lastPublished) return;
         const { round, hospitals, loss, adapter, adapterHash: hash } = event;
         if (adapter !== null) {

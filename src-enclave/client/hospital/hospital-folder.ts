@@ -19,6 +19,7 @@ import { sumMemorySchema, withoutSecrets } from '../../secagg/sum-hospital.ts';
 import { newestPolicy, renewalFile } from '../../runs/study-software.ts';
 import { maskStyleSchema, type MaskStyle } from '../../protocol/datasets/masking.ts';
 import type { InvitationBody } from '../../protocol/study/study.ts';
+import { openResponseJournal, type ResponseJournal } from './response-journal.ts';
 import type { SeenEvidence } from './server-check.ts';
 import { gpuProviderSchema, type GpuProvider } from '../../engine/gpu-probe-result.ts';
 import { arithmeticSchema, type Arithmetic } from '../../protocol/results/run-events.ts';
@@ -58,6 +59,9 @@ export class HospitalFolder {
   readonly sums: Journal;
   /** The key for the sums of the linear stage, in training in rounds. */
   readonly linearKey?: Journal | undefined;
+  readonly responses: ResponseJournal;
+  /** The secret that the rows of each step are sampled with. A simulated study has none, so that its seed reproduces it. */
+  samplingSecret?: string | undefined;
   #linear: Journal;
   readonly #lock: FolderLock;
   readonly #events: FileHandle;
@@ -75,6 +79,7 @@ export class HospitalFolder {
       sums: Journal;
       linear: Journal;
       linearKey: Journal | undefined;
+      responses: ResponseJournal;
       events: FileHandle;
       isNew: boolean;
       record: StudyRecord;
@@ -88,6 +93,7 @@ export class HospitalFolder {
     this.training = parts.training;
     this.sums = parts.sums;
     this.linearKey = parts.linearKey;
+    this.responses = parts.responses;
     this.#linear = parts.linear;
     this.#events = parts.events;
     this.#isNew = parts.isNew;
@@ -149,12 +155,14 @@ export class HospitalFolder {
         sums,
         linear: await openJournal(path, 'linear'),
         linearKey: terms.linear && (await openJournal(path, 'linear-key')),
+        responses: await openResponseJournal(path),
         events,
         isNew,
         record,
         officeKey,
         renewal,
       });
+      if (terms.steps && !terms.isSimulated) await folder.#openSamplingSecret(terms.limits !== undefined);
       await folder.#store({ ...record, officeKey });
       return folder;
     } catch (error) {
@@ -207,6 +215,13 @@ export class HospitalFolder {
   /** Returns true if a study on a sample started here before the sample letters were replaced. */
   async isOfFormerLetters(): Promise<boolean> {
     return await this.#kept(lettersChoiceFile, z.boolean(), () => !this.#isNew);
+  }
+
+  /** A study that began here with an earlier release gets no secret, because it must continue with the same batches. */
+  async #openSamplingSecret(isRequired: boolean): Promise<void> {
+    const create = (): string | null => (this.#isNew || isRequired ? randomBytes(32).toString('hex') : null);
+    this.samplingSecret =
+      (await this.#kept('sampling-secret.json', z.hex().length(64).nullable(), create)) ?? undefined;
   }
 
   async #kept<T>(name: string, schema: z.ZodType<T>, choose: () => T | Promise<T>): Promise<T> {

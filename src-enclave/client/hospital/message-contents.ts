@@ -237,3 +237,16 @@ export function questionIn(frame: Uint8Array): Question | null {
     ? message
     : null;
 }
+
+/** The kind of question that a frame responds to or declines, and the attempt of a round's secure aggregation that it belongs to. */
+export type Reply = { readonly kind: Question['kind']; readonly attempt?: number };
+
+/** Returns null if the frame does not respond to a question. */
+export function replyIn(frame: Uint8Array): Reply | null {
+  const header = headerOf(frame);
+  const message = federationMessageSchema.safeParse(header?.message).data;
+  if (message?.kind === 'sum-answer' && header?.hasTensors) return { kind: 'announce', attempt: message.attempt };
+  if (message?.kind === 'contribute') return { kind: 'announce' };
+  if (message?.kind === 'linear-answer') return { kind: 'linear-question' };
+  return message?.kind === 'gradient' || message?.kind === 'masked-gradient' ? { kind: 'step' } : null;
+}

@@ -1,7 +1,8 @@
-// Sets up a real hospital's part in synchronous training. Gradient steps are journalled only under differential privacy. Otherwise no
-// journal is needed, because after a crash the server asks again and the recomputed gradient is bit-identical.
+// Sets up a real hospital's part in synchronous training. Gradients are not stored, because after a crash the server asks again and the
+// recomputed gradient is bit-identical.
 
 import { expectDefined } from '../../base/expect.ts';
+import type { MaskingOptions } from '../../federation/masked-part.ts';
 import type { Stepping } from '../../federation/step-part.ts';
 import type { HospitalEvent, LinearProgress } from '../../protocol/study/hospital-events.ts';
 import type { InvitationBody } from '../../protocol/study/study.ts';
@@ -15,8 +16,9 @@ type StepEvent = Extract<HospitalEvent, { kind: 'step' | 'status' }>;
 export function stepAnswers(
   model: Pick<HospitalModel, 'train' | 'heldOut' | 'definition' | 'session' | 'frozen'>,
   invitation: Pick<InvitationBody, 'terms' | 'hospital' | 'membership'>,
-  folder: Pick<HospitalFolder, 'path' | 'sums' | 'linear'>,
+  folder: Pick<HospitalFolder, 'path' | 'sums' | 'linear' | 'samplingSecret'>,
   onProgress?: (event: LinearProgress) => void,
+  onMemberRows?: MaskingOptions['onMemberRows'],
 ): Stepping<StepEvent> {
   const { train, session, frozen } = model;
   const plan = expectDefined(invitation.terms.steps, 'steps');
@@ -26,6 +28,9 @@ export function stepAnswers(
     session,
     frozen: plan.head && frozen,
     minRows: plan.leastRows,
+    minOtherRows: plan.minOtherRows ?? null,
+    samplingSecret: folder.samplingSecret,
+    onMemberRows,
     sendsLabelCounts: plan.restarts !== undefined,
     membership: invitation.membership,
     journal: folder.sums,

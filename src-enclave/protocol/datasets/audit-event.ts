@@ -58,6 +58,7 @@ export const auditActions = [
   'privacy.spent',
   'contribution.sent',
   'counts.sent',
+  'responses.counted',
   'model.received',
   'adapter.exported',
   'adapter.continued',

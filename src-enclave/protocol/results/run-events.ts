@@ -4,6 +4,7 @@
 
 import { z } from 'zod';
 import { linearTermsSchema, revisionSchema } from '../wire/linear-sums.ts';
+import { minOtherRowsSchema } from '../wire/masked-steps.ts';
 import { maskingSchema } from '../datasets/masking.ts';
 
 import { aggregationSchema } from '../wire/aggregation-rule.ts';
@@ -191,6 +192,7 @@ export const planSchema = z.object({
       /** Present for synchronous training, and absent for training in rounds. */
       together: z.literal('steps').optional(),
       headSteps: headStepsSchema.optional(),
+      minOtherRows: minOtherRowsSchema,
       /** The settings of the linear stage, which fits linear models before fine-tuning. It replaces `headSteps`. */
       linear: linearTermsSchema.optional(),
       /** Present if the server trains the upper layers of a split model. Absent if the hospitals train. */

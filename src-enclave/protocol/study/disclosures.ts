@@ -50,10 +50,12 @@ export const loggedDisclosureSchema = z.object({
   coveredByEpsilon: z.boolean(),
   round: z.int().nonnegative(),
   topic: z.enum(countTopics).optional(),
+  /** Set in a summary, which sends nothing: the number of requests that were answered with this disclosure in the whole study. */
+  responses: z.int().positive().optional(),
 });
 export type LoggedDisclosure = z.infer<typeof loggedDisclosureSchema>;
 
-export type Disclosure = Omit<LoggedDisclosure, 'round' | 'topic'> & {
+export type Disclosure = Omit<LoggedDisclosure, 'round' | 'topic' | 'responses'> & {
   /** What is sent, and when. */
   readonly content: Sentence;
   /** What a reader can learn from it about patients, if the content does not make that obvious. */

@@ -8,10 +8,11 @@ import { sentencePoolingSchema } from '../options/pooling.ts';
 import { readingFields } from '../options/reading.ts';
 import { headStepsSchema, sparseSchema, splitSchema, taskSchema, trainingNumberSchema } from '../results/run-events.ts';
 import { linearTermsSchema } from '../wire/linear-sums.ts';
-import { membershipSchema } from '../wire/masked-steps.ts';
+import { membershipSchema, minOtherRowsSchema } from '../wire/masked-steps.ts';
 import { base64Of } from '../wire/secure-sum.ts';
 import { recipeFields } from '../options/recorded.ts';
 import { hasFields, supports } from '../tasks/index.ts';
+import { responseLimitsSchema } from './response-limits.ts';
 import { shortageSchema } from './shortage.ts';
 import { countsProblem, countTermsSchema, everyoneIn, nameInStudySchema } from './count-terms.ts';
 import { namesProblem } from './real-names.ts';
@@ -77,6 +78,8 @@ export const maxHeadRows = 256;
 const stepsSchema = z.strictObject({
   /** The minimum number of rows in a gradient that leaves a hospital, provided that the hospital has that many. */
   leastRows: z.int().min(1).max(1024),
+  /** With secure aggregation: the minimum number of a step's rows outside any one hospital. */
+  minOtherRows: minOtherRowsSchema,
   /** How long the first step waits for hospitals that have not joined. If absent, it waits as long as any other step. */
   startSeconds: z.number().positive().max(31_536_000).optional(),
   /** The number of passes over every hospital's rows, in total over all rounds. */
@@ -127,6 +130,8 @@ const termFieldsSchema = z.strictObject({
   steps: stepsSchema.optional(),
   /** The linear stage of training in rounds, which is fitted before round 1 is trained. */
   linear: linearTermsSchema.optional(),
+  /** The maximum numbers of a hospital's responses. If they are absent, the hospital derives them from the other terms. */
+  limits: responseLimitsSchema.optional(),
   /** The counts that the hospitals add up. If absent, there are none. */
   counts: countTermsSchema.optional(),
   /** The minimum number of contributions for a round to end at its deadline. */

@@ -13,6 +13,7 @@ import { isSecure } from '../wire/aggregation-rule.ts';
 import type { Catalogue } from '../words/en/index.ts';
 import { clauses, sentence, sentences, type Argument, type Sentence } from '../words/sentence.ts';
 import { describeDisclosures } from './disclosures.ts';
+import { describeLimits, describeRowsInSum } from './schedule-sentences.ts';
 import { maxHeadRows, type InvitationBody, type StudyRecipe, type StudyTerms } from './study.ts';
 import { isUnattestedAndNeedsAll, minContributors } from './contributors.ts';
 import { countsAlone, countTopics, namedFor } from './count-terms.ts';
@@ -53,9 +54,11 @@ export function termRows(terms: StudyTerms, privacy = terms.recipe.privacy, read
   const { hospitals, model, recipe, flower, aggregation } = terms;
   const { split } = recipe;
   const isMasked = isSecure(aggregation);
-  const disclosed = describeDisclosures(terms, { ...reader, hasNoise: privacy !== undefined }).map(
-    ({ stage, says }) => [stage, says] as const,
-  );
+  const discloser = { ...reader, hasNoise: privacy !== undefined };
+  const disclosed: Rows = [
+    ...describeDisclosures(terms, discloser).map(({ stage, says }) => [stage, says] as const),
+    ['limits', describeLimits(terms, discloser)],
+  ];
   const cautions = sumCautions(terms, privacy, reader).map((says) => ['caution', says] as const);
   const rows: Rows = [
     ['office', terms.office],
@@ -176,7 +179,8 @@ export function labelMeanings({ recipe, meanings = {} }: StudyTerms): readonly {
   });
 }
 
-function training({ recipe, rounds, steps, linear = steps?.linear }: StudyTerms): Rows {
+function training(terms: StudyTerms): Rows {
+  const { recipe, rounds, steps, linear = steps?.linear } = terms;
   if (linearForm(recipe))
     return [
       ['trains', sentence('forms.terms.trains')],
@@ -190,8 +194,11 @@ function training({ recipe, rounds, steps, linear = steps?.linear }: StudyTerms)
       ? splitPasses(recipe, recipe.split.linear, rounds)
       : recipe.privacy && recipe.hasSmallerBatches && sentence('terms.dpBatches', { epochs });
   const isLinearOnly = steps?.linear?.isFinal === true;
+  const summed = steps && isSecure(terms.aggregation) && describeRowsInSum(terms, steps);
   const schedule = steps
-    ? sentence('terms.inSteps', { each: drawn || sentence('terms.stepRows', { batch, passes: steps.passes }) })
+    ? sentence('terms.inSteps', {
+        each: drawn || summed || sentence('terms.stepRows', { batch, passes: steps.passes }),
+      })
     : sentence('terms.inRounds', { count: rounds, each: drawn || sentence('terms.roundRows', { batch, epochs }) });
   const course = isLinearOnly ? sentence('terms.linear.course', { course: schedule }) : schedule;
   return [

@@ -4,8 +4,12 @@
 import { z } from 'zod';
 import { base64Of } from './secure-sum.ts';
 
-/** The minimum average number of rows, over all hospitals, in one sum. */
+/** The minimum number of rows, over all hospitals, in one sum. */
 export const minRowsInSum = 16;
+/** The minimum number of a sum's rows outside any one hospital, which could subtract its own. */
+export const minOtherRowsInSum = 8;
+/** Terms and plans of earlier releases have no such minimum. */
+export const minOtherRowsSchema = z.literal(minOtherRowsInSum).optional();
 
 /** A hospital's credentials from its invitation, none of which the server has (see channel/membership.ts). */
 export const membershipSchema = z.strictObject({

@@ -20,6 +20,8 @@ type Source = {
   readonly texts: readonly EncodedText[];
   readonly seed: number;
   readonly stream: number;
+  /** Enters every shuffle. A server that knew which rows each sum covers could solve the sums for the single rows. */
+  readonly secret?: string | undefined;
   /** Returns the model before any training. It is given if the head is fitted first; without it, label weights and offsets are ignored. */
   readonly frozen?: (() => Promise<FrozenModel>) | undefined;
 };
@@ -65,8 +67,13 @@ type StepGradient = {
 };
 
 /** Returns the order of the rows in one epoch. All batches have the same size, and the leftover rows are drawn again for each epoch. */
-function planPass({ texts, seed, stream }: Source, order: string, batch: number, pass: number): readonly number[] {
-  const random = createRandom(seed, order, stream, pass);
+function planPass(
+  { texts, seed, stream, secret = '' }: Source,
+  order: string,
+  batch: number,
+  pass: number,
+): readonly number[] {
+  const random = createRandom(seed, secret + order, stream, pass);
   const whole = Math.max(1, Math.floor(texts.length / batch)) * Math.min(batch, texts.length);
   const taken = random.shuffle(texts.map((_, index) => index)).slice(0, whole);
   const lengths = taken.map((index) => expectDefined(texts[index], 'text').ids.length);

@@ -7,7 +7,7 @@ import type { WordHead } from '../../model/heads/word-head.ts';
 import type { Form } from '../../protocol/tasks/fields/form.ts';
 import { minTermPeople } from '../../protocol/wire/linear-sums.ts';
 import type { RowCounts } from '../linear/fit-parts.ts';
-import { fitVocabularies, maxSumBytes, maxTerms } from '../linear/fit-vocabulary.ts';
+import { fitVocabularies, maxSumBytes, maxTerms, maxVocabularySums } from '../linear/fit-vocabulary.ts';
 import { inLockstep, minimise, type Evaluation, type Position } from '../linear/lbfgs.ts';
 import { sum, wideUnits, type Fit } from '../linear/sums.ts';
 import { weightsByField, widthOf, type FieldWeights } from './extractor.ts';
@@ -26,6 +26,9 @@ export function maxExtractorBytes(form: Form): number {
   const ofWeights = Float32Array.BYTES_PER_ELEMENT * (terms + 4) * (widthOf(form) + 2);
   return Math.max(ofWeights, maxSumBytes({ outputs: vocabularyOutputs(form), width: 0, words: true }));
 }
+
+export const maxExtractorSums = (form: Form): number =>
+  1 + maxVocabularySums(vocabularyOutputs(form)) + settings.maxEvaluations;
 
 /** Returns the place in the matrix of each of a field's parameters. The last one is its bias. */
 function placesOf({ matrix: { length }, width, first, columns }: FieldWeights): Int32Array {

@@ -30,7 +30,7 @@ export type Blend = Float64Array;
  */
 export type BlendPrior = { readonly centre: Blend; readonly precision: number };
 
-const maxEvaluations = 14;
+export const maxBlendSums = 14;
 /** Limits the memory that a corrupted histogram total can make the server allocate. */
 const maxLogits = 2 ** 23;
 /** The precision of the prior on how far one label's coefficients depart from those that all labels share. */
@@ -79,7 +79,7 @@ function blendSearch({ outputs, prior }: HeldOut, { centre, precision }: BlendPr
     }
     return { value: value + penalty, gradient };
   };
-  return { search: minimise(new Float64Array(shared + centre.length), maxEvaluations), blendAt, evaluationAt };
+  return { search: minimise(new Float64Array(shared + centre.length), maxBlendSums), blendAt, evaluationAt };
 }
 
 /** `loss` is summed over the held-out rows and includes the prior's penalty. */

@@ -18,6 +18,10 @@ const bucketsPerTerm = 1.5;
 export const maxTerms = (kind: TermKind, outputs: number): number =>
   Math.min(limits[kind].terms, Math.floor(limits[kind].weights / outputs));
 
+/** Returns the number of sums that finds a vocabulary at worst: one for the buckets, enough to examine them all, and one for the hashes. */
+export const maxVocabularySums = (outputs: number): number =>
+  2 + Math.ceil(bucketCount / Math.floor(bucketsPerTerm * maxTerms('words', outputs)));
+
 /**
  * Returns an upper bound in bytes for a site's contribution to any sum of the linear stage, and for the word heads that the stage
  * publishes.

@@ -191,6 +191,7 @@ export const activity: Texts<typeof english> = {
       'run-finished': 'Lauf abgeschlossen',
       'privacy-limited': 'Privacy-Budget festgelegt',
       'privacy-spent': 'Privacy-Budget belastet',
+      'responses-counted': 'Antworten an den Server gezählt',
       'contribution-sent': 'Modell-Update gesendet',
       'model-received': 'Modell empfangen',
       'adapter-continued': 'Training mit vorhandenem Adapter fortgesetzt',

@@ -186,6 +186,7 @@ export const activity = defineTexts({
       'run-finished': 'Run finished',
       'privacy-limited': 'Privacy budget set',
       'privacy-spent': 'Privacy budget spent',
+      'responses-counted': 'Responses to the server counted',
       'contribution-sent': 'Model update sent',
       'model-received': 'Model received',
       'adapter-continued': 'Training continued from an adapter',

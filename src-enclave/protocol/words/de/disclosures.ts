@@ -46,7 +46,7 @@ export const disclosures = {
   linearSums:
     'in der linearen Stufe und nach jeder Runde des Fine-Tunings: einige Dutzend Summen von jeweils bis zu {{size, bytes}}, mit den Zahlen Ihrer Zeilen, Personen und Labels, dem Mittel der Vektoren des Modells, Verlusten und Gradienten',
   linearSumsReveal:
-    'Ein Server, der vom Protokoll abweicht, könnte mit diesen Summen etwas über einzelne Zeilen herausfinden, aber nicht, welches Krankenhaus sie hat',
+    'Ein Server, der vom Protokoll abweicht, könnte mit diesen Summen etwas über einzelne Zeilen herausfinden, deren Inhalt verraten kann, welches Krankenhaus sie hat',
   scoreHistograms: 'Histogramme zurückgehaltener Scores nach Label',
   scoreHistogramsReveal:
     'Eine Zeile, die allein in ihrer Klasse des Histogramms liegt, zeigt ihren Score und ihr Label, aber weder ihren Text noch ihr Krankenhaus',
@@ -99,7 +99,8 @@ export const disclosures = {
     clear: 'Lesezugriff auf all das: {{readers, list}}',
     'secure-sum':
       'All das wird mit sicherer Aggregation gesendet: Der Server sieht nur die Summe von {{minimum}} oder mehr Krankenhäusern und teilt Ergebnisse mit den Mitgliedern der Studie',
-    sealed: 'Das ist für {{readers, list}} verschlüsselt; der Server kann es nicht lesen',
+    sealed:
+      'Das ist für {{readers, list}} verschlüsselt; der Server kann es nicht lesen, aber aus Rechenzeiten und Summen schätzen',
   },
   covered: 'Differential Privacy (ε) deckt diese Daten ab',
   notCovered: 'Differential Privacy (ε) deckt diese Daten nicht ab',

@@ -7,6 +7,7 @@ import { adapters, options, values } from './options.ts';
 import { importProblems } from './import-problems.ts';
 import { networkChecks } from './network-checks.ts';
 import { notes } from './notes.ts';
+import { schedule } from './schedule.ts';
 import { terms } from './terms.ts';
 import { finding, verdict, remarks } from './findings.ts';
 import { numbers, cases, labels, written, calibration, predicted, table } from './figures.ts';
@@ -39,6 +40,7 @@ export const de: Texts<Catalogue> = {
   counts,
   desktop,
   disclosures,
+  schedule,
   encodings,
   finding,
   forms,

@@ -20,6 +20,7 @@ export const terms = {
     training: 'Einstellungen',
     leaves: 'Gesendet',
     sums: 'Summen',
+    limits: 'Grenzen',
     stays: 'Nicht gesendet',
     channel: 'Kanal',
     combined: 'Aggregation',

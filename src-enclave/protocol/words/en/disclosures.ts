@@ -41,7 +41,7 @@ export const disclosures = {
   linearSums:
     'in the linear stage and after each round of fine-tuning: several dozen sums of up to {{size, bytes}} each, with your numbers of rows, people and labels, the mean of the model’s vectors, losses and gradients',
   linearSumsReveal:
-    'A server that departs from the protocol could use these sums to learn about individual rows, but not which hospital has them',
+    'A server that departs from the protocol could use these sums to learn about individual rows, whose content may show which hospital has them',
   scoreHistograms: 'histograms of held-out scores by label',
   scoreHistogramsReveal:
     'A row that is alone in a bin of a histogram shows its score and label, but not its text or its hospital',
@@ -94,7 +94,8 @@ export const disclosures = {
     clear: 'All of this can be read by {{readers, list}}',
     'secure-sum':
       'All of this is sent with secure aggregation: the server sees only the total of {{minimum}} or more hospitals, and shares results with the study’s members',
-    sealed: 'This is encrypted for {{readers, list}}, so the server cannot read it',
+    sealed:
+      'This is encrypted for {{readers, list}}, so the server cannot read it, but it can estimate it from computing times and totals',
   },
   covered: 'Differential privacy (ε) covers this data',
   notCovered: 'Differential privacy (ε) does not cover this data',

@@ -6,6 +6,7 @@ import { adapters, options, values } from './options.ts';
 import { importProblems } from './import-problems.ts';
 import { networkChecks } from './network-checks.ts';
 import { notes } from './notes.ts';
+import { schedule } from './schedule.ts';
 import { terms } from './terms.ts';
 import { finding, verdict, remarks } from './findings.ts';
 import { numbers, cases, labels, written, calibration, predicted, table } from './figures.ts';
@@ -36,6 +37,7 @@ export const en = {
   counts,
   desktop,
   disclosures,
+  schedule,
   encodings,
   finding,
   forms,

@@ -21,6 +21,7 @@ export const terms = {
     training: 'Settings',
     leaves: 'Sent',
     sums: 'Sums',
+    limits: 'Limits',
     stays: 'Not sent',
     channel: 'Channel',
     combined: 'Combining',
