@@ -1,14 +1,16 @@
 // Pairs each transport with every setting that the table of combinations allows for it. Creating a study validates its terms as hospitals
-// do. Training one takes several processes, so only the soak does that.
+// do. Studies with an unattested server or synchronous Flower train in this process. The others take several, so only the soak trains them.
 
 import { mkdirSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, it } from 'vitest';
+import { expect, it, onTestFinished } from 'vitest';
 import { z } from 'zod';
-import { parse } from '../../src-enclave/cli/parse-options.ts';
+import { parse, parseTrainOptions } from '../../src-enclave/cli/parse-options.ts';
+import { startAccelerators } from '../../src-enclave/host/accelerator-host.ts';
 import { expectCombination } from '../../src-enclave/protocol/combinations/refusals.ts';
 import { expectCombinable } from '../../src-enclave/protocol/options/conflicts.ts';
 import { studySchema } from '../../src-enclave/protocol/options/run-options.ts';
+import { fileChoicesOf } from '../../src-enclave/protocol/study/hospital-job.ts';
 import { readStudyFiles } from '../../src-enclave/server/study-files.ts';
 import { cliHere } from '../support/cli-here.ts';
 import {
@@ -22,6 +24,7 @@ import {
   wordsOf,
   writeEveryTask,
 } from '../support/combinations.ts';
+import { serveRecordedStudy } from '../support/federation/recorded-study.ts';
 import { flowerBundle, openFlowerRounds } from '../support/flower-rounds.ts';
 import { HospitalAtWork } from '../support/hospital-at-work.ts';
 import { refusingPort } from '../support/refusing-port.ts';
@@ -52,12 +55,12 @@ const [steps, rounds, split] = ['--together steps', '--together rounds', '--cut 
 const linesOf = (transport: string, modes: readonly string[]): string[] =>
   coveringArray([[transport], modes, tasks, adapters, ...toggles], isAllowed, 1);
 
-const trainable = [
+const inProcesses = [
   ...linesOf('--simulated --channel pad', [rounds, steps, split]),
   ...linesOf('--simulated --flower app.fab', [rounds, split]),
 ];
-/** Synchronous training on Flower needs the Python app, and an unattested study needs registered datasets. Both have their own tests. */
-const others = [
+/** The test stands in for the Python app of synchronous training on Flower, and for the registered datasets of an unattested study. */
+const inThisProcess = [
   ...linesOf('--simulated --flower app.fab', [steps]),
   ...linesOf('--unattested', [steps, rounds, split]),
   `--unattested --channel pad ${tasks[0]}`,
@@ -77,7 +80,7 @@ async function create(line: string, server: string) {
   return { here, run, ...readStudyFiles(join(folder, 'study')), ...z.object({ termsHash: z.string() }).parse(made) };
 }
 
-it.each([...trainable, ...others])('creates %s', async (line) => {
+it.each([...inProcesses, ...inThisProcess])('creates %s', async (line) => {
   const { terms } = await create(
     line,
     `${line.includes('--flower') ? 'http' : 'ws'}://127.0.0.1:${await refusingPort()}`,
@@ -105,20 +108,53 @@ it.each([
   expect(JSON.parse(lines[0] ?? '')).toMatchObject({ kind, message: expect.stringContaining(message) });
 });
 
-it.runIf(isSoak).each(trainable)('trains %s', async (line) => {
+async function createPadBooks({ here, run, terms }: Awaited<ReturnType<typeof create>>): Promise<void> {
+  mkdirSync(join(here.folder, 'pads'));
+  for (const name of terms.hospitals) {
+    await run(`pad create book-${name} --size 30MB`);
+    renameSync(join(here.folder, `book-${name}/a`), join(here.folder, 'pads', name));
+  }
+}
+
+it.each(inThisProcess)('trains %s', async (line) => {
+  const study = await create(line, `${line.includes('--flower') ? 'http' : 'ws'}://127.0.0.1:${await refusingPort()}`);
+  const [{ folder }, { terms }] = [study.here, study];
+  if (terms.channel === 'pad') await createPadBooks(study);
+  const accelerators = line.includes('--shielded') ? await startAccelerators(1, 1) : null;
+  // The terms and the flags name the model and the rows by relative paths.
+  const before = process.cwd();
+  process.chdir(folder);
+  onTestFinished(async () => {
+    process.chdir(before);
+    await accelerators?.stop();
+  });
+  const { task, labels } = terms.recipe;
+  const given = { ...flagsOf(dataFlags(line)), task, model: terms.model.name, ...(labels.length > 0 && { labels: labels.join() }) };
+  const data = { ...fileChoicesOf(parseTrainOptions(given, { cores: 1, storeRoot: folder })), task, rows: null, seed: 1 };
+  const served = await serveRecordedStudy(folder, (name) => ({
+    data,
+    ...(accelerators && name === 'ash' ? { accelerators: accelerators.addresses } : { engine: 'onnx' }),
+    ...(terms.channel === 'pad' && { padFolder: join(folder, `book-${name}/b`) }),
+  }));
+  const results = (await Promise.all(terms.hospitals.map(served.join))).map(([, { events }]) =>
+    events.findLast((event) => event.kind === 'published'),
+  );
+  const adapterHash = results[0]?.adapterHash;
+  expect(results).toMatchObject(terms.hospitals.map(() => ({ round: terms.rounds, adapterHash })));
+  expect(adapterHash).not.toBe(terms.initialAdapter);
+});
+
+it.runIf(isSoak).each(inProcesses)('trains %s', async (line) => {
   const flower = line.includes('--flower') ? await openFlowerRounds() : null;
-  const { here, run, terms, termsHash, initialAdapter } = await create(
+  const study = await create(
     line,
     flower?.address ?? `ws://127.0.0.1:${await refusingPort()}`,
   );
+  const { here, terms, termsHash, initialAdapter } = study;
   let port = 0;
   if (flower) flower.run(termsHash, initialAdapter, terms.rounds);
   else {
-    mkdirSync(join(here.folder, 'pads'));
-    for (const name of terms.hospitals) {
-      await run(`pad create book-${name} --size 30MB`);
-      renameSync(join(here.folder, `book-${name}/a`), join(here.folder, 'pads', name));
-    }
+    await createPadBooks(study);
     const server = here.start(
       wordsOf('serve study/send/signs.cloister-server --state server --pads pads --listen 127.0.0.1:0'),
       'operator',

@@ -17,7 +17,7 @@ import { memoryTransport } from '../../../src-enclave/channel/transport.ts';
 import type { Connect } from '../../../src-enclave/client/hospital/hospital-connection.ts';
 import { runHospital } from '../../../src-enclave/client/hospital/hospital-enclave.ts';
 import { runOffice } from '../../../src-enclave/client/office/office-run.ts';
-import { loadDataset } from '../../../src-enclave/data/task-data.ts';
+import { loadChosenData } from '../../../src-enclave/runs/run-data.ts';
 import { arraysOf, framesOf } from '../../../src-enclave/flower/carried-frames.ts';
 import { FlowerNode } from '../../../src-enclave/flower/flower-node.ts';
 import { readRequestContent } from '../../../src-enclave/flower/records.ts';
@@ -95,7 +95,7 @@ async function openOwnServer(folder: string, files: StudyFiles): Promise<Server>
     ...files,
     policyBytes: readFileSync(join(folder, 'study/policy.json')),
     folder: state,
-    padsFolder: null,
+    padsFolder: files.terms.channel === 'pad' ? join(folder, 'pads') : null,
     makeEvidence: files.terms.unattested
       ? serverSigner(files.studySecret)
       : async (reportData) => encodeEvidence(await provider.make(reportData)),
@@ -193,9 +193,22 @@ export async function openRecordedStudy({ folder, flags, rowsOf, ash, ...options
     join(folder, 'office'),
   );
   expect(made, made.lines.at(-1)).toMatchObject({ exitCode: 0 });
+  return await serveRecordedStudy(folder, (hospital) => {
+    const data = join(folder, `${hospital}.csv`);
+    writeFileSync(data, rowsOf(hospital));
+    const columns = { text: 'note', label: 'ward', person: 'patient', pair: null, answer: null };
+    return { data: { data, task: 'classification', ...columns, split, rows: null, seed: 1 }, ...(hospital === 'ash' && ash) };
+  });
+}
 
+/**
+ * Starts the server of the study in the subfolder `study`.
+ * @param jobOf Returns a hospital's `data`, and any other changes to its job.
+ */
+export async function serveRecordedStudy(folder: string, jobOf: (hospital: string) => object) {
   const files = readStudyFiles(join(folder, 'study'));
   const { terms } = files;
+  const isReal = !terms.isSimulated;
   const sent = recordFrames();
   mkdirSync(join(folder, 'server'));
   const { connectAs, log: serverLog } = await (terms.flower ? openFlower : openOwnServer)(folder, files);
@@ -203,14 +216,10 @@ export async function openRecordedStudy({ folder, flags, rowsOf, ash, ...options
   onTestFinished(() => stop.abort());
   const takePart = async (hospital: string) => {
     const [events, logged] = [new Array<HospitalEvent>(), new Array<LoggedDisclosure>()];
-    const data = join(folder, `${hospital}.csv`);
-    writeFileSync(data, rowsOf(hospital));
-    const columns = { text: 'note', label: 'ward', person: 'patient', pair: null, answer: null };
     const job = hospitalJobSchema.parse({
       invitation: readFileSync(join(folder, `study/send/${hospital}.cloister-study`), 'utf8'),
       approved: termsHash(terms),
       folder: join(folder, hospital),
-      data: { data, task: 'classification', ...columns, split, rows: null, seed: 1 },
       storeRoot: join(folder, 'store'),
       threads: 1,
       arithmetic: 'float32',
@@ -222,21 +231,13 @@ export async function openRecordedStudy({ folder, flags, rowsOf, ash, ...options
       reattestEveryMs: 3_600_000,
       ownRows: 0,
       evaluatesShared: true,
-      ...(hospital === 'ash' && ash),
+      ...jobOf(hospital),
     });
     const unregistered = async () => await Promise.reject(new TypeError('there is no registered dataset'));
     // A real study needs a registered dataset. Its store is replaced here by the file, with a permission that always holds.
     const registered = {
       openData: async () =>
-        await loadDataset({
-          path: data,
-          task: 'classification',
-          text: 'note',
-          label: 'ward',
-          person: 'patient',
-          split: `${split.train}/${split.validation}/${split.test}`,
-          seed: 1,
-        }),
+        await loadChosenData({ ...job.data, form: terms.recipe.form, labels: null }),
       expectPermitted: async () => await Promise.resolve(),
     };
     await runHospital(isReal ? { ...job, data: { ...job.data, data: null, dataset: 'wards' } } : job, {
