@@ -68,6 +68,7 @@ export const failureCodes = [
   'server-key-wrong',
   'server-unreachable',
   'software-not-approved',
+  'members-not-confirmed',
   'state-newer',
   'study-invalid',
   'study-too-small',

@@ -88,6 +88,7 @@ export function makeInvitation(
     schema: 1,
     ...given,
     ...role,
+    ...(terms.ownKeys && { membership: membershipOf(office, hospital) }),
     ...(terms.counts && { peersSecret: peersSecretOf(office, terms.id) }),
     issuedAt,
     nonce,

@@ -1,6 +1,7 @@
 // Lets hospitals authenticate each other through an untrusted server during synchronous training with secure aggregation. The study office
 // certifies a signing key for each hospital and includes it in the invitation. A server that holds one invitation, for example because a
-// hospital runs it, can therefore speak for that hospital only.
+// hospital runs it, can therefore speak for that hospital only. The office can speak for all of them, so under terms with `ownKeys` this key
+// serves only for admission, and sums are signed with keys that the hospitals made (secagg/own-keys.ts).
 
 import { createPublicKey, hkdfSync, sign, verify, type KeyObject } from 'node:crypto';
 import type { Membership } from '../protocol/wire/masked-steps.ts';
@@ -27,20 +28,26 @@ export function membershipOf(office: KeyObject, hospital: string): Membership {
   };
 }
 
-/** Signs a statement. The proof consists of the public signing key, the signature and the key's certificate, in base64. */
+/** Signs a statement. The proof consists of the public signing key, the signature and the key's certificate if it has one, in base64. */
 export function signAsMember({ own, certificate }: Membership, statement: string): string {
   const signer = ed25519PrivateKey(Buffer.from(own, 'base64'));
   const signed = makeDeviceEvidence(signer, createPublicKey(signer), Buffer.from(statement));
   return base64(Buffer.concat([signed, Buffer.from(certificate, 'base64')]));
 }
 
-/** Returns true if the named hospital signed the statement with a key certified by the same study office. */
-export function isSignedByMember({ office }: Membership, hospital: string, statement: string, proof: string): boolean {
+/** Returns true if the named hospital signed the statement with one of `signers` or, without them, with a key that the office certified. */
+export function isSignedByMember(
+  { office, signers }: Pick<Membership, 'office' | 'signers'>,
+  hospital: string,
+  statement: string,
+  proof: string,
+): boolean {
   const bytes = Buffer.from(proof, 'base64');
   const signer = bytes.subarray(0, keyBytes);
-  const [signature, certificate] = [bytes.subarray(keyBytes, -signatureBytes), bytes.subarray(-signatureBytes)];
-  return (
-    verify(null, certified(hospital, signer), ed25519PublicKey(Buffer.from(office, 'base64')), certificate) &&
-    verify(null, Buffer.from(statement), ed25519PublicKey(signer), signature)
-  );
+  const signature = bytes.subarray(keyBytes, keyBytes + signatureBytes);
+  const certificate = bytes.subarray(keyBytes + signatureBytes);
+  const isMember = signers
+    ? signers.get(hospital)?.includes(base64(signer)) === true
+    : verify(null, certified(hospital, signer), ed25519PublicKey(Buffer.from(office, 'base64')), certificate);
+  return isMember && verify(null, Buffer.from(statement), ed25519PublicKey(signer), signature);
 }

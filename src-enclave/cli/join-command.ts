@@ -34,6 +34,7 @@ import { hospitalEvidence } from './evidence-flags.ts';
 import { takePart } from './run-hospital-process.ts';
 import { optionalText, readOr } from './read-flags.ts';
 import { confineJoin } from './join-confinement.ts';
+import { describeIssuedKeys, describeMembers, membersCodeFlag } from './join-members.ts';
 import { createJoinProgress } from './join-progress.ts';
 import { agreeToSoftware, describeProof, describeSoftware } from './join-software.ts';
 import { confirmByHash } from './types-hash.ts';
@@ -101,6 +102,7 @@ async function approve(checked: CheckedInvitation, folder: string, asked: Invoca
  */
 const transientEventKinds: ReadonlySet<HospitalEvent['kind']> = new Set([
   'connecting',
+  'members',
   'offline',
   'status',
   'verified',
@@ -140,6 +142,8 @@ export function describeHospitalEvent(event: HospitalEvent, terms?: StudyTerms):
     }
     case 'published':
       return `Round ${event.round} is complete, with contributions from ${plural(event.hospitals, 'hospital', 'hospitals')}.`;
+    case 'members':
+      return describeMembers(event);
     case 'count':
       return sayCountStatus(event.count, 'en');
     case 'counts-sent':
@@ -289,6 +293,7 @@ async function join(file: string, { flags: given, open, store }: WithDatasets, a
   const job: HospitalJob = {
     ...link,
     approved,
+    ...membersCodeFlag(given, checked.invitation),
     storeRoot: context.storeRoot,
     threads,
     weights: options.weights,
@@ -343,6 +348,7 @@ async function join(file: string, { flags: given, open, store }: WithDatasets, a
     print({ study: terms.id, hospital, ...compared }, null);
     return;
   }
+  asked.say(describeIssuedKeys(checked.invitation));
   await takePart(
     {
       job,

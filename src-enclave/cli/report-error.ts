@@ -34,10 +34,17 @@ export function reportError(
   return exitCode;
 }
 
+const refusals: ReadonlySet<Failure['code']> = new Set([
+  'not-permitted',
+  'people-withdrawn',
+  'not-confined',
+  'attestation-required',
+  'members-not-confirmed',
+]);
+
 function exitCodeOf(error: unknown): ExitCode {
   if (!(error instanceof Failure)) return exitCodes.bug;
-  if (['not-permitted', 'people-withdrawn', 'not-confined', 'attestation-required'].includes(error.code))
-    return exitCodes.policyRefuses;
+  if (refusals.has(error.code)) return exitCodes.policyRefuses;
   return error.code === 'cancelled' ? exitCodes.cancelled : exitCodes.badInput;
 }
 

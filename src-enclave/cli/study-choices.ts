@@ -200,8 +200,9 @@ export async function planStudy(
   const together = recipe.federation?.steps ? 'steps' : 'rounds';
   const deadlineSeconds = deadline === 'none' ? null : (deadline ?? (cut === null ? defaultDeadline[together] : null));
   const start = together === 'steps' && deadlineSeconds !== null && { startSeconds: defaultDeadline.start };
+  const keys = isSecure(recipe.federation?.aggregation ?? 'fedavg') && { ownKeys: true as const };
   return {
-    choices: { ...study, recipe, deadlineSeconds, ...start },
+    choices: { ...study, recipe, deadlineSeconds, ...start, ...keys },
     proposal: proposal && { ...proposal, line },
     like,
   };

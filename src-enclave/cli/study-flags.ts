@@ -80,6 +80,11 @@ export const joinFlags: readonly FlagGroup[] = [
     'Approval:',
     ['--approve <hash>', 'approve the terms that have this hash', 'ask interactively'],
     ['--approve-software <hash>', 'approve a change of the server’s software', 'ask interactively'],
+    [
+      '--members-code <code|ask>',
+      'accept only the hospitals’ keys that have this code; ask shows the code and stops',
+      'trust the study office',
+    ],
     officeKeyFlag,
     [
       '--show-own',

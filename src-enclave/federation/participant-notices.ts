@@ -73,3 +73,9 @@ export function invalid(what: string, options?: ErrorOptions): Failure {
     options,
   );
 }
+
+export const tooFewRemain = (message: MessageOf<'too-few'>): Failure =>
+  new Failure(
+    'study-too-small',
+    `Other hospitals have left: ${message.remaining} remain and the study needs ${message.quorum}. Round ${message.round} is cancelled, and its updates were not aggregated. This hospital keeps the adapter from the last completed round.`,
+  );

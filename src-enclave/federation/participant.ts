@@ -16,7 +16,14 @@ import {
 import { FrameError } from '../protocol/wire/tensor-frame.ts';
 import { adapterHash } from './adapter-hash.ts';
 import { LinearPart, type LinearOptions } from './linear/linear-part.ts';
-import { describeNotice, invalid, linearStageAbandoned, planMismatch, warningOf } from './participant-notices.ts';
+import {
+  describeNotice,
+  invalid,
+  linearStageAbandoned,
+  planMismatch,
+  tooFewRemain,
+  warningOf,
+} from './participant-notices.ts';
 import { StepPart, type StepAnswer, type Stepping } from './step-part.ts';
 import { SumPart, type SummingOptions } from './sum-part.ts';
 import { hasOnlyFiniteValues, hasShapes, type ExpectedShapes } from './tensor-checks.ts';
@@ -213,10 +220,7 @@ export class Participant<TrainingEvent> {
           yield { kind: 'notice', message: describeNotice(message) };
           break;
         case 'too-few':
-          throw new Failure(
-            'study-too-small',
-            `Other hospitals have left: ${message.remaining} remain and the study needs ${message.quorum}. Round ${message.round} is cancelled, and its updates were not aggregated. This hospital keeps the adapter from the last completed round.`,
-          );
+          throw tooFewRemain(message);
         case 'join':
         case 'contribute':
         case 'trained':
@@ -226,6 +230,9 @@ export class Participant<TrainingEvent> {
         case 'linear-answer':
         case 'leave':
         case 'left':
+        case 'own-key':
+        case 'member-keys':
+        case 'secret-boxes':
           throw invalid(`unexpected message type ${message.kind}`);
         default:
           return assertNever(message);

@@ -27,14 +27,15 @@ import { summandOf, unattestedParameters, type Trained } from './summand.ts';
 export type SummingOptions = SumRule & {
   /** Persists the protocol state. If null, the state stays in memory, which is enough for a hospital that runs in its server's process. */
   readonly journal: Pick<Journal, 'read' | 'write'> | null;
-  /** The secret from the invitation that the hospitals share. Null if they all run in one process. */
+  /** The secret that the hospitals share. Null if they all run in one process. */
   readonly peersSecret: string | null;
   /** The cap that the terms put on a hospital's weight in the average, as a number of rows. */
   readonly mostRows?: number | undefined;
   /** The hospital clips its own update to this multiple of the typical norm. Undefined disables clipping. */
   readonly clip: number | undefined;
-  /** The hospital's credentials, if the server is not attested. */
+  /** The hospital's credentials, if the server is not attested or the hospitals have made their own keys. */
   readonly membership?: Membership | undefined;
+  readonly isUnattested?: boolean;
 };
 
 /** The options for hospitals that run in the same process as their server. */
@@ -47,8 +48,11 @@ export function summingOf(
 ): { readonly summing?: SummingOptions } {
   if (!isSecure(terms.aggregation)) return {};
   const { clip, mostRows } = terms.aggregation;
-  const signer = terms.unattested && expectDefined(membership, 'membership');
-  return { summing: { ...sumRule(terms, 'training'), journal, peersSecret, clip, mostRows, membership: signer } };
+  const isUnattested = terms.unattested !== undefined;
+  const signer = isUnattested || membership?.signers ? expectDefined(membership, 'membership') : undefined;
+  return {
+    summing: { ...sumRule(terms, 'training'), journal, peersSecret, clip, mostRows, membership: signer, isUnattested },
+  };
 }
 
 type Kept = Trained & {
@@ -86,7 +90,7 @@ export class SumPart {
   }> {
     const sender = this.#sender;
     const { journal, peersSecret, membership, fewest, only, clip, mostRows: maxRows = Infinity } = this.#options;
-    const isUnattested = membership !== undefined;
+    const { isUnattested = false } = this.#options;
     const trained = this.#trained;
     const frameOf = (answer: Extract<FederationMessage, { kind: 'sum-answer' }>['answer'], words: Uint32Array | null) =>
       encodeFrame(

@@ -64,7 +64,7 @@ export type SummingHospital = SumRule & {
   readonly study: string;
   /** A secret that all hospitals share and the server does not have. It is empty if the hospitals run in the same process as the server. */
   readonly peersSecret: Uint8Array;
-  /** Given if the server is not attested. Its operator may be one of the hospitals and know `peersSecret`, so keys are also signed. */
+  /** Given with an unattested server or the hospitals' own keys. The operator may be a hospital and know `peersSecret`, so keys are also signed. */
   readonly membership?: Membership | undefined;
   /** Returns the hospital's input, encoded for the number of parties and the parameters that the server stated. */
   readonly summand: (told: SumParameters) => Uint32Array;

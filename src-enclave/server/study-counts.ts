@@ -10,6 +10,7 @@ import { CountSum, keptSumSchema, unopened } from '../federation/counts/count-su
 import { sumTensor, wordsOf } from '../federation/sum-tensor.ts';
 import { countTopics, namedFor, resultsWaitSeconds, type CountTopic } from '../protocol/study/count-terms.ts';
 import { isCalledOff, pendingCount, type CountView } from '../protocol/study/counts.ts';
+import type { KeyGroup } from '../protocol/study/members.ts';
 import type { OfficeOrder, OfficeView } from '../protocol/study/office.ts';
 import type { StudyTerms } from '../protocol/study/study.ts';
 import {
@@ -57,7 +58,7 @@ export class StudyCounts {
   constructor(options: StudyCountsOptions) {
     this.#options = options;
     const { terms, database, clock } = options;
-    const saved = terms.counts === undefined ? null : database.history.counts();
+    const saved = terms.counts === undefined ? null : database.history.kept('counts');
     const fresh: Kept = {
       training: terms.counts?.feasibility ? 'held' : 'begun',
       validators: [],
@@ -83,6 +84,13 @@ export class StudyCounts {
 
   validates(hospital: string): boolean {
     return [...namedFor(this.#options.terms, 'validation'), ...this.#kept.validators].includes(hospital);
+  }
+
+  /** True if the group may still be asked for a secure sum, in training or of counts. */
+  hasSumsAhead({ name, fewest }: KeyGroup): boolean {
+    if (this.#kept.training === 'called-off') return false;
+    if (name === 'training') return this.#model === null || this.#sums.get('results')?.isOpen === true;
+    return this.#sums.get(name)?.isOpen === true && this.#expected(name).length >= fewest;
   }
 
   addValidator(hospital: string): void {
@@ -267,7 +275,7 @@ export class StudyCounts {
 
   #keep(change: Partial<Kept>): void {
     const kept = { ...this.#kept, ...change };
-    this.#options.database.history.keepCounts(JSON.stringify(kept));
+    this.#options.database.history.keep('counts', JSON.stringify(kept));
     this.#kept = kept;
   }
 }

@@ -36,6 +36,8 @@ const refusalRow = z.object({
 const adapterRow = z.object({ adapter: z.union([z.instanceof(Uint8Array), z.instanceof(ArrayBuffer)]).nullable() });
 const policyRow = z.object({ renewal: z.string() });
 
+type KeptTable = 'counts' | 'member_keys';
+
 export type NewRound = Omit<OfficeRound, 'hasAdapter'> & {
   /** The round's adapter. Null if the model stays on the server and is not released. */
   readonly adapter: NamedTensors | null;
@@ -106,19 +108,19 @@ export class StudyHistory {
   }
 
   /**
-   * Returns the saved state of study-counts.ts, or null if there is none. The table is created only for studies with counts, so that
-   * earlier releases can still open the state of all other studies.
+   * Returns the saved state of study-counts.ts or key-relay.ts, or null if there is none. A table is created only for the studies that
+   * need it, so that earlier releases can still open the state of all other studies.
    */
-  counts(): string | null {
+  kept(table: KeptTable): string | null {
     this.#database.exec(
-      'create table if not exists counts (id integer primary key check (id = 1), kept text not null)',
+      `create table if not exists ${table} (id integer primary key check (id = 1), kept text not null)`,
     );
-    const found: unknown = this.#database.prepare('select kept from counts').get([]);
+    const found: unknown = this.#database.prepare(`select kept from ${table}`).get([]);
     return found === undefined ? null : z.object({ kept: z.string() }).parse(found).kept;
   }
 
-  keepCounts(kept: string): void {
-    this.#database.prepare('insert or replace into counts values (1, ?)').run([kept]);
+  keep(table: KeptTable, kept: string): void {
+    this.#database.prepare(`insert or replace into ${table} values (1, ?)`).run([kept]);
   }
 
   keepPolicy(version: number, renewal: string): void {

@@ -6,7 +6,7 @@ import { Failure } from '../base/failure.ts';
 import { AttestedConnection, handshakeMs, runHandshake } from '../channel/attested-connection.ts';
 import { officePolicyId, policyIdOf, ServerHandshake, type Session } from '../channel/handshake.ts';
 import { termsHash, transferKeyOf } from '../channel/invitation.ts';
-import { PadBook } from '../channel/pad-book.ts';
+import type { PadBook } from '../channel/pad-book.ts';
 import { answerRenewal } from '../channel/policy-renewal.ts';
 import { directBytesOf, PartialTransfers, Slots, stallMs, TransferTransport } from '../channel/transfers.ts';
 import type { Transport } from '../channel/transport.ts';
@@ -22,6 +22,8 @@ import { Admission, type Admitted } from './admission.ts';
 import { releaseCheck } from './release-check.ts';
 import { ServerLayers, serverLayersId } from './server-layers.ts';
 import { HiddenStates } from './hidden-states.ts';
+import { openPadOf } from './hospital-pad.ts';
+import { KeyRelay } from './key-relay.ts';
 import { DurableRounds } from './durable-rounds.ts';
 import { serveOffice } from './office-requests.ts';
 import { officeView } from './office-view.ts';
@@ -48,6 +50,7 @@ export class StudyServer {
   readonly #saving: Saving;
   readonly #rounds: DurableRounds;
   readonly #counts: StudyCounts;
+  readonly #keys: KeyRelay;
   readonly #incoming = new Slots(transfersAtOnce);
   readonly #outgoing = new Slots(transfersAtOnce);
   readonly #partials = new Map<string, PartialTransfers>();
@@ -82,6 +85,7 @@ export class StudyServer {
     this.#database.nameHospitals(everyoneIn(terms));
     const [places, send] = [() => this.#places(), this.#sendTo.bind(this)];
     this.#counts = new StudyCounts({ terms, clock, database, places, send, rounds: this.#rounds });
+    this.#keys = new KeyRelay({ terms, database, send, rounds: this.#rounds, counts: this.#counts });
     this.#serverLayers = this.#openServerLayers();
     if (this.isFinished) this.#endServerLayers();
     this.#rounds.armDeadline();
@@ -122,7 +126,7 @@ export class StudyServer {
   status(): string {
     if (this.trouble !== null) return this.trouble.sentence;
     const { round, rounds } = this.#rounds.state;
-    const ofPart = this.#counts.status() ?? this.#serverLayers?.status(round, rounds);
+    const ofPart = this.#keys.status() ?? this.#counts.status() ?? this.#serverLayers?.status(round, rounds);
     return ofPart ?? this.#rounds.coordinator.status(this.#options.terms);
   }
 
@@ -142,7 +146,10 @@ export class StudyServer {
     };
   }
 
-  announceWaiting = (): void => this.#presence.announceWaiting(this.#rounds.state, this.#awaited());
+  announceWaiting = (): void => {
+    this.#keys.recheck();
+    this.#presence.announceWaiting(this.#rounds.state, this.#awaited());
+  };
   reportedRowCounts = (): ReadonlyMap<string, number> => reportedRows(this.#rounds.coordinator.state);
 
   hospitals(): readonly (ReturnType<Presence['statusOf']>[number] & { readonly hasLeft: boolean })[] {
@@ -198,7 +205,7 @@ export class StudyServer {
         this.#admit(hospital, session.peer);
         // Close any earlier connection, because a pad book can be open only once at a time.
         this.#presence.close(hospital);
-        pad = await this.#padOf(hospital);
+        pad = await openPadOf(hospital, this.#options);
       }
       const options = { pad, reattest: null, makeEvidence };
       const connection = await AttestedConnection.open(pipe, session, options, AbortSignal.timeout(handshakeMs));
@@ -248,7 +255,7 @@ export class StudyServer {
   }
 
   #awaited(): readonly string[] {
-    return this.#serverLayers?.awaited() ?? this.#rounds.coordinator.awaited();
+    return this.#keys.awaited() ?? this.#serverLayers?.awaited() ?? this.#rounds.coordinator.awaited();
   }
 
   #openServerLayers(): ServerLayers | null {
@@ -279,14 +286,6 @@ export class StudyServer {
   #endServerLayers(): void {
     // Hidden states that cannot be removed now are removed at the next start.
     this.#serverLayers?.finish().catch(() => this.#options.log('states-not-removed', {}));
-  }
-
-  async #padOf(hospital: string): Promise<PadBook | null> {
-    const { terms, padsFolder } = this.#options;
-    if (terms.channel !== 'pad') return null;
-    if (padsFolder === null)
-      throw new Failure('pad-unusable', 'This study needs pad books. Pass their folder with --pads.');
-    return await PadBook.open(join(padsFolder, hospital));
   }
 
   #transferOptions({ enrolmentSecret }: Admitted) {
@@ -337,7 +336,7 @@ export class StudyServer {
           : maxPartBytes(work.limits),
       onNote: (bytes) => this.#presence.note(hospital, bytes),
     });
-    this.#counts.forget(hospital);
+    for (const part of [this.#counts, this.#keys]) part.forget(hospital);
     this.#presence.enter(hospital, { transport, suite });
     log('hospital-connected', { hospital });
     try {
@@ -345,7 +344,7 @@ export class StudyServer {
     } finally {
       this.#presence.ended(hospital, transport);
       if (this.#presence.of(hospital) === undefined)
-        for (const part of [this.#serverLayers, this.#counts]) part?.forget(hospital);
+        for (const part of [this.#serverLayers, this.#counts, this.#keys]) part?.forget(hospital);
       transport.close();
       log('hospital-disconnected', { hospital });
     }
@@ -355,7 +354,7 @@ export class StudyServer {
   async #takeNext(hospital: string, transport: TransferTransport): Promise<void> {
     const frame = await transport.receive();
     this.#presence.hear(hospital);
-    if (this.#counts.receive(hospital, frame)) return;
+    if (this.#keys.receive(hospital, frame) || this.#counts.receive(hospital, frame)) return;
     const check = releaseCheck(this.#options.terms, frame);
     if (check !== null) this.#sendTo(hospital, check);
     if (this.#serverLayers === null) this.#rounds.receive(hospital, frame);
@@ -365,6 +364,7 @@ export class StudyServer {
   /** Sends the frames and logs the events of a coordinator transition, after any necessary save. */
   #dispatch({ frames, events }: CoordinatorStep): void {
     for (const frame of frames) this.#send(frame);
+    this.#keys.recheck();
     for (const event of events) {
       const line = logged(event);
       if (line !== null) this.#options.log(...line);

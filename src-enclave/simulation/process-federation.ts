@@ -375,6 +375,7 @@ export class ProcessFederation {
       case 'waiting':
       case 'count':
       case 'counts-sent':
+      case 'members':
       case 'alone-step':
       case 'texts-read':
       case 'linear-sum':

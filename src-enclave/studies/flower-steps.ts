@@ -11,6 +11,7 @@ import type { StudyTerms } from '../protocol/study/study.ts';
 import { decodeFrame } from '../protocol/wire/federation-messages.ts';
 import { FrameError } from '../protocol/wire/tensor-frame.ts';
 import { DurableRounds } from '../server/durable-rounds.ts';
+import { KeyRelay } from '../server/key-relay.ts';
 import { Saving } from '../server/saving.ts';
 import type { StudyDatabase } from '../server/study-database.ts';
 
@@ -45,10 +46,11 @@ type FlowerStepsOptions = {
   readonly clock: Clock;
 };
 
-/** Returns the hospital named in a `join` frame, or null for any other frame. */
-function joining(frame: Uint8Array): string | null {
+/** Returns the hospital named in the frame that opens a connection, or null for any other frame. */
+function joining(frame: Uint8Array, { ownKeys }: StudyTerms): string | null {
   try {
     const { message } = decodeFrame(frame);
+    if (ownKeys) return message.kind === 'own-key' ? message.own.hospital : null;
     return message.kind === 'join' ? message.participant : null;
   } catch (error) {
     if (error instanceof FrameError) return null;
@@ -60,6 +62,7 @@ export class FlowerSteps {
   readonly #options: FlowerStepsOptions;
   readonly #lines = new Map<string, NodeState>();
   #finishedAtMs: number | null = null;
+  readonly #keys: KeyRelay;
   readonly rounds: DurableRounds;
 
   /** @throws Failure plan-mismatch, run-invalid, disk-full, no-permission. */
@@ -75,12 +78,15 @@ export class FlowerSteps {
       // Nothing needs to be done here, because the exchange throws and the Flower app fails with it.
       onForgotten: () => undefined,
     });
+    const send = (to: string, frame: Uint8Array): void => this.#queue({ frames: [{ to, frame }] });
+    this.#keys = new KeyRelay({ ...options, rounds: this.rounds, send });
   }
 
   /** Processes the nodes' replies and returns the next message for each online node that is due one. */
   exchange(online: readonly string[], answers: readonly Carried[]): Carried[] {
     for (const answer of answers) this.#take(answer, online);
     this.rounds.take((coordinator) => coordinator.tick());
+    this.#keys.recheck();
     const nowMs = this.#options.clock.now();
     if (this.rounds.isFinished) this.#finishedAtMs ??= nowMs;
     for (const [node, line] of this.#lines) line.isOnline = online.includes(node);
@@ -118,7 +124,7 @@ export class FlowerSteps {
     [line.patienceMs, line.hasAnswered] = [null, true];
     line.dueMs = this.#options.clock.now() + idleMs;
     for (const frame of frames) {
-      const hospital = frame.length < 2048 ? joining(frame) : null;
+      const hospital = frame.length < 2048 ? joining(frame, this.#options.terms) : null;
       if (hospital !== null) {
         // The SuperLink decides who may be a node. The first node to claim a hospital's name keeps it for as long as that node is online.
         const [holder, held] = [...this.#lines].find(([, other]) => other.hospital === hospital) ?? [node, line];
@@ -126,11 +132,12 @@ export class FlowerSteps {
         held.hospital = null;
         [line.hospital, line.waiting] = [hospital, []];
       }
-      if (line.hospital !== null) this.rounds.receive(line.hospital, frame);
+      if (line.hospital !== null && !this.#keys.receive(line.hospital, frame))
+        this.rounds.receive(line.hospital, frame);
     }
   }
 
-  #queue({ frames }: CoordinatorStep): void {
+  #queue({ frames }: Pick<CoordinatorStep, 'frames'>): void {
     const lines = new Map([...this.#lines.values()].map((line) => [line.hospital, line]));
     for (const { to, frame, isLater } of frames) if (!isLater) lines.get(to)?.waiting.push(frame);
   }

@@ -76,6 +76,7 @@ export const publicCodes = {
   'attestation-required': 'CL-ATT-104',
   'server-key-wrong': 'CL-ATT-105',
   'software-not-approved': 'CL-ATT-120',
+  'members-not-confirmed': 'CL-ATT-121',
   'clock-wrong': 'CL-ATT-103',
   'server-root': 'CL-ATT-201',
   'server-certificate': 'CL-ATT-202',

@@ -118,6 +118,7 @@ export { choicesOfHospital, choicesOfRun, secureAggregation } from '../../src-en
 export { reasonText, refusalsOf, whyRefused } from '../../src-enclave/protocol/combinations/refusals.ts';
 export type { Choices } from '../../src-enclave/protocol/combinations/settings.ts';
 export { confirmationCode } from '../../src-enclave/protocol/study/key-code.ts';
+export { issuedKeysCaution, membersSentences } from '../../src-enclave/protocol/study/members.ts';
 export { padUseOf, type PadUse } from '../../src-enclave/protocol/study/pad-use.ts';
 export { likeSentence, type LikeTopic } from '../../src-enclave/protocol/study/like-topics.ts';
 export { isReadWhole, linearForm } from '../../src-enclave/protocol/options/reading.ts';

@@ -9,6 +9,7 @@ import {
   officeRecordSchema,
   officeActionSchema,
 } from '../../src-enclave/protocol/study/office-record.ts';
+import { membersCodeSchema } from '../../src-enclave/protocol/study/members.ts';
 import { epsilonSchema } from '../../src-enclave/protocol/dp/dp-plan.ts';
 import {
   columnChoiceSchema,
@@ -68,6 +69,8 @@ export const studyCalls = {
    * user was shown.
    */
   approveSoftware: invoke(study.extend({ digest: z.string().max(64) }), z.void()),
+  /** Records that the user has compared the members' code with the other hospitals. A study that waits for this continues. */
+  confirmMembers: invoke(study.extend({ code: membersCodeSchema }), z.void()),
   leave: invoke(study, z.void()),
   /** Removes an invitation that was not accepted, or a study that this hospital has left. */
   remove: invoke(study, z.void()),

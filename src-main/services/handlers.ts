@@ -249,6 +249,10 @@ export function createHandlers(parts: Parts): Handlers<AppContract> {
         await enclave.studies.approveSoftware(asked);
         await studies.resume(asked.id);
       },
+      confirmMembers: async (asked) => {
+        await enclave.studies.confirmMembers(asked);
+        studies.restart(asked.id);
+      },
       leave: ({ id }) => studies.leave(id),
       remove: ({ id }) => studies.remove(id),
       checkServer: ({ id }) => studies.checkServer(id),

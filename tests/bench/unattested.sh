@@ -32,7 +32,7 @@ on() {
 cloister() { on "$host" node "$root/bin/cloister.js" "$@"; }
 guide() { # COMMAND, further flags
   local line
-  line=$(grep "^cloister $1 " "$root/docs/unattested.md" | sed "s/study.example.org/$server/; s/ash\.cloister/$host.cloister/")
+  line=$(grep "^cloister $1 " "$root/docs/unattested.md" | sed "s/study.example.org/$server/; s/ash\.cloister/$host.cloister/; s/ --members-code ask//")
   eval "$line" '"${@:2}"'
 }
 # Waits for a command to succeed, for at most half an hour.

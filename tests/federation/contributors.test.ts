@@ -164,12 +164,19 @@ describe('what a hospital is told', () => {
   const said = (...given: Parameters<typeof termRows>): string => inWords(termRows(...given).map(({ says }) => says));
   const privacy = { epsilon: 3, delta: 1e-5 };
 
-  it('says that ε does not hold against the office together with the server', () => {
+  it('says that ε does not hold against the office, which needs no accomplice if it issues the keys', () => {
     const recipe = { ...pooled.recipe, privacy, dpSgd: { sampleRate: 0.25, steps: 120, clipNorm: 1 } };
     const steps = { leastRows: 4, passes: 1, fitted: [], rates: {} };
-    expect(said({ ...pooled, recipe, steps })).toContain(
-      'do not protect you if the study office colludes with the server',
+    expect(said({ ...pooled, recipe, steps })).toMatch(
+      /read your contribution by itself, and your computer cannot detect this.*\(ε\) then does not hold/,
     );
+  });
+
+  it('says that own keys protect against the office only if the code is compared', () => {
+    const text = said({ ...pooled, ownKeys: true });
+    expect(text).toContain('Unless all hospitals compare and confirm that code');
+    expect(text).not.toMatch(/issues the hospitals’ keys|Each later hospital/);
+    expect(said({ ...pooled, ownKeys: true, mayAddHospitals: true })).toContain('Each later hospital changes the code');
   });
 
   it('says what histograms show, also under the terms of an earlier release', () => {

@@ -107,7 +107,8 @@ it('leads from nothing to the model', async () => {
   });
   const ash = start([...registered, ...approve]);
 
-  await ash.says(/Waiting for cedar since .*; from .* the study will continue without/);
+  // No sum is possible without cedar, so the key exchange waits for it, and no deadline has begun.
+  await ash.says(/Waiting for cedar since .*; there is no deadline/);
   const status = async () => await here(['status', join(home, 'studies/thrombosis-ash')]);
   await expect
     .poll(status)

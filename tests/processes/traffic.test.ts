@@ -143,7 +143,11 @@ it.each(Object.entries(modes))('%s sends only what its terms disclose', async (_
     ...(ash && { ash }),
   });
   const { frames, logged } = expectDefined(study.hospitals.get(hospital), hospital);
-  expect(new Set(frames.map(outline))).toEqual(new Set(messages.split(' ')));
+  const outlines = new Set(frames.map(outline));
+  expect(outlines.delete('own-key(connection,own)')).toBe(/--secure-aggregation|steps.*--epsilon/.test(flags));
+  // A hospital that connects after the others have made their secret has nobody to pass it to.
+  if (study.terms.ownKeys) outlines.delete('secret-boxes(boxes)');
+  expect(outlines).toEqual(new Set(messages.split(' ')));
   expect(new Set(logged.map(({ kind }) => kind))).toEqual(new Set(disclosed));
 
   const { terms } = study;

@@ -307,6 +307,7 @@ export function appDouble(state: AppState): AppDouble & {
       resume: () => {},
       goOnWithout: () => {},
       approveSoftware: () => {},
+      confirmMembers: () => {},
       leave: () => {},
       remove: ({ id }) => {
         state.studies = state.studies.filter((view) => view.id !== id);

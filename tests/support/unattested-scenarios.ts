@@ -1,5 +1,6 @@
 // Made-up states of a real study whose server is not attested.
 
+import { membersCode } from '../../src-enclave/protocol/study/key-code.ts';
 import type { StudyView } from '../../src-main/contract/index.ts';
 import { emptyState, type AppState, type Scenario } from './app-double.ts';
 import { officeOf } from './office-scenarios.ts';
@@ -27,12 +28,24 @@ export function unattested({ terms, progress, ...study }: StudyView): StudyView 
   };
 }
 
+function comparingStudy(): StudyView {
+  const { terms, progress, ...study } = studyView();
+  const members = terms.hospitals.map((hospital, at) => ({ hospital, keys: at === 1 ? 2 : 1 }));
+  const code = membersCode(study.termsHash, terms.hospitals);
+  return {
+    ...study,
+    terms: { ...terms, ownKeys: true },
+    progress: { ...progress, phase: 'waiting-round', members: { code, members, awaited: [], state: 'asked' } },
+  };
+}
+
 const withStudy = (study: StudyView): AppState => ({ ...emptyState(), studies: [unattested(study)] });
 const place = `#/studies/${studyView().id}`;
 
 export const unattestedScenarios: readonly Scenario[] = [
   { name: 'unattested-invited', place, state: () => withStudy(invitedStudy()) },
   { name: 'unattested-forbidden', place, state: () => withStudy({ ...invitedStudy(), isForbidden: true }) },
+  { name: 'unattested-compare', place, state: () => withStudy(comparingStudy()) },
   { name: 'unattested-list', place: '#/studies', state: () => withStudy(studyView()) },
   { name: 'unattested-trust', place: '#/trust/server', state: () => withStudy(studyView()) },
   {

@@ -3,7 +3,6 @@
 
 import { Failure } from '../../base/failure.ts';
 import { openJournal } from '../../base/journal.ts';
-import type { Transport } from '../../channel/transport.ts';
 import { expectNotCalledOff, notByName, takeCountPart, type CountEvent } from '../../federation/counts/count-part.ts';
 import { hasRareField } from '../../federation/counts/field-counts.ts';
 import { countedIn, rareLabelsOf, testCounts } from '../../federation/counts/test-counts.ts';
@@ -21,6 +20,7 @@ import { hospitalWarnings } from '../../protocol/study/sum-cautions.ts';
 import { inWords } from '../../protocol/words/sentence.ts';
 import { labelledCount } from '../../training/batching/collate.ts';
 import type { DisclosureGate } from './disclosure-gate.ts';
+import type { Credentials, KeyedLink } from './key-exchange.ts';
 import { countContent, type Content } from './message-contents.ts';
 import type { Opened } from './open-study-resources.ts';
 
@@ -66,10 +66,10 @@ export class HospitalCounts {
    * Takes part in the feasibility count, and returns when training may begin.
    * @throws Failure study-too-small if the study office has called off the study.
    */
-  async *beforeTraining(transport: Transport, signal: AbortSignal): CountEvents {
+  async *beforeTraining({ transport, credentials }: KeyedLink, signal: AbortSignal): CountEvents {
     const { invitation, model } = this.#opened;
     if (!invitation.terms.counts?.feasibility || this.#latestCounts.get('feasibility')?.training === 'begun') return;
-    const part = await this.#partOf('feasibility', model.rowCounts, invitation.terms.initialAdapter);
+    const part = await this.#partOf(credentials, 'feasibility', model.rowCounts, invitation.terms.initialAdapter);
     expectNotCalledOff(yield* takeCountPart(part, transport, signal));
   }
 
@@ -95,19 +95,26 @@ export class HospitalCounts {
       (rare.size > 0 && `One of the labels has fewer than ${minShownCount} rows in the test set.`) ||
       (hasRareField(tested?.model?.metrics.fieldCounts) &&
         `One of the JSON fields occurs in fewer than ${minShownCount} reference responses.`);
-    const partOf = async () => await this.#partOf(this.#topic, counts, modelHash, wantsOwn && !obstacle);
-    return async function* (transport: Transport, signal: AbortSignal): CountEvents {
+    const partOf = async (credentials: Credentials) =>
+      await this.#partOf(credentials, this.#topic, counts, modelHash, wantsOwn && !obstacle);
+    return async function* ({ transport, credentials }: KeyedLink, signal: AbortSignal): CountEvents {
       if (wantsOwn && obstacle) yield notByName(obstacle);
-      yield* takeCountPart(await partOf(), transport, signal);
+      yield* takeCountPart(await partOf(credentials), transport, signal);
     };
   }
 
-  async #partOf(topic: CountTopic, counts: Uint32Array | null, modelHash: string, allowsIndividualResults = false) {
+  async #partOf(
+    credentials: Credentials,
+    topic: CountTopic,
+    counts: Uint32Array | null,
+    modelHash: string,
+    allowsIndividualResults = false,
+  ) {
     const { invitation, folder, model } = this.#opened;
     const isAlone = countsAlone(invitation.terms, topic, invitation.hospital);
     const needed = topic === 'feasibility' ? 0 : minTestRows(invitation.terms, topic, invitation.hospital);
     return {
-      invitation,
+      invitation: { ...invitation, ...credentials },
       topic,
       counts,
       model: modelHash,

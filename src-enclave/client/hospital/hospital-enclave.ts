@@ -24,13 +24,15 @@ import { numberPeople } from '../../training/activations/cut-parts.ts';
 import { hiddenStatesFolder, removeParts } from '../../storage/sent-states.ts';
 import { CutFolder, cutKeyOf } from './cut-folder.ts';
 import { describeRows } from './describe-rows.ts';
-import { DisclosureGate, type GateOptions } from './disclosure-gate.ts';
+import type { DisclosureGate, GateOptions } from './disclosure-gate.ts';
+import { gateOf } from './hospital-gate.ts';
 import type { HospitalFolder } from './hospital-folder.ts';
 import { adapterShapes, type HospitalModel } from './hospital-model.ts';
 import { expectConnectable, hospitalLink, toHospitalEvent, verified } from './hospital-link.ts';
 import { HospitalConnection, type Connect, type HospitalConnectionEvent } from './hospital-connection.ts';
 import { HospitalStatusFile } from './hospital-status-file.ts';
-import { hospitalSite, linearHostOf, plannedLearning, effectivePrivacy } from './hospital-site.ts';
+import { hospitalSite, linearHostOf } from './hospital-site.ts';
+import { keyExchanger, type Credentials, type KeyedLink } from './key-exchange.ts';
 import { clear } from './message-contents.ts';
 import { checkPadSupply } from './pad-supply.ts';
 import { journalledRound } from './round-training.ts';
@@ -79,6 +81,7 @@ class HospitalRun {
   readonly #result: HospitalResult;
   readonly #gate: DisclosureGate;
   readonly #counts: HospitalCounts;
+  readonly #exchangeKeys: ReturnType<typeof keyExchanger>;
   /** The last round whose result has been reported. The server sends a result again to a hospital that reconnects. */
   #lastPublished = 0;
 
@@ -91,24 +94,9 @@ class HospitalRun {
     this.#model = model;
     this.#status = new HospitalStatusFile(folder.path, invitation);
     this.#result = new HospitalResult(opened, surroundings);
-    this.#gate = new DisclosureGate({
-      terms: invitation.terms,
-      hospital: invitation.hospital,
-      validates: invitation.validates,
-      hasNoise: effectivePrivacy(invitation.terms, job) !== null,
-      showsOwn: job.showsOwn === true,
-      rows:
-        job.data.dataset === null
-          ? 'a file'
-          : {
-              expectPermitted: surroundings.data.expectPermitted,
-              planned: plannedLearning({ ...opened, folder: folder.path }),
-            },
-      rowsSha256: model.inputsSha256,
-      journal: folder.responses,
-      log: surroundings.log,
-    });
+    this.#gate = gateOf(opened, surroundings);
     this.#counts = new HospitalCounts(opened, this.#gate);
+    this.#exchangeKeys = keyExchanger({ ...opened, show: (view) => this.#emit({ kind: 'members', ...view }) });
   }
 
   async run(): Promise<void> {
@@ -139,10 +127,11 @@ class HospitalRun {
     suite?: 1 | 2,
   ): AsyncGenerator<ParticipantEvent<LocalEvent>, NamedTensors | null, void> {
     const { split } = this.#invitation.terms.recipe;
-    yield* this.#counts.beforeTraining(transport, signal);
+    const link = await this.#exchangeKeys(transport, signal);
+    yield* this.#counts.beforeTraining(link, signal);
     return yield* split
-      ? this.#withHiddenStates(split, transport, signal)
-      : this.#inRounds(transport, signal, suite === 2);
+      ? this.#withHiddenStates(split, link.transport, signal)
+      : this.#inRounds(link, signal, suite === 2);
   }
 
   /** Runs the protocol to completion, reconnecting when the connection drops. */
@@ -182,11 +171,11 @@ class HospitalRun {
   }
 
   #inRounds(
-    transport: Transport,
+    { transport, credentials: { peersSecret, membership } }: KeyedLink,
     signal: AbortSignal,
     hasFarewell: boolean,
   ): AsyncGenerator<ParticipantEvent<LocalEvent>, NamedTensors, void> {
-    const { hospital, terms, peersSecret = null, membership } = this.#invitation;
+    const { hospital, terms } = this.#invitation;
     const show = (event: HospitalEvent): void => this.#surroundings.emit(event, Date.now());
     const participant = new Participant<LocalEvent>({
       hasFarewell,
@@ -194,15 +183,23 @@ class HospitalRun {
       transport,
       termsHash: termsHash(terms),
       expectedShapes: adapterShapes(this.#model),
-      ...summingOf(terms, { journal: this.#folder.sums, peersSecret, membership }),
+      ...summingOf(terms, { journal: this.#folder.sums, peersSecret: peersSecret ?? null, membership }),
       ...(terms.steps
-        ? { train: stepAnswers(this.#model, this.#invitation, this.#folder, show, this.#gate.onMemberRows) }
-        : this.#roundParts(show)),
+        ? {
+            train: stepAnswers(
+              this.#model,
+              { hospital, terms, membership },
+              this.#folder,
+              show,
+              this.#gate.onMemberRows,
+            ),
+          }
+        : this.#roundParts(show, membership)),
     });
     return participant.run(signal);
   }
 
-  #roundParts(show: (event: HospitalEvent) => void) {
+  #roundParts(show: (event: HospitalEvent) => void, membership: Credentials['membership']) {
     const { definition, train, inputsSha256, frozen } = this.#model;
     const site = hospitalSite({
       invitation: this.#invitation,
@@ -224,7 +221,7 @@ class HospitalRun {
       },
     );
     const linear = linearHostOf(this.#model, this.#invitation.terms, this.#folder, show);
-    return roundParts(site, definition.layout, runRound, { frozen, linear, membership: this.#invitation.membership });
+    return roundParts(site, definition.layout, runRound, { frozen, linear, membership });
   }
 
   async *#withHiddenStates(
@@ -306,7 +303,11 @@ class HospitalRun {
     if (tested !== null)
       await this.#emit({ kind: 'evaluation', round: rounds, isShared: true, split: 'test', ...tested.evaluation });
     if (this.#counts.wantsTest) {
-      await this.#runWithReconnect(this.#counts.afterTesting(tested && (await tested.contenders()), hash));
+      const count = this.#counts.afterTesting(tested && (await tested.contenders()), hash);
+      const exchange = this.#exchangeKeys;
+      await this.#runWithReconnect(async function* (transport, signal) {
+        yield* count(await exchange(transport, signal), signal);
+      });
       await this.#result.deleteLocalOnlyModel();
     }
     const folder = adapter && this.#result.folder;

@@ -31,6 +31,7 @@ export function describeStanding(progress: StudyProgress, { hospital: id, terms 
     return `${hospital} has been offline since ${isoTime(link.sinceMs)}: ${link.failure?.detail} Cloister will reconnect automatically, and no progress is lost.`;
   if (phase === 'idle' || (link.state === 'checking' && !isWorking))
     return `${hospital} has been connecting to the server and checking its ${terms.unattested ? 'identity' : 'attestation'} since ${isoTime(link.sinceMs)}.`;
+  if (progress.members?.state === 'asked') return `${hospital} is waiting for its user to confirm the members’ code.`;
   const count = countAwaited(counts);
   if (count !== undefined) return sayCountStatus(count, 'en');
   const place = `Round ${round} of ${terms.rounds}`;

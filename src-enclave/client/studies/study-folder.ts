@@ -19,7 +19,9 @@ import {
   studyAcceleratorSchema,
   studyDatasetSchema,
 } from '../../protocol/study/study-record.ts';
+import { membersCodeSchema } from '../../protocol/study/members.ts';
 import type { StudyRecipe } from '../../protocol/study/study.ts';
+import { lacksEvidence } from '../../protocol/study/unattested.ts';
 
 const files = { invitation: 'invitation.cloister-study', agreement: 'agreement.json', left: 'left.json' } as const;
 
@@ -42,6 +44,8 @@ const agreementSchema = z.strictObject({
   /** The hospital's own differential privacy limit. Its ε is at most this, whatever the terms ask for. */
   epsilon: epsilonSchema.optional(),
   showsOwn: z.literal(true).optional(),
+  /** The members' code that the user last confirmed. */
+  membersCode: membersCodeSchema.optional(),
   isPaused: z.boolean(),
 });
 export type Agreement = z.infer<typeof agreementSchema>;
@@ -187,6 +191,8 @@ export async function jobOfStudy(start: StudyStart): Promise<HospitalJob | Leavi
     ...(accelerators === undefined ? { weights: 'stored' } : { weights: 'int8', accelerators }),
     ...ownPrivacy(agreement),
     ...(agreement.showsOwn && { showsOwn: true }),
+    membersCode: agreement.membersCode ?? (lacksEvidence(invitation.terms) ? 'ask' : undefined),
+    waitsForCode: true,
     data: localData(invitation.terms.recipe, agreement),
     hasTurns: false,
     ownRows: 64,

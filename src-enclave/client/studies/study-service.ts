@@ -215,6 +215,7 @@ export function createStudyService(options: StudyServiceOptions): StudyService {
           accelerator: null,
           ...(epsilon === undefined ? {} : { epsilon }),
           ...((showsOwn ?? before?.showsOwn) && { showsOwn: true }),
+          membersCode: before?.membersCode,
           isPaused: false,
         });
       } catch (error) {
@@ -226,6 +227,11 @@ export function createStudyService(options: StudyServiceOptions): StudyService {
     async approveSoftware({ id, digest }) {
       const folder = new StudyFolder(dataRoot, id);
       await approveSoftware(folder.path, await folder.invitation(), digest);
+    },
+
+    async confirmMembers({ id, code }) {
+      const { folder, agreement } = await agreed(id);
+      await folder.keepAgreement({ ...agreement, membersCode: code });
     },
 
     async setPaused({ id, isPaused }) {

@@ -69,7 +69,7 @@ export async function answerSumQuestion(
     id: hospital,
     study: `${termsHash(terms)} ${topic}`,
     peersSecret: Buffer.from(peersSecret, 'base64'),
-    membership: terms.unattested && expectDefined(invitation.membership, 'membership'),
+    membership: (terms.unattested ?? terms.ownKeys) && expectDefined(invitation.membership, 'membership'),
     summand: () => summandOf(summand, counts, expectDefined(known, 'memory').root),
     // Binds the `named` list into the protocol: the sum can be unmasked only if all its hospitals were sent the same list. A listed
     // hospital that does not allow individual results has refused above.

@@ -28,6 +28,7 @@ const serverSchema = z.strictObject({ ...common, serve: file, metricsPort: z.int
 const joinFlags = z.enum([
   'approve',
   'approveSoftware',
+  'membersCode',
   'officeKey',
   'server',
   'dataset',

@@ -15,6 +15,7 @@ import { privacySpendSchema, wantedPrivacySchema } from '../dp/dp-plan.ts';
 import { waitNoteSchema } from './study.ts';
 import { countTopics } from './count-terms.ts';
 import { countViewSchema } from './counts.ts';
+import { membersViewSchema } from './members.ts';
 
 const round = z.int().positive();
 
@@ -85,6 +86,8 @@ export const hospitalEventSchema = z.discriminatedUnion('kind', [
     split: z.enum(['validation', 'test']).default('validation'),
     ...metricsWithConfusion,
   }),
+  /** The code over the members' keys, whenever it or its confirmation has changed. */
+  membersViewSchema.extend({ kind: z.literal('members') }),
   z.object({ kind: z.literal('count'), count: countViewSchema }),
   z.object({ kind: z.literal('counts-sent'), topic: z.enum(countTopics), isMasked: z.boolean() }),
   z.object({ kind: z.literal('contributed'), round, examples: z.int().positive(), loss: z.number() }),

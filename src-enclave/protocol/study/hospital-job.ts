@@ -5,6 +5,7 @@ import { z } from 'zod';
 import { datasetNameSchema } from '../datasets/dataset.ts';
 import { maskStyleSchema } from '../datasets/masking.ts';
 import { wantedPrivacySchema } from '../dp/dp-plan.ts';
+import { membersCodeSchema } from './members.ts';
 import { officeTaskSchema } from './office.ts';
 import { arithmeticSchema, taskSchema } from '../results/run-events.ts';
 import { weightsSchema } from '../options/run-options.ts';
@@ -115,6 +116,10 @@ export const hospitalJobSchema = z.strictObject({
   privacy: wantedPrivacySchema.optional(),
   /** True if the study office may receive this hospital's individual results, provided that the terms allow it too. */
   showsOwn: z.literal(true).optional(),
+  /** The members' code that the user has compared with the other hospitals. `ask` requires a comparison without naming a code. */
+  membersCode: membersCodeSchema.or(z.literal('ask')).optional(),
+  /** True if the process stays connected while the code needs confirmation, so that the app shows the current one. Otherwise it fails. */
+  waitsForCode: z.literal(true).optional(),
   padFolder: z.string().nullable(),
   /** The server's current address, if it differs from the one in the invitation. */
   server: z.string().nullable().optional(),

@@ -107,6 +107,10 @@ function withHistory(progress: StudyProgress, { event, atMs }: TimedEvent): Stud
         ...progress,
         counts: [...progress.counts.filter(({ topic }) => topic !== event.count.topic), event.count],
       };
+    case 'members': {
+      const { kind: _kind, ...members } = event;
+      return { ...progress, members };
+    }
     case 'left':
       return { ...progress, leftToldAtMs: atMs };
     case 'compared': {
@@ -220,6 +224,7 @@ function withLiveState(progress: StudyProgress, { event, atMs }: TimedEvent): St
     case 'counts-sent':
     case 'texts-read':
     case 'linear-sum':
+    case 'members':
     case 'left':
     case 'compared':
       return progress;

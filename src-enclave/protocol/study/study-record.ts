@@ -11,6 +11,7 @@ import { failureSchema } from '../results/run-record.ts';
 import { wantedPrivacySchema } from '../dp/dp-plan.ts';
 import { termsSchema, waitNoteSchema } from './study.ts';
 import { countViewSchema } from './counts.ts';
+import { membersViewSchema } from './members.ts';
 
 const count = z.int().nonnegative();
 const timeMs = z.number();
@@ -188,6 +189,8 @@ const studyProgressSchema = z.object({
   aloneStep: z.object({ step: count, steps: count }).nullable(),
   /** The server's latest report on each collection of counts, such as feasibility or test results, that this hospital contributes to. */
   counts: z.array(countViewSchema),
+  /** The code over the members' keys. Absent until enough hospitals have sent theirs, and if the study office issues the keys. */
+  members: membersViewSchema.optional(),
   /** When the server confirmed that this hospital has left. */
   leftToldAtMs: timeMs.nullable(),
   warnings: z.array(z.object({ code: z.string(), atMs: timeMs })).max(20),

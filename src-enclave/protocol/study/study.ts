@@ -124,6 +124,8 @@ const termFieldsSchema = z.strictObject({
   names: z.record(nameInStudySchema, line).optional(),
   /** True if the study office may invite further hospitals. Absent in closed studies. */
   mayAddHospitals: z.literal(true).optional(),
+  /** True if the hospitals make the keys for their secure sums themselves. If absent, the study office issues them. */
+  ownKeys: z.literal(true).optional(),
   /** True if the server admits only hospitals that pass attestation against the policy's `hospitals` section. */
   attestsHospitals: z.literal(true).optional(),
   /** Present for synchronous training (FedSGD). If absent, the hospitals train in rounds (FedAvg). */

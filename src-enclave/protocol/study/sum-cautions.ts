@@ -6,7 +6,7 @@ import { specOf } from '../tasks/index.ts';
 import { isSecure } from '../wire/aggregation-rule.ts';
 import { minRowsInSum } from '../wire/masked-steps.ts';
 import { sentence, type Sentence } from '../words/sentence.ts';
-import { isUnattestedAndNeedsAll, minContributors } from './contributors.ts';
+import { isUnattestedAndNeedsAll, minContributors, needsAllHospitals } from './contributors.ts';
 import { countsAlone, minTestRows, minShownCount as smallest } from './count-terms.ts';
 import type { StudyTerms } from './study.ts';
 
@@ -35,14 +35,14 @@ export function sumCautions(terms: StudyTerms, privacy: WantedPrivacy | undefine
   const hasSums = trains && hasTrainingSums(terms);
   const hasScores = hasResults && ['class', 'labels'].includes(specOf(recipe.task).target.kind);
   const hides = counts?.hidesSmallCounts === true;
-  // Only on an unattested server do the hospitals bind their masks to the list of members (secagg/sum-hospital.ts).
+  // On an unattested server the hospitals always bind their masks to the list of members (secagg/sum-hospital.ts).
   const needsAll = isUnattestedAndNeedsAll(terms);
   return given([
-    hasSums &&
-      (steps ?? terms.linear ?? needsAll) &&
-      sentence(steps && recipe.privacy ? 'contributors.officeAndNoise' : 'contributors.office'),
+    (hasSums || hasCountSums) && sentence(terms.ownKeys ? 'contributors.ownKeys' : 'contributors.office'),
+    hasSums && terms.ownKeys && !needsAllHospitals(terms) && sentence('contributors.laterKeys'),
+    hasSums && steps && recipe.privacy && sentence('contributors.noise'),
     ((hasSums && !steps && isSecure(terms.aggregation) && !needsAll) || (hasCountSums && !terms.unattested)) &&
-      sentence('contributors.invitation'),
+      sentence(terms.ownKeys ? 'contributors.member' : 'contributors.invitation'),
     trains && !needsAll && (hasSums || hasCountSums) && sentence('contributors.difference'),
     hasFeasibility && sentence(hides ? 'counts.terms.rounded' : 'counts.terms.exact', { smallest }),
     hasScores && sentence(hides ? 'counts.terms.grouped' : 'counts.terms.listsRows', { smallest }),

@@ -4,6 +4,7 @@
 import { z } from 'zod';
 
 import type { NamedTensors } from '../../base/named-tensors.ts';
+import { keyMessageSchema } from './key-messages.ts';
 import { linearQuerySchema } from './linear-sums.ts';
 import { memberSchema, stepSumSchema } from './masked-steps.ts';
 import { sumAnswerSchema, sumQuestionSchema } from './secure-sum.ts';
@@ -227,6 +228,7 @@ export const federationMessageSchema = z.discriminatedUnion('kind', [
     remaining: z.int().nonnegative(),
     quorum: z.int().positive(),
   }),
+  ...keyMessageSchema.options,
 ]);
 export type FederationMessage = z.infer<typeof federationMessageSchema>;
 
@@ -255,6 +257,9 @@ const tensorRule: Record<FederationMessage['kind'], 'required' | 'optional' | 'n
   notice: 'none',
   left: 'none',
   'too-few': 'none',
+  'own-key': 'none',
+  'member-keys': 'none',
+  'secret-boxes': 'none',
 };
 
 /**

@@ -2,7 +2,7 @@
 // The arithmetic is in `secagg/step-*`.
 
 import { z } from 'zod';
-import { base64Of } from './secure-sum.ts';
+import { base64Of, memberProofSchema } from './secure-sum.ts';
 
 /** The minimum number of rows, over all hospitals, in one sum. */
 export const minRowsInSum = 16;
@@ -20,7 +20,10 @@ export const membershipSchema = z.strictObject({
   office: base64Of(32),
   certificate: base64Of(64),
 });
-export type Membership = z.infer<typeof membershipSchema>;
+export type Membership = z.infer<typeof membershipSchema> & {
+  /** The public signing keys that the hospitals made themselves, by hospital. If present, the office's certificates count for nothing. */
+  readonly signers?: ReadonlyMap<string, readonly string[]>;
+};
 
 /** What a hospital presents on each connection in order to take part in secure aggregation. */
 export const memberSchema = z.strictObject({
@@ -28,8 +31,8 @@ export const memberSchema = z.strictObject({
   key: base64Of(32),
   /** The hospital's number of rows, encrypted for the other hospitals. */
   box: base64Of(20),
-  /** The hospital's signature and certificate, which prove that `key` and `box` are its own. */
-  proof: base64Of(160),
+  /** The hospital's signature, which proves that `key` and `box` are its own. */
+  proof: memberProofSchema,
 });
 export type Member = z.infer<typeof memberSchema>;
 

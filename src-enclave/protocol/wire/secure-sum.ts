@@ -7,6 +7,8 @@ const idSchema = z.string().min(1).max(128);
 /** Returns a schema for base64 text that encodes exactly this number of bytes. */
 export const base64Of = (bytes: number) =>
   z.base64().refine((text) => (text.length / 4) * 3 - (text.match(/=+$/)?.[0].length ?? 0) === bytes);
+/** A signing key and its signature, followed by the study office's certificate unless the hospital made the key itself. */
+export const memberProofSchema = base64Of(96).or(base64Of(160));
 const idsSchema = z.array(idSchema).max(10_000);
 
 const publicKeysSchema = z.strictObject({
@@ -20,8 +22,8 @@ const publicKeysSchema = z.strictObject({
    * A MAC under the hospitals' shared secret, which the server lacks. It shows that a hospital of the study made these keys for this sum.
    */
   proof: base64Of(32),
-  /** With an unattested server: the hospital's certified signature on these keys, which no other hospital can make. */
-  signature: base64Of(160).optional(),
+  /** With an unattested server or the hospitals' own keys: the hospital's signature on these keys, which no other hospital can make. */
+  signature: memberProofSchema.optional(),
 });
 export type PublicKeys = z.infer<typeof publicKeysSchema>;
 

@@ -21,11 +21,9 @@ import { acceleratorOf } from './study-accelerator.ts';
 import { unlinked, withEvent } from '../../../src-enclave/protocol/study/study-progress.ts';
 import { askModel, compareWithLocalOnly, type Question } from './study-follow-ups.ts';
 import { permitOf } from './study-permit.ts';
-import { hasWork, isNewStage, newStudy, stateOf, viewOf, type Study } from './study-state.ts';
+import { hasWork, isNewStage, mayRestartAfterCrash, newStudy, stateOf, viewOf, type Study } from './study-state.ts';
 
 const noticeMs = 500;
-const maxCrashes = 3;
-const crashWindowMs = 300_000;
 const firstRestartMs = 1000;
 
 type StudyRunsOptions = {
@@ -138,6 +136,12 @@ export class StudyRuns {
     const study = this.#find(id);
     study.record = await this.#options.enclave.setAccelerator({ id, accelerator });
     if (study.failure?.code.startsWith('accelerator-') === true) return await this.resume(id);
+    this.restart(id);
+  }
+
+  /** Restarts a running study's process, so that it reads the changed agreement. */
+  restart(id: string): void {
+    const study = this.#find(id);
     if (study.process !== null && stateOf(study) === 'running') {
       study.needsRestart = true;
       study.process.stop();
@@ -330,6 +334,7 @@ export class StudyRuns {
       const { title } = study.record.terms;
       if (event.kind === 'verified' && !event.isAgain) this.#options.onActivity('server-verified', title);
       if (event.kind === 'refused') this.#options.onActivity('server-refused', title, 'failed', 'attestation-refused');
+      if (event.kind === 'members' && event.state === 'asked') this.#options.onNeedsAttention('run-needs-attention');
       if (event.kind === 'finished') {
         this.#options.onActivity('study-finished', title);
         this.#options.onNeedsAttention('run-finished');
@@ -354,12 +359,7 @@ export class StudyRuns {
   }
 
   #failed(study: Study, error: unknown, nowMs: number): void {
-    const isDeath = error instanceof HospitalKilled;
-    study.crashTimesMs = [
-      ...study.crashTimesMs.filter((atMs) => nowMs - atMs < crashWindowMs),
-      ...(isDeath ? [nowMs] : []),
-    ];
-    if (isDeath && study.crashTimesMs.length <= maxCrashes) {
+    if (error instanceof HospitalKilled && mayRestartAfterCrash(study, nowMs)) {
       this.#options.onActivity('study-interrupted', study.record.terms.title, 'failed', error.code);
       const delayMs = firstRestartMs * 2 ** (study.crashTimesMs.length - 1);
       study.restart = setTimeout(() => {

@@ -1,4 +1,4 @@
-// The main process's in-memory state of a study (its record, progress and process), with pure functions that derive views from it.
+// The main process's in-memory state of a study (its record, progress and process), with the functions that derive views from it.
 
 import type { HospitalProcess } from '../../../src-enclave/host/hospital-host.ts';
 import type { StudyEgress } from '../../../src-enclave/protocol/datasets/data-view.ts';
@@ -26,7 +26,7 @@ export type Study = {
   errand: FollowUpTask | null;
   /** Resolves when the process has exited and its resources are closed. */
   over: Promise<void>;
-  /** True if the process must restart once it has stopped, because its accelerator was changed. */
+  /** True if the process must restart once it has stopped, because its agreement was changed. */
   needsRestart: boolean;
   bytesOut: number;
   bytesIn: number;
@@ -69,6 +69,15 @@ export function stateOf({ record, progress, failure }: Study): StudyState {
 export function hasWork(study: Study): boolean {
   const { record, progress } = study;
   return stateOf(study) === 'running' || (record.leftAtMs !== null && progress.leftToldAtMs === null);
+}
+
+const maxCrashes = 3;
+const crashWindowMs = 300_000;
+
+/** Records a crash of the study's process. Returns false if it has crashed too often recently. */
+export function mayRestartAfterCrash(study: Study, nowMs: number): boolean {
+  study.crashTimesMs = [...study.crashTimesMs.filter((atMs) => nowMs - atMs < crashWindowMs), nowMs];
+  return study.crashTimesMs.length <= maxCrashes;
 }
 
 /** Returns true if the windows should be notified at once. All other changes are combined, because several can occur at every step. */

@@ -13,6 +13,7 @@ import { useTexts } from '../../i18n/use-texts.ts';
 import { HospitalMenu, InviteAnother } from '../office/office-hospitals.tsx';
 import { OfficeRefusals } from '../office/office-refusals.tsx';
 import { canWorkOutOthers } from '../privacy/who-sees.tsx';
+import { MembersCard } from './members-card.tsx';
 import { roundsContributed } from './study-numbers.ts';
 
 type Row = Pick<OfficeHospital, 'hospital'> & Partial<OfficeHospital>;
@@ -95,6 +96,7 @@ export function HospitalsTab({ roles }: { readonly roles: StudyRoles }): ReactEl
       {terms === null || study?.validates ? null : (
         <Note>{canWorkOutOthers(terms) ? `${t('studies.hospitals.two')} ${minimum}` : minimum}</Note>
       )}
+      {study && <MembersCard study={study} />}
       {office && <InviteAnother record={office} />}
       {office && <OfficeRefusals record={office} />}
     </div>

@@ -14,11 +14,13 @@ import { OfficeFiles, OfficeServer } from '../office/office-files.tsx';
 import { CasesCards, ModelsCard } from '../runs/cases-card.tsx';
 import { MostConfidentMistakes, WrongCard } from '../runs/mistakes-card.tsx';
 import { GenerationCard } from '../runs/generation-card.tsx';
+import { awaitsComparison } from '../study-page/next-steps.ts';
 import { RoundsCard } from '../study-page/rounds-card.tsx';
 import { RoundsChart } from '../study-page/rounds-chart.tsx';
 import { StatusCard } from '../study-page/status-card.tsx';
 import { HospitalWarnings } from './contributor-notes.tsx';
 import { JoiningCard } from './joining-card.tsx';
+import { MembersCard } from './members-card.tsx';
 import { StatesLine } from './states-line.tsx';
 import { measureOfStudy, roundsDone } from './study-numbers.ts';
 import { Note } from '../../components/note.tsx';
@@ -39,6 +41,7 @@ export function StudyLive({ roles, isOnHome = false }: StudyLiveProps): ReactEle
   return (
     <div className="page">
       <StatusCard roles={roles} isOnHome={isOnHome} />
+      {study && !isOnHome && awaitsComparison(study) && <MembersCard study={study} />}
       {kept && <Note>{kept}</Note>}
       {study && <HospitalWarnings study={study} />}
       {study?.state !== 'running' || study.progress.states === null ? null : (

@@ -6,6 +6,7 @@ import { StatusLine, type StatusTone } from '../../components/status-line.tsx';
 import { useNow } from '../../app/use-now.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { useStatusWords } from '../home/status-words.ts';
+import { awaitsComparison } from '../study-page/next-steps.ts';
 import { ShortageLine } from './contributor-notes.tsx';
 import { studyStatus } from './study-status.ts';
 import { useCountStatus } from '../counts/study-count-words.ts';
@@ -18,6 +19,7 @@ export function useStudyStatusWords(study: StudyView, nowMs: number): StatusWord
   const words = useStatusWords('studies.status');
   const { tone, lead, first, second } = studyStatus(study, nowMs);
   const counting = useCountStatus(study);
+  if (awaitsComparison(study)) return { tone: 'paused', firstLine: t('studies.members.waits') };
   if (counting !== null) return { tone: study.state === 'finished' ? tone : 'onTime', firstLine: counting };
   // A hospital that only validates takes no part in the rounds.
   if (study.validates && isConnected(study)) return { tone: 'onTime', firstLine: t('office.validatorWaits') };
@@ -39,7 +41,7 @@ export function StudyStatusLine({
 }): ReactElement {
   const words = useStudyStatusWords(study, useNow());
   const shortage = useCountStatus(study) === null && isConnected(study) && study.progress.waiting?.shortage;
-  return shortage ? (
+  return shortage && !awaitsComparison(study) ? (
     <ShortageLine shortage={withHospitalNames(study.terms, shortage)} action={action} />
   ) : (
     <StatusLine {...words} action={action} />

@@ -5,7 +5,7 @@ import { isCalledOff, pendingCount, type OfficeRecord, type StudyView } from '..
 import type { StudyRoles } from '../../app/study-roles.ts';
 
 type OfficeStepKind = 'officeFailed' | 'reconnect' | 'serve' | 'start' | 'resumeAll' | 'shortage' | 'send';
-type HospitalStepKind = 'invited' | 'resume' | 'unlock' | 'failed';
+type HospitalStepKind = 'invited' | 'resume' | 'unlock' | 'compare' | 'failed';
 
 /** `id` identifies the office or the hospital's study that the step acts on. */
 export type StudyStep = { readonly kind: OfficeStepKind | HospitalStepKind; readonly id: string };
@@ -33,11 +33,16 @@ function officeStepKind(office: OfficeRecord, own: string | undefined): OfficeSt
   return view.shortage === undefined ? null : 'shortage';
 }
 
-function hospitalStepKind({ state, failure, invitedUntil }: StudyView, nowMs: number): HospitalStepKind | null {
+/** True if the hospital contributes nothing until its user confirms the members' code. */
+export const awaitsComparison = ({ state, progress }: StudyView): boolean =>
+  state === 'running' && progress.members?.state === 'asked';
+
+function hospitalStepKind(study: StudyView, nowMs: number): HospitalStepKind | null {
+  const { state, failure, invitedUntil } = study;
   if (state === 'invited') return Date.parse(invitedUntil) > nowMs ? 'invited' : null;
   if (state === 'paused') return 'resume';
   if (state === 'failed') return failure?.code === 'vault-locked' ? 'unlock' : 'failed';
-  return null;
+  return awaitsComparison(study) ? 'compare' : null;
 }
 
 /** Returns at most one step for each role, the more urgent one first. */

@@ -25,8 +25,10 @@ export function StatusCard({ roles, isOnHome }: StatusProps): ReactElement {
   const office = leadingOffice(roles);
   const isLocked = study?.state === 'failed' && study.failure?.code === 'vault-locked';
   const problem = study?.state === 'failed' && !isLocked ? study : null;
-  // The form to unlock the vault is on this page, so that step needs no button.
-  const steps = nextSteps(roles, Date.now()).filter(({ kind }) => kind !== 'unlock');
+  // The forms to unlock the vault and to confirm the members' code are on this page, so those steps need no button.
+  const steps = nextSteps(roles, Date.now()).filter(
+    ({ kind }) => kind !== 'unlock' && (isOnHome || kind !== 'compare'),
+  );
   const step = steps.find(({ id }) => office === null || id === office.id);
   const isListed = isOnHome && step !== undefined && step.kind !== 'send' && step.kind !== 'shortage';
   const action =

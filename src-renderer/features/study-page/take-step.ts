@@ -27,6 +27,7 @@ export async function takeStep({ kind, id }: StudyStep): Promise<void> {
     case 'shortage':
       return go({ kind: 'study', id, tab: 'hospitals' });
     case 'unlock':
+    case 'compare':
     case 'failed':
     case 'officeFailed':
       return go({ kind: 'study', id, tab: 'progress' });

@@ -252,6 +252,10 @@ export const errors: Texts<typeof english> = {
     title: 'Die Studienleitung hat neue Serversoftware zugelassen, die Ihr Krankenhaus noch nicht freigegeben hat.',
     todo: 'An die neue Software wurden keine Daten gesendet. Ihr Krankenhaus setzt die Studie fort, sobald Sie die Software freigeben.',
   },
+  'members-not-confirmed': {
+    title: 'Der Mitgliedercode ist nicht bestätigt.',
+    todo: 'Vergleichen Sie den Code mit jedem der anderen Krankenhäuser, und bestätigen Sie ihn dann.',
+  },
   'not-confined': {
     title:
       'Dieser Computer darf nur in einem abgeschotteten Prozess (Sandbox) trainieren, aber die Abschottung ist fehlgeschlagen.',

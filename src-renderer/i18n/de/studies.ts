@@ -2,6 +2,7 @@
 
 import type { studies as english } from '../en/studies.ts';
 import type { Texts } from '../texts.ts';
+import { members } from './members.ts';
 import { unattested } from './unattested.ts';
 
 export const studies: Texts<typeof english> = {
@@ -47,6 +48,7 @@ export const studies: Texts<typeof english> = {
     text: 'Ihr Server ist nicht attestiert: Nichts belegt, welche Software er ausführt. Verwenden Sie nur öffentliche oder erfundene Daten.',
   },
   ...unattested,
+  members,
   actions: {
     see: 'Studie anzeigen',
     trust: 'Attestierung des Servers anzeigen',

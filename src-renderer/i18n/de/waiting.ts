@@ -45,6 +45,11 @@ export const waiting: Texts<typeof english> = {
     button: 'Training starten',
     short: 'Sie: Training starten',
   },
+  compare: {
+    text: 'Vergleichen Sie den Mitgliedercode mit den anderen Krankenhäusern.',
+    button: 'Code vergleichen',
+    short: 'Sie: Code vergleichen',
+  },
   resumeAll: {
     text: 'Sie haben die Studie für alle Krankenhäuser angehalten.',
     button: 'Für alle fortsetzen',

@@ -252,6 +252,10 @@ export const errors = defineTexts({
     title: 'The study office has allowed new server software that your hospital has not approved.',
     todo: 'No data was sent to the new software. Your hospital resumes the study once you approve it.',
   },
+  'members-not-confirmed': {
+    title: 'The members’ code is not confirmed.',
+    todo: 'Compare the code with each of the other hospitals, and then confirm it.',
+  },
   'not-confined': {
     title: 'This computer requires training to run in a confined (sandboxed) process, but confinement failed.',
     todo: 'Run the check-up under Trust and send the result to your help desk.',

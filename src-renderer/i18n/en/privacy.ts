@@ -44,7 +44,7 @@ export const privacy = defineTexts({
   },
   plainSplit:
     'The server applies differential privacy: it adds random noise that limits what the model reveals about any one person. This does not protect against the server itself. An attacker who has the model and guesses whether a given person was in the data is right at most about {{right}} times in 100; a coin is right 50 times. If the data has no patient ID, this applies to each row rather than each person. A patient of two hospitals is less protected.',
-  plainOffice: 'This guarantee does not hold against the study office together with the server.',
+  plainOffice: 'This guarantee does not hold if the study office poses as the other hospitals.',
   plain:
     'Training uses differential privacy: random noise limits what model updates reveal about any one person, even to the server. An attacker who sees them and guesses whether a given person was in the data is right at most about {{right}} times in 100; a coin is right 50 times. If the data has no patient ID, this applies to each row rather than each person. A patient of two hospitals is less protected.',
   run: {

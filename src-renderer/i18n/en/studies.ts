@@ -1,6 +1,7 @@
 // The English texts for a hospital's studies: their terms, agreeing, progress and leaving.
 
 import { defineTexts } from '../texts.ts';
+import { members } from './members.ts';
 import { unattested } from './unattested.ts';
 
 export const studies = defineTexts({
@@ -40,6 +41,7 @@ export const studies = defineTexts({
     text: 'Its server is not attested: nothing shows which software it runs. Use only public or made-up data.',
   },
   ...unattested,
+  members,
   actions: {
     see: 'View study',
     trust: 'View server attestation',

@@ -32,6 +32,11 @@ export const waiting = defineTexts({
     button: 'Start training',
     short: 'You: start training',
   },
+  compare: {
+    text: 'Compare the members’ code with the other hospitals.',
+    button: 'Compare code',
+    short: 'You: compare code',
+  },
   resumeAll: {
     text: 'You paused the study for all hospitals.',
     button: 'Resume for all hospitals',

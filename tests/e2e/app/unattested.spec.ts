@@ -115,6 +115,19 @@ async function sign(app: RunningApp, invitation: string): Promise<void> {
   await expect(page.getByText(/^Agreed\./).first()).toBeVisible();
 }
 
+async function compareCodes(pages: readonly Page[]): Promise<void> {
+  const codes = new Set<string>();
+  for (const page of pages) {
+    await expect(page.getByText(/waiting for you to confirm the members’ code/).first()).toBeVisible({
+      timeout: 120_000,
+    });
+    codes.add(await page.getByText(/^(?:\d{5} ){11}\d{5}$/).innerText());
+    await page.getByText('Each of the other hospitals has read me this same code.').click();
+    await press(page, 'Confirm code');
+  }
+  expect(codes.size).toBe(1);
+}
+
 test('a real study on an unattested server is created, signed and run', { tag: '@release' }, async () => {
   test.setTimeout(600_000);
   const address = `127.0.0.1:${await freePort()}`;
@@ -130,6 +143,7 @@ test('a real study on an unattested server is created, signed and run', { tag: '
         await sign(birch, sent('birch.cloister-study'));
         await withHospital(2, async (cedar) => {
           await sign(cedar, sent('cedar.cloister-study'));
+          await compareCodes([ash.page, birch.page, cedar.page]);
           for (const app of [cedar, birch, ash]) {
             await expect(app.page.getByText(/^Test results$/).first()).toBeVisible({ timeout: 300_000 });
             await expect(app.page.locator('body')).not.toContainText(falseClaims);

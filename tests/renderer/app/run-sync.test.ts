@@ -91,6 +91,7 @@ function openWindow(runs: Partial<Runs> = {}, initial: readonly RunRecord[] = []
       resume: nothing,
       goOnWithout: nothing,
       approveSoftware: nothing,
+      confirmMembers: nothing,
       leave: nothing,
       remove: nothing,
       checkServer: nothing,

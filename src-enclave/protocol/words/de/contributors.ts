@@ -2,11 +2,17 @@
 
 export const contributors = {
   office:
-    'die sichere Aggregation schützt Sie nicht, wenn Studienleitung und Server zusammenarbeiten. Die Studienleitung stellt die Schlüssel der Krankenhäuser aus und könnte sich in einer Summe als die anderen Krankenhäuser ausgeben',
-  officeAndNoise:
-    'ε gilt nicht, wenn Studienleitung und Server zusammenarbeiten, und auch die sichere Aggregation schützt dann nicht. Die Studienleitung stellt die Schlüssel der Krankenhäuser aus; sie könnte sich als die anderen Krankenhäuser ausgeben und deren Rauschen weglassen. Ihr Anteil am Rauschen stützt sich nur auf die Krankenhäuser, die diese Bedingungen nennen',
+    'Sie vertrauen der Studienleitung, die in dieser Studie die Schlüssel der Krankenhäuser ausstellt. Die Studienleitung könnte sich in einer Summe als die anderen Krankenhäuser ausgeben und Ihren Beitrag ohne fremde Hilfe lesen, und Ihr Computer kann das nicht erkennen',
+  ownKeys:
+    'jedes Krankenhaus erzeugt seine Schlüssel selbst und sieht einen Code über alle Schlüssel, sobald genug Krankenhäuser beigetreten sind. Solange nicht alle Krankenhäuser diesen Code miteinander vergleichen und bestätigen, könnte sich die Studienleitung in einer Summe als die anderen Krankenhäuser ausgeben und Ihren Beitrag ohne fremde Hilfe lesen',
+  laterKeys:
+    'die Studie kann beginnen, bevor alle Krankenhäuser beigetreten sind. Jedes spätere Krankenhaus ändert den Code und wartet, bis ein früheres online ist. Wenn Sie den Code bestätigt haben, hält Ihr Krankenhaus an, bis Sie den neuen bestätigen',
+  noise:
+    'wer sich als die anderen Krankenhäuser ausgibt, kann auch deren Rauschen weglassen, und Differential Privacy (ε) gilt dann nicht. Ihr Anteil am Rauschen stützt sich nur auf die Krankenhäuser, die diese Bedingungen nennen',
+  member:
+    'die sichere Aggregation von Fallzahlen, und von Adaptern in Runden, schützt Sie möglicherweise nicht, wenn der Server mit einem der Krankenhäuser zusammenarbeitet. Gemeinsam könnten sie den anderen widersprüchliche Listen der ausgefallenen Krankenhäuser geben',
   invitation:
-    'die sichere Aggregation von Fallzahlen, und von Adaptern in Runden, schützt Sie nicht, wenn der Server mit der Studienleitung oder mit jemandem zusammenarbeitet, der eine Einladung hat. Gemeinsam könnten sie sich als die anderen Krankenhäuser ausgeben',
+    'die sichere Aggregation von Fallzahlen, und von Adaptern in Runden, schützt Sie nicht, wenn der Server mit jemandem zusammenarbeitet, der eine Einladung hat. Gemeinsam könnten sie sich als die anderen Krankenhäuser ausgeben',
   difference:
     'wenn ein Krankenhaus in einer Summe der Studie enthalten ist und in einer anderen fehlt, kann die Differenz zeigen, wie viele Zeilen es hat und wie viele je Label',
   ownEpsilon:

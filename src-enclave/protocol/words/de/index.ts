@@ -17,6 +17,7 @@ import { refusals } from './refusals.ts';
 import { machineChecks } from './machine-checks.ts';
 import { combinations } from './combinations.ts';
 import { contributors } from './contributors.ts';
+import { members } from './members.ts';
 import { counts } from './counts.ts';
 import { desktop } from './desktop.ts';
 import { disclosures } from './disclosures.ts';
@@ -37,6 +38,7 @@ export const de: Texts<Catalogue> = {
   cases,
   combinations,
   contributors,
+  members,
   counts,
   desktop,
   disclosures,

@@ -3,11 +3,17 @@
 
 export const contributors = {
   office:
-    'secure aggregation does not protect you if the study office colludes with the server. The office issues the hospitals’ keys, so it could pose as the other hospitals in a sum',
-  officeAndNoise:
-    'differential privacy (ε) and secure aggregation do not protect you if the study office colludes with the server. The office issues the hospitals’ keys, so it could pose as the other hospitals and leave out their noise. Your share of the noise relies only on the hospitals that these terms name',
+    'You are trusting the study office, which issues the hospitals’ keys in this study. It could pose as the other hospitals in a sum and read your contribution by itself, and your computer cannot detect this',
+  ownKeys:
+    'each hospital makes its own keys, and sees one code over all of them once enough hospitals have joined. Unless all hospitals compare and confirm that code with each other, the study office could pose as the other hospitals in a sum and read your contribution by itself',
+  laterKeys:
+    'the study can begin before every hospital has joined. Each later hospital changes the code, and waits until an earlier one is online. If you have confirmed the code, your hospital stops until you confirm the new one',
+  noise:
+    'whoever poses as the other hospitals can also leave out their noise, and differential privacy (ε) then does not hold. Your share of the noise relies only on the hospitals that these terms name',
+  member:
+    'secure aggregation of counts, and of adapters when training in rounds, may not protect you if the server colludes with one of the hospitals. Together they could give the others conflicting lists of who has dropped out',
   invitation:
-    'secure aggregation of counts, and of adapters when training in rounds, does not protect you if the server colludes with the study office or with anyone who has an invitation. Together they could pose as the other hospitals',
+    'secure aggregation of counts, and of adapters when training in rounds, does not protect you if the server colludes with anyone who has an invitation. Together they could pose as the other hospitals',
   difference:
     'if a hospital is in one sum of the study and missing from another, the difference between the totals can show how many rows it has, and how many with each label',
   ownEpsilon:

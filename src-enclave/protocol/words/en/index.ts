@@ -16,6 +16,7 @@ import { refusals } from './refusals.ts';
 import { machineChecks } from './machine-checks.ts';
 import { combinations } from './combinations.ts';
 import { contributors } from './contributors.ts';
+import { members } from './members.ts';
 import { counts } from './counts.ts';
 import { desktop } from './desktop.ts';
 import { disclosures } from './disclosures.ts';
@@ -34,6 +35,7 @@ export const en = {
   cases,
   combinations,
   contributors,
+  members,
   counts,
   desktop,
   disclosures,

@@ -1,0 +1,26 @@
+// Sets up the disclosure gate of a hospital that trains or validates in a study.
+
+import { DisclosureGate, type GateOptions } from './disclosure-gate.ts';
+import { effectivePrivacy, plannedLearning } from './hospital-site.ts';
+import type { Opened, ParentServices } from './open-study-resources.ts';
+
+export function gateOf(opened: Opened, { data, log }: ParentServices & Pick<GateOptions, 'log'>): DisclosureGate {
+  const { invitation, job, folder, model } = opened;
+  return new DisclosureGate({
+    terms: invitation.terms,
+    hospital: invitation.hospital,
+    validates: invitation.validates,
+    hasNoise: effectivePrivacy(invitation.terms, job) !== null,
+    showsOwn: job.showsOwn === true,
+    rows:
+      job.data.dataset === null
+        ? 'a file'
+        : {
+            expectPermitted: data.expectPermitted,
+            planned: plannedLearning({ ...opened, folder: folder.path }),
+          },
+    rowsSha256: model.inputsSha256,
+    journal: folder.responses,
+    log,
+  });
+}

@@ -1,0 +1,61 @@
+// Shows the code over the members' keys, and lets the user confirm it after comparing it with the other hospitals. If the study office
+// issues the keys, a note says what that allows it to do.
+
+import { useState, type ReactElement } from 'react';
+import { inWords, issuedKeysCaution, membersSentences, type StudyView } from '../../../src-main/contract/index.ts';
+import { api } from '../../app/api.ts';
+import { attempt } from '../../app/attempt.ts';
+import { Button } from '../../components/button.tsx';
+import { Card } from '../../components/card.tsx';
+import { Checkbox } from '../../components/checkbox.tsx';
+import { Note } from '../../components/note.tsx';
+import { useTexts } from '../../i18n/use-texts.ts';
+
+export function MembersCard({ study }: { readonly study: StudyView }): ReactElement | null {
+  const { t, language } = useTexts();
+  const { id, terms, state, progress } = study;
+  const { members } = progress;
+  if (members === undefined) {
+    const caution = issuedKeysCaution(terms, study);
+    return caution && <Note>{`${inWords(caution, language)}.`}</Note>;
+  }
+  return (
+    <Card title={t('studies.members.title')}>
+      <div className="stack">
+        <span className="key-code mono">{members.code}</span>
+        <ul className="sentences">
+          {membersSentences(members, terms)
+            .map((says) => `${inWords(says, language)}.`)
+            .map((text) => (
+              <li key={text}>{text}</li>
+            ))}
+        </ul>
+        {members.state === 'confirmed' || state !== 'running' ? null : (
+          // A new code must be compared again, so it resets the form.
+          <Confirmation id={id} code={members.code} key={members.code} />
+        )}
+      </div>
+    </Card>
+  );
+}
+
+function Confirmation({ id, code }: { readonly id: string; readonly code: string }): ReactElement {
+  const { t } = useTexts();
+  const [isCompared, setCompared] = useState(false);
+  return (
+    <>
+      <Checkbox isSelected={isCompared} onChange={setCompared} help={t('studies.members.differs')}>
+        {t('studies.members.compared')}
+      </Checkbox>
+      <div className="row">
+        <Button
+          variant="primary"
+          blockedReason={isCompared ? undefined : t('studies.members.compareFirst')}
+          onPress={() => void attempt(api.studies.confirmMembers({ id, code }))}
+        >
+          {t('studies.members.confirm')}
+        </Button>
+      </div>
+    </>
+  );
+}

@@ -1,0 +1,14 @@
+// The German translation of ../en/members.ts.
+
+import type { members as english } from '../en/members.ts';
+import type { Texts } from '../texts.ts';
+
+export const members: Texts<typeof english> = {
+  title: 'Mitgliedercode',
+  waits: 'Dieses Krankenhaus wartet darauf, dass Sie den Mitgliedercode bestätigen.',
+  compared: 'Jedes der anderen Krankenhäuser hat mir genau diesen Code vorgelesen.',
+  differs:
+    'Bestätigen Sie nicht, wenn ein Code abweicht. Informieren Sie die anderen Krankenhäuser und Ihre Datenschutzbeauftragten.',
+  compareFirst: 'Vergleichen Sie zuerst den Code.',
+  confirm: 'Code bestätigen',
+};
