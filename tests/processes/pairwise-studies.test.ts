@@ -117,7 +117,10 @@ async function createPadBooks({ here, run, terms }: Awaited<ReturnType<typeof cr
 }
 
 it.each(inThisProcess)('trains %s', async (line) => {
-  const study = await create(line, `${line.includes('--flower') ? 'http' : 'ws'}://127.0.0.1:${await refusingPort()}`);
+  const isFlower = line.includes('--flower');
+  // Each sum on Flower waits for the nodes to poll. These flags leave few steps and no linear stage, which the head still covers.
+  const shorter = isFlower && !/head|epsilon/.test(line) ? '--learning-rate 0.001 --batch 64' : '';
+  const study = await create(`${line} ${shorter}`, `${isFlower ? 'http' : 'ws'}://127.0.0.1:${await refusingPort()}`);
   const [{ folder }, { terms }] = [study.here, study];
   if (terms.channel === 'pad') await createPadBooks(study);
   const accelerators = line.includes('--shielded') ? await startAccelerators(1, 1) : null;
@@ -129,11 +132,23 @@ it.each(inThisProcess)('trains %s', async (line) => {
     await accelerators?.stop();
   });
   const { task, labels } = terms.recipe;
-  const given = { ...flagsOf(dataFlags(line)), task, model: terms.model.name, ...(labels.length > 0 && { labels: labels.join() }) };
-  const data = { ...fileChoicesOf(parseTrainOptions(given, { cores: 1, storeRoot: folder })), task, rows: null, seed: 1 };
+  const given = {
+    ...flagsOf(dataFlags(line)),
+    task,
+    model: terms.model.name,
+    ...(labels.length > 0 && { labels: labels.join() }),
+  };
+  const data = {
+    ...fileChoicesOf(parseTrainOptions(given, { cores: 1, storeRoot: folder })),
+    task,
+    rows: null,
+    seed: 1,
+  };
   const served = await serveRecordedStudy(folder, (name) => ({
     data,
-    ...(accelerators && name === 'ash' ? { accelerators: accelerators.addresses } : { engine: 'onnx' }),
+    ...(accelerators && name === 'ash'
+      ? { accelerators: accelerators.addresses, weights: 'int8' }
+      : { engine: 'onnx' }),
     ...(terms.channel === 'pad' && { padFolder: join(folder, `book-${name}/b`) }),
   }));
   const results = (await Promise.all(terms.hospitals.map(served.join))).map(([, { events }]) =>
@@ -146,10 +161,7 @@ it.each(inThisProcess)('trains %s', async (line) => {
 
 it.runIf(isSoak).each(inProcesses)('trains %s', async (line) => {
   const flower = line.includes('--flower') ? await openFlowerRounds() : null;
-  const study = await create(
-    line,
-    flower?.address ?? `ws://127.0.0.1:${await refusingPort()}`,
-  );
+  const study = await create(line, flower?.address ?? `ws://127.0.0.1:${await refusingPort()}`);
   const { here, terms, termsHash, initialAdapter } = study;
   let port = 0;
   if (flower) flower.run(termsHash, initialAdapter, terms.rounds);

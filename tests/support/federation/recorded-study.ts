@@ -197,7 +197,10 @@ export async function openRecordedStudy({ folder, flags, rowsOf, ash, ...options
     const data = join(folder, `${hospital}.csv`);
     writeFileSync(data, rowsOf(hospital));
     const columns = { text: 'note', label: 'ward', person: 'patient', pair: null, answer: null };
-    return { data: { data, task: 'classification', ...columns, split, rows: null, seed: 1 }, ...(hospital === 'ash' && ash) };
+    return {
+      data: { data, task: 'classification', ...columns, split, rows: null, seed: 1 },
+      ...(hospital === 'ash' && ash),
+    };
   });
 }
 
@@ -236,8 +239,7 @@ export async function serveRecordedStudy(folder: string, jobOf: (hospital: strin
     const unregistered = async () => await Promise.reject(new TypeError('there is no registered dataset'));
     // A real study needs a registered dataset. Its store is replaced here by the file, with a permission that always holds.
     const registered = {
-      openData: async () =>
-        await loadChosenData({ ...job.data, form: terms.recipe.form, labels: null }),
+      openData: async () => await loadChosenData({ ...job.data, form: terms.recipe.form, labels: null }),
       expectPermitted: async () => await Promise.resolve(),
     };
     await runHospital(isReal ? { ...job, data: { ...job.data, data: null, dataset: 'wards' } } : job, {
