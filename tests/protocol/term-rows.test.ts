@@ -67,6 +67,13 @@ it.each([
   ],
 ])('says what a study does, in both languages: %#', (terms, expected) => {
   expect(describeTerms(terms).join('\n')).toMatch(expected);
+  for (const language of ['en', 'de'] as const)
+    expect(
+      inWords(
+        termRows(terms).map(({ says }) => says),
+        language,
+      ),
+    ).not.toMatch(/en[ck]lave/i);
   for (const { says } of termRows(terms)) expect(inWords(says, 'de')).toMatch(/^[^{}]+$/);
 });
 

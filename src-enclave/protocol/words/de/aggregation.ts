@@ -2,7 +2,7 @@
 
 export const aggregation = {
   steps:
-    'ein Optimierer in der Enklave des Servers mittelt alle Gradienten (FedSGD); jedes Krankenhaus erhält die aktualisierten Gewichte',
+    'ein Optimierer auf dem Server mittelt alle Gradienten (FedSGD); jedes Krankenhaus erhält die aktualisierten Gewichte',
   rules: {
     mean: 'gewichtetes Mittel der Adapter (FedAvg)',
     'lora-product': 'gewichtetes Mittel der Gewichtsänderungen der Adapter, auf den ursprünglichen Rang reduziert',

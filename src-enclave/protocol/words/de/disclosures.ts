@@ -36,9 +36,9 @@ export const disclosures = {
     'einmal: die Hidden States des Modells in Schicht {{layer}} für jeden Ihrer Trainings- und Validierungstexte, mit seiner Länge, seinem Label und der Angabe, welche Trainingstexte zu einer Person oder zu einem Teil der Kreuzvalidierung gehören',
   textWords:
     'zu jedem dieser Texte: seine Wörter in alphabetischer Reihenfolge, ohne die gefundenen Identifikatoren, und welche davon verneint sind oder Angehörige betreffen',
-  textWordsKept: 'Die Enklave des Servers kann die Wörter jedes Textes lesen',
+  textWordsKept: 'Der Server kann die Wörter jedes Textes lesen',
   textWordsReveal:
-    'Die Enklave des Servers kann die Wörter jedes Textes lesen. Die Krankenhäuser und die Studienleitung erhalten das Modell und die TF-IDF-Baseline, die nur Wörter und Zeichen-n-Gramme gewichten, die bei {{people}} oder mehr Personen vorkommen',
+    'Der Server kann die Wörter jedes Textes lesen. Die Krankenhäuser und die Studienleitung erhalten das Modell und die TF-IDF-Baseline, die nur Wörter und Zeichen-n-Gramme gewichten, die bei {{people}} oder mehr Personen vorkommen',
   questionWords: 'zu jeder Frage: ihre Wörter, in derselben Form',
   statesReveal:
     'Aus Hidden States lässt sich Text wiederherstellen; sie sind daher so schutzbedürftig wie Ihre Patientendaten',

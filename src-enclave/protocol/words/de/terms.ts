@@ -103,9 +103,9 @@ export const terms = {
   },
   states: 'werden als {{format}} gesendet',
   noisyStates: 'werden als {{format}} gesendet, mit Rauschen vom {{noise}}-Fachen ihrer Standardabweichung',
-  behindCut: 'die Schichten nach Schicht {{layer}} werden in der Enklave des Servers trainiert',
+  behindCut: 'die Schichten nach Schicht {{layer}} werden auf dem Server trainiert',
   behindCutFromHead:
-    'die Schichten nach Schicht {{layer}} werden in der Enklave des Servers trainiert, nachdem der Kopf angepasst wurde',
+    'die Schichten nach Schicht {{layer}} werden auf dem Server trainiert, nachdem der Kopf angepasst wurde',
   onlyHardware: 'Daten gehen nur an einen Server, der die Hardware-Attestierung besteht',
   withdraw:
     'Der Server löscht das Gesendete am Ende der Studie oder wenn er erfährt, dass Sie oder Patienten in Ihren Daten widerrufen haben',
@@ -113,7 +113,7 @@ export const terms = {
   beginsAt:
     'das Training beginnt, wenn alle Krankenhäuser ihre Hidden States gesendet haben, oder {{time, seconds}} nach dem ersten, wenn mindestens {{minimum}} gesendet haben; Krankenhäuser, die später senden, nehmen an späteren Runden teil',
   keptModel:
-    'das Modell bleibt in der Enklave des Servers, die Ihre Anfragen zu denselben Bedingungen beantwortet; kein Krankenhaus erhält den Adapter',
+    'das Modell bleibt auf dem Server, der Ihre Anfragen zu denselben Bedingungen beantwortet; kein Krankenhaus erhält den Adapter',
   sharedModel: 'jedes Krankenhaus bekommt nach jeder Runde den Adapter ({{size, bytes}})',
   officeGets: 'bekommt den gemeinsamen Adapter jeder Runde und erfährt, {{whose}} und auf wen gewartet wird',
   officeCounts: 'erfährt, {{whose}} und auf wen gewartet wird',
@@ -129,7 +129,7 @@ export const terms = {
   noise:
     'Differential Privacy: Jedes Krankenhaus fügt seinen Updates vor dem Senden Rauschen hinzu. Das begrenzt, was sie über eine Person verraten, auch dem Server. Wer sie sieht und rät, ob eine bestimmte Person in den Daten war, liegt höchstens in etwa {{right}} von 100 Fällen richtig; ein Münzwurf trifft in 50 (ε {{epsilon, epsilon}}, δ {{delta}}). Die Zahl der Zeilen ist exakt',
   serverNoise:
-    'Differential Privacy: Der Server fügt beim Training Rauschen hinzu. Das begrenzt, was das Modell über eine Person verrät, auch anderen Krankenhäusern und der Studienleitung. Wer das Modell oder seine Antworten hat und rät, ob eine bestimmte Person in den Daten war, liegt höchstens in etwa {{right}} von 100 Fällen richtig; ein Münzwurf trifft in 50 (ε {{epsilon, epsilon}}, δ {{delta}}). Vor der Enklave des Servers schützt das nicht: Sie erhält Ihre Hidden States und erfährt, welche zu einer Person gehören; hier verlassen Sie sich auf ihre Attestierung oder, in einer simulierten Studie, auf ihren Betreiber. Die Zahl der Zeilen ist exakt',
+    'Differential Privacy: Der Server fügt beim Training Rauschen hinzu. Das begrenzt, was das Modell über eine Person verrät, auch anderen Krankenhäusern und der Studienleitung. Wer das Modell oder seine Antworten hat und rät, ob eine bestimmte Person in den Daten war, liegt höchstens in etwa {{right}} von 100 Fällen richtig; ein Münzwurf trifft in 50 (ε {{epsilon, epsilon}}, δ {{delta}}). Vor dem Server schützt das nicht: Er erhält Ihre Hidden States und erfährt, welche zu einer Person gehören; hier verlassen Sie sich auf seine Attestierung oder, in einer simulierten Studie, auf seinen Betreiber. Die Zahl der Zeilen ist exakt',
   sharedNoise:
     'Differential Privacy: Jedes Krankenhaus fügt einen Anteil des Rauschens hinzu. Das begrenzt, was die Summen über eine Person verraten, auch dem Server. Das Rauschen reicht auch ohne einen der Anteile aus. Wer die Summen sieht und rät, ob eine bestimmte Person in den Daten war, liegt höchstens in etwa {{right}} von 100 Fällen richtig; ein Münzwurf trifft in 50 (ε {{epsilon, epsilon}}, δ {{delta}}). Das gilt auch, wenn ein Krankenhaus mit dem Server zusammenarbeitet, nicht aber bei zweien',
   unit: 'ohne Patientenkennung gilt die Garantie je Zeile, und wer mehrere Zeilen hat, ist schwächer geschützt. Wer in zwei Krankenhäusern behandelt wurde, zählt als zwei Personen: Dann ist ε etwa {{epsilon, epsilon}}',

@@ -1,8 +1,7 @@
 // The English descriptions of the aggregation rules (see protocol/wire/aggregation-clauses.ts).
 
 export const aggregation = {
-  steps:
-    'one optimiser in the server’s enclave averages all gradients (FedSGD); every hospital receives the updated weights',
+  steps: 'one optimiser on the server averages all gradients (FedSGD); every hospital receives the updated weights',
   rules: {
     mean: 'weighted average of the adapters (FedAvg)',
     'lora-product': 'weighted average of the adapters’ weight changes, reduced to the original rank',

@@ -32,9 +32,9 @@ export const disclosures = {
     'once: the model’s hidden states at layer {{layer}} for each of your training and validation texts, with its length and its label, and which training texts belong to one person or cross-validation fold',
   textWords:
     'with each of these texts: its words in alphabetical order, excluding detected identifiers, and which of them are denied or about a relative',
-  textWordsKept: 'The server’s enclave can read the words of each text',
+  textWordsKept: 'The server can read the words of each text',
   textWordsReveal:
-    'The server’s enclave can read the words of each text. The hospitals and the study office receive the model and the TF-IDF baseline, which weigh only words and character n-grams that occur in the texts of {{people}} or more people',
+    'The server can read the words of each text. The hospitals and the study office receive the model and the TF-IDF baseline, which weigh only words and character n-grams that occur in the texts of {{people}} or more people',
   questionWords: 'with each query: its words, in the same form',
   statesReveal: 'Text can be recovered from hidden states, so they are as sensitive as your records',
   questionStates: 'when you query the model: the hidden states of your query',

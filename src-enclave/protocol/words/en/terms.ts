@@ -102,9 +102,8 @@ export const terms = {
   },
   states: 'hidden states are sent as {{format}}',
   noisyStates: 'hidden states are sent as {{format}}, with added noise of {{noise}} times their standard deviation',
-  behindCut: 'the layers after layer {{layer}} are trained in the server’s enclave',
-  behindCutFromHead:
-    'the layers after layer {{layer}} are trained in the server’s enclave, after the head has been fitted',
+  behindCut: 'the layers after layer {{layer}} are trained on the server',
+  behindCutFromHead: 'the layers after layer {{layer}} are trained on the server, after the head has been fitted',
   onlyHardware: 'Data is sent only to a server that passes hardware attestation',
   withdraw:
     'The server deletes what you sent when the study ends, or when it is notified that you or patients in your data have withdrawn',
@@ -112,7 +111,7 @@ export const terms = {
   beginsAt:
     'training starts when all hospitals have sent their hidden states, or {{time, seconds}} after the first hospital if at least {{minimum}} have sent theirs; hospitals that send later join later rounds',
   keptModel:
-    'the model stays in the server’s enclave, which answers your queries under the same terms; no hospital receives the adapter',
+    'the model stays on the server, which answers your queries under the same terms; no hospital receives the adapter',
   sharedModel: 'every hospital receives the adapter after each round ({{size, bytes}})',
   officeGets:
     'receives the combined adapter of each round, and sees {{whose}} and which hospitals the study is waiting for',
@@ -126,7 +125,7 @@ export const terms = {
   noise:
     'differential privacy: each hospital adds random noise to its updates before sending them, which limits what they reveal about any one person, even to the server. An attacker who sees them and guesses whether a given person was in the data is right at most about {{right}} times in 100; a coin is right 50 times (ε {{epsilon, epsilon}}, δ {{delta}}). The number of rows is exact',
   serverNoise:
-    'differential privacy: the server adds random noise while it trains, which limits what the model reveals about any one person, even to other hospitals and the study office. An attacker who has the model or its responses and guesses whether a given person was in the data is right at most about {{right}} times in 100; a coin is right 50 times (ε {{epsilon, epsilon}}, δ {{delta}}). This does not protect against the server’s enclave, which receives your hidden states and learns which belong to one person: there you rely on its attestation or, in a simulated study, on its operator. The number of rows is exact',
+    'differential privacy: the server adds random noise while it trains, which limits what the model reveals about any one person, even to other hospitals and the study office. An attacker who has the model or its responses and guesses whether a given person was in the data is right at most about {{right}} times in 100; a coin is right 50 times (ε {{epsilon, epsilon}}, δ {{delta}}). This does not protect against the server, which receives your hidden states and learns which belong to one person: there you rely on its attestation or, in a simulated study, on its operator. The number of rows is exact',
   sharedNoise:
     'differential privacy: each hospital adds a share of random noise, which limits what the sums reveal about any one person, even to the server. The noise is still sufficient without any one share. An attacker who sees the sums and guesses whether a given person was in the data is right at most about {{right}} times in 100; a coin is right 50 times (ε {{epsilon, epsilon}}, δ {{delta}}). This holds if one hospital colludes with the server, but not if two do',
   unit: 'if your data has no patient ID, the guarantee applies to each row, and a person with several rows is less protected. A patient of two hospitals counts as two people: for them ε is about {{epsilon, epsilon}}',
