@@ -94,7 +94,10 @@ export function makeInvitation(
     nonce,
     enrolmentSecret,
     ...(isSecure(terms.aggregation) && !terms.steps && { peersSecret: peersSecretOf(office, terms.id) }),
-    ...((terms.unattested ?? terms.linear ?? (terms.steps && (isSecure(terms.aggregation) || terms.steps.linear))) && {
+    ...((terms.unattested ??
+      terms.flower?.officeKey ??
+      terms.linear ??
+      (terms.steps && (isSecure(terms.aggregation) || terms.steps.linear))) && {
       membership: membershipOf(office, hospital),
     }),
   };

@@ -7,6 +7,8 @@ import { adapterHash } from '../federation/adapter-hash.ts';
 import { hasOnlyFiniteValues } from '../federation/tensor-checks.ts';
 import { decodeFrame, encodeFrame, type FederationMessage } from '../protocol/wire/federation-messages.ts';
 import { refusalCodes, type FlowerMessage, type FlowerNode } from './flower-node.ts';
+import { challengeSchema, type Prove } from './node-identity.ts';
+import type { Reply } from './records.ts';
 
 /** The metrics of the shared adapter on this hospital's own held-out rows. */
 export type EvaluationMetrics = {
@@ -22,6 +24,8 @@ type FlowerStudy = {
   readonly quorum: number;
   /** The hash of the adapter that round 1 starts from. */
   readonly initialAdapter: string;
+  /** Answers the server app's challenge. Absent if the invitation has no member key. */
+  readonly prove?: Prove | undefined;
 };
 
 const integerAtLeast = (value: unknown, least: number): number | null =>
@@ -93,7 +97,7 @@ export class FlowerTransport implements Transport {
     const { termsHash, rounds, quorum } = this.#study;
     const { type, config, arrays, taken } = asked;
     if (type === 'query') {
-      await this.#node.answer(taken, { metrics: { 'num-examples': 0, 'cloister-rounds': rounds } });
+      await this.#node.answer(taken, this.#replyToQuery(asked));
       return null;
     }
     const problem = this.#problemOf(asked);
@@ -121,6 +125,15 @@ export class FlowerTransport implements Transport {
       };
     }
     return encodeFrame(message, arrays);
+  }
+
+  #replyToQuery({ config, taken }: FlowerMessage): Reply {
+    const { rounds, prove } = this.#study;
+    const { data: challenge } = challengeSchema.safeParse(config.get('cloister-challenge'));
+    if (challenge === undefined || prove === undefined)
+      return { metrics: { 'num-examples': 0, 'cloister-rounds': rounds } };
+    const { hospital, proof } = prove({ node: taken.metadata.dst_node_id, challenge });
+    return { config: { 'cloister-hospital': hospital, 'cloister-proof': proof } };
   }
 
   /** Returns the reason to refuse a message, worded for the operator of the server app, or null if there is none. */

@@ -8,6 +8,7 @@ import { decodeFrame, encodeFrame } from '../protocol/wire/federation-messages.t
 import { FrameError } from '../protocol/wire/tensor-frame.ts';
 import { arraysOf, framesOf } from './carried-frames.ts';
 import { refusalCodes, type FlowerNode } from './flower-node.ts';
+import { decodeIdentityFrame, encodeIdentityFrame, type Prove } from './node-identity.ts';
 import type { TakenMessage } from './pending-message.ts';
 
 function kindOf(frame: Uint8Array): string | null {
@@ -25,6 +26,7 @@ const isOf = (frame: Uint8Array, kind: string): boolean => frame.length < smallB
 
 export class FramesTransport implements Transport {
   readonly #node: FlowerNode;
+  readonly #prove: Prove | undefined;
   #taken: TakenMessage | null = null;
   #run: string | null = null;
   #arrived: Uint8Array[] = [];
@@ -32,8 +34,9 @@ export class FramesTransport implements Transport {
   #hasAnswered = false;
   #isClosed = false;
 
-  constructor(node: FlowerNode) {
+  constructor(node: FlowerNode, prove?: Prove) {
     this.#node = node;
+    this.#prove = prove;
   }
 
   async send(frame: Uint8Array): Promise<void> {
@@ -76,6 +79,13 @@ export class FramesTransport implements Transport {
     if (taken.metadata.run_id !== this.#run)
       throw new Failure('transport-closed', 'The study’s Flower app was restarted.');
     [this.#taken, this.#arrived] = [taken, frames];
+    const asked = frames[0] && decodeIdentityFrame(frames[0]);
+    if (asked?.kind !== 'node-challenge' || this.#prove === undefined) return;
+    this.#arrived.shift();
+    // The first reply is empty, and the coordinator then repeats its challenge. The proof must precede the queued `join`.
+    if (!this.#hasAnswered) return;
+    const proof = this.#prove({ node: taken.metadata.dst_node_id, challenge: asked.challenge });
+    this.#sent.unshift(encodeIdentityFrame({ kind: 'node-proof', ...proof }));
   }
 
   #expectOpen(): void {

@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { writeFileAtomically } from '../base/atomic-file.ts';
 import { Failure } from '../base/failure.ts';
 import { elementCount, type NamedTensors } from '../base/named-tensors.ts';
+import { devicePublicBytes } from '../channel/device-evidence.ts';
 import { serverKeyOf } from '../channel/server-identity.ts';
 import { splitParameters } from '../engine/parameter-layout.ts';
 import { adapterHash } from '../federation/adapter-hash.ts';
@@ -85,7 +86,8 @@ export async function createStudy(
   release?: StudyRelease,
 ): Promise<StudyTerms> {
   const { model: name, licence, storeRoot, recipe, from: earlier, startSeconds, unattested, ...others } = choices;
-  const secret = randomBytes(32);
+  const [secret, office] = [randomBytes(32), generateKeyPairSync('ed25519')];
+  const officeKey = Buffer.from(devicePublicBytes(office.publicKey)).toString('hex');
   const checkpoint = await openNamedModel(storeRoot, name);
   try {
     const definition = defineRecipeModel(checkpoint, recipe);
@@ -116,6 +118,8 @@ export async function createStudy(
       },
       ...(steps && { steps: { ...steps, ...(startSeconds !== undefined && { startSeconds }) } }),
       ...(unattested && { unattested: { serverKey: serverKeyOf(secret) } }),
+      // Simulated rounds stay open to PyTorch clients that have no invitation.
+      ...(others.flower && (steps !== undefined || !others.isSimulated) && { flower: { ...others.flower, officeKey } }),
       model: { name, sha256: checkpoint.sha256(), licence },
       initialAdapter: adapterHash(adapter),
       adapterBytes: encodeTensorFrame(null, adapter).length,
@@ -131,7 +135,7 @@ export async function createStudy(
         { cause: checked.error },
       );
     if (folder === null) return terms;
-    const write = async (): Promise<void> => await writeStudy(folder, terms, adapter, secret);
+    const write = async (): Promise<void> => await writeStudy(folder, terms, adapter, secret, office.privateKey);
     const passedOn = validated ?? earlier;
     if (passedOn === undefined) await makeNewFolder(folder).then(write);
     else await releaseToStudy(passedOn, { folder, terms, write }, release);
@@ -158,9 +162,10 @@ export async function writeStudy(
   terms: StudyTerms,
   adapter: NamedTensors,
   secret = randomBytes(32),
+  officeKey = generateKeyPairSync('ed25519').privateKey,
 ): Promise<void> {
   await writeSafetensorsFile(join(folder, studyFiles.initialAdapter), adapter);
-  const office = generateKeyPairSync('ed25519').privateKey.export({ type: 'pkcs8', format: 'pem' });
+  const office = officeKey.export({ type: 'pkcs8', format: 'pem' });
   await writeFileAtomically(join(folder, studyFiles.officeKey), office, 0o600);
   await writeFileAtomically(join(folder, studyFiles.secret), `${secret.toString('hex')}\n`, 0o600);
   // The terms are written last, because the folder counts as a study only once they exist.

@@ -5,8 +5,10 @@
 import type { Clock } from '../base/clock.ts';
 import { expectDefined } from '../base/expect.ts';
 import type { NamedTensors } from '../base/named-tensors.ts';
+import { termsHash } from '../channel/invitation.ts';
 import type { CoordinatorStep } from '../federation/coordinator-step.ts';
 import { membersOf } from '../federation/adaptive-schedule.ts';
+import { decodeIdentityFrame, encodeIdentityFrame, newChallenge, provedHospital } from '../flower/node-identity.ts';
 import type { StudyTerms } from '../protocol/study/study.ts';
 import { decodeFrame } from '../protocol/wire/federation-messages.ts';
 import { FrameError } from '../protocol/wire/tensor-frame.ts';
@@ -27,6 +29,11 @@ const maxTimeoutMs = 600_000;
 export type Carried = { readonly node: string; readonly frames: readonly Uint8Array[] };
 
 type NodeState = {
+  /** The challenge for this node in this run. */
+  readonly challenge: string;
+  /** The hospital that the node has proved to be. */
+  proved: string | null;
+  /** The hospital whose place the node holds. */
   hospital: string | null;
   waiting: Uint8Array[];
   /** When the node is next sent a message, even if no frame is waiting. */
@@ -97,7 +104,8 @@ export class FlowerSteps {
       line.hasAnswered &&= frames.length === 0;
       line.patienceMs = Math.min(maxTimeoutMs, 2 * (line.patienceMs ?? firstTimeoutMs / 2));
       line.dueMs = nowMs + line.patienceMs;
-      return [{ node, frames }];
+      if (this.#officeKey === undefined || line.proved !== null) return [{ node, frames }];
+      return [{ node, frames: [encodeIdentityFrame({ kind: 'node-challenge', challenge: line.challenge })] }];
     });
   }
 
@@ -119,14 +127,27 @@ export class FlowerSteps {
     return hospital !== null && waiting.length === 0 && hasAnswered && !isOnline;
   }
 
+  get #officeKey(): string | undefined {
+    return this.#options.terms.flower?.officeKey;
+  }
+
   #take({ node, frames }: Carried, online: readonly string[]): void {
     const line = this.#lineOf(node);
     [line.patienceMs, line.hasAnswered] = [null, true];
     line.dueMs = this.#options.clock.now() + idleMs;
+    const officeKey = this.#officeKey;
     for (const frame of frames) {
+      const identity = decodeIdentityFrame(frame);
+      if (officeKey !== undefined && identity?.kind === 'node-proof') {
+        const study = { termsHash: termsHash(this.#options.terms), officeKey };
+        line.proved ??= provedHospital(study, { node, challenge: line.challenge }, identity);
+        if (line.proved === null) return;
+        continue;
+      }
       const hospital = frame.length < 2048 ? joining(frame, this.#options.terms) : null;
       if (hospital !== null) {
-        // The SuperLink decides who may be a node. The first node to claim a hospital's name keeps it for as long as that node is online.
+        if (officeKey !== undefined && hospital !== line.proved) return;
+        // The first node to join as a hospital keeps its place for as long as that node is online.
         const [holder, held] = [...this.#lines].find(([, other]) => other.hospital === hospital) ?? [node, line];
         if (holder !== node && online.includes(holder)) return;
         held.hospital = null;
@@ -153,6 +174,8 @@ export class FlowerSteps {
 
   #lineOf(node: string): NodeState {
     const line = this.#lines.get(node) ?? {
+      challenge: newChallenge(),
+      proved: null,
       hospital: null,
       waiting: [],
       dueMs: 0,

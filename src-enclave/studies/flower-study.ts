@@ -33,5 +33,10 @@ export async function writeFlowerStudy(
   const write = (name: string, content: object): Promise<void> =>
     writeFileAtomically(join(folder, name), `${JSON.stringify(content, null, 2)}\n`);
   if (terms.steps !== undefined) await write(studyFiles.terms, terms);
-  await write('flower-study.json', { ...told, ...(terms.steps && { together: 'steps' }), recipe });
+  await write('flower-study.json', {
+    ...told,
+    officeKey: terms.flower?.officeKey,
+    ...(terms.steps && { together: 'steps' }),
+    recipe,
+  });
 }

@@ -1,5 +1,5 @@
 // Many nodes at one SuperLink: `node tests/bench/flower.ts STUDY --server http://127.0.0.1:8000 --superlink PID`. STUDY is what
-// `cloister study --flower` made; its app must be running there. The nodes are real in everything but training: keys, messages,
+// `cloister study --flower --simulated` made; its app must be running there. The nodes are real in everything but training: keys, messages,
 // objects, the journal of what was taken.
 
 import { generateKeyPairSync } from 'node:crypto';

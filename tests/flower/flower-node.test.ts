@@ -12,6 +12,8 @@ import { FlowerNode } from '../../src-enclave/flower/flower-node.ts';
 import { FlowerTransport } from '../../src-enclave/flower/flower-transport.ts';
 import { readRequestContent } from '../../src-enclave/flower/records.ts';
 import { TakenMessageFile } from '../../src-enclave/flower/pending-message.ts';
+import { nodeProver, provedHospital } from '../../src-enclave/flower/node-identity.ts';
+import { invited } from '../secagg/step-views.ts';
 import { cut, SuperLinkInMemory } from '../support/super-link.ts';
 
 const bundle = Uint8Array.from({ length: 300 }, (_, index) => index);
@@ -42,7 +44,13 @@ function begin(server: SuperLinkInMemory, folder: string, signal: AbortSignal): 
     nowMs: Date.now,
     pullEveryMs: 1,
   });
-  const transport = new FlowerTransport(node, { termsHash, rounds: 2, quorum: 1, initialAdapter: adapterHash(start) });
+  const transport = new FlowerTransport(node, {
+    termsHash,
+    rounds: 2,
+    quorum: 1,
+    initialAdapter: adapterHash(start),
+    prove: nodeProver(termsHash, 'ash', invited('ash')),
+  });
   const run = async (): Promise<NamedTensors | null> => {
     try {
       await node.activate(signal);
@@ -203,4 +211,21 @@ describe('a hospital on Flower', () => {
     expect(await serve(server)).toEqual(plus(start, 3));
     await hospital.result;
   });
+});
+
+it('proves in rounds which hospital it is, for its own node id and a well-formed challenge only', async () => {
+  const [server, stop] = [new SuperLinkInMemory(app, bundle), new AbortController()];
+  const { result } = begin(server, folderOf(), stop.signal);
+  const replyTo = async (challenge: string) => {
+    const { contents, id } = await answered(server, 'query', null, { 'cloister-challenge': challenge });
+    return readRequestContent(contents, id).config;
+  };
+  const challenge = 'cd'.repeat(32);
+  const reply = await replyTo(challenge);
+  const proof = { hospital: String(reply.get('cloister-hospital')), proof: String(reply.get('cloister-proof')) };
+  const study = { termsHash, officeKey: Buffer.from(invited('ash').office, 'base64').toString('hex') };
+  expect([server.nodeId, '5'].map((node) => provedHospital(study, { node, challenge }, proof))).toEqual(['ash', null]);
+  expect((await replyTo('any text')).size).toBe(0);
+  stop.abort();
+  await expect(result).rejects.toThrow(/abort/i);
 });

@@ -117,7 +117,7 @@ const modes: Readonly<Record<string, Mode>> = {
   },
   'synchronous training on Flower': {
     flags: `${three} ${steps} --flower app.fab --secure-aggregation --learning-rate 0.001 --batch 64`,
-    messages: 'join(member) masked-gradient(tensors)',
+    messages: 'node-proof(hospital,proof) join(member) masked-gradient(tensors)',
     disclosed: ['row-count', 'label-counts', 'gradient'],
   },
   'feasibility and results by hospital': {

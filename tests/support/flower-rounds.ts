@@ -23,8 +23,10 @@ export type FlowerRounds = {
 };
 
 /** Opens a SuperLink for one node, until the end of the test. */
-export async function openSuperLink(): Promise<{ readonly link: SuperLinkInMemory; readonly address: string }> {
-  const link = new SuperLinkInMemory(createHash('sha256').update(flowerBundle).digest('hex'), flowerBundle);
+export async function openSuperLink(
+  nodeId?: number,
+): Promise<{ readonly link: SuperLinkInMemory; readonly address: string }> {
+  const link = new SuperLinkInMemory(createHash('sha256').update(flowerBundle).digest('hex'), flowerBundle, nodeId);
   const server = createServer((request, response) => {
     const headers = z.record(z.string(), z.string()).parse(request.headers);
     void buffer(request)

@@ -30,6 +30,7 @@ const pushRequest = z.object({
 export class SuperLinkInMemory {
   readonly app: string;
   readonly #bundle: Uint8Array;
+  readonly #firstNodeId: number;
   readonly #nodes = new Map<string, string>();
   readonly #questions: Question[] = [];
   readonly #answers = new Map<string, Answer>();
@@ -40,7 +41,8 @@ export class SuperLinkInMemory {
   /** So many times a node that is activated again is taken for online. */
   heldFor = 0;
 
-  constructor(app: string, bundle: Uint8Array) {
+  constructor(app: string, bundle: Uint8Array, firstNodeId = 1000) {
+    this.#firstNodeId = firstNodeId;
     this.app = app;
     this.#bundle = bundle;
   }
@@ -101,7 +103,7 @@ export class SuperLinkInMemory {
     switch (name) {
       case 'register-node':
         if (this.#nodes.has(pem)) return 'Public key already in use.';
-        this.#nodes.set(pem, String(1000 + this.#nodes.size));
+        this.#nodes.set(pem, String(this.#firstNodeId + this.#nodes.size));
         return encodeFleet('ActivateNodeResponse', { node_id: this.#nodes.get(pem) });
       case 'activate-node':
         return this.#nodes.has(pem) && this.heldFor-- <= 0

@@ -2,6 +2,7 @@
 
 Start it with `flower-supernode --node-config 'study="…/flower" base="…" data="rows.csv" text="question" label="answer"'`.
 Add `pair="…"` for a second text. `base` is the folder or hub name of the study's base model.
+A real study also needs `invitation="….cloister-study"`.
 """
 
 from __future__ import annotations
@@ -20,6 +21,8 @@ from flwr.app import Array, ArrayRecord, Context, Message, MetricRecord, RecordD
 from flwr.clientapp import ClientApp
 
 from .averaging import WEIGHT
+from .identity import CHALLENGE, prove
+from .study import read_study
 from .windows import pooled, windows
 
 app = ClientApp()
@@ -178,6 +181,18 @@ def model_and_rows(context: Context) -> tuple[Model, Rows]:
     pair = str(config["pair"]) if "pair" in config else None
     data, text, label = (str(config[name]) for name in ("data", "text", "label"))
     return model, read_rows(data, text, pair, label, model.card["labels"])
+
+
+@app.query()
+def identify(message: Message, context: Context) -> Message:
+    """Proves which hospital this node is."""
+    config = context.node_config
+    if "invitation" not in config:
+        raise ValueError("This study admits only invited hospitals. Add invitation='FILE' to --node-config.")
+    invitation = json.loads(Path(str(config["invitation"])).read_text(encoding="utf-8"))["invitation"]
+    challenge = str(message.content.config_records["config"][CHALLENGE])
+    answer = prove(invitation, read_study(str(config["study"])).terms, context.node_id, challenge)
+    return Message(RecordDict({"config": answer}), reply_to=message)
 
 
 @app.train()

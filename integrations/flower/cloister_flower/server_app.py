@@ -10,6 +10,7 @@ from flwr.serverapp import Grid, ServerApp
 
 from .asking import PatientGrid
 from .averaging import CloisterAveraging
+from .identity import MembersGrid
 from .steps import run_steps
 from .study import read_study
 
@@ -25,6 +26,8 @@ def main(grid: Grid, context: Context) -> None:
     if study.is_in_steps:
         run_steps(grid, study, out, str(config["cloister"]))
         return
+    if study.office_key is not None:
+        grid = cast(Grid, MembersGrid(grid, study.office_key, study.terms))
     strategy = CloisterAveraging(study, out)
     strategy.start(
         grid=cast(Grid, PatientGrid(grid, float(config["patience"]))),

@@ -27,6 +27,8 @@ class Study:
     hospitals: int
     minimum_hospitals: int
     is_in_steps: bool
+    office_key: str | None
+    """The key that certifies the hospitals' member keys, or None if nodes need not prove which hospital they are."""
 
     def initial_arrays(self) -> ArrayRecord:
         """Returns the initial adapter, with PEFT's parameter names."""
@@ -66,4 +68,5 @@ def read_study(folder: str) -> Study:
         hospitals=told["hospitals"],
         minimum_hospitals=told["minimumHospitals"],
         is_in_steps=told.get("together") == "steps",
+        office_key=told.get("officeKey"),
     )

@@ -15,6 +15,7 @@ import { FlowerNode } from '../../flower/flower-node.ts';
 import { FlowerTransport, type EvaluationMetrics } from '../../flower/flower-transport.ts';
 import { FramesTransport } from '../../flower/frames-transport.ts';
 import { httpOverPipe } from '../../flower/http-over-pipe.ts';
+import { nodeProver } from '../../flower/node-identity.ts';
 import { TakenMessageFile } from '../../flower/pending-message.ts';
 import { knownAuthorities } from '../../host/known-authorities.ts';
 import type { InvitationBody, StudyTerms } from '../../protocol/study/study.ts';
@@ -70,7 +71,7 @@ export class FlowerLink {
     takePart: Conversation<Event, Result>,
     signal: AbortSignal,
   ): AsyncGenerator<HospitalConnectionEvent<Event>, Result, void> {
-    const { server, terms, authority } = this.#invitation;
+    const { server, terms, authority, hospital, membership } = this.#invitation;
     const authorities = authority === undefined ? knownAuthorities().ca : [authority];
     const { post, close } = httpOverPipe({
       server,
@@ -91,10 +92,11 @@ export class FlowerLink {
       nowMs: Date.now,
     });
     const { rounds, minimumHospitals: quorum, initialAdapter } = terms;
-    const study = { termsHash: termsHash(terms), rounds, quorum, initialAdapter };
+    const prove = membership && nodeProver(termsHash(terms), hospital, membership);
+    const study = { termsHash: termsHash(terms), rounds, quorum, initialAdapter, prove };
     // Synchronous training uses secure aggregation and reports no validation metrics, so it needs no `FlowerTransport`.
     this.#transport = terms.steps === undefined ? new FlowerTransport(node, study) : null;
-    const transport = this.#transport ?? new FramesTransport(node);
+    const transport = this.#transport ?? new FramesTransport(node, prove);
     try {
       await node.activate(signal);
       const part = takePart(transport, signal);

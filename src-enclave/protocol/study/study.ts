@@ -146,8 +146,9 @@ const termFieldsSchema = z.strictObject({
   channel: z.enum(['keystream', 'pad']),
   /**
    * Present if the study runs on a Flower SuperLink, which is not attested. `app` is the SHA-256 of the app bundle that its server runs.
+   * `officeKey` is the key that certifies the hospitals' member keys. If it is absent, nodes do not prove which hospital they are.
    */
-  flower: z.strictObject({ app: hash }).optional(),
+  flower: z.strictObject({ app: hash, officeKey: hash.optional() }).optional(),
   /** Present if Cloister's own server runs a real study without attestation. `serverKey` is the Ed25519 key that identifies it. */
   unattested: z.strictObject({ serverKey: hash }).optional(),
   /** The `adapterHash` of the adapter that round 1 starts from. */

@@ -45,6 +45,8 @@ export type StudyToRecord = {
   /** Returns a hospital's rows as CSV with the columns patient, note and ward. */
   readonly rowsOf: (hospital: string) => string;
   readonly split?: Readonly<Record<'train' | 'validation' | 'test', number>>;
+  /** Defaults to true only with `--unattested`. */
+  readonly isReal?: boolean;
   /** Changes to the job of `ash`. */
   readonly ash?: object;
 };
@@ -136,7 +138,12 @@ async function openFlower(folder: string, { terms, initialAdapter }: StudyFiles)
     flower.run(termsHash(terms), initialAdapter, terms.rounds);
     return { connectAs: () => tunnelTo(flower.address), log: [] };
   }
-  const nodes = new Map(await Promise.all(terms.hospitals.map(async (node) => [node, await openSuperLink()] as const)));
+  const idOf = (hospital: string): string => String(1000 + terms.hospitals.indexOf(hospital));
+  const nodes = new Map(
+    await Promise.all(
+      terms.hospitals.map(idOf).map(async (node) => [node, await openSuperLink(Number(node))] as const),
+    ),
+  );
   const nodeOf = (node: string) => expectDefined(nodes.get(node), 'node');
   const database = StudyDatabase.open(join(folder, 'server/study.sqlite'));
   const steps = new FlowerSteps({ terms, initialAdapter, folder, database, clock: systemClock });
@@ -150,7 +157,7 @@ async function openFlower(folder: string, { terms, initialAdapter }: StudyFiles)
           ? [{ node, frames: framesOf(readRequestContent(answer.contents, answer.id).arrays) ?? [] }]
           : [];
       });
-      const online = terms.hospitals.filter((node) => nodeOf(node).link.nodeId !== '');
+      const online = [...nodes.keys()].filter((node) => nodeOf(node).link.nodeId !== '');
       for (const { node, frames } of steps.exchange(online, answers))
         asked.set(node, nodeOf(node).link.ask('train', arraysOf(frames), {}));
     }
@@ -161,7 +168,7 @@ async function openFlower(folder: string, { terms, initialAdapter }: StudyFiles)
     await carrying;
     for (const open of [steps.rounds, database]) open.close();
   });
-  return { connectAs: (hospital) => tunnelTo(nodeOf(hospital).address), log: [] };
+  return { connectAs: (hospital) => tunnelTo(nodeOf(idOf(hospital)).address), log: [] };
 }
 
 /** Follows the study to its end, and lets training begin after the feasibility counts. */
@@ -183,7 +190,7 @@ export async function openRecordedStudy({ folder, flags, rowsOf, ash, ...options
   const split = { kind: 'ratio', train: 0.6, validation: 0.1, test: 0.3, ...options.split };
   const model = await writeTinyModel(join(folder, 'tiny'));
   writeFileSync(join(folder, 'app.fab'), flowerBundle);
-  const isReal = flags.includes('--unattested');
+  const isReal = options.isReal ?? flags.includes('--unattested');
   const about = `--title Wards --office Office --purpose Test${isReal ? '' : ' --simulated'} --licence none --threads 1`;
   const server = `--server ${flags.includes('--flower') ? 'http' : 'ws'}://127.0.0.1:1`;
   const task = `--task classification --labels north,south --model ${model}`;
