@@ -23,6 +23,15 @@ export function flowerFlag(given: GivenFlags): Pick<StudyTerms, 'flower'> {
   return { flower: { app: sha256Hex(bundle) } };
 }
 
+/** In rounds the app itself checks the nodes' proofs. A zip archive lists the names of its files uncompressed. */
+export function flowerAppWarnings(given: GivenFlags, { flower, steps }: StudyTerms): readonly string[] {
+  if (flower?.officeKey === undefined || steps !== undefined) return [];
+  if (fileOf(given, 'flower').includes('cloister_flower/identity.py')) return [];
+  return [
+    'This Flower app lacks Cloister’s check of which hospital a node is, so any node of the SuperLink may receive the model. Build the app from the current integrations/flower, and create the study again.',
+  ];
+}
+
 /** @throws Failure option-invalid. */
 export function superLinkFlags(
   given: GivenFlags,

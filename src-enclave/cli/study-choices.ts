@@ -23,6 +23,7 @@ import { requiredText, optionalText } from './read-flags.ts';
 import { expectCombinable, impliesRounds, ruleOf } from '../protocol/options/conflicts.ts';
 import { adapterOptions, trainingOptions } from '../protocol/options/table.ts';
 import { countTermsOf } from '../protocol/study/count-terms.ts';
+import { isUnattested } from '../protocol/study/unattested.ts';
 import { withGivenFlags } from '../studies/given-adapter.ts';
 import type { FederationOptions } from '../recipe/facts.ts';
 import type { Proposal } from '../training/federated/recommend-mode.ts';
@@ -48,10 +49,22 @@ const defaultDeadline = { rounds: 86_400, steps: 600, start: 3 * 86_400 } as con
 type Machine = Pick<CliContext, 'cores' | 'storeRoot'>;
 type Chosen = z.output<typeof studySchema>;
 
+const asksForUnattested = ({ unattested, flower, simulated }: GivenFlags): boolean =>
+  isUnattested({
+    unattested: unattested === true || undefined,
+    flower: flower ?? undefined,
+    isSimulated: simulated === true,
+  });
+
+/** True if the server could isolate a hospital by subtracting the totals of different sets of hospitals. */
+const needsFixedMembers = (chosen: Chosen, aggregation: Aggregation): boolean =>
+  asksForUnattested(chosen) && isSecure(aggregation);
+
 function minimumOf(chosen: Chosen, aggregation: Aggregation, hospitals: number): number {
-  const { minimum, simulated, unattested, epsilon } = chosen;
+  const { minimum, simulated, epsilon } = chosen;
   const usual = isSecure(aggregation) ? minHospitalsInSum : 2;
-  const least = minimum ?? (unattested && epsilon === null ? hospitals : Math.min(usual, hospitals));
+  const least =
+    minimum ?? (needsFixedMembers(chosen, aggregation) && epsilon === null ? hospitals : Math.min(usual, hospitals));
   if (least > 1 || hospitals === 1 || simulated) return least;
   throw new Failure(
     'option-invalid',
@@ -74,7 +87,7 @@ function withSecure({ secureAggregation, ...given }: GivenFlags): GivenFlags {
 
 /** Reads the training flags as `cloister train` does, with one pass in each round unless differential privacy needs more. */
 function trainingOf(given: GivenFlags, chosen: Chosen, context: Machine): TrainOptions {
-  const { task, model, epsilon, delta, unattested } = chosen;
+  const { task, model, epsilon, delta } = chosen;
   const own = Object.entries(given).filter(
     ([name]) => name in adapterOptions || name in trainingOptions || name === 'words',
   );
@@ -88,7 +101,7 @@ function trainingOf(given: GivenFlags, chosen: Chosen, context: Machine): TrainO
   );
   const arePassesOpen = given['rounds'] === undefined && given['epochs'] === undefined;
   // An unattested server could use the sums about words to look up a rare one.
-  const words = asked.words && !unattested;
+  const words = asked.words && !asksForUnattested(chosen);
   return { ...asked, epsilon, delta, words, open: arePassesOpen ? ['epochs', ...asked.open] : asked.open };
 }
 
@@ -185,7 +198,9 @@ export async function planStudy(
     isSimulated: chosen.simulated,
     hospitals,
     ...(chosen.unattested && { unattested: true as const }),
-    ...(chosen.closed || chosen.unattested || cut !== null ? {} : { mayAddHospitals: true as const }),
+    ...(chosen.closed || needsFixedMembers(chosen, federation.aggregation) || cut !== null
+      ? {}
+      : { mayAddHospitals: true as const }),
     ...(chosen.attestedHospitals && { attestsHospitals: true as const }),
     minimumHospitals: minimumOf(chosen, federation.aggregation, hospitals.length),
     channel,

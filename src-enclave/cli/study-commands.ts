@@ -28,10 +28,11 @@ import { planStudy } from './study-choices.ts';
 import { costOfRounds, describeTrainingMode } from '../report/describe-training-mode.ts';
 import { confirmationCode } from '../protocol/study/key-code.ts';
 import { studyFiles, type InvitationBody, type StudyTerms } from '../protocol/study/study.ts';
-import { noPolicy } from '../protocol/study/unattested.ts';
+import { noPolicy, unattestedCautions } from '../protocol/study/unattested.ts';
 import { minHospitalsInSum, isSecure } from '../protocol/wire/aggregation-rule.ts';
 import { secondsPerStep } from '../studies/step-estimate.ts';
-import { superLinkFlags } from './flower-flags.ts';
+import { flowerAppWarnings, superLinkFlags } from './flower-flags.ts';
+import { unattestedAdvice } from './unattested-advice.ts';
 import { everyoneIn } from '../protocol/study/count-terms.ts';
 import type { Proposal } from '../training/federated/recommend-mode.ts';
 import { differencesFrom } from '../studies/like-run.ts';
@@ -68,8 +69,17 @@ export async function makeStudy(path: string, asked: Invocation): Promise<void> 
   const { passphraseFile: _passphraseFile, ...given } = asked.given;
   const { choices, proposal, like } = await planStudy(given, context);
   const place = placeFlags(given, choices);
-  const warnings: string[] = [];
-  const terms = await createStudy(path, choices, { records: localRecords(asked), warn: (line) => warnings.push(line) });
+  const aboutAdapter: string[] = [];
+  const terms = await createStudy(path, choices, {
+    records: localRecords(asked),
+    warn: (line) => aboutAdapter.push(line),
+  });
+  const warnings = [
+    ...aboutAdapter,
+    ...unattestedCautions(terms).map((caution) => `${inWords(caution)}.`),
+    ...flowerAppWarnings(given, terms),
+  ];
+  const advice = unattestedAdvice(terms);
   const reason = proposal === null || isJson ? [] : ['', await proposalOf(terms, proposal, context)];
   const differences = like && differencesFrom(like, terms);
   const folder = readOfficeFolder(path);
@@ -89,6 +99,7 @@ export async function makeStudy(path: string, asked: Invocation): Promise<void> 
       ...(terms.channel === 'pad' && { padBookBytes: padBytesNeeded(terms, usualRows) }),
       ...(differences && { differences }),
       ...(warnings.length > 0 && { warnings }),
+      ...(advice.length > 0 && { advice }),
     },
     [
       ...describeTerms(terms),
@@ -97,10 +108,8 @@ export async function makeStudy(path: string, asked: Invocation): Promise<void> 
       ...(differences === null ? [] : ['', inWords(likeSentence(differences), 'en')]),
       ...secureAggregationHint(terms),
       ...(terms.channel === 'pad' ? ['', ...padBookAdvice(terms)] : []),
-      ...(terms.unattested
-        ? ['', 'Give the server’s operator only the server file, never this folder or the hospitals’ invitations.']
-        : []),
-      ...(warnings.length === 0
+      ...(advice.length === 0 ? [] : ['', ...advice]),
+      ...(aboutAdapter.length === 0
         ? []
         : ['', 'The server’s operator and all hospitals will receive the earlier adapter.']),
       ...warnings.map((warning) => `warning: ${warning}`),

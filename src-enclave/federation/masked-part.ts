@@ -16,6 +16,7 @@ import { flatParameters, layOutParameters, type ParameterLayout } from '../engin
 import { bytesOf } from '../model/weights/float-buffer.ts';
 import { secretDraws } from '../privacy/noise.ts';
 import { allowsMembers, noiseShare, sumRule, type SumRule, type SumTerms } from '../protocol/study/contributors.ts';
+import { drawsFromAll } from '../protocol/study/unattested.ts';
 import { minHospitalsInSum, isSecure } from '../protocol/wire/aggregation-rule.ts';
 import { encodeFrame, type Sender } from '../protocol/wire/federation-messages.ts';
 import {
@@ -86,7 +87,7 @@ export function maskingOf(
     hospitals,
     mostRows: aggregation.mostRows,
     ...own,
-    isUnattested: terms.unattested !== undefined,
+    isUnattested: drawsFromAll(terms),
   };
 }
 

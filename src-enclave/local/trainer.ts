@@ -30,8 +30,9 @@ import { dpSgdOptions, privacySpent, type SiteNoise } from './site-noise.ts';
 /** One hospital in a federation: its rows, and the settings that it trains with. */
 export type Site = Pick<
   StudyTerms,
-  'hospitals' | 'mayAddHospitals' | 'minimumHospitals' | 'rounds' | 'aggregation' | 'unattested'
+  'hospitals' | 'mayAddHospitals' | 'minimumHospitals' | 'rounds' | 'aggregation' | 'unattested' | 'flower'
 > & {
+  readonly isSimulated?: boolean;
   /** The hospital's name. Its position in `hospitals` selects its stream of random numbers. */
   readonly name: string;
   readonly texts: readonly EncodedText[];

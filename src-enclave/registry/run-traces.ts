@@ -67,9 +67,11 @@ export async function foldersOfParties(folder: string): Promise<readonly string[
   return [folder, ...parties.filter((one) => one.isDirectory()).map(({ name }) => join(federation, name))];
 }
 
-/** Returns true if this hospital's event log shows that it connected to an unattested server. */
+/** Returns true if this hospital's folder shows that it connected to an unattested server. */
 export async function hasUnattestedServer({ kind, folder }: UsePlace): Promise<boolean> {
   if (kind !== 'join' || folder === null) return false;
+  // A Flower server is never verified, so it leaves no event. The node's key is created on the first connection.
+  if (existsSync(join(folder, 'flower-node-key.pem'))) return true;
   return (await eventsOfFolder(folder)).some(
     ({ event }) => event.kind === 'verified' && event.proof.class === 'unattested',
   );

@@ -112,7 +112,12 @@ export { suggestedModels } from '../../src-enclave/protocol/results/suggested-mo
 export type { ExportChoice } from '../../src-enclave/protocol/results/export-formats.ts';
 export { minTermPeople } from '../../src-enclave/protocol/wire/linear-sums.ts';
 export type { StudyRecipe, StudyTerms } from '../../src-enclave/protocol/study/study.ts';
-export { allowsProbing, lacksEvidence } from '../../src-enclave/protocol/study/unattested.ts';
+export {
+  allowsProbing,
+  isUnattested,
+  lacksEvidence,
+  unattestedCautions,
+} from '../../src-enclave/protocol/study/unattested.ts';
 export * from '../../src-enclave/protocol/study/study-form.ts';
 export { choicesOfHospital, choicesOfRun, secureAggregation } from '../../src-enclave/protocol/combinations/choices.ts';
 export { reasonText, refusalsOf, whyRefused } from '../../src-enclave/protocol/combinations/refusals.ts';

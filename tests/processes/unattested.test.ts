@@ -266,3 +266,30 @@ describe('in rounds', () => {
     expect(hospitals.map((hospital) => answers(sentBy(hospital), 'masked').length)).toEqual([1, 1, 1, 1]);
   });
 });
+
+it('a real study on Flower sends no sums about words, and its model and a withdrawal name the kind of server', async () => {
+  const study = {
+    ...studyOf(''),
+    isReal: true,
+    flags: `--flower app.fab --secure-aggregation --hospitals ${hospitals.join()} ${modes.linear}`,
+  };
+  const { hospitals: parts } = await recordStudy(study);
+  for (const { logged } of parts.values()) {
+    const read = logged.filter(({ readers }) => readers.includes('server'));
+    expect(new Set(read.map(({ kind, minContributors }) => `${kind} ${minContributors}`))).toEqual(
+      new Set(['linear-sums 4', 'score-histograms 4']),
+    );
+  }
+  const folder = join(study.folder, 'ash');
+  expect(readFileSync(join(folder, 'adapter/cloister.json'), 'utf8')).toContain('"isUnattested": true');
+  expect(
+    await hasUnattestedServer({
+      run: 'wards',
+      study: 'wards',
+      kind: 'join',
+      folder,
+      hasEnded: true,
+      hasOwnAccount: false,
+    }),
+  ).toBe(true);
+});

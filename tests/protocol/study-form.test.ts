@@ -1,6 +1,11 @@
 import { expect, it } from 'vitest';
 import { planStudy } from '../../src-enclave/cli/study-choices.ts';
-import { flagsOfForm, problemsOfForm, type StudyForm } from '../../src-enclave/protocol/study/study-form.ts';
+import {
+  chooseServing,
+  flagsOfForm,
+  problemsOfForm,
+  type StudyForm,
+} from '../../src-enclave/protocol/study/study-form.ts';
 import { fakeContext } from '../cli/support/fake-context.ts';
 import { surgeryDictionary, surgeryForm } from '../support/filled-forms.ts';
 import { studyForm } from '../support/study-form.ts';
@@ -69,4 +74,17 @@ it('a structured extraction takes its fields from a schema or a given form, and 
     expect(choices.recipe.labels).toEqual(['weight_kg', 'surgery', 'side', 'fever', 'drug']);
     expect(choices.recipe.form?.fields[0]).toMatchObject({ type: 'number', unit: 'kg', decimals: 1 });
   }
+});
+
+it.each<[Partial<StudyForm>, Partial<StudyForm>]>([
+  [{}, { epsilon: 3 }],
+  [
+    { adapter: 'lora', model: 'minilm-clinical' },
+    { epsilon: 3, adapter: 'head' },
+  ],
+  [{ epsilon: 8 }, {}],
+  [{ results: 'pooled', compareAlone: true }, {}],
+])('preselects differential privacy for an unattested server where the form allows it: %j', (form, change) => {
+  expect(chooseServing(studyForm(form), 'unattested')).toEqual({ serving: 'unattested', ...change });
+  expect(chooseServing(studyForm(form), 'attested')).toEqual({ serving: 'attested' });
 });

@@ -44,6 +44,16 @@ const place = `#/studies/${studyView().id}`;
 
 export const unattestedScenarios: readonly Scenario[] = [
   { name: 'unattested-invited', place, state: () => withStudy(invitedStudy()) },
+  {
+    name: 'unattested-flower',
+    place,
+    state: () => {
+      const study = unattested(invitedStudy());
+      const inRounds = { steps: undefined, linear: undefined, counts: undefined, aggregation: 'fedavg' } as const;
+      const terms = { ...study.terms, ...inRounds, unattested: undefined, flower: { app: '5a'.repeat(32) } };
+      return { ...emptyState(), studies: [{ ...study, terms }] };
+    },
+  },
   { name: 'unattested-forbidden', place, state: () => withStudy({ ...invitedStudy(), isForbidden: true }) },
   { name: 'unattested-compare', place, state: () => withStudy(comparingStudy()) },
   { name: 'unattested-list', place: '#/studies', state: () => withStudy(studyView()) },

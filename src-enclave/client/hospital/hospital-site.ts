@@ -93,6 +93,7 @@ export function hospitalSite({ invitation: { terms, hospital }, job, model, fold
     rounds,
     aggregation,
     ...(unattested && { unattested }),
+    ...(terms.flower && { flower: terms.flower, isSimulated: terms.isSimulated }),
   };
   return { ...federation, name: hospital, texts, classes: recipe.labels.length, numbers, noise };
 }

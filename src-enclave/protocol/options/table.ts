@@ -340,7 +340,8 @@ export const studyOptions = {
     `${protectionOptions.secureAggregation.help}; same as --aggregate secure. Trains in rounds unless you pass --together steps`,
   ),
   minimum: whole(1, 10_000, 'minimum number of hospitals that must contribute for a round to end at its deadline', {
-    otherwise: '2; 3 with --secure-aggregation; all with --unattested, unless you pass --epsilon',
+    otherwise:
+      '2; 3 with --secure-aggregation; all if the server of such a real study is not attested, unless you pass --epsilon',
   }),
   deadline: parsed(
     '<seconds>',

@@ -4,11 +4,12 @@
 import { minHospitalsInSum, isSecure } from '../wire/aggregation-rule.ts';
 import { namedFor, type CountTopic } from './count-terms.ts';
 import type { StudyTerms } from './study.ts';
+import { isUnattested } from './unattested.ts';
 
 export type SumTerms = Pick<
   StudyTerms,
-  'hospitals' | 'mayAddHospitals' | 'minimumHospitals' | 'aggregation' | 'counts' | 'unattested'
->;
+  'hospitals' | 'mayAddHospitals' | 'minimumHospitals' | 'aggregation' | 'counts' | 'unattested' | 'flower'
+> & { readonly isSimulated?: boolean };
 
 /** The kind of sum. `training` covers the sums of synchronous steps, of rounds and of the linear stage. */
 type SumKind = 'training' | CountTopic;
@@ -16,7 +17,8 @@ type SumKind = 'training' | CountTopic;
 /** Returns the minimum number of hospitals that must contribute before the server may learn their sum. */
 export function minContributors(terms: SumTerms, sum: SumKind): number {
   // Counts have no noise, so an unattested server could subtract a total without one hospital from another total with it.
-  if (sum !== 'training') return Math.min(terms.unattested ? Infinity : minHospitalsInSum, namedFor(terms, sum).length);
+  if (sum !== 'training')
+    return Math.min(isUnattested(terms) ? Infinity : minHospitalsInSum, namedFor(terms, sum).length);
   return Math.max(terms.minimumHospitals, isSecure(terms.aggregation) ? minHospitalsInSum : 1);
 }
 
@@ -42,7 +44,7 @@ export const needsAllHospitals = (terms: SumTerms, sum: SumKind = 'training'): b
   needsAllMembers(sumRule(terms, sum));
 
 export const isUnattestedAndNeedsAll = (terms: SumTerms, sum?: SumKind): boolean =>
-  terms.unattested !== undefined && needsAllHospitals(terms, sum);
+  isUnattested(terms) && isSecure(terms.aggregation) && needsAllHospitals(terms, sum);
 
 /**
  * Returns what an unattested study cannot do without one of its hospitals, or null if the office may continue without it. An attested study

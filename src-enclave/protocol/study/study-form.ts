@@ -7,6 +7,7 @@ import type { Choices, Setting } from '../combinations/settings.ts';
 import { modelNameSchema } from '../contracts/app-records.ts';
 import { LabelSpelling } from '../datasets/label-spelling.ts';
 import { epsilonSchema } from '../dp/dp-plan.ts';
+import { defaultModel } from '../options/built-in-models.ts';
 import { adapterKindSchema, taskSchema } from '../results/run-events.ts';
 import { schemaFileSchema, formSchema } from '../tasks/fields/form.ts';
 import { hasFields, specOf, writes } from '../tasks/index.ts';
@@ -15,6 +16,7 @@ import { isServerAddress, termsSchema } from './study.ts';
 import { runIdSchema } from '../results/run-record.ts';
 import { likeTopicSchema } from './like-topics.ts';
 import { nameProblem, tidyName } from './real-names.ts';
+import { recommendedEpsilon } from './unattested.ts';
 
 const line = z.string().max(400);
 
@@ -120,6 +122,20 @@ export function choicesOfForm(form: StudyForm): Choices {
     compareAlone,
     feasibility,
   };
+}
+
+/** Returns the changes for a choice of ε. As on the command line, turning on differential privacy replaces the default adapter with a head. */
+export function chooseEpsilon(form: StudyForm, epsilon: number | null): Partial<StudyForm> {
+  const prefersHead = form.epsilon === null && form.adapter === 'lora' && form.model === defaultModel('classification');
+  return { epsilon, ...(epsilon !== null && prefersHead && { adapter: 'head' }) };
+}
+
+/** Returns the changes for a choice of server. One that is not attested preselects differential privacy, unless the form rules it out. */
+export function chooseServing(form: StudyForm, serving: StudyForm['serving']): Partial<StudyForm> {
+  if (serving !== 'unattested' || form.epsilon !== null) return { serving };
+  const change = { serving, ...chooseEpsilon(form, recommendedEpsilon) };
+  const isRefused = refusalsOf(choicesOfForm({ ...form, ...change })).some(({ settings }) => settings.includes('dp'));
+  return isRefused ? { serving } : change;
 }
 
 /** The field that shows a refusal which involves the setting. */

@@ -18,7 +18,7 @@ import { maxHeadRows, type InvitationBody, type StudyRecipe, type StudyTerms } f
 import { isUnattestedAndNeedsAll, minContributors } from './contributors.ts';
 import { countsAlone, countTopics, namedFor } from './count-terms.ts';
 import { sumCautions } from './sum-cautions.ts';
-import { allowsProbing } from './unattested.ts';
+import { allowsProbing, isUnattested, unattestedCautions } from './unattested.ts';
 import { hospitalNameIn } from '../words/hospital-names.ts';
 import { hasDates } from '../tasks/fields/form.ts';
 import { fieldSentence } from '../words/form-words.ts';
@@ -121,21 +121,26 @@ export function termRows(terms: StudyTerms, privacy = terms.recipe.privacy, read
 /** Says what the operator of an unattested server can see and do. */
 function unattestedRows(terms: StudyTerms, hasNoise: boolean): Rows {
   const { unattested, counts } = terms;
-  if (unattested === undefined) return [];
+  if (!isUnattested(terms)) return [];
+  const hasSums = isSecure(terms.aggregation);
   const minimum = Math.min(minContributors(terms, 'training'), counts?.validators?.length ?? Infinity);
   return [
-    ['server', sentence('terms.unattested.server', unattested)],
-    ['server', sentence('terms.unattested.sees', { minimum })],
+    [
+      'server',
+      sentences(sentence('terms.unattested.server'), unattested && sentence('terms.unattested.key', unattested)),
+    ],
+    ['server', hasSums && sentence('terms.unattested.sees', { minimum })],
     ['server', sentence('terms.unattested.can')],
     ['server', allowsProbing(terms, hasNoise) && sentence('terms.unattested.probes')],
     ['server', sentence('terms.unattested.independent')],
+    ...unattestedCautions(terms).map((says) => ['caution', says] as const),
   ];
 }
 
 /** Says what protects a hospital's updates from the server's operator. */
-function protection({ aggregation, flower, isSimulated, unattested }: StudyTerms, hasNoise: boolean): Sentence {
-  if (unattested) return sentence('terms.unattested.restsOn');
-  if (isSecure(aggregation)) return sentence('terms.restsOnMasks');
+function protection(terms: StudyTerms, hasNoise: boolean): Sentence {
+  const { aggregation, flower, isSimulated } = terms;
+  if (isSecure(aggregation)) return sentence(isUnattested(terms) ? 'terms.unattested.restsOn' : 'terms.restsOnMasks');
   if (flower) return sentence(hasNoise ? 'terms.flowerNoise' : 'terms.flowerNone');
   return sentence(isSimulated ? 'terms.restsOnOperator' : 'terms.restsOnEvidence');
 }

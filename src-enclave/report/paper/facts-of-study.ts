@@ -17,6 +17,7 @@ import {
 import { officeViewSchema } from '../../protocol/study/office.ts';
 import type { StudyProgress, StudyRecord } from '../../protocol/study/study-record.ts';
 import { termsSchema, type StudyTerms } from '../../protocol/study/study.ts';
+import { isUnattested } from '../../protocol/study/unattested.ts';
 import { labelMeanings } from '../../protocol/study/term-rows.ts';
 import { withHospitalNames } from '../../protocol/words/hospital-names.ts';
 import { clauses } from '../../protocol/words/sentence.ts';
@@ -95,7 +96,7 @@ function factsOf(known: Known): PaperFacts {
   return {
     title: terms.title,
     affiliation: terms.office,
-    notice: terms.isSimulated ? 'simulatedStudy' : terms.unattested ? 'unattested' : null,
+    notice: terms.isSimulated ? 'simulatedStudy' : isUnattested(terms) ? 'unattested' : null,
     task: recipe.task,
     labels: recipe.labels,
     baseModel: terms.model,

@@ -5,6 +5,7 @@ import { formerLettersFile } from '../../protocol/datasets/samples.ts';
 import type { Lineage, PrivacyUnit, Training } from '../../protocol/results/provenance.ts';
 import type { RunPlan } from '../../protocol/results/run-events.ts';
 import type { StudyTerms } from '../../protocol/study/study.ts';
+import { isUnattested } from '../../protocol/study/unattested.ts';
 
 type RunFacts = {
   readonly run: string | undefined;
@@ -55,7 +56,7 @@ export function trainingOfStudy(terms: StudyTerms, own: HospitalPart | null): Tr
       ...(registered ? [{ kind: 'registered', name: registered.dataset } as const] : []),
     ],
     ...(registered && { run: registered.run }),
-    study: { id: terms.id, termsHash: termsHash(terms), ...(terms.unattested && { isUnattested: true }) },
+    study: { id: terms.id, termsHash: termsHash(terms), ...(isUnattested(terms) && { isUnattested: true }) },
     privacy,
     // The unit of the privacy guarantee is never recorded as a person, because it is not known whether the other hospitals' data has a
     // person column.

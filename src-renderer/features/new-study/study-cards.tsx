@@ -3,7 +3,8 @@
 import { useState, type ReactElement } from 'react';
 import {
   choicesOfForm,
-  defaultModel,
+  chooseEpsilon,
+  chooseServing,
   modelForTask,
   hasFields,
   isLinearExtractor,
@@ -271,8 +272,6 @@ export function ProtectionCard({ form, onChange, errorOf }: FieldsProps): ReactE
   const { task, adapter, together } = form;
   const isUnattested = form.serving === 'unattested';
   const error = errorOf('epsilon');
-  // As on the command line, turning on differential privacy replaces the default adapter with a head.
-  const prefersHead = form.epsilon === null && adapter === 'lora' && form.model === defaultModel('classification');
   const hospitals = Math.max(2, typedNames(form.hospitals).length);
   return (
     <Card title={t('newStudy.protection')}>
@@ -302,7 +301,7 @@ export function ProtectionCard({ form, onChange, errorOf }: FieldsProps): ReactE
         ) : (
           <EpsilonChoice
             value={form.epsilon}
-            onChange={(epsilon) => onChange({ epsilon, ...(epsilon !== null && prefersHead && { adapter: 'head' }) })}
+            onChange={(epsilon) => onChange(chooseEpsilon(form, epsilon))}
             people={null}
             isDescribed={form.labels.some(({ meaning }) => meaning.trim() !== '')}
             trained={{
@@ -329,13 +328,19 @@ export function ServerCard(props: FieldsProps & { readonly isSplit: boolean }): 
   const field = useField(props);
   const usual = addressHere(useApp((state) => state.offices) ?? []);
   const [policyName, setPolicyName] = useState<string>();
+  const [preselected, setPreselected] = useState<Record<'before' | 'after', StudyForm>>();
   const takePolicy = async (file: File): Promise<void> => {
     setPolicyName(file.name);
     onChange({ policy: await file.slice(0, maxPolicyBytes).text() });
   };
   const choose = (serving: StudyForm['serving']): void => {
     const isTyped = form.server !== usual && form.server !== '';
-    onChange({ serving, ...(isTyped ? {} : { server: serving === 'here' ? usual : '' }) });
+    // Leaving the unattested server undoes its preselection, unless the user has changed it since.
+    const isUntouched = preselected?.after.epsilon === form.epsilon && preselected.after.adapter === form.adapter;
+    const undone = isUntouched && { epsilon: preselected.before.epsilon, adapter: preselected.before.adapter };
+    const change = chooseServing(form, serving);
+    setPreselected('epsilon' in change ? { before: form, after: { ...form, ...change } } : undefined);
+    onChange({ ...undone, ...change, ...(isTyped ? {} : { server: serving === 'here' ? usual : '' }) });
   };
   return (
     <Card title={t('common.server')}>
@@ -355,7 +360,12 @@ export function ServerCard(props: FieldsProps & { readonly isSplit: boolean }): 
             help: t(`newStudy.${id}Help`),
           }))}
         />
-        {form.serving === 'unattested' ? <Note tone="caution">{t('newStudy.unattestedNeeds')}</Note> : null}
+        {form.serving === 'unattested' ? (
+          <Note tone="caution">
+            {t('newStudy.unattestedNeeds')}{' '}
+            {t(form.epsilon === null ? 'newStudy.unattestedWithoutDp' : 'newStudy.unattestedWithDp')}
+          </Note>
+        ) : null}
         <TextField
           {...field('server')}
           isMono

@@ -5,6 +5,7 @@ import type { ReactElement } from 'react';
 import {
   hospitalNameIn,
   isSecure,
+  isUnattested,
   labelMeanings,
   linearForm,
   minTermPeople,
@@ -33,7 +34,7 @@ export function PlainTerms({
 }): ReactElement {
   const { t, format, language } = useTexts();
   const { terms, hidingEpsilon: epsilon, software } = study;
-  const { recipe, steps, hospitals, isSimulated, flower, unattested } = terms;
+  const { recipe, steps, hospitals, isSimulated } = terms;
   const meanings = labelMeanings(terms);
   const leaves = ((): string => {
     if (recipe.split !== undefined) return t('studies.plain.leavesSplit');
@@ -74,7 +75,7 @@ export function PlainTerms({
     ...(recipe.form?.fields.some(({ type }) => type === 'date') ? [t('forms.datesRead')] : []),
     ...counted,
     // A simulated study's banner and the note above these sentences already say that the server is not attested.
-    ...(isSimulated || unattested ? [] : [t(flower === undefined ? 'studies.plain.proves' : 'studies.plain.flower')]),
+    ...(isSimulated || isUnattested(terms) ? [] : [t('studies.plain.proves')]),
     ...(isSimulated || software === undefined
       ? []
       : [t('studies.software.runs', { software: saySoftware(software, language) })]),

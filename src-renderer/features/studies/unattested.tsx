@@ -1,14 +1,22 @@
 // What the app shows for a real study whose server is not attested: a badge, and what the server's operator can see and do.
 
 import type { ReactElement } from 'react';
-import { allowsProbing, type StudyTerms, type StudyView } from '../../../src-main/contract/index.ts';
+import {
+  allowsProbing,
+  inWords,
+  isSecure,
+  isUnattested,
+  unattestedCautions,
+  type StudyTerms,
+  type StudyView,
+} from '../../../src-main/contract/index.ts';
 import { Note } from '../../components/note.tsx';
 import { Tag } from '../../components/tag.tsx';
 import { useTexts } from '../../i18n/use-texts.ts';
 
 export function UnattestedTag({ terms }: { readonly terms: StudyTerms | null }): ReactElement | null {
   const { t } = useTexts();
-  if (terms?.unattested === undefined) return null;
+  if (terms === null || !isUnattested(terms)) return null;
   return (
     <Tag tone="caution" verdict="caution">
       {t('studies.unattested.tag')}
@@ -20,14 +28,18 @@ type NoteProps = { readonly study: Pick<StudyView, 'terms' | 'hidingEpsilon' | '
 
 /** Summarises the terms' rows about the server, which `termRows` words in full. */
 export function UnattestedNote({ study: { terms, hidingEpsilon, validates } }: NoteProps): ReactElement | null {
-  const { t } = useTexts();
-  if (terms.unattested === undefined) return null;
+  const { t, language } = useTexts();
+  if (!isUnattested(terms)) return null;
   const canProbe = allowsProbing(terms, hidingEpsilon !== null && !validates);
+  const cautions = unattestedCautions(terms).map((caution) => `${inWords(caution, language)}.`);
   return (
     <Note tone="caution" title={t('studies.unattested.title')}>
       {t('studies.unattested.text')}
       <ul className="sentences">
-        <li>{t('studies.unattested.sees')}</li>
+        {cautions.map((caution) => (
+          <li key={caution}>{caution}</li>
+        ))}
+        {isSecure(terms.aggregation) ? <li>{t('studies.unattested.sees')}</li> : null}
         <li>{t('studies.unattested.can')}</li>
         {canProbe ? <li>{t('studies.unattested.probes')}</li> : null}
         <li>{t('studies.unattested.independent')}</li>

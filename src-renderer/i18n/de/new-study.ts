@@ -74,6 +74,10 @@ export const newStudy: Texts<typeof english> = {
     'Der Server ist nicht attestiert. Sein Betreiber sieht die Summen aller Krankenhäuser und das Modell.',
   unattestedNeeds:
     'Dafür sind sichere Aggregation, mindestens drei Krankenhäuser und ein von der Studienleitung unabhängiger Betreiber nötig. Sie können später keine Krankenhäuser hinzufügen. Ohne Differential Privacy kann die Studie nicht weitergehen, wenn eines sie verlässt. Die IT eines Krankenhauses kann solche Studien verbieten.',
+  unattestedWithDp:
+    'Differential Privacy ist unten ausgewählt, weil nichts anderes begrenzt, was ein unehrlicher Server über eine Person erfährt. Das kostet Genauigkeit.',
+  unattestedWithoutDp:
+    'Differential Privacy wird empfohlen, weil nichts anderes begrenzt, was ein unehrlicher Server über eine Person erfährt. Das kostet Genauigkeit.',
   here: 'Simuliert, auf diesem Computer',
   hereHelp: 'Cloister führt den Server aus, ohne Attestierung. Für öffentliche oder erfundene Daten.',
   simulated: 'Simuliert, auf einem anderen Computer',

@@ -66,7 +66,7 @@ export const studies: Texts<typeof english> = {
     invitedAs: 'Diese Einladung gilt für {{hospital}}.',
     trainedAt: 'Das Modell wird hier trainiert: {{names}}.',
     asksValidator: '{{office}} bittet Sie, ein Modell zu testen',
-    learnsSplit: 'Die Enklave des Servers trainiert das Modell mit den Daten, die jedes Krankenhaus sendet.',
+    learnsSplit: 'Der Server trainiert das Modell mit den Daten, die jedes Krankenhaus sendet.',
     learns_one:
       'Das Modell lernt auf diesem Computer aus Ihren Zeilen, gemeinsam mit {{others}} weiteren Krankenhaus. Es werden keine Zeilen gesendet.',
     learns_other:
@@ -78,16 +78,14 @@ export const studies: Texts<typeof english> = {
     leavesSteps:
       'Bei jedem Trainingsschritt wird ein verschlüsseltes Modell-Update (etwa {{size}}) gesendet, berechnet aus mindestens {{rows}} Ihrer Zeilen. Der Server kann es lesen.',
     splitWords:
-      'Die Enklave erhält außerdem die Wörter jedes Textes, ohne die gefundenen Identifikatoren. Das fertige Modell enthält die Wörter, die in den Texten von mindestens {{people}} Personen vorkommen.',
+      'Der Server erhält außerdem die Wörter jedes Textes, ohne die gefundenen Identifikatoren. Das fertige Modell enthält die Wörter, die in den Texten von mindestens {{people}} Personen vorkommen.',
     leavesSplit:
-      'Die Hidden States Ihrer Texte (ihre interne Darstellung im Modell) werden einmal verschlüsselt gesendet. Aus ihnen lässt sich Text rekonstruieren; entschlüsseln kann sie nur die Enklave des Servers.',
+      'Die Hidden States Ihrer Texte (ihre interne Darstellung im Modell) werden einmal verschlüsselt gesendet. Aus ihnen lässt sich Text rekonstruieren; entschlüsseln kann sie nur der Server.',
     words:
       'Die Wort-Embeddings des Modells werden trainiert. Wer das Ergebnis hat, kann daher erkennen, welche Wörter in den Texten standen.',
     twoHospitals: 'Bei zwei Krankenhäusern kann jedes aus dem Ergebnis den Beitrag des anderen errechnen.',
     proves:
       'Bevor etwas gesendet wird, muss der Server die Attestierung bestehen: Er muss signiert nachweisen, dass er die genehmigte Software ausführt.',
-    flower:
-      'Der Server ist nicht attestiert; nichts belegt also, welche Software er ausführt. Sein Betreiber sieht, was Ihr Krankenhaus sendet.',
     leave:
       'Sie können jederzeit pausieren oder austreten. Was das Modell bis dahin gelernt hat, wird dadurch nicht rückgängig gemacht.',
     leaveValidator:

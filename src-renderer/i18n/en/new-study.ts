@@ -67,6 +67,10 @@ export const newStudy = defineTexts({
   unattestedHelp: 'The server is not attested. Its operator sees the totals of all hospitals and the model.',
   unattestedNeeds:
     'This needs secure aggregation, at least three hospitals and an operator who is independent of the study office. You cannot add hospitals later. Without differential privacy, the study cannot continue if one leaves. A hospital’s IT department may forbid such studies.',
+  unattestedWithDp:
+    'Differential privacy is selected below, because nothing else bounds what a dishonest server learns about a patient. It costs accuracy.',
+  unattestedWithoutDp:
+    'Differential privacy is recommended, because nothing else bounds what a dishonest server learns about a patient. It costs accuracy.',
   here: 'Simulated, on this computer',
   hereHelp: 'Cloister runs the server, without attestation. For public or made-up data.',
   simulated: 'Simulated, on another computer',

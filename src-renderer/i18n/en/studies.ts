@@ -58,7 +58,7 @@ export const studies = defineTexts({
     invitedAs: 'This invitation is for {{hospital}}.',
     trainedAt: 'The model is trained at {{names}}.',
     asksValidator: '{{office}} asks you to test a model',
-    learnsSplit: 'The server’s enclave trains the model on the data that each hospital sends.',
+    learnsSplit: 'The server trains the model on the data that each hospital sends.',
     learns_one:
       'The model learns from your rows on this computer, together with {{others}} other hospital. No rows are sent.',
     learns_other:
@@ -70,16 +70,14 @@ export const studies = defineTexts({
     leavesSteps:
       'An encrypted model update (about {{size}}) is sent at each training step, computed from at least {{rows}} of your rows. The server can read it.',
     splitWords:
-      'The enclave also receives the words of each text, without the identifiers that were found. The resulting model lists the words that at least {{people}} people have in their texts.',
+      'The server also receives the words of each text, without the identifiers that were found. The resulting model lists the words that at least {{people}} people have in their texts.',
     leavesSplit:
-      'The hidden states of your texts (the model’s internal representation of them) are sent once, encrypted. Text can be recovered from them, and only the server’s enclave can decrypt them.',
+      'The hidden states of your texts (the model’s internal representation of them) are sent once, encrypted. Text can be recovered from them, and only the server can decrypt them.',
     words:
       'The model’s word embeddings are trained, so anyone who has the result can tell which words were in the texts.',
     twoHospitals: 'With two hospitals, each can work out the other’s update from the result.',
     proves:
       'Before anything is sent, the server must pass attestation: it has to present signed evidence that it runs the approved software.',
-    flower:
-      'The server is not attested, so nothing shows which software it runs. Its operator sees what your hospital sends.',
     leave: 'You can pause or leave at any time. Leaving does not undo what the model has already learned.',
     leaveValidator:
       'You can pause or leave at any time. Leaving does not withdraw test results that were already sent.',

@@ -75,6 +75,13 @@ async function createStudy({ page }: RunningApp, server: string): Promise<void> 
   await page.getByText('Real study, ordinary server').click();
   await expect(page.getByRole('radio', { name: /^Only the total/ })).toBeChecked();
   await expect(page.getByText('An unattested server must not see a single hospital’s update.')).toBeVisible();
+  const privacy = page.getByRole('button', { name: /Differential privacy/ });
+  await expect(privacy).toContainText(/ε\s3/);
+  await page.getByText('Real study, attested server').click();
+  await expect(privacy).toContainText('No differential privacy');
+  await page.getByText('Real study, ordinary server').click();
+  // These hospitals have too few letters for differential privacy.
+  await choose(page, /Differential privacy/, 'No differential privacy');
   await page.getByRole('button', { name: /Test results for the study office/ }).click();
   await expect(page.getByRole('option', { name: /each hospital that agrees/ })).toBeDisabled();
   await page.keyboard.press('Escape');
