@@ -141,6 +141,13 @@ export function checkedRows(masks: StepMasks, members: StepSum['members'], rule:
  */
 const passagesIn = ({ readsKeyPassages }: Question): readonly string[] => (readsKeyPassages ? ['key passages'] : []);
 
+/**
+ * A hospital that has lost its folder returns with a new key and a new sampling secret. The others must then draw new rows too, or the
+ * difference of two sums for one request would be that hospital's alone.
+ */
+const replacedKeysIn = ({ signers }: Membership): string =>
+  [...(signers?.values() ?? [])].flatMap((keys) => keys.slice(1)).join();
+
 export class MaskedPart {
   readonly #options: MaskingOptions;
   readonly #sender: Sender;
@@ -254,7 +261,7 @@ export class MaskedPart {
     const always = isUnattested ? rows.length : minHospitalsInSum;
     const { weight, ...taken } = takenRows(question, { place, rows, own: this.#own.rows }, { always, minOtherRows });
     return {
-      draw: taken.count === 0 ? null : { kind: 'rows', order, ...taken },
+      draw: taken.count === 0 ? null : { kind: 'rows', order: order + replacedKeysIn(membership), ...taken },
       wordsOf: (gradient, loss) => wordsOfMean({ gradient, loss }, weight),
     };
   }

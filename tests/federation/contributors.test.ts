@@ -2,6 +2,7 @@
 
 import { describe, expect, it } from 'vitest';
 import { expectDefined } from '../../src-enclave/base/expect.ts';
+import { signAsMember } from '../../src-enclave/channel/membership.ts';
 import { maskingOf, type DistributedDpSgd } from '../../src-enclave/federation/masked-part.ts';
 import { SumPart, summingOf, inOneProcess } from '../../src-enclave/federation/sum-part.ts';
 import { planNoise } from '../../src-enclave/privacy/plan-noise.ts';
@@ -32,9 +33,10 @@ async function step(
   rows: Readonly<Record<string, number>>,
   noiseOf: (id: string) => DistributedDpSgd | null,
   termsOf = (_id: string) => terms,
+  membershipOf = invited,
 ) {
   const hospitals = Object.entries(rows).map(([id, count]) => {
-    const masking = maskingOf(termsOf(id), { membership: invited(id), noise: noiseOf(id) });
+    const masking = maskingOf(termsOf(id), { membership: membershipOf(id), noise: noiseOf(id) });
     return new ToyHospital(id, count, expectDefined(masking, 'masking'));
   });
   const members = hospitals.map((hospital) => {
@@ -157,6 +159,24 @@ describe('on an unattested server', () => {
     };
     expect([await contributors(closed), await contributors(unattested)]).toEqual([3, 5]);
   });
+});
+
+it('draws other rows once another hospital has replaced its key, and with it its sampling secret', async () => {
+  const keyOf = (id: string): string => Buffer.from(signAsMember(invited(id), ''), 'base64').toString('base64', 0, 32);
+  const drawOfAsh = async (lostByCedar: readonly string[]) => {
+    const signers = new Map(named.map((id) => [id, [...(id === 'cedar' ? lostByCedar : []), keyOf(id)]]));
+    const rows = { ash: 40, birch: 40, cedar: 40 };
+    const { hospitals } = await step(
+      closed,
+      rows,
+      () => null,
+      undefined,
+      (id) => ({ ...invited(id), signers }),
+    );
+    return hospitals[0]?.draws;
+  };
+  expect(await drawOfAsh([])).toEqual(await drawOfAsh([]));
+  expect(await drawOfAsh([keyOf('lost')])).not.toEqual(await drawOfAsh([]));
 });
 
 describe('what a hospital is told', () => {
