@@ -1,7 +1,7 @@
 // Supplies the run-specific content of the model card for a run's adapter. runs/release/model-card.ts writes the card.
 
 import type { Metrics, RunPlan } from '../../protocol/results/run-events.ts';
-import { findingOf, mainMetrics } from '../../protocol/results/run-finding.ts';
+import { mainMetrics } from '../../protocol/results/run-finding.ts';
 import type { RunSummary } from '../../protocol/results/run-record.ts';
 import { adapterWithTargets } from '../../report/adapter-name.ts';
 import { combinedBy } from '../../report/run-view.ts';
@@ -36,7 +36,7 @@ export function runCardContent({ summary, plan, round, metrics }: RunFacts): Car
       {
         title: 'Result',
         fromRows: [
-          ...(test === null ? [] : describeFinding(findingOf({ test }))),
+          ...(test === null ? [] : describeFinding({ test })),
           metrics === null
             ? 'The exported files were not re-evaluated, because the run’s sample dataset is no longer included with Cloister.'
             : 'These results were measured on the exported files.',

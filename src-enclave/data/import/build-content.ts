@@ -4,7 +4,7 @@
 
 import { canonicalJson } from '../../base/digest.ts';
 import { createRandom } from '../../base/random.ts';
-import type { DatasetRow, DatasetStatistics } from '../../protocol/datasets/dataset.ts';
+import { minCellSize, type DatasetRow, type DatasetStatistics } from '../../protocol/datasets/dataset.ts';
 import type { ReadingFacts, SplitFacts } from '../../protocol/datasets/import-facts.ts';
 import type { ImportAnswer } from '../../protocol/datasets/import-steps.ts';
 import type { ContentStore } from '../../storage/content-store.ts';
@@ -16,7 +16,7 @@ import { arrangeRows, leftOut, parts, type Arrangement } from './arrange-rows.ts
 import type { FindingDecisions } from './finding-decisions.ts';
 import { RowIndex } from './row-index.ts';
 import { readStaging, SealedLines, type Staged } from './staging.ts';
-import { suppressSmall } from './suppress-small.ts';
+import { suppressSmall } from '../../protocol/results/small-counts.ts';
 import { signatureOf, textHash } from './text-signatures.ts';
 
 type ContentPlan = {
@@ -184,12 +184,15 @@ export class ContentWriter {
         sealed: await this.#lines.finish(),
         labels: names,
         statistics: {
-          labels: suppressSmall(names.map((label) => this.#labels.get(label) ?? 0)).map((rows, at) => ({
+          labels: suppressSmall(
+            names.map((label) => this.#labels.get(label) ?? 0),
+            minCellSize,
+          ).map((rows, at) => ({
             label: names[at] ?? '',
             rows,
           })),
           groups: this.#groups.size > 50 ? [] : groupCounts(this.#groups),
-          people: people === 0 ? null : (suppressSmall([people])[0] ?? null),
+          people: people === 0 ? null : (suppressSmall([people], minCellSize)[0] ?? null),
           years: this.#years,
           lengths: { ...lengths },
         },
@@ -203,7 +206,10 @@ export class ContentWriter {
 
 function groupCounts(groups: ReadonlyMap<string, number>): DatasetStatistics['groups'] {
   const names = [...groups.keys()].toSorted((a, b) => (a < b ? -1 : 1));
-  return suppressSmall(names.map((name) => groups.get(name) ?? 0)).map((rows, at) => ({
+  return suppressSmall(
+    names.map((name) => groups.get(name) ?? 0),
+    minCellSize,
+  ).map((rows, at) => ({
     group: names[at] ?? '',
     rows,
   }));

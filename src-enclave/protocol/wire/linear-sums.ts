@@ -3,12 +3,13 @@
 // (protocol/study/disclosures.ts).
 
 import { z } from 'zod';
+import { minShownCount } from '../study/count-terms.ts';
 
 /**
  * A term enters the vocabulary only if it occurs in the texts of at least this many people, not counting redacted identifiers. It gets a
  * weight for a label only if as many people with that label have it.
  */
-export const minTermPeople = 5;
+export const minTermPeople = minShownCount;
 
 /**
  * The revision of the classifier's recipe (docs/decisions/0029-fine-tuning-reads-key-passages.md). Runs and studies that began with

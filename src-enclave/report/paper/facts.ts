@@ -21,6 +21,8 @@ export type Evaluation = {
   readonly hospitals: readonly string[];
   readonly model: Figures;
   readonly others: readonly { readonly name: ModelName; readonly figures: Figures }[];
+  /** The labels or fields whose results the small-count rule has removed, or `all` if only the number of rows is left. */
+  readonly suppressed?: 'all' | readonly string[];
 };
 
 /** The registered dataset behind this computer's rows. */
@@ -75,6 +77,8 @@ export type StudyFacts = {
   readonly groupsScores: boolean;
   readonly feasibility: (Feasibility & { readonly hospitals: number }) | null;
   readonly counts: readonly CountView[];
+  /** True if the small-count rule has removed a hospital's results from `counts`. */
+  readonly hasSuppressedHospitals?: boolean;
   /** The name of the adapter that was validated, if the study trained nothing. */
   readonly given: string | null;
 };

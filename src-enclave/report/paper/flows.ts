@@ -11,7 +11,7 @@ import type { Wording } from './wording.ts';
 function positivesOf(evaluations: readonly Evaluation[], { say, count }: Wording): string[] {
   const findings = evaluations.flatMap(({ model }) => model.finding ?? []);
   const label = findings[0]?.label;
-  if (label === undefined) return [];
+  if (label === undefined || findings.length < evaluations.length) return [];
   const cases = sumBy(findings, (finding) => (finding.label === label ? finding.cases : finding.others));
   return [say.flow.positives(label, count(cases))];
 }

@@ -6,6 +6,7 @@ import { createExhibits, linesOf, nameOf, paragraph, type Block, type Manuscript
 import type { PaperFacts } from './facts.ts';
 import { generatedTexts } from './generated-texts.ts';
 import { developmentItems, evaluationItems, itemsOfPart, type Item, type Part } from './items.ts';
+import { publishable } from './publishable.ts';
 import { referencesIn } from './references.ts';
 import { flowBlocks, hospitalBlocks, performanceBlocks } from './results.ts';
 import { wordingIn } from './wording.ts';
@@ -24,7 +25,8 @@ export const blocksOf = ({ front, sections }: Pick<Manuscript, 'front' | 'sectio
   ...sections.flatMap(({ parts }) => parts.flatMap(({ blocks }) => blocks)),
 ];
 
-export function writeManuscript(facts: PaperFacts, texts: PaperTexts, language: ResultLanguage): Manuscript {
+export function writeManuscript(exact: PaperFacts, texts: PaperTexts, language: ResultLanguage): Manuscript {
+  const facts = publishable(exact);
   const wording = wordingIn(language);
   const { say } = wording;
   const writing = { facts, wording, exhibits: createExhibits(wording) };

@@ -1,10 +1,11 @@
 // Writes the results section: the flow of documents, each evaluation's tables and plots, and the results by hospital. Every table accounts
 // for all rows, and whatever is withheld or unknown is named as such.
 
-import { sumBy } from '../../base/sums.ts';
+import { sumBy, sumOf } from '../../base/sums.ts';
 import { minRowsPerCalibrationBin } from '../../federation/counts/score-histogram.ts';
 import { intervalOf } from '../../protocol/results/confidence-intervals.ts';
 import { calibrationBinCount, maxCurvePoints } from '../../protocol/results/exact-curves.ts';
+import { suppressSmall } from '../../protocol/results/small-counts.ts';
 import { minShownCount } from '../../protocol/study/count-terms.ts';
 import type { Figures } from '../../protocol/study/counts.ts';
 import { writes } from '../../protocol/tasks/index.ts';
@@ -81,12 +82,17 @@ function performanceTable({ kind, model, others, hospitals }: Evaluation, where:
   return exhibits.table(say.captions.performance(where), head, rows, note);
 }
 
-function labelTable(figures: Figures, where: string, { facts, wording, exhibits }: Writing): Table[] {
-  const [{ byLabel = [], finding }, byField] = [figures, fieldTable(figures, wording.language)];
-  if (byField !== null)
-    return [exhibits.table(wording.say.captions.labels(where), byField.heads, byField.rows, byField.help)];
-  if (finding !== undefined || byLabel.length === 0) return [];
+function labelTable(figures: Figures, suppressed: readonly string[], where: string, writing: Writing): Table[] {
+  const { facts, wording, exhibits } = writing;
   const { say, count, percent } = wording;
+  const [{ byLabel = [], finding }, byField] = [figures, fieldTable(figures, wording.language)];
+  const tableOf = (head: string[], rows: string[][], note: string | false): Table[] => {
+    const hidden = suppressed.map((label) => [label, ...head.slice(1).map(() => '*')]);
+    const notes = paragraphOf(note, hidden.length > 0 && say.notes.smallLabels(minShownCount));
+    return [exhibits.table(say.captions.labels(where), head, [...rows, ...hidden], notes)];
+  };
+  if (byField !== null) return tableOf(byField.heads, byField.rows, byField.help);
+  if (finding !== undefined || byLabel.length + suppressed.length === 0) return [];
   const { measures } = say;
   const rows = byLabel.map(({ label, cases, found, falseAlarms, f1 }) => [
     label,
@@ -94,8 +100,15 @@ function labelTable(figures: Figures, where: string, { facts, wording, exhibits 
     percent(f1),
   ]);
   const head = [say.columns.label, measures.positives, measures.found, measures.falseAlarms, measures.f1];
-  const missing = facts.labels.length - rows.length;
-  return [exhibits.table(say.captions.labels(where), head, rows, missing > 0 ? say.notes.labelsLeft(missing) : '')];
+  const missing = facts.labels.length - rows.length - suppressed.length;
+  return tableOf(head, rows, missing > 0 && say.notes.labelsLeft(missing));
+}
+
+/** Leaves out calibration bins until neither a bin nor the rest of the rows is small. */
+function withoutSmallBins(curves: Curves, examples: number): Curves {
+  const sizes = curves.calibration.map(({ rows }) => rows);
+  const shown = suppressSmall([...sizes, examples - sumOf(sizes)]);
+  return { ...curves, calibration: curves.calibration.filter((_, at) => shown[at] !== null) };
 }
 
 function calibrationTable({ examples }: Figures, curves: Curves, where: string, writing: Writing): Table[] {
@@ -103,6 +116,7 @@ function calibrationTable({ examples }: Figures, curves: Curves, where: string, 
   const { say, count, percent, share } = writing.wording;
   const { columns } = say;
   const edge = (bin: number): number => bin / calibrationBinCount;
+  const smallest = curves.source === 'binned' ? minRowsPerCalibrationBin : minShownCount;
   const withheld = examples - sumBy(curves.calibration, ({ rows }) => rows);
   const rows = [
     ...curves.calibration.map(({ bin, rows: size, predicted, observed }) => [
@@ -115,7 +129,7 @@ function calibrationTable({ examples }: Figures, curves: Curves, where: string, 
     [columns.all, count(examples), '', ''],
   ];
   const note = paragraphOf(
-    withheld > 0 ? say.notes.withheldBins(count(withheld), minRowsPerCalibrationBin) : say.notes.emptyBins,
+    withheld > 0 ? say.notes.withheldBins(count(withheld), smallest) : say.notes.emptyBins,
     curves.source === 'binned' && writing.facts.study?.groupsScores && say.captions.grouped,
   );
   const head = [columns.bin, say.measures.documents, columns.predicted, columns.observed];
@@ -125,15 +139,18 @@ function calibrationTable({ examples }: Figures, curves: Curves, where: string, 
 function evaluationBlocks(evaluation: Evaluation, writing: Writing): Block[] {
   const { facts, wording, exhibits } = writing;
   const { say, count, list } = wording;
-  const { kind, hospitals, model } = evaluation;
+  const { kind, hospitals, model, suppressed = [] } = evaluation;
   const from = hospitals.length === 1 ? list(hospitals) : say.results.hospitals(count(hospitals.length));
+  const evaluated = say.results.evaluated[kind](count(model.examples), from);
+  if (suppressed === 'all') return [paragraph(paragraphOf(evaluated, say.notes.smallTotal(minShownCount)))];
   const where = model.folds === undefined ? say.where[kind](from) : say.where.folds(model.folds);
-  const tables = [performanceTable(evaluation, where, writing), ...labelTable(model, where, writing)];
+  const tables = [performanceTable(evaluation, where, writing), ...labelTable(model, suppressed, where, writing)];
   const summary = mainMeasures(model).map((name) => `${say.measures[name]}: ${measureText(name, model, wording)}`);
-  const curves = curvesOf(model);
+  const exact = curvesOf(model);
+  const curves = exact && withoutSmallBins(exact, model.examples);
   const { finding } = model;
   const lead = paragraphOf(
-    say.results.evaluated[kind](count(model.examples), from),
+    evaluated,
     finding && say.results.found(count(finding.found), count(finding.cases), finding.label, count(finding.falseAlarms)),
     `${summary.join('; ')} (${tables.map(nameOf).join(', ')}).`,
   );
@@ -199,8 +216,9 @@ export function hospitalBlocks({ facts: { study }, wording, exhibits }: Writing)
         ? say.results.nobodyNamed
         : say.results.pooledOnly;
   const [first] = rows;
+  const suppression = study.hasSuppressedHospitals === true && say.notes.smallHospitals(minShownCount);
   if (first === undefined || rows.length < 2 || rows.every(({ isPooled }) => isPooled))
-    return [paragraph(rows.length === 1 && first?.isPooled === false ? say.results.oneSite : why)];
+    return [paragraph(suppression || (rows.length === 1 && first?.isPooled === false ? say.results.oneSite : why))];
   const unnamed = sumBy(
     named,
     ({ hospitals, byHospital }) => hospitals.filter((name) => !byHospital.some((one) => one.hospital === name)).length,
@@ -213,6 +231,7 @@ export function hospitalBlocks({ facts: { study }, wording, exhibits }: Writing)
   ]);
   const note = paragraphOf(
     unnamed > 0 && say.notes.unnamed(count(unnamed)),
+    suppression,
     cells.some((row) => row.includes('–')) && say.notes.missing,
   );
   const head = [say.columns.hospital, ...columns.map((one) => say.measures[one])];

@@ -229,9 +229,15 @@ export const de: PaperWords = {
       `Zahlen unter ${smallest} sind unterdrückt, andere können auf Vielfache von ${smallest} gerundet sein. Die Zeilen ergeben daher nicht immer die Summe.`,
     labelsLeft: (labels) =>
       `Labels, die nicht aufgeführt sind, weil für sie keine Ergebnisse gespeichert wurden: ${labels}.`,
+    smallLabels: (smallest) =>
+      `* Zum Schutz der Patienten unterdrückt: Eine Fallzahl dieser Zeile liegt unter ${smallest}, oder eine solche Zahl ließe sich aus ihr berechnen. Aus demselben Grund fehlt der Makro-F1.`,
+    smallTotal: (smallest) =>
+      `Die Ergebnisse sind zum Schutz der Patienten unterdrückt, weil sie eine Gruppe von weniger als ${smallest} Dokumenten mit oder ohne ein Label offenlegen würden.`,
+    smallHospitals: (smallest) =>
+      `Ergebnisse einzelner Krankenhäuser sind unterdrückt, wenn sie eine Fallzahl unter ${smallest} offenlegen würden.`,
     emptyBins: 'Klassen ohne Dokumente sind nicht aufgeführt.',
     withheldBins: (rows, smallest) =>
-      `Der Server hält Klassen mit weniger als ${smallest} Dokumenten zurück. Dokumente in solchen Klassen: ${rows}.`,
+      `Klassen mit weniger als ${smallest} Dokumenten werden zurückgehalten, ebenso Klassen, aus denen sich eine kleine Fallzahl ergäbe. Dokumente in zurückgehaltenen Klassen: ${rows}.`,
     unnamed: (hospitals) =>
       `Krankenhäuser, die in ein gepooltes Ergebnis eingehen, aber nicht einzeln gezeigt werden: ${hospitals}.`,
   },

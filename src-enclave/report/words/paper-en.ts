@@ -228,9 +228,15 @@ export const en = {
     rounded: (smallest: number) =>
       `Counts below ${smallest} are suppressed and others may be rounded to multiples of ${smallest}, so the rows may not add up.`,
     labelsLeft: (labels: number) => `Labels that are not listed, because no results were recorded for them: ${labels}.`,
+    smallLabels: (smallest: number) =>
+      `* Suppressed to protect patients: a count in this row is below ${smallest}, or such a count would follow from it. The macro-F1 is omitted for the same reason.`,
+    smallTotal: (smallest: number) =>
+      `The results are suppressed to protect patients, because they would reveal a group of fewer than ${smallest} documents with or without a label.`,
+    smallHospitals: (smallest: number) =>
+      `Results of individual hospitals are suppressed where they would reveal a count below ${smallest}.`,
     emptyBins: 'Bins without documents are not listed.',
     withheldBins: (rows: string, smallest: number) =>
-      `The server withholds bins with fewer than ${smallest} documents. Documents in such bins: ${rows}.`,
+      `Bins with fewer than ${smallest} documents are withheld, and so are bins from which a small count would follow. Documents in withheld bins: ${rows}.`,
     unnamed: (hospitals: string) =>
       `Hospitals that are included in a pooled result but not shown separately: ${hospitals}.`,
   },

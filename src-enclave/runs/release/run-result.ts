@@ -2,21 +2,28 @@
 
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { findingOf, showsLearning, type Finding, mainMetrics } from '../../protocol/results/run-finding.ts';
+import { findingOf, showsLearning, mainMetrics } from '../../protocol/results/run-finding.ts';
 import { sayFinding } from '../../protocol/words/finding-words.ts';
 import { readEvents } from '../../report/read-events.ts';
 import { modelsTable } from '../../protocol/words/kept-words.ts';
 import type { Metrics } from '../../protocol/results/metrics.ts';
+import { hasSmallTotal, suppressedLabels } from '../../protocol/results/small-counts.ts';
+import { minShownCount } from '../../protocol/study/count-terms.ts';
 
-export function describeFinding(found: Finding): readonly string[] {
+const suppressed = `**Not fit for use.** The test results are suppressed, because they would reveal a group of fewer than ${minShownCount} test rows with or without a label.`;
+
+export function describeFinding(run: Parameters<typeof findingOf>[0]): readonly string[] {
+  const [found, metrics] = [findingOf(run), mainMetrics(run)];
+  if (metrics !== null && hasSmallTotal(metrics)) return [suppressed];
   // The card's introduction names the kept model.
   const said = sayFinding({ ...found, fineTuning: undefined }, 'en');
   return said === null ? [] : [`${showsLearning(found) ? '' : '**Not fit for use.** '}${said.sentence} ${said.detail}`];
 }
 
-/** Returns the comparison with the baseline and the linear stage as a Markdown table, or no lines if none was recorded. */
+/** Returns the comparison with the baseline and the linear stage as a Markdown table, or no lines if none was recorded or may be shown. */
 export function describeModels(metrics: Metrics | null): readonly string[] {
-  const table = modelsTable(metrics, 'en');
+  if (metrics === null || hasSmallTotal(metrics)) return [];
+  const table = modelsTable(suppressedLabels(metrics).size > 0 ? { ...metrics, macroF1: undefined } : metrics, 'en');
   if (table === null) return [];
   const rows = [table.heads, table.heads.map((_, at) => (at === 0 ? '---' : '---:')), ...table.rows];
   return ['', `${table.title}, at the end of training:`, '', ...rows.map((cells) => `| ${cells.join(' | ')} |`)];
@@ -29,7 +36,7 @@ export async function describeStoredResult(run: string): Promise<readonly string
   if (!events.some((event) => event.kind === 'started')) return [];
   const result = events.findLast((event) => event.kind === 'result');
   if (result === undefined) return ['The run did not finish, so this model has not been tested.'];
-  const lines = describeFinding(findingOf(result)).map(
+  const lines = describeFinding(result).map(
     (line) => `${line} These results were measured during the run, before the export.`,
   );
   return [...lines, ...describeModels(mainMetrics(result))];
