@@ -71,7 +71,7 @@ export function resolveRecipe(options: RecipeOptions, model: ModelFacts, data: D
 
 /** The linear extractor is fitted in the linear stage, and no training steps follow or replace it. */
 function extractorOnly(recipe: Recipe, form: Form, federation: FederationOptions | null): Recipe {
-  const linear = { words: true, isFinal: true, maxBytes: maxExtractorBytes(form) } as const;
+  const linear = { words: true, revision, isFinal: true, maxBytes: maxExtractorBytes(form) } as const;
   const steps = { head: null, linear, fitted: [], isLengthOpen: false };
   return {
     ...recipe,

@@ -272,7 +272,11 @@ const table: Readonly<Record<DisclosureKind, (study: Study) => Entry | false>> =
 
   'linear-sums': (study) =>
     study.terms.recipe.form
-      ? linearSum(study, sentence('forms.terms.counts'), false)
+      ? linearSum(
+          study,
+          sentence(`forms.terms.${linearStageIn(study.terms)?.revision ? 'countsByValue' : 'counts'}`),
+          false,
+        )
       : linearSum(
           study,
           sentence('disclosures.linearSums', { size: linearStageIn(study.terms)?.maxBytes }),

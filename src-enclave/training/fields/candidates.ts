@@ -291,3 +291,20 @@ export function candidatesOf(field: Field, letter: Letter): Candidates {
       return assertNever(field);
   }
 }
+
+/** The features that say only how a candidate relates to the form: to the field's name, its unit or its options. */
+const formFeatures: ReadonlySet<number> = new Set([
+  ...['named', 'named head', 'aligned', 'opens named', 'closes named'].map((role) => feature(role)),
+  ...['silent', 'option negated', 'option named'].map((role) => feature(role)),
+  ...['clause', 'next', 'partly', 'sentence', 'nowhere'].map((where) => feature('named where', where)),
+  ...[0, 1, 2].flatMap((times) => [feature('named again', times), feature('option again', times)]),
+  ...['exact', 'extended'].map((spelling) => feature('option', spelling)),
+  ...['affirmed', 'negated'].map((negation) => feature('names field', negation)),
+  feature('unit', 'fits'),
+]);
+
+/** Removes every feature that stands for a word or a number of the letter. */
+export const withoutWords = ({ groups, all }: Candidates): Candidates => ({
+  groups: groups.map((group) => group.filter((one) => formFeatures.has(one))),
+  all,
+});

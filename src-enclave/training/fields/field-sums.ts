@@ -5,10 +5,11 @@ import { expectDefined } from '../../base/expect.ts';
 import type { Form } from '../../protocol/tasks/fields/form.ts';
 import type { TextRange } from '../../protocol/tasks/spans/words.ts';
 import { toWide } from '../linear/sums.ts';
-import { candidatesOf } from './candidates.ts';
+import { candidatesOf, withoutWords } from './candidates.ts';
 import { lossOf, placesOfValue, probabilitiesOf, scorable, type FieldWeights, type Scorable } from './extractor.ts';
 import { Letter } from './letter.ts';
 import type { FilledForm } from '../batching/encode.ts';
+import { tallyPlaces } from './rare-values.ts';
 
 /** Returns the features of a letter's candidates, without those of the words in `hidden`. */
 export function featuresIn({ fields }: Form, text: string, hidden: readonly TextRange[]): readonly number[] {
@@ -21,14 +22,17 @@ export function featuresIn({ fields }: Form, text: string, hidden: readonly Text
 
 export type TrainingField = Scorable & { readonly right: readonly number[] };
 
+/** @param rare Is 1 for each value of the tally (./rare-values.ts) that too few people have. */
 export function trainingFields(
-  { fields }: Form,
+  form: Form,
   { text, values }: FilledForm,
   terms: Float32Array,
+  rare: Float32Array | null,
 ): readonly TrainingField[] {
-  const letter = new Letter(text);
-  return fields.map((field, at) => {
-    const candidates = candidatesOf(field, letter);
+  const [letter, places] = [new Letter(text), tallyPlaces(form, values)];
+  return form.fields.map((field, at) => {
+    const offered = candidatesOf(field, letter);
+    const candidates = rare?.[places[at] ?? -1] === 1 ? withoutWords(offered) : offered;
     return { ...scorable(candidates, terms), right: placesOfValue(field, candidates, values[at] ?? null) };
   });
 }

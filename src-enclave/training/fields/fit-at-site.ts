@@ -3,6 +3,7 @@
 import { sumBy } from '../../base/sums.ts';
 import type { WordHead } from '../../model/heads/word-head.ts';
 import { columnsOf, type Form } from '../../protocol/tasks/fields/form.ts';
+import { recipeRevision as revision } from '../../protocol/wire/linear-sums.ts';
 import type { EncodedText } from '../batching/encode.ts';
 import { evenlySpread } from '../evaluation/evaluation.ts';
 import { LinearSite, type ProgressOptions } from '../linear/site.ts';
@@ -25,9 +26,10 @@ export async function fitAtSite(
 ): Promise<WordHead> {
   const site = new LinearSite({
     form,
+    revision,
     classes: form.fields.length,
     isMultiLabel: true,
     train: rowsForExtractor(form, texts),
   });
-  return (await site.run(fitExtractor(form), progress)).words;
+  return (await site.run(fitExtractor(form, { revision }), progress)).words;
 }

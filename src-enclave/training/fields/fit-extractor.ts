@@ -5,12 +5,14 @@ import { expectDefined } from '../../base/expect.ts';
 import { vectorOf } from '../../base/named-tensors.ts';
 import type { WordHead } from '../../model/heads/word-head.ts';
 import type { Form } from '../../protocol/tasks/fields/form.ts';
-import { minTermPeople } from '../../protocol/wire/linear-sums.ts';
+import { isSmallCount } from '../../protocol/study/count-terms.ts';
+import { minTermPeople, type Revised } from '../../protocol/wire/linear-sums.ts';
 import type { RowCounts } from '../linear/fit-parts.ts';
 import { fitVocabularies, maxSumBytes, maxTerms, maxVocabularySums } from '../linear/fit-vocabulary.ts';
 import { inLockstep, minimise, type Evaluation, type Position } from '../linear/lbfgs.ts';
 import { sum, wideUnits, type Fit } from '../linear/sums.ts';
 import { weightsByField, widthOf, type FieldWeights } from './extractor.ts';
+import { tallyLength } from './rare-values.ts';
 
 /** `penalty` multiplies half the squared norm of the weights, and is added to a loss that is summed over rows. */
 const settings = { penalty: 0.3, maxEvaluations: 40 };
@@ -42,11 +44,15 @@ export type FittedExtractor = {
   /** The mean loss of a training row, at the last point that was tried. */ readonly loss: number;
 };
 
-export function* fitExtractor(form: Form): Fit<FittedExtractor> {
+/** A study whose terms have no revision does not count the people with each value, and learns words from rare values too. */
+export function* fitExtractor(form: Form, { revision }: Revised): Fit<FittedExtractor> {
   const { length: fields } = form.fields;
-  const { wide: totals } = yield* sum({ kind: 'counts' }, [], { wide: 5 + fields });
+  const { wide: totals } = yield* sum({ kind: 'counts' }, [], {
+    wide: 5 + fields + (revision ? tallyLength(form) : 0),
+  });
   const [rows = 0, people = 0, windows = 0, validationRows = 0] = totals;
-  const counts = { rows: Math.max(1, rows), windows, validationRows, labels: [...totals.subarray(5)] };
+  const counts = { rows: Math.max(1, rows), windows, validationRows, labels: [...totals.subarray(5, 5 + fields)] };
+  const rare = vectorOf(Float32Array.from(totals.subarray(5 + fields), (count) => Number(isSmallCount(count))));
   const [vocabulary] = yield* fitVocabularies(['words'], {
     people,
     minPeople: minTermPeople,
@@ -74,7 +80,12 @@ export function* fitExtractor(form: Form): Fit<FittedExtractor> {
     const weights = { shape, values: matrixOf(positions.map(({ point }) => point)) };
     const { wide, narrow } = yield* sum(
       { kind: 'fields' },
-      [...tensors, ['fields/weights', weights], ['fields/units', units]],
+      [
+        ...tensors,
+        ['fields/weights', weights],
+        ['fields/units', units],
+        ...(revision ? [['fields/rare', rare] as const] : []),
+      ],
       { wide: fields, narrow: size },
     );
     loss = wide.reduce((total, one) => total + one, 0) / wideUnits / counts.rows;

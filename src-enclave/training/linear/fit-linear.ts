@@ -197,14 +197,14 @@ export type LinearStage = KeptModel & {
   readonly start: NamedTensors;
 };
 
-function* extractorStage(form: Form, adapter: NamedTensors): Fit<LinearStage> {
-  const { words, counts, loss } = yield* fitExtractor(form);
+function* extractorStage(form: Form, adapter: NamedTensors, recipe: Revised): Fit<LinearStage> {
+  const { words, counts, loss } = yield* fitExtractor(form, recipe);
   const facts = { positive: null, counts, scales: [], loss, isTuned: false, hasLearned: true, isUnsolved: false };
   return { model: { adapter, words, decision: null }, facts, baseline: null, start: adapter };
 }
 
 export function* fitLinearStage(task: LinearTask, initial: NamedTensors, countsWords: boolean): Fit<LinearStage> {
-  if (task.form !== undefined) return yield* extractorStage(task.form, initial);
+  if (task.form !== undefined) return yield* extractorStage(task.form, initial, task);
   const [, width = 0] = task.headTensors.map((name) => initial.get(name)?.shape).find((one) => one?.length === 2) ?? [];
   const blended: readonly LinearPart[] = countsWords ? ['head', 'words', 'chars'] : ['head'];
   const parts: readonly LinearPart[] = countsWords ? [...blended, 'baseline'] : blended;

@@ -21,6 +21,7 @@ import { encodeSums, folds, toWide, underPrefix, type Fit, type Question, type S
 import type { Form } from '../../protocol/tasks/fields/form.ts';
 import { weightsByField, widthOf } from '../fields/extractor.ts';
 import { featuresIn, FieldSums, trainingFields } from '../fields/field-sums.ts';
+import { tallyLength, tallyOf } from '../fields/rare-values.ts';
 
 export type ProgressOptions = {
   readonly signal?: AbortSignal | undefined;
@@ -160,7 +161,7 @@ export class LinearSite {
   }
 
   async #counts(): Promise<Sums> {
-    const { train, validation = [], classes, encoder } = this.#options;
+    const { train, validation = [], classes, encoder, form, revision } = this.#options;
     const width = encoder?.width ?? 0;
     const [sums, totals] = [new Float64Array(width), { windows: 0, squares: 0 }];
     for (const vectors of (await encoder?.vectors(train, this.#progress)) ?? []) {
@@ -171,7 +172,9 @@ export class LinearSite {
     }
     const windows = encoder ? totals.windows : windowCount(train);
     const rows = [train.length, byPerson(train).length, windows, validation.length, totals.squares];
-    return { wide: [rows, countLabels(train, classes), sums] };
+    const valuesOf = (own: Texts) => own.map((text) => filledOf(text).values);
+    const tally = form && revision ? tallyOf(form, byPerson(train).map(valuesOf)) : [];
+    return { wide: [rows, countLabels(train, classes), sums, tally] };
   }
 
   #terms(kinds: readonly TermKind[]): Promise<SiteTerms> {
@@ -239,8 +242,9 @@ export class LinearSite {
     const terms = tensorIn(tensors, 'words/terms').values;
     const matrix = tensorIn(tensors, 'fields/weights', (terms.length + 1) * widthOf(form)).values;
     const [units = 0] = tensorIn(tensors, 'fields/units', 1).values;
-    const rows = await this.#remembered('fields', [terms], () =>
-      this.#each(this.#options.train, (text) => trainingFields(form, filledOf(text), terms)),
+    const rare = this.#options.revision ? tensorIn(tensors, 'fields/rare', tallyLength(form)).values : null;
+    const rows = await this.#remembered('fields', [terms, rare], () =>
+      this.#each(this.#options.train, (text) => trainingFields(form, filledOf(text), terms, rare)),
     );
     const sums = new FieldSums(weightsByField(form, matrix), units);
     await this.#each(rows, (row) => sums.add(row));

@@ -9,6 +9,9 @@ import { linearExtractor } from '../../../src-enclave/training/fields/extractor.
 import { fitAtSite } from '../../../src-enclave/training/fields/fit-at-site.ts';
 import { feature, Letter } from '../../../src-enclave/training/fields/letter.ts';
 import { filledTexts, surgeryForm } from '../../support/filled-forms.ts';
+import { fitExtractor } from '../../../src-enclave/training/fields/fit-extractor.ts';
+import { LinearSite } from '../../../src-enclave/training/linear/site.ts';
+import { herNote, noteOf } from '../../support/model-reader.ts';
 
 it('fills a form with every type of field, and marks what is not an exact value', async () => {
   const texts = filledTexts(70);
@@ -71,6 +74,38 @@ it('keeps a word only if five people have it, and never a detected name', async 
     false,
   ]);
 });
+
+it.each([
+  ['an option', { name: 'hiv', type: 'boolean' }, true, false],
+  ['a stated number', { name: 'load', type: 'number', decimals: 0 }, 40, null],
+] as const)(
+  'learns no words from the only patient with %s, unless a study began earlier',
+  async (_, field, rare, usual) => {
+    const form: Form = { fields: [field] };
+    // Five people have each note, so the vocabulary does not depend on which one her six letters have.
+    const notes = [herNote, noteOf('other')];
+    const rowsWith = (note: string) =>
+      Array.from({ length: 16 }, (_row, row) => ({
+        ids: [row],
+        typeIds: [],
+        target: { kind: 'labels', labels: [] } as const,
+        person: `p${Math.min(10, row)}`,
+        filled: { text: `${row < 10 ? notes[row % 2] : note} 40`, values: [row < 10 ? usual : rare] },
+      }));
+    const asEarlier = async (note: string) =>
+      (
+        await new LinearSite({ form, classes: 1, isMultiLabel: true, train: rowsWith(note) }).run(
+          fitExtractor(form, {}),
+        )
+      ).words;
+    const [now, earlier] = [
+      await Promise.all(notes.map((note) => fitAtSite(form, rowsWith(note), {}))),
+      await Promise.all(notes.map(asEarlier)),
+    ];
+    expect(now[0]).toEqual(now[1]);
+    expect(earlier[0]).not.toEqual(earlier[1]);
+  },
+);
 
 it('counts right, missed and invented values, with the tolerance of a number', () => {
   const form: Form = {

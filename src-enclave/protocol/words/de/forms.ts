@@ -71,6 +71,8 @@ export const forms = {
     waits: 'der Server wartet bis zu {{time, seconds}} auf ein Krankenhaus, bevor er es als ausgefallen behandelt',
     waitsForAll: 'keine: jede Summe wartet auf alle teilnehmenden Krankenhäuser',
     counts: 'einmal: die Zahl Ihrer Zeilen und Personen, und wie viele Zeilen jedes Feld angeben',
+    countsByValue:
+      'einmal: die Zahl Ihrer Zeilen und Personen, für wie viele Zeilen und Personen jedes Feld angegeben ist und wie viele Personen jede Option haben',
     wordSums:
       'für jedes Merkmal des Extraktors (ein Wort und seine Position oder die Größe einer Zahl), in den Texten wie vieler Personen es vorkommt, ohne erkannte Identifikatoren; danach etwa vierzig Summen von Verlusten und Gradienten mit jeweils bis zu {{size, bytes}}',
     wordSumsReveal:

@@ -68,6 +68,8 @@ export const forms = {
     waits: 'the server waits up to {{time, seconds}} for a hospital before it treats it as having dropped out',
     waitsForAll: 'none: each sum waits for all participating hospitals',
     counts: 'once: your numbers of rows and people, and how many rows state each field',
+    countsByValue:
+      'once: your numbers of rows and people, how many rows and people state each field, and how many people have each option',
     wordSums:
       'for each feature of the extractor (one word and its position, or the size of a number), how many people’s texts have it, excluding detected identifiers; then about forty sums of losses and gradients, of up to {{size, bytes}} each',
     wordSumsReveal:
