@@ -76,6 +76,7 @@ export const failureCodes = [
   'too-many-hospitals',
   'transport-closed',
   'vault-locked',
+  'versions-too-close',
 ] as const;
 export type FailureCode = (typeof failureCodes)[number];
 

@@ -3,6 +3,7 @@
 import { dataFolders } from '../base/data-root.ts';
 import { Failure } from '../base/failure.ts';
 import { openAuditLog } from '../ledger/audit-log.ts';
+import { releasesCloseToRun } from '../registry/close-releases.ts';
 import type { HospitalData } from '../registry/hospital-data.ts';
 import { listCertificates } from '../registry/withdrawal.ts';
 import type { LocalRecords } from '../runs/release/withdrawals.ts';
@@ -11,17 +12,20 @@ import type { Invocation } from './invocation.ts';
 /** @param store Returns the stored data, if the command keeps it open itself. */
 export function localRecords(asked: Invocation, store?: () => Promise<HospitalData>): LocalRecords {
   const { dataRoot, nowMs } = asked.context;
-  const read = async ({ vault }: HospitalData) => await Promise.resolve(listCertificates(vault));
   return {
     log: openAuditLog(dataFolders(dataRoot).ledger, nowMs),
-    async certificates() {
+    async lookUp(run) {
+      const read = async (data: HospitalData) => ({
+        certificates: listCertificates(data.vault),
+        close: await releasesCloseToRun(run, data),
+      });
       try {
         if (store) return await read(await store());
         // This module also loads the import and redaction code, which most callers never need.
         const { withHospital } = await import('./open-hospital.ts');
         return await withHospital(asked, { allowsSharedAccess: true }, read);
       } catch (error) {
-        if (error instanceof Failure && error.code === 'dataset-missing') return [];
+        if (error instanceof Failure && error.code === 'dataset-missing') return { certificates: [], close: [] };
         // Scripts that export without a passphrase keep working. They get a warning that nothing was checked.
         if (error instanceof Failure && error.code === 'vault-locked') return null;
         throw error;

@@ -11,7 +11,7 @@ import { chosenOptions } from '../runs/plan/chosen-options.ts';
 import { readLineage, storedRunOptions } from '../runs/provenance/read-lineage.ts';
 import { plainText, withdrawalStatements } from '../runs/release/privacy-statements.ts';
 import { auditIdOf } from '../runs/release/release-model.ts';
-import { logAncestors, withdrawalsOf, type LocalRecords } from '../runs/release/withdrawals.ts';
+import { historyOf, logAncestors, type LocalRecords } from '../runs/release/withdrawals.ts';
 
 type Options = SimulateOptions | TrainOptions;
 type Events = AsyncIterable<RunEvent>;
@@ -28,7 +28,7 @@ export type Descent = {
 
 /**
  * Prepares the audit entries and withdrawal warnings for a run that starts from an earlier adapter. Returns null if the run has no such
- * adapter or is being resumed. @throws Failure from `withdrawalsOf`.
+ * adapter or is being resumed. @throws Failure from `historyOf`.
  */
 export async function descentOf(options: Options, records: LocalRecords): Promise<Descent | null> {
   if (options.from === null || !['no', 'again'].includes(options.resume.kind)) return null;
@@ -37,7 +37,7 @@ export async function descentOf(options: Options, records: LocalRecords): Promis
   if (!existsSync(join(parent, weightsFileName))) return null;
   const out = options.out ?? (await chosenOptions(options)).options.out ?? '';
   const parents = readLineage(parent);
-  const warnings = withdrawalStatements(await withdrawalsOf(parent, parents, records)).map(plainText);
+  const warnings = withdrawalStatements((await historyOf(parent, parents, records)).withdrawals).map(plainText);
   async function* follow(events: Events): Events {
     for await (const event of events) {
       if (event.kind !== 'started') {

@@ -2,9 +2,12 @@
 // that started from an affected adapter starts from the retrained one. The certificate is signed again after each run ends.
 
 import { Failure } from '../base/failure.ts';
+import { twoVersionsCaution } from '../protocol/datasets/records.ts';
+import { releasesCloseToRun, wordListConflict } from '../registry/close-releases.ts';
 import { datasetAccess } from '../registry/dataset-access.ts';
 import type { HospitalData } from '../registry/hospital-data.ts';
 import { certificateOf, listCertificates, runsToRetrain, type Retrainable } from '../registry/withdrawal.ts';
+import { earlierPlan, hasWordModels } from '../runs/plan/chosen-options.ts';
 import { storedRunOptions } from '../runs/provenance/read-lineage.ts';
 import { parentForRetraining } from '../runs/provenance/retraining-parent.ts';
 import type { Invocation } from './invocation.ts';
@@ -23,7 +26,17 @@ async function retrain(retraining: Retraining, data: HospitalData, asked: Invoca
   const { isJson, context } = asked;
   const out = `${folder}-${certificate}`;
   const anew = { out, from, resume: { kind: 'again', path: folder }, again: { certificate, run } } as const;
-  const options = { ...(kind === 'simulate' ? parseSimulateOptions : parseTrainOptions)({}, context), ...anew };
+  const same = { ...(kind === 'simulate' ? parseSimulateOptions : parseTrainOptions)({}, context), ...anew };
+  const conflict = wordListConflict(await releasesCloseToRun(run, data, 'current'));
+  const plan = conflict === null ? null : await earlierPlan(same);
+  const options = { ...same, words: plan === null || !hasWordModels(plan) };
+  if (conflict !== null) {
+    const outcome = options.words
+      ? 'The retrained model cannot be exported if it has a word list or trained embeddings.'
+      : 'This run is therefore retrained without word features, which can lower its accuracy.';
+    const message = `${conflict} ${outcome}`;
+    asked.tell({ kind: 'warning', code: 'versions-too-close', message }, `warning: ${message}`);
+  }
   const descent = await descentOf(
     options,
     localRecords(asked, async () => await Promise.resolve(data)),
@@ -81,6 +94,7 @@ export async function runRetrainCommand(id: string, asked: Invocation): Promise<
           `${run} was not retrained: it builds on ${buildsOn} but does not use a registered dataset. Run it again from the retrained adapter.`,
       ),
       'The original adapters still contain what they learned from the withdrawn rows. Delete them, and notify anyone who has a copy.',
+      twoVersionsCaution,
     ]);
     return exitCodes.ok;
   });

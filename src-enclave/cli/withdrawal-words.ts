@@ -95,6 +95,7 @@ export function describeWithdrawal(certificate: Certificate, out: string | null)
           `Already trained on the withdrawn data: ${runs.join('; ')}. The withdrawal does not remove what these models have learned.`,
         ]
       : []),
+    ...(certificate.caution === undefined ? [] : [certificate.caution]),
     ...notUndone.flatMap(({ run, hasUnattestedServer }) =>
       hasUnattestedServer
         ? [

@@ -47,6 +47,7 @@ import { createShielding } from './shielding.ts';
 import { studyTestRows } from './studies/study-rows.ts';
 import { createStudyService } from './studies/study-service.ts';
 import { embeddedModels } from '../model/built-in.ts';
+import { releasesCloseToRun } from '../registry/close-releases.ts';
 
 type RunSimulation = (
   options: SimulateOptions,
@@ -199,7 +200,12 @@ async function openEnclave(
   const removeEnded = async (): Promise<void> => await removeEndedTrials(runs, Date.now());
   void removeEnded();
   setInterval(() => void removeEnded(), 3_600_000).unref();
-  const records = { log: openAuditLog(folders.ledger, () => Date.now()), certificates: hospital.certificates };
+  const lookUp = async (run: string | null) => {
+    const certificates = await hospital.certificates();
+    const { data } = hospital.vault;
+    return certificates && { certificates, close: data === null ? [] : await releasesCloseToRun(run, data) };
+  };
+  const records = { log: openAuditLog(folders.ledger, () => Date.now()), lookUp };
   const exports = createRunExports({ files, surroundings, runs, openDataset: hospital.open, records });
   const pads = openPads(dataRoot);
   const studies = createStudyService({

@@ -10,6 +10,7 @@ import type { PrivacySpend } from '../protocol/dp/dp-plan.ts';
 import type { Permission, Retraining } from '../protocol/datasets/records.ts';
 import { trialStudy } from '../protocol/results/trial.ts';
 import { sealGrant } from '../storage/key-grant.ts';
+import { expectNoWordListConflict, releasesCloseTo, type StudyModel } from './close-releases.ts';
 import type { HospitalData } from './hospital-data.ts';
 import { permissionFor, requirePermission } from './permission.ts';
 import { rowsOf } from './card-facts.ts';
@@ -40,6 +41,8 @@ type BegunRun = {
    * finished.
    */
   readonly again?: Retraining | undefined;
+  /** Set for a study, whose model leaves without an export. */
+  readonly model?: StudyModel;
 };
 
 export type UseEnd = 'done' | 'cancelled' | 'failed';
@@ -57,7 +60,7 @@ export type OpenDataset = {
   /**
    * Records that a run uses the dataset. Call it after `read` and before any training. Returns the name under which the run is recorded: a
    * new run never reuses an earlier run's name, which would give it that run's privacy account.
-   * @throws Failure not-permitted or run-invalid if people were withdrawn since the run began.
+   * @throws Failure not-permitted or run-invalid if people were withdrawn since the run began; versions-too-close.
    */
   begin(run: BegunRun): Promise<string>;
   /**
@@ -133,15 +136,20 @@ async function openDataset(
   const { dataset, version } = card;
   const question = () => ({ dataset, version, study, atMs: nowMs(), termsHash, isTrial });
   const ask = () => requirePermission(question(), data);
-  const audit = (action: AuditEvent['action'], outcome: AuditEvent['outcome'], run: string): AuditEvent => ({
+  const audit = (
+    action: AuditEvent['action'],
+    outcome: AuditEvent['outcome'],
+    run: string,
+    model?: StudyModel,
+  ): AuditEvent => ({
     action,
     role: 'researcher',
     outcome,
     study,
     object: { kind: 'run', id: run },
     ids: { dataset, kind },
-    counts: { version },
-    hashes: { content: card.contentSha256 },
+    counts: { version, ...(model && { listsWords: Number(model.listsWords) }) },
+    hashes: { content: card.contentSha256, ...(model && { hospitals: model.hospitals }) },
   });
   let permission: OpenDataset['permission'];
   try {
@@ -212,7 +220,7 @@ async function openDataset(
       rowsUsed = Object.values(found.examples).reduce((sum, part) => sum + part.length, 0);
       return found;
     },
-    begin: async ({ run: wanted, folder, isResumed, again = null }) => {
+    begin: async ({ run: wanted, folder, isResumed, again = null, model }) => {
       const name = isResumed || !isLearnedFrom ? wanted : await unusedName(wanted, data);
       expectNotStopped(datasets.stoppedBy(name), request);
       rowsUsed ??= rowsOf(card) - rowsOf(await datasets.countRows(card, leftOut()));
@@ -226,7 +234,12 @@ async function openDataset(
           `This run cannot be resumed, because patients were withdrawn from ${dataset} after it began. Start a new run, which will exclude their rows.`,
         );
       }
-      await log.append(audit(isResumed ? 'run.resumed' : 'run.started', 'done', name));
+      if (model?.listsWords && !isResumed)
+        expectNoWordListConflict(
+          await releasesCloseTo({ dataset, version, run: null, isStudy: true, hospitals: model.hospitals }, data),
+          'No data was sent. Ask the study office for a study without a word list (--no-words, or a generative extractor) and without trained embeddings',
+        );
+      await log.append(audit(isResumed ? 'run.resumed' : 'run.started', 'done', name, model));
       run = name;
       if (isLearnedFrom)
         datasets.recordUse(dataset, { run, version, kind, study, startedAtMs: nowMs(), rowsUsed, folder, again });

@@ -12,6 +12,7 @@ import {
   signedCertificateSchema,
   type Certificate,
   type Retraining,
+  twoVersionsCaution,
   type SignedCertificate,
 } from '../protocol/datasets/records.ts';
 import { trialStudy } from '../protocol/results/trial.ts';
@@ -80,6 +81,7 @@ export async function withdraw(request: WithdrawalRequest, options: WithdrawalOp
     },
     notUndone: [...notUndone],
     retrained: [],
+    ...(notUndone.length > 0 && { caution: twoVersionsCaution }),
   });
   // Mark the split-learning hidden states as invalid before the certificate is stored. A missing marker is later read as confirmation that
   // the server has deleted them.
@@ -114,7 +116,7 @@ export async function certifyRetraining(
 ): Promise<SignedCertificate> {
   const { certificate } = certificateOf(options.vault, id);
   const retrained = [...certificate.retrained, { run, by, atMs: options.nowMs() }];
-  return await reissueCertificate({ ...certificate, retrained }, options);
+  return await reissueCertificate({ ...certificate, retrained, caution: twoVersionsCaution }, options);
 }
 
 /**

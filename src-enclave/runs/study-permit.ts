@@ -4,10 +4,14 @@
 import { mkdir } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { writeFileAtomically } from '../base/atomic-file.ts';
+import { sha256OfJson } from '../base/digest.ts';
 import { whileDoing } from '../base/failure.ts';
 import { readTextIfThere } from '../base/read-if-exists.ts';
 import type { Permit, PermitAnswer, PermitQuestion } from '../host/permitted-hospital.ts';
+import { trainsEmbeddings } from '../protocol/options/recorded.ts';
 import type { StudyTerms } from '../protocol/study/study.ts';
+import { linearStageIn } from '../protocol/wire/linear-sums.ts';
+import type { StudyModel } from '../registry/close-releases.ts';
 import type { OpenDataset, OpenDatasets, UseEnd } from '../registry/dataset-access.ts';
 import { hiddenStatesFolder, maybeAtServer } from '../storage/sent-states.ts';
 import { eventsOfFolder } from '../storage/study-events.ts';
@@ -17,6 +21,7 @@ export const runNameFile = 'run-name';
 type Part = { readonly folder: string; readonly terms: Pick<StudyTerms, 'id'>; readonly hospital: string };
 
 export type StudyUse = Part & {
+  readonly terms: StudyTerms;
   readonly dataset: string;
   /** The name of the study in the hospital's permission records. */
   readonly study: string;
@@ -35,6 +40,14 @@ export async function runOfStudy({ folder, terms, hospital }: Part): Promise<{ r
   return { run: `study-${terms.id}-${hospital}`, isResumed: (await eventsOfFolder(folder)).length > 0 };
 }
 
+function modelOf({ terms, hospital }: StudyUse): StudyModel {
+  const { recipe, counts, hospitals } = terms;
+  const isTrainedHere = counts?.given === undefined && counts?.validators?.includes(hospital) !== true;
+  const hasWords = (linearStageIn(terms) ?? recipe.split?.linear)?.words === true && recipe.split?.keepsModel !== true;
+  const hasTokens = trainsEmbeddings(recipe) && recipe.privacy === undefined;
+  return { listsWords: isTrainedHere && (hasWords || hasTokens), hospitals: sha256OfJson(hospitals.toSorted()) };
+}
+
 export class StudyPermit implements Permit {
   readonly #open: OpenDatasets;
   readonly #use: StudyUse;
@@ -45,7 +58,7 @@ export class StudyPermit implements Permit {
     this.#use = use;
   }
 
-  /** @throws Failure vault-locked, not-permitted, people-withdrawn, dataset-missing, dataset-damaged. */
+  /** @throws Failure vault-locked, not-permitted, people-withdrawn, versions-too-close, dataset-missing, dataset-damaged. */
   async begin(): Promise<void> {
     await this.end('cancelled');
     const { folder, isCompared } = this.#use;
@@ -54,7 +67,7 @@ export class StudyPermit implements Permit {
     const name = await dataset.begin(
       isCompared
         ? { run: `${run}-alone`, folder: null, isResumed: false }
-        : { run, folder: resolve(folder), isResumed },
+        : { run, folder: resolve(folder), isResumed, model: modelOf(this.#use) },
     );
     this.#dataset = dataset;
     // The local-only model is trained without differential privacy, so check now: a dataset with a privacy budget does not allow that.

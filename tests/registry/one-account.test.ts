@@ -13,6 +13,7 @@ import { StudyPermit } from '../../src-enclave/runs/study-permit.ts';
 import { openAuditLog } from '../../src-enclave/ledger/audit-log.ts';
 import { noKeystore } from '../../src-enclave/storage/keystore.ts';
 import { shortRows } from '../support/cli-data.ts';
+import { sampleTerms } from '../support/federation/sample-terms.ts';
 import {
   importFile,
   openStewardData,
@@ -65,7 +66,7 @@ it('charges a second run, and a second study, of the same name', async () => {
     dataset: 'first',
     study: 'pilot',
     termsHash,
-    terms: { id: 'wards' },
+    terms: sampleTerms({ id: 'wards' }),
     hospital: 'ash',
     isCompared: false,
   };
@@ -88,7 +89,7 @@ it('charges a second run, and a second study, of the same name', async () => {
 
 it('lets a study with noise begin without spending, and still refuses its exact counts', async () => {
   const data = await hospital();
-  const use = { dataset: 'first', study: 'pilot', termsHash, terms: { id: 'wards' }, hospital: 'ash' };
+  const use = { dataset: 'first', study: 'pilot', termsHash, terms: sampleTerms({ id: 'wards' }), hospital: 'ash' };
   const permit = new StudyPermit(datasetAccess(data, nowMs), { ...use, folder: temporaryFolder(), isCompared: false });
   await permit.begin();
   expect(await permit.ask({ learning: { ...learning, steps: 0, planned: 50 }, hasNews: false })).toBe('go-on');

@@ -6,5 +6,5 @@ import { temporaryFolder } from './temporary-folder.ts';
 
 export const emptyRecords = (): LocalRecords => ({
   log: openAuditLog(temporaryFolder(), () => Date.now()),
-  certificates: async () => await Promise.resolve([]),
+  lookUp: async () => await Promise.resolve({ certificates: [], close: [] }),
 });

@@ -174,6 +174,10 @@ export const retrainingSchema = z.strictObject({
 });
 export type Retraining = z.infer<typeof retrainingSchema>;
 
+/** What certificates and model cards say about two versions of a model. */
+export const twoVersionsCaution =
+  'Anyone who has two versions of a model, such as those from before and after a withdrawal, can compare them. Unless both were trained with differential privacy, this can reveal the labels of the patients in whom they differ, and what their texts are about. If both have word lists, text profiles or trained embeddings, it can also list those patients’ words.';
+
 /** A withdrawal certificate, which this computer's device key signs. It states how many people were withdrawn, but never who. */
 export const certificateSchema = z.strictObject({
   schema: z.literal(1),
@@ -228,6 +232,8 @@ export const certificateSchema = z.strictObject({
    * the first round, so that checkpoint is the initial state. The adapters listed in `notUndone` are unchanged.
    */
   retrained: z.array(z.strictObject({ run: z.string(), by: z.string(), atMs: z.number() })),
+  /** What a model in `notUndone` and its replacement reveal together. Certificates of earlier releases do not state it. */
+  caution: z.string().exactOptional(),
   audit: z.strictObject({ chain: z.string(), index: count, hash }),
 });
 export type Certificate = z.infer<typeof certificateSchema>;

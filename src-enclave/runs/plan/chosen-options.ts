@@ -65,7 +65,10 @@ export async function chosenOptions<T extends Options>(options: T): Promise<{ op
   const { run: _run, again: _again, ...same } = kept;
   // When a run is repeated after a withdrawal, `--from` names the retrained version of its starting adapter and overrides the saved path.
   const parent = options.from === null ? {} : { from: options.from };
-  return { options: withPlace({ ...options, ...same, ...parent }, command), resumed: null };
+  return {
+    options: withPlace({ ...options, ...same, ...parent, ...(!options.words && { words: false }) }, command),
+    resumed: null,
+  };
 }
 
 async function earlierFolder(resume: Exclude<Options['resume'], { kind: 'no' }>): Promise<string> {
@@ -73,10 +76,24 @@ async function earlierFolder(resume: Exclude<Options['resume'], { kind: 'no' }>)
 }
 
 /** Returns the plan of the run that is resumed or repeated. It is null for a new run, and for one that stopped before saving its plan. */
-export async function earlierPlan({ resume }: Options): Promise<RunPlan | null> {
+export async function earlierPlan({ resume, words }: Options): Promise<RunPlan | null> {
   if (resume.kind === 'no') return null;
   const path = await earlierFolder(resume);
-  return existsSync(join(path, 'plan.json')) ? await readRunPlan(path) : null;
+  const plan = existsSync(join(path, 'plan.json')) ? await readRunPlan(path) : null;
+  return plan && resume.kind === 'again' && !words ? withoutWordModels(plan) : plan;
+}
+
+/** Returns true if the run fits word models that it could do without. The linear extractor consists of nothing else. */
+export const hasWordModels = ({ data, training, federation }: RunPlan): boolean =>
+  data.form === undefined &&
+  (federation === null ? training.headFirst : (federation.split ?? federation).linear)?.words === true;
+
+function withoutWordModels(plan: RunPlan): RunPlan {
+  if (!hasWordModels(plan)) return plan;
+  const copy = structuredClone(plan);
+  for (const stage of [copy.training.headFirst, copy.federation?.linear, copy.federation?.split?.linear])
+    if (stage) stage.words = false;
+  return copy;
 }
 
 function withPlace<T extends Options>(options: T, command: string): T {

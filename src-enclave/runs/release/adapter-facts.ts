@@ -14,7 +14,7 @@ import {
 import { decisionFileName } from '../../model/adapters/decision-file.ts';
 import { hasWordPairs, wordFileName } from '../../model/adapters/word-file.ts';
 import { readSafetensorsFile } from '../../model/weights/safetensors-file.ts';
-import type { Lineage, Provenance } from '../../protocol/results/provenance.ts';
+import { guaranteeOf, type Lineage, type Provenance } from '../../protocol/results/provenance.ts';
 import { writes } from '../../protocol/tasks/index.ts';
 import { profileFileName } from '../predict/text-profile.ts';
 
@@ -51,9 +51,18 @@ export function adapterFacts(folder: string, lineage: Lineage, isWeightsOnly = f
   };
 }
 
+/** Returns true if the adapter has numbers for single words or tokens that differential privacy does not protect. */
+export const listsWords = (facts: AdapterFacts): boolean =>
+  facts.hasWords || (facts.hasEmbeddings && guaranteeOf(facts.provenance.lineage) === null);
+
 /** Reads an adapter's files for distribution. For an adapter of an earlier release, the rebuilt provenance record is added. */
-export function filesToPassOn(folder: string, { provenance, sidecar }: AdapterFacts): ReadonlyMap<string, Uint8Array> {
-  const names = [...modelFileNames, profileFileName].filter((name) => existsSync(join(folder, name)));
+export function filesToPassOn(
+  folder: string,
+  { provenance, sidecar, filesWithoutNoise }: AdapterFacts,
+): ReadonlyMap<string, Uint8Array> {
+  const names = [...new Set([...modelFileNames, ...filesWithoutNoise])].filter((name) =>
+    existsSync(join(folder, name)),
+  );
   const files = new Map<string, Buffer>(names.map((name) => [name, readFileSync(join(folder, name))]));
   const stored = files.get('cloister.json');
   if (stored !== undefined && sidecar?.provenance === undefined) {

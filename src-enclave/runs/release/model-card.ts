@@ -4,11 +4,14 @@
 import { decisionFileName } from '../../model/adapters/decision-file.ts';
 import { clinicalModel, generalModel } from '../../protocol/options/built-in-models.ts';
 import type { Lineage, Training } from '../../protocol/results/provenance.ts';
+import type { CloseRelease } from '../../registry/close-releases.ts';
 import type { AdapterFacts } from './adapter-facts.ts';
 import {
+  closeStatements,
   escaped,
   guaranteeStatement,
   textStatements,
+  versionsStatement,
   withdrawalStatements,
   type Withdrawals,
 } from './privacy-statements.ts';
@@ -38,6 +41,7 @@ type CardSubject = {
   /** Null if a base model is released as it was published, without an adapter. */
   readonly adapter: AdapterFacts | null;
   readonly withdrawals?: Withdrawals;
+  readonly close?: readonly CloseRelease[] | null;
 };
 
 export const bullets = (lines: readonly string[]): readonly string[] => lines.map((line) => `- ${line}`);
@@ -85,15 +89,17 @@ const omitted =
 
 const isPrivate = ({ provenance }: AdapterFacts): boolean => provenance.lineage[0].privacy !== null;
 
-function privacySections(adapter: AdapterFacts, withdrawals: Withdrawals | undefined): readonly CardSection[] {
+function privacySections(adapter: AdapterFacts, { withdrawals, close = [] }: CardSubject): readonly CardSection[] {
   const { lineage } = adapter.provenance;
   const hasLabels = (adapter.sidecar?.labels.length ?? 0) > 0;
   const statements = [
     ...(withdrawals ? withdrawalStatements(withdrawals) : []),
+    ...closeStatements(close),
     guaranteeStatement(adapter),
     ...(isPrivate(adapter) ? [omitted] : []),
     ...(isPrivate(adapter) && hasLabels ? ['The names of the labels are treated as public.'] : []),
     ...textStatements(adapter),
+    versionsStatement(adapter),
     'Anyone who has these files can query the model without limit, and can recover a merged adapter by subtracting the public base model.',
     'A later withdrawal does not reach copies of these files. Keep a record of who receives one.',
   ];
@@ -103,8 +109,9 @@ function privacySections(adapter: AdapterFacts, withdrawals: Withdrawals | undef
   ];
 }
 
-export function modelCard(content: CardContent, { adapter, withdrawals }: CardSubject): string {
-  const sections = [...content.sections, ...(adapter === null ? [] : privacySections(adapter, withdrawals))];
+export function modelCard(content: CardContent, subject: CardSubject): string {
+  const { adapter } = subject;
+  const sections = [...content.sections, ...(adapter === null ? [] : privacySections(adapter, subject))];
   return [
     '---',
     `base_model: ${JSON.stringify(content.baseModel)}`,

@@ -2,9 +2,11 @@
 // adapter's files and any withdrawals.
 
 import { rareLabelStatement, wordFileName, wordPairsStatement } from '../../model/adapters/word-file.ts';
+import { twoVersionsCaution } from '../../protocol/datasets/records.ts';
 import { guaranteeOf, type Guarantee, type Lineage, type PrivacyUnit } from '../../protocol/results/provenance.ts';
 import { minTermPeople } from '../../protocol/wire/linear-sums.ts';
 import { formatIn } from '../../protocol/words/number-format.ts';
+import type { CloseRelease } from '../../registry/close-releases.ts';
 import type { AdapterFacts } from './adapter-facts.ts';
 import { hasDates } from '../../protocol/tasks/fields/form.ts';
 
@@ -84,9 +86,12 @@ function wordsStatement({ hasWordPairs, provenance, sidecar }: AdapterFacts): st
   return `\`${wordFileName}\` lists the words and character n-grams that occur in ${countedUnit[provenance.lineage[0].unit]} Detected identifiers are excluded. The file’s weights show which labels each word is associated with. ${ofLabels}`;
 }
 
+const outlierStatement =
+  'The weights can still single out the common words of a text that is unlike the others with its label or value.';
+
 /** Returns statements about what individual files reveal about the training texts. */
 export const textStatements = (facts: AdapterFacts): readonly string[] => [
-  ...(facts.hasWords ? [wordsStatement(facts)] : []),
+  ...(facts.hasWords ? [`${wordsStatement(facts)} ${outlierStatement}`] : []),
   ...(facts.sidecar?.extractor && hasDates(facts.sidecar.form)
     ? ['Dates were read before redaction. The model was trained on them and may reproduce them.']
     : []),
@@ -94,6 +99,23 @@ export const textStatements = (facts: AdapterFacts): readonly string[] => [
     ? ['The token embeddings were trained, so the weights show which tokens occur in the training texts.']
     : []),
 ];
+
+/** States what this model reveals together with another version of it. */
+export function versionsStatement(facts: AdapterFacts): string {
+  return claimOf(facts) === null
+    ? twoVersionsCaution
+    : 'For somebody who also has another model that was trained on the same people, the privacy budgets of both add up.';
+}
+
+/** @param close The released models whose training data is nearly the same, or null if that could not be checked. */
+export function closeStatements(close: readonly CloseRelease[] | null): readonly string[] {
+  if (close?.length === 0) return [];
+  const finding =
+    close === null
+      ? 'This model could not be compared with those that were shared before, because the stored data was locked. Do not give it to somebody who has a version that was trained on nearly the same patients.'
+      : '**A model that was trained on nearly the same patients has already been shared.** Avoid giving both to the same recipient.';
+  return [`${finding} The profile of the training texts is not included.`];
+}
 
 /** The data withdrawals recorded on this computer that affect a model. */
 export type Withdrawals = {

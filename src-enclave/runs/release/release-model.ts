@@ -1,16 +1,25 @@
 // The one function through which a model leaves this computer: in an export from the command line or the app, or in the files of a new
-// study. It reads the provenance record, refuses test runs, checks for withdrawals, and writes the audit entry.
+// study. It reads the provenance record, refuses test runs, checks for withdrawals and for close versions that have left, and writes the
+// audit entry.
 
 import { basename, resolve } from 'node:path';
 import { Failure } from '../../base/failure.ts';
 import { adapterFolder } from '../../model/adapters/adapter-folder.ts';
 import { auditName } from '../../protocol/datasets/audit-event.ts';
-import type { Lineage } from '../../protocol/results/provenance.ts';
+import { guaranteeOf, type Lineage } from '../../protocol/results/provenance.ts';
+import { expectNoWordListConflict } from '../../registry/close-releases.ts';
+import { profileFileName } from '../predict/text-profile.ts';
 import { folderAround, readLineage } from '../provenance/read-lineage.ts';
-import { adapterFacts, type AdapterFacts } from './adapter-facts.ts';
+import { adapterFacts, listsWords, type AdapterFacts } from './adapter-facts.ts';
 import { modelCard, type CardContent } from './model-card.ts';
-import { guaranteeStatement, plainText, textStatements, withdrawalStatements } from './privacy-statements.ts';
-import { withdrawalsOf, type LocalRecords } from './withdrawals.ts';
+import {
+  closeStatements,
+  guaranteeStatement,
+  plainText,
+  textStatements,
+  withdrawalStatements,
+} from './privacy-statements.ts';
+import { historyOf, type LocalRecords } from './withdrawals.ts';
 
 export type ReleaseRequest = {
   /** The folder of a run, of a hospital's study or of an adapter. Null stands for a base model as it was published. */
@@ -52,7 +61,7 @@ export const auditIdOf = (path: string): string => auditName(basename(folderArou
 
 /**
  * @param deliver Writes the model to its destination. It is not called if the model may not leave.
- * @throws Failure not-permitted, adapter-invalid, those of the audit log and the stored data, and whatever `deliver` throws.
+ * @throws Failure not-permitted, versions-too-close, adapter-invalid, those of the audit log and the stored data, and whatever `deliver` throws.
  */
 export async function releaseModel<Result>(
   request: ReleaseRequest,
@@ -62,9 +71,10 @@ export async function releaseModel<Result>(
   const { format, study } = request;
   const folder = request.adapter === null ? null : adapterFolder(resolve(request.adapter));
   const subject = folder === null ? null : await inspect(folder, request, records);
-  const { adapter = null, withdrawals = { certificates: [], isChecked: true } } = subject ?? {};
+  const { adapter = null, withdrawals = { certificates: [], isChecked: true }, close = [] } = subject ?? {};
   const warnings = adapter && [
     ...withdrawalStatements(withdrawals),
+    ...closeStatements(close),
     guaranteeStatement(adapter),
     ...textStatements(adapter),
   ];
@@ -79,12 +89,12 @@ export async function releaseModel<Result>(
       ...(study !== undefined && { study }),
       object: request.object ?? { kind: 'adapter', id: auditIdOf(folder ?? '') },
       ids: { format, ...(run !== '' && { run }), ...(certificate !== undefined && { certificate }) },
-      counts: { bytes: sizeBytes },
+      counts: { bytes: sizeBytes, ...(adapter && run !== '' && { listsWords: Number(listsWords(adapter)) }) },
       hashes: { weights: sha256 },
     });
     isLogged = true;
   };
-  const card: Release['card'] = (content) => modelCard(content, { adapter, withdrawals });
+  const card: Release['card'] = (content) => modelCard(content, { adapter, withdrawals, close });
   const result = await deliver({ adapter, warnings: (warnings ?? []).map(plainText), card, log });
   if (!isLogged) throw new TypeError('a model was released without its audit entry');
   return result;
@@ -95,5 +105,19 @@ async function inspect(folder: string, { fallback, format }: ReleaseRequest, rec
   expectNoTestRun(lineage);
   // A study that continues an adapter sends only its trained tensors.
   const adapter = adapterFacts(folder, lineage, format === 'study-from');
-  return { adapter, withdrawals: await withdrawalsOf(folder, lineage, records) };
+  const isCompared = adapter.filesWithoutNoise.length > 0 || guaranteeOf(lineage) === null;
+  const { withdrawals, close } = await historyOf(folder, lineage, records, isCompared);
+  if (listsWords(adapter)) expectNoWordListConflict(close ?? [], remedyFor(adapter));
+  // The difference of two text profiles is a projection of the missing texts' tokens.
+  const filesWithoutNoise = adapter.filesWithoutNoise.filter((name) => name !== profileFileName || close?.length === 0);
+  return { adapter: { ...adapter, filesWithoutNoise }, withdrawals, close };
+}
+
+function remedyFor({ hasWords, hasEmbeddings, sidecar }: AdapterFacts): string {
+  if (hasWords && sidecar?.form) return 'To share a model, train a generative extractor';
+  const changes = [
+    ...(hasWords ? ['with --no-words'] : []),
+    ...(hasEmbeddings ? ['without embeddings in --targets'] : []),
+  ];
+  return `To share a model, train it ${changes.join(' and ')}`;
 }

@@ -6,14 +6,17 @@ import type { AuditLog } from '../../ledger/audit-log.ts';
 import { auditName } from '../../protocol/datasets/audit-event.ts';
 import type { Certificate, SignedCertificate } from '../../protocol/datasets/records.ts';
 import { parentHashOf, type Lineage, type Training } from '../../protocol/results/provenance.ts';
+import { loggedReleases, type CloseRelease } from '../../registry/close-releases.ts';
 import { storedAdapterHash } from '../provenance/read-lineage.ts';
 import type { Withdrawals } from './privacy-statements.ts';
 
 /** The records of this computer that are consulted and written when a model leaves. */
 export type LocalRecords = {
   readonly log: AuditLog;
-  /** Returns all withdrawal certificates, or null while the stored data is locked. */
-  readonly certificates: () => Promise<readonly SignedCertificate[] | null>;
+  /** Returns all withdrawal certificates and the released models that are close to a run's, or null while the stored data is locked. */
+  readonly lookUp: (
+    run: string | null,
+  ) => Promise<{ readonly certificates: readonly SignedCertificate[]; readonly close: readonly CloseRelease[] } | null>;
 };
 
 /**
@@ -63,13 +66,25 @@ async function loggedWithdrawals(log: AuditLog): Promise<readonly string[] | nul
 const mayHaveRegisteredData = ({ kind, datasets }: Training): boolean =>
   kind === 'unknown' || datasets.some((one) => one.kind === 'registered' || one.kind === 'hospitals');
 
-/** Returns the withdrawals that affect an adapter. The stored data is opened only if necessary, because that may require a passphrase. */
-export async function withdrawalsOf(adapter: string, lineage: Lineage, records: LocalRecords): Promise<Withdrawals> {
+/**
+ * Returns the withdrawals that affect an adapter. The stored data is opened only if necessary, because that may require a passphrase.
+ * @param isCompared True to find the released models that are close to this one too. `close` is null if the stored data was locked.
+ */
+export async function historyOf(
+  adapter: string,
+  lineage: Lineage,
+  records: LocalRecords,
+  isCompared = false,
+): Promise<{ readonly withdrawals: Withdrawals; readonly close: readonly CloseRelease[] | null }> {
   const logged = lineage.some(mayHaveRegisteredData) ? await loggedWithdrawals(records.log) : null;
-  if (logged === null) return { certificates: [], isChecked: true };
-  const signed = await records.certificates();
-  if (signed === null) return { certificates: logged, isChecked: false };
-  return { certificates: certificatesConcerning(adapter, lineage, signed).map(({ id }) => id), isChecked: true };
+  const { run } = lineage[0];
+  const hasOthers =
+    isCompared && run !== undefined && (await loggedReleases(records.log)).some((one) => one.run !== auditName(run));
+  const stored = logged !== null || hasOthers ? await records.lookUp(hasOthers ? run : null) : null;
+  if (stored === null)
+    return { withdrawals: { certificates: logged ?? [], isChecked: logged === null }, close: hasOthers ? null : [] };
+  const certificates = certificatesConcerning(adapter, lineage, stored.certificates).map(({ id }) => id);
+  return { withdrawals: { certificates, isChecked: true }, close: stored.close };
 }
 
 type Descendant = { readonly kind: 'run' | 'study'; readonly id: string; readonly rounds: number };

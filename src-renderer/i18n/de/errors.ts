@@ -265,6 +265,10 @@ export const errors: Texts<typeof english> = {
     title: 'Dieser Datensatz darf für diese Studie nicht verwendet werden.',
     todo: 'Die Seite des Datensatzes unter „Daten“ zeigt, welche Genehmigung fehlt oder abgelaufen ist und wie viel Privacy-Budget bleibt. Die Studie kann erst damit trainieren, wenn eine datenverantwortliche Person das behoben hat.',
   },
+  'versions-too-close': {
+    title: 'Ein Modell, das mit fast denselben Patienten trainiert wurde, ist bereits weitergegeben.',
+    todo: 'Ein Vergleich beider Modelle würde die Wörter der wenigen Patienten offenlegen, in denen sie sich unterscheiden. Verwenden Sie Trainingsdaten, die sich in mindestens fünf Patienten unterscheiden, oder lassen Sie den Lauf oder die Studie ohne Wortmerkmale wiederholen (--no-words in der Kommandozeile).',
+  },
   'people-withdrawn': {
     title: 'Das Training wurde gestoppt, weil Patientendaten in diesem Datensatz widerrufen wurden.',
     todo: 'Starten Sie eine neue Simulation, die deren Zeilen ausschließt. In einer Studie kann eine datenverantwortliche Person ohne diese Zeilen fortfahren oder die Studie verlassen.',

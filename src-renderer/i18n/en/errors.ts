@@ -264,6 +264,10 @@ export const errors = defineTexts({
     title: 'This dataset may not be used for this study.',
     todo: 'The dataset’s page under Data shows which approval is missing or expired, and the remaining privacy budget. The study cannot train on the dataset until a data steward resolves this.',
   },
+  'versions-too-close': {
+    title: 'A model that was trained on nearly the same patients has already been shared.',
+    todo: 'Comparing the two models would reveal the words of the few patients in whom they differ. Use data that differs in at least five training patients, or have the run or study repeated without word features (--no-words on the command line).',
+  },
   'people-withdrawn': {
     title: 'Training stopped because patients were withdrawn from the dataset.',
     todo: 'Start a new simulation, which will exclude their rows. In a study, a data steward can continue without their rows or leave the study.',
