@@ -65,6 +65,8 @@ export function permissionFor(question: PermissionQuestion, { datasets, records 
       ? undefined
       : matchUse(study.uses, permittedUse, dayOf(atMs)).find(({ verdict }) => verdict === 'conflicts');
   if (conflict !== undefined) return refuse('use-conflict', conflict.code);
+  // This check is the last, so that it never hides a withdrawal or a record that is still missing.
+  if (startOf(study.startsOn) > atMs) return refuse('study-not-started', study.id, startOf(study.startsOn));
   return { ...permitted, untilMs, endsSoon: untilMs - atMs < soonMs };
 }
 
@@ -174,6 +176,7 @@ type Refused = Extract<Permission, { kind: 'refused' }>;
 /** Explains a refusal and its remedy. The text refers to records and never names a person. */
 export function describeRefusal({ reason, record, untilMs }: Refused): string {
   const on = untilMs === null ? '' : ` on ${longDay(untilMs - 1)}`;
+  const firstDay = untilMs === null ? 'a later date' : longDay(untilMs);
   switch (reason) {
     case 'dataset-unknown':
       return 'there is no such dataset on this computer. Import it first.';
@@ -187,6 +190,8 @@ export function describeRefusal({ reason, record, untilMs }: Refused): string {
       return 'its rows have no labels yet. Label them in the app, under Data.';
     case 'study-unknown':
       return `the study ${record ?? ''} is not registered. Add it with cloister record add.`;
+    case 'study-not-started':
+      return `the study ${record ?? ''} does not start until ${firstDay}.`;
     case 'study-ended':
       return `the study ${record ?? ''} ended${on}.`;
     case 'consent-missing':
@@ -200,7 +205,7 @@ export function describeRefusal({ reason, record, untilMs }: Refused): string {
     case 'approval-missing':
       return `approval ${record ?? ''} is not registered. Add it with cloister record add.`;
     case 'approval-not-yet-valid':
-      return `approval ${record ?? ''} only becomes valid on ${untilMs === null ? 'a later date' : longDay(untilMs)}.`;
+      return `approval ${record ?? ''} only becomes valid on ${firstDay}.`;
     case 'approval-expired':
       return `approval ${record ?? ''} expired${on}. Add the new approval and a consent that refers to it.`;
     case 'agreement-expired':

@@ -13,7 +13,7 @@ import { GivenLabels } from '../../src-enclave/registry/given-labels.ts';
 import { signOff, storedSample } from '../../src-enclave/registry/import-sign-off.ts';
 import { cardToLabel, keepLabels } from '../../src-enclave/registry/labelled-versions.ts';
 import { currentToLabel, descriptionOf, saveDescription } from '../../src-enclave/registry/labelling-descriptions.ts';
-import { permissionFor } from '../../src-enclave/registry/permission.ts';
+import { permissionFor, requirePermission } from '../../src-enclave/registry/permission.ts';
 import { withdraw } from '../../src-enclave/registry/withdrawal.ts';
 import {
   importFile,
@@ -169,4 +169,17 @@ it('logs the sample, and leaves the rows of withdrawn people out of it', async (
   expect([texts.length, size]).toEqual([38, 38]);
   expect(texts.filter(({ row }) => row === '0.0' || row === '1.0')).toEqual([]);
   expect((await logged()).at(-1)).toMatchObject({ action: 'rows.shown', counts: { rows: 38 } });
+});
+
+it('refuses a study before its start date, and permits it from that day', async () => {
+  const { data, labelled } = await hospital();
+  const { version } = await labelled();
+  await signOff(data, { ...declaration, sample: { read: 0, left: [] } }, atMs);
+  data.records.add({ ...pilotStudy, id: 'later', startsOn: '2080-01-01' }, atMs);
+  data.records.add({ ...pilotApproval, id: 'other', studies: ['later'] }, atMs);
+  data.records.add({ ...consentFor(version), study: 'later', approval: 'other' }, atMs);
+  const startMs = new Date(2080, 0, 1).getTime();
+  const at = (time: number) => requirePermission({ dataset, version, study: 'later', atMs: time }, data);
+  expect(() => at(startMs - 1)).toThrow('the study later does not start until 1 Jan 2080');
+  expect(at(startMs).kind).toBe('permitted');
 });

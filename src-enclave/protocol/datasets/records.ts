@@ -128,6 +128,7 @@ const permissionRefusals = [
   'dataset-unsigned',
   'dataset-unlabelled',
   'study-unknown',
+  'study-not-started',
   'study-ended',
   'consent-missing',
   'consent-unsigned',

@@ -12,8 +12,9 @@ export function usePermissionWords(): PermissionWords {
   return (permission) => {
     // `untilMs` is exclusive, so one millisecond is subtracted to get the last valid day.
     const until = permission.untilMs === null ? '' : format.dateOf(permission.untilMs - 1);
+    const from = permission.untilMs === null ? '' : format.dateOf(permission.untilMs);
     if (permission.kind === 'refused')
-      return t(`governance.refusals.${permission.reason}`, { record: permission.record ?? '', until });
+      return t(`governance.refusals.${permission.reason}`, { record: permission.record ?? '', from, until });
     return permission.endsSoon ? t('governance.endsSoon', { until }) : t('governance.permitted', { until });
   };
 }
