@@ -2,7 +2,7 @@
 // and decisions, never rows.
 
 import { assertNever } from '../base/expect.ts';
-import { coversVersion, duoTerms, type DatasetView } from '../protocol/datasets/dataset.ts';
+import { coversVersion, duoTerms, splitUnitOf, type DatasetView } from '../protocol/datasets/dataset.ts';
 import { rowsOf } from '../registry/card-facts.ts';
 import { permissionFor } from '../registry/permission.ts';
 import { datasetView } from '../registry/dataset-view.ts';
@@ -14,6 +14,7 @@ import type { Invocation } from './invocation.ts';
 import { type ExitCode, exitCodes } from './exit-codes.ts';
 import { withHospital } from './open-hospital.ts';
 import { localDate, localTime } from '../report/local-time.ts';
+import { splitWords } from './import-words.ts';
 
 type DatasetAction = 'list' | 'show' | 'verify' | 'remove';
 
@@ -115,7 +116,7 @@ function describeDataset({ card, state, withdrawn, rowsLeft, uses }: DatasetView
       .filter(({ use }) => use !== 'leave-out')
       .map(({ name, use }) => `${name} (${use})`)
       .join(', ')}; ${card.columns.filter(({ use }) => use === 'leave-out').length} left out`,
-    `Split       by ${card.split.isByPerson ? 'patient' : 'row'}`,
+    `Split       ${splitWords[splitUnitOf(card.split)]}`,
     `Identifiers ${card.identifiers.summary}, ${card.identifiers.verdict.kind}`,
     `Permitted   ${card.permittedUse.map(({ code, value }) => `${nameOf(code)}${value === null ? '' : ` (${value})`}`).join(', ') || 'not specified'}`,
     `Hash        ${card.contentSha256}`,

@@ -5,6 +5,7 @@ import type { ImportProblem } from '../protocol/datasets/import-steps.ts';
 import type { FirstRows, ImportView } from '../protocol/datasets/import-view.ts';
 import { formatBytes, formatCount, formatDuration, formatWholePercent } from '../report/format.ts';
 import { wordsFor } from '../protocol/words/sentence.ts';
+import { splitUnitOf } from '../protocol/datasets/dataset.ts';
 
 /** Hints that the terminal adds to a problem, explaining how to fix it from the command line. */
 const hints: Partial<Record<ImportProblem['code'], string>> = {
@@ -105,12 +106,19 @@ export function describeTraining({ facts }: ImportView): readonly string[] {
   ];
 }
 
+export const splitWords = {
+  patient: 'by patient',
+  row: 'by row',
+  overlap: 'by a file that puts some patients in more than one set',
+  unchecked: 'by a file that may put some patients in more than one set',
+} as const;
+
 export function describeSplit({ facts }: ImportView): readonly string[] {
   const { split, reading } = facts;
   if (split === null) return [];
   const { train, validation, test } = split.rows;
   return [
-    `${formatCount(train)} training, ${formatCount(validation)} validation and ${formatCount(test)} test rows, split ${split.isByPerson ? 'by patient' : 'by row'}; about ${formatBytes(split.contentBytes)} of storage.`,
+    `${formatCount(train)} training, ${formatCount(validation)} validation and ${formatCount(test)} test rows, split ${splitWords[splitUnitOf(split)]}; about ${formatBytes(split.contentBytes)} of storage.`,
     ...describeFindingDecisions(split.singly),
     `Excluded rows: ${formatCount(split.repeated)} duplicates, ${formatCount(split.dropped)} with identifiers.`,
     ...(split.groupsKeptTogether > 0

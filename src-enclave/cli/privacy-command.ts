@@ -9,6 +9,7 @@ import { relatedIn } from '../registry/same-people.ts';
 import { plural } from '../report/format.ts';
 import type { Invocation, GivenFlags } from './invocation.ts';
 import { withHospital } from './open-hospital.ts';
+import { hasPatientIds } from '../protocol/datasets/dataset.ts';
 
 /**
  * @param scale The audit log stores the value as a whole multiple of 1 / `scale`, so a smaller value cannot be stored.
@@ -32,7 +33,7 @@ export async function runPrivacyCommand(name: string, asked: Invocation): Promis
       await setPrivacyBudget(data.log, dataset, { epsilon, delta });
     }
     const account = await privacyAccount(data.log, dataset, relatedIn(data));
-    print({ dataset, ...account }, describeAccount(account, split.isByPerson));
+    print({ dataset, ...account }, describeAccount(account, hasPatientIds(split)));
   });
 }
 

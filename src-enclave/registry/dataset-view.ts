@@ -7,6 +7,7 @@ import type { DatasetRegistry, RegisteredVersion } from './datasets.ts';
 import { leftOutOf } from './left-out.ts';
 import { misreadingsOf } from './misreadings.ts';
 import { nullIfUnreadable } from './row-marks.ts';
+import { withCheckedSplit } from './checked-split.ts';
 
 type Registry = { readonly vault: Pick<Vault, 'database'>; readonly datasets: DatasetRegistry };
 type RemainingRows = Pick<DatasetView, 'withdrawn' | 'rowsLeft'>;
@@ -20,6 +21,7 @@ export async function datasetView(dataset: string, registry: Registry): Promise<
   const filled = version.state === 'removed' ? null : await filledFormsOf(version, registry);
   return {
     ...version,
+    card: await withCheckedSplit(version.card, registry.datasets),
     ...(await remainingRowsOf(version, registry)),
     ...(filled && { filled }),
     uses: [...registry.datasets.usesOf(dataset)],

@@ -55,7 +55,12 @@ export function cardOfImport(
       duplicates: split.repeated,
       outsideWindow: reading.outsideWindow,
     },
-    split: { kind: given.kind, seed: given.kind === 'ratio' ? given.seed : 0, isByPerson: split.isByPerson },
+    split: {
+      kind: given.kind,
+      seed: given.kind === 'ratio' ? given.seed : 0,
+      isByPerson: split.isByPerson,
+      ...(given.kind === 'file' && { hasOverlap: split.hasOverlap }),
+    },
     statistics: written.statistics,
     identifiers: {
       ...identifierReportOf(

@@ -36,6 +36,7 @@ import type { RunManager } from '../runs/run-manager.ts';
 import { studyFolder } from '../studies/study-folder.ts';
 import type { StudyService } from '../studies/study-service.ts';
 import { readTexts, writeTexts } from './stored-texts.ts';
+import { withCheckedSplit } from '../../registry/checked-split.ts';
 
 type Calls = Handlers<EnclaveContract>['papers'];
 type Request = Parameters<Calls['get']>[0];
@@ -61,7 +62,12 @@ async function datasetOf(vault: DataVault, name: string | undefined): Promise<Pa
   const imported = datasets.find(dataset, importedVersionOf(card))?.card ?? card;
   const measured = datasetAgreement(open, card);
   const agreement = measured?.kappa ? { kappa: measured.kappa.value, rows: measured.n } : null;
-  return { card, imported, toLabel: (await currentToLabel(open, imported)) ?? null, agreement };
+  return {
+    card: await withCheckedSplit(card, datasets),
+    imported,
+    toLabel: (await currentToLabel(open, imported)) ?? null,
+    agreement,
+  };
 }
 
 async function officeFacts(folder: string): Promise<PaperFacts> {

@@ -18,6 +18,7 @@ import { RowIndex } from './row-index.ts';
 import { readStaging, SealedLines, type Staged } from './staging.ts';
 import { suppressSmall } from '../../protocol/results/small-counts.ts';
 import { signatureOf, textHash } from './text-signatures.ts';
+import { sumOf } from '../../base/sums.ts';
 
 type ContentPlan = {
   readonly arrangement: Arrangement;
@@ -93,10 +94,12 @@ function factsOf(arrangement: Arrangement, contentBytes: number) {
   const rows = [0, 0, 0];
   for (const part of place) if (part !== leftOut) rows[part] = (rows[part] ?? 0) + 1;
   const byPart = ([train = 0, validation = 0, test = 0]: readonly number[]) => ({ train, validation, test });
+  const hasOverlap = people !== null && sumOf(people.byPart) > people.all;
   return {
     rows: byPart(rows),
     people: people === null ? null : byPart(people.byPart),
-    isByPerson: people !== null,
+    isByPerson: people !== null && !hasOverlap,
+    hasOverlap,
     repeated: arrangement.repeated,
     dropped: arrangement.dropped,
     exactPairsAcross: arrangement.exactPairsAcross,

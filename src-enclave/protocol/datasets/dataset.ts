@@ -194,8 +194,10 @@ export const datasetCardSchema = z.strictObject({
   split: z.strictObject({
     kind: z.enum(['ratio', 'file']),
     seed: count,
-    /** False if the source has no patient key, so the same person may appear in more than one part of the split. */
+    /** False if the source has no patient key, or if a patient has rows in several sets. Read it through `splitUnitOf`. */
     isByPerson: z.boolean(),
+    /** Whether a split file puts a patient's rows into several sets. Earlier releases did not check this (registry/checked-split.ts). */
+    hasOverlap: z.boolean().optional(),
   }),
   statistics: statisticsSchema,
   identifiers: identifierReportSchema,
@@ -213,6 +215,17 @@ export const datasetCardSchema = z.strictObject({
   isModelLabelled: z.literal(true).optional(),
 });
 export type DatasetCard = z.infer<typeof datasetCardSchema>;
+
+/** Returns what the split keeps in one set. With `overlap` and `unchecked` the rows have patient IDs, and a file assigned the sets. */
+export function splitUnitOf(
+  split: Pick<DatasetCard['split'], 'isByPerson' | 'hasOverlap'> & { readonly kind?: 'ratio' | 'file' },
+): 'patient' | 'row' | 'overlap' | 'unchecked' {
+  if (split.hasOverlap === true) return 'overlap';
+  if (!split.isByPerson) return 'row';
+  return split.kind === 'file' && split.hasOverlap === undefined ? 'unchecked' : 'patient';
+}
+
+export const hasPatientIds = (split: DatasetCard['split']): boolean => splitUnitOf(split) !== 'row';
 
 export const isSignedOff = ({ signatures }: Pick<DatasetCard, 'signatures'>): boolean => signatures.length > 0;
 

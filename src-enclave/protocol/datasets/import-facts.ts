@@ -79,6 +79,8 @@ const splitFactsSchema = z.object({
   rows: z.object({ train: count, validation: count, test: count }),
   people: z.object({ train: count, validation: count, test: count }).nullable(),
   isByPerson: z.boolean(),
+  /** True if a patient has rows in several sets. */
+  hasOverlap: z.boolean().optional(),
   /** The number of rows dropped because another row has the same text and label. One copy of each is kept. */
   repeated: count,
   singly: singlyDecidedSchema.prefault({}),

@@ -41,6 +41,7 @@ export const importProblemCodes = [
   'no-test-rows',
   'duplicates-across',
   'split-without-people',
+  'people-across',
   'small-group',
   'statements-unticked',
   'second-signature',

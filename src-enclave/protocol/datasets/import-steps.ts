@@ -335,6 +335,7 @@ function splitRules({ answers, facts }: ImportState): readonly ImportProblem[] {
   if (split.exactPairsAcross + split.nearPairsAcross > 0)
     block('duplicates-across', { exact: split.exactPairsAcross, near: split.nearPairsAcross });
   if (!split.isByPerson && answers.split?.split.kind !== 'file') tell('split-without-people');
+  if (split.hasOverlap === true) tell('people-across');
   const small = facts.reading?.labels?.filter(({ rows }) => rows < 10) ?? [];
   if (small.length > 0) tell('small-group', { labels: small.length });
   return found;

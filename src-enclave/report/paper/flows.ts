@@ -1,7 +1,7 @@
 // Accounts for the hospitals, patients and documents at each stage of a run or a study. A count that is not known is named as such.
 
 import { sumBy, sumOf } from '../../base/sums.ts';
-import type { DatasetCard } from '../../protocol/datasets/dataset.ts';
+import { hasPatientIds, type DatasetCard } from '../../protocol/datasets/dataset.ts';
 import { minShownCount } from '../../protocol/study/count-terms.ts';
 import { rowsOf } from '../../registry/card-facts.ts';
 import type { Evaluation, LocalRows, PaperFacts, StudyFacts } from './facts.ts';
@@ -25,7 +25,11 @@ function stagesOf({ dataset, train, validation, test }: LocalRows, { say: { flow
   const { card, imported } = dataset;
   const patients = ({ statistics, split }: DatasetCard): string =>
     flow.patients(
-      statistics.people === null ? (split.isByPerson ? flow.suppressed : flow.noPatientId) : count(statistics.people),
+      statistics.people === null
+        ? hasPatientIds(split)
+          ? flow.suppressed
+          : flow.noPatientId
+        : count(statistics.people),
     );
   const removed = (reasons: readonly (readonly [string, number])[]): FlowBox | null => {
     const given = reasons.filter(([, rows]) => rows > 0);

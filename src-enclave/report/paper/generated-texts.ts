@@ -12,6 +12,7 @@ import type { PaperFacts, Training } from './facts.ts';
 import { paragraphOf, type Wording } from './wording.ts';
 import { fieldSentence, formWords } from '../../protocol/words/form-words.ts';
 import { sayKept } from '../../protocol/words/kept-words.ts';
+import { splitUnitOf } from '../../protocol/datasets/dataset.ts';
 
 function outcome(
   { title, study, local, labels, task }: PaperFacts,
@@ -37,7 +38,7 @@ function dataSources({ study, local }: PaperFacts, { say: { methods }, list }: W
     card && methods.dataset(card.title),
     years && methods.years(years.from, years.to),
     card && methods.redacted,
-    card && (card.split.isByPerson ? methods.splitByPatient : methods.splitByDocument),
+    card && methods.split[splitUnitOf(card.split)],
   );
 }
 

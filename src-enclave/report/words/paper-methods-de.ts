@@ -21,10 +21,15 @@ export const methodsDe: typeof methodsEn = {
   years: (from, to) =>
     `Seine Dokumente stammen aus ${from === to ? `dem Jahr ${from}` : `den Jahren ${from} bis ${to}`}.`,
   redacted: 'Die Texte wurden beim Import automatisch auf Identifikatoren geprüft.',
-  splitByPatient:
-    'Der Datensatz wurde nach Patienten aufgeteilt, sodass alle Dokumente eines Patienten im selben Teil liegen.',
-  splitByDocument:
-    'Der Datensatz hat keine Patienten-ID, sodass Dokumente desselben Patienten in verschiedenen Teilen liegen können.',
+  split: {
+    patient:
+      'Der Datensatz wurde nach Patienten aufgeteilt, sodass alle Dokumente eines Patienten im selben Teil liegen.',
+    row: 'Der Datensatz hat keine Patienten-ID, sodass Dokumente desselben Patienten in verschiedenen Teilen liegen können.',
+    overlap:
+      'Der Datensatz wurde nach den Vorgaben einer Datei aufgeteilt. Einige Patienten haben Dokumente in mehreren Teilen, sodass die Ergebnisse die Leistung bei neuen Patienten überschätzen können.',
+    unchecked:
+      'Der Datensatz wurde nach den Vorgaben einer Datei aufgeteilt, sodass Dokumente desselben Patienten in verschiedenen Teilen liegen können.',
+  },
   modelLabelled: 'Die Labels wurden von einem Modell erzeugt.',
   annotators: (count) => `Die Dokumente wurden von Hand annotiert (Zahl der Annotierenden: ${count}).`,
   activeLearning:

@@ -18,8 +18,13 @@ export const methodsEn = {
   dataset: (title: string) => `This hospital used the dataset “${title}”.`,
   years: (from: number, to: number) => `Its documents date from ${from === to ? from : `${from} to ${to}`}.`,
   redacted: 'The texts were checked automatically for identifiers when they were imported.',
-  splitByPatient: 'The dataset was split by patient, so that all documents of a patient are in the same set.',
-  splitByDocument: 'The dataset has no patient ID, so documents of the same patient may be in different sets.',
+  split: {
+    patient: 'The dataset was split by patient, so that all documents of a patient are in the same set.',
+    row: 'The dataset has no patient ID, so documents of the same patient may be in different sets.',
+    overlap:
+      'The dataset was split as a file specified. Some patients have documents in more than one set, so the results may overestimate performance on new patients.',
+    unchecked: 'The dataset was split as a file specified, so documents of the same patient may be in different sets.',
+  },
   modelLabelled: 'The labels were produced by a model.',
   annotators: (count: string) => `The documents were labelled by hand (number of annotators: ${count}).`,
   activeLearning:

@@ -59,7 +59,7 @@ export function leakageWarnings(texts: Texts): readonly RunWarning[] {
       ? [
           {
             code: 'test-people-known',
-            message: `${known} of ${all} test rows ${known === 1 ? 'belongs' : 'belong'} to patients who are also in the training set, so the result may overestimate performance on new patients. Split the data by patient, as cloister import does.`,
+            message: `${known} of ${all} test rows ${known === 1 ? 'belongs' : 'belong'} to patients who are also in the training set, so the result may overestimate performance on new patients. Split the data by patient, as a split by ratio does.`,
           },
         ]
       : []),

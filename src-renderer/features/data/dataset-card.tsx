@@ -1,7 +1,7 @@
 // Shows a dataset's card: how it was made, what was checked and who signed it. Label counts below ten are suppressed.
 
 import type { ReactElement } from 'react';
-import type { DatasetCard } from '../../../src-main/contract/index.ts';
+import { splitUnitOf, type DatasetCard } from '../../../src-main/contract/index.ts';
 import { Card } from '../../components/card.tsx';
 import { KeyValues } from '../../components/key-values.tsx';
 import { useTexts } from '../../i18n/use-texts.ts';
@@ -38,7 +38,7 @@ export function FactsCard({ card, withdrawn }: FactsProps): ReactElement {
           },
           {
             term: t('data.detail.split'),
-            value: t(card.split.isByPerson ? 'data.card.splitPerson' : 'data.card.splitRow'),
+            value: t(`data.card.split.${splitUnitOf(card.split)}`),
           },
           {
             term: t('data.card.leftOut'),

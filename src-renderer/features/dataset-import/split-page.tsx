@@ -60,7 +60,7 @@ export function SplitPage({ view, forms, change, next, save, isSaving, frame }: 
       page="split"
       title={t('importing.split.title')}
       help={
-        split === null
+        split === null || split.hasOverlap === true
           ? t('importing.split.help')
           : t(split.isByPerson ? 'importing.split.byPerson' : 'importing.split.byRow')
       }

@@ -107,8 +107,12 @@ export const data: Texts<typeof english> = {
     source: 'Quelle',
     sourceValue: '{{file}}, {{rows}} Zeilen, {{errors}} nicht lesbar',
     columns: 'Behaltene Spalten',
-    splitPerson: 'nach Patienten',
-    splitRow: 'nach Zeilen (die Quelle hat keine Patienten-ID)',
+    split: {
+      patient: 'nach Patienten',
+      row: 'nach Zeilen (die Quelle hat keine Patienten-ID)',
+      overlap: 'nach einer Datei, die einige Patienten in mehrere Teile legt',
+      unchecked: 'nach einer Datei, die Patienten womöglich in mehrere Teile legt',
+    },
     leftOut: 'Ausgeschlossen',
     leftOutValue:
       '{{empty}} ohne Text oder Label, {{identifiers}} mit Identifikatoren, {{duplicates}} Duplikate, {{outside}} außerhalb der Jahres- oder Längengrenzen',

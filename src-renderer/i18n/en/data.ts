@@ -100,8 +100,12 @@ export const data = defineTexts({
     source: 'Source',
     sourceValue: '{{file}}, {{rows}} rows, {{errors}} unreadable',
     columns: 'Columns kept',
-    splitPerson: 'by patient',
-    splitRow: 'by row (the source has no patient ID)',
+    split: {
+      patient: 'by patient',
+      row: 'by row (the source has no patient ID)',
+      overlap: 'by a file that puts some patients in more than one set',
+      unchecked: 'by a file that may put some patients in more than one set',
+    },
     leftOut: 'Excluded',
     leftOutValue:
       '{{empty}} with no text or label, {{identifiers}} with identifiers, {{duplicates}} duplicates, {{outside}} outside the year or length limits',

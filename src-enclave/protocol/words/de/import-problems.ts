@@ -75,6 +75,8 @@ export const importProblems = {
       'Einige Zeilen kommen im Trainings- und im Testdatensatz vor (gleiche Paare: {{exact}}, fast gleiche Paare: {{near}}). Ordnen Sie jedes Paar nur einem der beiden zu.',
     'split-without-people':
       'Keine Spalte kennzeichnet den Patienten, daher können Zeilen eines Patienten im Trainings- und im Testdatensatz stehen.',
+    'people-across':
+      'Die Aufteilungsdatei legt einige Patienten in mehrere Teile, daher können Ergebnisse die Leistung bei neuen Patienten überschätzen. Korrigieren Sie die Datei, oder teilen Sie nach Anteilen auf.',
     'small-group_one': '{{labels}} Label hat weniger als 10 Zeilen; seine Anzahl wird nirgends gezeigt.',
     'small-group_other': '{{labels}} Labels haben weniger als 10 Zeilen; ihre Anzahl wird nirgends gezeigt.',
     'statements-unticked': 'Bestätigen Sie beide Erklärungen.',

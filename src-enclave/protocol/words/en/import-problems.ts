@@ -72,6 +72,8 @@ export const importProblems = {
       'Some rows are duplicated across the training and test sets (exact pairs: {{exact}}, near-duplicate pairs: {{near}}). Move each pair into one set.',
     'split-without-people':
       'No column identifies the patient, so one patient’s rows may be in both the training and the test set.',
+    'people-across':
+      'The split file puts some patients in more than one set, so results may overestimate performance on new patients. Correct the file, or split by ratio.',
     'small-group_one': '{{labels}} label has fewer than 10 rows; its count is not shown anywhere.',
     'small-group_other': '{{labels}} labels have fewer than 10 rows; their counts are not shown anywhere.',
     'statements-unticked': 'Confirm both statements.',
