@@ -118,6 +118,9 @@ function describeDataset({ card, state, withdrawn, rowsLeft, uses }: DatasetView
       .join(', ')}; ${card.columns.filter(({ use }) => use === 'leave-out').length} left out`,
     `Split       ${splitWords[splitUnitOf(card.split)]}`,
     `Identifiers ${card.identifiers.summary}, ${card.identifiers.verdict.kind}`,
+    ...(card.identifiers.valuesRemoved
+      ? [`Form values ${formatCount(card.identifiers.valuesRemoved)} removed as identifiers`]
+      : []),
     `Permitted   ${card.permittedUse.map(({ code, value }) => `${nameOf(code)}${value === null ? '' : ` (${value})`}`).join(', ') || 'not specified'}`,
     `Hash        ${card.contentSha256}`,
     `Signed      ${card.signatures.map(({ name, atMs }) => `${name}, ${localTime(atMs)}`).join('; ') || 'not yet'}`,

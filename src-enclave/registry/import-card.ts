@@ -2,6 +2,7 @@
 
 import { expectDefined } from '../base/expect.ts';
 import type { WrittenContent } from '../data/import/build-content.ts';
+import type { FindingDecisions } from '../data/import/finding-decisions.ts';
 import type { DatasetCard } from '../protocol/datasets/dataset.ts';
 import { needsSecondSignature, undecidedClasses, unsignedImporter } from '../protocol/datasets/import-steps.ts';
 import { sampleState } from '../protocol/datasets/text-sample.ts';
@@ -11,7 +12,11 @@ import type { Draft } from './import-draft.ts';
 export function cardOfImport(
   draft: Draft,
   written: WrittenContent,
-  { version, atMs, maskedAgain }: { readonly version: number; readonly atMs: number; readonly maskedAgain: number },
+  {
+    version,
+    atMs,
+    decisions,
+  }: { readonly version: number; readonly atMs: number; readonly decisions: FindingDecisions },
 ): DatasetCard {
   const source = expectDefined(draft.facts.source, 'source');
   const reading = expectDefined(draft.facts.reading, 'reading');
@@ -21,6 +26,7 @@ export function cardOfImport(
   const { permission, fields, split: splitAnswer } = draft.answers;
   const uses = fields?.columns ?? {};
   const given = expectDefined(splitAnswer, 'split').split;
+  const { maskedAgain, valuesRemoved } = decisions;
   const sample = sampleState(draft);
   return {
     schema: 1,
@@ -69,6 +75,7 @@ export function cardOfImport(
         { singly: split.singly, undecided: undecidedClasses(draft) },
         new Date(atMs),
       ),
+      ...(reading.form && { valuesRemoved }),
       sample:
         sample === null || sample.read === 0 ? null : { read: sample.read, textsLeft: sample.textsLeft, maskedAgain },
     },

@@ -367,7 +367,7 @@ export class Imports {
     const card = cardOfImport(draft, written, {
       version: this.#registry.nextVersion(task.dataset),
       atMs: nowMs(),
-      maskedAgain: decisions.maskedAgain,
+      decisions,
     });
     const { permission } = draft.answers;
     try {

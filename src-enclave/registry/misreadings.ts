@@ -10,7 +10,7 @@ import type { SourceKind } from '../protocol/datasets/source-kinds.ts';
 
 /** The parts of a card that the conditions use. A process that trains receives no `columns` and no `statistics`. */
 type Card = Pick<DatasetCard, 'source' | 'task' | 'labels'> &
-  Partial<Pick<DatasetCard, 'labelled' | 'toLabel' | 'columns' | 'statistics'>>;
+  Partial<Pick<DatasetCard, 'labelled' | 'toLabel' | 'columns' | 'statistics' | 'form'>>;
 
 type Fault = {
   readonly code: keyof Catalogue['notes'];
@@ -65,6 +65,9 @@ function hasSingleChoices(card: Card): boolean {
 const mayHaveAnnotators = (card: Card): boolean =>
   hasSpans(card) || card.columns?.some(({ name }) => name === 'Comments') === true;
 
+const hasNumbersOrDates = ({ form }: Card): boolean =>
+  form?.fields.some(({ type }) => type === 'number' || type === 'date') === true;
+
 const faults: readonly Fault[] = [
   { code: 'misread-documents', fixedInVersion: 2, kinds: ['text-folder', 'fhir-ndjson'] },
   { code: 'misread-attachments', fixedInVersion: 2, kinds: ['fhir-ndjson'] },
@@ -84,6 +87,7 @@ const faults: readonly Fault[] = [
   { code: 'misread-responses', fixedInVersion: 3, kinds: tables, applies: hasResponses },
   { code: 'misread-parts', fixedInVersion: 3, kinds: ['omop'] },
   { code: 'misread-embedded', fixedInVersion: 3, kinds: ['fhir-ndjson', 'text-folder'] },
+  { code: 'misread-form-values', fixedInVersion: 4, kinds: labelled, applies: hasNumbersOrDates },
 ];
 
 /** Returns a note for each known bug that may affect the dataset, or an empty list. */

@@ -7,11 +7,13 @@ import type { DatasetRow, SinglyDecided } from '../../protocol/datasets/dataset.
 import type { ImportAnswer } from '../../protocol/datasets/import-steps.ts';
 import type { FindingsPage, FindingsRequest } from '../../protocol/datasets/import-view.ts';
 import type { MaskAction } from '../../protocol/datasets/masking.ts';
-import { specOf, type Task } from '../../protocol/tasks/index.ts';
+import { specOf, hasFields, type Task } from '../../protocol/tasks/index.ts';
 import type { Finding } from '../identifiers/identifier-class.ts';
-import { maskedParts, maskText, maskWithEdits } from '../identifiers/redact-text.ts';
+import { maskedParts, maskText, maskWithEdits, type Masked } from '../identifiers/redact-text.ts';
 import { MissedIdentifiers } from './missed-identifiers.ts';
 import { readStaging, textHash, textOf, unpackFindings, type Staged, type StagedRow } from './staging.ts';
+import { fieldAt, redactValues } from '../forms/form-identifiers.ts';
+import { statedIn } from '../../protocol/tasks/fields/index.ts';
 
 type Answer = ImportAnswer<'identifiers'>;
 type Decision = Answer['decisions'][string];
@@ -28,6 +30,7 @@ export class FindingDecisions {
   readonly #secret: Uint8Array;
   readonly #left: MissedIdentifiers;
   #maskedAgain = 0;
+  #valuesRemoved = 0;
 
   /**
    * @param secret The vault's 'findings' subkey. Without it, nobody can test guessed texts against a finding ID.
@@ -82,13 +85,27 @@ export class FindingDecisions {
       second: second === null ? null : this.#mask(row, 1, second),
       outcome:
         specOf(task).target.offsets?.moved(outcome, edits) ??
-        specOf(task).target.redacted?.(outcome, text) ??
-        this.#mask(row, 2, outcome),
+        (hasFields(task) ? this.#values(row, { text, edits }) : this.#mask(row, 2, outcome)),
       person,
       ...(stored === undefined ? {} : { stored }),
       year,
       group,
     };
+  }
+
+  #values(row: StagedRow, letter: Masked): string {
+    const single = this.#individualDecisionsOf(row, 2);
+    const refused = unpackFindings(row.findings[2] ?? []).filter(
+      (finding, index) => (single?.[index] ?? this.#classes[finding.class]) !== 'keep',
+    );
+    const outcome = redactValues(row.outcome, row.first, letter, refused);
+    this.#valuesRemoved += statedIn(row.outcome).length - statedIn(outcome).length;
+    return outcome;
+  }
+
+  /** The number of form values that have been removed as identifiers so far. */
+  get valuesRemoved(): number {
+    return this.#valuesRemoved;
   }
 
   #mask(row: StagedRow, field: number, text: string): string {
@@ -190,6 +207,9 @@ function inContext(row: StagedRow, field: number, index: number) {
   const text = textOf(row, field);
   const findings = unpackFindings(row.findings[field] ?? []);
   const { start = 0, end = 0 } = findings[index] ?? {};
+  // A form's other values are not yet redacted, so only the field's name is shown as context.
+  const name = fields[field] === 'outcome' ? fieldAt(text, start) : '';
+  if (name !== '') return { before: `${name}: `.slice(-contextCharacters), found: text.slice(start, end), after: '' };
   const parts = maskedParts(text, findings);
   return {
     before: parts

@@ -33,6 +33,7 @@ import { DistinctCount } from './distinct-count.ts';
 import { packFindings, SealedLines, type StagedRow } from './staging.ts';
 import { readFilledForms, readForm } from '../forms/read-form.ts';
 import { formColumn } from '../../protocol/tasks/fields/index.ts';
+import { findInValues } from '../forms/form-identifiers.ts';
 
 type ReadSourceOptions = {
   readonly path: string;
@@ -171,7 +172,7 @@ async function readInto(lines: SealedLines, options: ReadSourceOptions): Promise
       const found: readonly [readonly Finding[], readonly Finding[], readonly Finding[]] = [
         await check(first),
         pair === null ? [] : await check(pair),
-        writes(task.task) ? await check(outcome) : [],
+        writes(task.task) ? await check(outcome) : form ? findInValues(outcome, form.form) : [],
       ];
       const person = personHash(personSecret, field(columns.person) ?? '');
       const number = personHash(personSecret, stored?.get(columns.person ?? '') ?? '');

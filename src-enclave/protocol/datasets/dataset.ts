@@ -15,7 +15,7 @@ const line = z.string().trim().min(1).max(300);
 export const minCellSize = 10;
 
 /** Increase this when the file readers' output changes for the same file. registry/misreadings.ts lists the faults of earlier versions. */
-export const readersVersion = 3;
+export const readersVersion = 4;
 
 /** A dataset's id, which is also the name of its folder and its name in commands. */
 export const datasetIdSchema = z
@@ -121,6 +121,8 @@ const identifierReportSchema = z.strictObject({
    * those identifiers were then redacted.
    */
   sample: z.strictObject({ read: count, textsLeft: count, maskedAgain: count }).nullable().default(null),
+  /** The number of a form's values that were removed as identifiers. Absent if the values were not checked. */
+  valuesRemoved: count.optional(),
   verdict: z.discriminatedUnion('kind', [
     z.strictObject({ kind: z.literal('pass') }),
     z.strictObject({ kind: z.literal('mask') }),

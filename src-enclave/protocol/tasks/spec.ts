@@ -34,8 +34,6 @@ export type TargetSpec = {
   readonly labelsIn: (outcome: string) => readonly string[];
   readonly renamed: (outcome: string, rename: (label: string) => string) => string;
   readonly numbered: (outcome: string, numberOf: (label: string) => number) => RowTarget;
-  /** Present if the target quotes the text. Returns the outcome without the quotations that the redacted text lacks. */
-  readonly redacted?: (outcome: string, text: string) => string;
   /** Present if the target holds offsets into the text, which must then be read unaltered. */
   readonly offsets?: {
     /**

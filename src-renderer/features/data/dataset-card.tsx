@@ -70,6 +70,10 @@ export function FactsCard({ card, withdrawn }: FactsProps): ReactElement {
                     }),
             }),
           },
+          identifiers.valuesRemoved !== undefined && {
+            term: t('data.card.values'),
+            value: t('data.card.valuesRemoved', { values: format.count(identifiers.valuesRemoved) }),
+          },
           {
             term: t('data.card.use'),
             value:

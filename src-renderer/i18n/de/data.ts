@@ -119,6 +119,8 @@ export const data: Texts<typeof english> = {
     withdrawnValue_one: '{{people}} Patient, seit dem Widerruf von allen Läufen ausgeschlossen',
     withdrawnValue_other: '{{people}} Patienten, seit dem Widerruf von allen Läufen ausgeschlossen',
     check: 'Prüfung auf Identifikatoren',
+    values: 'Formularwerte',
+    valuesRemoved: '{{values}} als Identifikatoren entfernt',
     checkValue: '{{findings}} Identifikatoren mit Version {{version}} der Prüfung gefunden. {{sample}}',
     sampleNone: 'Es wurden keine geschwärzten Texte kontrolliert.',
     sampleRead:

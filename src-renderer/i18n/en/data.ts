@@ -112,6 +112,8 @@ export const data = defineTexts({
     withdrawnValue_one: '{{people}} patient, excluded from all runs since withdrawal',
     withdrawnValue_other: '{{people}} patients, excluded from all runs since withdrawal',
     check: 'Identifier check',
+    values: 'Form values',
+    valuesRemoved: '{{values}} removed as identifiers',
     checkValue: '{{findings}} identifiers found by version {{version}} of the check. {{sample}}',
     sampleNone: 'No redacted texts were reviewed.',
     sampleRead:

@@ -2,7 +2,6 @@
 // a row's stored outcome is the JSON array of its stated fields as [name, value, isQuoted].
 
 import type { TaskSpec } from '../spec.ts';
-import { comparable } from './comparable.ts';
 import type { FieldValue } from './form.ts';
 import { jsonOrNull } from '../../../base/json.ts';
 import { generation } from '../generation.ts';
@@ -19,7 +18,7 @@ export const unfilled = '';
 
 const isEntry = (entry: unknown): entry is Stated[number] => Array.isArray(entry) && typeof entry[0] === 'string';
 
-/** True for an outcome that holds a form's values. They are not redacted, so they are not shown. */
+/** True for an outcome that holds a form's values. They are redacted only as they are stored, so they are not shown. */
 export const holdsValues = (outcome: string): boolean => outcome.startsWith('[["');
 
 /** Any text that `outcomeOf` did not write, such as a cell that is tested for labels, states nothing. */
@@ -34,15 +33,6 @@ export const fields: TaskSpec = {
     kind: 'fields',
     read: (cell) => cell,
     labelsIn: (outcome) => statedIn(outcome).map(([name]) => name),
-    redacted: (outcome, text) =>
-      outcome === unfilled
-        ? unfilled
-        : outcomeOf(
-            statedIn(outcome).map(([name, value, isQuoted = false]) => {
-              const isGone = isQuoted && !comparable(text).includes(comparable(String(value)));
-              return [name, isGone ? '[NOT IN TEXT]' : value, isQuoted];
-            }),
-          ),
     // The form fixes the names of the fields.
     renamed: (outcome) => outcome,
     numbered: (outcome, numberOf) => ({

@@ -41,6 +41,8 @@ export const plausibilityNotes = {
   'misread-responses': 'Antworten haben womöglich ihr Reasoning oder ihre HTML-Auszeichnung verloren.',
   'misread-parts':
     'Wurde eine OMOP-Tabelle in mehreren Dateien exportiert, etwa note.csv und note_2.csv, wurden womöglich nicht alle gelesen. Notizen oder Angaben zu ihren Patienten können fehlen.',
+  'misread-form-values':
+    'Die Zahlen und Datumsangaben der Formulare wurden nicht auf Identifikatoren geprüft. Eine Fallnummer oder ein Alter über 89 kann gespeichert sein, obwohl der Wert im Text geschwärzt wurde.',
   'misread-embedded':
     'Ein Brief, der als Base64 in ein XML-Dokument eingebettet war, wurde womöglich undekodiert gespeichert, sodass Identifikatoren darin nicht erkannt wurden.',
 };

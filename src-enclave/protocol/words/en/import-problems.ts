@@ -29,7 +29,7 @@ export const importProblems = {
     'answer-and-labels': 'Either choose a label column or label the rows in Cloister, but not both.',
     'labels-wrong': 'Enter {{fewest}} to {{most}} different labels, such as: yes, no',
     'dates-needed':
-      'The form has a date field, so dates must be read without redaction. Keep the dates, or leave that column out.',
+      'The form has a date field, so dates must be read without redaction. Keep the dates, or leave that column out. Dates of birth are kept too, unless you redact them individually.',
     'two-uses': 'Only one column can be used as “{{use}}”.',
     'unknown-column': 'The file has no column “{{column}}”.',
     'pair-not-used': 'This task does not use a second text. Deselect that column.',

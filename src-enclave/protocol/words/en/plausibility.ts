@@ -41,6 +41,8 @@ export const plausibilityNotes = {
   'misread-responses': 'Responses may have lost their reasoning or their HTML markup.',
   'misread-parts':
     'If an OMOP table was exported in several files, such as note.csv and note_2.csv, only some of them may have been read. Notes or facts about their patients may be missing.',
+  'misread-form-values':
+    'The numbers and dates of the forms were not checked for identifiers. A record number or an age above 89 may be stored although it was redacted from the text.',
   'misread-embedded':
     'A letter that was embedded in an XML document as base64 may have been stored undecoded, so identifiers in it were not detected.',
 };
