@@ -105,6 +105,8 @@ function describeLine({ card, state, withdrawn, rowsLeft, misread }: DatasetView
 
 function describeDataset({ card, state, withdrawn, rowsLeft, uses }: DatasetView): readonly string[] {
   const { train, validation, test } = rowsLeft;
+  const limit =
+    card.signByMs === undefined ? '' : `; labelling and test runs need a signature from ${localDate(card.signByMs)}`;
   return [
     `${card.title} (${card.dataset}, version ${card.version}, ${state})`,
     `Rows        train ${formatCount(train)}, validation ${formatCount(validation)}, test ${formatCount(test)}; ${formatBytes(card.contentBytes)}`,
@@ -123,7 +125,7 @@ function describeDataset({ card, state, withdrawn, rowsLeft, uses }: DatasetView
       : []),
     `Permitted   ${card.permittedUse.map(({ code, value }) => `${nameOf(code)}${value === null ? '' : ` (${value})`}`).join(', ') || 'not specified'}`,
     `Hash        ${card.contentSha256}`,
-    `Signed      ${card.signatures.map(({ name, atMs }) => `${name}, ${localTime(atMs)}`).join('; ') || 'not yet'}`,
+    `Signed      ${card.signatures.map(({ name, atMs }) => `${name}, ${localTime(atMs)}`).join('; ') || `not yet${limit}`}`,
     ...uses.map(
       ({ run, kind, study, firstRound, lastRound }) =>
         `Used in     ${run} (${kind}, ${study}), rounds ${firstRound ?? 'none yet'} to ${lastRound ?? 'none yet'}`,

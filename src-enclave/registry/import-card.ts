@@ -9,6 +9,8 @@ import { sampleState } from '../protocol/datasets/text-sample.ts';
 import { identifierReportOf } from './identifier-report.ts';
 import type { Draft } from './import-draft.ts';
 
+const maxUnsignedMs = 90 * 24 * 3_600_000;
+
 export function cardOfImport(
   draft: Draft,
   written: WrittenContent,
@@ -80,7 +82,9 @@ export function cardOfImport(
         sample === null || sample.read === 0 ? null : { read: sample.read, textsLeft: sample.textsLeft, maskedAgain },
     },
     permittedUse: permission?.when === 'now' ? permission.permittedUse : [],
-    ...(importedBy === null ? { signatures: signaturesOf(draft, atMs) } : { signatures: [], importedBy }),
+    ...(importedBy === null
+      ? { signatures: signaturesOf(draft, atMs) }
+      : { signatures: [], importedBy, signByMs: atMs + maxUnsignedMs }),
     ...(fields?.toLabel && { toLabel: fields.toLabel }),
     ...(fields?.isModelLabelled === true && fields.toLabel === undefined && { isModelLabelled: true }),
   };

@@ -24,7 +24,7 @@ import type { LeftOut } from './stored-rows.ts';
 function unsignedCard(data: HospitalData, dataset: string, atMs: number): DatasetCard {
   const { card } = data.datasets.version(dataset, null);
   if (isSignedOff(card)) throw new Failure('option-invalid', `${card.title} is already signed.`);
-  return cardToLabel(data, dataset, atMs);
+  return cardToLabel(data, dataset, atMs, { isSigning: true });
 }
 
 /** Yields the stored rows in the form of staged rows. They have no findings, because the import has redacted those already. */

@@ -37,7 +37,12 @@ export async function* numberedRows(
  * Returns the version whose rows are being labelled, if that is permitted.
  * @throws Failure dataset-missing, option-invalid, not-permitted.
  */
-export function cardToLabel({ datasets, records }: Registry, dataset: string, atMs: number): UnlabelledCard {
+export function cardToLabel(
+  { datasets, records }: Registry,
+  dataset: string,
+  atMs: number,
+  { isSigning = false } = {},
+): UnlabelledCard {
   const newest = datasets.version(dataset, null).card;
   const { card, state } = datasets.version(dataset, newest.labelled?.of ?? newest.version);
   const { toLabel } = card;
@@ -49,7 +54,8 @@ export function cardToLabel({ datasets, records }: Registry, dataset: string, at
   if (state !== 'ready')
     throw new Failure('not-permitted', `${card.title} cannot be labelled, because its status is "${state}".`);
   // A consent may name a labelled version and also covers later ones, so the newest version is the one to check.
-  requireLocalUse(newest, { records }, atMs);
+  // The time limit for an unsigned dataset must not prevent the signature that lifts it.
+  requireLocalUse(isSigning ? { ...newest, signByMs: undefined } : newest, { records }, atMs);
   return { ...card, toLabel };
 }
 

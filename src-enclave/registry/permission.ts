@@ -73,8 +73,11 @@ export function permissionFor(question: PermissionQuestion, { datasets, records 
 /**
  * Returns the reason to refuse a use outside any study (labelling, a test run in the app, or measuring text lengths), or null to allow it.
  * Such uses need no consent, but they end when all the dataset's consents are withdrawn or all consents for this version have ended.
+ * For an unsigned dataset they also end at its time limit.
  */
 function refusalOfLocalUse(card: DatasetCard, records: Registry['records'], atMs: number): Refused | null {
+  const { signByMs = Infinity } = card;
+  if (!isSignedOff(card) && signByMs <= atMs) return refuse('sign-off-overdue', null, signByMs);
   const consents = records.consentsOf(card.dataset);
   const areAllWithdrawn = consents.every(({ withdrawnAtMs }) => withdrawnAtMs !== null);
   const endings = consents
@@ -186,6 +189,8 @@ export function describeRefusal({ reason, record, untilMs }: Refused): string {
       return 'the stored copy does not match its checksum. Import it again, or restore a backup.';
     case 'dataset-unsigned':
       return 'a data steward’s signature is missing for this version. Sign the dataset in the app, under Data, and use its newest version.';
+    case 'sign-off-overdue':
+      return `the time for using it without a data steward’s signature ended${on}. Its rows and labels are kept. Sign or erase the dataset in the app, under Data.`;
     case 'dataset-unlabelled':
       return 'its rows have no labels yet. Label them in the app, under Data.';
     case 'study-unknown':

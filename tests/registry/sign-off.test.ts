@@ -13,7 +13,7 @@ import { GivenLabels } from '../../src-enclave/registry/given-labels.ts';
 import { signOff, storedSample } from '../../src-enclave/registry/import-sign-off.ts';
 import { cardToLabel, keepLabels } from '../../src-enclave/registry/labelled-versions.ts';
 import { currentToLabel, descriptionOf, saveDescription } from '../../src-enclave/registry/labelling-descriptions.ts';
-import { permissionFor, requirePermission } from '../../src-enclave/registry/permission.ts';
+import { permissionFor, requirePermission, requireLocalUse } from '../../src-enclave/registry/permission.ts';
 import { withdraw } from '../../src-enclave/registry/withdrawal.ts';
 import {
   importFile,
@@ -25,6 +25,9 @@ import {
 } from '../support/steward.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 import { labellingAnswers, patientKey, writeUnlabelledLetters } from '../support/unlabelled-letters.ts';
+import { unlabelledRows } from '../../src-enclave/registry/unlabelled-rows.ts';
+import { tableFor } from '../../src-enclave/runs/predict/table-lines.ts';
+import { restSource } from '../../src-enclave/client/models/rest-source.ts';
 
 const dataset = 'letters';
 const atMs = Date.now();
@@ -182,4 +185,33 @@ it('refuses a study before its start date, and permits it from that day', async 
   const at = (time: number) => requirePermission({ dataset, version, study: 'later', atMs: time }, data);
   expect(() => at(startMs - 1)).toThrow('the study later does not start until 1 Jan 2080');
   expect(at(startMs).kind).toBe('permitted');
+});
+
+it('stops the use of an unsigned dataset after 90 days, deletes nothing, and resumes once it is signed', async () => {
+  const { data, labelled, rowsOf } = await hospital();
+  const card = await labelled();
+  const dueMs = cardToLabel(data, dataset, atMs).createdAtMs + 90 * 24 * 3_600_000;
+  const testRun = (time: number) =>
+    permissionFor({ dataset, version: null, study: 'pilot', atMs: time, isTrial: true }, data);
+  expect(testRun(dueMs - 1).kind).toBe('permitted');
+  expect(testRun(dueMs)).toMatchObject({ reason: 'sign-off-overdue' });
+  expect(() => cardToLabel(data, dataset, dueMs)).toThrow('Its rows and labels are kept');
+  // A card of release 0.2.0 has no limit.
+  expect(() => requireLocalUse({ ...card, signByMs: undefined }, data, dueMs)).not.toThrow();
+  await signOff(data, { ...declaration, sample: { read: 0, left: [] } }, dueMs);
+  expect(testRun(dueMs).kind).toBe('permitted');
+  expect(await rowsOf(card)).toHaveLength(40);
+  expect(new GivenLabels(data.vault, cardToLabel(data, dataset, dueMs)).all().size).toBe(40);
+});
+
+it('exports predictions without passages until the dataset is signed', async () => {
+  const { data, labelled } = await hospital();
+  const card = await labelled();
+  const heads = async () => {
+    const rest = await unlabelledRows(data, dataset, () => atMs);
+    return rest && tableFor(card, { ...restSource(rest, card.task), language: 'en' }).heads;
+  };
+  expect(await heads()).toEqual(['row', 'label', 'p(no)', 'p(yes)', 'note']);
+  await signOff(data, { ...declaration, sample: { read: 0, left: [] } }, atMs);
+  expect(await heads()).toContain('passage');
 });

@@ -176,7 +176,7 @@ export function createModelTrials(options: ModelTrialsOptions): ModelTrials {
             counts: { version, rows: rest.count },
             hashes: { content: contentSha256 },
           });
-          const request = { ...restSource(rest, model.task), format, language, hasFileRows: rest.hasFileRows };
+          const request = { ...restSource(rest, model.task), format, language };
           // Stored rows are already redacted.
           return { name: `predictions-${dataset}`, model: { ...model, masking: null }, request };
         }),

@@ -208,6 +208,8 @@ export const datasetCardSchema = z.strictObject({
   signatures: z.array(signatureSchema),
   /** The person who imported the file, if the sign-off was postponed. This is not a signature. */
   importedBy: line.optional(),
+  /** From this time, an unsigned dataset cannot be used until it is signed. Nothing is deleted. Earlier releases set no limit. */
+  signByMs: z.number().optional(),
   /** Present if the rows have no labels and are to be labelled in Cloister. No model can be trained on such a version. */
   toLabel: toLabelSchema.optional(),
   labelled: labelledSchema.optional(),
@@ -229,6 +231,7 @@ export function splitUnitOf(
 
 export const hasPatientIds = (split: DatasetCard['split']): boolean => splitUnitOf(split) !== 'row';
 
+/** Until a dataset is signed, no study may use it and no export may quote its texts. */
 export const isSignedOff = ({ signatures }: Pick<DatasetCard, 'signatures'>): boolean => signatures.length > 0;
 
 /** Returns the person who imported the dataset or signed its import, who is also its first annotator by default. */

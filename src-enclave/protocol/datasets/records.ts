@@ -126,6 +126,7 @@ const permissionRefusals = [
   'dataset-removed',
   'dataset-damaged',
   'dataset-unsigned',
+  'sign-off-overdue',
   'dataset-unlabelled',
   'study-unknown',
   'study-not-started',

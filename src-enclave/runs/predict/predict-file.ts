@@ -89,7 +89,15 @@ export async function planPrediction(
   return { ...request, model, survey };
 }
 
-function fingerprintOf({ model, survey, format, language, isTestRun = false, patients }: PredictionJob): string {
+function fingerprintOf({
+  model,
+  survey,
+  format,
+  language,
+  isTestRun = false,
+  hidesPassages,
+  patients,
+}: PredictionJob): string {
   const { task, labels, masking, decision, checkpoint, parameters, session } = model;
   const { words } = session.definition;
   const ofWords = words ? [...wordTensors(words).values()].map(({ values }) => values) : [];
@@ -107,6 +115,7 @@ function fingerprintOf({ model, survey, format, language, isTestRun = false, pat
     format,
     language,
     ...(isTestRun ? ['test run'] : []),
+    ...(hidesPassages === true ? ['no passages'] : []),
     ...(patients ? [patients] : []),
     ...(model.extractor ? [model.form] : []),
   ]);

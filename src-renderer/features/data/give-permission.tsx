@@ -30,7 +30,7 @@ type DatasetNeedsProps = {
 
 /** Says what the dataset still needs, with the button that asks for it. It shows nothing if nothing is missing. */
 export function DatasetNeeds({ dataset, isSignOffOnly = false }: DatasetNeedsProps): ReactElement | null {
-  const { t } = useTexts();
+  const { t, format } = useTexts();
   const entry = useApp(({ registered }) => registered?.find(({ card }) => card.dataset === dataset));
   const [isOpen, setOpen] = useState(false);
   if (entry?.state !== 'ready') return null;
@@ -49,6 +49,9 @@ export function DatasetNeeds({ dataset, isSignOffOnly = false }: DatasetNeedsPro
         }
       >
         {t(isSigned ? 'trial.needs.permission' : 'trial.needs.signOff')}
+        {!isSigned &&
+          card.signByMs !== undefined &&
+          ` ${t('trial.needs.signBy', { date: format.dateOf(card.signByMs) })}`}
       </Note>
       {!isOpen ? null : isSignOffOnly ? (
         <SignOffDialog card={card} onSigned={close} onClose={close} />

@@ -79,6 +79,7 @@ export const governance: Texts<typeof english> = {
     'dataset-damaged': 'Die gespeicherte Kopie passt nicht zu ihrer Prüfsumme und wurde nicht verwendet.',
     'dataset-unlabelled': 'Der Datensatz hat noch keine Labels.',
     'dataset-unsigned': 'Dem Datensatz fehlt die Unterschrift einer datenverantwortlichen Person.',
+    'sign-off-overdue': 'Die Frist, den Datensatz ohne Unterschrift zu nutzen, endete am {{until}}.',
     'study-unknown': 'Die Studie {{record}} ist auf diesem Computer nicht registriert.',
     'study-not-started': 'Die Studie beginnt erst am {{from}}.',
     'study-ended': 'Die Studie endete am {{until}}.',

@@ -49,7 +49,7 @@ export const results: Texts<typeof english> = {
     fileRows: 'Jede Zeile nennt ihre Nummer in der importierten Datei.',
     noFileRows:
       'Dieser Datensatz enthält die Zeilennummern Ihrer Datei nicht. Um die Vorhersagen dieser Datei zuzuordnen, wählen Sie sie stattdessen unten aus.',
-    help: 'Die Ausgabe zitiert geschwärzten Text. Schützen Sie sie wie die Originaldatei. Patienten mit Widerruf sind ausgeschlossen. Die Ausgabe enthält auch Testzeilen ohne Label; ziehen Sie sie daher beim weiteren Labeln nicht heran.',
+    help: 'Die Ausgabe zitiert geschwärzten Text, sobald der Datensatz unterschrieben ist. Schützen Sie sie wie die Originaldatei. Patienten mit Widerruf sind ausgeschlossen. Die Ausgabe enthält auch Testzeilen ohne Label; ziehen Sie sie daher beim weiteren Labeln nicht heran.',
     kept: 'Der Fortschritt ist gespeichert ({{rows}}).',
   },
   keep: {

@@ -69,6 +69,7 @@ export const trial: Texts<typeof english> = {
     leftOut: 'Einige Zeilen wurden nicht importiert: {{empty}} ohne Text, {{duplicates}} als Duplikate.',
   },
   needs: {
+    signBy: 'Ab dem {{date}} brauchen auch das Labeln und Testläufe die Unterschrift. Es wird nichts gelöscht.',
     signOff:
       'Eine datenverantwortliche Person muss diesen Datensatz unterschreiben, bevor eine Studie oder ein dauerhaftes Modell ihn nutzen kann.',
     sign: 'Prüfen und unterschreiben …',

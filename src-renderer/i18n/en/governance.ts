@@ -78,6 +78,7 @@ export const governance = defineTexts({
     'dataset-damaged': 'The stored copy does not match its checksum and was not used.',
     'dataset-unlabelled': 'The dataset has no labels yet.',
     'dataset-unsigned': 'The dataset still needs a data steward’s signature.',
+    'sign-off-overdue': 'The time for using the dataset without a data steward’s signature ended on {{until}}.',
     'study-unknown': 'Study {{record}} is not registered on this computer.',
     'study-not-started': 'The study does not start until {{from}}.',
     'study-ended': 'The study ended on {{until}}.',

@@ -47,7 +47,7 @@ export const results = defineTexts({
     fileRows: 'Each line has the row’s number in the file that you imported.',
     noFileRows:
       'This dataset does not record the row numbers of your file. To join the predictions to that file, choose it below instead.',
-    help: 'The output quotes redacted text, so protect it like the original file. Withdrawn patients are excluded. The output includes unlabelled test rows, so do not consult it while you label more.',
+    help: 'The output quotes redacted text once a data steward has signed the dataset. Protect it like the original file. Withdrawn patients are excluded. The output includes unlabelled test rows, so do not consult it while you label more.',
     kept: 'Progress is saved ({{rows}}).',
   },
   keep: {

@@ -66,6 +66,7 @@ export const trial = defineTexts({
     leftOut: 'Some rows were not imported: {{empty}} without text, {{duplicates}} as duplicates.',
   },
   needs: {
+    signBy: 'From {{date}}, labelling and test runs need the signature too. Nothing is deleted.',
     signOff: 'A data steward must sign this dataset before a study or a permanent model can use it.',
     sign: 'Review and sign…',
     permission: 'This dataset needs a permission before a study or a permanent model can use it.',
