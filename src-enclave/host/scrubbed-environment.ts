@@ -13,6 +13,7 @@ const allowed: ReadonlySet<string> = new Set([
   'TZ',
   'CLOISTER_ATTESTATION',
   'CLOISTER_CONFINEMENT',
+  'CLOISTER_REGISTRATION',
   'ProgramData',
   // On Linux, the Secret Service is reached over the session bus.
   'DBUS_SESSION_BUS_ADDRESS',

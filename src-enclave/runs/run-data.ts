@@ -23,6 +23,7 @@ import { writes, hasFields, hasLabelSets } from '../protocol/tasks/index.ts';
 import { noteOf } from '../protocol/words/note-words.ts';
 import { loadForms } from '../data/forms/load-forms.ts';
 import { inForm } from '../data/forms/in-form.ts';
+import { expectFilesAllowed } from '../registry/registration-rule.ts';
 
 /** Returns the path of the split file that belongs to a sample file. */
 export function splitBeside(path: string): string {
@@ -206,6 +207,7 @@ export async function loadChosenData(
     const named = choices.task === samples.pairs.task ? undefined : labels;
     return await loadSample(sampleFor(choices.task), { labels: named, isForEvaluation }, choices.isOfFormerLetters);
   }
+  expectFilesAllowed();
   if (choices.text === null)
     throw new Failure('option-invalid', 'This run was started on a built-in sample. Remove --data to resume it.');
   const options: DatasetOptions = {

@@ -33,6 +33,7 @@ import type { MeasureLengths } from '../../runs/plan/text-lengths.ts';
 import { trialSource } from '../runs/run-files.ts';
 import type { RunManager } from '../runs/run-manager.ts';
 import { defaultModel } from '../../protocol/options/built-in-models.ts';
+import { expectFilesAllowed } from '../../registry/registration-rule.ts';
 
 type TrialsOptions = {
   readonly dataRoot: string;
@@ -98,6 +99,7 @@ export function trialHandlers(options: TrialsOptions): Handlers<EnclaveContract>
     lengths: async ({ path, ...chosen }) => await lengthsOf(path, chosen),
     check: async ({ path, ...chosen }) => await checkFile(path, chosen),
     start: async ({ path, isOwned, choice, confirmsReading, ...asked }) => {
+      expectFilesAllowed();
       const { rowsEstimate, sizeBytes } = await sourceFacts(path, readAs(choice.reading));
       const { notes } = await checkFile(path, choice);
       expectPlausible({ name: basename(path), notes }, confirmsReading, 'confirm this and start again');
