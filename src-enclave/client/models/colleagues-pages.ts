@@ -21,6 +21,7 @@ import type { PageRequest } from '../../protocol/results/tried-models.ts';
 import { modelFactsOf, type PageFacts, type TakenOut } from '../../report/colleagues/page-facts.ts';
 import { renderColleaguesPage } from '../../report/colleagues/render-page.ts';
 import { strictest } from '../../runs/plan/plan-dp-sgd.ts';
+import { sendsTexts } from '../../report/sends-texts.ts';
 
 /** The withdrawal certificates, or null while the stored data is locked. */
 type Certificates = readonly SignedCertificate[] | null;
@@ -136,7 +137,7 @@ function leftOf(study: StudyRecord, bytes: number, hasNoise: boolean): PageFacts
   if (bytes === 0) return null;
   const { terms, hospital, validates } = study;
   const disclosures = describeDisclosures(terms, { hospital, validates, hasNoise }).map(({ says }) => says);
-  return { bytes, disclosures, isFlower: terms.flower !== undefined };
+  return { bytes, disclosures, sendsTexts: sendsTexts(terms, validates), isFlower: terms.flower !== undefined };
 }
 
 type StudySource = {

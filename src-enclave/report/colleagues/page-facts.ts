@@ -51,6 +51,8 @@ export type PageFacts = {
   /** What left this computer for the study. Null if nothing did. */
   readonly left: {
     readonly bytes: number;
+    /** True if the server can recover the texts from what it receives. */
+    readonly sendsTexts: boolean;
     /** What the terms disclose, from the table of disclosures. */
     readonly disclosures: readonly Sentence[];
     /** True for a Flower server, which is not attested and whose operator can read what it receives. */

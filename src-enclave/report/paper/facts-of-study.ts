@@ -22,6 +22,7 @@ import { labelMeanings } from '../../protocol/study/term-rows.ts';
 import { withHospitalNames } from '../../protocol/words/hospital-names.ts';
 import { clauses } from '../../protocol/words/sentence.ts';
 import { simplerModelsOf, type Evaluation, type PaperDataset, type PaperFacts, type Training } from './facts.ts';
+import { sendsTexts } from '../sends-texts.ts';
 
 /** What a study office stores for its report when the study ends. */
 export const officeSourceSchema = z.object({
@@ -106,6 +107,7 @@ function factsOf(known: Known): PaperFacts {
     study: {
       purpose: terms.purpose,
       termsHash: termsHash(terms),
+      sendsTexts: sendsTexts(terms),
       meanings: labelMeanings(terms),
       invited,
       trainers: names(false),

@@ -67,6 +67,8 @@ export type Training = {
 export type StudyFacts = {
   readonly purpose: string;
   readonly termsHash: string;
+  /** True if the server can recover the texts from what it receives. */
+  readonly sendsTexts: boolean;
   readonly meanings: readonly { readonly label: string; readonly meaning: string }[];
   /** The number of invited hospitals. It is null at a hospital, which knows only the names in the terms. */
   readonly invited: number | null;

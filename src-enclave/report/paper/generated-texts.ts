@@ -176,6 +176,6 @@ export function generatedTexts(facts: PaperFacts, wording: Wording): Readonly<Pa
     model: model(facts, wording),
     analysis: analysis(facts, wording),
     registration: study ? methods.protocol(study.termsHash) : '',
-    availability: study ? methods.stayed : '',
+    availability: study ? (study.sendsTexts ? methods.sent : methods.stayed) : '',
   };
 }

@@ -77,7 +77,7 @@ export const de: PageWords = {
   left: ({ left }) =>
     left === null
       ? 'Nichts hat diesen Computer verlassen.'
-      : `${bytes(left.bytes)} haben diesen Computer verlassen, ${left.isFlower ? 'an einen Flower-Server' : 'verschlüsselt für den Server der Studie'}. Zeilen wurden nicht gesendet. Die genehmigten Bedingungen erlauben nur Folgendes:`,
+      : `${bytes(left.bytes)} haben diesen Computer verlassen, ${left.isFlower ? 'an einen Flower-Server' : 'verschlüsselt für den Server der Studie'}. ${left.sendsTexts ? 'Diese Studie sendet Hidden States, aus denen der Server die Texte rekonstruieren kann.' : 'Zeilen wurden nicht gesendet.'} Die genehmigten Bedingungen erlauben nur Folgendes:`,
   takenOut: ({ takenOut }) =>
     takenOut === null
       ? [

@@ -77,7 +77,7 @@ export const en: PageWords = {
   left: ({ left }) =>
     left === null
       ? 'Nothing left this computer.'
-      : `${bytes(left.bytes)} left this computer, ${left.isFlower ? 'for a Flower server' : 'encrypted for the study’s server'}. No rows were sent. The approved terms allow only the following:`,
+      : `${bytes(left.bytes)} left this computer, ${left.isFlower ? 'for a Flower server' : 'encrypted for the study’s server'}. ${left.sendsTexts ? 'This study sends hidden states, from which the server can recover the texts.' : 'No rows were sent.'} The approved terms allow only the following:`,
   takenOut: ({ takenOut }) =>
     takenOut === null
       ? ['Withdrawals could not be checked, because the stored data was locked when this page was generated.']

@@ -105,5 +105,6 @@ export const methodsDe: typeof methodsEn = {
   software: (version) => `Dieser Bericht wurde mit Cloister ${version} erstellt.`,
   protocol: (hash) =>
     `Jedes Krankenhaus stimmte vor seiner Teilnahme denselben Studienbedingungen zu (SHA-256 ${hash}).`,
+  sent: 'Die Krankenhäuser sendeten eine numerische Darstellung jedes Trainingsdokuments (Hidden States) und sein Label an den Server der Studie. Aus dieser Darstellung lässt sich der Text rekonstruieren.',
   stayed: 'Die Patientendaten blieben in den Krankenhäusern, und die Studienleitung hat keine Kopie.',
 };

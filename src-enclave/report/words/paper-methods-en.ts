@@ -98,5 +98,6 @@ export const methodsEn = {
   unchanged: 'The validating hospitals applied the model to their documents without updating it.',
   software: (version: string) => `This report was generated with Cloister ${version}.`,
   protocol: (hash: string) => `Each hospital approved the same study terms before it took part (SHA-256 ${hash}).`,
+  sent: 'The hospitals sent a numerical representation of each training document (hidden states) and its label to the study’s server. The text can be recovered from this representation.',
   stayed: 'The patient records remained at the hospitals, and the study office has no copy.',
 };
