@@ -209,7 +209,7 @@ it('exports predictions without passages until the dataset is signed', async () 
   const card = await labelled();
   const heads = async () => {
     const rest = await unlabelledRows(data, dataset, () => atMs);
-    return rest && tableFor(card, { ...restSource(rest, card.task), language: 'en' }).heads;
+    return rest && tableFor({ ...card, maxTokens: 128 }, { ...restSource(rest, card.task), language: 'en' }).heads;
   };
   expect(await heads()).toEqual(['row', 'label', 'p(no)', 'p(yes)', 'note']);
   await signOff(data, { ...declaration, sample: { read: 0, left: [] } }, atMs);

@@ -8,7 +8,7 @@ import { sendsTexts } from '../../src-enclave/report/sends-texts.ts';
 import { officeSource } from '../support/paper-samples.ts';
 
 it.each([false, true])('says that the records remained only if no hidden states are sent (split: %s)', (isSplit) => {
-  const source = officeSource({ recipe: isSplit ? { split: { cut: 2, precision: 'float16' } } : {} });
+  const source = officeSource({ recipe: isSplit ? { split: { cut: 2, format: 'fp16', noise: 0 } } : {} });
   const page = renderHtml(writeManuscript(factsOfOffice(source), {}, 'en'));
   expect(page.includes('The patient records remained at the hospitals')).toBe(!isSplit);
   expect(page.includes('The text can be recovered')).toBe(isSplit);

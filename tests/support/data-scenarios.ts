@@ -19,6 +19,7 @@ import { auditLines, certificate, consent, studyEgress } from './governance-samp
 import { labellingView } from './labelling-sample.ts';
 import { quickStartScenarios } from './quick-start-scenarios.ts';
 import { trainingScenarios } from './training-scenarios.ts';
+import { studyView } from './study-views.ts';
 
 const atPage = (page: string): string => `#/import/import-0123456789ab/${page}`;
 const signed: ImportAnswers = {
@@ -112,6 +113,32 @@ export const dataScenarios: readonly Scenario[] = [
     state: () => withData({ registered: [datasetEntry({ misread })] }),
   },
   { name: 'data-misread', place: '#/data', state: () => withData({ registered: [datasetEntry({ misread })] }) },
+  {
+    name: 'study-data-warnings',
+    place: `#/studies/${studyView().id}`,
+    state: () => {
+      const study = studyView();
+      const warnings = ['labels-swapped', 'test-people-known', 'delta-large'].map((code) => ({ code, atMs: 0 }));
+      return { ...withData({}), studies: [{ ...study, progress: { ...study.progress, warnings } }] };
+    },
+  },
+  {
+    name: 'dataset-cautions',
+    place: '#/data/discharge-letters-2021-24',
+    state: () => {
+      const { card: usual } = datasetEntry();
+      const byFile = { kind: 'file', seed: 0, isByPerson: false, hasOverlap: true } as const;
+      const card = {
+        ...usual,
+        split: byFile,
+        toLabel,
+        signatures: [],
+        importedBy: 'M. Okafor',
+        signByMs: usual.createdAtMs + 90 * 86_400_000,
+      };
+      return withData({ registered: [datasetEntry({ card, permissions: [], uses: [] })] });
+    },
+  },
   { name: 'dataset-missing', place: '#/data/none', state: () => withData({}) },
   { name: 'import-choose', place: '#/import', state: () => withData({}) },
   {

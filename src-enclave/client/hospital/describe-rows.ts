@@ -3,9 +3,14 @@
 import type { HospitalEvent } from '../../protocol/study/hospital-events.ts';
 import { describeHospitalPrivacy } from '../../report/describe-privacy.ts';
 import { isByPerson } from '../../runs/plan/plan-dp-sgd.ts';
-import { fewCasesIn } from '../../runs/plan/run-warnings.ts';
+import { fewCasesIn, type RunWarning } from '../../runs/plan/run-warnings.ts';
 import { effectivePrivacy } from './hospital-site.ts';
 import type { Opened } from './open-study-resources.ts';
+import { leakageWarnings } from '../../runs/plan/test-leakage.ts';
+import { textsByPerson } from '../../training/dp/dp-sgd.ts';
+import { formatCount } from '../../report/format.ts';
+import { deltaFor } from '../../privacy/plan-noise.ts';
+import { remarks } from '../../protocol/words/en/findings.ts';
 
 export function describeRows({ invitation: { terms, validates }, job, model }: Opened): HospitalEvent[] {
   const { train, validation, test, notes } = model;
@@ -15,7 +20,23 @@ export function describeRows({ invitation: { terms, validates }, job, model }: O
   const privacy = validates ? null : effectivePrivacy(terms, job);
   const rows = validates ? `${test.length} for testing` : `${train.length} for training, ${held}`;
   const noise = privacy && describeHospitalPrivacy(privacy, isByPerson(train));
-  return [`Rows: ${rows}.`, ...notes, cases, noise].flatMap((message) =>
+  const lines = [`Rows: ${rows}.`, ...notes, cases, noise].flatMap<HospitalEvent>((message) =>
     message === null ? [] : { kind: 'status', message },
   );
+  // An ε of the hospital's own covers only its own patients.
+  const hospitals = terms.recipe.privacy ? terms.hospitals.length : 1;
+  const warnings = [
+    ...leakageWarnings(model),
+    ...(privacy ? deltaWarnings(privacy.delta, textsByPerson(train).length, hospitals) : []),
+  ];
+  return [...lines, ...warnings.map(({ code, message }) => ({ kind: 'warning', code, message }) as const)];
+}
+
+/** Warns if δ exceeds 1/(10n). The terms fix δ before anybody knows n, and a hospital can only estimate n from its own size. */
+export function deltaWarnings(delta: number, people: number, hospitals: number): readonly RunWarning[] {
+  const all = people * hospitals;
+  if (delta <= 1 / (10 * all)) return [];
+  const size = `${formatCount(all)} patients${hospitals > 1 ? ` (${hospitals} hospitals of this size)` : ''}`;
+  const advice = `It is ${delta} now; --delta ${deltaFor(all).toExponential(0)} suits ${size}.`;
+  return [{ code: 'delta-large', message: `${remarks['delta-large']} ${advice}` }];
 }

@@ -381,6 +381,7 @@ class HospitalRun {
     await this.#folder.append(event, atMs);
     this.#counts.hear(event);
     this.#show(event, atMs);
+    if (event.kind === 'evaluation') for (const warning of this.#result.takeWarnings()) await this.#emit(warning);
   }
 
   #show(event: HospitalEvent, atMs: number): void {

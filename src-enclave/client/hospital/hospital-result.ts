@@ -16,6 +16,7 @@ import { readDecision } from '../../model/adapters/decision-file.ts';
 import { plusWords } from '../../model/heads/word-head.ts';
 import { withoutDetails } from '../../protocol/results/case-figures.ts';
 import { asTrained, type Decision } from '../../protocol/results/decision.ts';
+import type { HospitalEvent } from '../../protocol/study/hospital-events.ts';
 import type { Contender } from '../../protocol/study/counts.ts';
 import { evaluationBatch } from '../../runs/evaluation/evaluated-rows.ts';
 import { savePublishedModel } from '../../runs/folder/run-adapter.ts';
@@ -35,6 +36,8 @@ import { adapterFolderIn, type Opened } from './open-study-resources.ts';
 import { wordColumns } from '../../model/adapters/word-file.ts';
 import { linearForm } from '../../protocol/options/reading.ts';
 import { linearComparison, onFrozenModel } from '../../runs/evaluation/linear-comparison.ts';
+import { swappedLabels } from '../../training/evaluation/swapped-labels.ts';
+import { remarks } from '../../protocol/words/en/findings.ts';
 
 type Surroundings = Parameters<typeof evaluateLocalOnly>[1] & { readonly takeTurn: () => Promise<() => void> };
 
@@ -48,6 +51,7 @@ export class HospitalResult {
   readonly folder: string;
   readonly #opened: Opened;
   readonly #surroundings: Surroundings;
+  readonly #warnings: HospitalEvent[] = [];
 
   constructor(opened: Opened, surroundings: Surroundings) {
     this.#opened = opened;
@@ -100,12 +104,26 @@ export class HospitalResult {
     return { ...published, fineTuning, parameters: flatParameters(model.definition.layout, published.adapter) };
   }
 
+  /** Returns the warnings from the evaluations since the last call. They are for this hospital's user, and are never sent. */
+  takeWarnings(): readonly HospitalEvent[] {
+    return this.#warnings.splice(0);
+  }
+
+  #checkLabels({ probabilities }: Judgement, set: 'validation' | 'test'): void {
+    const { model } = this.#opened;
+    const swapped = swappedLabels(probabilities, model[set], model.labels, model.train);
+    if (swapped.length === 0) return;
+    const message = `${remarks['labels-swapped']} Affected labels in the ${set} set: ${swapped.join(', ')}.`;
+    this.#warnings.push({ kind: 'warning', code: 'labels-swapped', message });
+  }
+
   /** Evaluates a round's published model on this hospital's validation set. */
   async validate(tensors: NamedTensors): Promise<Evaluation> {
     const published = this.#unpack(tensors);
     const { parameters, decision } = published;
-    const { metrics, confusion } = await this.#judgeOf(published)(parameters, this.#opened.model.validation, decision);
-    return { metrics: withoutDetails(metrics), confusion };
+    const judged = await this.#judgeOf(published)(parameters, this.#opened.model.validation, decision);
+    this.#checkLabels(judged, 'validation');
+    return { metrics: withoutDetails(judged.metrics), confusion: judged.confusion };
   }
 
   async save(tensors: NamedTensors): Promise<void> {
@@ -159,6 +177,7 @@ export class HospitalResult {
       this.#isPrivate,
       signal,
     );
+    this.#checkLabels(judgement, 'test');
     const linear = published.linear && (await this.#testLinearStage(published.linear));
     const metrics = { ...evaluation.metrics, ...linearComparison(judgement, linear, published.fineTuning, model) };
     const decided = (by: Decision | null): Tested =>
@@ -222,6 +241,7 @@ export class HospitalResult {
     await whileDoing('saving the adapter', write(), 'join again');
     const saved = { adapter: this.folder, model: invitation.terms.model.name, test: model };
     const judged = await evaluateSavedAdapter(job, saved, this.#surroundings.signal, (decision) => decision);
+    this.#checkLabels(judged, 'test');
     const { metrics, confusion } = judged;
     return { evaluation: { metrics, confusion }, contenders: async () => await Promise.resolve({ model: judged }) };
   }

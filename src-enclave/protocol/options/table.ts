@@ -179,7 +179,7 @@ export const privacyOptions = {
     { otherwise: 'no differential privacy' },
   ),
   delta: real(1e-12, 0.1, 'δ of differential privacy: the probability with which the ε guarantee may fail', {
-    otherwise: '0.00001, or less for large datasets',
+    otherwise: '0.00001, or less in large local runs',
   }),
 };
 

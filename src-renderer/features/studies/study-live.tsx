@@ -19,6 +19,7 @@ import { RoundsCard } from '../study-page/rounds-card.tsx';
 import { RoundsChart } from '../study-page/rounds-chart.tsx';
 import { StatusCard } from '../study-page/status-card.tsx';
 import { HospitalWarnings } from './contributor-notes.tsx';
+import { DataWarnings } from './data-warnings.tsx';
 import { JoiningCard } from './joining-card.tsx';
 import { MembersCard } from './members-card.tsx';
 import { StatesLine } from './states-line.tsx';
@@ -44,6 +45,7 @@ export function StudyLive({ roles, isOnHome = false }: StudyLiveProps): ReactEle
       {study && !isOnHome && awaitsComparison(study) && <MembersCard study={study} />}
       {kept && <Note>{kept}</Note>}
       {study && <HospitalWarnings study={study} />}
+      {study && <DataWarnings warnings={study.progress.warnings} />}
       {study?.state !== 'running' || study.progress.states === null ? null : (
         <StatesLine
           doing={study.progress.phase === 'sending-states' ? 'send' : 'compute'}

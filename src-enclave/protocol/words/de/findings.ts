@@ -129,6 +129,10 @@ export const remarks = {
     'Einige Testzeilen sind Duplikate von Trainingszeilen. Auf neuen Daten kann das Ergebnis schlechter sein.',
   'test-people-known':
     'Einige Patienten kommen im Trainings- und im Testdatensatz vor. Bei neuen Patienten kann das Ergebnis schlechter sein.',
+  'labels-swapped':
+    'Die Labels dieses Krankenhauses sind womöglich vertauscht: Ein gemeinsames Modell widersprach ihnen häufiger, als der Zufall erklärt. Prüfen Sie ihre Kodierung und Zuordnung, und informieren Sie bei einem Fehler die Studienleitung. Auch ein stark abweichendes Patientenkollektiv kann die Ursache sein. Die Prüfung sendet nichts.',
+  'delta-large':
+    'Der Parameter δ, die Wahrscheinlichkeit, dass die Datenschutzgarantie versagt, ist für so viele Patienten groß. Bitten Sie die Studienleitung um Bedingungen mit kleinerem δ.',
   'not-calibrated':
     'Mit Differential Privacy sagt das Modell das wahrscheinlichste Label vorher. Es wird kein Schwellenwert angepasst, weil das Informationen über die zurückgehaltenen Zeilen preisgäbe.',
   'comparisons-skipped':

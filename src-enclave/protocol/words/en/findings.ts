@@ -124,6 +124,10 @@ export const remarks = {
   'test-rows-repeated': 'Some test rows duplicate training rows. Results on new data may be worse.',
   'test-people-known':
     'Some patients have rows in both the training and the test set. Results for new patients may be worse.',
+  'labels-swapped':
+    'This hospital’s labels may be swapped: a shared model contradicted them more often than chance explains. Check how they are coded and mapped, and tell the study office if they are wrong. Very different patients can also cause this. The check sends nothing.',
+  'delta-large':
+    'The privacy parameter δ, the probability that the guarantee fails, is large for this many patients. Ask the study office for terms with a smaller δ.',
   'not-calibrated':
     'With differential privacy, the model predicts the most likely label. No threshold is tuned, because that would leak information about the held-out rows.',
   'comparisons-skipped':
