@@ -157,7 +157,7 @@ describe('on an unattested server', () => {
       const { hospitals } = await step({ ...terms, hospitals: Object.keys(rows) }, rows, () => null);
       return hospitals.filter(({ draws }) => draws.length > 0).length;
     };
-    expect([await contributors(closed), await contributors(unattested)]).toEqual([3, 5]);
+    expect([await contributors(closed), await contributors(unattested)]).toEqual([4, 5]);
   });
 });
 

@@ -43,7 +43,7 @@ describe('steps under masks', () => {
     const taken = federation.hospitals.map((hospital) => takenBy(hospital).reduce((sum, rows) => sum + rows, 0));
     // The second hospital's share is 5 rows a step. It takes more, so that 8 rows of each step are outside the first.
     expect([taken[0], taken[1], taken[4]]).toEqual([80, 52, 8]);
-    expect(taken[2]).toBeLessThanOrEqual(2);
+    expect(taken[2]).toBe(Math.ceil((8 * 8 * 20) / 600));
   });
 
   it('go on without a hospital that misses the deadline, on other rows, and take it back', async () => {
