@@ -29,6 +29,13 @@ describe('records', () => {
     expect(Buffer.from(reader.open(writer.seal(payload))).equals(payload)).toBe(true);
   });
 
+  it('hide their payload from anybody without the key', () => {
+    const payload = Buffer.from('Ottilie Quernheim has a thrombosis.');
+    const record = pair().writer.seal(payload);
+    expect(Buffer.from(record).includes('Quernheim')).toBe(false);
+    expect(() => new RecordReader('server', randomBytes(32)).open(record)).toThrow(ChannelError);
+  });
+
   it('that are replayed, left out, reflected or of another epoch are refused', () => {
     const text = Buffer.from('x');
     const { writer } = pair();

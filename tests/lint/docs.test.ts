@@ -113,3 +113,14 @@ it('finds broken links, anchors, file names and references', () => {
   const comment = '// See docs/gone.md, docs/cli.md#gone, api.md#gone and docs/cli.md#cloister-train.';
   expect(brokenReferences(comment)).toEqual(['docs/gone.md', 'docs/cli.md#gone', 'docs/api.md#gone']);
 });
+
+it('every “cannot” on the data protection page names a test that exists', () => {
+  const page = textOf('docs/data-protection.md').replaceAll(/\s+/g, ' ');
+  const tests = [...page.matchAll(/- (T\d+): `([^`]+)`, “([^”]+)”/g)];
+  expect(tests.filter(([, , file = '', title = '']) => !textOf(file).includes(title)).map(([, id]) => id)).toEqual([]);
+  const cited = page
+    .split(/\bcannot\b/)
+    .slice(1)
+    .map((claim) => /^[^.|]*?\((T\d+)\)/.exec(claim)?.[1] ?? claim.slice(0, 60));
+  expect(cited).toEqual(tests.map(([, id]) => id));
+});
