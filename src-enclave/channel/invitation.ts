@@ -88,13 +88,13 @@ export function makeInvitation(
     schema: 1,
     ...given,
     ...role,
-    ...(terms.ownKeys && { membership: membershipOf(office, hospital) }),
     ...(terms.counts && { peersSecret: peersSecretOf(office, terms.id) }),
     issuedAt,
     nonce,
     enrolmentSecret,
     ...(isSecure(terms.aggregation) && !terms.steps && { peersSecret: peersSecretOf(office, terms.id) }),
-    ...((terms.unattested ??
+    ...((terms.ownKeys ??
+      terms.unattested ??
       terms.flower?.officeKey ??
       terms.linear ??
       (terms.steps && (isSecure(terms.aggregation) || terms.steps.linear))) && {

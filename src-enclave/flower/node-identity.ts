@@ -8,7 +8,7 @@ import { isSignedByMember, signAsMember } from '../channel/membership.ts';
 import { nameInStudySchema } from '../protocol/study/count-terms.ts';
 import type { Membership } from '../protocol/wire/masked-steps.ts';
 import { base64Of } from '../protocol/wire/secure-sum.ts';
-import { encodeTensorFrame, FrameError, readFrameHeader } from '../protocol/wire/tensor-frame.ts';
+import { encodeTensorFrame, readFrameHeader } from '../protocol/wire/tensor-frame.ts';
 
 export const challengeSchema = z.string().regex(/^[0-9a-f]{64}$/);
 
@@ -47,10 +47,5 @@ export const encodeIdentityFrame = (message: IdentityFrame): Uint8Array => encod
 
 /** Returns undefined for any other frame, and for a malformed one. */
 export function decodeIdentityFrame(frame: Uint8Array): IdentityFrame | undefined {
-  try {
-    return identityFrameSchema.safeParse(readFrameHeader(frame).message).data;
-  } catch (error) {
-    if (error instanceof FrameError) return undefined;
-    throw error;
-  }
+  return identityFrameSchema.safeParse(readFrameHeader(frame)?.message).data;
 }

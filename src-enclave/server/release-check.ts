@@ -5,15 +5,10 @@
 import type { StudyTerms } from '../protocol/study/study.ts';
 import { isSecure } from '../protocol/wire/aggregation-rule.ts';
 import { encodeFrame, federationMessageSchema } from '../protocol/wire/federation-messages.ts';
-import { FrameError, readFrameHeader } from '../protocol/wire/tensor-frame.ts';
+import { readFrameHeader } from '../protocol/wire/tensor-frame.ts';
 
 function isJoin(frame: Uint8Array): boolean {
-  try {
-    return federationMessageSchema.safeParse(readFrameHeader(frame).message).data?.kind === 'join';
-  } catch (error) {
-    if (error instanceof FrameError) return false;
-    throw error;
-  }
+  return federationMessageSchema.safeParse(readFrameHeader(frame)?.message).data?.kind === 'join';
 }
 
 /**

@@ -20,7 +20,7 @@ const addressing = new Set('kind participant planHash round step attempt sum top
 /** Returns the kind of a message with the names of its other fields. A loss of 0 stands for none. */
 function outline(frame: Uint8Array): string {
   if (areSealedRecords(frame)) return 'sealed-part';
-  const { message, hasTensors } = readFrameHeader(countFrameBody(frame) ?? frame);
+  const { message, hasTensors } = expectDefined(readFrameHeader(countFrameBody(frame) ?? frame), 'frame');
   const fields = z.looseObject({ kind: z.string(), topic: z.string().optional() }).parse(message);
   const names = Object.keys(fields).filter((name) => !addressing.has(name) && fields[name] !== 0);
   const kind = fields.topic === undefined ? fields.kind : `${fields.topic}/${fields.kind}`;

@@ -13,7 +13,7 @@ import {
   type CutText,
   type SplitMessage,
 } from '../../protocol/wire/split-messages.ts';
-import { FrameError, readFrameHeader } from '../../protocol/wire/tensor-frame.ts';
+import { readFrameHeader } from '../../protocol/wire/tensor-frame.ts';
 import { openRecords } from '../../storage/sealed-records.ts';
 import { partAboutSchema } from '../../training/activations/cut-parts.ts';
 
@@ -165,17 +165,7 @@ const counts: Declarations<CountMessage> = {
   model: 'from the server',
 };
 
-type Header = ReturnType<typeof readFrameHeader>;
 type Protocol<Message> = { readonly safeParse: (message: unknown) => { readonly data?: Message } };
-
-function headerOf(frame: Uint8Array): Header | null {
-  try {
-    return readFrameHeader(frame);
-  } catch (error) {
-    if (error instanceof FrameError) return null;
-    throw error;
-  }
-}
 
 function declaredIn<Message extends { readonly kind: string }>(
   declarations: Declarations<Message>,
@@ -183,7 +173,7 @@ function declaredIn<Message extends { readonly kind: string }>(
   frame: Uint8Array,
   context: FrameContext,
 ): readonly Content[] | null {
-  const header = headerOf(frame);
+  const header = readFrameHeader(frame);
   const message = schema.safeParse(header?.message).data;
   if (header === null || message === undefined) return null;
   // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- The message's kind selects the fields of its own type.
@@ -221,7 +211,7 @@ export async function contentsOfPart(part: Uint8Array, key: Uint8Array | null): 
 
 /** Returns the key in an offer of hidden states, or null if the frame holds something else. */
 export function offeredKeyIn(frame: Uint8Array): Uint8Array | null {
-  const message = splitMessageSchema.safeParse(headerOf(frame)?.message).data;
+  const message = splitMessageSchema.safeParse(readFrameHeader(frame)?.message).data;
   return message?.kind === 'offer' ? Buffer.from(message.key, 'base64') : null;
 }
 
@@ -235,7 +225,7 @@ export function contentsOf(frame: Uint8Array, context: FrameContext): readonly C
 
 /** Returns the question in a frame from the server, or null if the frame holds something else. */
 export function questionIn(frame: Uint8Array): Question | null {
-  const message = federationMessageSchema.safeParse(headerOf(frame)?.message).data;
+  const message = federationMessageSchema.safeParse(readFrameHeader(frame)?.message).data;
   return message?.kind === 'announce' || message?.kind === 'step' || message?.kind === 'linear-question'
     ? message
     : null;
@@ -246,7 +236,7 @@ export type Reply = { readonly kind: Question['kind']; readonly attempt?: number
 
 /** Returns null if the frame does not respond to a question. */
 export function replyIn(frame: Uint8Array): Reply | null {
-  const header = headerOf(frame);
+  const header = readFrameHeader(frame);
   const message = federationMessageSchema.safeParse(header?.message).data;
   if (message?.kind === 'sum-answer' && header?.hasTensors) return { kind: 'announce', attempt: message.attempt };
   if (message?.kind === 'contribute') return { kind: 'announce' };

@@ -4,7 +4,7 @@
 import { z } from 'zod';
 import { nameInStudySchema } from '../study/count-terms.ts';
 import { base64Of } from './secure-sum.ts';
-import { FrameError, readFrameHeader } from './tensor-frame.ts';
+import { readFrameHeader } from './tensor-frame.ts';
 
 const key = base64Of(32);
 /** A random id of the connection. Flower can deliver a message that was meant for an earlier one. */
@@ -50,11 +50,6 @@ export type KeyMessage = z.infer<typeof keyMessageSchema>;
 
 /** Returns the message of the key exchange in a frame, or null if the frame holds something else. */
 export function keyMessageIn(frame: Uint8Array): KeyMessage | null {
-  try {
-    const { message, hasTensors } = readFrameHeader(frame);
-    return hasTensors ? null : (keyMessageSchema.safeParse(message).data ?? null);
-  } catch (error) {
-    if (error instanceof FrameError) return null;
-    throw error;
-  }
+  const header = readFrameHeader(frame);
+  return header === null || header.hasTensors ? null : (keyMessageSchema.safeParse(header.message).data ?? null);
 }

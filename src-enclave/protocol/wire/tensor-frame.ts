@@ -140,10 +140,15 @@ function splitFrame(bytes: Uint8Array): Header & { readonly payload: Uint8Array 
   return { ...header, payload: bytes.subarray(payloadStart) };
 }
 
-/** Reads a frame's message without copying its values. Throws FrameError and nothing else. */
-export function readFrameHeader(bytes: Uint8Array): { readonly message: unknown; readonly hasTensors: boolean } {
-  const { message, tensors } = splitFrame(bytes);
-  return { message, hasTensors: tensors !== null };
+/** Reads a frame's message without copying its values. Returns null if the bytes are not a valid frame. */
+export function readFrameHeader(bytes: Uint8Array): { readonly message: unknown; readonly hasTensors: boolean } | null {
+  try {
+    const { message, tensors } = splitFrame(bytes);
+    return { message, hasTensors: tensors !== null };
+  } catch (error) {
+    if (error instanceof FrameError) return null;
+    throw error;
+  }
 }
 
 /** Decodes a frame into new arrays, which may contain NaN and infinities. Throws FrameError and nothing else. */

@@ -3,6 +3,7 @@
 
 import { groupBy } from '../../base/group-by.ts';
 import type { EncodedText } from '../batching/encode.ts';
+import { countLabels } from '../collapse-detection.ts';
 import { binaryAuroc } from './metrics.ts';
 import { z95 } from '../../protocol/results/confidence-intervals.ts';
 import { sumBy } from '../../base/sums.ts';
@@ -65,13 +66,7 @@ export function swappedLabels(
     rows.flatMap(({ target, of }) =>
       target.kind === 'labels' ? { score: of(label), isPositive: target.labels.includes(label) } : [],
     );
-  const counts = labels.map((_, label) =>
-    sumBy(train, ({ target }) =>
-      Number(
-        target.kind === 'class' ? target.label === label : target.kind === 'labels' && target.labels.includes(label),
-      ),
-    ),
-  );
+  const counts = countLabels(train, labels.length);
   const count = (label: number): number => counts[label] ?? 0;
   const kind = texts[0]?.target.kind;
   if (kind === 'labels')
