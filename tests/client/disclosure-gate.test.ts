@@ -6,6 +6,7 @@ import { Failure } from '../../src-enclave/base/failure.ts';
 import { vectorOf } from '../../src-enclave/base/named-tensors.ts';
 import { memoryTransport } from '../../src-enclave/channel/transport.ts';
 import { DisclosureGate, type GateOptions } from '../../src-enclave/client/hospital/disclosure-gate.ts';
+import { StudySchedule } from '../../src-enclave/client/hospital/study-schedule.ts';
 import { clear } from '../../src-enclave/client/hospital/message-contents.ts';
 import { noJournal, openResponseJournal } from '../../src-enclave/client/hospital/response-journal.ts';
 import type { StudyTerms } from '../../src-enclave/protocol/study/study.ts';
@@ -198,6 +199,30 @@ describe('the schedule', () => {
     };
     await expect(respondToAll()).rejects.toThrow(reason);
     expect(sentFrames()).toBe(requests.length - 1);
+  });
+
+  it('keeps the batch size across the evaluation between two rounds', async () => {
+    const asked = {
+      kind: 'gradient',
+      stage: 'training',
+      round: 1,
+      index: 0,
+      request: hash,
+      contributors: hash,
+      batch: 16,
+    } as const;
+    const evaluated = {
+      kind: 'validation-metrics',
+      stage: 'evaluation',
+      round: 1,
+      index: 0,
+      request: hash,
+      contributors: hash,
+    } as const;
+    const schedule = new StudySchedule({ ...sampleTerms(), ...inSums }, { ...noJournal, earlier: [asked, evaluated] });
+    await expect(schedule.admit({ ...asked, round: 2, batch: 4 }, new Map())).rejects.toThrow('changed the batch size');
+    await schedule.admit({ ...asked, round: 2 }, new Map());
+    expect(schedule.counts.get('gradient')).toBe(2);
   });
 
   it('limits the gradients by the row counts that the hospitals authenticated, and logs their number', async () => {

@@ -34,6 +34,7 @@ export class StudySchedule {
   readonly #byKind = new Map<DisclosureKind, number>();
   #last: StudyResponse | undefined;
   #linearStage: StudyResponse['linearStage'];
+  #batch: StudyResponse['batch'];
   #rollbacks = 0;
   #studyRows = 0;
   /** An honest server goes back only after a restart, which ends the connection. */
@@ -118,7 +119,7 @@ export class StudySchedule {
 
   #orderProblems({ isRollback, batch }: StudyResponse): readonly (string | false)[] {
     const { rollbacks } = this.#limits;
-    if (!isRollback) return [batch !== undefined && batch !== (this.#last?.batch ?? batch) && 'changed the batch size'];
+    if (!isRollback) return [batch !== undefined && batch !== (this.#batch ?? batch) && 'changed the batch size'];
     return [
       !this.#isNewConnection && 'sent a new request for a step or stage that was already over',
       this.#rollbacks >= rollbacks && `went back to an earlier step more than ${rollbacks} times`,
@@ -147,6 +148,8 @@ export class StudySchedule {
     this.#byStage.set(stage, (this.#byStage.get(stage) ?? 0) + 1);
     this.#byKind.set(kind, (this.#byKind.get(kind) ?? 0) + 1);
     this.#last = response;
+    // A server that goes back may plan its steps again.
+    this.#batch = response.batch ?? (response.isRollback ? undefined : this.#batch);
     this.#linearStage ??= response.linearStage;
     this.#studyRows = response.studyRows ?? this.#studyRows;
     if (response.isRollback) this.#rollbacks++;
