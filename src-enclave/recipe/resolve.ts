@@ -21,6 +21,7 @@ import { trainingRecipe } from '../training/recipe.ts';
 import type { DataFacts, FederationOptions, ModelFacts, RecipeOptions } from './facts.ts';
 import { askedFrozenLayers, statedSettings, type Recipe } from './recipe.ts';
 import { isTuningChosen, steppingOf } from './schedule.ts';
+import { hasChoices } from '../training/fields/cues.ts';
 import { maxExtractorBytes } from '../training/fields/fit-extractor.ts';
 import type { Form } from '../protocol/tasks/fields/form.ts';
 import { linearForm } from '../protocol/options/reading.ts';
@@ -71,7 +72,13 @@ export function resolveRecipe(options: RecipeOptions, model: ModelFacts, data: D
 
 /** The linear extractor is fitted in the linear stage, and no training steps follow or replace it. */
 function extractorOnly(recipe: Recipe, form: Form, federation: FederationOptions | null): Recipe {
-  const linear = { words: true, revision, isFinal: true, maxBytes: maxExtractorBytes(form) } as const;
+  const linear = {
+    words: true,
+    revision,
+    ...(hasChoices(form) && { countsCues: true as const }),
+    isFinal: true,
+    maxBytes: maxExtractorBytes(form),
+  } as const;
   const steps = { head: null, linear, fitted: [], isLengthOpen: false };
   return {
     ...recipe,

@@ -3,7 +3,7 @@
 import type { ResponseLimits } from '../protocol/study/response-limits.ts';
 import type { StudyTerms } from '../protocol/study/study.ts';
 import { specOf } from '../protocol/tasks/index.ts';
-import { linearStageIn } from '../protocol/wire/linear-sums.ts';
+import { linearStageIn, type LinearTerms } from '../protocol/wire/linear-sums.ts';
 import { maxExtractorSums } from '../training/fields/fit-extractor.ts';
 import { maxBlendSums } from '../training/linear/fit-blend.ts';
 import { settings } from '../training/linear/fit-parts.ts';
@@ -50,10 +50,10 @@ function gradientLimits(terms: StudyTerms): Pick<ResponseLimits, 'gradients' | '
 }
 
 /** Returns the sums of one fit: the counts, the vocabulary, three counts by label, the gradients, the blend and its histogram. */
-function sumsOfFit({ recipe: { form, labels } }: StudyTerms, hasWords: boolean): number {
-  if (form !== undefined) return maxExtractorSums(form);
+function sumsOfFit({ recipe: { form, labels } }: StudyTerms, linear: LinearTerms): number {
+  if (form !== undefined) return maxExtractorSums(form, linear);
   const gradients = Math.max(...Object.values(settings).map(({ maxEvaluations }) => maxEvaluations));
-  return 1 + (hasWords ? maxVocabularySums(labels.length) + 3 : 0) + gradients + maxBlendSums + 1;
+  return 1 + (linear.words ? maxVocabularySums(labels.length) + 3 : 0) + gradients + maxBlendSums + 1;
 }
 
 /** Model selection takes the losses of two earlier models, three blends and a histogram (training/linear/choose-model.ts). */
@@ -67,7 +67,7 @@ export function responseLimitsOf(terms: StudyTerms): ResponseLimits {
   return {
     ...gradientLimits(terms),
     // A restarted server fits again from the beginning. Its requests can differ once, for example if the hospitals have begun to take turns.
-    linearSums: linear ? 2 * sumsOfFit(terms, linear.words) : 0,
+    linearSums: linear ? 2 * sumsOfFit(terms, linear) : 0,
     validationSums: linear && !linear.isFinal ? 2 * sumsOfChoice : 0,
     repeats: 3 + 2 * dispensable,
     rollbacks: 10,

@@ -18,6 +18,7 @@ export function linearPlanOf(recipe: Recipe, initial: NamedTensors): LinearPlan 
     headTensors: linear.headTensors ?? recipe.federation?.steps?.head?.tensors ?? [],
     form: recipe.form,
     revision: linear.revision,
+    countsCues: linear.countsCues,
   };
   return { ...linear, task, initial };
 }

@@ -140,34 +140,26 @@ describe('neither a released model nor its difference from its replacement lists
   );
 });
 
-it.each([
-  // This is a stated limit: only her letter lacks the word that explains its value, so one version already weights her other words.
-  [
-    'a linear extractor',
-    'fields',
-    'train',
-    /word_head.* weight/,
-    ['word_head.safetensors weight'],
-    'a text that is unlike the others',
-  ],
-  [
-    'trained embeddings',
-    'spans',
-    `${tuned} --batch 64 --warmup 0 --dropout 0 --rank 24 --targets embeddings`,
-    /lora_embedding_A/,
-    [],
-    'show which tokens occur',
-  ],
-] as const)(
-  'a second version of %s would list her words, and does not leave',
-  async (_, task, command, tensor, inFirst, limit) => {
-    const site = await hospital(task, 'north');
+it('a second version of trained embeddings would list her words, and does not leave', async () => {
+  const site = await hospital('spans', 'north');
+  await site.run(`${tuned} --batch 64 --warmup 0 --dropout 0 --rank 24 --targets embeddings`, 'run');
+  await site.share('run', 'before');
+  expect(site.listsHer('before')).toEqual([]);
+  expect(site.read('before/README.md')).toContain('show which tokens occur');
+  await site.withdrawAndRetrain();
+  expect(site.listsHer('before', 'run-WC-0001/adapter').join()).toMatch(/lora_embedding_A/);
+  await expect(site.share('run-WC-0001', 'after')).rejects.toMatchObject(refused);
+  expect(existsSync(site.at('after'))).toBe(false);
+});
+
+it.each(['train', 'simulate --hospitals 2 --no-local'])(
+  'the extractor of %s does not list the only letter without a cue, and its second version does not leave',
+  async (command) => {
+    const site = await hospital('fields', 'north');
     await site.run(command, 'run');
     await site.share('run', 'before');
-    expect(site.listsHer('before')).toEqual(inFirst);
-    expect(site.read('before/README.md')).toContain(limit);
+    expect(site.listsHer('before')).toEqual([]);
     await site.withdrawAndRetrain();
-    expect(site.listsHer('before', 'run-WC-0001/adapter').join()).toMatch(tensor);
     await expect(site.share('run-WC-0001', 'after')).rejects.toMatchObject(refused);
     expect(existsSync(site.at('after'))).toBe(false);
   },

@@ -22,6 +22,7 @@ const queryOrder: Readonly<Record<LinearQuery['kind'], number>> = {
   ratios: 4,
   gradient: 5,
   fields: 5,
+  cues: 5,
   blend: 6,
   histogram: 7,
 };

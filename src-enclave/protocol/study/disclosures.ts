@@ -291,9 +291,14 @@ const table: Readonly<Record<DisclosureKind, (study: Study) => Entry | false>> =
     linearStageIn(study.terms)?.words === true &&
     linearSum(
       study,
-      sentence(study.terms.recipe.form ? 'forms.terms.wordSums' : 'disclosures.wordSums', {
-        size: linearStageIn(study.terms)?.maxBytes,
-      }),
+      sentence(
+        study.terms.recipe.form
+          ? `forms.terms.${linearStageIn(study.terms)?.countsCues ? 'wordSumsAndCues' : 'wordSums'}`
+          : 'disclosures.wordSums',
+        {
+          size: linearStageIn(study.terms)?.maxBytes,
+        },
+      ),
       sentence(
         study.terms.recipe.form
           ? 'forms.terms.wordSumsReveal'

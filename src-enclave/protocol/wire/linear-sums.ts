@@ -51,6 +51,8 @@ export const linearQuerySchema = z.discriminatedUnion('kind', [
   }),
   /** Sums the loss and gradient of the linear extractor for each field of a form. */
   z.strictObject({ kind: z.literal('fields') }),
+  /** Counts, for each feature and field, the people whose value rests on that feature (training/fields/cues.ts). */
+  z.strictObject({ kind: z.literal('cues') }),
   /** Sums the loss of blends of held-out logits, and its gradient with respect to the blend coefficients. */
   z.strictObject({ kind: z.literal('blend'), positive, scoredBy }),
   /** Sums the histograms of the blended logits for each label. */
@@ -58,9 +60,11 @@ export const linearQuerySchema = z.discriminatedUnion('kind', [
 ]);
 export type LinearQuery = z.infer<typeof linearQuerySchema>;
 
+export const isOfExtractor = ({ kind }: LinearQuery): boolean => kind === 'fields' || kind === 'cues';
+
 export function isAboutWords(query: LinearQuery): boolean {
   const parts = 'parts' in query ? query.parts : 'scoredBy' in query ? query.scoredBy : null;
-  return 'kinds' in query || query.kind === 'fields' || (parts ?? []).some((part) => part !== 'head');
+  return 'kinds' in query || isOfExtractor(query) || (parts ?? []).some((part) => part !== 'head');
 }
 
 /** The settings of the linear stage in a study's terms or a run's plan. */
@@ -74,6 +78,8 @@ export const linearTermsSchema = z.strictObject({
   headTensors: z.array(z.string().max(400)).min(1).max(2).optional(),
   /** For training in rounds: the largest factor by which the server extends the adapter's mean update (aggregation/server-rate.ts). */
   maxServerRate: z.number().min(1).max(2).optional(),
+  /** True if the linear extractor takes the sum `cues`. */
+  countsCues: z.literal(true).optional(),
   /** True if the linear model is the final result, and no training steps follow. */
   isFinal: z.literal(true).optional(),
   /** The maximum size of a query or a reply. */

@@ -23,7 +23,12 @@ export type Candidate = {
 };
 
 /** Candidates share groups of features, because the phrases of a letter overlap. */
-export type Candidates = { readonly groups: readonly (readonly number[])[]; readonly all: readonly Candidate[] };
+export type Candidates = {
+  readonly groups: readonly (readonly number[])[];
+  readonly all: readonly Candidate[];
+  /** For a category or a yes/no field: from this group on, each group stands for a word of the letter. */
+  readonly firstWord?: number | undefined;
+};
 
 /** A repeated feature has a smaller penalty, so the model relies on it first when there are few letters. */
 const thrice = (one: number): readonly number[] => [one, one, one];
@@ -252,7 +257,7 @@ function ofChoices(field: Field, choices: readonly (string | boolean)[], letter:
     ...choices.map((value, column): Candidate => ({ value, quote: null, doubt: null, groups: [0], column })),
     ...ofSpellings(field, letter, groups),
   ];
-  const met = new Set<string>();
+  const [met, firstWord] = [new Set<string>(), groups.length];
   for (const [at, token] of tokens.entries()) {
     if (token.word === '' || !token.isWord) continue;
     const negation = isNegated(tokens, at) ? 'negated' : 'affirmed';
@@ -273,7 +278,7 @@ function ofChoices(field: Field, choices: readonly (string | boolean)[], letter:
     for (const [column, value] of choices.entries())
       all.push({ value, quote, doubt: null, groups: [groups.length - 1], column });
   }
-  return { groups, all };
+  return { groups, all, firstWord };
 }
 
 export function candidatesOf(field: Field, letter: Letter): Candidates {
@@ -293,7 +298,7 @@ export function candidatesOf(field: Field, letter: Letter): Candidates {
 }
 
 /** The features that say only how a candidate relates to the form: to the field's name, its unit or its options. */
-const formFeatures: ReadonlySet<number> = new Set([
+export const formFeatures: ReadonlySet<number> = new Set([
   ...['named', 'named head', 'aligned', 'opens named', 'closes named'].map((role) => feature(role)),
   ...['silent', 'option negated', 'option named'].map((role) => feature(role)),
   ...['clause', 'next', 'partly', 'sentence', 'nowhere'].map((where) => feature('named where', where)),

@@ -15,8 +15,16 @@ import { wordColumns } from '../../model/adapters/word-file.ts';
 /** Lists of integers, stored end to end. List `n` is `items[ends[n - 1]]` up to `items[ends[n]]`. */
 type Lists = { readonly items: Int32Array; readonly ends: Int32Array };
 
+/** Returns list `at`, which is empty beyond the last one. */
+export const listAt = ({ items, ends }: Lists, at: number): readonly number[] => [
+  ...items.subarray(ends[at - 1] ?? 0, ends[at] ?? 0),
+];
+
 /** Candidates in compact form, with each feature replaced by its place in a vocabulary. */
-export type Scorable = { readonly groups: Lists; readonly candidates: Lists; readonly columns: Uint8Array };
+type Scorable = { readonly groups: Lists; readonly candidates: Lists; readonly columns: Uint8Array };
+
+/** A field of a training row. `right` has the places of the candidates with its value. */
+export type TrainingField = Scorable & Pick<Candidates, 'firstWord'> & { readonly right: readonly number[] };
 
 /** One field's weights: `columns` columns from `first` on, in a matrix [terms + 1, width] whose last row holds the biases. */
 export type FieldWeights = {

@@ -6,7 +6,15 @@ import type { Form } from '../../protocol/tasks/fields/form.ts';
 import type { TextRange } from '../../protocol/tasks/spans/words.ts';
 import { toWide } from '../linear/sums.ts';
 import { candidatesOf, withoutWords } from './candidates.ts';
-import { lossOf, placesOfValue, probabilitiesOf, scorable, type FieldWeights, type Scorable } from './extractor.ts';
+import { onlyCues } from './cues.ts';
+import {
+  lossOf,
+  placesOfValue,
+  probabilitiesOf,
+  scorable,
+  type FieldWeights,
+  type TrainingField,
+} from './extractor.ts';
 import { Letter } from './letter.ts';
 import type { FilledForm } from '../batching/encode.ts';
 import { tallyPlaces } from './rare-values.ts';
@@ -20,20 +28,29 @@ export function featuresIn({ fields }: Form, text: string, hidden: readonly Text
   return [...features];
 }
 
-export type TrainingField = Scorable & { readonly right: readonly number[] };
+type SmallCounts = {
+  /** Is 1 for each value of the tally (./rare-values.ts) that too few people have. */
+  readonly rare: Float32Array | null;
+  /** A matrix [terms, fields] that is 1 for each cue (./cues.ts). */
+  readonly cues: Float32Array | null;
+};
 
-/** @param rare Is 1 for each value of the tally (./rare-values.ts) that too few people have. */
 export function trainingFields(
   form: Form,
   { text, values }: FilledForm,
   terms: Float32Array,
-  rare: Float32Array | null,
+  { rare, cues }: SmallCounts,
 ): readonly TrainingField[] {
   const [letter, places] = [new Letter(text), tallyPlaces(form, values)];
   return form.fields.map((field, at) => {
     const offered = candidatesOf(field, letter);
-    const candidates = rare?.[places[at] ?? -1] === 1 ? withoutWords(offered) : offered;
-    return { ...scorable(candidates, terms), right: placesOfValue(field, candidates, values[at] ?? null) };
+    const common = cues ? onlyCues(offered, terms, (term) => cues[term * form.fields.length + at] === 1) : offered;
+    const candidates = rare?.[places[at] ?? -1] === 1 ? withoutWords(offered) : common;
+    return {
+      ...scorable(candidates, terms),
+      firstWord: candidates.firstWord,
+      right: placesOfValue(field, candidates, values[at] ?? null),
+    };
   });
 }
 

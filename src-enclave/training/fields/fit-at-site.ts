@@ -7,6 +7,7 @@ import { recipeRevision as revision } from '../../protocol/wire/linear-sums.ts';
 import type { EncodedText } from '../batching/encode.ts';
 import { evenlySpread } from '../evaluation/evaluation.ts';
 import { LinearSite, type ProgressOptions } from '../linear/site.ts';
+import { hasChoices } from './cues.ts';
 import { fitExtractor } from './fit-extractor.ts';
 
 const maxCandidateBytes = 1e9;
@@ -31,5 +32,5 @@ export async function fitAtSite(
     isMultiLabel: true,
     train: rowsForExtractor(form, texts),
   });
-  return (await site.run(fitExtractor(form, { revision }), progress)).words;
+  return (await site.run(fitExtractor(form, { revision, countsCues: hasChoices(form) }), progress)).words;
 }

@@ -2,7 +2,7 @@
 // get the same model from the same rows. A feature is used only if it occurs in the letters of enough people, outside of identifiers.
 
 import { expectDefined } from '../../base/expect.ts';
-import { vectorOf } from '../../base/named-tensors.ts';
+import { vectorOf, type NamedTensor } from '../../base/named-tensors.ts';
 import type { WordHead } from '../../model/heads/word-head.ts';
 import type { Form } from '../../protocol/tasks/fields/form.ts';
 import { isSmallCount } from '../../protocol/study/count-terms.ts';
@@ -11,11 +11,12 @@ import type { RowCounts } from '../linear/fit-parts.ts';
 import { fitVocabularies, maxSumBytes, maxTerms, maxVocabularySums } from '../linear/fit-vocabulary.ts';
 import { inLockstep, minimise, type Evaluation, type Position } from '../linear/lbfgs.ts';
 import { sum, wideUnits, type Fit } from '../linear/sums.ts';
+import { hasChoices } from './cues.ts';
 import { weightsByField, widthOf, type FieldWeights } from './extractor.ts';
 import { tallyLength } from './rare-values.ts';
 
 /** `penalty` multiplies half the squared norm of the weights, and is added to a loss that is summed over rows. */
-const settings = { penalty: 0.3, maxEvaluations: 40 };
+const settings = { penalty: 0.3, maxEvaluations: 40, evaluationsForCues: 15 };
 /** The score of "not stated" is this multiple of its parameter, which weakens its penalty. */
 const biasScale = 3;
 
@@ -25,12 +26,19 @@ const vocabularyOutputs = (form: Form): number => Math.ceil(widthOf(form) / 4);
 /** Returns an upper bound in bytes for a site's contribution to any sum of the fit, and for the model that it publishes. */
 export function maxExtractorBytes(form: Form): number {
   const terms = maxTerms('words', vocabularyOutputs(form));
-  const ofWeights = Float32Array.BYTES_PER_ELEMENT * (terms + 4) * (widthOf(form) + 2);
+  const ofWeights =
+    Float32Array.BYTES_PER_ELEMENT * (terms + 4) * (widthOf(form) + 2 + (hasChoices(form) ? form.fields.length : 0));
   return Math.max(ofWeights, maxSumBytes({ outputs: vocabularyOutputs(form), width: 0, words: true }));
 }
 
-export const maxExtractorSums = (form: Form): number =>
-  1 + maxVocabularySums(vocabularyOutputs(form)) + settings.maxEvaluations;
+/** Earlier studies lack these terms, and also learn words from rare values and from letters without a cue. */
+export type ExtractorTerms = Revised & { readonly countsCues?: boolean | undefined };
+
+export const maxExtractorSums = (form: Form, { countsCues }: ExtractorTerms): number =>
+  1 +
+  maxVocabularySums(vocabularyOutputs(form)) +
+  settings.maxEvaluations +
+  (countsCues ? settings.evaluationsForCues + 1 : 0);
 
 /** Returns the place in the matrix of each of a field's parameters. The last one is its bias. */
 function placesOf({ matrix: { length }, width, first, columns }: FieldWeights): Int32Array {
@@ -44,8 +52,7 @@ export type FittedExtractor = {
   /** The mean loss of a training row, at the last point that was tried. */ readonly loss: number;
 };
 
-/** A study whose terms have no revision does not count the people with each value, and learns words from rare values too. */
-export function* fitExtractor(form: Form, { revision }: Revised): Fit<FittedExtractor> {
+export function* fitExtractor(form: Form, { revision, countsCues }: ExtractorTerms): Fit<FittedExtractor> {
   const { length: fields } = form.fields;
   const { wide: totals } = yield* sum({ kind: 'counts' }, [], {
     wide: 5 + fields + (revision ? tallyLength(form) : 0),
@@ -75,19 +82,17 @@ export function* fitExtractor(form: Form, { revision }: Revised): Fit<FittedExtr
   const units = vectorOf(Float32Array.of(2 ** 26 / counts.rows));
 
   let loss = 0;
+  const smallCounts: (readonly [string, NamedTensor])[] = revision ? [['fields/rare', rare]] : [];
+  const tensorsAt = (points: readonly Float64Array[]): readonly (readonly [string, NamedTensor])[] => [
+    ...tensors,
+    ['fields/weights', { shape, values: matrixOf(points) }],
+    ['fields/units', units],
+    ...smallCounts,
+  ];
 
   function* evaluate(positions: readonly Position[]): Fit<readonly Evaluation[]> {
-    const weights = { shape, values: matrixOf(positions.map(({ point }) => point)) };
-    const { wide, narrow } = yield* sum(
-      { kind: 'fields' },
-      [
-        ...tensors,
-        ['fields/weights', weights],
-        ['fields/units', units],
-        ...(revision ? [['fields/rare', rare] as const] : []),
-      ],
-      { wide: fields, narrow: size },
-    );
+    const given = tensorsAt(positions.map(({ point }) => point));
+    const { wide, narrow } = yield* sum({ kind: 'fields' }, given, { wide: fields, narrow: size });
     loss = wide.reduce((total, one) => total + one, 0) / wideUnits / counts.rows;
     return positions.map(({ point }, field) => {
       let squares = 0;
@@ -100,8 +105,18 @@ export function* fitExtractor(form: Form, { revision }: Revised): Fit<FittedExtr
     });
   }
 
-  const searches = places.map(({ length }) => minimise(new Float64Array(length), settings.maxEvaluations));
-  const matrix = matrixOf(yield* inLockstep(searches, evaluate));
+  const fit = (evaluations: number): Fit<readonly Float64Array[]> =>
+    inLockstep(
+      places.map(({ length }) => minimise(new Float64Array(length), evaluations)),
+      evaluate,
+    );
+  if (countsCues) {
+    const first = tensorsAt(yield* fit(settings.evaluationsForCues));
+    const { narrow } = yield* sum({ kind: 'cues' }, first, { narrow: terms.length * fields });
+    smallCounts.push(['fields/cues', vectorOf(Float32Array.from(narrow, (count) => Number(count >= minTermPeople)))]);
+  }
+  // This fit starts from zero again, so a feature that is no cue keeps nothing of the first one.
+  const matrix = matrixOf(yield* fit(settings.maxEvaluations));
   const none = new Float32Array(0);
   const [weight, bias] = [matrix.slice(0, -shape[1]), matrix.slice(-shape[1])];
   // Features are not weighted by their frequency, and the extractor has no character n-grams.

@@ -6,7 +6,7 @@ import { expectDefined } from '../../base/expect.ts';
 import type { NamedTensors } from '../../base/named-tensors.ts';
 import type { TermWeights, WordHead } from '../../model/heads/word-head.ts';
 import type { Decision } from '../../protocol/results/decision.ts';
-import type { LinearPart, Revised } from '../../protocol/wire/linear-sums.ts';
+import type { LinearPart } from '../../protocol/wire/linear-sums.ts';
 import type { Evaluator } from '../evaluation/evaluation.ts';
 import { fitBlends, fitDecisions, type Blend, type HeldOut } from './fit-blend.ts';
 import { fitParts, type FittedPart, type FittedParts, type RowCounts } from './fit-parts.ts';
@@ -14,7 +14,7 @@ import { mixOfCounts, priorShare } from './label-prior.ts';
 import { isSoftmax, toClasses, toOutputs, type Outputs } from './outputs.ts';
 import type { Fit, Pace } from './sums.ts';
 import type { Form } from '../../protocol/tasks/fields/form.ts';
-import { fitExtractor } from '../fields/fit-extractor.ts';
+import { fitExtractor, type ExtractorTerms } from '../fields/fit-extractor.ts';
 
 /** A stand-alone word-count model, with the calibration and thresholds for its logits. */
 export type Baseline = { readonly words: WordHead; readonly decision: Decision | null };
@@ -47,9 +47,9 @@ export type KeptFacts = {
 export type KeptModel = { readonly model: CompleteModel; readonly facts: KeptFacts };
 
 export type LinearTask = Pick<Evaluator, 'labels' | 'fitDecision'> &
-  Pace & {
+  Pace &
+  ExtractorTerms & {
     readonly isMultiLabel: boolean;
-    readonly revision?: Revised['revision'];
     /** The names of the head's weight and bias among the adapter's tensors. A decoder's head has no bias. */
     readonly headTensors: readonly string[];
     /** Set for structured extraction, whose linear stage fits the linear extractor instead. */
@@ -197,7 +197,7 @@ export type LinearStage = KeptModel & {
   readonly start: NamedTensors;
 };
 
-function* extractorStage(form: Form, adapter: NamedTensors, recipe: Revised): Fit<LinearStage> {
+function* extractorStage(form: Form, adapter: NamedTensors, recipe: ExtractorTerms): Fit<LinearStage> {
   const { words, counts, loss } = yield* fitExtractor(form, recipe);
   const facts = { positive: null, counts, scales: [], loss, isTuned: false, hasLearned: true, isUnsolved: false };
   return { model: { adapter, words, decision: null }, facts, baseline: null, start: adapter };

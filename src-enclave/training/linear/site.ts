@@ -9,7 +9,7 @@ import { groupBy } from '../../base/group-by.ts';
 import type { NamedTensor, NamedTensors } from '../../base/named-tensors.ts';
 import { wordHeadOf } from '../../model/adapters/word-file.ts';
 import { countTerms, tfIdf, wordLogits, type SparseRow, type TermKind } from '../../model/heads/word-head.ts';
-import type { LinearPart, LinearQuery, Revised } from '../../protocol/wire/linear-sums.ts';
+import { isOfExtractor, type LinearPart, type LinearQuery, type Revised } from '../../protocol/wire/linear-sums.ts';
 import type { EncodedText } from '../batching/encode.ts';
 import { windowCount } from '../batching/windows.ts';
 import { countLabels } from '../collapse-detection.ts';
@@ -20,6 +20,7 @@ import { LabelTerms, SiteTerms } from './site-terms.ts';
 import { encodeSums, folds, toWide, underPrefix, type Fit, type Question, type Sums } from './sums.ts';
 import type { Form } from '../../protocol/tasks/fields/form.ts';
 import { weightsByField, widthOf } from '../fields/extractor.ts';
+import { countCues } from '../fields/cues.ts';
 import { featuresIn, FieldSums, trainingFields } from '../fields/field-sums.ts';
 import { tallyLength, tallyOf } from '../fields/rare-values.ts';
 
@@ -126,7 +127,7 @@ export class LinearSite {
   async #sums({ query, tensors }: Question, takes: readonly boolean[] | undefined): Promise<Sums> {
     const given = (kind: TermKind, name: string): Float32Array => tensorIn(tensors, `${kind}/${name}`).values;
     const isOfForm = this.#options.form !== undefined;
-    if (isOfForm ? 'positive' in query : query.kind === 'fields') throw malformed();
+    if (isOfForm ? 'positive' in query : isOfExtractor(query)) throw malformed();
     switch (query.kind) {
       case 'counts':
         return await this.#counts();
@@ -151,7 +152,8 @@ export class LinearSite {
       case 'gradient':
         return await this.#gradients(query, tensors);
       case 'fields':
-        return await this.#fieldSums(tensors);
+      case 'cues':
+        return await this.#fieldSums(query.kind, tensors);
       case 'blend':
       case 'histogram':
         return await this.#ofBlends(query, tensors, takes);
@@ -237,16 +239,31 @@ export class LinearSite {
     return { wide, narrow };
   }
 
-  async #fieldSums(tensors: NamedTensors): Promise<Sums> {
+  async #fieldSums(kind: 'fields' | 'cues', tensors: NamedTensors): Promise<Sums> {
     const form = expectDefined(this.#options.form, 'form');
     const terms = tensorIn(tensors, 'words/terms').values;
     const matrix = tensorIn(tensors, 'fields/weights', (terms.length + 1) * widthOf(form)).values;
     const [units = 0] = tensorIn(tensors, 'fields/units', 1).values;
     const rare = this.#options.revision ? tensorIn(tensors, 'fields/rare', tallyLength(form)).values : null;
-    const rows = await this.#remembered('fields', [terms, rare], () =>
-      this.#each(this.#options.train, (text) => trainingFields(form, filledOf(text), terms, rare)),
+    const cells = terms.length * form.fields.length;
+    const cues = tensors.has('fields/cues') ? tensorIn(tensors, 'fields/cues', cells).values : null;
+    const rows = await this.#remembered('fields', [terms, rare, cues], () =>
+      this.#each(this.#options.train, (text) => trainingFields(form, filledOf(text), terms, { rare, cues })),
     );
-    const sums = new FieldSums(weightsByField(form, matrix), units);
+    const weights = weightsByField(form, matrix);
+    if (kind === 'cues') {
+      const counts = new Int32Array(cells);
+      const people = byPerson(rows.map((fields, row) => ({ fields, person: this.#options.train[row]?.person })));
+      await this.#each(people, (own) =>
+        countCues(
+          counts,
+          own.map(({ fields }) => fields),
+          weights,
+        ),
+      );
+      return { narrow: [counts] };
+    }
+    const sums = new FieldSums(weights, units);
     await this.#each(rows, (row) => sums.add(row));
     return { wide: [sums.losses], narrow: [sums.gradient] };
   }

@@ -1,7 +1,7 @@
 // The linear extractor learns each type of field from values alone, keeps no rare word or identifier, and is measured by field.
 
 import { expect, it } from 'vitest';
-import { placeOf } from '../../../src-enclave/model/heads/word-head.ts';
+import { placeOf, type WordHead } from '../../../src-enclave/model/heads/word-head.ts';
 import type { Form } from '../../../src-enclave/protocol/tasks/fields/form.ts';
 import { evaluatorOf } from '../../../src-enclave/tasks/index.ts';
 import { formMetrics } from '../../../src-enclave/training/evaluation/form-metrics.ts';
@@ -106,6 +106,28 @@ it.each([
     expect(earlier[0]).not.toEqual(earlier[1]);
   },
 );
+
+it('gives no weight to the words of the only patient whose letters lack a cue, unless a study began earlier', async () => {
+  const form: Form = { fields: [{ name: 'admitted', type: 'boolean' }] };
+  const train = Array.from({ length: 86 }, (_, row) => {
+    const [isHers, isAdmitted] = [row >= 80, row % 2 === 0];
+    const text = isHers ? herNote : `${isAdmitted ? 'inpatient' : 'discharged'} ${noteOf(`p${row}`)}`;
+    const target = { kind: 'labels', labels: [] } as const;
+    return {
+      ids: [row],
+      typeIds: [],
+      target,
+      person: `p${Math.min(80, row)}`,
+      filled: { text, values: [isHers || isAdmitted] },
+    };
+  });
+  const words = ['inpatient', 'discharged', ...herNote.split(' ')];
+  const weighted = ({ terms, weight }: WordHead) =>
+    words.filter((word) => (weight[2 * placeOf(terms, feature('word', word))] ?? 0) !== 0);
+  expect(weighted(await fitAtSite(form, train, {}))).toEqual(['inpatient', 'discharged']);
+  const earlier = await new LinearSite({ form, classes: 1, isMultiLabel: true, train }).run(fitExtractor(form, {}));
+  expect(weighted(earlier.words)).toEqual(words);
+});
 
 it('counts right, missed and invented values, with the tolerance of a number', () => {
   const form: Form = {

@@ -75,8 +75,10 @@ export const forms = {
       'einmal: die Zahl Ihrer Zeilen und Personen, für wie viele Zeilen und Personen jedes Feld angegeben ist und wie viele Personen jede Option haben',
     wordSums:
       'für jedes Merkmal des Extraktors (ein Wort und seine Position oder die Größe einer Zahl), in den Texten wie vieler Personen es vorkommt, ohne erkannte Identifikatoren; danach etwa vierzig Summen von Verlusten und Gradienten mit jeweils bis zu {{size, bytes}}',
+    wordSumsAndCues:
+      'für jedes Merkmal des Extraktors (ein Wort und seine Position oder die Größe einer Zahl), in den Texten wie vieler Personen es vorkommt, ohne erkannte Identifikatoren, und bei wie vielen es den Wert eines Feldes erklärt; außerdem etwa sechzig Summen von Verlusten und Gradienten mit jeweils bis zu {{size, bytes}}',
     wordSumsReveal:
-      'Der Server sieht die Merkmale durch einen Schlüssel verschleiert, den nur die Krankenhäuser und die Studienleitung haben. Er erfährt, welche in den Texten von mindestens {{people}} Personen vorkommen. Ein Server, der vom Protokoll abweicht, könnte aus den Gradienten etwas über einzelne Zeilen erfahren, aber nicht, welches Krankenhaus sie hat',
+      'Der Server sieht die Merkmale durch einen Schlüssel verschleiert, den nur die Krankenhäuser und die Studienleitung haben. Er erfährt, welche in den Texten von mindestens {{people}} Personen vorkommen. Ein Server, der vom Protokoll abweicht, könnte aus den Gradienten etwas über einzelne Zeilen erfahren, deren Inhalt zeigen kann, welches Krankenhaus sie hat',
     testCounts:
       'nach dem Training: wie viele Werte und ganze Formulare Ihres Testdatensatzes richtig, falsch, übersehen, erfunden oder zur Prüfung markiert sind, für {{models, list}}',
     validationCounts:

@@ -72,8 +72,10 @@ export const forms = {
       'once: your numbers of rows and people, how many rows and people state each field, and how many people have each option',
     wordSums:
       'for each feature of the extractor (one word and its position, or the size of a number), how many people’s texts have it, excluding detected identifiers; then about forty sums of losses and gradients, of up to {{size, bytes}} each',
+    wordSumsAndCues:
+      'for each feature of the extractor (one word and its position, or the size of a number), how many people’s texts have it, excluding detected identifiers, and for how many it explains a field’s value; also about sixty sums of losses and gradients, of up to {{size, bytes}} each',
     wordSumsReveal:
-      'The server sees the features disguised by a key that only the hospitals and the study office have. It learns which ones occur in the texts of {{people}} or more people. A server that departs from the protocol could use the gradients to learn about individual rows, but not which hospital has them',
+      'The server sees the features disguised by a key that only the hospitals and the study office have. It learns which ones occur in the texts of {{people}} or more people. A server that departs from the protocol could use the gradients to learn about individual rows, whose content may show which hospital has them',
     testCounts:
       'after training: how many values and whole forms of your test set are right, wrong, missed, invented or marked for review, for {{models, list}}',
     validationCounts:
