@@ -82,7 +82,13 @@ describe('the report of a study office', () => {
 
   it('states how scores were grouped, and the error of the AUROC', () => {
     expect(generated(facts, 'analysis')).toContain('groups of 5 to 9');
-    expect(tablesIn(facts, /^Performance on/)[0]?.note).toContain('up to about 0.036');
+    const [table] = tablesIn(facts, /^Performance on/);
+    const { auroc, aurocInterval } = facts.evaluations[0]?.model ?? {};
+    const low = Number(auroc) - Math.hypot(Number(auroc) - Number(aurocInterval?.low), (5 * 3) / (2 * 210));
+    expect(table?.rows.find(([name]) => name === 'AUROC')?.[1]).toContain(`(${low.toFixed(3)}–`);
+    expect(table?.note).toContain('its interval is widened');
+    const several = factsOfOffice(officeSource({ recipe: { labels: ['a', 'b', 'c'] } }));
+    expect(tablesIn(several, /^Performance on/)[0]?.note).toContain('error of up to 0.036');
     expect(pageOf(facts)).toContain('based on grouped scores');
   });
 

@@ -1,8 +1,7 @@
 import { expect, it } from 'vitest';
 import { createRandom } from '../../src-enclave/base/random.ts';
-import { histogramAuroc } from '../../src-enclave/federation/counts/score-histogram.ts';
+import { aurocInterval, histogramAuroc } from '../../src-enclave/protocol/results/auroc.ts';
 import {
-  aurocInterval,
   checkpointsAround,
   measureAuroc,
   measureGain,

@@ -2,6 +2,7 @@
 // evaluation (training/evaluation).
 
 import { meanOf, sumBy } from '../../base/sums.ts';
+import { histogramAuroc } from '../../protocol/results/auroc.ts';
 import { caseFigures } from '../../protocol/results/case-figures.ts';
 import { intervalFromVariance } from '../../protocol/results/confidence-intervals.ts';
 import { findingLabel } from '../../protocol/results/decision.ts';
@@ -9,7 +10,7 @@ import type { Figures, Pooled } from '../../protocol/study/counts.ts';
 import { specOf } from '../../protocol/tasks/index.ts';
 import { intervalOfF1, macroF1Of, share, withF1 } from '../../training/evaluation/label-metrics.ts';
 import { pooledJsonScores } from './field-counts.ts';
-import { histogramAuroc, calibrationOf, groupingError, mirrored } from './score-histogram.ts';
+import { calibrationOf, groupingError, mirrored } from './score-histogram.ts';
 import { readTestCounts, generationMetricNames, type Counted, type ReadCounts, contendersOf } from './test-counts.ts';
 
 type Part = Partial<Figures>;

@@ -2,9 +2,10 @@
 // the AUROC of the sum approximates that of all rows. A positive and a negative in the same bin count as a tie, and the share of such pairs
 // bounds the error.
 
-import { meanOf, sumOf } from '../../base/sums.ts';
+import { meanOf } from '../../base/sums.ts';
 import { minShownCount } from '../../protocol/study/count-terms.ts';
 import type { Figures } from '../../protocol/study/counts.ts';
+import type { Histogram } from '../../protocol/results/auroc.ts';
 
 /**
  * Bins are evenly spaced in asinh(log-odds / `fine`), up to log-odds of ±`widest`. They are narrowest near 0.5, where an uncertain model
@@ -13,8 +14,6 @@ import type { Figures } from '../../protocol/study/counts.ts';
 const [fine, widest] = [0.01, 30];
 const reach = Math.asinh(widest / fine);
 export const minRowsPerCalibrationBin = 10;
-
-export type Histogram = { readonly cases: readonly number[]; readonly others: readonly number[] };
 
 export function binOf(probability: number, bins: number): number {
   const place = Math.asinh(Math.log(probability / (1 - probability)) / fine) / reach;
@@ -44,30 +43,6 @@ export const groupingError = (rows: number, hospitals: number): number => (minSh
 
 const probabilityOf = (bin: number, bins: number): number =>
   1 / (1 + Math.exp(-fine * Math.sinh(((2 * bin + 1) / bins - 1) * reach)));
-
-/** Returns, for each bin, the share of the rows that lie below it, counting half of those in the bin itself. */
-function placements(rows: readonly number[]): number[] {
-  const all = sumOf(rows);
-  let below = 0;
-  return rows.map((here) => ((below += here) - here / 2) / all);
-}
-
-const weighted = (rows: readonly number[], value: (bin: number) => number): number =>
-  sumOf(rows.map((count, bin) => count * value(bin)));
-
-/**
- * Returns the AUROC, its maximum error from binning, and its variance (DeLong, DeLong and Clarke-Pearson 1988). Returns null unless there
- * are both positives and negatives.
- */
-export function histogramAuroc({ cases, others }: Histogram): { area: number; error: number; variance: number } | null {
-  const [m, n] = [sumOf(cases), sumOf(others)];
-  if (m === 0 || n === 0) return null;
-  const [amongOthers, amongCases] = [placements(others), placements(cases)];
-  const area = weighted(cases, (bin) => amongOthers[bin] ?? 0) / m;
-  const ofCases = weighted(cases, (bin) => ((amongOthers[bin] ?? 0) - area) ** 2) / (m * (m - 1));
-  const ofOthers = weighted(others, (bin) => (1 - (amongCases[bin] ?? 0) - area) ** 2) / (n * (n - 1));
-  return { area, error: weighted(cases, (bin) => others[bin] ?? 0) / (2 * m * n), variance: ofCases + ofOthers };
-}
 
 /** Returns the histogram of the opposite label in a binary task. */
 export const mirrored = ({ cases, others }: Histogram): Histogram => ({

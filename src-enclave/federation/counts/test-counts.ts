@@ -11,7 +11,8 @@ import type { StudyRecipe, StudyTerms } from '../../protocol/study/study.ts';
 import { specOf } from '../../protocol/tasks/index.ts';
 import type { Judgement } from '../../training/evaluation/evaluation.ts';
 import { encodeFieldCounts, fieldCountsLength } from './field-counts.ts';
-import { binOf, groupedScores, type Histogram } from './score-histogram.ts';
+import type { Histogram } from '../../protocol/results/auroc.ts';
+import { binOf, groupedScores } from './score-histogram.ts';
 import { formCounts, formCountsLength, formFiguresOf } from './form-counts.ts';
 
 export type Counted = Pick<StudyRecipe, 'task' | 'labels' | 'form'> & {

@@ -1,9 +1,11 @@
 // Formats a classifier's metrics, including those of a rare positive label, for the terminal, the report, the page for colleagues and the
 // app.
 
+import { aurocIntervalOf } from '../results/auroc.ts';
 import { measureOf, rareFinding } from '../results/case-figures.ts';
 import { areTooFewForVerdict, intervalOf } from '../results/confidence-intervals.ts';
 import type { CaseFigures, Measure, Metrics } from '../results/metrics.ts';
+import type { Figures } from '../study/counts.ts';
 import { formatIn } from './number-format.ts';
 import { resultNumbers, shareWithRows, type ResultLanguage } from './result-numbers.ts';
 import { writtenFigures } from './generation-words.ts';
@@ -115,6 +117,20 @@ export function largeFigures(metrics: Metrics | null, language: ResultLanguage):
   ];
 }
 
+/** Formats the AUROC's interval, rounded outwards, or returns an empty string if there is none. */
+function aurocRange(figures: Partial<Figures>, language: ResultLanguage): string {
+  const range = aurocIntervalOf(figures);
+  const ends = range === null ? [] : [Math.floor(100 * range.low), Math.ceil(100 * range.high)];
+  return ends.map((end) => formatIn(language).number(end / 100, 2)).join('–');
+}
+
+/** Formats the AUROC with its interval, such as "0.776 (0.65–0.90)". Returns null if there is no AUROC. */
+export function sayAuroc(figures: Partial<Figures>, language: ResultLanguage): string | null {
+  if (typeof figures.auroc !== 'number') return null;
+  const range = aurocRange(figures, language);
+  return `${formatIn(language).number(figures.auroc, 3)}${range && ` (${range})`}`;
+}
+
 export type FigureRow = {
   readonly name: string;
   readonly meaning: string;
@@ -149,7 +165,7 @@ export function figureRows({ finding, auroc, baseline }: Metrics, language: Resu
       return row(id, percent, share?.value, counted?.[id]?.value, share === null ? '' : interval(share));
     }),
     row('f1', percent, finding.f1, counted?.f1),
-    row('auroc', area, auroc, baseline?.auroc),
+    row('auroc', area, auroc, baseline?.auroc, aurocRange({ auroc, finding }, language)),
     ...(finding.averagePrecision === undefined
       ? []
       : [row('averagePrecision', area, finding.averagePrecision, counted?.averagePrecision)]),

@@ -15,6 +15,7 @@ import { otherContenders, type Contender, type CountView, type Feasibility, type
 import type { StudyTerms } from '../study/study.ts';
 import { noisyStudy } from '../study/term-rows.ts';
 import { writes } from '../tasks/index.ts';
+import { sayAuroc } from './case-words.ts';
 import { fieldLines } from './field-words.ts';
 import { noteInWords } from './note-words.ts';
 import { formatIn } from './number-format.ts';
@@ -24,6 +25,8 @@ import { formWords, wholeForms } from './form-words.ts';
 
 const words = wordsOf('counts');
 const maxNamed = 5;
+/** A smaller error is lost when an interval is rounded to two decimal places. */
+const minStatedAurocError = 0.005;
 
 /** A table of formatted text. The first cell of each row is its heading. */
 export type WordedTable = { readonly head: readonly string[]; readonly rows: readonly (readonly string[])[] };
@@ -125,10 +128,9 @@ type Column = keyof (typeof words)['en']['columns'];
 /** Formats each metric as a table cell, which is null if the figures do not include that metric. */
 function cellsOf(figures: Figures, language: ResultLanguage) {
   const { percent, interval, perplexity } = resultNumbers(language);
-  const { number } = formatIn(language);
   const share = (value: number | undefined, range?: Interval | null): string | null =>
     value === undefined ? null : `${percent(value)}${range ? ` (${interval(range)})` : ''}`;
-  const { finding, accuracy, examples, auroc, aurocInterval: range } = figures;
+  const { finding, accuracy, examples } = figures;
   const isRare = rareFinding(figures) !== null;
   const whole = figures.form && wholeForms(figures.form, examples);
   return {
@@ -141,10 +143,7 @@ function cellsOf(figures: Figures, language: ResultLanguage) {
     precision: share(figures.microPrecision),
     recall: share(figures.microRecall),
     macroF1: finding === undefined ? share(figures.macroF1) : null,
-    auroc:
-      typeof auroc === 'number'
-        ? `${number(auroc, 3)}${range ? ` (${number(range.low, 2)}–${number(range.high, 2)})` : ''}`
-        : null,
+    auroc: sayAuroc(figures, language),
     rouge1: share(figures.rouge1),
     rougeL: share(figures.rougeL),
     perplexity: figures.perplexity === undefined ? null : perplexity(figures.perplexity),
@@ -176,6 +175,13 @@ function leadOf(figures: Figures, language: ResultLanguage): string {
     (['forms', 'rouge1', 'perplexity'] as const).find((name) => cells[name] !== null) ?? measureOf(figures);
   if (column === 'f1') return '';
   return `${say.columns[column]} ${cells[column] ?? resultNumbers(language).percent(figures.macroF1 ?? 0)}`;
+}
+
+/** Says how binned scores affect the AUROC. Returns null if it was computed from exact scores. */
+export function sayAurocError({ aurocError, finding }: Figures, language: ResultLanguage): string | null {
+  if (aurocError === undefined) return null;
+  const error = formatIn(language).number(Math.ceil(1000 * aurocError) / 1000, 3);
+  return finding === undefined ? words[language].aurocError({ error }) : words[language].aurocWidened;
 }
 
 function describeFigures(
@@ -225,6 +231,7 @@ function describeFigures(
       (areTooFewForVerdict(lead.examples) || cases < minCasesForVerdict) && say.fewToTell,
       terms.recipe.privacy && say.exact,
       !writes(terms.recipe.task) && say.intervals,
+      (lead.aurocError ?? 0) >= minStatedAurocError && sayAurocError(lead, language),
       terms.counts?.hidesSmallCounts &&
         terms.recipe.labels.length > 0 &&
         byHospital.some(({ hospital }) => !hospitals.includes(hospital)) &&

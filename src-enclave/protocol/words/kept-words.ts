@@ -3,6 +3,7 @@
 import { keptModelOf, type FineTuning } from '../results/kept-model.ts';
 import { rareFinding } from '../results/case-figures.ts';
 import type { Figures } from '../study/counts.ts';
+import { sayAuroc } from './case-words.ts';
 import type { LabelTable } from './label-words.ts';
 import { formatIn } from './number-format.ts';
 import type { ResultLanguage } from './result-numbers.ts';
@@ -33,7 +34,7 @@ export const otherLinearStage = (figures: Figures): Figures['linearStage'] =>
 export function modelsTable(figures: Figures | null | undefined, language: ResultLanguage): LabelTable | null {
   if (figures?.linearStage === undefined) return null;
   const [say, { columns: heads, contenders }] = [keptWords[language], countWords[language]];
-  const { count, percent, number } = formatIn(language);
+  const { count, percent } = formatIn(language);
   const share = (value: number | undefined): string | null => (value === undefined ? null : percent(value));
   const isRare = rareFinding(figures) !== null;
   const all: readonly (readonly [string, (model: Partial<Figures>) => string | null])[] = [
@@ -42,7 +43,7 @@ export function modelsTable(figures: Figures | null | undefined, language: Resul
     [say.falsePositives, ({ finding }) => (finding ? count(finding.falseAlarms) : null)],
     [heads.microF1, ({ microF1 }) => share(microF1)],
     isRare ? ['F1', ({ finding }) => share(finding?.f1)] : [heads.macroF1, ({ macroF1 }) => share(macroF1)],
-    [heads.auroc, ({ auroc }) => (typeof auroc === 'number' ? number(auroc, 3) : null)],
+    [heads.auroc, (model) => sayAuroc(model, language)],
   ];
   const columns = all.filter(([, cell]) => cell(figures) !== null);
   const models = [

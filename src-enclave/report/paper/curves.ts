@@ -1,8 +1,6 @@
 // Derives the points of the ROC, precision-recall and calibration plots from an evaluation, as far as this computer knows them.
 
 import { sumBy } from '../../base/sums.ts';
-import { histogramAuroc } from '../../federation/counts/score-histogram.ts';
-import { intervalFromVariance, type Interval } from '../../protocol/results/confidence-intervals.ts';
 import { calibrationBinCount, type ExactCurves } from '../../protocol/results/exact-curves.ts';
 import type { CaseFigures } from '../../protocol/results/metrics.ts';
 import type { Figures } from '../../protocol/study/counts.ts';
@@ -74,14 +72,4 @@ export function curvesOf({ finding, calibration }: Figures): Curves | null {
     bin: Math.min(calibrationBinCount - 1, Math.floor(calibrationBinCount * one.predicted)),
   }));
   return { source: 'binned', ...fromCounts(countsAtEdges(bins, finding), finding), calibration: bins };
-}
-
-/** Returns DeLong's 95% interval for the AUROC, or null if it cannot be computed from what was recorded. */
-export function aurocIntervalOf({ aurocInterval, auroc, finding }: Figures): Interval | null {
-  if (aurocInterval !== undefined) return aurocInterval;
-  const points = finding?.curves?.exact?.points;
-  if (points === undefined || typeof auroc !== 'number') return null;
-  const gains = (side: 0 | 1): number[] =>
-    points.map((point, at) => point[side] - (points[at - 1]?.[side] ?? 0)).toReversed();
-  return intervalFromVariance(auroc, histogramAuroc({ cases: gains(0), others: gains(1) })?.variance ?? 0);
 }

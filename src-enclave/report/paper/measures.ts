@@ -2,7 +2,7 @@
 
 import { intervalOf, type Interval } from '../../protocol/results/confidence-intervals.ts';
 import type { Figures } from '../../protocol/study/counts.ts';
-import { aurocIntervalOf } from './curves.ts';
+import { aurocIntervalOf } from '../../protocol/results/auroc.ts';
 import type { Wording } from './wording.ts';
 import { wholeForms } from '../../protocol/words/form-words.ts';
 

@@ -20,6 +20,7 @@ import { estimateOf, mainMeasures, measureNames, measureText } from './measures.
 import { paragraphOf, type Wording } from './wording.ts';
 import { formWords, fieldTable } from '../../protocol/words/form-words.ts';
 import { sayKept } from '../../protocol/words/kept-words.ts';
+import { sayAurocError } from '../../protocol/words/count-words.ts';
 
 export type Writing = { readonly facts: PaperFacts; readonly wording: Wording; readonly exhibits: Exhibits };
 
@@ -70,8 +71,7 @@ function performanceTable({ kind, model, others, hospitals }: Evaluation, where:
     !writes(facts.task) && say.notes.intervals,
     model.finding && say.notes.binary(model.finding.label),
     rows.some((row) => row.includes('–')) && say.notes.missing,
-    model.aurocError !== undefined &&
-      say.notes.aurocError(wording.number(Math.ceil(1000 * model.aurocError) / 1000, 3)),
+    sayAurocError(model, wording.language),
     isSent &&
       hospitals.length === 1 &&
       facts.study?.groupsScores &&

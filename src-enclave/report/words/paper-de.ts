@@ -221,8 +221,6 @@ export const de: PaperWords = {
     binary: (label) =>
       `Das positive Label ist „${label}“. AUROC: Fläche unter der ROC-Kurve; NPV: negativer prädiktiver Wert; PPV: positiver prädiktiver Wert.`,
     missing: 'Ein Strich steht für einen Wert, der nicht definiert ist oder nicht gespeichert wurde.',
-    aurocError: (error) =>
-      `Die AUROC des Modells wurde aus klassierten Scores berechnet und kann um bis zu etwa ${error} vom exakten Wert abweichen. Das ist eine Schätzung, keine Schranke, und das Intervall enthält diesen Fehler nicht.`,
     rareLabels: (smallest) =>
       `Hatte ein Label in diesem Krankenhaus weniger als ${smallest} Fälle, ist es ausgelassen, bei der Klassifikation auch seine Dokumente.`,
     rounded: (smallest) =>

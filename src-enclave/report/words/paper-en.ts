@@ -221,8 +221,6 @@ export const en = {
     binary: (label: string) =>
       `The positive label is “${label}”. AUROC: area under the ROC curve; NPV: negative predictive value; PPV: positive predictive value.`,
     missing: 'A dash marks a value that is undefined or was not recorded.',
-    aurocError: (error: string) =>
-      `The model’s AUROC was computed from binned scores, and may differ from the exact value by up to about ${error}. This is an estimate, not a bound, and the interval does not include it.`,
     rareLabels: (smallest: number) =>
       `If a label had fewer than ${smallest} cases at this hospital, it is left out, and in classification so are its documents.`,
     rounded: (smallest: number) =>

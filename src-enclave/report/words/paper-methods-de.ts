@@ -91,7 +91,7 @@ export const methodsDe: typeof methodsEn = {
   wilson: 'Anteile werden mit 95-%-Score-Intervallen angegeben (Wilson 1927).',
   microF1: 'Für das Intervall von Mikro-F1 wurde die effektive Fallzahl mit der Delta-Methode geschätzt.',
   binaryMeasures:
-    'Die Diskrimination wurde mit der Fläche unter der ROC-Kurve gemessen (AUROC; Intervall nach DeLong et al. 1988), die Kalibrierung mit dem Brier-Score und in zehn gleich breiten Wahrscheinlichkeitsklassen.',
+    'Die Diskrimination wurde mit der Fläche unter der ROC-Kurve gemessen (AUROC; Intervall nach DeLong et al. 1988 oder, wo diese Varianz null oder nicht gespeichert war, ein Score-Intervall), die Kalibrierung mit dem Brier-Score und in zehn gleich breiten Wahrscheinlichkeitsklassen.',
   textMeasures:
     'Die Perplexität wurde an allen Testdokumenten berechnet. Kennzahlen für generierten Text beruhen auf der in den Tabellen genannten Zahl von Antworten.',
   baseline: 'Die Baseline war eine logistische Regression auf Worthäufigkeiten (TF-IDF).',
@@ -99,7 +99,7 @@ export const methodsDe: typeof methodsEn = {
   pooling:
     'Die Testzahlen der Krankenhäuser wurden mit sicherer Aggregation addiert (Bonawitz et al. 2017). Gepoolte Kennzahlen beziehen sich auf alle Dokumente zusammen, und ihre Intervalle berücksichtigen keine Zentrumseffekte.',
   grouped: (smallest, largest) =>
-    `Zum Schutz der Patienten sortierte jedes Krankenhaus seine Scores, ersetzte sie durch die Mittelwerte von Gruppen aus ${smallest} bis ${largest} Dokumenten und sendete ein Histogramm dieser Mittelwerte. Dokumente einer Gruppe zählen als Bindungen, was die AUROC tendenziell in Richtung 0,5 verschiebt; die Tabellen nennen den geschätzten größten Fehler. Die Gruppierung betrifft auch die Kalibrierungsklassen, nicht aber den Brier-Score und die Zahlen richtig und falsch positiver Dokumente.`,
+    `Zum Schutz der Patienten sortierte jedes Krankenhaus seine Scores, ersetzte sie durch die Mittelwerte von Gruppen aus ${smallest} bis ${largest} Dokumenten und sendete ein Histogramm dieser Mittelwerte. Dokumente einer Gruppe zählen als Bindungen, was die AUROC tendenziell in Richtung 0,5 verschiebt. Dieser Fehler wurde als das Maximum aus ${smallest} × Krankenhäuser / (2 × Dokumente) und dem halben Anteil gebundener Paare geschätzt und zu beiden Seiten jedes AUROC-Intervalls quadratisch addiert. Die Gruppierung betrifft auch die Kalibrierungsklassen, nicht aber den Brier-Score und die Zahlen richtig und falsch positiver Dokumente.`,
   histograms: 'Die AUROC wurde aus Histogrammen der Scores berechnet; die Tabellen nennen den größten Fehler.',
   unchanged: 'Die validierenden Krankenhäuser wandten das Modell unverändert auf ihre Dokumente an.',
   software: (version) => `Dieser Bericht wurde mit Cloister ${version} erstellt.`,

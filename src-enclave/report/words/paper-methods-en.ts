@@ -85,7 +85,7 @@ export const methodsEn = {
   wilson: 'Proportions are reported with 95% Wilson score intervals (Wilson 1927).',
   microF1: 'For the interval of micro-F1, the effective sample size was estimated by the delta method.',
   binaryMeasures:
-    'Discrimination was measured by the area under the ROC curve (AUROC; interval by DeLong et al. 1988), and calibration by the Brier score and in ten probability bins of equal width.',
+    'Discrimination was measured by the area under the ROC curve (AUROC; interval by DeLong et al. 1988, or a score interval where that variance was zero or not recorded), and calibration by the Brier score and in ten probability bins of equal width.',
   textMeasures:
     'Perplexity was computed on all test documents. Any measures of generated text were computed on the number of responses that the tables state.',
   baseline: 'The baseline was a logistic regression on word counts (TF-IDF).',
@@ -93,7 +93,7 @@ export const methodsEn = {
   pooling:
     'The hospitals’ test counts were added up with secure aggregation (Bonawitz et al. 2017). Pooled measures refer to all documents together, and their intervals do not account for clustering by hospital.',
   grouped: (smallest: number, largest: number) =>
-    `To protect patients, each hospital sorted its scores, replaced them by the means of groups of ${smallest} to ${largest} documents, and sent a histogram of these means. Documents in a group count as ties, which tends to move the AUROC towards 0.5; the tables state the estimated largest error. Grouping also affects the calibration bins, but not the Brier score or the counts of true and false positives.`,
+    `To protect patients, each hospital sorted its scores, replaced them by the means of groups of ${smallest} to ${largest} documents, and sent a histogram of these means. Documents in a group count as ties, which tends to move the AUROC towards 0.5. This error was estimated as the larger of ${smallest} × hospitals / (2 × documents) and half the share of tied pairs, and was added in quadrature to each side of any interval of the AUROC. Grouping also affects the calibration bins, but not the Brier score or the counts of true and false positives.`,
   histograms: 'The AUROC was computed from histograms of the hospitals’ scores; the tables state the largest error.',
   unchanged: 'The validating hospitals applied the model to their documents without updating it.',
   software: (version: string) => `This report was generated with Cloister ${version}.`,

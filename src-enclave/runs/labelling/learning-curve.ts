@@ -6,6 +6,7 @@ import { minCasesForAdvice, negligibleGain, type LabelGain } from '../../protoco
 import { z95, type Difference, type Interval } from '../../protocol/results/confidence-intervals.ts';
 import type { ProgressOptions } from '../../training/linear/site.ts';
 import { fitLabelModel, type LabelledText, type LabelShape } from './label-model.ts';
+import { aurocInterval } from '../../protocol/results/auroc.ts';
 
 /** The model counts as not learning if its AUROC is significantly below this. */
 const minAuroc = 0.7;
@@ -20,26 +21,6 @@ export function checkpointsAround(labels: number): { readonly last: number; read
   let [last, next] = [0, 40];
   while (next <= labels) [last, next] = [next, 5 * Math.floor(0.3 * next + 0.01)];
   return { last, next };
-}
-
-/**
- * Returns the 95% score interval of an AUROC, which does not shrink to a point at an AUROC of 1 (Newcombe, Statistics in Medicine 25, 2006,
- * pages 559-573, method 5).
- */
-export function aurocInterval(auroc: number, positives: number, negatives: number): Interval {
-  const others = (positives + negatives) / 2 - 1;
-  const variance = (area: number): number =>
-    (area * (1 - area) * (1 + others * ((1 - area) / (2 - area) + area / (1 + area)))) / (positives * negatives);
-  const boundTowards = (limit: number): number => {
-    let [inside, outside] = [auroc, limit];
-    for (let step = 0; step < 40; step++) {
-      const middle = (inside + outside) / 2;
-      if ((middle - auroc) ** 2 <= z95 ** 2 * variance(middle)) inside = middle;
-      else outside = middle;
-    }
-    return inside;
-  };
-  return { low: boundTowards(0), high: boundTowards(1) };
 }
 
 /** An AUROC with its interval. The squares of the rows' `influences` add up to its variance (DeLong, DeLong and Clarke-Pearson 1988). */

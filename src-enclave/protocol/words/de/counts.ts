@@ -65,6 +65,8 @@ export const counts = {
   fewToTell: 'Für ein verlässliches Ergebnis gibt es zu wenige Testzeilen oder Fälle.',
   exact: 'Diese Ergebnisse sind exakt: Differential Privacy (ε) gilt nicht für die Patienten im Testdatensatz.',
   intervals: 'In Klammern: 95-%-KI.',
+  aurocWidened: 'Die AUROC beruht auf klassierten Scores; ihr Intervall ist entsprechend verbreitert.',
+  aurocError: 'Die AUROC beruht auf klassierten Scores, mit einem geschätzten Fehler von bis zu {{error}}.',
   columns: {
     label: 'Label',
     training: 'Trainingsdatensatz',

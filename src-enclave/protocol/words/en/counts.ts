@@ -65,6 +65,8 @@ export const counts = {
   fewToTell: 'There are too few test rows or cases for a reliable result.',
   exact: 'These results are exact: differential privacy (ε) does not cover the patients in the test set.',
   intervals: 'Brackets show 95% confidence intervals.',
+  aurocWidened: 'The AUROC is computed from binned scores, and its interval is widened to allow for that.',
+  aurocError: 'The AUROC is computed from binned scores, with an estimated error of up to {{error}}.',
   columns: {
     label: 'Label',
     training: 'Training set',
