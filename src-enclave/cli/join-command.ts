@@ -132,8 +132,11 @@ export function describeHospitalEvent(event: HospitalEvent, terms?: StudyTerms):
       return event.step === event.steps
         ? `Round ${event.round}: the server trained for ${plural(event.steps, 'step', 'steps')} on the hospitals’ hidden states.`
         : null;
-    case 'evaluation':
-      return `${event.isShared ? 'Shared model' : 'Local model'} after round ${event.round}, ${event.split} set: ${describeMetrics(event.metrics)}`;
+    case 'evaluation': {
+      // In split learning, the server evaluates on the validation sets of all hospitals.
+      const whose = terms?.recipe.split && event.split === 'validation' ? 'all hospitals’' : 'this hospital’s';
+      return `${event.isShared ? 'Shared model' : 'Local model'} after round ${event.round}, on ${whose} ${event.split} set: ${describeMetrics(event.metrics)}`;
+    }
     case 'contributed': {
       const examples = plural(event.examples, 'example', 'examples');
       return terms?.recipe.split === undefined

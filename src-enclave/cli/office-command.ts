@@ -8,7 +8,7 @@ import type { Invocation, GivenFlags } from './invocation.ts';
 import { requiredText, optionalText, readPolicy } from './read-flags.ts';
 import type { OfficeAction } from './office-flags.ts';
 import { runHospital } from './run-hospital-process.ts';
-import { pendingCount } from '../protocol/study/counts.ts';
+import { pendingCount, resultsFirst } from '../protocol/study/counts.ts';
 import type { StudyTerms } from '../protocol/study/study.ts';
 import { countLines } from '../report/describe-counts.ts';
 import { withLocalTimes } from '../report/local-time.ts';
@@ -112,7 +112,7 @@ export async function runOfficeCommand(action: OfficeAction, folder: string, ask
   print({ view, saved, ...(report !== undefined && { report }) }, [
     ...closingLines(action, order, named(view), saved).map(withLocalTimes),
     ...sayKept(view.fineTuning, 'en'),
-    ...counts.flatMap((count) => countLines(named(count), terms)),
+    ...resultsFirst(counts).flatMap((count) => countLines(named(count), terms)),
     ...(report === undefined ? [] : [`Report for publication: ${report}`]),
   ]);
 }

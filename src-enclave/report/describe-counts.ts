@@ -14,13 +14,16 @@ function linesOf({ head, rows }: WordedTable): readonly string[] {
 }
 
 export function countLines(count: CountView, terms: StudyTerms): readonly string[] {
-  const { title, headline, table, notes } = describeCount(count, terms, 'en');
-  const heading = `${title}${title.endsWith('?') ? '' : ':'} ${headline}`;
+  const { title, headline, doubt, table, notes } = describeCount(count, terms, 'en');
+  const heading = `${title}${title.endsWith('?') ? '' : ':'} ${headline}${doubt ? ` ${doubt.text}` : ''}`;
   return [heading, ...(table === null ? [] : linesOf(table)), ...notes.map((note) => `  ${note}`)];
 }
 
 /** Says which model a study kept, and compares it with the simpler models on this hospital's test rows. */
 export function keptLines(figures: Figures): readonly string[] {
   const table = modelsTable(figures, 'en');
-  return [...sayKept(figures.fineTuning, 'en'), ...(table ? linesOf({ head: table.heads, rows: table.rows }) : [])];
+  const compared = table
+    ? ['On this hospital’s test rows only:', ...linesOf({ head: table.heads, rows: table.rows })]
+    : [];
+  return [...sayKept(figures.fineTuning, 'en'), ...compared];
 }

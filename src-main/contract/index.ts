@@ -143,7 +143,14 @@ export {
   wordsFor,
   type Sentence,
 } from '../../src-enclave/protocol/words/sentence.ts';
-export { countAwaited, isCalledOff, pendingCount, type CountView } from '../../src-enclave/protocol/study/counts.ts';
+export {
+  countAwaited,
+  isCalledOff,
+  mainCount,
+  pendingCount,
+  resultsFirst,
+  type CountView,
+} from '../../src-enclave/protocol/study/counts.ts';
 export { describeCount, sayCountStatus } from '../../src-enclave/protocol/words/count-words.ts';
 export { neededFor, needsAllHospitals } from '../../src-enclave/protocol/study/contributors.ts';
 export { countsAlone } from '../../src-enclave/protocol/study/count-terms.ts';

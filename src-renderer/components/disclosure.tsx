@@ -8,12 +8,14 @@ type DisclosureProps = {
   readonly title: string;
   /** Muted text after the title that summarises the content or the current choice. */
   readonly help?: string;
+  /** True if the section starts expanded. */
+  readonly isOpen?: boolean;
   readonly children: ReactNode;
 };
 
-export function Disclosure({ title, help, children }: DisclosureProps): ReactElement {
+export function Disclosure({ title, help, isOpen = false, children }: DisclosureProps): ReactElement {
   return (
-    <details className="disclosure">
+    <details className="disclosure" open={isOpen}>
       <summary>
         <Icon name="chev" />
         <span className="med">{title}</span>

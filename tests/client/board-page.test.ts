@@ -6,6 +6,7 @@ import { noBytes, type HospitalEvent } from '../../src-enclave/protocol/study/ho
 import type { StudyTerms } from '../../src-enclave/protocol/study/study.ts';
 import { sampleTerms } from '../support/federation/sample-terms.ts';
 import { noisyStudy } from '../support/study-views.ts';
+import { officeSource } from '../support/paper-samples.ts';
 
 const steps = { leastRows: 4, passes: 3, fitted: [], rates: {} };
 const flower = { app: 'f'.repeat(64) };
@@ -78,4 +79,16 @@ it('counts the rounds and passes of a hospital that was away whenever a round en
   // Step 2 is asked again; the last answer of round 1, and the only one of round 2, come too late.
   const told = [answer(1, 1), answer(1, 2), answer(1, 2), answer(1, 3), late(1), answer(2, 1), late(2)];
   expect(page({ steps }, told)).toContain('Rounds that used this hospital’s data: 1; epochs: 2.');
+});
+
+it('gives the pooled result first, and calls the hospital’s own result local', () => {
+  const counts = (officeSource({ results: 'pooled' }).view.counts ?? []).map((count): HospitalEvent => ({
+    kind: 'count',
+    count,
+  }));
+  const metrics = { examples: 10, loss: 1, accuracy: 0.6 };
+  const own: HospitalEvent = { kind: 'evaluation', round: 1, isShared: true, split: 'test', metrics, confusion: null };
+  expect(page({}, [own, ...counts])).toMatch(
+    /Pooled test results[^]*210 rows from 3 hospitals[^]*Local result[^]*6 of 10/,
+  );
 });

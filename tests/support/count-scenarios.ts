@@ -3,6 +3,7 @@
 import { pooledFigures } from '../../src-enclave/federation/counts/pooled-figures.ts';
 import { feasibilityOf } from '../../src-enclave/federation/counts/row-counts.ts';
 import { testCounts } from '../../src-enclave/federation/counts/test-counts.ts';
+import { withConfusion } from '../../src-enclave/protocol/results/case-figures.ts';
 import type { Pooled } from '../../src-enclave/protocol/study/counts.ts';
 import type { CountView, OfficeRecord, StudyView } from '../../src-main/contract/index.ts';
 import { emptyState, type AppState, type Scenario } from './app-double.ts';
@@ -82,6 +83,28 @@ function withOffice(state: 'waiting' | 'finished', counts: CountView[]): AppStat
 }
 
 const withStudy = (study: StudyView): AppState => ({ ...emptyState(), studies: [{ ...study, terms }] });
+
+/** A computer that is both the study office and a hospital, whose ten test rows give a poor local result. */
+export function withBothRoles(): AppState {
+  const state = withOffice('finished', [feasibility('begun'), results(), validation()]);
+  const own = finishedStudy();
+  const confusion = {
+    labels: [...terms.recipe.labels],
+    counts: [
+      [4, 1],
+      [3, 2],
+    ],
+  };
+  const test = withConfusion({ examples: 10, loss: 0.7, accuracy: 0.6, auroc: 0.84 }, confusion);
+  return {
+    ...withStudy({ ...own, progress: { ...own.progress, test, confusion, counts: [results()] } }),
+    offices: state.offices.map((one) => ({
+      ...one,
+      study: one.study && { ...one.study, study: terms.id, officeKey: own.officeKey },
+    })),
+  };
+}
+
 const [office, study] = ['#/studies/0123456789abcdef', `#/studies/${id}`];
 
 export const countScenarios: readonly Scenario[] = [
@@ -106,6 +129,7 @@ export const countScenarios: readonly Scenario[] = [
     place: study,
     state: () => withStudy({ ...finishedStudy(), progress: { ...finishedStudy().progress, counts: [results()] } }),
   },
+  { name: 'study-pooled-at-office', place: study, state: withBothRoles },
   {
     name: 'study-invited-to-validate',
     place: study,

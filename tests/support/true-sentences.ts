@@ -243,7 +243,6 @@ export function sentencesOfStudy({ progress, terms, bytesOut, bytesIn, agreement
     `On similar data, expect ${interval(test)} (95% confidence interval). The jointly trained adapter is saved on this computer.`,
     `${rounds.filter(({ hospitals }) => hospitals !== null).length} of ${terms.rounds}`,
     share,
-    `${right} rows correct · 95% interval ${interval(test)}`,
     bytes(bytesOut),
     bytes(bytesIn ?? 0),
     ...joining,

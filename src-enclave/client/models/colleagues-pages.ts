@@ -8,7 +8,7 @@ import type { StudyEgress } from '../../protocol/datasets/data-view.ts';
 import { describeDisclosures } from '../../protocol/study/disclosures.ts';
 import type { TimedEvent } from '../../protocol/study/hospital-events.ts';
 import { gaussianAttackAccuracy } from '../../protocol/dp/gaussian-noise.ts';
-import { hospitalName } from '../../protocol/words/hospital-names.ts';
+import { hospitalName, withHospitalNames } from '../../protocol/words/hospital-names.ts';
 import { fallbackDelta } from '../../protocol/dp/dp-plan.ts';
 import { isReadWhole } from '../../protocol/options/reading.ts';
 import { rowsUsed } from '../../protocol/study/rows-used.ts';
@@ -22,6 +22,8 @@ import { modelFactsOf, type PageFacts, type TakenOut } from '../../report/collea
 import { renderColleaguesPage } from '../../report/colleagues/render-page.ts';
 import { strictest } from '../../runs/plan/plan-dp-sgd.ts';
 import { sendsTexts } from '../../report/sends-texts.ts';
+import { mainCount } from '../../protocol/study/counts.ts';
+import { describeCount } from '../../protocol/words/count-words.ts';
 
 /** The withdrawal certificates, or null while the stored data is locked. */
 type Certificates = readonly SignedCertificate[] | null;
@@ -164,8 +166,10 @@ export function pageOfStudy(
   const isRegistered = agreement.registered !== null;
   const own = agreement.epsilon === null ? null : { epsilon: agreement.epsilon, delta: fallbackDelta };
   const wanted = strictest(recipe.privacy, own);
+  const count = mainCount(events.flatMap(({ event }) => (event.kind === 'count' ? event.count : [])).toReversed());
   return renderColleaguesPage({
     ...history,
+    pooled: count && describeCount(withHospitalNames(terms, count), terms, language),
     language,
     title,
     madeAtMs: nowMs,

@@ -90,5 +90,15 @@ export const pendingCount = (counts: readonly CountView[] = []): CountView | und
 export const countAwaited = (counts: readonly CountView[]): CountView | undefined =>
   pendingCount(counts) ?? counts.find(({ state }) => state === 'later');
 
+const shownOrder: readonly CountView['topic'][] = ['results', 'validation', 'feasibility'];
+
+/** Sorts counts for a reader: the pooled test results, the external validation, and then the feasibility counts. */
+export const resultsFirst = (counts: readonly CountView[]): readonly CountView[] =>
+  counts.toSorted((a, b) => shownOrder.indexOf(a.topic) - shownOrder.indexOf(b.topic));
+
+/** Returns the count that holds a study's main result, or undefined if this computer has received no results. */
+export const mainCount = (counts: readonly CountView[]): CountView | undefined =>
+  resultsFirst(counts).find(({ pooled, byHospital }) => pooled !== undefined || byHospital.length > 0);
+
 export const isCalledOff = (counts: readonly CountView[] = []): boolean =>
   counts.some(({ training }) => training === 'called-off');

@@ -9,6 +9,7 @@ import {
   intervalOf,
   type Interval,
 } from '../results/confidence-intervals.ts';
+import { isGuessing } from '../results/run-finding.ts';
 import { needsAllHospitals } from '../study/contributors.ts';
 import { minShownCount } from '../study/count-terms.ts';
 import { otherContenders, type Contender, type CountView, type Feasibility, type Figures } from '../study/counts.ts';
@@ -22,6 +23,7 @@ import { formatIn } from './number-format.ts';
 import { resultNumbers, type ResultLanguage } from './result-numbers.ts';
 import { inWords, wordsOf } from './sentence.ts';
 import { formWords, wholeForms } from './form-words.ts';
+import { verdictWords } from './verdict-words.ts';
 
 const words = wordsOf('counts');
 const maxNamed = 5;
@@ -34,6 +36,8 @@ export type WordedTable = { readonly head: readonly string[]; readonly rows: rea
 export type WordedCount = {
   readonly title: string;
   readonly headline: string;
+  /** Present if the figures in the headline do not show that the model works. */
+  readonly doubt?: { readonly kind: 'few' | 'guessing'; readonly text: string };
   readonly table: WordedTable | null;
   readonly notes: readonly string[];
 };
@@ -184,6 +188,12 @@ export function sayAurocError({ aurocError, finding }: Figures, language: Result
   return finding === undefined ? words[language].aurocError({ error }) : words[language].aurocWidened;
 }
 
+function doubtOf(figures: Figures, language: ResultLanguage): Pick<WordedCount, 'doubt'> {
+  if (areTooFewForVerdict(figures.examples) || (rareFinding(figures)?.cases ?? Infinity) < minCasesForVerdict)
+    return { doubt: { kind: 'few', text: words[language].fewToTell } };
+  return isGuessing(figures) ? { doubt: { kind: 'guessing', text: verdictWords[language].chance } } : {};
+}
+
 function describeFigures(
   { pooled, byHospital, hospitals }: CountView,
   terms: StudyTerms,
@@ -215,9 +225,9 @@ function describeFigures(
     );
   const columns = figureColumns.filter((column) => rows.some(({ cells }) => cells[column] !== null));
   const names = pooled === undefined ? (first?.hospital ?? '') : say.hospitals({ count: hospitals.length });
-  const cases = rareFinding(lead)?.cases ?? minCasesForVerdict;
   return {
     headline: say.on({ figure: leadOf(lead, language), rows: say.rows({ count: lead.examples }), names }),
+    ...doubtOf(lead, language),
     table: {
       head: [say.columns.what, say.columns.rows, ...columns.map((column) => say.columns[column])],
       rows: rows.map(({ name, rows: count, cells }) => [
@@ -228,7 +238,6 @@ function describeFigures(
     },
     notes: given([
       ...fieldLines(terms.counts?.jsonFields, rows, language),
-      (areTooFewForVerdict(lead.examples) || cases < minCasesForVerdict) && say.fewToTell,
       terms.recipe.privacy && say.exact,
       !writes(terms.recipe.task) && say.intervals,
       (lead.aurocError ?? 0) >= minStatedAurocError && sayAurocError(lead, language),
@@ -244,7 +253,7 @@ function describeFigures(
 export function describeCount(count: CountView, terms: StudyTerms, language: ResultLanguage): WordedCount {
   const say = words[language];
   const { topic, feasibility, hospitals, deadline, state } = count;
-  const title = say.titles[topic];
+  const title = say.titles[topic === 'results' && count.pooled ? 'pooled' : topic];
   const described = feasibility
     ? describeFeasibility(feasibility, hospitals, terms, language)
     : describeFigures(count, terms, language);

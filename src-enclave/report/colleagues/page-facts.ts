@@ -6,6 +6,7 @@ import type { Confusion, Metrics, RunPlan, Task } from '../../protocol/results/r
 import type { RowsUsed } from '../../protocol/study/rows-used.ts';
 import type { ResultLanguage } from '../../protocol/words/result-numbers.ts';
 import type { Sentence } from '../../protocol/words/sentence.ts';
+import type { WordedCount } from '../../protocol/words/count-words.ts';
 
 /** A withdrawal of people or datasets whose rows had been used. It holds counts, never identities. */
 export type TakenOut = {
@@ -41,6 +42,8 @@ export type PageFacts = {
     readonly test: number;
     readonly sha256: string | null;
   };
+  /** A study's main result, if this hospital has received it. `metrics` is measured on this hospital's rows only. */
+  readonly pooled?: WordedCount | undefined;
   readonly metrics: Metrics | null;
   readonly localOnly: Metrics | null;
   /** The hospitals for which the shared model is clearly worse than their local-only model. */

@@ -13,7 +13,10 @@ export type PageWords = {
   readonly simulated: (facts: PageFacts) => string;
   readonly noResult: string;
   readonly heads: Readonly<
-    Record<'learned' | 'data' | 'good' | 'wrong' | 'left' | 'takenOut' | 'notProved' | 'card', string>
+    Record<
+      'learned' | 'data' | 'good' | 'local' | 'localWrong' | 'wrong' | 'left' | 'takenOut' | 'notProved' | 'card',
+      string
+    >
   >;
   readonly learned: (facts: PageFacts) => Sentences;
   readonly data: (facts: PageFacts) => Sentences;

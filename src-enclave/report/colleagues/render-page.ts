@@ -52,6 +52,18 @@ function section(heading: string, content: Html): Html {
   </section>`;
 }
 
+function pooledSection({ pooled }: PageFacts): Html | null {
+  if (!pooled?.table) return null;
+  const { title, headline, doubt, table, notes } = pooled;
+  const columns = table.head.map((head, at) => (at === 0 ? textColumn(head) : numberColumn(head)));
+  return section(
+    title,
+    html`<p class="lead">${headline} ${doubt?.text ?? ''}</p>
+      ${dataTable(title, columns, table.rows)}
+      <p>${notes.join(' ')}</p>`,
+  );
+}
+
 function performanceSection(facts: PageFacts, words: PageWords): Html {
   const { language, metrics, localOnly, worseOff, hiding } = facts;
   const isStudy = facts.kind === 'study';
@@ -65,26 +77,25 @@ function performanceSection(facts: PageFacts, words: PageWords): Html {
   const byLabel = labelTable(metrics, language);
   const [group, right, range] = words.groupColumns;
   return section(
-    words.heads.good,
-    html`<p class="lead">${sentence}</p>
-      ${paragraphs(details)}
-      ${metrics === null || rareFinding(metrics) === null ? null : figuresTable(metrics, language)}
-      ${byLabel && html`${byLabelTable(byLabel)}${paragraphs(byLabel.help === null ? [] : [byLabel.help])}`}
-      ${worseOff.length === 0 ? null : html`<p>${words.worseOff(worseOff)}</p>`}
-      ${
-        groups.length === 0
-          ? html`<p>${words.noGroups}</p>`
-          : dataTable(words.groups, [textColumn(group), numberColumn(right), numberColumn(range)], groups)
-      }`,
+    words.heads[isStudy ? 'local' : 'good'],
+    html`${facts.pooled ? paragraphs([sentence]) : html`<p class="lead">${sentence}</p>`} ${paragraphs(details)}
+    ${facts.pooled || metrics === null || rareFinding(metrics) === null ? null : figuresTable(metrics, language)}
+    ${byLabel && html`${byLabelTable(byLabel)}${paragraphs(byLabel.help === null ? [] : [byLabel.help])}`}
+    ${worseOff.length === 0 ? null : html`<p>${words.worseOff(worseOff)}</p>`}
+    ${
+      groups.length === 0
+        ? html`<p>${words.noGroups}</p>`
+        : dataTable(words.groups, [textColumn(group), numberColumn(right), numberColumn(range)], groups)
+    }`,
   );
 }
 
-function mistakes({ language, confusion, metrics }: PageFacts, words: PageWords): Html | null {
+function mistakes({ kind, language, confusion, metrics }: PageFacts, words: PageWords): Html | null {
   if (confusion === null || accuracyOf(metrics) === null) return null;
   const mixes = labelConfusionsOf(confusion).slice(0, maxConfusions);
   const calibration = metrics === null ? null : sayCalibration(metrics, language);
   return section(
-    words.heads.wrong,
+    words.heads[kind === 'study' ? 'localWrong' : 'wrong'],
     html`${
       mixes.length === 0
         ? html`<p>${words.noMistakes}</p>`
@@ -139,7 +150,7 @@ export function renderColleaguesPage(gathered: PageFacts): string {
           </div>`
         : null
     }
-    ${performanceSection(facts, words)}
+    ${pooledSection(facts)} ${performanceSection(facts, words)}
     <div class="pair">
       ${section(heads.learned, paragraphs(words.learned(facts)))} ${section(heads.data, paragraphs(words.data(facts)))}
     </div>

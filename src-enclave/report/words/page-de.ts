@@ -33,6 +33,8 @@ export const de: PageWords = {
     learned: 'Aufgabe',
     data: 'Daten',
     good: 'Modellgüte',
+    local: 'Lokales Ergebnis, auf den Testzeilen dieses Krankenhauses',
+    localWrong: 'Häufige Fehler in diesem Krankenhaus',
     wrong: 'Häufige Fehler',
     left: 'Gesendete Daten',
     takenOut: 'Widerrufe',

@@ -33,6 +33,8 @@ export const en: PageWords = {
     learned: 'Task',
     data: 'Data',
     good: 'Performance',
+    local: 'Local result, on this hospital’s test rows',
+    localWrong: 'Common errors at this hospital',
     wrong: 'Common errors',
     left: 'Data sent',
     takenOut: 'Withdrawals',

@@ -4,6 +4,7 @@
 import type { ReactElement } from 'react';
 import {
   describeCount,
+  resultsFirst,
   withHospitalNames,
   type CountView,
   type OfficeRecord,
@@ -18,28 +19,27 @@ type CountCardsProps = {
   readonly terms: StudyView['terms'];
   /** The hospitals' names, if more are known than the terms list. */
   readonly names?: OfficeRecord['names'];
+  /** The topic whose headline is already the study's status. */
+  readonly inStatus?: CountView['topic'] | undefined;
 };
 
-const order: readonly CountView['topic'][] = ['results', 'validation', 'feasibility'];
-
 /** Counts that are still being collected get no card, because the status line reports them. */
-export function CountCards({ counts, terms, names = terms.names }: CountCardsProps): ReactElement {
+export function CountCards({ counts, terms, names = terms.names, inStatus }: CountCardsProps): ReactElement {
   const { language } = useTexts();
-  const named = withHospitalNames({ names }, counts);
-  const cards = order.flatMap((topic) =>
-    named
-      .filter((count) => count.topic === topic && count.training !== 'called-off')
-      .map((count) => ({ ...describeCount(count, terms, language), isRefused: count.state === 'too-few' }))
-      .filter(({ table, isRefused }) => table !== null || isRefused),
-  );
+  const cards = resultsFirst(withHospitalNames({ names }, counts))
+    .filter(({ training }) => training !== 'called-off')
+    .map((count) => ({ ...describeCount(count, terms, language), count }))
+    .filter(({ table, count }) => table !== null || count.state === 'too-few');
   return (
     <>
-      {cards.map(({ title, headline, table, notes }) => (
+      {cards.map(({ title, headline, doubt, table, notes, count }) => (
         <Card key={title} title={title}>
           <div className="stack">
-            <p>
-              <strong>{headline}</strong>
-            </p>
+            {count.topic === inStatus ? null : (
+              <p>
+                <strong>{headline}</strong> {doubt?.text}
+              </p>
+            )}
             {table === null ? null : (
               <SimpleTable
                 label={title}

@@ -1,5 +1,5 @@
 // The parts of the study office's page that deal with counts summed across hospitals: their status, the decision after the feasibility
-// count, the figures, the report, and inviting hospitals to validate the model.
+// count, and inviting hospitals to validate the model.
 
 import { useState, type ReactElement } from 'react';
 import {
@@ -19,8 +19,6 @@ import { api } from '../../app/api.ts';
 import { attempt } from '../../app/attempt.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { invite } from '../office/office-commands.ts';
-import { WriteReportButton } from '../paper/write-report-button.tsx';
-import { CountCards } from './count-cards.tsx';
 
 /** Returns the count that determines the study's status line, or undefined if the training rounds or the connection determine it. */
 export function leadingCount({ state, view, study }: OfficeRecord): CountView | undefined {
@@ -71,28 +69,15 @@ export function CountStatus({ id, count }: { readonly id: string; readonly count
   );
 }
 
-export function OfficeCounts({ record }: { readonly record: OfficeRecord }): ReactElement | null {
-  const { id, study, view } = record;
-  if (study === null || view === null) return null;
-  const hasEnded = view.state === 'finished' && !isCalledOff(view.counts);
-  return (
-    <>
-      <CountCards counts={view.counts ?? []} terms={study.terms} names={record.names} />
-      {hasEnded ? (
-        <div>
-          <WriteReportButton subject={{ of: 'office', id }} />
-        </div>
-      ) : null}
-      {hasEnded && study.mayAddHospitals && study.terms.counts?.results !== undefined ? (
-        <InviteValidator id={id} />
-      ) : null}
-    </>
-  );
-}
-
-function InviteValidator({ id }: { readonly id: string }): ReactElement {
+export function InviteValidator({
+  record: { id, study, view },
+}: {
+  readonly record: OfficeRecord;
+}): ReactElement | null {
   const { t } = useTexts();
   const [name, setName] = useState('');
+  const hasEnded = view?.state === 'finished' && !isCalledOff(view.counts);
+  if (!hasEnded || !study?.mayAddHospitals || study.terms.counts?.results === undefined) return null;
   const hospital = name.trim();
   const make = async (): Promise<void> => {
     if (hospital !== '' && (await invite(id, hospital, true))) setName('');

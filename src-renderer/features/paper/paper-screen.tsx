@@ -21,6 +21,7 @@ import { useTexts } from '../../i18n/use-texts.ts';
 import { Unread } from '../frame/unread.tsx';
 import { Block } from './paper-blocks.tsx';
 import './paper.css';
+import { ReportMenu } from './report-button.tsx';
 import type { TextSaver } from './text-saver.ts';
 import { usePaper } from './use-paper.ts';
 
@@ -87,7 +88,12 @@ export function PaperScreen({ subject }: { readonly subject: PaperSubject }): Re
         title={t('paper.title')}
         breadcrumb={[{ label: t(`paper.back.${of}`), href: back }]}
         help={t(expires === true ? 'paper.expires' : 'paper.help')}
-        actions={paper === null ? undefined : <Exports subject={subject} saver={saver} />}
+        actions={
+          <>
+            <ReportMenu subject={subject} label={t('paper.others')} />
+            {paper && <Exports subject={subject} saver={saver} />}
+          </>
+        }
       />
       {paper === null ? (
         <Unread failure={failure} shapes={['table']} onRetry={retry} />

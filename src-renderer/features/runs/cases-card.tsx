@@ -77,7 +77,7 @@ export function CasesCards({ metrics, tried, isSimulated }: CasesCardsProps): Re
       {curves.length === 0 ? null : (
         <div className="split even">
           {curves.map((curve) => (
-            <CurveCard key={curve.id} curve={curve} of={tried.id} isSimulated={isSimulated} />
+            <CurveCard key={curve.id} curve={curve} of={tried} isSimulated={isSimulated} />
           ))}
         </div>
       )}
@@ -104,17 +104,17 @@ function TableCard({ title, help, heads, rows }: LabelTable): ReactElement {
   );
 }
 
-type CurveCardProps = { readonly curve: FindingCurve; readonly of: string; readonly isSimulated: boolean };
+type CurveCardProps = { readonly curve: FindingCurve; readonly of: TriedModel; readonly isSimulated: boolean };
 
 function CurveCard({ curve, of, isSimulated }: CurveCardProps): ReactElement {
-  const { format, language } = useTexts();
+  const { t, format, language } = useTexts();
   const { view, onViewChange } = useChartView();
   const { id, title, xLabel, yLabel, values, chance, mark } = curve;
   const words = caseWords[language];
   return (
     <ChartWithTable
       title={title}
-      caption={words.onTestRows}
+      caption={of.from === 'study' ? t('counts.localCurve') : words.onTestRows}
       xLabel={xLabel}
       yFormat={(value) => format.percent(value)}
       yTickFormat={(value) => format.percent(value, 0)}
@@ -129,7 +129,7 @@ function CurveCard({ curve, of, isSimulated }: CurveCardProps): ReactElement {
       view={view}
       onViewChange={onViewChange}
       isSimulated={isSimulated}
-      fileName={`${id}-${of}`}
+      fileName={`${id}-${of.id}`}
     />
   );
 }

@@ -5,19 +5,15 @@ import type { RunSummary } from '../../../src-main/contract/index.ts';
 import { Button } from '../../components/button.tsx';
 import { MenuButton } from '../../components/menu-button.tsx';
 import { canDelete, canExportAdapter, canResume } from '../../app/run-facts.ts';
-import { useRunWords } from '../../app/run-words.ts';
-import { useApp } from '../../app/use-app.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
-import { exportPage, exportReport, resumeRun } from '../frame/run-commands.ts';
+import { resumeRun } from '../frame/run-commands.ts';
 import { askHowToExport, askToDelete, askToRename } from '../frame/run-dialogs.tsx';
 import { runsToTry } from '../models/model-facts.ts';
 import { UseModelButton } from '../models/use-model-button.tsx';
-import { WriteReportButton } from '../paper/write-report-button.tsx';
+import { ReportButton } from '../paper/report-button.tsx';
 
 export function RunPageActions({ run }: { readonly run: RunSummary }): ReactElement {
   const { t } = useTexts();
-  const canPrint = useApp(({ info }) => info?.canPrintToPdf ?? false);
-  const words = useRunWords();
   const { id, state } = run;
   return (
     <>
@@ -30,21 +26,7 @@ export function RunPageActions({ run }: { readonly run: RunSummary }): ReactElem
       {runsToTry([run]).length === 0 ? null : (
         <UseModelButton tried={{ id, from: 'run' }} isPrimary={state === 'finished'} />
       )}
-      <MenuButton
-        label={t('results.page.menu')}
-        items={[
-          { id: 'page-html', label: t('results.page.html') },
-          ...(canPrint ? [{ id: 'page-pdf', label: t('results.page.pdf') }] : []),
-          { id: 'report-html', label: t('results.page.fullHtml') },
-          ...(canPrint ? [{ id: 'report-pdf', label: t('results.page.fullPdf') }] : []),
-        ]}
-        onAction={(action) => {
-          const format = action.endsWith('pdf') ? 'pdf' : 'html';
-          if (action.startsWith('page')) void exportPage(id, words.name(run), format);
-          else void exportReport(id, format);
-        }}
-      />
-      {state === 'finished' ? <WriteReportButton subject={{ of: 'run', id }} /> : null}
+      <ReportButton subject={{ of: 'run', id }} isFinished={state === 'finished'} />
       {run.trial === null ? (
         <Button
           icon="save"

@@ -1,31 +1,30 @@
 // The buttons in the header of a study's page. The button for a step that the study is waiting for is in its status instead.
 
 import type { ReactElement } from 'react';
-import type { StudyView } from '../../../src-main/contract/index.ts';
+import { isCalledOff, type StudyView } from '../../../src-main/contract/index.ts';
 import { Button } from '../../components/button.tsx';
-import { MenuButton } from '../../components/menu-button.tsx';
 import type { StudyRoles } from '../../app/study-roles.ts';
-import { useApp } from '../../app/use-app.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { hasOwnAdapter } from '../models/tried-choice.ts';
 import { UseStudyModelButton } from '../models/use-model-button.tsx';
 import { OfficeMenu } from '../office/office-menu.tsx';
-import { WriteReportButton } from '../paper/write-report-button.tsx';
-import { exportStudyPage, pauseStudy, removeStudy, resumeStudy } from './study-commands.ts';
-import { roundsDone } from './study-numbers.ts';
+import { ReportButton } from '../paper/report-button.tsx';
+import { pauseStudy, removeStudy, resumeStudy } from './study-commands.ts';
 import { askHowToExport } from '../frame/run-dialogs.tsx';
 
 /** The failure codes that get no "Try again" button, because the page offers its own remedy for them. */
 const codesWithOwnRemedy: ReadonlySet<string> = new Set(['vault-locked', 'people-withdrawn']);
 
 export function StudyActions({ roles: { study, office } }: { readonly roles: StudyRoles }): ReactElement {
+  const hasEnded = office?.view?.state === 'finished' && !isCalledOff(office.view.counts);
   return (
     <>
       {office && <OfficeMenu record={office} />}
       {study && <HospitalActions study={study} />}
-      {/* The office's report, which has the results of all hospitals, is offered below those results. */}
-      {study?.state === 'finished' && (
-        <WriteReportButton subject={{ of: 'study', id: study.id }} isBesideOffice={office !== null} />
+      {hasEnded ? (
+        <ReportButton subject={{ of: 'office', id: office.id }} isFinished />
+      ) : (
+        study && <ReportButton subject={{ of: 'study', id: study.id }} isFinished={study.state === 'finished'} />
       )}
       <UseStudyModelButton study={study} office={office} />
     </>
@@ -35,23 +34,12 @@ export function StudyActions({ roles: { study, office } }: { readonly roles: Stu
 function HospitalActions({ study }: { readonly study: StudyView }): ReactElement {
   const { t } = useTexts();
   const { id, state, failure } = study;
-  const canPrint = useApp(({ info }) => info?.canPrintToPdf ?? false);
   return (
     <>
       {state === 'running' ? (
         <Button icon="pause" onPress={() => void pauseStudy(id)}>
           {t('common.pause')}
         </Button>
-      ) : null}
-      {roundsDone(study) > 0 ? (
-        <MenuButton
-          label={t('results.page.menu')}
-          items={[
-            { id: 'html', label: t('results.page.html') },
-            ...(canPrint ? [{ id: 'pdf', label: t('results.page.pdf') }] : []),
-          ]}
-          onAction={(format) => void exportStudyPage(study, format === 'pdf' ? 'pdf' : 'html')}
-        />
       ) : null}
       {hasOwnAdapter(study) ? (
         <Button icon="download" onPress={() => askHowToExport('studies', id)}>

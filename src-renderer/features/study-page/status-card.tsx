@@ -1,7 +1,9 @@
-// A study's one status: what is happening and, if the study is waiting for this user, the button for the next step.
+// A study's one status: its pooled result, or what is happening and, if the study is waiting for this user, the button for the next step.
 
 import type { ReactElement } from 'react';
+import { describeCount, sayKept, withHospitalNames } from '../../../src-main/contract/index.ts';
 import { Button } from '../../components/button.tsx';
+import { StatusLine } from '../../components/status-line.tsx';
 import { go } from '../../app/places.ts';
 import type { StudyRoles } from '../../app/study-roles.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
@@ -9,6 +11,7 @@ import { VaultUnlock } from '../data/vault-forms.tsx';
 import { save } from '../office/office-commands.ts';
 import { OfficeStatusLine } from '../office/office-status-line.tsx';
 import { StudyStatusLine } from '../studies/study-status-line.tsx';
+import { headlineCount } from './main-result.ts';
 import { leadingOffice, nextSteps } from './next-steps.ts';
 import { StudyProblem } from './study-problem.tsx';
 import { takeStep } from './take-step.ts';
@@ -19,9 +22,15 @@ type StatusProps = {
   readonly isOnHome: boolean;
 };
 
+const doubtTones = { few: 'idle', guessing: 'learnedNothing' } as const;
+
 export function StatusCard({ roles, isOnHome }: StatusProps): ReactElement {
-  const { t } = useTexts();
-  const { study } = roles;
+  const { t, language } = useTexts();
+  const { study, terms } = roles;
+  const count = headlineCount(roles);
+  const names = roles.office?.names ?? terms?.names;
+  const result = count && terms && describeCount(withHospitalNames({ names }, count), terms, language);
+  const kept = sayKept(roles.office?.view?.fineTuning ?? study?.progress.test?.fineTuning, language);
   const office = leadingOffice(roles);
   const isLocked = study?.state === 'failed' && study.failure?.code === 'vault-locked';
   const problem = study?.state === 'failed' && !isLocked ? study : null;
@@ -41,7 +50,14 @@ export function StatusCard({ roles, isOnHome }: StatusProps): ReactElement {
     );
   return (
     <>
-      {isListed ? null : office === null ? (
+      {result ? (
+        <StatusLine
+          tone={result.doubt ? doubtTones[result.doubt.kind] : 'finished'}
+          firstLine={result.headline}
+          secondLine={[result.doubt?.text ?? [], kept].flat().join(' ') || undefined}
+          action={action}
+        />
+      ) : isListed ? null : office === null ? (
         study && problem === null && <StudyStatusLine study={study} action={action} />
       ) : (
         <OfficeStatusLine record={office} action={action} />

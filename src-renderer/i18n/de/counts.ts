@@ -13,6 +13,9 @@ export const counts: Texts<typeof english> = {
   yours: 'Die Fallzahlen liegen vor. Die Krankenhäuser warten auf Ihre Entscheidung.',
   testing: 'Das Modell wird mit den Daten dieses Krankenhauses getestet.',
   validated: 'Das Modell wurde mit den Daten dieses Krankenhauses validiert.',
+  local: 'Lokales Ergebnis',
+  localHelp: 'nur an den Zeilen dieses Krankenhauses gemessen',
+  localCurve: 'Lokal: nur Zeilen dieses Krankenhauses, über alle Schwellenwerte',
   validates: 'nur Validierung',
   invite: {
     title: 'Ein Krankenhaus zur Validierung einladen',

@@ -55,7 +55,7 @@ export const help: Texts<typeof english> = {
       adapter:
         '„Adapter exportieren …“ speichert einen Ordner im PEFT-Format: adapter_model.safetensors, adapter_config.json und eine Modellkarte. Cloister prüft die Dateien nach dem Schreiben. Sie können auch das ganze Modell für Ollama, llama.cpp, transformers oder ONNX Runtime exportieren.',
       report:
-        '„Bericht für Kollegen …“ erstellt eine einseitige Zusammenfassung für das Kollegium und die Ethikkommission. Sie nennt Aufgabe, Daten, Ergebnisse, gesendete Daten, Widerrufe und was nicht nachgewiesen ist. Ein eigener Bericht enthält alle Zahlen, auf Englisch. Die Desktop-App kann beide als PDF speichern. Im Browser öffnen und drucken Sie den Bericht.',
+        'Bericht › Weitere Berichte bietet eine einseitige Zusammenfassung für das Kollegium und die Ethikkommission. Sie nennt Aufgabe, Daten, Ergebnisse, gesendete Daten, Widerrufe und was nicht nachgewiesen ist. Ein eigener Bericht enthält alle Zahlen, auf Englisch. Die Desktop-App kann beide als PDF speichern. Im Browser öffnen und drucken Sie den Bericht.',
       where:
         'Die Desktop-App fragt nach dem Speicherort und zeigt den Export danach in seinem Ordner. Ein Browser lädt den Export herunter, einen Ordner als ZIP-Datei. Eine Kopie bleibt im Ordner „exports“ im Datenordner von Cloister.',
       simulated:

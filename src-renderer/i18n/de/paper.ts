@@ -4,8 +4,11 @@ import type { paper as english } from '../en/paper.ts';
 import type { Texts } from '../texts.ts';
 
 export const paper: Texts<typeof english> = {
-  write: 'Bericht schreiben',
-  writeOwn: 'Bericht dieses Krankenhauses',
+  open: 'Bericht',
+  others: 'Weitere Berichte',
+  own: 'Bericht mit den lokalen Ergebnissen dieses Krankenhauses',
+  summary: 'Einseitige Zusammenfassung ({{type}})',
+  full: 'Vollständiger Bericht ({{type}})',
   title: 'Bericht für eine Fachzeitschrift',
   help: 'Ihr Text wird beim Tippen gespeichert. Jeder Export enthält die Abbildungen als SVG-Dateien.',
   back: { run: 'Lauf', study: 'Studie', office: 'Studie' },

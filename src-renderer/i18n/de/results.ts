@@ -132,11 +132,4 @@ export const results: Texts<typeof english> = {
     saved: 'Gespeichert als {{file}} in {{folder}}.',
     downloadAgain: 'Erneut herunterladen',
   },
-  page: {
-    menu: 'Bericht für Kollegen …',
-    html: 'Einseitige Zusammenfassung (HTML)',
-    pdf: 'Einseitige Zusammenfassung (PDF)',
-    fullHtml: 'Vollständiger Bericht (HTML, auf Englisch)',
-    fullPdf: 'Vollständiger Bericht (PDF, auf Englisch)',
-  },
 };

@@ -224,8 +224,6 @@ export const studies: Texts<typeof english> = {
     waiting: 'läuft',
     figures: 'Kennzahlen',
     roundFigureOf: 'von {{rounds}}',
-    testFigure: 'Genauigkeit im Test',
-    testDetail: '{{right}} Zeilen richtig · 95-%-KI {{interval}}',
     outDetail: 'alles verschlüsselt; keine Zeilen gesendet',
     outDetailFlower: 'an einen Flower-Server; keine Zeilen gesendet',
     outDetailSplit: 'alles verschlüsselt; nur die Enklave des Servers kann es entschlüsseln',

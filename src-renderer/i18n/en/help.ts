@@ -54,7 +54,7 @@ export const help = defineTexts({
       adapter:
         '“Export adapter…” saves a folder in PEFT format: adapter_model.safetensors, adapter_config.json and a model card. Cloister verifies the files after writing them. You can also export the whole model for Ollama, llama.cpp, transformers or ONNX Runtime.',
       report:
-        '“Report for colleagues…” creates a one-page summary for colleagues and the ethics board. It covers the task, the data, the results, what was sent, withdrawals and what has not been verified. A separate report contains all the figures. The desktop app can save both as PDF. In a browser, open the report and print it.',
+        'Report › Other reports offers a one-page summary for colleagues and the ethics board. It covers the task, the data, the results, what was sent, withdrawals and what has not been verified. A separate report contains all the figures. The desktop app can save both as PDF. In a browser, open the report and print it.',
       where:
         'The desktop app asks where to save an export, and then shows it in its folder. A browser downloads the export, as a zip file if it is a folder. A copy stays in the “exports” folder in Cloister’s data folder.',
       simulated:

@@ -3,8 +3,11 @@
 import { defineTexts } from '../texts.ts';
 
 export const paper = defineTexts({
-  write: 'Write the report',
-  writeOwn: 'This hospital’s report',
+  open: 'Report',
+  others: 'Other reports',
+  own: 'Report with this hospital’s local results',
+  summary: 'One-page summary ({{type}})',
+  full: 'Full report ({{type}})',
   title: 'Report for a journal',
   help: 'Your text is saved as you type. Each export includes the figures as SVG files.',
   back: { run: 'Run', study: 'Study', office: 'Study' },

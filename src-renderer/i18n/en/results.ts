@@ -1,5 +1,4 @@
-// The English texts for working with a trained model: its mistakes, generated text, threshold, word attributions, batch prediction and the
-// exported page.
+// The English texts for working with a trained model: its mistakes, generated text, threshold, word attributions and batch prediction.
 
 import { defineTexts } from '../texts.ts';
 
@@ -126,12 +125,5 @@ export const results = defineTexts({
     foundOf: '{{right}} of {{truly}}',
     saved: 'Saved as {{file}} in {{folder}}.',
     downloadAgain: 'Download again',
-  },
-  page: {
-    menu: 'Report for colleagues…',
-    html: 'One-page summary (HTML)',
-    pdf: 'One-page summary (PDF)',
-    fullHtml: 'Full report (HTML)',
-    fullPdf: 'Full report (PDF)',
   },
 });

@@ -214,8 +214,6 @@ export const studies = defineTexts({
     waiting: 'in progress',
     figures: 'Key figures',
     roundFigureOf: 'of {{rounds}}',
-    testFigure: 'Test accuracy',
-    testDetail: '{{right}} rows correct · 95% interval {{interval}}',
     outDetail: 'all encrypted; no rows were sent',
     outDetailFlower: 'to a Flower server; no rows were sent',
     outDetailSplit: 'all encrypted; only the server’s enclave can decrypt it',

@@ -25,7 +25,8 @@ test('from launch to a result in two clicks, and to the page for colleagues in t
     process.stdout.write(`    launch to finished run: ${seconds.toFixed(1)} s\n`);
     await seeResult.click();
     await expect(page.getByText('0 bytes').first()).toBeVisible();
-    await page.getByRole('button', { name: 'Report for colleagues…' }).click();
+    await page.getByRole('button', { name: 'Report', exact: true }).click();
+    await page.getByRole('button', { name: 'Other reports' }).click();
     const save = async (): Promise<void> =>
       await page.getByRole('menuitem', { name: 'One-page summary (HTML)' }).click();
     await app.saveTo(app.home, save);

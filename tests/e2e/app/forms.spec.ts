@@ -142,7 +142,7 @@ test('a form is learned from a table, reviewed, and brought to a study', { tag: 
     await see(app, 'fits a linear extractor');
     const id = await train(app, 'Start training');
     await expect(page.getByRole('rowheader', { name: /^weight_kg/ })).toBeVisible();
-    await press(app, 'Write the report');
+    await press(app, 'Report');
     await see(app, /A linear model chose the value of each field/);
     await open(app, `#/runs/${id}`);
     await useModel(app);

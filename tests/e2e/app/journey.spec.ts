@@ -236,9 +236,9 @@ test(
             await effortOf('feasibility, training', page, async () => {
               await see(page, /^Feasibility$/);
               await press(page, 'Start training');
-              await see(page, /^Test results$/, 420_000);
+              await see(page, /^Pooled test results$/, 420_000);
             });
-            for (const hospital of [anna, riverside]) await see(hospital.page, /^Test results$/);
+            for (const hospital of [anna, riverside]) await see(hospital.page, /^Pooled test results$/);
           });
         });
         await withHospital(3, title, async (lakeside) => {
@@ -250,15 +250,17 @@ test(
 
         await expect.poll(async () => (await office.api.office.list())[0]?.state).toBe('over');
         const reporting = await effortOf('report', page, async () => {
-          await press(page, 'Write the report');
+          await press(page, 'Report');
           const report = join(await saved(office, 'Export HTML', /^SIMULATED-report-/), 'SIMULATED-report.html');
           await see(page, /^Saved .*SIMULATED-report-/);
           expect.soft(await readFile(report, 'utf8')).toMatch(/from 3 hospitals[^]*documents from Lakeside[^]*TRIPOD/);
         });
         expect.soft(reporting).toEqual({ clicks: 2, fields: 0 });
-        await page.goBack();
-        await press(page, 'This hospital’s report');
+        await expect(page.getByRole('textbox', { name: 'Ethics approval and consent' })).toHaveValue(/was approved by/);
+        await press(page, 'Other reports');
+        await page.getByRole('menuitem', { name: 'local results' }).click();
         await expect(page.getByRole('textbox', { name: 'Outcome definition' })).toHaveValue(/acute confusion|Confused/);
+        await page.goBack();
         await page.goBack();
         const using = await effortOf('predictions of the study’s model', page, async () => {
           await predictRest(office, 'predictions-letters-2.csv');

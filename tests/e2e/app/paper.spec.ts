@@ -16,7 +16,7 @@ test('a report is written, survives a crash and is exported', { tag: '@release' 
       const abstract = () => app.page.getByRole('textbox', { name: 'Abstract' });
       const open = async (): Promise<void> => {
         await app.page.evaluate((run) => (window.location.hash = `#/runs/${run}`), id);
-        await press('Write the report');
+        await press('Report');
       };
       await open();
       await expect(app.page.getByRole('img', { name: 'Figure 2.' })).toHaveJSProperty('naturalWidth', 600);

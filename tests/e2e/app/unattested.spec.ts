@@ -152,7 +152,7 @@ test('a real study on an unattested server is created, signed and run', { tag: '
           await sign(cedar, sent('cedar.cloister-study'));
           await compareCodes([ash.page, birch.page, cedar.page]);
           for (const app of [cedar, birch, ash]) {
-            await expect(app.page.getByText(/^Test results$/).first()).toBeVisible({ timeout: 300_000 });
+            await expect(app.page.getByText(/^Pooled test results$/).first()).toBeVisible({ timeout: 300_000 });
             await expect(app.page.locator('body')).not.toContainText(falseClaims);
           }
         });

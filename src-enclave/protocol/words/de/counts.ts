@@ -23,7 +23,12 @@ export const counts = {
     noNoise:
       'Differential Privacy (ε) gilt nicht für diese Zahlen. Ohne Differential Privacy trainierte Modelle werden nicht getestet, und ein Datensatz mit Privacy-Budget trägt keine Zahlen bei',
   },
-  titles: { feasibility: 'Machbarkeit', results: 'Testergebnisse', validation: 'Validierung' },
+  titles: {
+    feasibility: 'Machbarkeit',
+    results: 'Testergebnisse',
+    pooled: 'Gepoolte Testergebnisse',
+    validation: 'Externe Validierung',
+  },
   waits: {
     feasibility: 'Die Zeilen werden gezählt: Warten auf {{names, list}}.',
     results: 'Das Modell wird getestet: Warten auf {{names, list}}.',
@@ -69,7 +74,7 @@ export const counts = {
   aurocError: 'Die AUROC beruht auf klassierten Scores, mit einem geschätzten Fehler von bis zu {{error}}.',
   columns: {
     label: 'Label',
-    training: 'Trainingsdatensatz',
+    training: 'Training und Validierung',
     test: 'Testdatensatz',
     all: 'Alle Zeilen',
     what: 'Modell',

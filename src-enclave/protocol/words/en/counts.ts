@@ -25,7 +25,12 @@ export const counts = {
     noNoise:
       'differential privacy (ε) does not cover these counts. Models trained without differential privacy are not tested, and a dataset with a privacy budget contributes no counts',
   },
-  titles: { feasibility: 'Feasibility', results: 'Test results', validation: 'Validation' },
+  titles: {
+    feasibility: 'Feasibility',
+    results: 'Test results',
+    pooled: 'Pooled test results',
+    validation: 'External validation',
+  },
   waits: {
     feasibility: 'Counting rows: waiting for {{names, list}}.',
     results: 'Testing the model: waiting for {{names, list}}.',
@@ -69,7 +74,7 @@ export const counts = {
   aurocError: 'The AUROC is computed from binned scores, with an estimated error of up to {{error}}.',
   columns: {
     label: 'Label',
-    training: 'Training set',
+    training: 'Training and validation',
     test: 'Test set',
     all: 'All rows',
     what: 'Model',

@@ -1,0 +1,36 @@
+// What the page of a finished run or study says first, and what it does not claim.
+
+import { expect, test } from '@playwright/test';
+import { openScenario } from '../../support/app-pages.ts';
+import { scenarios } from '../../support/app-scenarios.ts';
+
+function named(wanted: string) {
+  const scenario = scenarios.find(({ name }) => name === wanted);
+  if (scenario === undefined) throw new Error(`no scenario ${wanted}`);
+  return scenario;
+}
+
+for (const [name, subject] of [
+  ['office-figures', 'office'],
+  ['study-pooled', 'study'],
+  ['study-pooled-at-office', 'office'],
+] as const)
+  test(`${name} leads with the pooled result, and has one Report button`, async ({ page }) => {
+    await using _opened = await openScenario(page, named(name));
+    await expect(page.locator('.status-line .first')).toContainText('on 210 rows from 3 hospitals');
+    await page.getByRole('button', { name: /report/i }).click();
+    await expect(page).toHaveURL(new RegExp(`/${subject}/`));
+  });
+
+test('local figures appear only under their own heading', async ({ page }) => {
+  await using _opened = await openScenario(page, named('study-pooled-at-office'));
+  const local = page.getByText('6 of 10 correct');
+  await expect(page.getByText('Pooled test results')).toBeVisible();
+  await expect(local).toBeHidden();
+  await page.getByText('Local result').click();
+  await expect(local).toBeVisible();
+  await page.getByRole('button', { name: 'Report' }).click();
+  await page.getByRole('button', { name: 'Other reports' }).click();
+  await page.getByRole('menuitem', { name: 'local results' }).click();
+  await expect(page).toHaveURL(/\/study\//);
+});
