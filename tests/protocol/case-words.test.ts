@@ -52,9 +52,9 @@ describe('the verdict on a rare finding', () => {
   });
 
   it('goes by the cases, not the rows, for whether there are enough', () => {
-    expect(said(cases(9, 3, 2, 986))[1]).toMatch(
-      /^There are too few positive cases for a reliable result\. .* sensitivity of 46–92%/,
-    );
+    const [headline, detail] = said(cases(9, 3, 2, 986));
+    expect(headline).toMatch(/There are too few positive cases for a reliable result\.$/);
+    expect(detail).toContain('sensitivity of 46–92%');
     expect(said(cases(0, 0, 2, 98))[0]).toMatch(
       /^No test row is labelled “yes”.*2 false positives in 100 test rows\.$/,
     );

@@ -55,7 +55,7 @@ it('leads with the answers, not with the perplexity', () => {
   const test = { examples: 1, loss: 1, perplexity: 3, besideUntrained: { trained: 3, untrained: 9 }, ...written };
   const [headline, , added] = findingLines(findingOf({ test }), 'en');
   expect(headline).toBe(
-    'The model’s responses have 75.0% word overlap with the references (ROUGE-1), 0.0% before training.',
+    'The model’s responses have 75.0% word overlap with the references (ROUGE-1), 0.0% before training. There are too few test rows for a reliable result.',
   );
   expect(added).toMatch(
     /^1 of 1 responses contain .*: numbers 1, doses 0, names 0 \(0 before training; 0 of the reference/,

@@ -36,9 +36,7 @@ export function withFolds(figures: string, { folds }: Pick<Metrics, 'folds'>, la
 /** Returns a compact summary of a classifier's quality, or null for a generative model. */
 export function sayBriefly(metrics: Metrics | null | undefined, language: ResultLanguage): string | null {
   if (metrics?.form !== undefined)
-    return formWords[language].briefly({
-      share: resultNumbers(language).percent(wholeForms(metrics.form, metrics.examples).share),
-    });
+    return formWords[language].briefly({ right: metrics.form.right, examples: metrics.examples });
   if (metrics?.microF1 !== undefined)
     return withFolds(sayScore('microF1', metrics.microF1, language), metrics, language);
   if (metrics?.accuracy === undefined) return null;

@@ -7,7 +7,7 @@ import { resultNumbers, type ResultLanguage } from './result-numbers.ts';
 import { hasLearnedNothing, isNoSuccess, type Comparison, type Finding } from '../results/run-finding.ts';
 import { sayBaseline, sayExpected, sayFound, verdictOnBaseline, verdictWords } from './verdict-words.ts';
 import { writtenLines } from './generation-words.ts';
-import { sayLabelled, sayWeakLabels } from './label-words.ts';
+import { labelWords, sayLabelled, sayWeakLabels } from './label-words.ts';
 import { wordsOf, inWords, sentence as sentenceOf } from './sentence.ts';
 import { sayForms } from './form-words.ts';
 import { sayKept } from './kept-words.ts';
@@ -110,7 +110,8 @@ function sayAnswers(finding: Finding, said: VerdictText, language: ResultLanguag
   if (written !== undefined) {
     const [overlap = '', ...more] = writtenLines(written.metrics, written.alone, language);
     if (isNoSuccess(finding)) return [`${said.sentence} ${overlap}`, said.detail, ...more];
-    return [overlap, ...more, `${said.sentence} ${said.detail}`];
+    const isFew = areTooFewForVerdict(written.metrics.examples);
+    return [isFew ? `${overlap} ${labelWords[language].few}` : overlap, ...more, `${said.sentence} ${said.detail}`];
   }
   const found = cases === undefined ? null : sayFound(cases, language);
   if (finding.kind === 'guessing') {
@@ -126,12 +127,14 @@ function sayAnswers(finding: Finding, said: VerdictText, language: ResultLanguag
   }
   if (cases === undefined || found === null) return [said.sentence, said.detail];
   const isFew = finding.kind === 'few';
-  const sure = [
-    ...(isFew ? [words.fewCases] : []),
-    ...sayExpected(cases, language),
-    ...(rows === 'chosen' ? [texts[language].chosen.trim()] : []),
-  ].join(' ');
-  return [found, sure, ...('difference' in finding ? [`${said.sentence} ${said.detail}`] : [])];
+  const sure = [...sayExpected(cases, language), ...(rows === 'chosen' ? [texts[language].chosen.trim()] : [])].join(
+    ' ',
+  );
+  return [
+    isFew ? `${found} ${words.fewCases}` : found,
+    sure,
+    ...('difference' in finding ? [`${said.sentence} ${said.detail}`] : []),
+  ];
 }
 
 function sayWithoutReason(

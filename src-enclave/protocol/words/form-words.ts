@@ -1,6 +1,6 @@
 // Words a form and the results of structured extraction for the terminal, the report, the study terms and the app.
 
-import { intervalOf } from '../results/confidence-intervals.ts';
+import { areTooFewForVerdict, intervalOf } from '../results/confidence-intervals.ts';
 import type { FormFigures, Metrics } from '../results/metrics.ts';
 import type { Field } from '../tasks/fields/form.ts';
 import { formatIn } from './number-format.ts';
@@ -37,7 +37,9 @@ export function sayForms(
   const { right, baselineRight, toReview, wrongUnmarked: wrong, fields } = form;
   const whole = wholeForms(form, examples);
   return [
-    words.reached({ right, examples, share: percent(whole.share) }),
+    areTooFewForVerdict(examples)
+      ? words.few({ right, examples })
+      : words.reached({ right, examples, share: percent(whole.share) }),
     `${words.interval({ interval: interval(whole) })} ${words[form.baseline === 'linear' ? 'linearBaseline' : 'baseline']({ share: percent(baselineRight / examples) })}`,
     words.review({ toReview, values: examples * fields.length, wrong }),
   ];

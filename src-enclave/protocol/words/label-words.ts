@@ -29,14 +29,15 @@ export function sayLabelled(metrics: Metrics, doubt: 'few' | 'guessing' | null, 
   const words = labelWords[language];
   const expected = microF1Interval === undefined ? '' : words.expect({ interval: interval(microF1Interval) });
   const guessing = commonest === undefined ? words.nothing : words.guessing({ commonest: percent(commonest) });
+  const reached = words.reached({
+    f1: percent(microF1),
+    rows: testRows(examples),
+    recall: wholePercent(microRecall),
+    precision: wholePercent(microPrecision),
+  });
   return {
-    sentence: words.reached({
-      f1: percent(microF1),
-      rows: testRows(examples),
-      recall: wholePercent(microRecall),
-      precision: wholePercent(microPrecision),
-    }),
-    detail: doubt === null ? expected : doubt === 'few' ? `${words.few} ${expected}` : guessing,
+    sentence: doubt === 'few' ? `${reached} ${words.few}` : reached,
+    detail: doubt === 'guessing' ? guessing : expected,
   };
 }
 

@@ -124,7 +124,7 @@ export function LiveRun(props: LiveRunProps): ReactElement {
         <Note title={t('shielding.accelerator')}>{t(`shielding.state.${accelerator}`)}</Note>
       )}
       <FewCasesNote warnings={record.warnings} />
-      <NotLearningNote points={record.points} />
+      <NotLearningNote points={record.points} summary={summary} />
       {shortened.map(({ message }) => (
         <Note key={message}>{shorterWords(message)}</Note>
       ))}

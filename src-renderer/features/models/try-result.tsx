@@ -1,13 +1,7 @@
 // Shows the result of trying a model on one input: label probabilities, spans, or generated text next to the base model's.
 
 import type { ReactElement } from 'react';
-import {
-  hasPair,
-  sampleOfFile,
-  sayCalibration,
-  type FilledForm,
-  type TryItResult,
-} from '../../../src-main/contract/index.ts';
+import { hasPair, sampleOfFile, type FilledForm, type TryItResult } from '../../../src-main/contract/index.ts';
 import { Card } from '../../components/card.tsx';
 import { Note } from '../../components/note.tsx';
 import { SimpleTable } from '../../components/simple-table.tsx';
@@ -187,8 +181,7 @@ function TryNotes({ answer, isOutdated }: Pick<TryResultProps, 'answer' | 'isOut
 }
 
 function Probabilities({ choice, typed, answer, isOutdated }: TryResultProps): ReactElement {
-  const { t, format, language } = useTexts();
-  const believed = choice.test && sayCalibration(choice.test, language);
+  const { t, format } = useTexts();
   const sample = sampleOfFile(choice.dataset);
   const { finding } = answer;
   const rows = predictionRows(answer);
@@ -229,11 +222,7 @@ function Probabilities({ choice, typed, answer, isOutdated }: TryResultProps): R
             },
           ]}
         />
-        {believed === null ? null : (
-          <Note tone="info" title={t('models.trying.believed')}>
-            {believed}
-          </Note>
-        )}
+        {answer.unlikeTraining ? null : <Note>{t('models.trying.unmeasured')}</Note>}
         {answer.passage === '' ? null : (
           <section className="stack" aria-label={t('results.words.passage')}>
             <h3 className="med">{t('results.words.passage')}</h3>

@@ -1,19 +1,29 @@
-// Warns during a run that there is no sign of learning yet: the global model's latest evaluation is no better than guessing or, for a
+// Warns during a run that there is no sign of learning yet: the global model's latest validation is no better than guessing or, for a
 // generative model, than before training.
 
 import type { ReactElement } from 'react';
-import { findingOf, learningAdvice, sayCases, type RunRecord } from '../../../src-main/contract/index.ts';
+import {
+  findingOf,
+  learningAdvice,
+  sayCases,
+  type RunPoint,
+  type RunRecord,
+} from '../../../src-main/contract/index.ts';
 import { Note } from '../../components/note.tsx';
 import { useResultWords } from '../../app/result-words.ts';
+import { isLive } from '../../app/run-facts.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 
-export function NotLearningNote({ points }: Pick<RunRecord, 'points'>): ReactElement | null {
+export function NotLearningNote({ points, summary }: Pick<RunRecord, 'points' | 'summary'>): ReactElement | null {
   const { t, format, language } = useTexts();
   const results = useResultWords();
+  if (!isLive(summary.state)) return null;
+  const validated = ({ hospital, split, setting }: RunPoint): boolean =>
+    hospital === null && split === 'validation' && (summary.kind === 'train' || setting === 'federated');
   // Round 0 is the evaluation before any training.
-  const latest = points.findLast(({ hospital, round }) => hospital === null && round !== 0)?.metrics;
+  const latest = points.findLast((point) => validated(point) && point.round !== 0)?.metrics;
   if (latest?.perplexity !== undefined) {
-    const untrained = points.find(({ hospital, round }) => hospital === null && round === 0)?.metrics.perplexity;
+    const untrained = points.find((point) => validated(point) && point.round === 0)?.metrics.perplexity;
     const besideUntrained = untrained === undefined ? undefined : { trained: latest.perplexity, untrained };
     const finding = findingOf({ test: { ...latest, besideUntrained } });
     if (finding.kind !== 'unlearned') return null;

@@ -62,6 +62,9 @@ export function RunHospitalsCard({ record }: { readonly record: RunRecord }): Re
             cell: ({ share }: HospitalRow) => percent(share),
           },
         ]),
+  ];
+  const isCompared = rows.some(({ comparison }) => comparison !== null);
+  const compared: readonly DataColumn<HospitalRow>[] = [
     {
       id: 'alone',
       header: t('runs.hospitals.alone'),
@@ -112,11 +115,13 @@ export function RunHospitalsCard({ record }: { readonly record: RunRecord }): Re
   return (
     <Card
       title={t('common.hospitals')}
-      help={t('runs.hospitals.help')}
+      {...(isCompared && { help: t('runs.hospitals.help') })}
       padding="none"
       foot={
         all?.comparison == null
-          ? t('runs.hospitals.footEarly')
+          ? summary.localOnly === null
+            ? t('runs.hospitals.footEarly')
+            : undefined
           : t('runs.hospitals.footAll', { examples: format.count(all.comparison.alone.examples) })
       }
     >
@@ -124,7 +129,7 @@ export function RunHospitalsCard({ record }: { readonly record: RunRecord }): Re
         label={t('common.hospitals')}
         rows={rows.slice(0, -1)}
         rowKey={({ id }) => id ?? 'all'}
-        columns={columns}
+        columns={isCompared ? [...columns, ...compared] : columns}
         foot={all}
       />
     </Card>

@@ -18,11 +18,11 @@ const languages = ['system', 'en', 'de', 'pseudo'] as const;
 const views = ['chart', 'table'] as const;
 const closings = ['ask', 'background', 'pause'] as const;
 
-export function AppearanceCard({ settings, info }: CardProps): ReactElement {
+export function AppearanceCard({ settings }: CardProps): ReactElement {
   const { t, format } = useTexts();
   const { isSaved, save } = useSaver(t('settings.appearance.title'));
-  // The pseudo-locale is for developers, so a packaged app offers it only if it is already selected.
-  const offered = languages.filter((id) => id !== 'pseudo' || !info.isPackaged || settings.language === 'pseudo');
+  // The pseudo-locale is for developers, so it is listed only if the settings file already selects it.
+  const offered = languages.filter((id) => id !== 'pseudo' || settings.language === 'pseudo');
   return (
     <SettingCard title={t('settings.appearance.title')} isSaved={isSaved}>
       <div className="setting-fields">

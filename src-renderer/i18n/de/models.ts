@@ -159,7 +159,8 @@ export const models: Texts<typeof english> = {
       pairs: 'Beantwortet eine Antwort auf die Referenzfrage auch die Patientenfrage?',
     },
     letter: 'Entlassbrief (englisch)',
-    believed: 'Wie zuverlässig ist das trainierte Modell?',
+    unmeasured:
+      'Für eingetippte Texte wurde die Zuverlässigkeit nicht gemessen. Auch eine hohe Wahrscheinlichkeit kann falsch sein.',
     tokens_one: '{{tokens}} Token verarbeitet.',
     tokens_other: '{{tokens}} Token verarbeitet.',
     unlike: {

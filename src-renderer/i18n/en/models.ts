@@ -155,7 +155,7 @@ export const models = defineTexts({
       pairs: 'Does an answer to the reference question also answer the patient’s question?',
     },
     letter: 'Discharge letter',
-    believed: 'How reliable is the trained model?',
+    unmeasured: 'Reliability was not measured for typed texts. Even a high probability can be wrong.',
     tokens_one: '{{tokens}} token processed.',
     tokens_other: '{{tokens}} tokens processed.',
     unlike: {

@@ -71,7 +71,7 @@ async function train(app: RunningApp, button: string): Promise<string> {
   const id = (await app.api.runs.list()).find((run) => !before.has(run.id))?.id ?? '';
   await untilState(app, id, 'finished', 'failed');
   await open(app, `#/runs/${id}`);
-  await see(app, /^The model filled \d+ of \d+ forms without an error/);
+  await see(app, /^Too few test forms for a reliable result: \d+ of \d+ without an error/);
   return id;
 }
 

@@ -99,8 +99,9 @@ test('a made-up case is classified by base and adapter', { tag: '@release' }, as
       await page.getByRole('button', { name: 'Predict', exact: true }).click();
       await expect(page.getByText(/^The prediction is “/)).toBeVisible();
       await expect(page.getByText('%').first()).toBeVisible();
-      // What it says beside what it was worth on rows that it had not seen.
-      await expect(page.getByText('How reliable is the trained model?')).toBeVisible();
+      // One sentence is unlike the letters on which the model was tested, so their results must not be quoted for it.
+      await expect(page.getByText('This text is much shorter than the training texts.')).toBeVisible();
+      await expect(page.getByRole('main')).not.toContainText('at least 90% confidence');
     },
     { prepare: addTinyModel },
   );

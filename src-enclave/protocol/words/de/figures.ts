@@ -103,11 +103,11 @@ export const written = {
 
 export const calibration = {
   few: 'Zu wenige Vorhersagen hatten mindestens {{from}} Konfidenz, um ihre Genauigkeit zu messen.',
-  honest: 'Vorhersagen mit mindestens {{from}} Konfidenz sind gut kalibriert: {{right}} waren richtig ({{share}}).',
+  honest: 'Im Testdatensatz waren {{right}} Vorhersagen mit mindestens {{from}} Konfidenz richtig ({{share}}).',
   'too-sure':
-    'Die Konfidenz des Modells ist zu hoch: Unter den Vorhersagen mit mindestens {{from}} Konfidenz (Mittel {{mean}}) waren {{right}} richtig ({{share}}).',
+    'Die Konfidenz war im Testdatensatz zu hoch: Unter den Vorhersagen mit mindestens {{from}} Konfidenz (Mittel {{mean}}) waren {{right}} richtig ({{share}}).',
   'too-shy':
-    'Die Konfidenz des Modells ist zu niedrig: Unter den Vorhersagen mit mindestens {{from}} Konfidenz (Mittel {{mean}}) waren {{right}} richtig ({{share}}).',
+    'Die Konfidenz war im Testdatensatz zu niedrig: Unter den Vorhersagen mit mindestens {{from}} Konfidenz (Mittel {{mean}}) waren {{right}} richtig ({{share}}).',
 };
 
 export const predicted = {

@@ -7,7 +7,8 @@ export const forms = {
   field: '{{name}}: {{type}}',
   inUnit: 'Zahl in {{unit}}',
   reached: 'Das Modell hat {{right}} von {{examples}} Formularen fehlerfrei ausgefüllt ({{share}}).',
-  briefly: '{{share}} der Formulare richtig',
+  few: 'Zu wenige Testformulare für ein verlässliches Ergebnis: {{right}} von {{examples}} fehlerfrei.',
+  briefly: '{{right}} von {{examples}} Formularen richtig',
   interval: 'Das 95-%-Konfidenzintervall ist {{interval}}.',
   baseline:
     'Eine Stichwortregel, die den ersten Wert nach dem Namen jedes Felds nimmt, füllt {{share}} fehlerfrei aus.',

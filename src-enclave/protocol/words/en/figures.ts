@@ -103,11 +103,11 @@ export const written = {
 
 export const calibration = {
   few: 'Too few predictions had at least {{from}} confidence to measure their accuracy.',
-  honest: 'Predictions with at least {{from}} confidence are well calibrated: {{right}} were correct ({{share}}).',
+  honest: 'On the test set, {{right}} predictions with at least {{from}} confidence were correct ({{share}}).',
   'too-sure':
-    'The model is overconfident: among predictions with at least {{from}} confidence (mean {{mean}}), {{right}} were correct ({{share}}).',
+    'The model was overconfident on the test set: among predictions with at least {{from}} confidence (mean {{mean}}), {{right}} were correct ({{share}}).',
   'too-shy':
-    'The model is underconfident: among predictions with at least {{from}} confidence (mean {{mean}}), {{right}} were correct ({{share}}).',
+    'The model was underconfident on the test set: among predictions with at least {{from}} confidence (mean {{mean}}), {{right}} were correct ({{share}}).',
 } as const;
 
 export const predicted = {
