@@ -35,6 +35,7 @@ import type { DataVault } from '../data/data-vault.ts';
 import type { RunManager } from '../runs/run-manager.ts';
 import { studyFolder } from '../studies/study-folder.ts';
 import type { StudyService } from '../studies/study-service.ts';
+import { approvalsOf } from './approvals.ts';
 import { readTexts, writeTexts } from './stored-texts.ts';
 import { withCheckedSplit } from '../../registry/checked-split.ts';
 
@@ -96,12 +97,15 @@ export function paperHandlers({ dataRoot, runs, studies, hospital: { vault } }: 
     return factsOfHospital(study, progress, end.rounds, dataset, passesIn(events.map(({ event }) => event)));
   };
   const manuscriptOf = async (request: Request): Promise<Manuscript> => {
-    const { language } = request;
-    if (request.of === 'office')
-      return writeManuscript(await officeFacts(request.path), await readPaperTexts(request.path), language);
-    // Asking for the state opens a vault that the keystore protects.
-    await vault.state();
-    return writeManuscript(await factsOf(request), await readTexts(folderOf(request), vault), language);
+    const isOffice = request.of === 'office';
+    // Asking for the state opens a vault that the keystore protects. An office's report is written even if that fails.
+    const { state } = await (isOffice ? vault.state().catch(() => ({ state: 'locked' })) : vault.state());
+    const facts = await (isOffice ? officeFacts(request.path) : factsOf(request));
+    const texts = await (isOffice ? readPaperTexts(request.path) : readTexts(folderOf(request), vault));
+    const user = request.of === 'run' ? { run: request.id } : facts.study;
+    const approvals =
+      vault.data && user ? approvalsOf(vault.data, user) : isOffice && state === 'locked' ? 'locked' : [];
+    return writeManuscript({ ...facts, approvals }, texts, request.language);
   };
   return {
     get: (request) => inTurn(async () => await manuscriptOf(request)),

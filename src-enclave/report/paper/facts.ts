@@ -3,6 +3,7 @@
 
 import type { DatasetCard } from '../../protocol/datasets/dataset.ts';
 import type { ToLabel } from '../../protocol/datasets/labelling.ts';
+import type { Approval, Consent } from '../../protocol/datasets/records.ts';
 import type { Reading } from '../../protocol/options/reading.ts';
 import type { Contender, CountView, Feasibility, Figures } from '../../protocol/study/counts.ts';
 import type { Task } from '../../protocol/tasks/index.ts';
@@ -85,6 +86,9 @@ export type StudyFacts = {
   readonly given: string | null;
 };
 
+/** An ethics approval and a legal basis under which this hospital's rows were used. */
+export type PaperApproval = Pick<Consent, 'hospital' | 'lawfulBasis'> & Pick<Approval, 'committee' | 'number'>;
+
 export type PaperFacts = {
   readonly title: string;
   readonly affiliation: string;
@@ -100,6 +104,8 @@ export type PaperFacts = {
   /** Null for a run. */
   readonly study: StudyFacts | null;
   readonly evaluations: readonly Evaluation[];
+  /** Absent if this computer's records were not read, and `locked` if they could not be. */
+  readonly approvals?: readonly PaperApproval[] | 'locked';
   readonly version: string;
 };
 

@@ -7,7 +7,7 @@ import { specOf, writes } from '../../protocol/tasks/index.ts';
 import { aggregationNames, isSecure } from '../../protocol/wire/aggregation-rule.ts';
 import { minTermPeople } from '../../protocol/wire/linear-sums.ts';
 import { expectedPrecision } from '../../protocol/words/count-words.ts';
-import { inWords } from '../../protocol/words/sentence.ts';
+import { inWords, sentence } from '../../protocol/words/sentence.ts';
 import type { PaperFacts, Training } from './facts.ts';
 import { paragraphOf, type Wording } from './wording.ts';
 import { fieldSentence, formWords } from '../../protocol/words/form-words.ts';
@@ -161,6 +161,15 @@ function analysis(
   );
 }
 
+function ethics({ approvals = [], study }: PaperFacts, { say: { methods, toComplete }, language }: Wording): string {
+  if (approvals === 'locked') return toComplete(methods.approvalsLocked);
+  const stated = approvals.map(({ hospital, committee, number, lawfulBasis }) =>
+    methods.approval(hospital, committee, number, inWords(sentence(`lawfulBases.${lawfulBasis}`), language)),
+  );
+  const hasOthers = study !== null && study.trainers.length + study.validators.length > 1;
+  return paragraphOf(...new Set(stated), stated.length > 0 && hasOthers && toComplete(methods.otherApprovals));
+}
+
 export function generatedTexts(facts: PaperFacts, wording: Wording): Readonly<Partial<Record<PaperField, string>>> {
   const { methods } = wording.say;
   const { study } = facts;
@@ -175,6 +184,7 @@ export function generatedTexts(facts: PaperFacts, wording: Wording): Readonly<Pa
     sampleSize: sampleSize(facts, wording),
     model: model(facts, wording),
     analysis: analysis(facts, wording),
+    ethics: ethics(facts, wording),
     registration: study ? methods.protocol(study.termsHash) : '',
     availability: study ? (study.sendsTexts ? methods.sent : methods.stayed) : '',
   };

@@ -103,6 +103,11 @@ export const methodsDe: typeof methodsEn = {
   histograms: 'Die AUROC wurde aus Histogrammen der Scores berechnet; die Tabellen nennen den größten Fehler.',
   unchanged: 'Die validierenden Krankenhäuser wandten das Modell unverändert auf ihre Dokumente an.',
   software: (version) => `Dieser Bericht wurde mit Cloister ${version} erstellt.`,
+  approval: (hospital, committee, reference, basis) =>
+    `Für die Nutzung der Daten von ${hospital} lag ein Ethikvotum vor (${committee}, Aktenzeichen ${reference}). Rechtsgrundlage war: ${basis}.`,
+  otherApprovals: 'die Ethikvoten der anderen Krankenhäuser',
+  approvalsLocked:
+    'die Ethikvoten. Entsperren Sie die gespeicherten Daten, um die auf diesem Computer hinterlegten einzutragen',
   protocol: (hash) =>
     `Jedes Krankenhaus stimmte vor seiner Teilnahme denselben Studienbedingungen zu (SHA-256 ${hash}).`,
   sent: 'Die Krankenhäuser sendeten eine numerische Darstellung jedes Trainingsdokuments (Hidden States) und sein Label an den Server der Studie. Aus dieser Darstellung lässt sich der Text rekonstruieren.',

@@ -97,6 +97,10 @@ export const methodsEn = {
   histograms: 'The AUROC was computed from histograms of the hospitals’ scores; the tables state the largest error.',
   unchanged: 'The validating hospitals applied the model to their documents without updating it.',
   software: (version: string) => `This report was generated with Cloister ${version}.`,
+  approval: (hospital: string, committee: string, reference: string, basis: string) =>
+    `The use of data from ${hospital} was approved by ${committee} (reference ${reference}). Its legal basis was: ${basis}.`,
+  otherApprovals: 'the ethics approvals of the other hospitals',
+  approvalsLocked: 'the ethics approvals. Unlock the stored data to fill in any that this computer holds',
   protocol: (hash: string) => `Each hospital approved the same study terms before it took part (SHA-256 ${hash}).`,
   sent: 'The hospitals sent a numerical representation of each training document (hidden states) and its label to the study’s server. The text can be recovered from this representation.',
   stayed: 'The patient records remained at the hospitals, and the study office has no copy.',

@@ -49,17 +49,7 @@ export const governance = defineTexts({
     'DUO-0000028': 'Approved institutions only',
     'DUO-0000029': 'Results must be returned',
   },
-  bases: {
-    'gdpr-consent': 'GDPR Art. 6(1)(a) with 9(2)(a), individual patient consent',
-    'gdpr-public-interest': 'GDPR Art. 6(1)(e) with 9(2)(j), public interest and research',
-    'gdpr-legitimate-interest': 'GDPR Art. 6(1)(f) with 9(2)(j), legitimate interest and research',
-    'gdpr-research': 'National research law under GDPR Art. 9(2)(j)',
-    'hipaa-authorization': 'HIPAA, individual patient authorisation',
-    'hipaa-waiver': 'HIPAA, waiver by a review board',
-    'hipaa-limited-data-set': 'HIPAA, limited data set',
-    'hipaa-deidentified': 'HIPAA, de-identified data',
-    'public-data': 'Public data',
-  },
+  bases: catalogues.en.lawfulBases,
   research: {
     methods: 'Methods',
     general: 'General research',

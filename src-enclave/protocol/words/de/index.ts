@@ -25,6 +25,7 @@ import { prompts } from './prompts.ts';
 import { recovery } from './recovery.ts';
 import { labelTable } from './label-table.ts';
 import { jsonFields } from './json-fields.ts';
+import { lawfulBases } from './lawful-bases.ts';
 import { like } from './like.ts';
 import { formNotes, forms } from './forms.ts';
 import { kept } from './kept.ts';
@@ -51,6 +52,7 @@ export const de: Texts<Catalogue> = {
   kept,
   labels,
   labelTable,
+  lawfulBases,
   machineChecks,
   networkChecks,
   noise,

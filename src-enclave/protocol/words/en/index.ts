@@ -24,6 +24,7 @@ import { prompts } from './prompts.ts';
 import { recovery } from './recovery.ts';
 import { labelTable } from './label-table.ts';
 import { jsonFields } from './json-fields.ts';
+import { lawfulBases } from './lawful-bases.ts';
 import { like } from './like.ts';
 import { formNotes, forms } from './forms.ts';
 import { kept } from './kept.ts';
@@ -48,6 +49,7 @@ export const en = {
   kept,
   labels,
   labelTable,
+  lawfulBases,
   machineChecks,
   networkChecks,
   noise,
