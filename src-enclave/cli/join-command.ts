@@ -36,7 +36,7 @@ import { optionalText, readOr } from './read-flags.ts';
 import { confineJoin } from './join-confinement.ts';
 import { describeIssuedKeys, describeMembers, membersCodeFlag } from './join-members.ts';
 import { createJoinProgress } from './join-progress.ts';
-import { agreeToSoftware, describeProof, describeSoftware } from './join-software.ts';
+import { agreeToSoftware, describeProof, describeSoftware, logAgreement } from './join-software.ts';
 import { confirmByHash } from './types-hash.ts';
 import { parseTrainOptions } from './parse-options.ts';
 import { withDatasets, type WithDatasets } from './run-datasets.ts';
@@ -351,6 +351,7 @@ async function join(file: string, { flags: given, open, store }: WithDatasets, a
     print({ study: terms.id, hospital, ...compared }, null);
     return;
   }
+  await logAgreement(link.folder, checked, dataset, asked);
   asked.say(describeIssuedKeys(checked.invitation));
   await takePart(
     {

@@ -1,5 +1,5 @@
 // Handles a hospital's approval of the software on a study's server. The hospital approves it with the terms, and again whenever the study
-// office accepts different software.
+// office accepts different software. Both approvals are recorded in the audit log.
 
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
@@ -55,4 +55,25 @@ export async function agreeToSoftware(folder: string, checked: CheckedInvitation
     hashes: { software: digest },
   });
   await approveSoftware(folder, checked, digest);
+}
+
+/**
+ * Records the approved terms in the audit log. Call it before anything is sent.
+ * @param dataset The registered dataset, or null if the rows come from a file.
+ */
+export async function logAgreement(
+  folder: string,
+  { invitation: { terms }, termsHash }: CheckedInvitation,
+  dataset: string | null,
+  { context }: Invocation,
+): Promise<void> {
+  await openAuditLog(dataFolders(context.dataRoot).ledger, context.nowMs).append({
+    action: existsSync(join(folder, 'study.json')) ? 'study.resumed' : 'study.joined',
+    role: 'researcher',
+    outcome: 'done',
+    study: terms.id,
+    object: { kind: 'study', id: terms.id },
+    ids: dataset === null ? {} : { dataset: dataset.replace(/@.*/, '') },
+    hashes: { terms: termsHash },
+  });
 }

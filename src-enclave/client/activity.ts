@@ -13,13 +13,14 @@ type NoteActivity = (
   action: AuditAction,
   kind: string,
   id: string,
-  more?: Partial<Pick<AuditEvent, 'role' | 'outcome' | 'ids' | 'hashes'>>,
+  more?: Partial<Pick<AuditEvent, 'role' | 'outcome' | 'study' | 'ids' | 'hashes'>>,
 ) => Promise<void>;
 
 export function openActivity(ledger: string, nowMs: () => number): NoteActivity {
   const log = openAuditLog(ledger, nowMs);
   return async (action, kind, id, more = {}) => {
-    if (!existsSync(ledger)) return;
+    // A study always logs what it sends, so its agreement starts the log if there is none.
+    if (action !== 'study.joined' && !existsSync(ledger)) return;
     const event: AuditEvent = { action, role: 'researcher', outcome: 'done', object: { kind, id }, ...more };
     await log.append(event).catch(() => undefined);
   };
@@ -65,11 +66,11 @@ export function withActivity(handlers: Handlers<EnclaveContract>, note: NoteActi
     },
     studies: {
       ...studies,
-      agree: withLogging(studies.agree, async ({ id }, { agreement, termsHash }) => {
+      agree: withLogging(studies.agree, async ({ id }, { agreement, terms, termsHash }) => {
         const { registered = null, padBook = null } = agreement ?? {};
         const [dataset] = registered?.dataset.split('@') ?? [];
         const ids = { ...(dataset === undefined ? {} : { dataset }), ...(padBook === null ? {} : { pad: padBook }) };
-        await note('study.joined', 'study', id, { ids, hashes: { terms: termsHash } });
+        await note('study.joined', 'study', id, { study: terms.id, ids, hashes: { terms: termsHash } });
       }),
       approveSoftware: withLogging(
         studies.approveSoftware,

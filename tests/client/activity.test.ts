@@ -33,6 +33,14 @@ it('begins no log where there is none', async () => {
   expect(existsSync(ledger)).toBe(false);
 });
 
+it('begins the log with the agreement to a study', async () => {
+  const ledger = join(temporaryFolder(), 'ledger');
+  const agreed = { study: 'pilot', hashes: { terms: 'a'.repeat(64) } };
+  await openActivity(ledger, nowMs)('study.joined', 'study', 'pilot', agreed);
+  const entries = await newestEntries(ledger, null, 100);
+  expect(entries.flatMap(({ event }) => event ?? [])).toMatchObject([{ action: 'study.joined', ...agreed }]);
+});
+
 it('says that a run began and how it ended, and hands on what it threw', async () => {
   const ledger = join(temporaryFolder(), 'ledger');
   await openAuditLog(ledger, nowMs).append({ action: 'node.set-up', role: 'system', outcome: 'done' });

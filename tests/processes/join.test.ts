@@ -239,6 +239,10 @@ describe('cloister join', () => {
       message: expect.stringMatching(/127\.0\.0\.1:\d+ was refused\..*cloister doctor/),
     });
     expect(errorOf(end)).toMatchObject({ exitCode: 130, code: 'cancelled' });
+    const entries = await readEntries(dataFolders(join(folder, 'home')).ledger, { from: 1, limit: 1000 });
+    expect(entries.map(({ event }) => event)).toContainEqual(
+      expect.objectContaining({ action: 'study.joined', hashes: { terms: hash } }),
+    );
   });
 
   it('does not share its folder with another process', async () => {
