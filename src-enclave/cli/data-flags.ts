@@ -65,7 +65,7 @@ export const consentCheckFlags: readonly FlagGroup[] = [
   [
     'Options:',
     ['--dataset <name>', 'name of the dataset'],
-    ['--study <id>', 'ID of the study that would use the dataset'],
+    ['--study <id>', 'ID of the project that would use the dataset'],
   ],
   storedGroup,
   output,

@@ -21,7 +21,7 @@ Examples:
 export const recordExamples = `
 Examples:
   $ cloister record add --from study.json
-      add a study, ethics approval, data-use agreement or consent (see docs/data.md)
+      add a project, ethics approval, data-use agreement or consent (see docs/data.md)
   $ cloister record list
   $ cloister record export letters-v1-pilot --fhir --out consent.fhir.json
 `;

@@ -54,7 +54,7 @@ const recordCommands = actions(
 const consentCommands: readonly CommandText[] = [
   ...actions(
     [
-      ['check', 'check whether a dataset may be used in a study', consentCheckFlags],
+      ['check', 'check whether a dataset may be used in a project', consentCheckFlags],
       ['add', 'add a consent record', recordAddFlags],
       ['list', 'list consents and withdrawal certificates', storedFlags],
       ['withdraw', 'withdraw patients, a dataset or all of this hospital’s data', withdrawFlags],
@@ -128,7 +128,7 @@ export const dataCommands: readonly CommandText[] = [
   },
   {
     name: 'record',
-    summary: 'manage records of studies, ethics approvals, agreements and consents',
+    summary: 'manage records of projects, ethics approvals, agreements and consents',
     description: 'Manages the governance records that permit the use of a dataset.',
     examples: recordExamples,
     commands: recordCommands,

@@ -298,12 +298,12 @@ async function askPermission({ data }: ImportSession, prompter: Prompter): Promi
     (await prompter.confirm('Record the consent now? Until then, only test runs can use the dataset.', true));
   if (!isNow) return { when: 'later' };
   const study = await prompter.select(
-    'Study',
+    'Project',
     studies.map(({ id, title }) => ({ value: id, name: title, description: id })),
   );
   const fitting = approvals.filter((approval) => approval.studies.includes(study));
   if (fitting.length === 0)
-    throw new Failure('option-invalid', 'No ethics approval covers this study. Add one with cloister record add.');
+    throw new Failure('option-invalid', 'No ethics approval covers this project. Add one with cloister record add.');
   const approval = await prompter.select(
     'Ethics approval',
     fitting.map(({ id, number, validUntil }) => ({ value: id, name: `${number}, valid until ${validUntil}` })),

@@ -33,7 +33,7 @@ export async function studyToJoin(
   if (id === undefined)
     throw new Failure(
       'not-permitted',
-      `No study record has the title “${invited.terms.title}”. Select one with --study (see cloister record list), or add the study, its approval and a consent with cloister record add.`,
+      `No project has the title “${invited.terms.title}”. Select one with --study (see cloister record list), or add the project, its approval and a consent with cloister record add.`,
     );
   const names = [optionalText(given, 'sign'), optionalText(given, 'secondSign')].filter((name) => name !== null);
   const question = { dataset: card.dataset, version: card.version, study: id, atMs };
@@ -53,6 +53,6 @@ export async function studyToJoin(
   if (earlier === null) throw new TypeError('a dataset that is permitted has a consent');
   for (const record of recordsToJoin(joining, { ...earlier, study, uses: study.uses, approval, names }))
     await addRecord(data, record, atMs);
-  say(`Signed a consent for these terms under ethics approval ${approval.number} of the study ${study.title}.`);
+  say(`Signed a consent for these terms under ethics approval ${approval.number} of the project ${study.title}.`);
   return id;
 }

@@ -29,7 +29,7 @@ export async function runRecordCommand(action: RecordAction, id: string, asked: 
         print({ record, warnings }, [
           `Added ${record.kind} ${record.id}.`,
           ...warnings.map(
-            ({ approval, study }) => `note: Approval ${approval} expires before the study ${study} ends.`,
+            ({ approval, study }) => `note: Approval ${approval} expires before the project ${study} ends.`,
           ),
         ]);
         break;

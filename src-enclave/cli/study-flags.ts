@@ -100,7 +100,7 @@ export const joinFlags: readonly FlagGroup[] = [
     registeredHeading,
     ...flagsOf({
       ...registeredOptions,
-      study: { ...registeredOptions.study, otherwise: 'the study record with the invitation’s title' },
+      study: { ...registeredOptions.study, otherwise: 'the project with the invitation’s title' },
     }),
     ['--sign <name>', 'sign as data steward, extending the dataset’s consent to this invitation’s terms'],
     ['--second-sign <name>', 'name of the second data steward, if the consent requires two signatures'],

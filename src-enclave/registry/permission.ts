@@ -194,13 +194,13 @@ export function describeRefusal({ reason, record, untilMs }: Refused): string {
     case 'dataset-unlabelled':
       return 'its rows have no labels yet. Label them in the app, under Data.';
     case 'study-unknown':
-      return `the study ${record ?? ''} is not registered. Add it with cloister record add.`;
+      return `the project ${record ?? ''} is not registered. Add it with cloister record add.`;
     case 'study-not-started':
-      return `the study ${record ?? ''} does not start until ${firstDay}.`;
+      return `the project ${record ?? ''} does not start until ${firstDay}.`;
     case 'study-ended':
-      return `the study ${record ?? ''} ended${on}.`;
+      return `the project ${record ?? ''} ended${on}.`;
     case 'consent-missing':
-      return `this version has no consent for the study ${record ?? ''}. A data steward can add one.`;
+      return `this version has no consent for the project ${record ?? ''}. A data steward can add one.`;
     case 'consent-unsigned':
       return `consent ${record ?? ''} needs the signature of a second data steward.`;
     case 'consent-withdrawn':
@@ -216,7 +216,7 @@ export function describeRefusal({ reason, record, untilMs }: Refused): string {
     case 'agreement-expired':
       return `the data-use agreement ${record ?? ''} ${untilMs === null ? 'is not registered' : `expired${on}`}. Add a valid agreement and a consent that refers to it.`;
     case 'use-conflict':
-      return `the study's purpose conflicts with the dataset's permitted uses (${record ?? ''}).`;
+      return `the project's purpose conflicts with the dataset's permitted uses (${record ?? ''}).`;
     default:
       return assertNever(reason);
   }

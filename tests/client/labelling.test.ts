@@ -193,10 +193,10 @@ it('allows a trial without records to the app’s own runs only, and only on lab
   await labelling.keep({ dataset });
   const asked = { dataset, study: trialStudy, kind: 'train' } as const;
   expect((await service.openForRun(asked)).name).toBe('letters@2');
-  await expect(service.open(asked)).rejects.toThrow(`the study ${trialStudy} is not registered`);
+  await expect(service.open(asked)).rejects.toThrow(`the project ${trialStudy} is not registered`);
   const fields = { columns: { letter: 'text', patient_id: 'answer' }, isModelLabelled: true } as const;
   await importFile(data, path, { ...labellingAnswers(), fields });
-  await expect(service.openForRun(asked)).rejects.toThrow(`the study ${trialStudy} is not registered`);
+  await expect(service.openForRun(asked)).rejects.toThrow(`the project ${trialStudy} is not registered`);
   expect((await data.datasets.load(dataset, null, new Set())).notes).toMatchObject([{ code: 'model-labelled' }]);
   await expect(importFile(data, path, labellingAnswers('spans'))).rejects.toThrow('cannot-label');
   const twice = labellingAnswers('classification', { labels: ['yes', 'Yes'] });

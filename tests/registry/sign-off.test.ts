@@ -183,7 +183,7 @@ it('refuses a study before its start date, and permits it from that day', async 
   data.records.add({ ...consentFor(version), study: 'later', approval: 'other' }, atMs);
   const startMs = new Date(2080, 0, 1).getTime();
   const at = (time: number) => requirePermission({ dataset, version, study: 'later', atMs: time }, data);
-  expect(() => at(startMs - 1)).toThrow('the study later does not start until 1 Jan 2080');
+  expect(() => at(startMs - 1)).toThrow('the project later does not start until 1 Jan 2080');
   expect(at(startMs).kind).toBe('permitted');
 });
 

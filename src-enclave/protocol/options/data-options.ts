@@ -33,13 +33,14 @@ export function checkData(
 ): void {
   const complain = complainTo(context);
   if (options.dataset !== null) {
-    if (options.study === null) complain('study', 'is required with --dataset. Specify the study that uses the data');
+    if (options.study === null) complain('study', 'is required with --dataset. Specify the project that uses the data');
     for (const field of ['data', ...readingFields, 'task', ...rowFields] as const)
       if (options[field] !== null && field !== 'labels')
         complain(field, 'cannot be combined with --dataset: this setting was fixed when the dataset was registered');
     return;
   }
-  if (options.study !== null) complain('study', 'needs --dataset: only a registered dataset can be linked to a study');
+  if (options.study !== null)
+    complain('study', 'needs --dataset: only a registered dataset can be linked to a project');
   if (options.data === null) {
     const { task } = samples[options.sample];
     if (options.task !== null && options.task !== samples.pairs.task && options.task !== task)

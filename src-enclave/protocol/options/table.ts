@@ -59,7 +59,7 @@ export const dataOptions = {
 
 export const registeredOptions = {
   dataset: parsed('<name>', 'dataset', 'name of a registered dataset; letters@2 selects version 2'),
-  study: parsed('<id>', 'study', 'ID of the study that is permitted to use the dataset'),
+  study: parsed('<id>', 'study', 'ID of the project that is permitted to use the dataset'),
 };
 
 const ofLora = { recorded: 'always', adapters: ['lora'] } as const;

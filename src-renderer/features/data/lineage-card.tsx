@@ -39,7 +39,7 @@ export function LineageCard({ uses }: { readonly uses: readonly Use[] }): ReactE
                 <span className="mono">{run}</span>
               ),
           },
-          { id: 'study', header: t('common.study'), cell: ({ study }) => study },
+          { id: 'study', header: t('importing.permission.study'), cell: ({ study }) => study },
           {
             id: 'version',
             header: t('common.version'),

@@ -50,7 +50,7 @@ export function ConsentsCard(): ReactElement | null {
           },
           {
             id: 'study',
-            header: t('common.study'),
+            header: t('importing.permission.study'),
             isWrapping: true,
             cell: ({ study, termsHash }) => {
               const title = studiesOf(governanceRecords).find(({ id }) => id === study)?.title ?? study;

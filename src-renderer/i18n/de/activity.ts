@@ -169,7 +169,7 @@ export const activity: Texts<typeof english> = {
       'predictions-exported': 'Vorhersagen exportiert',
       'identifiers-checked': 'Identifikatoren geprüft',
       'identifiers-overridden': 'Identifikatorenprüfung übergangen',
-      'study-recorded': 'Studie eingetragen',
+      'study-recorded': 'Projekt eingetragen',
       'approval-recorded': 'Votum eingetragen',
       'agreement-recorded': 'Vereinbarung eingetragen',
       'consent-recorded': 'Freigabe eingetragen',

@@ -100,8 +100,8 @@ export const data: Texts<typeof english> = {
       'Eine ältere Version von Cloister hat diesen Datensatz importiert und die Datei möglicherweise falsch gelesen.',
     misreadRemedy:
       'Importieren Sie {{file}} als neue Version und erteilen Sie die Erlaubnis erneut. Patienten mit Widerruf bleiben ausgeschlossen. Vorhandene Modelle ändern sich erst durch ein neues Training.',
-    permittedHelp: 'welche Studien diesen Datensatz verwenden dürfen, und bis wann',
-    noConsent: 'Noch darf keine Studie diese Version verwenden.',
+    permittedHelp: 'welche Projekte diesen Datensatz verwenden dürfen, und bis wann',
+    noConsent: 'Noch darf kein Projekt diese Version verwenden.',
     figures: 'Inhalt',
     facts: 'Steckbrief',
     source: 'Quelle',

@@ -80,7 +80,7 @@ export const help: Texts<typeof english> = {
       import:
         '„Datensatz importieren …“ unter „Daten“ liest eine aus Ihren Krankenhaussystemen exportierte Datei, prüft sie auf Identifikatoren wie Namen und Kennnummern und speichert den Datensatz verschlüsselt auf diesem Computer.',
       permission:
-        'Bevor eine Studie mit einem Datensatz trainieren darf, trägt eine datenverantwortliche Person das Votum, die Studie und ein Enddatum ein. Läuft diese Freigabe ab, endet das Training. Labelvergabe und Testläufe auf diesem Computer brauchen kein Votum.',
+        'Bevor eine Studie mit einem Datensatz trainieren darf, trägt eine datenverantwortliche Person das Votum, das Projekt und ein Enddatum ein. Läuft diese Freigabe ab, endet das Training. Labelvergabe und Testläufe auf diesem Computer brauchen kein Votum.',
       where:
         'Cloister sendet nie die Zeilen Ihrer Datensätze. Eine Studie sendet Modell-Updates und Statistiken. Eine Studie mit Split Learning sendet verschlüsselte Hidden States. Wer diese entschlüsseln kann, kann den Text rekonstruieren.',
     },
@@ -95,7 +95,7 @@ export const help: Texts<typeof english> = {
     withdraw: {
       title: 'Patientendaten widerrufen',
       how: 'Mit „Patientendaten oder Datensätze widerrufen …“ widerrufen Sie die Daten einer Person, einer Liste von Personen, eines Datensatzes oder des ganzen Krankenhauses. Vor dem Bestätigen sehen Sie die Auswirkungen.',
-      when: 'Widerrufene Zeilen werden nie wieder verwendet. Eine Simulation auf diesem Computer stoppt vor ihrer nächsten Runde. In einer Studie pausiert dieses Krankenhaus oder macht ab der nächsten Runde ohne diese Zeilen weiter, wie in Ihrem Eintrag zur Studie festgelegt.',
+      when: 'Widerrufene Zeilen werden nie wieder verwendet. Eine Simulation auf diesem Computer stoppt vor ihrer nächsten Runde. In einer Studie pausiert dieses Krankenhaus oder macht ab der nächsten Runde ohne diese Zeilen weiter, wie in Ihrem Eintrag zum Projekt festgelegt.',
       certificate:
         'Eine signierte Bescheinigung nennt die Runden, in denen die Zeilen verwendet wurden. Ein Widerruf entfernt nicht, was ein Modell bereits gelernt hat.',
     },

@@ -253,7 +253,7 @@ export const runs: Texts<typeof english> = {
   newSimulation: {
     title: 'Neue Simulation',
     more: 'Weitere Optionen',
-    study: 'Studie',
+    study: 'Projekt',
     locked: 'Die Datensätze dieses Krankenhauses sind gesperrt.',
     hospitals: 'Zahl der Krankenhäuser',
     hospitalsHelp: '2 bis 8',

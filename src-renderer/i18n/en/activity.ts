@@ -164,7 +164,7 @@ export const activity = defineTexts({
       'predictions-exported': 'Predictions exported',
       'identifiers-checked': 'Identifiers checked',
       'identifiers-overridden': 'Identifier check overridden',
-      'study-recorded': 'Study recorded',
+      'study-recorded': 'Project recorded',
       'approval-recorded': 'Approval recorded',
       'agreement-recorded': 'Agreement recorded',
       'consent-recorded': 'Permission to use a dataset recorded',

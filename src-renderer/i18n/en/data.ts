@@ -93,8 +93,8 @@ export const data = defineTexts({
     misreadRemedy:
       'Import {{file}} as a new version and give permission again. Withdrawn patients stay excluded. Existing models do not change until you retrain them.',
     permitted: 'Permission',
-    permittedHelp: 'which studies may use this dataset, and until when',
-    noConsent: 'No study may use this version yet.',
+    permittedHelp: 'which projects may use this dataset, and until when',
+    noConsent: 'No project may use this version yet.',
     figures: 'Contents',
     facts: 'Dataset card',
     source: 'Source',

@@ -79,7 +79,7 @@ export const help = defineTexts({
       import:
         '“Import dataset…” under Data reads a file exported from your hospital’s systems, checks it for identifiers such as names and ID numbers, and stores the dataset encrypted on this computer.',
       permission:
-        'Before a study can train on a dataset, a data steward must record the approval, the study and an end date. Training stops when that permission expires. Labelling and test runs on this computer need no approval.',
+        'Before a study can train on a dataset, a data steward must record the approval, the project and an end date. Training stops when that permission expires. Labelling and test runs on this computer need no approval.',
       where:
         'Cloister never sends the rows of your datasets. A study sends model updates and statistics. A split study sends encrypted hidden states, from which anyone who can decrypt them can recover the text.',
     },
@@ -94,7 +94,7 @@ export const help = defineTexts({
     withdraw: {
       title: 'Withdrawing patients or data',
       how: '“Withdraw patients or data…” withdraws one patient, a list of patients, a dataset or the whole hospital. You can review the effect before you confirm.',
-      when: 'Withdrawn rows are never used again. A simulation on this computer stops before its next round. In a study, this hospital either pauses or continues without those rows from the next round, as set in your record of the study.',
+      when: 'Withdrawn rows are never used again. A simulation on this computer stops before its next round. In a study, this hospital either pauses or continues without those rows from the next round, as set in your record of the project.',
       certificate:
         'A signed certificate lists the rounds that used the rows. A withdrawal does not remove what a model has already learned.',
     },

@@ -252,7 +252,7 @@ export const runs = defineTexts({
   newSimulation: {
     title: 'New simulation',
     more: 'More options',
-    study: 'Study',
+    study: 'Project',
     locked: 'This hospital’s datasets are locked.',
     hospitals: 'Number of hospitals',
     hospitalsHelp: '2 to 8',

@@ -271,7 +271,7 @@ test('a dataset can be imported with the keyboard alone', async () => {
     await tabTo(page, /^\s*Continue to approval/);
     await page.keyboard.press('Enter');
     await expect(heading('Approval and consent')).toBeFocused();
-    await tabTo(page, /Permit a study now/);
+    await tabTo(page, /Permit a project now/);
     await page.keyboard.press('ArrowDown');
     await tabTo(page, /^\s*Continue to preview/);
     await page.keyboard.press('Enter');

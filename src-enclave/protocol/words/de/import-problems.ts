@@ -67,7 +67,7 @@ export const importProblems = {
     'outlives-approval': 'Das Votum endet am {{approval}}. Wählen Sie diesen Tag oder einen früheren.',
     'permission-over': 'Der {{until}} liegt in der Vergangenheit. Wählen Sie einen späteren Tag.',
     'approval-ends-before-study':
-      'Das Votum endet am {{approval}}, vor dem Studienende am {{study}}. Läufe halten am {{approval}} an.',
+      'Das Votum endet am {{approval}}, vor dem Projektende am {{study}}. Läufe halten am {{approval}} an.',
     'permission-later':
       'Studien und reguläres Training brauchen eine Freigabe. Bis dahin können Sie nur Labels vergeben und Testläufe starten.',
     'no-test-rows': 'Der Testdatensatz ist leer. Erhöhen Sie seinen Anteil an den Zeilen.',

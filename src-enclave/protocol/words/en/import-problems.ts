@@ -64,7 +64,7 @@ export const importProblems = {
     'outlives-approval': 'The approval ends on {{approval}}. Choose that day or an earlier one.',
     'permission-over': '{{until}} is in the past. Choose a later day.',
     'approval-ends-before-study':
-      'The approval ends on {{approval}}, before the study ends on {{study}}. Runs will stop on {{approval}}.',
+      'The approval ends on {{approval}}, before the project ends on {{study}}. Runs will stop on {{approval}}.',
     'permission-later':
       'You can label rows and start test runs, but studies and regular training need a recorded consent.',
     'no-test-rows': 'The test set is empty. Increase its share of the rows.',
