@@ -94,7 +94,7 @@ export const AccuracyCard = memo(function AccuracyCard({ record, roundNow }: Acc
       caption={
         rows > 0 && result !== null
           ? t('home.accuracy.captionDone', { rows: format.count(rows) })
-          : plan?.federation?.together === 'steps'
+          : plan?.federation?.together === 'steps' || plan?.federation?.split !== undefined
             ? t('home.accuracy.captionTogether')
             : rows === 0
               ? t('home.accuracy.captionEarly')
