@@ -151,6 +151,7 @@ export {
   resultsFirst,
   type CountView,
 } from '../../src-enclave/protocol/study/counts.ts';
+export { limitParagraphs } from '../../src-enclave/protocol/study/schedule-sentences.ts';
 export { describeCount, sayCountStatus } from '../../src-enclave/protocol/words/count-words.ts';
 export { neededFor, needsAllHospitals } from '../../src-enclave/protocol/study/contributors.ts';
 export { countsAlone } from '../../src-enclave/protocol/study/count-terms.ts';

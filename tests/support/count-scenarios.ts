@@ -10,6 +10,7 @@ import { emptyState, type AppState, type Scenario } from './app-double.ts';
 import { judged, madeUpRows } from './counted-rows.ts';
 import { officeRecord } from './office-scenarios.ts';
 import { finishedStudy, invitedStudy, studyProgress, studyView } from './study-views.ts';
+import { responseLimitsOf } from '../../src-enclave/recipe/response-limits.ts';
 
 const hospitals = ['ash', 'birch', 'cedar'];
 const { terms: usual, id, progress } = studyView();
@@ -130,6 +131,17 @@ export const countScenarios: readonly Scenario[] = [
     state: () => withStudy({ ...finishedStudy(), progress: { ...finishedStudy().progress, counts: [results()] } }),
   },
   { name: 'study-pooled-at-office', place: study, state: withBothRoles },
+  {
+    name: 'study-limits',
+    place: study,
+    state: () => {
+      const inSteps = { ...terms, steps: { leastRows: 4, passes: 3, fitted: [], rates: {} } };
+      return {
+        ...emptyState(),
+        studies: [{ ...invitedStudy(), terms: { ...inSteps, limits: responseLimitsOf(inSteps) } }],
+      };
+    },
+  },
   {
     name: 'study-invited-to-validate',
     place: study,

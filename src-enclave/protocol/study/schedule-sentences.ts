@@ -1,7 +1,8 @@
 // States in a study's terms how often a hospital sends each disclosure, and how many rows a step's secure sum covers.
 
 import { minRowsInSum } from '../wire/masked-steps.ts';
-import { clauses, sentence, sentences, type Sentence } from '../words/sentence.ts';
+import type { ResultLanguage } from '../words/result-numbers.ts';
+import { clauses, inWords, sentence, sentences, type Argument, type Sentence } from '../words/sentence.ts';
 import { disclosuresOf, type Discloser, type DisclosureKind } from './disclosures.ts';
 import { assumedRows, maxDuplicates } from './response-limits.ts';
 import type { StudyTerms } from './study.ts';
@@ -29,6 +30,19 @@ export function describeLimits(terms: StudyTerms, discloser: Discloser): Sentenc
     sentence(maxima.length > 0 ? 'schedule.rest' : 'schedule.constant'),
     has('gradient') && !isSimulated && sentence('schedule.secretRows'),
   );
+}
+
+const isSentence = (said: Argument): said is Sentence => typeof said === 'object' && said !== null && 'code' in said;
+const partsOf = (said: Argument): readonly Sentence[] =>
+  isSentence(said) ? [said.args?.['parts']].flat().filter(isSentence) : [];
+
+/** Words the result of `describeLimits` as one paragraph for each sentence, with the maxima as the items of a list. */
+export function limitParagraphs(limits: Argument, language: ResultLanguage): { text: string; items: string[] }[] {
+  return partsOf(limits).map(({ code, args: { maxima, ...args } = {} }) => {
+    const text = inWords(sentence(code, args), language).trimEnd();
+    const items = partsOf(maxima).map((item) => inWords(item, language));
+    return { text: `${text.charAt(0).toUpperCase()}${text.slice(1)}${items.length > 0 ? '' : '.'}`, items };
+  });
 }
 
 /** Describes the rows of a step with secure aggregation (federation/step-rows.ts). */

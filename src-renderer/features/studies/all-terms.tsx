@@ -3,6 +3,7 @@
 import type { ReactElement } from 'react';
 import {
   inWords,
+  limitParagraphs,
   sentence,
   termRows,
   fallbackDelta,
@@ -18,6 +19,27 @@ import type { TermsReader } from '../counts/study-count-words.ts';
 
 type AllTermsProps = { readonly study: Pick<StudyView, 'hidingEpsilon'> & TermsReader; readonly more?: KeyValueList };
 
+/** Shows each sentence of the limits on its own line, and the maxima as a list. */
+function Limits({ says }: Pick<TermRow, 'says'>): ReactElement {
+  const { language } = useTexts();
+  return (
+    <div className="stack tight">
+      {limitParagraphs(says, language).map(({ text, items }) => (
+        <div key={text}>
+          {text}
+          {items.length > 0 && (
+            <ul className="sentences">
+              {items.map((item) => (
+                <li key={item}>{item}</li>
+              ))}
+            </ul>
+          )}
+        </div>
+      ))}
+    </div>
+  );
+}
+
 export function AllTerms({ study, more = [] }: AllTermsProps): ReactElement {
   const { t, language } = useTexts();
   const { terms, hidingEpsilon: epsilon } = study;
@@ -29,7 +51,7 @@ export function AllTerms({ study, more = [] }: AllTermsProps): ReactElement {
   };
   const rows = termRows(terms, privacy, study).map(({ topic, says }) => ({
     term: inWords(sentence(`terms.topics.${topic}`), language),
-    value: inWords(says, language),
+    value: topic === 'limits' ? <Limits says={says} /> : inWords(says, language),
     ...(meanings[topic] !== undefined && { meaning: meanings[topic] }),
   }));
   return (

@@ -34,3 +34,10 @@ test('local figures appear only under their own heading', async ({ page }) => {
   await page.getByRole('menuitem', { name: 'local results' }).click();
   await expect(page).toHaveURL(/\/study\//);
 });
+
+test('the terms list their limits one by one', async ({ page }) => {
+  await using _opened = await openScenario(page, named('study-limits'));
+  const limits = page.locator('.pair', { hasText: 'Your computer stops the study' });
+  await expect(limits.locator('li')).toContainText(['gradients, one for each step', 'the test results of one model']);
+  await expect(limits).toContainText('The server has no influence on anything else that you send.');
+});
