@@ -60,14 +60,14 @@ function bothF1(
   { microF1 = 0, macroF1 = 0, examples, form }: Metrics,
   language: ResultLanguage,
 ): readonly LargeFigure[] {
-  const { percent, interval, testRows } = resultNumbers(language);
+  const { percent, interval, rightOf, testRows } = resultNumbers(language);
   if (form !== undefined) {
     const [whole, words] = [wholeForms(form, examples), formWords[language]];
     return [
       {
         id: 'forms',
         label: words.wholeForms,
-        figure: percent(whole.share),
+        figure: areTooFewForVerdict(examples) ? rightOf({ share: whole.share, examples }) : percent(whole.share),
         detail: `${interval(whole)} · ${testRows(examples)}`,
       },
       { id: 'microF1', label: words.valueF1, figure: percent(microF1), detail: words.valueF1Note },

@@ -18,6 +18,7 @@ import { noisyStudy } from '../study/term-rows.ts';
 import { writes } from '../tasks/index.ts';
 import { sayAuroc } from './case-words.ts';
 import { fieldLines } from './field-words.ts';
+import { labelWords } from './label-words.ts';
 import { noteInWords } from './note-words.ts';
 import { formatIn } from './number-format.ts';
 import { resultNumbers, type ResultLanguage } from './result-numbers.ts';
@@ -188,9 +189,19 @@ export function sayAurocError({ aurocError, finding }: Figures, language: Result
   return finding === undefined ? words[language].aurocError({ error }) : words[language].aurocWidened;
 }
 
-function doubtOf(figures: Figures, language: ResultLanguage): Pick<WordedCount, 'doubt'> {
+function doubtOf(
+  figures: Figures,
+  baseline: Figures | undefined,
+  language: ResultLanguage,
+): Pick<WordedCount, 'doubt'> {
   if (areTooFewForVerdict(figures.examples) || (rareFinding(figures)?.cases ?? Infinity) < minCasesForVerdict)
     return { doubt: { kind: 'few', text: words[language].fewToTell } };
+  // The baseline of a generative model is the model before training.
+  if (
+    (figures.rouge1 ?? Infinity) <= (baseline?.rouge1 ?? -1) ||
+    (figures.perplexity ?? 0) >= (baseline?.perplexity ?? Infinity)
+  )
+    return { doubt: { kind: 'guessing', text: labelWords[language].nothing } };
   return isGuessing(figures) ? { doubt: { kind: 'guessing', text: verdictWords[language].chance } } : {};
 }
 
@@ -227,7 +238,7 @@ function describeFigures(
   const names = pooled === undefined ? (first?.hospital ?? '') : say.hospitals({ count: hospitals.length });
   return {
     headline: say.on({ figure: leadOf(lead, language), rows: say.rows({ count: lead.examples }), names }),
-    ...doubtOf(lead, language),
+    ...doubtOf(lead, whole?.baseline, language),
     table: {
       head: [say.columns.what, say.columns.rows, ...columns.map((column) => say.columns[column])],
       rows: rows.map(({ name, rows: count, cells }) => [

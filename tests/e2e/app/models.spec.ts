@@ -94,6 +94,8 @@ test('a made-up case is classified by base and adapter', { tag: '@release' }, as
         }),
       );
       await untilState(app, id, 'finished');
+      await page.evaluate((run) => (window.location.hash = `#/runs/${run}`), id);
+      await expect(page.getByRole('table', { name: 'Hospitals' })).not.toContainText('not measured');
       await page.evaluate((run) => (window.location.hash = `#/try/${run}`), id);
       await page.getByRole('textbox', { name: 'Discharge letter' }).fill('Ultrasound showed a deep vein thrombosis.');
       await page.getByRole('button', { name: 'Predict', exact: true }).click();

@@ -1,14 +1,15 @@
-// A run's page says only what was measured, and on which rows.
+// A result's page says only what was measured, and on which rows.
 
 import { createElement } from 'react';
 import { renderToString } from 'react-dom/server';
 import { expect, it } from 'vitest';
 import { sayForms } from '../../../src-enclave/protocol/words/form-words.ts';
-import { sayCalibration, type RunPoint, type RunState } from '../../../src-main/contract/index.ts';
+import { describeCount, sayCalibration, type RunPoint, type RunState } from '../../../src-main/contract/index.ts';
 import { NotLearningNote } from '../../../src-renderer/features/runs/not-learning-note.tsx';
 import { initI18n } from '../../../src-renderer/i18n/init.ts';
 import { LocaleProvider } from '../../../src-renderer/i18n/locale-provider.tsx';
 import { summary } from '../records.ts';
+import { sampleTerms } from '../../support/federation/sample-terms.ts';
 
 it('quotes the validation set in its advice to stop, and gives that advice only during the run', async () => {
   await initI18n('en');
@@ -38,5 +39,19 @@ it('gives no percentage for too few forms', () => {
 it('ties the accuracy of confident predictions to the test set', () => {
   expect(sayCalibration({ sure: { examples: 151, right: 149, mean: 0.98 } }, 'en')).toBe(
     'On the test set, 149 of 151 predictions with at least 90% confidence were correct (98.7%).',
+  );
+});
+
+it.each([
+  ['few', { examples: 20, accuracy: 1, commonest: 0.5 }],
+  ['guessing', { examples: 100, accuracy: 0.55, commonest: 0.5 }],
+  ['guessing', { examples: 100, rouge1: 0.2 }],
+  [undefined, { examples: 100, rouge1: 0.4 }],
+  [undefined, { examples: 100, accuracy: 0.8, commonest: 0.5 }],
+])('has the doubt %s about the pooled result %j', (kind, model) => {
+  const pooled = { model, baseline: { examples: model.examples, rouge1: 0.3 } };
+  const rest = { fewest: 3, awaited: [], deadline: null, hospitals: ['a', 'b', 'c'], byHospital: [] };
+  expect(describeCount({ topic: 'results', state: 'done', pooled, ...rest }, sampleTerms(), 'en').doubt?.kind).toBe(
+    kind,
   );
 });
