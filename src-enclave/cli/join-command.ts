@@ -35,7 +35,7 @@ import { takePart } from './run-hospital-process.ts';
 import { optionalText, readOr } from './read-flags.ts';
 import { confineJoin } from './join-confinement.ts';
 import { describeIssuedKeys, describeMembers, membersCodeFlag } from './join-members.ts';
-import { createJoinProgress } from './join-progress.ts';
+import { createJoinProgress, describeEvaluation } from './join-progress.ts';
 import { agreeToSoftware, describeProof, describeSoftware, logAgreement } from './join-software.ts';
 import { confirmByHash } from './types-hash.ts';
 import { parseTrainOptions } from './parse-options.ts';
@@ -132,11 +132,8 @@ export function describeHospitalEvent(event: HospitalEvent, terms?: StudyTerms):
       return event.step === event.steps
         ? `Round ${event.round}: the server trained for ${plural(event.steps, 'step', 'steps')} on the hospitals’ hidden states.`
         : null;
-    case 'evaluation': {
-      // In split learning, the server evaluates on the validation sets of all hospitals.
-      const whose = terms?.recipe.split && event.split === 'validation' ? 'all hospitals’' : 'this hospital’s';
-      return `${event.isShared ? 'Shared model' : 'Local model'} after round ${event.round}, on ${whose} ${event.split} set: ${describeMetrics(event.metrics)}`;
-    }
+    case 'evaluation':
+      return describeEvaluation(event, terms);
     case 'contributed': {
       const examples = plural(event.examples, 'example', 'examples');
       return terms?.recipe.split === undefined

@@ -2,7 +2,9 @@
 // `join` often runs for hours with its output in a log.
 
 import type { HospitalEvent } from '../protocol/study/hospital-events.ts';
+import type { StudyTerms } from '../protocol/study/study.ts';
 import { formatCount, formatWholePercent } from '../report/format.ts';
+import { describeMetrics } from './describe-event.ts';
 import { describeLeft } from './describe-progress.ts';
 
 const lineIntervalMs = 10_000;
@@ -44,4 +46,11 @@ export function createJoinProgress(): (event: HospitalEvent, atMs: number) => st
     if (total === null) return `${position}.`;
     return `${position} of ${formatCount(total)} (${formatWholePercent(done / total)}), about ${describeLeft((total - done) * secondsEach)}.`;
   };
+}
+
+/** Formats an evaluation, and says whose rows it was measured on. */
+export function describeEvaluation(event: Extract<HospitalEvent, { kind: 'evaluation' }>, terms?: StudyTerms): string {
+  // In split learning, the server evaluates on the validation sets of all hospitals.
+  const whose = terms?.recipe.split && event.split === 'validation' ? 'all hospitals’' : 'this hospital’s';
+  return `${event.isShared ? 'Shared model' : 'Local model'} after round ${event.round}, on ${whose} ${event.split} set: ${describeMetrics(event.metrics)}`;
 }

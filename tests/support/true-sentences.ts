@@ -1,6 +1,7 @@
 // Every sentence with a number that screens may say of a run or a study, computed again from its record: from counts of rows that
 // were right, bytes and times, not from what the app derives. A test looks for each sentence of a page among these.
 
+import { aurocInterval } from '../../src-enclave/protocol/results/auroc.ts';
 import {
   differenceOf,
   intervalOf,
@@ -189,11 +190,13 @@ function sentencesOfFinding(confusion: RunRecord['confusion'], metrics: Metrics 
     [found, alarms],
     [cleared, missed],
   ].map(([hits = 0, others = 0]) => ({ loss: 0, accuracy: hits / (hits + others), examples: hits + others }));
+  const { low, high } = aurocInterval(metrics?.auroc ?? 0, found + missed, cleared + alarms);
   return [
     `${count(found)} of ${count(found + missed)} cases found, ${count(alarms)} false positives`,
     ...shares.flatMap((share) => [percent(share.accuracy), interval(share)]),
     percent((2 * found) / (2 * found + alarms + missed)),
     metrics?.auroc?.toFixed(3) ?? '',
+    `${(Math.floor(100 * low) / 100).toFixed(2)}–${(Math.ceil(100 * high) / 100).toFixed(2)}`,
     'F1',
     '95% CI',
     'probability that a positive row scores higher than a negative row (chance: 0.5)',

@@ -131,7 +131,7 @@ function sayAnswers(finding: Finding, said: VerdictText, language: ResultLanguag
     ' ',
   );
   return [
-    isFew ? `${found} ${words.fewCases}` : found,
+    isFew && cases.cases > 0 ? `${found} ${words.fewCases}` : found,
     sure,
     ...('difference' in finding ? [`${said.sentence} ${said.detail}`] : []),
   ];

@@ -47,7 +47,10 @@ export function ThresholdCard(props: ThresholdCardProps): ReactElement {
   const { t } = useTexts();
   const finding = props.test?.finding;
   return (
-    <Card title={t('results.threshold.title')}>
+    <Card
+      title={t('results.threshold.title')}
+      {...(props.tried.from === 'study' && props.test && { help: t('counts.localHelp') })}
+    >
       {finding?.choices === undefined ? (
         <p className="t2">{t(`results.threshold.fixed.${fixedReason(props)}`)}</p>
       ) : (

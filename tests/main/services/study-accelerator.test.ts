@@ -51,6 +51,9 @@ it('stands still when an accelerator gives a wrong answer, and goes on with anot
   expect(agreement?.accelerator).toEqual({ address: null });
   expect(progress.rounds.map(({ hospitals }) => hospitals)).toEqual([2, 2, 2]);
   const entries = await readEntries(dataFolders(home).ledger, { from: 1, limit: 100 });
+  expect(entries.map(({ event }) => event)).toContainEqual(
+    expect.objectContaining({ action: 'study.joined', study: 'small', hashes: { terms: termsHash } }),
+  );
   const noted = entries.flatMap(({ event }) =>
     event.kind === 'event' && event.action.startsWith('accelerator') ? [[event.action, event.study]] : [],
   );

@@ -11,8 +11,8 @@ import { LocaleProvider } from '../../../src-renderer/i18n/locale-provider.tsx';
 import { summary } from '../records.ts';
 import { sampleTerms } from '../../support/federation/sample-terms.ts';
 
-it('quotes the validation set in its advice to stop, and gives that advice only during the run', async () => {
-  await initI18n('en');
+it('quotes the validation set in its advice to stop, and gives that advice only during the run', () => {
+  initI18n('en');
   const point = (split: RunPoint['split'], examples: number): RunPoint => ({
     setting: 'federated',
     hospital: null,
