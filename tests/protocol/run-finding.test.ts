@@ -165,3 +165,17 @@ describe('guessing', () => {
     expect(mainMetrics({ test: metrics(0.52, 0.3), guessing: 0.5 })?.commonest).toBe(0.3);
   });
 });
+
+it('does not say that a model which always predicts one label beats the baseline', () => {
+  const paired = { measure: 'f1', score: 0, difference: 0.46, low: 0.4, high: 0.5 } as const;
+  const test = {
+    loss: 1,
+    examples: 400,
+    accuracy: 0.3,
+    commonest: 0.7,
+    baseline: { macroF1: 0.4, auroc: 0.5, paired },
+  };
+  const withYesFor = (examples: number) => findingOf({ test: { ...test, mostGiven: { label: 'yes', examples } } });
+  expect(withYesFor(400).baseline).toBeUndefined();
+  expect(withYesFor(300).baseline).toEqual({ paired, examples: 400 });
+});

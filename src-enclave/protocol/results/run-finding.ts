@@ -202,10 +202,12 @@ function findingDetailsOf(metrics: Metrics | null, alone: RunMetrics['localOnly'
   // Without a linear stage there was no choice, so a fine-tuned model needs no remark.
   const isObvious = fineTuning === 'kept' && linearStage === undefined;
   const cases = rareFinding(metrics);
+  // Predicting "yes" for every row has a higher F1 than a baseline that never does, which is no merit.
+  const isComparable = baseline !== undefined && (onlyLabelOf(metrics) === null || baseline.paired.difference <= 0);
   return {
     ...(cases === null ? {} : { cases }),
     ...(metrics.microF1 === undefined ? {} : { labelled: metrics }),
-    ...(baseline === undefined ? {} : { baseline: { paired: baseline.paired, examples } }),
+    ...(isComparable ? { baseline: { paired: baseline.paired, examples } } : {}),
     ...(finding?.movedToFind === undefined ? {} : { movedToFind: finding.movedToFind }),
     ...(finding?.movedTo === undefined ? {} : { movedTo: finding.movedTo }),
     ...(metrics.answers === undefined ? {} : { written: { metrics, alone: alone?.rouge1 ?? null } }),
