@@ -10,6 +10,14 @@ import {
   type TrialView,
 } from '../../../src-main/contract/index.ts';
 
+export const goals = ['find', 'form', 'generate'] as const;
+export type Goal = (typeof goals)[number];
+
+export function suggestedGoal(view: TrialView): Goal {
+  if (view.task === 'fields') return 'form';
+  return view.task === 'chat' || (writes(view.task) && hasLabelColumn(view)) ? 'generate' : 'find';
+}
+
 export type TrialColumns = {
   readonly task: TrialChoice['task'];
   readonly text: string | null;

@@ -6,12 +6,19 @@ import type { Texts } from '../texts.ts';
 export const trial: Texts<typeof english> = {
   own: {
     title: 'Mit eigenen Briefen ausprobieren',
-    text: 'Vergeben Sie Labels für Ihre Briefe, oder trainieren Sie mit vorhandenen. Für den Anfang brauchen Sie weder Studie noch Genehmigung.',
+    text: 'Finden Sie etwas, füllen Sie ein Formular aus oder generieren Sie Text. Für den Anfang brauchen Sie weder Studie noch Genehmigung.',
     file: 'Eigene Datei wählen …',
     folder: 'Ordner wählen …',
   },
-  title: 'Testlauf mit {{file}}',
-  help: 'Prüfen Sie drei Zeilen und starten Sie dann. Erkannte Namen und andere Identifikatoren werden in dieser Vorschau und für das Training geschwärzt.',
+  goal: {
+    question: 'Was möchten Sie tun?',
+    find: 'Etwas finden',
+    findHelp: 'Welche Briefe berichten eine Thrombose?',
+    form: 'Formular ausfüllen',
+    formHelp: 'Alter, Diagnose und Dosis aus jedem Brief',
+    generate: 'Text generieren',
+    generateHelp: 'Antworten wie in Ihren Beispielen',
+  },
   rows: 'Erste Zeilen, geschwärzt',
   columns: { text: 'Eingabetext', pair: 'Zweiter Text', answer: 'Label oder Antwort' },
   mayUse: 'Ich bin befugt, diese Datei für einen Testlauf auf diesem Computer zu verwenden.',
@@ -46,7 +53,6 @@ export const trial: Texts<typeof english> = {
   },
   fullImport: 'Vollständiger Import …',
   quick: {
-    title: 'Labels für {{file}}',
     description: 'Wonach suchen Sie?',
     descriptionHelp: 'Zum Beispiel: Pleuraerguss',
     noDescription: 'Geben Sie den Befund ein, den Sie suchen.',

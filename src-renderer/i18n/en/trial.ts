@@ -5,12 +5,19 @@ import { defineTexts } from '../texts.ts';
 export const trial = defineTexts({
   own: {
     title: 'Try Cloister on your own letters',
-    text: 'Label your letters, or train on the labels they already have. You need no study or approval to start.',
+    text: 'Find something, fill a form or generate text. You need no study or approval to start.',
     file: 'Use my own file…',
     folder: 'Use a folder…',
   },
-  title: 'Test run on {{file}}',
-  help: 'Check three rows, then start. Detected names and other identifiers are redacted, both in this preview and for training.',
+  goal: {
+    question: 'What do you want to do?',
+    find: 'Find something',
+    findHelp: 'Which letters report a thrombosis?',
+    form: 'Fill a form',
+    formHelp: 'Age, diagnosis and dose from each letter',
+    generate: 'Generate text',
+    generateHelp: 'Responses like those in your examples',
+  },
   rows: 'First rows, redacted',
   columns: { text: 'Input text', pair: 'Second text', answer: 'Label or response' },
   mayUse: 'I am authorised to use this file for a test run on this computer.',
@@ -44,7 +51,6 @@ export const trial = defineTexts({
   label: 'Label letters…',
   fullImport: 'Full import…',
   quick: {
-    title: 'Label {{file}}',
     description: 'What are you looking for?',
     descriptionHelp: 'For example: pleural effusion',
     noDescription: 'Type the finding that you are looking for.',
