@@ -6,6 +6,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { createRandom } from '../../src-enclave/base/random.ts';
+import { heartLetters } from './heart-letters.ts';
 import { letters } from './letters.ts';
 import { answers, pairs } from './questions.ts';
 import { asCsv, asJsonLines, asSplit } from './rows.ts';
@@ -21,3 +22,4 @@ for (const [name, compose, ending] of [
   writeFileSync(join(folder, `sample-${name}.${ending}`), ending === 'csv' ? asCsv(rows) : asJsonLines(rows));
   writeFileSync(join(folder, `sample-${name}.split.json`), asSplit(rows));
 }
+writeFileSync(join(folder, 'sample-heart-letters.csv'), asCsv(heartLetters(createRandom(1, 'heart-letters'))));

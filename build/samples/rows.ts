@@ -5,7 +5,7 @@ export type Row = { readonly part: Part; readonly cells: Readonly<Record<string,
 
 const quoted = (cell: string): string => (/[",\n]/.test(cell) ? `"${cell.replaceAll('"', '""')}"` : cell);
 
-export function asCsv(rows: readonly Row[]): string {
+export function asCsv(rows: readonly Pick<Row, 'cells'>[]): string {
   const lines = [Object.keys(rows[0]?.cells ?? {}), ...rows.map(({ cells }) => Object.values(cells))];
   return lines.map((cells) => `${cells.map(quoted).join(',')}\n`).join('');
 }
