@@ -22,7 +22,7 @@ const givenSchema = z.object({
 });
 export type GivenLabel = z.infer<typeof givenSchema>;
 
-const labelTables = ['given_label', 'second_label', 'reviewed_label'];
+const labelTables = ['given_label', 'second_label', 'reviewed_label', 'form_draft'];
 
 export class GivenLabels {
   readonly #database: Vault['database'];

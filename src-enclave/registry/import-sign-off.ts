@@ -10,7 +10,13 @@ import { MissedIdentifiers } from '../data/import/missed-identifiers.ts';
 import type { StagedRow } from '../data/import/staging.ts';
 import { sampleTexts } from '../data/import/text-sample.ts';
 import type { SignOff } from '../protocol/contracts/sign-off-calls.ts';
-import { datasetCardSchema, isSignedOff, type DatasetCard, type DatasetRow } from '../protocol/datasets/dataset.ts';
+import {
+  datasetCardSchema,
+  importedVersionOf,
+  isSignedOff,
+  type DatasetCard,
+  type DatasetRow,
+} from '../protocol/datasets/dataset.ts';
 import type { SamplePage, SampleRequest } from '../protocol/datasets/import-view.ts';
 import { sampleState } from '../protocol/datasets/text-sample.ts';
 import { rowsOf } from './card-facts.ts';
@@ -18,13 +24,20 @@ import { auditEventOf, type HospitalData } from './hospital-data.ts';
 import { numberedRows, cardToLabel, keepLabels } from './labelled-versions.ts';
 import { copyDescription } from './labelling-descriptions.ts';
 import { leftOutOf } from './left-out.ts';
+import { requireLocalUse } from './permission.ts';
+import { redactForms } from './redacted-forms.ts';
 import type { LeftOut } from './stored-rows.ts';
 
 /** @throws Failure option-invalid if the dataset is already signed, and the failures of `cardToLabel`. */
 function unsignedCard(data: HospitalData, dataset: string, atMs: number): DatasetCard {
-  const { card } = data.datasets.version(dataset, null);
+  const { card, state } = data.datasets.version(dataset, null);
   if (isSignedOff(card)) throw new Failure('option-invalid', `${card.title} is already signed.`);
-  return cardToLabel(data, dataset, atMs, { isSigning: true });
+  if (card.form === undefined) return cardToLabel(data, dataset, atMs, { isSigning: true });
+  if (state !== 'ready')
+    throw new Failure('not-permitted', `${card.title} cannot be signed, because its status is "${state}".`);
+  // Every version of a dataset with a form has all its letters. The time limit must not prevent the signature that lifts it.
+  requireLocalUse({ ...card, signByMs: undefined }, data, atMs);
+  return card;
 }
 
 /** Yields the stored rows in the form of staged rows. They have no findings, because the import has redacted those already. */
@@ -83,7 +96,7 @@ export async function signOff(data: HospitalData, given: SignOff, atMs: number):
   await log.append(auditEventOf({ kind: 'signed', card: signed(source, 0) }));
   vault.database.transaction(() => {
     for (const { card } of datasets.versionsOf(dataset))
-      if ((card.labelled?.of ?? card.version) === source.version)
+      if (importedVersionOf(card) === importedVersionOf(source))
         vault.database.run('update dataset_version set card = ? where dataset = ? and version = ?', [
           JSON.stringify(datasetCardSchema.parse(signed(card, 0))),
           dataset,
@@ -108,7 +121,7 @@ async function signRedactedCopy(data: HospitalData, source: DatasetCard, review:
   const secret = vault.subkey('findings');
   const missed = await MissedIdentifiers.of(asStaged(data, source), left, secret);
   const decisions = new FindingDecisions(undefined, secret, missed);
-  const writer = await ContentWriter.create(vault.content, task);
+  const writer = await ContentWriter.create(vault.content, task, source.form && source.labels);
   const { sealed } = await writer.whole(async () => {
     for await (const row of asStaged(data, source))
       await writer.add({ part: row.part, ...decisions.masked(row, task), sourceRow: row.sourceRow });
@@ -118,6 +131,7 @@ async function signRedactedCopy(data: HospitalData, source: DatasetCard, review:
   const card: DatasetCard = {
     ...signed(source, decisions.maskedAgain),
     version: datasets.nextVersion(dataset),
+    ...(source.reviewed && { reviewed: { ...source.reviewed, of: datasets.nextVersion(dataset) } }),
     createdAtMs: atMs,
     contentSha256: sealed.sha256,
     contentBytes: sealed.bytes,
@@ -125,11 +139,14 @@ async function signRedactedCopy(data: HospitalData, source: DatasetCard, review:
   try {
     await log.append(auditEventOf({ kind: 'signed', card }));
     await copyDescription(vault, source, card);
-    // The dataset may have been erased while the copy was written.
-    unsignedCard(data, dataset, atMs);
+    const redact = source.form && (await redactForms(vault, asStaged(data, source), decisions));
+    // The dataset may have been erased, or have got a version with more forms, while the copy was written.
+    if (unsignedCard(data, dataset, atMs).version !== source.version)
+      throw new Failure('option-invalid', `${source.title} has a new version. Sign it again.`);
     vault.database.transaction(() => {
       datasets.register(card, 'ready');
       moveLabels(vault, source, card.version);
+      redact?.(card);
     });
   } catch (error) {
     const isKept = datasets.versionsOf(dataset).some((known) => known.card.contentSha256 === sealed.sha256);

@@ -138,12 +138,14 @@ export async function keepLabels(
 /**
  * Logs and registers a version whose content has been written. The content is removed if that fails.
  * @param expectCurrent Repeats the caller's checks, because the dataset may have been erased in the meantime.
+ * @param onRegistered Runs in the transaction that registers the version.
  */
 export async function registerLabelled(
   { vault, datasets, log }: Registry & Pick<HospitalData, 'log'>,
   card: DatasetCard,
   counts: Readonly<Record<string, number>>,
   expectCurrent: () => void,
+  onRegistered?: () => void,
 ): Promise<void> {
   const { dataset, version, rows, contentSha256 } = card;
   try {
@@ -156,7 +158,10 @@ export async function registerLabelled(
       hashes: { content: contentSha256 },
     });
     expectCurrent();
-    datasets.register(card, 'ready');
+    vault.database.transaction(() => {
+      datasets.register(card, 'ready');
+      onRegistered?.();
+    });
   } catch (error) {
     const isKept = datasets.versionsOf(dataset).some((one) => one.card.contentSha256 === contentSha256);
     if (!isKept) await vault.content.remove(contentSha256);

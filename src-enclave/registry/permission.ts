@@ -18,7 +18,7 @@ type PermissionQuestion = {
   readonly atMs: number;
   /** The hash of a federated study's terms. If it is given, only consents for these terms count. */
   readonly termsHash?: string | undefined;
-  /** True for a test run in the app, which may use locally assigned labels before any governance record exists. */
+  /** True for a test run in the app, which may use locally assigned labels or forms before any governance record exists. */
   readonly isTrial?: boolean;
 };
 
@@ -35,7 +35,7 @@ export function permissionFor(question: PermissionQuestion, { datasets, records 
   if (version === null) return refuse('dataset-unknown', question.dataset);
   const unusable = unusableVersion(version);
   if (unusable !== null) return unusable;
-  if (question.isTrial === true && version.card.labelled !== undefined) {
+  if (question.isTrial === true && (version.card.labelled ?? version.card.form) !== undefined) {
     const { study } = question;
     const permitted = {
       kind: 'permitted',

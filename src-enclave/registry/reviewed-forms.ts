@@ -8,6 +8,7 @@ import { importedVersionOf, type DatasetCard } from '../protocol/datasets/datase
 import { fieldFailure, type Form } from '../protocol/tasks/fields/form.ts';
 import { outcomeOf, statedIn, unfilled } from '../protocol/tasks/fields/index.ts';
 import { typedValue } from '../protocol/tasks/fields/typed-value.ts';
+import { FormDrafts } from './form-drafts.ts';
 import { eraseWithdrawnLabels, GivenLabels } from './given-labels.ts';
 import type { HospitalData } from './hospital-data.ts';
 import { numberedRows, registerLabelled, type PooledRow } from './labelled-versions.ts';
@@ -62,16 +63,12 @@ export async function formRow(data: Registry, { dataset, version, row }: Place, 
  * A stored form cannot mark single fields as unread, so the first form of an unfilled row must cover every field.
  * @throws Failure form-incomplete.
  */
-export function expectWholeForm(
-  { form }: FormCard,
-  outcome: string,
-  reviewed: readonly { readonly name: string }[],
-): void {
+function expectWholeForm({ form }: FormCard, outcome: string, reviewed: readonly { readonly name: string }[]): void {
   const missing = form.fields.find((field) => !reviewed.some(({ name }) => name === field.name));
   if (outcome === unfilled && missing !== undefined)
     throw new Failure(
       'form-incomplete',
-      `This letter has no form yet, and the review lacks the field "${missing.name}", which would be stored as "not stated". Review it with a model that fills all fields.`,
+      `This letter has no form yet, and the review lacks the field "${missing.name}", which would be stored as "not stated". Fill the whole form.`,
     );
 }
 
@@ -98,7 +95,33 @@ export async function saveForm(data: Registry, { entries, by, ...place }: Review
     counts: { version: card.version },
   });
   expectCurrent();
-  store.put({ row: place.row, state: 'given', labels: [], by, isProposed: false }, stored.person, atMs, outcome);
+  data.vault.database.transaction(() => {
+    store.put({ row: place.row, state: 'given', labels: [], by, isProposed: false }, stored.person, atMs, outcome);
+    new FormDrafts(data.vault, card).remove(place.row);
+  });
+}
+
+/** @throws Failure disk-full, and those of `formRow`. */
+export async function draftForm(data: Registry, draft: Omit<ReviewedForm, 'by'>, atMs: number): Promise<void> {
+  const { card, stored, expectCurrent } = await formRow(data, draft, atMs);
+  expectCurrent();
+  new FormDrafts(data.vault, card).put(draft.row, draft.entries, stored.person);
+}
+
+/** The extractor learns only words that the letters of five people share, so fewer training forms teach it next to nothing. */
+const minForms = { train: 8, validation: 0, test: 2 };
+
+/** Returns the least number of forms that are missing for a test run. A set that is smaller than its minimum needs all its forms. */
+export async function missingForms(data: Registry, dataset: string, atMs: number): Promise<number> {
+  const card = formCard(data, dataset, atMs);
+  const saved = new GivenLabels(data.vault, card).outcomes();
+  const [missing, blank] = [{ ...minForms }, { train: 0, validation: 0, test: 0 }];
+  for await (const { row, part, outcome } of currentRows(data, card)) {
+    if (outcome === unfilled && !saved.has(row)) blank[part]++;
+    else missing[part] = Math.max(0, missing[part] - 1);
+    if (missing.train + missing.test === 0) break;
+  }
+  return Math.min(missing.train, blank.train) + Math.min(missing.test, blank.test);
 }
 
 /**
@@ -114,6 +137,7 @@ export async function keepForms(data: Registry, dataset: string, atMs: number): 
   const writer = await ContentWriter.create(vault.content, source.task, source.labels);
   const rows = { train: 0, validation: 0, test: 0 };
   const marks: { readonly row: number; readonly by: string; readonly person: string | null }[] = [];
+  const keptRows: number[] = [];
   const { sealed, labels, statistics } = await writer.whole(async () => {
     const people = new Set<string>();
     for await (const { row, ...kept } of currentRows(data, source)) {
@@ -121,6 +145,7 @@ export async function keepForms(data: Registry, dataset: string, atMs: number): 
       if (by !== undefined) marks.push({ row: rows.train + rows.validation + rows.test, by, person: kept.person });
       await writer.add({ ...kept, outcome: outcomes.get(row) ?? kept.outcome });
       rows[kept.part]++;
+      keptRows.push(row);
       if (kept.person !== null) people.add(kept.person);
     }
     return { people: people.size, lengths: source.statistics.lengths };
@@ -136,15 +161,17 @@ export async function keepForms(data: Registry, dataset: string, atMs: number): 
     statistics,
     reviewed: { of: importedVersionOf(source), forms: marks.length },
   };
-  await registerLabelled(data, card, { reviewed: marks.length }, () => {
+  const expectCurrent = (): void => {
     formCard(data, dataset, atMs, source.version);
     if (store.revision() !== revision)
       throw new Failure('option-invalid', `A form of ${source.title} has just been saved. Try again.`);
-  });
-  // These marks keep the reviewed rows out of later reviews.
-  const next = new GivenLabels(vault, card);
-  vault.database.transaction(() => {
+  };
+  await registerLabelled(data, card, { reviewed: marks.length }, expectCurrent, () => {
+    const [next, drafts] = [new GivenLabels(vault, card), new FormDrafts(vault, source)];
+    // These marks keep the reviewed rows out of later reviews.
     for (const { row, by, person } of marks) next.putReviewed({ row, labels: [], by }, person, atMs);
+    for (const row of drafts.all().keys())
+      if (keptRows.includes(row)) drafts.move(row, { version: card.version, row: keptRows.indexOf(row) });
     eraseWithdrawnLabels(vault);
   });
   return card;

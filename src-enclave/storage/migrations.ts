@@ -113,4 +113,15 @@ export const migrations: readonly Migration[] = [
   },
   // The values of a form that a person has reviewed (registry/reviewed-forms.ts).
   { version: 11, sql: 'alter table given_label add column outcome text;' },
+  // Half-filled forms (registry/form-drafts.ts). The trigger erases them together with their dataset.
+  {
+    version: 12,
+    sql: `
+  create table form_draft (dataset text not null, version integer not null, row integer not null, entries text not null, person text,
+    primary key (dataset, version, row), foreign key (dataset, version) references dataset_version (dataset, version)) without rowid;
+  create trigger erase_drafts after update of state on dataset_version when new.state = 'removed' begin
+    delete from form_draft where dataset = new.dataset and version = new.version;
+  end;
+`,
+  },
 ];

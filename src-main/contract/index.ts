@@ -35,6 +35,8 @@ export { maxSchemaCharacters, type Form, type SchemaFile } from '../../src-encla
 export type { FormFiller, FormQueue, FormToReview } from '../../src-enclave/protocol/contracts/form-review-calls.ts';
 export { defaultModel, isBuiltInModel, modelForTask } from '../../src-enclave/protocol/options/built-in-models.ts';
 export { isLinearExtractor } from '../../src-enclave/protocol/tasks/fields/options.ts';
+export { comparable } from '../../src-enclave/protocol/tasks/fields/comparable.ts';
+export { parseUnit } from '../../src-enclave/protocol/tasks/fields/units.ts';
 export { entryOf, typedValue } from '../../src-enclave/protocol/tasks/fields/typed-value.ts';
 export { formWords, typeSentence } from '../../src-enclave/protocol/words/form-words.ts';
 export * from '../../src-enclave/protocol/results/trial.ts';

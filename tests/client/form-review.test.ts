@@ -2,10 +2,11 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Readable } from 'node:stream';
 import { expect, it } from 'vitest';
-import { formQueue, showForm, type Extractor } from '../../src-enclave/client/models/form-review.ts';
+import { FormReview, type Extractor } from '../../src-enclave/client/models/form-review.ts';
 import type { DatasetRow } from '../../src-enclave/protocol/datasets/dataset.ts';
 import { statedIn } from '../../src-enclave/protocol/tasks/fields/index.ts';
 import { GivenLabels, hasNewLabels } from '../../src-enclave/registry/given-labels.ts';
+import type { HospitalData } from '../../src-enclave/registry/hospital-data.ts';
 import { permissionFor } from '../../src-enclave/registry/permission.ts';
 import { saveForm } from '../../src-enclave/registry/reviewed-forms.ts';
 import { passageParts } from '../../src-renderer/features/forms/passages.ts';
@@ -20,8 +21,9 @@ const grams = { name: 'weight_kg', type: 'number', unit: 'g', decimals: 0 } as c
 
 /** Gives each letter's weight in grams. It is unsure of the letters that state none. */
 const extractor: Extractor = {
+  filler: { model: 'grams' },
   form: { fields: [grams] },
-  batchSize: 200,
+  batchSize: 16,
   fill: async (texts) =>
     await Promise.resolve(
       texts.map((text) => {
@@ -32,6 +34,11 @@ const extractor: Extractor = {
     ),
 };
 
+async function queued(data: HospitalData, start = 0): Promise<number[]> {
+  const { rows, later, next } = await new FormReview(data).queue(extractor, { dataset, start }, Date.now());
+  return later === 0 ? rows : [...rows, ...(await queued(data, next))];
+}
+
 async function imported(rows: readonly object[] = letters) {
   const opened = await serviceIn(temporaryFolder());
   const path = join(temporaryFolder(), 'hips.jsonl');
@@ -41,17 +48,27 @@ async function imported(rows: readonly object[] = letters) {
   const card = await importFile(opened.data, path, questionAnswers({ task, fields: { columns: letterColumns } }));
   const save = async (row: number, name: string, entry: string) =>
     await saveForm(opened.data, { dataset, version: 1, row, by, entries: [{ name, entry }] }, Date.now());
-  const show = async (row: number) => await showForm(opened.data, extractor, { dataset, version: 1, row }, Date.now());
+  const show = async (row: number) =>
+    await new FormReview(opened.data).show(extractor, { dataset, version: 1, row }, Date.now());
   return { ...opened, card, save, show };
 }
 
 it('sorts by certainty, converts units, and puts saved forms into a version that the consent covers', async () => {
   const { data, home, service, card, save, show } = await imported();
-  const { rows } = await formQueue(data, extractor, { dataset, start: 0 }, Date.now());
-  expect(rows.slice(0, 10)).toEqual([3, 7, 11, 15, 19, 23, 27, 31, 35, 39]);
-  expect((await show(0)).values).toMatchObject([{ value: letters[0]?.weight_kg, differs: false }]);
+  const rows = await queued(data);
+  expect([rows.slice(0, 4), rows.slice(16, 20), rows.slice(32, 34)].flat()).toEqual([
+    3, 7, 11, 15, 19, 23, 27, 31, 35, 39,
+  ]);
+  expect((await show(0)).values).toMatchObject([
+    { value: letters[0]?.weight_kg, score: { right: 23, given: 23 } },
+    ...(['side', 'fever', 'drug'] as const).map((name) => ({
+      field: { name },
+      score: null,
+      saved: letters[0]?.[name],
+    })),
+  ]);
   await save(3, 'weight_kg', '72,5');
-  expect((await show(3)).values).toMatchObject([{ value: null, saved: 72.5 }]);
+  expect((await show(3)).values[0]).toMatchObject({ value: null, saved: 72.5 });
   await expect(save(3, 'weight_kg', '<5')).rejects.toMatchObject({ code: 'option-invalid' });
   await expect(save(3, 'drug', 'not in the letter')).rejects.toMatchObject({ code: 'option-invalid' });
   await service.end();
@@ -66,8 +83,8 @@ it('sorts by certainty, converts units, and puts saved forms into a version that
   expect(values).toMatchObject({ weight_kg: 72.5, side: letters[3]?.side, fever: letters[3]?.fever });
   const question = { dataset, version: 2, study: pilotStudy.id, atMs: Date.now() };
   expect(permissionFor(question, again.data).kind).toBe('permitted');
-  const later = await formQueue(again.data, extractor, { dataset, start: 0 }, Date.now());
-  expect([later.rows.length, later.rows.includes(3)]).toEqual([39, false]);
+  const later = await queued(again.data);
+  expect([later.length, later.includes(3)]).toEqual([39, false]);
 });
 
 it('erases the forms of a withdrawn patient, and refuses every call once the consent is withdrawn', async () => {
@@ -79,25 +96,42 @@ it('erases the forms of a withdrawn patient, and refuses every call once the con
   await expect(show(0)).rejects.toMatchObject({ code: 'option-invalid' });
   await expect(save(1, 'weight_kg', '80')).rejects.toMatchObject({ code: 'option-invalid' });
   await service.handlers.labelling.keep({ dataset });
-  const { rows } = await formQueue(data, extractor, { dataset, start: 0 }, Date.now());
+  const rows = await queued(data);
   expect([rows.length, rows.includes(3)]).toEqual([37, false]);
   await service.handlers.records.withdrawConsent({ id: data.records.consentsOf(dataset)[0]?.id ?? '' });
   await expect(show(5)).rejects.toMatchObject({ code: 'not-permitted' });
   await expect(save(5, 'weight_kg', '80')).rejects.toMatchObject({ code: 'not-permitted' });
 });
 
-it('refuses to review an unfilled row with only some of its fields', async () => {
+it('refuses to save an unfilled row with only some of its fields', async () => {
   const empty = { weight_kg: null, side: null, fever: null, drug: null };
   const { data, card, save, show } = await imported(
     letters.map((one, row) => (row === 2 ? { ...one, ...empty } : one)),
   );
-  await expect(show(2)).rejects.toMatchObject({ code: 'form-incomplete' });
+  expect((await show(2)).values.map(({ field }) => field.name)).toEqual(Object.keys(empty));
   await expect(save(2, 'weight_kg', '80')).rejects.toMatchObject({ code: 'form-incomplete' });
   expect(new GivenLabels(data.vault, card).outcomes().size).toBe(0);
   const entries = Object.keys(empty).map((name) => ({ name, entry: '' }));
   await saveForm(data, { dataset, version: 1, row: 2, by, entries }, Date.now());
   await save(2, 'weight_kg', '80');
-  expect((await show(2)).values).toMatchObject([{ saved: 80 }]);
+  expect((await show(2)).values[0]).toMatchObject({ saved: 80 });
+});
+
+it('suggests nothing from a model that is wrong, or that was measured on too few unseen forms', async () => {
+  const { data } = await imported();
+  const wrong: Extractor = { ...extractor, fill: async (texts) => (await extractor.fill(texts)).toReversed() };
+  const trained: Extractor = { ...extractor, filler: { from: 'run', id: 'trained' } };
+  for (const model of [wrong, trained]) {
+    const { values } = await new FormReview(data).show(model, { dataset, version: 1, row: 0 }, Date.now());
+    expect(values[0]).toMatchObject({ value: null, quote: null, score: null });
+  }
+});
+
+it('does not show an imported number that the redacted letter lacks', async () => {
+  const { show } = await imported(letters.map((one, row) => (row === 3 ? { ...one, weight_kg: 77.7 } : one)));
+  const shown = await show(3);
+  expect(shown.values[0]?.isHidden).toBe(true);
+  expect(JSON.stringify(shown)).not.toContain('77.7');
 });
 
 it('highlights overlapping passages without losing text', () => {

@@ -1,6 +1,7 @@
 // The test double's calls for reviewing forms. They return one made-up letter.
 
 import type { AppContract, FilledValue, Handlers } from '../../src-main/contract/index.ts';
+import type { formReviewCalls } from '../../src-enclave/protocol/contracts/form-review-calls.ts';
 import { surgeryForm } from './filled-forms.ts';
 
 const text =
@@ -21,8 +22,14 @@ const values = surgeryForm.fields.flatMap((field, at): FilledValue[] =>
   }),
 );
 
-export const formReviewDouble: Pick<Handlers<AppContract>['models'], 'formQueue' | 'showForm' | 'saveForm'> = {
-  formQueue: () => ({ version: 1, rows: [12, 3, 40], next: null, by: 'M. Okafor' }),
-  showForm: () => ({ text, values: values.map((one, at) => ({ ...one, differs: at === 0 })) }),
+export const formReviewDouble: Pick<Handlers<AppContract>['models'], keyof typeof formReviewCalls> = {
+  formQueue: () => ({ version: 1, rows: [12, 3, 40], later: 0, next: 41, by: 'M. Okafor' }),
+  showForm: () => ({
+    text,
+    values: values.map((one) => ({ ...one, score: { right: 22, given: 24 }, isHidden: false })),
+  }),
+  readForm: () => ({ form: surgeryForm, notes: [], columns: [] }),
+  missingForms: () => 0,
+  draftForm: () => undefined,
   saveForm: () => undefined,
 };

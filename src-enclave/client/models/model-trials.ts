@@ -7,13 +7,12 @@ import { Failure } from '../../base/failure.ts';
 import type { AuditLog } from '../../ledger/audit-log.ts';
 import type { Emit, Handlers } from '../../protocol/contracts/contract.ts';
 import type { EnclaveContract } from '../../protocol/contracts/enclave-contract.ts';
-import type { FormFiller, formReviewCalls } from '../../protocol/contracts/form-review-calls.ts';
+import type { formReviewCalls } from '../../protocol/contracts/form-review-calls.ts';
 import { isActivelySampled } from '../../protocol/datasets/dataset.ts';
 import type { PredictionProgress, PredictionSummary } from '../../protocol/results/predictions.ts';
 import type { TriedModel, tryingCalls } from '../../protocol/results/tried-models.ts';
 import type { OpenDatasets } from '../../registry/dataset-access.ts';
 import type { HospitalData } from '../../registry/hospital-data.ts';
-import { formCard, saveForm } from '../../registry/reviewed-forms.ts';
 import { unlabelledRows } from '../../registry/unlabelled-rows.ts';
 import { moveThreshold } from '../../runs/evaluation/move-threshold.ts';
 import { planPrediction, predictFile } from '../../runs/predict/predict-file.ts';
@@ -21,7 +20,7 @@ import type { Predictor } from '../../runs/predict/predictor.ts';
 import { keepTestRun, permittedStudy } from '../../runs/provenance/keep-test-run.ts';
 import { underFreeName } from '../../host/save-place.ts';
 import { fileColumns } from './file-columns.ts';
-import { extractorOf, formQueue, showForm, type Extractor } from './form-review.ts';
+import { formHandlers } from './form-handlers.ts';
 import { mistakesOf, testRowsOfRun } from './mistakes.ts';
 import { openedModels, type OpenedModelsOptions } from './opened-models.ts';
 import { restSource } from './rest-source.ts';
@@ -73,15 +72,6 @@ export function createModelTrials(options: ModelTrialsOptions): ModelTrials {
     const dataset = from === 'run' ? runs().expectIdle(id).dataset : await studyDataset(id);
     return dataset === null ? null : await unlabelledRows(await storedData(), dataset, nowMs);
   };
-  const extracting = async <T>(
-    filler: FormFiller,
-    dataset: string,
-    work: (data: HospitalData, extractor: Extractor) => Promise<T>,
-  ): Promise<T> => {
-    const chosen =
-      'model' in filler ? { ...filler, form: formCard(await storedData(), dataset, nowMs()).form } : filler;
-    return await use(chosen, async (model, signal) => await work(await storedData(), extractorOf(model, signal)));
-  };
   const predicting = async (
     { id, from, folder }: TriedModel & { readonly folder: string },
     prepare: (model: Predictor) => Promise<Table>,
@@ -115,22 +105,7 @@ export function createModelTrials(options: ModelTrialsOptions): ModelTrials {
             await (tried.from === 'run' ? testRowsOfRun(model, openDataset) : studyRows(tried.id));
           return await mistakesOf(model, tried, { readRows, log }, signal);
         }),
-      formQueue: async ({ filler, ...batch }) =>
-        await extracting(
-          filler,
-          batch.dataset,
-          async (data, extractor) => await formQueue(data, extractor, batch, nowMs()),
-        ),
-      showForm: async ({ filler, ...place }) =>
-        await extracting(
-          filler,
-          place.dataset,
-          async (data, extractor) => await showForm(data, extractor, place, nowMs()),
-        ),
-      saveForm: async (reviewed) => {
-        await saveForm(await storedData(), reviewed, nowMs());
-        emit('datasets.changed', { atMs: nowMs() });
-      },
+      ...formHandlers({ use, storedData, nowMs, emit }),
       moveThreshold: async ({ id, from, find, threshold }) => {
         expectFree();
         if (from === 'run') runs().expectIdle(id);

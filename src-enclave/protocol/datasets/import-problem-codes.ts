@@ -11,6 +11,7 @@ export const importProblemCodes = [
   'labels-wrong',
   'two-uses',
   'dates-needed',
+  'no-fields',
   'unknown-column',
   'pair-not-used',
   'years-order',

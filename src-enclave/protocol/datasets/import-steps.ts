@@ -220,7 +220,8 @@ function fieldsRules({ answers, facts }: ImportState): readonly ImportProblem[] 
   const hasAnswer =
     isJoined || (hasFields(task) && answers.fields?.schema !== undefined) || namesOf('answer').length > 0;
   const unanswered = answerProblem(task, hasAnswer, answers.fields?.toLabel);
-  if (unanswered !== null) block(unanswered[0], unanswered[1]);
+  if (hasFields(task) && unanswered?.[0] === 'no-answer') block('no-fields');
+  else if (unanswered !== null) block(unanswered[0], unanswered[1]);
   for (const use of ['pair', 'answer', 'person', 'date', 'group'])
     if (namesOf(use).length > 1 && !(use === 'answer' && (hasLabelSets(task) || hasFields(task))))
       block('two-uses', { use });
@@ -362,11 +363,12 @@ export function needsSecondSignature({ answers, facts }: ImportState): boolean {
 
 /**
  * Returns the name of the person who registers the dataset without a sign-off, or null if a sign-off is given or required. It can be
- * postponed only for rows that are labelled in the app, and only if no identifier is kept.
+ * postponed only for rows that are labelled in the app or have a defined form, and only if no identifier is kept.
  */
 export function unsignedImporter(state: ImportState): string | null {
   const { permission, fields, 'sign-off': signOff } = state.answers;
-  const canWait = signOff === undefined && fields?.toLabel !== undefined && !needsSecondSignature(state);
+  const hasForm = fields?.schema !== undefined && hasFields(state.answers.task?.task ?? 'classification');
+  const canWait = signOff === undefined && (hasForm || fields?.toLabel !== undefined) && !needsSecondSignature(state);
   return canWait && permission?.when === 'later' ? (permission.unsigned?.importedBy ?? null) : null;
 }
 

@@ -7,6 +7,7 @@ import { z } from 'zod';
 import { writeFileAtomically } from '../../base/atomic-file.ts';
 import { expectDefined } from '../../base/expect.ts';
 import { Failure, whileDoing } from '../../base/failure.ts';
+import { importedVersionOf } from '../../protocol/datasets/dataset.ts';
 import type { Permission } from '../../protocol/datasets/records.ts';
 import { rowsOf } from '../../registry/card-facts.ts';
 import { datasetAccess, findDataset } from '../../registry/dataset-access.ts';
@@ -22,13 +23,14 @@ type Permitted = { readonly study: string | null; readonly permission: Permissio
  * @throws Failure not-permitted if other texts have replaced the version's, so that a new permission would not be for it.
  */
 export function permittedStudy(data: HospitalData, name: string, atMs: number): Permitted {
-  const { dataset, version, title, labelled } = findDataset(data, name);
+  const card = findDataset(data, name);
+  const { dataset, version, title } = card;
   const all = data.records
     .consentsOf(dataset)
     .map(({ study }) => ({ study, permission: permissionFor({ dataset, version, study, atMs }, data) }));
   const permitted = all.findLast(({ permission }) => permission.kind === 'permitted');
   if (permitted !== undefined) return permitted;
-  if (findDataset(data, dataset).labelled?.of !== labelled?.of)
+  if (importedVersionOf(findDataset(data, dataset)) !== importedVersionOf(card))
     throw new Failure(
       'not-permitted',
       `This model cannot be kept, because ${title} was imported or redacted again after the test run. Train a new model on its current version.`,

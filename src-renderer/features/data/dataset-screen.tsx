@@ -18,8 +18,6 @@ import { formatPlace, go } from '../../app/places.ts';
 import { useApp } from '../../app/use-app.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { FormCard } from '../forms/form-fields.tsx';
-import { FormReview } from '../forms/form-review.tsx';
-import { DescribedOffer } from '../forms/review-offer.tsx';
 import { Loading } from '../frame/loading.tsx';
 import { LabelsCard } from './labels-card.tsx';
 import { LabelCountsCard, FactsCard } from './dataset-card.tsx';
@@ -62,19 +60,10 @@ export function DatasetScreen({ name }: { readonly name: string }): ReactElement
 function Entry({ entry }: { readonly entry: DatasetEntry }): ReactElement {
   const { t, format, language } = useTexts();
   const { card, state, withdrawn, rowsLeft, filled } = entry;
-  /** The untrained model whose forms are being reviewed. */
-  const [model, setModel] = useState<string | null>(null);
   const verify = async (): Promise<void> => {
     const checked = await attempt(api.datasets.verify({ dataset: card.dataset }));
     if (checked?.state === 'ready') toasts.show({ message: t('data.card.whole') });
   };
-  if (model !== null)
-    return (
-      <div className="page">
-        <PageHeader title={card.title} help={t('forms.review.help')} />
-        <FormReview tried={{ model }} dataset={card.dataset} onLeave={() => setModel(null)} />
-      </div>
-    );
   return (
     <div className="page">
       <PageHeader
@@ -127,7 +116,6 @@ function Entry({ entry }: { readonly entry: DatasetEntry }): ReactElement {
         <LabelCountsCard card={card} />
       </div>
       <FormCard form={card.form} entry={entry} />
-      {card.form && state === 'ready' && <DescribedOffer onReview={setModel} />}
       {state === 'removed' ? null : <PrivacyCard dataset={card.dataset} runs={entry.uses.length} />}
       <LineageCard uses={entry.uses} />
       <VersionsCard versions={entry.versions} />

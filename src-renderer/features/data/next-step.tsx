@@ -7,6 +7,7 @@ import { api } from '../../app/api.ts';
 import { succeeds } from '../../app/attempt.ts';
 import { go, type Place } from '../../app/places.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
+import { FillFormsButton, TestRunButton } from '../forms/form-actions.tsx';
 import { OnwardButtons } from '../labelling/next-step-buttons.tsx';
 
 export function NextStep({ entry }: { readonly entry: DatasetEntry }): ReactElement | null {
@@ -20,8 +21,15 @@ export function NextStep({ entry }: { readonly entry: DatasetEntry }): ReactElem
         {t(entry.hasNewLabels ? 'labelling.more' : 'labelling.start')}
       </Button>
     );
-  if (!entry.permissions.some(({ permission }) => permission.kind === 'permitted'))
-    return labelled === undefined ? null : <OnwardButtons dataset={dataset} isPrimary />;
+  const isPermitted = entry.permissions.some(({ permission }) => permission.kind === 'permitted');
+  if (form && !isPermitted)
+    return (
+      <>
+        <TestRunButton dataset={dataset} />
+        <FillFormsButton dataset={dataset} isPrimary />
+      </>
+    );
+  if (!isPermitted) return labelled === undefined ? null : <OnwardButtons dataset={dataset} isPrimary />;
   // New and corrected labels are saved as a version first, so that the next step uses them.
   const goOn = async (place: Place): Promise<void> => {
     setPending(place.kind);
@@ -30,6 +38,7 @@ export function NextStep({ entry }: { readonly entry: DatasetEntry }): ReactElem
   };
   return (
     <>
+      {form && <FillFormsButton dataset={dataset} />}
       {(labelled ?? form) === undefined ? null : (
         <Button isPending={pending === 'new-study'} onPress={() => void goOn({ kind: 'new-study', from: { dataset } })}>
           {t('labelling.study')}

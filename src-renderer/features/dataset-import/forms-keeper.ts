@@ -1,20 +1,23 @@
-// Autosaves the import wizard's forms.
-
-import type { ImportForms } from '../../../src-main/contract/index.ts';
+// Autosaves what the user types into the import wizard or into a letter's form.
 
 /** Sends one save at a time. When it completes, only the newest pending state is sent and intermediate ones are skipped. */
-export class FormsKeeper {
-  readonly #send: (forms: ImportForms) => Promise<unknown>;
-  #waiting: ImportForms | null = null;
-  #isSending = false;
+export class FormsKeeper<Forms> {
+  readonly #send: (forms: Forms) => Promise<unknown>;
+  #waiting: Forms | null = null;
+  #sending: Promise<void> | null = null;
 
-  constructor(send: (forms: ImportForms) => Promise<unknown>) {
+  constructor(send: (forms: Forms) => Promise<unknown>) {
     this.#send = send;
   }
 
-  keep(forms: ImportForms): void {
+  keep(forms: Forms): void {
     this.#waiting = forms;
-    if (!this.#isSending) void this.#sendAll();
+    this.#sending ??= this.#sendAll();
+  }
+
+  /** Resolves when nothing is left to send. */
+  async settled(): Promise<void> {
+    await this.#sending;
   }
 
   /** Sends the pending state without waiting for the previous save. Call it when the page is closing. */
@@ -24,12 +27,11 @@ export class FormsKeeper {
   }
 
   async #sendAll(): Promise<void> {
-    this.#isSending = true;
     while (this.#waiting !== null) {
       const forms = this.#waiting;
       this.#waiting = null;
       await this.#send(forms);
     }
-    this.#isSending = false;
+    this.#sending = null;
   }
 }

@@ -36,14 +36,18 @@ type QuickStartFormProps = {
   readonly readingChoice: ReactNode;
 };
 
-async function beginImport(ticket: string, quickStart: QuickStart): Promise<void> {
+export async function beginImport(
+  ticket: string,
+  quickStart: QuickStart,
+  answersOf = quickStartAnswers,
+): Promise<void> {
   const [registered, unfinished] = await Promise.all([api.datasets.list(), api.imports.list()]);
   const taken = new Set([
     ...registered.map(({ card }) => card.dataset),
     ...unfinished.flatMap(({ answers }) => answers.task?.dataset ?? []),
   ]);
   const begun = await api.imports.begin({ ticket });
-  keepImport(await api.imports.answer({ id: begun.id, answers: quickStartAnswers(quickStart, begun, taken) }));
+  keepImport(await api.imports.answer({ id: begun.id, answers: answersOf(quickStart, begun, taken) }));
   // The import has used up the file's handle, so Back must not lead to this form again.
   window.location.replace(formatPlace({ kind: 'import', id: begun.id, page: null }));
   chooseForTrial(null);
@@ -141,16 +145,16 @@ export function QuickStartForm({ view, ticket, reading, readingChoice }: QuickSt
 }
 
 /** Returns the name that was given with the latest import on this computer, so that it need not be typed again. */
-function useKnownName(): string {
+export function useKnownName(): string {
   const registered = useApp((state) => state.registered) ?? [];
   const [latest] = registered.map(({ card }) => card).toSorted((a, b) => b.createdAtMs - a.createdAtMs);
   return latest === undefined ? '' : importerOf(latest);
 }
 
-type Columns = Readonly<Record<'text' | 'person', string | null>>;
+export type Columns = Readonly<Record<'text' | 'person', string | null>>;
 
 /** Returns the user's choice of columns where it exists in the sheet that is shown, and otherwise the suggestion. */
-function columnsOf({ columns, source }: TrialView, chosen: Partial<Columns>): Columns {
+export function columnsOf({ columns, source }: TrialView, chosen: Partial<Columns>): Columns {
   const columnFor = (use: keyof Columns): string | null => {
     const own = chosen[use];
     if (own === null || (own !== undefined && source.columns.some(({ name }) => name === own))) return own;
@@ -169,7 +173,7 @@ type ColumnFieldsProps = {
 /** The option for a file without a patient ID column. Columns are identified by position, so none can clash with it. */
 const noColumn = 'none';
 
-function ColumnFields({ view: { source, rows }, columns, errors, onChange }: ColumnFieldsProps): ReactElement {
+export function ColumnFields({ view: { source, rows }, columns, errors, onChange }: ColumnFieldsProps): ReactElement {
   const { t, format } = useTexts();
   const options = source.columns.map(({ name }, place) => ({ id: String(place), label: name }));
   const idOf = (name: string | null): string | null => options.find(({ label }) => label === name)?.id ?? null;

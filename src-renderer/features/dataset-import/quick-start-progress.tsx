@@ -67,7 +67,7 @@ export function QuickStartProgress({ view }: { readonly view: ImportView }): Rea
         <div className="row wrap">
           {isRead ? (
             <Button variant="primary" onPress={register}>
-              {t('labelling.start')}
+              {t(view.answers.fields?.schema === undefined ? 'labelling.start' : 'forms.fill')}
             </Button>
           ) : null}
           <Button onPress={() => go({ kind: 'import', id, page })}>{t('trial.fullImport')}</Button>

@@ -1,14 +1,19 @@
-// Lets the user define the form of a structured extraction with a schema. The columns that are its fields become the label columns.
+// Lets the user define the form of a structured extraction in the editor or with a schema file. Its fields' columns become the label columns.
 
 import { useEffect, useRef, useState, type ReactElement } from 'react';
-import { hasFields } from '../../../src-main/contract/index.ts';
+import { hasFields, type SchemaFile } from '../../../src-main/contract/index.ts';
 import { Button } from '../../components/button.tsx';
 import { Card } from '../../components/card.tsx';
+import { Dialog } from '../../components/dialog.tsx';
 import { Note } from '../../components/note.tsx';
 import { api } from '../../app/api.ts';
 import { failureOf } from '../../app/failures.ts';
+import { useCallResult } from '../../app/use-call-result.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
-import { SchemaPick } from '../forms/schema-pick.tsx';
+import { draftsOf, editedName, fieldProblems, newField, schemaOf, type FieldDraft } from '../forms/field-drafts.ts';
+import { FieldEditor } from '../forms/field-editor.tsx';
+import { FormFields } from '../forms/form-fields.tsx';
+import { SchemaButton } from '../forms/schema-pick.tsx';
 import type { PageProps } from './page-props.ts';
 import { withSchema } from './schema-answer.ts';
 
@@ -21,8 +26,20 @@ export function SchemaCard({ view, forms, change, whileSaving }: SchemaCardProps
   useEffect(() => {
     newest.current = forms.fields;
   }, [forms.fields]);
-  if (!hasFields(forms.task.task)) return null;
   const { schema, ...fields } = forms.fields;
+  const file = typeof schema === 'object' ? schema : null;
+  const usedAs = (...uses: string[]): string[] =>
+    Object.entries(fields.columns).flatMap(([name, use]) => (uses.includes(use) ? name : []));
+  const [columns, others] = [usedAs('answer'), usedAs('text', 'person')];
+  const { answer: read } = useCallResult(
+    async () => file && (await api.models.readForm({ schema: file, columns, others })),
+    JSON.stringify([file, columns, others]),
+  );
+  if (!hasFields(forms.task.task)) return null;
+  const startBlank = (): void => {
+    const kept = Object.entries(fields.columns).filter(([, use]) => use !== 'answer');
+    change({ fields: { ...forms.fields, columns: Object.fromEntries(kept) } });
+  };
   const save = async (given: typeof forms.fields): Promise<readonly string[]> =>
     (await api.imports.answer({ id: view.id, answers: { fields: given } })).schemaColumns ?? [];
   const take = async (picked: NonNullable<typeof schema>): Promise<void> => {
@@ -34,26 +51,76 @@ export function SchemaCard({ view, forms, change, whileSaving }: SchemaCardProps
       setError(`${t('forms.schemaRefused')} ${failureOf(refusal).detail}`);
     }
   };
+  const onPick = (picked: SchemaFile): void => void whileSaving(take(picked));
+  const isEdited = file?.name === editedName;
   return (
-    <Card label={t('forms.schema')}>
+    <Card title={t('forms.schema')} help={isEdited ? undefined : (file?.name ?? t('forms.schemaOptional'))}>
       <div className="stack">
-        <SchemaPick
-          help={`${t('forms.schemaHelp')} ${t('forms.schemaOptional')}`}
-          chosen={typeof schema === 'object' ? schema.name : undefined}
-          error={error}
-          onPick={(picked) => void whileSaving(take(picked))}
-        />
-        {schema !== undefined && !Object.values(fields.columns).includes('answer') && (
-          <Note>{t('forms.noColumns')}</Note>
+        {read && <FormFields form={read.form} />}
+        <div className="row wrap">
+          <DefineFields defined={isEdited && read ? draftsOf(read.form) : null} others={others} onPick={onPick} />
+          <SchemaButton onPick={onPick} onRefuse={setError} />
+          {file && <Button onPress={() => change({ fields })}>{t('forms.removeSchema')}</Button>}
+        </div>
+        {error && (
+          <Note tone="danger" isAlert>
+            {error}
+          </Note>
         )}
-        {schema !== undefined && (
-          <div className="row">
-            <Button size="sm" onPress={() => change({ fields })}>
-              {t('forms.removeSchema')}
-            </Button>
-          </div>
+        {file && columns.length === 0 && <Note>{t('forms.noColumns')}</Note>}
+        {read && columns.length > 0 && read.columns.length < read.form.fields.length && (
+          <Note
+            tone="caution"
+            action={
+              <Button size="sm" onPress={startBlank}>
+                {t('forms.startBlank')}
+              </Button>
+            }
+          >
+            {t('forms.someColumns')}
+          </Note>
         )}
       </div>
     </Card>
+  );
+}
+
+type DefineFieldsProps = {
+  readonly defined: readonly FieldDraft[] | null;
+  readonly others: readonly string[];
+  readonly onPick: (schema: SchemaFile) => void;
+};
+
+/** A button with its dialog, which keeps what was typed when it is closed. */
+function DefineFields({ defined, others, onPick }: DefineFieldsProps): ReactElement {
+  const { t } = useTexts();
+  const [state, setState] = useState<'closed' | 'open' | 'checked'>('closed');
+  const [typed, setTyped] = useState<typeof defined>(null);
+  const drafts = typed ?? defined ?? [newField];
+  const problems = fieldProblems(drafts, others);
+  const apply = (): void => {
+    if (problems.some(Boolean)) return setState('checked');
+    setState('closed');
+    onPick(schemaOf(drafts));
+  };
+  return (
+    <>
+      <Button icon="edit" onPress={() => setState('open')}>
+        {t('forms.editor.open')}
+      </Button>
+      <Dialog
+        isOpen={state !== 'closed'}
+        size="lg"
+        title={t('forms.fields')}
+        onClose={() => setState('closed')}
+        actions={
+          <Button variant="primary" onPress={apply}>
+            {t('forms.editor.apply')}
+          </Button>
+        }
+      >
+        <FieldEditor drafts={drafts} problems={state === 'checked' ? problems : []} onChange={setTyped} />
+      </Dialog>
+    </>
   );
 }

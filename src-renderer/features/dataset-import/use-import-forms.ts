@@ -19,9 +19,11 @@ export function useImportForms(view: ImportView, hospital: string): KeptForms | 
   const [forms, setForms] = useState<ImportForms | null>(null);
   // The ref holds the latest state, so that two changes before the next render both take effect.
   const newest = useRef<ImportForms | null>(null);
-  const keeper = useRef<FormsKeeper | null>(null);
+  const keeper = useRef<FormsKeeper<ImportForms> | null>(null);
   useEffect(() => {
-    const kept = new FormsKeeper(async (given) => await attempt(api.imports.keepForms({ id, forms: given })));
+    const kept = new FormsKeeper<ImportForms>(
+      async (given) => await attempt(api.imports.keepForms({ id, forms: given })),
+    );
     keeper.current = kept;
     const leave = (): void => kept.sendNow();
     window.addEventListener('pagehide', leave);

@@ -9,7 +9,7 @@ import { useTexts } from '../../i18n/use-texts.ts';
 import { MarkedLetter } from './marked-letter.tsx';
 
 /** Returns a function that writes a value with its unit, in the user's language. */
-function useValueWords(): (filled: Pick<FilledValue, 'field' | 'value'>) => string {
+export function useValueWords(): (filled: Pick<FilledValue, 'field' | 'value'>) => string {
   const { language } = useTexts();
   const words = formWords[language].values;
   return ({ field, value }) => {

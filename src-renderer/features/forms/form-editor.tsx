@@ -1,4 +1,4 @@
-// Shows one letter beside its form, in which a reviewer corrects the model's values with the keyboard.
+// Shows one letter beside its form, which a person fills or corrects with the keyboard. Every change is stored as a draft.
 
 import { useEffect, useRef, useState, type KeyboardEvent, type ReactElement, type ReactNode } from 'react';
 import {
@@ -15,6 +15,8 @@ import { Select } from '../../components/select.tsx';
 import { Tag } from '../../components/tag.tsx';
 import { TextField } from '../../components/text-field.tsx';
 import { useTexts } from '../../i18n/use-texts.ts';
+import { FormsKeeper } from '../dataset-import/forms-keeper.ts';
+import { useValueWords } from './filled-values.tsx';
 import { MarkedLetter } from './marked-letter.tsx';
 
 type Entry = { readonly name: string; readonly entry: string };
@@ -22,28 +24,45 @@ type Entry = { readonly name: string; readonly entry: string };
 type FormEditorProps = {
   readonly form: FormToReview;
   readonly onSave: (entries: Entry[]) => Promise<void>;
+  readonly onDraft: (entries: Entry[]) => Promise<unknown>;
   /** The buttons beside the one that saves the form. */
   readonly children: ReactNode;
 };
 
-export function FormEditor({ form, onSave, children }: FormEditorProps): ReactElement {
+export function FormEditor({ form, onSave, onDraft, children }: FormEditorProps): ReactElement {
   const { t } = useTexts();
   const { text, values } = form;
   const [entries, setEntries] = useState(() =>
-    values.map(({ value, saved }) => entryOf(saved === undefined ? value : saved)),
+    values.map(
+      ({ value, saved, draft, isHidden }) => draft ?? (isHidden ? '' : entryOf(saved === undefined ? value : saved)),
+    ),
   );
+  const [isSaving, setSaving] = useState(false);
+  const [drafts] = useState(() => new FormsKeeper(onDraft));
+  const named = (all: readonly string[]): Entry[] =>
+    values.map(({ field }, at) => ({ name: field.name, entry: all[at] ?? '' }));
+  const change = (changed: string[]): void => {
+    if (isSaving) return;
+    setEntries(changed);
+    drafts.keep(named(changed));
+  };
   const [current, setCurrent] = useState(0);
   const [isChecked, setChecked] = useState(false);
-  const [isSaving, setSaving] = useState(false);
   const list = useRef<HTMLDivElement>(null);
   const focus = (at: number): void => list.current?.children[at]?.querySelector<HTMLElement>('input, button')?.focus();
-  useEffect(() => focus(0), []);
+  useEffect(() => {
+    focus(0);
+    const leave = (): void => drafts.sendNow();
+    window.addEventListener('pagehide', leave);
+    return () => window.removeEventListener('pagehide', leave);
+  }, []);
   const areValid = values.map(({ field }, at) => typedValue(field, entries[at] ?? '', text) !== undefined);
   const save = async (): Promise<void> => {
     setChecked(true);
     if (areValid.includes(false)) return focus(areValid.indexOf(false));
     setSaving(true);
-    await onSave(values.map(({ field }, at) => ({ name: field.name, entry: entries[at] ?? '' })));
+    await drafts.settled();
+    await onSave(named(entries).filter(({ entry }, at) => entry.trim() !== '' || !values[at]?.isHidden));
     setSaving(false);
   };
   const onKey = (event: KeyboardEvent): void => {
@@ -55,7 +74,10 @@ export function FormEditor({ form, onSave, children }: FormEditorProps): ReactEl
   };
   return (
     <div className="split even form-review" onKeyDownCapture={onKey}>
-      <Card label={t('forms.review.letter')}>
+      <Card
+        label={t('forms.review.letter')}
+        foot={values.some(({ score }) => score) ? undefined : t('forms.review.blank')}
+      >
         <MarkedLetter label={t('labelling.text')} filled={form} current={values[current]?.field.name} />
       </Card>
       <Card label={t('forms.fields')} foot={t('forms.review.keys')}>
@@ -67,7 +89,7 @@ export function FormEditor({ form, onSave, children }: FormEditorProps): ReactEl
                   filled={one}
                   entry={entries[at] ?? ''}
                   isInvalid={isChecked && areValid[at] === false}
-                  onChange={(entry) => setEntries(entries.with(at, entry))}
+                  onChange={(entry) => change(entries.with(at, entry))}
                 />
               </div>
             ))}
@@ -93,16 +115,25 @@ type ValueFieldProps = {
 
 function ValueField({ filled, entry, isInvalid, onChange }: ValueFieldProps): ReactElement {
   const { t, format, language } = useTexts();
-  const { field, confidence, review, differs } = filled;
+  const { field, value, score, review, isHidden } = filled;
+  const valueWords = useValueWords();
   const { values: words, doubts } = formWords[language];
   const name = field.title ?? field.name;
-  const help = (
-    <span className="row wrap">
-      {t('forms.review.confidence', { share: format.percent(confidence, 0) })}
-      {review === null ? null : <Tag tone="caution">{doubts[review]}</Tag>}
-      {differs ? <Tag tone="caution">{t('forms.review.differs')}</Tag> : null}
-    </span>
-  );
+  const help =
+    field.description || isHidden || score ? (
+      <span className="form-help">
+        {field.description && <span>{field.description}</span>}
+        {isHidden && <span>{t('forms.review.hidden')}</span>}
+        {score && (
+          <span className="row wrap">
+            <Tag>{t('forms.review.suggested', { value: valueWords(filled) })}</Tag>
+            {value !== null &&
+              t('forms.review.score', { right: format.count(score.right), given: format.count(score.given) })}
+            {review !== null && <Tag tone="caution">{doubts[review]}</Tag>}
+          </span>
+        )}
+      </span>
+    ) : undefined;
   if (field.type !== 'category' && field.type !== 'boolean')
     return (
       <TextField
@@ -117,7 +148,7 @@ function ValueField({ filled, entry, isInvalid, onChange }: ValueFieldProps): Re
   const options =
     field.type === 'category'
       ? field.options.map(({ label }) => ({ id: label, label }))
-      : [true, false].map((value) => ({ id: entryOf(value), label: value ? words.yes : words.no }));
+      : [true, false].map((isYes) => ({ id: entryOf(isYes), label: isYes ? words.yes : words.no }));
   return (
     <Select
       label={name}

@@ -1,6 +1,6 @@
-// Leads a reviewer through the forms that a model filled from a dataset's letters, least certain first.
+// Leads a person through the forms of a dataset's letters.
 
-import { useEffect, useState, type ReactElement } from 'react';
+import { useEffect, useState, type ReactElement, type ReactNode } from 'react';
 import type { FormFiller, FormQueue } from '../../../src-main/contract/index.ts';
 import { Button } from '../../components/button.tsx';
 import { Note } from '../../components/note.tsx';
@@ -14,18 +14,21 @@ import { useCallResult } from '../../app/use-call-result.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { Loading } from '../frame/loading.tsx';
 import { FailureNote } from '../models/failure-text.tsx';
+import { TestRunButton } from './form-actions.tsx';
 import { FormEditor } from './form-editor.tsx';
 
-/** `tried` is a trained model, or the name of a generative model that reads only the fields' descriptions. */
 type FormReviewProps = {
   readonly tried: FormFiller;
   readonly dataset: string;
   readonly onLeave: () => void;
+  /** Further controls for the bar above the form. */
+  readonly children?: ReactNode;
 };
 
-export function FormReview({ tried, dataset, onLeave }: FormReviewProps): ReactElement {
+export function FormReview({ tried, dataset, onLeave, children }: FormReviewProps): ReactElement {
   const { t, format } = useTexts();
-  const [start, setStart] = useState(0);
+  /** `before` holds the rows of the earlier batches. */
+  const [{ start, before }, setBatch] = useState({ start: 0, before: new Array<number>() });
   const [at, setAt] = useState(0);
   const [name, setName] = useState<string | null>(null);
   const [isKeeping, setKeeping] = useState(false);
@@ -36,58 +39,52 @@ export function FormReview({ tried, dataset, onLeave }: FormReviewProps): ReactE
     async () => await api.models.formQueue({ filler: tried, dataset, start }),
     String(start),
   );
-  useEffect(() => () => void api.models.stopTrying().catch(() => undefined), []);
+  useEffect(() => (tried === null ? undefined : () => void api.models.stopTrying().catch(() => undefined)), []);
   const finish = async (): Promise<void> => {
+    if (hasNewLabels !== true) return onLeave();
     setKeeping(true);
     if (!(await succeeds(api.labelling.keep({ dataset })))) return setKeeping(false);
     onLeave();
     go({ kind: 'dataset', name: dataset });
   };
-  const startAt = (row: number): void => {
-    setStart(row);
-    setAt(0);
+  const rows = [...before, ...(queue?.rows ?? [])];
+  const row = rows[at];
+  const next = (): void => {
+    if (queue && queue.later > 0 && at + 1 === rows.length) setBatch({ start: queue.next, before: rows });
+    setAt(at + 1);
   };
-  const [row, next] = [queue?.rows[at], queue?.next ?? null];
+  const previous = at > 0 && <Button onPress={() => setAt(at - 1)}>{t('forms.review.previous')}</Button>;
   return (
     <>
       <div className="form-review-bar">
         <p className="med grow" role="status">
-          {queue && row !== undefined
-            ? t('forms.review.position', { at: format.count(at + 1), rows: format.count(queue.rows.length) })
-            : t('forms.review.title')}
+          {queue &&
+            row !== undefined &&
+            t('forms.review.position', { at: format.count(at + 1), rows: format.count(rows.length + queue.later) })}
         </p>
+        {children}
         <TextField label={t('labels.reviewer')} value={name ?? queue?.by ?? ''} maxLength={300} onChange={setName} />
-        <Button onPress={onLeave}>{t('common.close')}</Button>
-        {hasNewLabels === true && (
-          <Button isPending={isKeeping} onPress={() => void finish()}>
-            {t('forms.review.keep')}
-          </Button>
-        )}
+        <Button isPending={isKeeping} onPress={() => void finish()}>
+          {t('labelling.finish')}
+        </Button>
+        <TestRunButton dataset={dataset} step={at} onFailed={onLeave} />
       </div>
       {failure !== null ? (
         <FailureNote failure={failure} />
       ) : queue === null ? (
         <ProgressLine label={t('forms.review.filling')} />
       ) : row === undefined ? (
-        <>
-          <Note tone="info">{t(next === null ? 'forms.review.end' : 'forms.review.batchEnd')}</Note>
-          <div className="row wrap">
-            {next !== null && (
-              <Button variant="primary" autoFocus onPress={() => startAt(next)}>
-                {t('forms.review.more')}
-              </Button>
-            )}
-            {at > 0 && <Button onPress={() => setAt(at - 1)}>{t('forms.review.previous')}</Button>}
-          </div>
-        </>
+        <Note tone="info" action={previous}>
+          {t('forms.review.end')}
+        </Note>
       ) : (
         <Letter
           key={row}
           tried={tried}
           place={{ dataset, version: queue.version, row }}
           by={name?.trim() || queue.by}
-          onNext={() => setAt(at + 1)}
-          onPrevious={at > 0 ? () => setAt(at - 1) : undefined}
+          onNext={next}
+          previous={previous}
         />
       )}
     </>
@@ -98,16 +95,16 @@ type LetterProps = Pick<FormQueue, 'by'> & {
   readonly tried: FormReviewProps['tried'];
   readonly place: { readonly dataset: string; readonly version: number; readonly row: number };
   readonly onNext: () => void;
-  readonly onPrevious: (() => void) | undefined;
+  readonly previous: ReactNode;
 };
 
-function Letter({ tried, place, by, onNext, onPrevious }: LetterProps): ReactElement {
+function Letter({ tried, place, by, onNext, previous }: LetterProps): ReactElement {
   const { t } = useTexts();
   const { answer: form, failure } = useCallResult(async () => await api.models.showForm({ filler: tried, ...place }));
   const moves = (
     <>
       <Button onPress={onNext}>{t('forms.review.skip')}</Button>
-      {onPrevious && <Button onPress={onPrevious}>{t('forms.review.previous')}</Button>}
+      {previous}
     </>
   );
   if (failure !== null)
@@ -121,6 +118,7 @@ function Letter({ tried, place, by, onNext, onPrevious }: LetterProps): ReactEle
   return (
     <FormEditor
       form={form}
+      onDraft={async (entries) => await succeeds(api.models.draftForm({ ...place, entries }))}
       onSave={async (entries) => {
         if (await succeeds(api.models.saveForm({ ...place, by, entries }))) onNext();
       }}

@@ -1,4 +1,4 @@
-// Offers to review the forms that a model fills from the letters of a registered dataset, on the model's page or on the dataset's.
+// Offers to review the forms that a model fills from the letters of a registered dataset.
 
 import { useState, type ReactElement } from 'react';
 import { Button } from '../../components/button.tsx';
@@ -26,28 +26,6 @@ export function ReviewOffer({ blockedReason, onReview }: ReviewOfferProps): Reac
             {t('forms.review.start')}
           </Button>
           <Select label={t('common.dataset')} isLabelHidden value={dataset} onChange={setChosen} options={options} />
-        </div>
-      )}
-    </Card>
-  );
-}
-
-/** Offers the added models, which fill a dataset's forms without training if they are generative. */
-export function DescribedOffer({ onReview }: { readonly onReview: (model: string) => void }): ReactElement {
-  const { t } = useTexts();
-  const options = (useApp((state) => state.models) ?? [])
-    .filter(({ isEmbedded }) => !isEmbedded)
-    .map(({ name }) => ({ id: name, label: name }));
-  const [chosen, setChosen] = useState<string | null>(null);
-  const model = chosen ?? options[0]?.id;
-  return (
-    <Card title={t('forms.review.title')} help={t('forms.review.described')}>
-      {model === undefined ? (
-        <p className="t2">{t('forms.review.noModel')}</p>
-      ) : (
-        <div className="row wrap">
-          <Button onPress={() => onReview(model)}>{t('forms.review.start')}</Button>
-          <Select label={t('common.baseModel')} isLabelHidden value={model} onChange={setChosen} options={options} />
         </div>
       )}
     </Card>

@@ -1,7 +1,9 @@
 // Lets the user choose a JSON Schema or a REDCap data dictionary. It holds no records, so the window reads it.
 
 import { useState, type ReactElement } from 'react';
+import { FileTrigger } from 'react-aria-components/FileTrigger';
 import { maxSchemaCharacters, type SchemaFile } from '../../../src-main/contract/index.ts';
+import { Button } from '../../components/button.tsx';
 import { FilePick } from '../../components/file-pick.tsx';
 import { useTexts } from '../../i18n/use-texts.ts';
 
@@ -22,24 +24,42 @@ function decoded(bytes: ArrayBuffer): string {
   }
 }
 
-export function SchemaPick({ help, chosen, error, onPick }: SchemaPickProps): ReactElement {
+const accepted = ['.json', '.csv'];
+
+type SchemaButtonProps = Pick<SchemaPickProps, 'onPick'> & { readonly onRefuse: (reason: string | undefined) => void };
+
+function useSchemaReader({ onPick, onRefuse }: SchemaButtonProps): (file: File | undefined) => Promise<void> {
   const { t, format } = useTexts();
-  const [isTooLarge, setTooLarge] = useState(false);
-  const take = async (file: File): Promise<void> => {
+  return async (file) => {
+    if (file === undefined) return;
     const fits = file.size <= maxSchemaCharacters;
-    setTooLarge(!fits);
+    onRefuse(fits ? undefined : t('forms.schemaTooLarge', { size: format.bytes(maxSchemaCharacters) }));
     if (fits) onPick({ name: file.name, text: decoded(await file.arrayBuffer()) });
   };
+}
+
+export function SchemaButton(props: SchemaButtonProps): ReactElement {
+  const { t } = useTexts();
+  const read = useSchemaReader(props);
+  return (
+    <FileTrigger acceptedFileTypes={accepted} onSelect={(files) => void read(files?.[0])}>
+      <Button icon="upload">{t('forms.load')}</Button>
+    </FileTrigger>
+  );
+}
+
+export function SchemaPick({ help, chosen, error, onPick }: SchemaPickProps): ReactElement {
+  const { t } = useTexts();
+  const [refusal, onRefuse] = useState<string>();
+  const read = useSchemaReader({ onPick, onRefuse });
   return (
     <FilePick
       label={t('forms.schema')}
       help={help}
-      accept={['.json', '.csv']}
+      accept={accepted}
       chosen={chosen}
-      error={isTooLarge ? t('forms.schemaTooLarge', { size: format.bytes(maxSchemaCharacters) }) : error}
-      onPick={([file]) => {
-        if (file !== undefined) void take(file);
-      }}
+      error={refusal ?? error}
+      onPick={([file]) => void read(file)}
     />
   );
 }

@@ -22,6 +22,7 @@ import { formatPlace, go } from '../../app/places.ts';
 import { useApp } from '../../app/use-app.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { DatasetScreen } from '../data/dataset-screen.tsx';
+import { FormsScreen } from '../forms/forms-screen.tsx';
 import { Loading } from '../frame/loading.tsx';
 import { ReviewLabelsButton } from '../labels/review-labels-button.tsx';
 import { DescriptionSearch } from './description-search.tsx';
@@ -33,6 +34,7 @@ import './labelling.css';
 
 export function LabellingScreen({ dataset }: { readonly dataset: string }): ReactElement {
   const entry = useApp(({ registered }) => registered?.find(({ card }) => card.dataset === dataset));
+  if (entry?.state === 'ready' && entry.card.form) return <FormsScreen card={entry.card} />;
   const toLabel = entry?.state === 'ready' ? (entry.card.toLabel ?? entry.card.labelled) : undefined;
   // The dataset's page offers to unlock the vault, or explains what is missing.
   if (entry === undefined || toLabel === undefined) return <DatasetScreen name={dataset} />;

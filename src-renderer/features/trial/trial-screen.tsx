@@ -28,7 +28,6 @@ export function TrialScreen(): ReactElement {
     <div className="page">
       <PageHeader title={t('app.places.trial')} />
       <GoalChoice value={goal ?? 'find'} />
-      {goal === 'form' ? <FormStart source={null} /> : null}
       <OwnFileCard />
     </div>
   );

@@ -109,7 +109,7 @@ async function review(app: RunningApp): Promise<void> {
   await see(app, 'Letter 2 of 80');
   await press(app, 'Previous letter');
   await expect(weight).toHaveValue('99.5');
-  await press(app, 'Create dataset version');
+  await press(app, 'Finish');
   await see(app, 'Reviewed forms in this version: 1.');
 }
 
@@ -228,12 +228,13 @@ test(
           await expect(page.getByRole('button', { name: /Use of side/ })).toContainText('Label or response');
         });
         await open(app, '#/data/hips');
-        await press(app, 'Start review');
-        await see(app, 'Letter 1 of 16');
+        await press(app, 'Fill forms');
+        await choose(page, /Suggestions from/, 'tiny-writer');
+        await expect(page.getByText('Letter 1 of 80')).toBeVisible({ timeout: 120_000 });
         await page.getByLabel('weight_kg (number in kg)').fill('99,5');
         await page.keyboard.press('Control+Enter');
-        await see(app, 'Letter 2 of 16');
-        await press(app, 'Create dataset version');
+        await see(app, 'Letter 2 of 80');
+        await press(app, 'Finish');
         await see(app, 'Reviewed forms in this version: 1.');
 
         await open(app, '#/new-simulation/hips');

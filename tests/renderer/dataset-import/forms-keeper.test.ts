@@ -11,7 +11,7 @@ const formsWith = (title: string) => {
 it('sends the first key press at once and then the newest, and what waits when the page goes away', async () => {
   const sent: string[] = [];
   const arrivals: (() => void)[] = [];
-  const keeper = new FormsKeeper(async ({ task }) => {
+  const keeper = new FormsKeeper<ReturnType<typeof formsOf>>(async ({ task }) => {
     sent.push(task.title);
     await new Promise<void>((resolve) => arrivals.push(resolve));
   });

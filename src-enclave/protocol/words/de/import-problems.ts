@@ -29,8 +29,9 @@ export const importProblems = {
     'answer-and-labels':
       'Wählen Sie entweder eine Label-Spalte, oder vergeben Sie die Labels in Cloister, aber nicht beides.',
     'labels-wrong': 'Nennen Sie {{fewest}} bis {{most}} verschiedene Labels, etwa: ja, nein',
+    'no-fields': 'Definieren Sie die Felder des Formulars, oder wählen Sie die Spalten mit ihren Werten.',
     'dates-needed':
-      'Das Formular hat ein Datumsfeld, daher müssen Datumsangaben ungeschwärzt gelesen werden. Behalten Sie sie, oder lassen Sie diese Spalte weg. Auch Geburtsdaten bleiben erhalten, wenn Sie sie nicht einzeln schwärzen.',
+      'Das Formular hat ein Datumsfeld, daher müssen Datumsangaben ungeschwärzt gelesen werden. Behalten Sie sie, oder lassen Sie dieses Feld weg. Auch Geburtsdaten bleiben erhalten, wenn Sie sie nicht einzeln schwärzen.',
     'two-uses': 'Nur eine Spalte kann als „{{use}}“ verwendet werden.',
     'unknown-column': 'Die Datei hat keine Spalte „{{column}}“.',
     'pair-not-used': 'Diese Aufgabe verwendet keinen zweiten Text. Wählen Sie die Spalte ab.',

@@ -28,8 +28,9 @@ export const importProblems = {
       'Cloister can label only whole texts. To mark spans or write responses, use Label Studio, doccano, Prodigy or BRAT, and import the export.',
     'answer-and-labels': 'Either choose a label column or label the rows in Cloister, but not both.',
     'labels-wrong': 'Enter {{fewest}} to {{most}} different labels, such as: yes, no',
+    'no-fields': 'Define the fields of the form, or choose the columns that hold their values.',
     'dates-needed':
-      'The form has a date field, so dates must be read without redaction. Keep the dates, or leave that column out. Dates of birth are kept too, unless you redact them individually.',
+      'The form has a date field, so dates must be read without redaction. Keep the dates, or leave that field out. Dates of birth are kept too, unless you redact them individually.',
     'two-uses': 'Only one column can be used as “{{use}}”.',
     'unknown-column': 'The file has no column “{{column}}”.',
     'pair-not-used': 'This task does not use a second text. Deselect that column.',

@@ -1,0 +1,57 @@
+// The buttons that lead from a dataset with a form to its blank forms and to a test run, which needs no approval.
+
+import { useState, type ReactElement } from 'react';
+import { Button } from '../../components/button.tsx';
+import { api } from '../../app/api.ts';
+import { succeeds } from '../../app/attempt.ts';
+import { go } from '../../app/places.ts';
+import { useCallResult } from '../../app/use-call-result.ts';
+import { useTexts } from '../../i18n/use-texts.ts';
+
+export function FillFormsButton({
+  dataset,
+  isPrimary = false,
+}: {
+  readonly dataset: string;
+  readonly isPrimary?: boolean;
+}): ReactElement {
+  const { t } = useTexts();
+  return (
+    <Button variant={isPrimary ? 'primary' : undefined} onPress={() => go({ kind: 'labelling', dataset })}>
+      {t('forms.fill')}
+    </Button>
+  );
+}
+
+type TestRunProps = {
+  readonly dataset: string;
+  /** The forms are counted again whenever this changes. */
+  readonly step?: number;
+  /** Called if the run does not start. The dataset may have a new version by then. */
+  readonly onFailed?: () => void;
+};
+
+export function TestRunButton({ dataset, step, onFailed }: TestRunProps): ReactElement {
+  const { t } = useTexts();
+  const [isPending, setPending] = useState(false);
+  const { answer: count } = useCallResult(async () => await api.models.missingForms({ dataset }), String(step), true);
+  const start = async (): Promise<void> => {
+    setPending(true);
+    const started = api.labelling
+      .keep({ dataset })
+      .then(async ({ version }) => await api.trials.onLabels({ dataset: `${dataset}@${version}` }));
+    if (await succeeds(started)) return go({ kind: 'home' });
+    setPending(false);
+    onFailed?.();
+  };
+  return (
+    <Button
+      icon="play"
+      isPending={isPending}
+      blockedReason={count ? t('forms.missing', { count }) : undefined}
+      onPress={() => void start()}
+    >
+      {t('trial.start')}
+    </Button>
+  );
+}

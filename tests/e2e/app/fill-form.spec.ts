@@ -1,0 +1,138 @@
+// "Fill a form", by the words on the screens: from letters without labels to blank forms, through a crash, to a test run.
+
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { parse } from 'csv-parse/sync';
+import { assetPath } from '../../../src-enclave/base/assets.ts';
+import { asJsonLines } from '../../support/filled-forms.ts';
+import { passphrase } from '../../support/steward.ts';
+import { enclavePid, expect, test, withApp, type RunningApp } from './app-fixture.ts';
+import { choose } from './permission-form.ts';
+import { annotator } from './quick-start.ts';
+import { untilState } from './tiny-runs.ts';
+
+type SampleRow = Record<'record_id' | 'patient_id' | 'letter' | 'age' | 'ejection_fraction', string>;
+const letters = parse<SampleRow>(readFileSync(assetPath('samples', 'sample-heart-letters.csv')), {
+  columns: true,
+}).slice(0, 40);
+
+const press = async ({ page }: RunningApp, name: string): Promise<void> =>
+  await page.getByRole('button', { name, exact: true }).click();
+const see = async ({ page }: RunningApp, text: string | RegExp): Promise<void> =>
+  await expect(page.getByText(text).first()).toBeVisible({ timeout: 60_000 });
+const clicks = async ({ page }: RunningApp): Promise<number> =>
+  await page.evaluate(() => performance.getEntriesByName('click').length);
+
+async function chooseLetters(app: RunningApp): Promise<void> {
+  const file = join(app.home, 'letters.jsonl');
+  writeFileSync(
+    file,
+    asJsonLines(letters.map(({ record_id, patient_id, letter }) => ({ record_id, patient_id, letter }))),
+  );
+  await app.pick(file, async () => await press(app, 'Use my own file…'));
+  await app.page.getByText('Fill a form', { exact: true }).click();
+}
+
+async function start(app: RunningApp): Promise<void> {
+  await app.page.getByLabel('Your name').fill(annotator);
+  if (!(await app.api.vault.status()).isKeystoreAvailable)
+    for (const label of ['New passphrase', 'Confirm passphrase']) await app.page.getByLabel(label).fill(passphrase);
+  await press(app, 'Fill forms');
+}
+
+async function defineFields(app: RunningApp): Promise<void> {
+  const { page } = app;
+  const buffer = Buffer.from('name,ward\nA,3\n');
+  await page
+    .locator('.field-editor input[type="file"]')
+    .setInputFiles({ name: 'wards.csv', mimeType: 'text/csv', buffer });
+  await see(app, /wards\.csv is neither a JSON Schema nor a REDCap data dictionary.*Choose another file/);
+  await page.getByLabel('Field name').fill('Age');
+  await press(app, 'Add field');
+  await page.keyboard.type('Ejection fraction');
+  await page.getByLabel('Description').last().fill('On the latest echo');
+  await page.getByLabel('Unit').last().fill('beans');
+  await press(app, 'Fill forms');
+  await see(app, 'This unit is unknown');
+  await page.getByLabel('Unit').last().fill('%');
+  await press(app, 'Move or remove field 2');
+  await page.getByRole('menuitem', { name: 'Move up' }).click();
+}
+
+/** Fills the open form as its letter says, and waits for the letter at position `next`. */
+async function fillForm(app: RunningApp, next: number): Promise<void> {
+  const { page } = app;
+  const text = await page.getByRole('document', { name: 'Redacted text' }).textContent();
+  const { age = '?', ejection_fraction: fraction = '?' } = letters.find(({ letter }) => letter === text) ?? {};
+  await expect(page.locator('.form-values label')).toHaveText([/^Ejection fraction/, /^Age/]);
+  await page.getByLabel(/^Ejection fraction/).fill(fraction);
+  await page.getByLabel(/^Age/).fill(age);
+  await page.keyboard.press('Control+Enter');
+  await see(app, `Letter ${next} of`);
+}
+
+async function testRun(app: RunningApp): Promise<string> {
+  await press(app, 'Start test run');
+  await expect.poll(async () => await app.api.runs.list()).toHaveLength(1);
+  const id = (await app.api.runs.list())[0]?.id ?? '';
+  await untilState(app, id, 'finished');
+  return id;
+}
+
+test('unlabelled letters lead to blank forms, which survive a crash and train a model', async () => {
+  test.setTimeout(300_000);
+  await withApp(async (app) => {
+    await see(app, 'Use my own file…');
+    await app.page.evaluate(() => window.addEventListener('pointerdown', () => performance.mark('click'), true));
+    await chooseLetters(app);
+    const before = await clicks(app);
+    await defineFields(app);
+    const defining = (await clicks(app)) - before;
+    await start(app);
+    await see(app, 'Letter 1 of 40');
+    expect((await clicks(app)) - defining).toBe(3);
+    await see(app, 'On the latest echo');
+    for (const label of [/^Ejection fraction/, /^Age/]) await expect(app.page.getByLabel(label)).toHaveValue('');
+    await expect(app.page.getByRole('button', { name: 'Start test run' })).toBeDisabled();
+
+    await fillForm(app, 2);
+    await app.page.getByLabel(/^Age/).fill('about 7');
+    const second = { filler: null, dataset: 'letters', version: 1, row: 1 };
+    await expect.poll(async () => (await app.api.models.showForm(second)).values[1]?.draft).toBe('about 7');
+    process.kill(await enclavePid(app), 'SIGKILL');
+    await app.relaunch();
+    await expect.poll(async () => (await app.api.enclave.status()).processId).not.toBeNull();
+    if ((await app.api.vault.status()).state === 'locked') await app.api.vault.unlock({ passphrase });
+    await app.page.evaluate(() => (window.location.hash = '#/data/letters'));
+    await press(app, 'Fill forms');
+    await see(app, 'Letter 1 of 39');
+    await expect(app.page.getByLabel(/^Age/)).toHaveValue('about 7');
+
+    for (let next = 2; next <= 17; next++) await fillForm(app, next);
+    await see(app, /\d+ of \d+ were right on filled forms/);
+    await expect(app.page.getByLabel(/^Age/)).toHaveValue(/^\d\d$/);
+    await testRun(app);
+    expect(await app.api.datasets.list()).toMatchObject([{ card: { reviewed: { forms: 17 } }, permissions: [] }]);
+  });
+});
+
+test('a form with a date continues in the import wizard, where its fields can be edited', async () => {
+  await withApp(async (app) => {
+    const { page } = app;
+    await chooseLetters(app);
+    await page.getByLabel('Field name').fill('Visit');
+    await choose(page, /Type/, 'Date');
+    await see(app, 'Two people must sign');
+    await start(app);
+    await see(app, 'The form has a date field');
+    await press(app, 'Full import…');
+    await press(app, 'Back');
+    await press(app, 'Define fields…');
+    await expect(page.getByLabel('Field name')).toHaveValue('Visit');
+    await choose(page, /Type/, 'Yes or no');
+    await press(app, 'Use these fields');
+    await see(app, 'yes/no');
+    await press(app, 'Check for identifiers');
+    await expect(page.getByRole('button', { name: 'Continue to approval' })).toBeEnabled();
+  });
+});
