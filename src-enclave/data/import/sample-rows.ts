@@ -3,8 +3,10 @@
 
 import type { ColumnUse } from '../../protocol/datasets/dataset.ts';
 import type { FirstRows } from '../../protocol/datasets/import-view.ts';
-import { withoutQuotes } from '../../protocol/tasks/spans/span-cell.ts';
-import { defaultMasked } from '../identifiers/default-redaction.ts';
+import { overlap, withoutQuotes } from '../../protocol/tasks/spans/span-cell.ts';
+import { findIdentifiers } from '../identifiers/find-identifiers.ts';
+import { defaultMaskPolicy, maskWithEdits } from '../identifiers/redact-text.ts';
+import { columnLabel } from '../readers/column-identifiers.ts';
 import { readFirst } from '../readers/read-first.ts';
 import type { ReadOptions } from '../readers/source-types.ts';
 
@@ -26,7 +28,7 @@ export async function sampleRows(
     Object.entries(columns).find(([, value]) => value === use)?.[0];
   const [text, pair, answer] = [columnOf('text'), columnOf('pair'), columnOf('answer')];
   return (await readFirst(path, options, maxRows)).map(({ fields }) => {
-    const shown = (name: string | undefined): string => masked((name === undefined ? '' : fields.get(name)) ?? '');
+    const shown = (name: string | undefined): string => (name === undefined ? '' : masked(name, fields.get(name)));
     return { first: shown(text), second: pair === undefined ? null : shown(pair), outcome: shown(answer) };
   });
 }
@@ -40,14 +42,27 @@ const maxCellLength = 120;
 export async function firstRows(path: string, options: ReadOptions): Promise<FirstRows> {
   const records = await readFirst(path, options, maxRows);
   const columns = [...new Set(records.flatMap(({ fields }) => [...fields.keys()]))];
-  const shown = (value: string): string => {
-    const text = masked(value).replaceAll(/\s+/g, ' ');
+  const shown = (name: string, value?: string): string => {
+    const text = masked(name, value).replaceAll(/\s+/g, ' ');
     return text.length > maxCellLength ? `${text.slice(0, maxCellLength)}…` : text;
   };
-  return { columns, rows: records.map(({ fields }) => columns.map((name) => shown(fields.get(name) ?? ''))) };
+  return { columns, rows: records.map(({ fields }) => columns.map((name) => shown(name, fields.get(name)))) };
 }
 
 /** The text is shortened after redaction, because an identifier that is cut in half might not be detected. */
-function masked(value: string): string {
-  return defaultMasked(withoutQuotes(value).trim()).slice(0, maxTextLength);
+function masked(column: string, value = ''): string {
+  const [label, text] = [columnLabel(column), withoutQuotes(value).trim()];
+  const alone = findIdentifiers(text);
+  // A bare number is recognised only under its column's name, such as "mrn".
+  const named = (text.length > maxCellLength ? [] : findIdentifiers(label + text))
+    .map((found) => ({ ...found, start: Math.max(0, found.start - label.length), end: found.end - label.length }))
+    .filter(
+      (found) =>
+        found.end > 0 &&
+        alone.every((own) => !overlap(own, found) || (found.start <= own.start && own.end <= found.end)),
+    );
+  const findings = [...named, ...alone.filter((own) => !named.some((found) => overlap(own, found)))].toSorted(
+    (a, b) => a.start - b.start,
+  );
+  return maskWithEdits(text, findings, defaultMaskPolicy, 'words').text.slice(0, maxTextLength);
 }

@@ -9,6 +9,8 @@ const maxValueLength = 2000;
 /** The minimum share of a column's values that must contain a class for the column to be reported. */
 const minShare = 0.2;
 
+export const columnLabel = (name: string): string => `${name.replaceAll(/[_\s]+/g, ' ').trim()}: `;
+
 export class ColumnIdentifiers {
   readonly #filled = new Map<string, number>();
   readonly #found = new Map<string, Map<IdentifierClass, number>>();
@@ -19,7 +21,7 @@ export class ColumnIdentifiers {
     for (const [name, value] of fields) {
       if (value.trim() === '') continue;
       this.#filled.set(name, (this.#filled.get(name) ?? 0) + 1);
-      const label = `${name.replaceAll(/[_\s]+/g, ' ').trim()}: `;
+      const label = columnLabel(name);
       const classes = this.#found.get(name) ?? new Map<IdentifierClass, number>();
       this.#found.set(name, classes);
       const findings = findIdentifiers(label + value.slice(0, maxValueLength));

@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { sampleRows } from '../../../src-enclave/data/import/sample-rows.ts';
+import { firstRows, sampleRows } from '../../../src-enclave/data/import/sample-rows.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
 it('shows spans without the words that they quote', async () => {
@@ -18,4 +18,12 @@ it('redacts an identifier that lies across the end of the preview', async () => 
   const [row] = await sampleRows(file, {}, { note: 'text', ward: 'answer' });
   expect(row?.first).toContain('The wound has healed.');
   expect(row?.first).not.toContain('quernheim');
+});
+
+it('redacts a number that only its column’s name marks as an identifier', async () => {
+  const file = join(temporaryFolder(), 'clinic.csv');
+  writeFileSync(file, 'mrn,patient_id,lvef,letter\n4820113,77120,54,LVEF was 54%.\n4820150,77121,35,LVEF was 35%.\n');
+  const redacted = expect.stringMatching(/^\[\D+\]$/);
+  expect((await firstRows(file, {})).rows[0]).toEqual([redacted, redacted, '54', 'LVEF was 54%.']);
+  expect((await sampleRows(file, {}, { letter: 'text', mrn: 'answer' }))[0]?.outcome).toEqual(redacted);
 });
