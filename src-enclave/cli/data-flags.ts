@@ -17,6 +17,19 @@ export const privacyAccountFlags: readonly FlagGroup[] = [
   output,
 ];
 
+export const tableFlags: readonly FlagGroup[] = [
+  [
+    'Table:',
+    ['--out <file>', 'file to write, ending in .csv or .xlsx'],
+    ['--redcap', 'write a CSV file for REDCap’s Data Import Tool'],
+    ['--texts', 'include the redacted texts; the dataset must be signed'],
+    ['--language <en|de>', 'language of the headers and statuses', 'en'],
+    ['--overwrite', 'replace an existing file'],
+  ],
+  storedGroup,
+  output,
+];
+
 export const importFlags: readonly FlagGroup[] = [
   [
     'Import:',

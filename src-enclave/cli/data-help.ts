@@ -15,6 +15,7 @@ Examples:
   $ cloister dataset show discharge-letters
   $ cloister dataset verify discharge-letters
       verify the stored rows against their hash
+  $ cloister dataset export discharge-letters --out table.xlsx
   $ cloister train --dataset discharge-letters --study pilot
 `;
 

@@ -12,6 +12,7 @@ import {
   recordExportFlags,
   retrainFlags,
   storedFlags,
+  tableFlags,
   withdrawFlags,
 } from './data-flags.ts';
 import { consentExamples, datasetExamples, importExamples, recordExamples, vaultExamples } from './data-help.ts';
@@ -39,6 +40,13 @@ const datasetCommands: readonly CommandText[] = [
     ],
     async (action, asked, name) => await (await import('./dataset-commands.ts')).runDatasetCommand(action, name, asked),
   ),
+  {
+    name: 'export',
+    arguments: aDataset,
+    summary: 'export a dataset’s record IDs, values and predictions',
+    flags: tableFlags,
+    run: async (asked, name = '') => await (await import('./table-command.ts')).runTableCommand(name, asked),
+  },
 ];
 
 const recordCommands = actions(

@@ -118,6 +118,7 @@ function describeDataset({ card, state, withdrawn, rowsLeft, uses }: DatasetView
       .filter(({ use }) => use !== 'leave-out')
       .map(({ name, use }) => `${name} (${use})`)
       .join(', ')}; ${card.columns.filter(({ use }) => use === 'leave-out').length} left out`,
+    ...(card.recordId === undefined ? [] : [`Record ID   ${card.recordId}, stored encrypted apart from the rows`]),
     `Split       ${splitWords[splitUnitOf(card.split)]}`,
     `Identifiers ${card.identifiers.summary}, ${card.identifiers.verdict.kind}`,
     ...(card.identifiers.valuesRemoved

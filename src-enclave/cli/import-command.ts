@@ -157,6 +157,7 @@ function withFlags(written: ImportAnswers, given: GivenFlags): ImportAnswers {
     ...answers,
     fields: {
       columns,
+      ...(fields.recordId !== undefined && { recordId: fields.recordId }),
       toLabel: {
         question: '',
         proposes: true,

@@ -2,7 +2,8 @@
 // invalid answer is asked again. Ctrl-C exits and keeps all answers.
 
 import { resolve } from 'node:path';
-import { duoTerms } from '../protocol/datasets/dataset.ts';
+import { duoTerms, type ColumnUse } from '../protocol/datasets/dataset.ts';
+import { canBeRecordId } from '../protocol/datasets/id-column.ts';
 import { importAnswerSchemas, importSteps, type ImportStepId } from '../protocol/datasets/import-steps.ts';
 import type { ImportView } from '../protocol/datasets/import-view.ts';
 import { labellingTestShare, typedLabels } from '../protocol/datasets/labelling.ts';
@@ -158,10 +159,11 @@ async function askFields({ answers, suggestions, facts }: ImportView, prompter: 
     toLabel: named,
     isModelLabelled,
     labelValues,
+    recordId: usualId,
   } = answers.fields ?? suggestions.fields ?? {};
   const columns = (facts.source?.columns ?? []).map(({ name }) => name);
-  const chosen: Record<string, string> = {};
-  const ask = async (use: string, message: string, isNeeded: boolean, none = 'none'): Promise<boolean> => {
+  const chosen: Record<string, ColumnUse> = {};
+  const ask = async (use: ColumnUse, message: string, isNeeded: boolean, none = 'none'): Promise<boolean> => {
     const free = columns.filter((name) => chosen[name] === undefined);
     const choices = free.map((name) => ({ name, value: name }));
     const before = free.find((name) => given[name] === use);
@@ -196,8 +198,15 @@ async function askFields({ answers, suggestions, facts }: ImportView, prompter: 
   await ask('person', 'Column with the patient ID (stored as a keyed hash; used for splitting and withdrawal)', false);
   await ask('date', 'Column with the date (only the year is kept)', false);
   await ask('group', 'Column with the subgroup for a fairness report', false);
+  const ids = columns.filter((name) => canBeRecordId(chosen[name]));
+  const recordId = await prompter.select(
+    'Column with your record ID (stored encrypted; shown and exported with each row)',
+    [{ name: 'none', value: nobody }, ...ids.map((name) => ({ name, value: name }))],
+    ids.find((name) => name === usualId) ?? nobody,
+  );
   return {
     columns: chosen,
+    ...(recordId !== nobody && { recordId }),
     ...(labelTable && { labelTable }),
     ...(toLabel && { toLabel }),
     ...(labelNames && { labelNames }),

@@ -3,6 +3,7 @@
 import { z } from 'zod';
 import type { DatasetView } from '../protocol/datasets/dataset.ts';
 import type { Vault } from '../storage/vault.ts';
+import { rowsOf } from './card-facts.ts';
 import type { DatasetRegistry, RegisteredVersion } from './datasets.ts';
 import { leftOutOf } from './left-out.ts';
 import { misreadingsOf } from './misreadings.ts';
@@ -19,10 +20,12 @@ export async function datasetView(dataset: string, registry: Registry): Promise<
   const version = registry.datasets.version(dataset, null);
   const misread = version.state === 'removed' ? [] : misreadingsOf(version.card);
   const filled = version.state === 'removed' ? null : await filledFormsOf(version, registry);
+  const source = version.card.labelled && registry.datasets.find(dataset, version.card.labelled.of);
   return {
     ...version,
     card: await withCheckedSplit(version.card, registry.datasets),
     ...(await remainingRowsOf(version, registry)),
+    ...(source && { rowsStored: rowsOf({ rows: (await remainingRowsOf(source, registry)).rowsLeft }) }),
     ...(filled && { filled }),
     uses: [...registry.datasets.usesOf(dataset)],
     misread,

@@ -20,6 +20,7 @@ import { specOf } from '../protocol/tasks/index.ts';
 import { rowsOf } from './card-facts.ts';
 import { FilledForms } from './filled-forms.ts';
 import { RowMarks, type MarkElsewhere } from './row-marks.ts';
+import { putRowValues } from './row-values.ts';
 import { isAmong, rowsOfContent, taskDatasetOf, type LeftOut } from './stored-rows.ts';
 
 const versionRow = z.object({ state: datasetStateSchema, card: z.string() });
@@ -91,8 +92,8 @@ export class DatasetRegistry {
     return (this.#vault.database.one(sql, [dataset], row)?.newest ?? 0) + 1;
   }
 
-  /** @throws Failure dataset-exists. */
-  register(card: DatasetCard, state: 'ready' | 'awaiting-signature'): void {
+  /** @param recordIds The batches that `writeContent` returns. @throws Failure dataset-exists. */
+  register(card: DatasetCard, state: 'ready' | 'awaiting-signature', recordIds: readonly Buffer[] = []): void {
     if (card.version !== this.nextVersion(card.dataset))
       throw new Failure(
         'dataset-exists',
@@ -104,6 +105,7 @@ export class DatasetRegistry {
       state,
       JSON.stringify(datasetCardSchema.parse(card)),
     ]);
+    for (const batch of recordIds) putRowValues(this.#vault, 'row_id', card, batch);
   }
 
   names(): readonly string[] {

@@ -55,6 +55,7 @@ export function cardOfImport(
       ...(reading.readers === undefined ? {} : { readers: reading.readers }),
     },
     columns: source.columns.map(({ name }) => ({ name, use: uses[name] ?? 'leave-out' })),
+    ...(fields?.recordId !== undefined && { recordId: fields.recordId }),
     rows: { ...split.rows },
     leftOut: {
       withoutText: reading.withoutText,

@@ -382,7 +382,7 @@ export class Imports {
     }
     await this.#drafts.write({ ...draft, signedAtMs: card.createdAtMs });
     vault.database.transaction(() => {
-      this.#registry.register(card, 'ready');
+      this.#registry.register(card, 'ready', written.recordIds);
       if (permission?.when === 'now') records.consent(card, permission);
     });
     await this.#registry.marks.write(card);

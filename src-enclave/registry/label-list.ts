@@ -1,16 +1,9 @@
-// Holds a dataset's labelled rows in memory, so that they can be listed, searched and corrected without reading the stored version again.
+// Holds a dataset's labelled rows in memory, so that they can be checked and corrected without reading the stored version again.
 // It leaves out the rows of withdrawn people. Labels that were imported from a file can be confirmed but not changed.
 
 import { Failure } from '../base/failure.ts';
-import { importerOf, type DatasetCard, type DatasetRow } from '../protocol/datasets/dataset.ts';
-import {
-  labelsPerPage,
-  type LabelDecision,
-  type LabelFilter,
-  type LabelPage,
-  type ReviewSummary,
-  type ListedLabel,
-} from '../protocol/datasets/label-review.ts';
+import type { DatasetCard, DatasetRow } from '../protocol/datasets/dataset.ts';
+import type { LabelDecision, ListedLabel } from '../protocol/datasets/label-review.ts';
 import { hasLabelSets, specOf, supports } from '../protocol/tasks/index.ts';
 import { rowsOf } from './card-facts.ts';
 import { GivenLabels } from './given-labels.ts';
@@ -33,14 +26,9 @@ export function listed({ row, sourceRow, part, isSkipped, labels, by, correctedF
 }
 
 /** Returns the version whose rows the labels refer to. @throws Failure dataset-missing, option-invalid, not-permitted. */
-function cardToReview(data: HospitalData, dataset: string, atMs: number): DatasetCard {
+export function cardToReview(data: HospitalData, dataset: string, atMs: number): DatasetCard {
   const { card, state } = data.datasets.version(dataset, null);
   if ((card.toLabel ?? card.labelled) !== undefined) return cardToLabel(data, dataset, atMs);
-  if (!supports(card.task, 'labelling'))
-    throw new Failure(
-      'option-invalid',
-      `Labels can be listed for classification tasks, not for the task ${card.task}.`,
-    );
   if (state !== 'ready')
     throw new Failure('not-permitted', `${card.title} cannot be reviewed, because its status is "${state}".`);
   requireLocalUse(card, data, atMs);
@@ -58,20 +46,23 @@ export class LabelList {
   readonly #store: GivenLabels;
   readonly #state: string;
   readonly #rows = new Map<number, LabelledRow>();
-  #by: string;
   #hasSourceRows: boolean;
-  #found: { readonly search: string; readonly rows: readonly LabelledRow[] } | null = null;
 
   private constructor(data: HospitalData, card: DatasetCard) {
     [this.#data, this.card, this.names] = [data, card, card.toLabel?.labels ?? card.labels];
     [this.#store, this.#state] = [new GivenLabels(data.vault, card), stateOf(data, card)];
-    this.#by = importerOf(card);
     this.#hasSourceRows = card.source.rows + card.source.rowErrors === rowsOf(card);
   }
 
   /** @throws Failure dataset-missing, dataset-damaged, option-invalid, not-permitted. */
   static async open(data: HospitalData, dataset: string, atMs: number): Promise<LabelList> {
-    const list = new LabelList(data, cardToReview(data, dataset, atMs));
+    const card = cardToReview(data, dataset, atMs);
+    if (!supports(card.task, 'labelling'))
+      throw new Failure(
+        'option-invalid',
+        `Labels can be checked for classification tasks, not for the task ${card.task}.`,
+      );
+    const list = new LabelList(data, card);
     await list.#load();
     return list;
   }
@@ -81,7 +72,6 @@ export class LabelList {
     const [given, correctedFrom] = [this.#store.all(), this.#store.correctedFrom()];
     const leftOut = leftOutOf(this.#data.vault, card.dataset);
     const { labelsIn } = specOf(card.task).target;
-    this.#by = [...given.values()].at(-1)?.by ?? this.#by;
     let row = -1;
     for await (const stored of this.#data.datasets.rows(card)) {
       const label = given.get(++row);
@@ -124,40 +114,8 @@ export class LabelList {
     return found;
   }
 
-  summary(): ReviewSummary {
-    const all = this.all();
-    const annotators = [...new Set(all.flatMap(({ by }) => by ?? []))].toSorted();
-    return {
-      question: this.card.toLabel?.question ?? '',
-      names: [...this.names],
-      annotators,
-      rows: all.length,
-      hasSourceRows: this.#hasSourceRows,
-      by: this.#by,
-    };
-  }
-
-  page({ label, by, part, search }: LabelFilter, wanted: number): LabelPage {
-    const matches = this.#containing(search.trim()).filter(
-      (one) =>
-        !one.isOpen &&
-        (label === null || (label === 'skipped' ? one.isSkipped : one.labels.includes(label))) &&
-        (by === null || one.by === by) &&
-        (part === null || one.part === part),
-    );
-    const page = Math.max(0, Math.min(wanted, Math.ceil(matches.length / labelsPerPage) - 1));
-    const rows = matches.slice(page * labelsPerPage, (page + 1) * labelsPerPage).map(listed);
-    return { rows, page, matches: matches.length };
-  }
-
-  #containing(search: string): readonly LabelledRow[] {
-    if (this.#found?.search === search) return this.#found.rows;
-    const phrase = new RegExp(search.replaceAll(/[$()*+.?[\\\]^{|}]/g, '\\$&').replaceAll(/\s+/g, '\\s+'), 'i');
-    const rows = [...this.#rows.values()].filter(
-      ({ first, second }) => phrase.test(first) || phrase.test(second ?? ''),
-    );
-    this.#found = { search, rows };
-    return rows;
+  has(row: number): boolean {
+    return this.#rows.get(row)?.isOpen === false;
   }
 
   /**

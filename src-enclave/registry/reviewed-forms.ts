@@ -14,6 +14,7 @@ import type { HospitalData } from './hospital-data.ts';
 import { numberedRows, registerLabelled, type PooledRow } from './labelled-versions.ts';
 import { leftOutOf } from './left-out.ts';
 import { requireLocalUse } from './permission.ts';
+import { moveRowValues } from './row-values.ts';
 import { isAmong } from './stored-rows.ts';
 
 type Registry = Pick<HospitalData, 'vault' | 'datasets' | 'records' | 'log'>;
@@ -172,6 +173,7 @@ export async function keepForms(data: Registry, dataset: string, atMs: number): 
     for (const { row, by, person } of marks) next.putReviewed({ row, labels: [], by }, person, atMs);
     for (const row of drafts.all().keys())
       if (keptRows.includes(row)) drafts.move(row, { version: card.version, row: keptRows.indexOf(row) });
+    moveRowValues(vault, source, card.version, keptRows);
     eraseWithdrawnLabels(vault);
   });
   return card;

@@ -19,6 +19,7 @@ import { trialStudy } from '../protocol/results/trial.ts';
 import type { Vault } from '../storage/vault.ts';
 import type { DatasetRegistry } from './datasets.ts';
 import { eraseWithdrawnLabels } from './given-labels.ts';
+import { eraseWithdrawnRowValues } from './row-values.ts';
 import { datasetsWithAccount } from './privacy-account.ts';
 import type { Records } from './records.ts';
 import { withdrawSecrets } from './run-secrets.ts';
@@ -92,6 +93,7 @@ export async function withdraw(request: WithdrawalRequest, options: WithdrawalOp
       for (const { dataset: name, hashes } of listed)
         for (const person of hashes) vault.database.run(sql, [name ?? '', person, atMs, id]);
       eraseWithdrawnLabels(vault);
+      eraseWithdrawnRowValues(vault);
     } else
       for (const name of datasetsOf(request, datasets)) {
         for (const consent of records.consentsOf(name)) records.withdrawConsent(consent.id, atMs);

@@ -124,4 +124,20 @@ export const migrations: readonly Migration[] = [
   end;
 `,
   },
+  // The user's own record IDs and the predictions in a dataset's table (registry/row-values.ts).
+  {
+    version: 13,
+    sql: `
+  create table row_id (dataset text not null, version integer not null, row integer not null, value text not null,
+    person text, stored text, primary key (dataset, version, row)) without rowid;
+  create table row_prediction (dataset text not null, version integer not null, row integer not null, value text not null,
+    person text, stored text, primary key (dataset, version, row)) without rowid;
+  create table table_model (dataset text primary key, body text not null) without rowid;
+  create trigger erase_table after update of state on dataset_version when new.state = 'removed' begin
+    delete from row_id where dataset = new.dataset and version = new.version;
+    delete from row_prediction where dataset = new.dataset and version = new.version;
+    delete from table_model where dataset = new.dataset;
+  end;
+`,
+  },
 ];

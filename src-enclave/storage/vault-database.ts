@@ -118,6 +118,8 @@ function migrate(database: Database.Database, steps: readonly Migration[]): void
   database.pragma('synchronous = FULL');
   database.pragma('temp_store = MEMORY');
   database.pragma('foreign_keys = ON');
+  // Deleted rows, such as a withdrawn patient's record IDs, are overwritten instead of staying in free pages.
+  database.pragma('secure_delete = ON');
   for (const { version, sql } of steps) {
     if (version <= found) continue;
     database.exec('begin immediate');

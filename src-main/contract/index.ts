@@ -24,6 +24,8 @@ export * from '../../src-enclave/protocol/datasets/import-steps.ts';
 export * from '../../src-enclave/protocol/datasets/import-view.ts';
 export * from '../../src-enclave/protocol/datasets/labelling.ts';
 export * from '../../src-enclave/protocol/datasets/label-review.ts';
+export * from '../../src-enclave/protocol/datasets/dataset-table.ts';
+export * from '../../src-enclave/protocol/datasets/id-column.ts';
 export * from '../../src-enclave/protocol/datasets/plausibility.ts';
 export { LabelSpelling, type SimilarLabel } from '../../src-enclave/protocol/datasets/label-spelling.ts';
 export * from '../../src-enclave/protocol/tasks/multi-label/label-values.ts';

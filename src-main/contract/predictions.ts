@@ -15,8 +15,9 @@ import { triedModelSchema } from '../../src-enclave/protocol/results/tried-model
 
 const predictionStateSchema = z.object({
   tried: triedModelSchema,
-  /** The name of the input file. Null for the unlabelled rows of the model's dataset. */
+  /** The name of the input file. Null if the predictions go into the table of `dataset`, in which case there is no `result`. */
   fileName: z.string().nullable(),
+  dataset: z.string().optional(),
   state: z.enum(['working', 'stopped', 'failed', 'done']),
   /** Null while the file is still being scanned, before predictions begin. */
   progress: predictionProgressSchema.nullable(),
@@ -34,7 +35,7 @@ export const predictionCalls = {
    * valid until the table is complete, so that a stopped job can resume.
    */
   predict: invoke(ofFile.extend({ request: predictionRequestSchema }), z.boolean()),
-  /** Starts predicting the unlabelled rows of the model's dataset. The table is saved in the app's exports folder, without a dialog. */
+  /** Starts filling the table of the model's dataset with predictions. */
   predictRest: invoke(restRequestSchema, z.void()),
   /** Resumes the last file after it was stopped, whether by `stopTrying` or by a failure. */
   predictOn: invoke(z.void(), z.void()),

@@ -147,7 +147,6 @@ export async function openAppServices({ shell: given, dataRoot }: AppServicesOpt
   const tickets = new Tickets();
   const predictions = new Predictions({
     models: supervisor.client.models,
-    exportsFolder: folders.exports,
     tickets,
     deliver: (folder, saved) => deliverSaved(shell, folder, saved),
     describe: (error) => describe(error, 'models.predict'),

@@ -219,7 +219,7 @@ export function createHandlers(parts: Parts): Handlers<AppContract> {
         if (folder !== null) predictions.start({ ...asked, folder });
         return folder !== null;
       },
-      predictRest: (asked) => predictions.startRest(asked),
+      predictRest: (asked) => predictions.start(asked),
       predictOn: () => predictions.goOn(),
       prediction: () => predictions.state,
     },

@@ -1,7 +1,7 @@
 // Runs batch prediction in the enclave, one file at a time. The main process keeps the progress and the output location, so the user can
 // leave or reload the page, and the job can resume after a stop or an enclave restart.
 
-import { mkdir, rm } from 'node:fs/promises';
+import { rm } from 'node:fs/promises';
 import { Failure } from '../../src-enclave/base/failure.ts';
 import type { Client } from '../../src-enclave/protocol/contracts/contract.ts';
 import type { EnclaveContract } from '../../src-enclave/protocol/contracts/enclave-contract.ts';
@@ -17,12 +17,10 @@ import type { PredictionState } from '../contract/predictions.ts';
 import type { Tickets } from './tickets.ts';
 
 type FileOrder = TriedModel & { readonly ticket: string; readonly request: PredictionRequest };
-type Order = (FileOrder | RestRequest) & { readonly folder: string };
+type Order = (FileOrder & { readonly folder: string }) | RestRequest;
 
 type PredictionsOptions = {
   readonly models: Pick<Client<EnclaveContract>['models'], 'predict' | 'predictRest'>;
-  /** The folder for tables that are saved without a dialog. */
-  readonly exportsFolder: string;
   readonly tickets: Tickets;
   readonly deliver: (folder: string, saved: Saved) => Saved;
   readonly describe: (error: unknown) => FailureRecord;
@@ -55,13 +53,8 @@ export class Predictions {
     const progress = order === this.#order ? (this.#state?.progress ?? null) : null;
     this.#order = order;
     this.#state = { tried: { id, from }, fileName, progress, state: 'working', failure: null, result: null };
-    this.#change({});
+    this.#change('dataset' in order ? { dataset: order.dataset } : {});
     void this.#work(order);
-  }
-
-  /** Predicts the unlabelled rows of the model's dataset. @throws Failure run-busy. */
-  startRest(request: RestRequest): void {
-    this.start({ ...request, folder: this.#options.exportsFolder });
   }
 
   /**
@@ -76,27 +69,26 @@ export class Predictions {
     this.#change({ progress });
   }
 
-  async #predict(order: Order): ReturnType<PredictionsOptions['models']['predict']> {
-    const { tickets, models } = this.#options;
+  async #predict(order: Order): Promise<PredictionState['result']> {
+    const { tickets, models, deliver } = this.#options;
     if (!('ticket' in order)) {
-      await mkdir(order.folder, { recursive: true, mode: 0o700 });
-      return await models.predictRest(order);
+      await models.predictRest(order);
+      return null;
     }
     const { ticket, ...asked } = order;
     return await tickets.use(ticket, async ({ path, isOwned }) => {
       const answered = await models.predict({ ...asked, path });
       // An uploaded copy is no longer needed.
       if (isOwned) await rm(path, { recursive: true, force: true }).catch(() => {});
-      return answered;
+      return { ...answered, saved: deliver(order.folder, answered.saved) };
     });
   }
 
   async #work(order: Order): Promise<void> {
-    const { deliver } = this.#options;
     try {
       const result = await this.#predict(order);
       this.#order = null;
-      this.#change({ state: 'done', result: { ...result, saved: deliver(order.folder, result.saved) } });
+      this.#change({ state: 'done', result });
     } catch (error) {
       const failure = this.#options.describe(error);
       this.#change(failure.code === 'cancelled' ? { state: 'stopped' } : { state: 'failed', failure });

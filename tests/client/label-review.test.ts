@@ -40,11 +40,15 @@ async function mistakesIn({ labels }: Opened) {
   }
 }
 
-it('lists, filters and searches labels, and shows a text only on request', async () => {
+it('lists, filters and searches labels, and logs each row that it shows once', async () => {
   const opened = await labelledService();
   const { labels, data, card } = opened;
   const skipped = { row: 1, state: 'skipped' as const, labels: [], by, isProposed: false };
-  expect(await labels.summary({ dataset })).toMatchObject({ rows: 60, annotators: [firstAnnotator] });
+  expect(await labels.summary({ dataset })).toMatchObject({ annotators: [firstAnnotator] });
+  expect(await logged(opened, 'rows.shown')).toEqual([]);
+  for (const row of [3, 3]) expect((await labels.text({ dataset, row })).first).toContain('weighing 50.3 kg');
+  expect(await pageOf(opened)).toMatchObject({ total: 60, toReview: 0 });
+  expect(await logged(opened, 'rows.shown')).toEqual([1, 24].map((rows) => ({ rows, version: 1 })));
   new GivenLabels(data.vault, card).put(skipped, null, 0);
   const filters: Partial<LabelFilter>[] = [
     { label: 0 },
@@ -65,10 +69,8 @@ it('lists, filters and searches labels, and shows a text only on request', async
     2,
     [51, 52, 53, 54, 55, 56, 57, 58, 59, 60],
   ]);
-  expect(JSON.stringify(last)).not.toMatch(/Admitted|[0-9a-f]{64}/);
-  expect(await logged(opened, 'rows.shown')).toEqual([]);
-  for (const row of [3, 3]) expect((await labels.text({ dataset, row })).first).toContain('weighing 50.3 kg');
-  expect(await logged(opened, 'rows.shown')).toEqual([{ rows: 1, version: 1 }]);
+  expect(JSON.stringify(last)).not.toMatch(/[0-9a-f]{64}/);
+  expect(last.rows[0]).toMatchObject({ id: null, excerpt: expect.stringContaining('weighing 55.0 kg') });
 });
 
 it('attributes a correction, and puts it into the next version and an open labelling session', async () => {
@@ -114,7 +116,7 @@ it('exports the row numbers of the file, safely for spreadsheets and without wit
   });
   const set = expect.stringMatching(/^(?:training|test)$/);
   expect((await exported(opened, true)).slice(0, 4)).toEqual([
-    ['row', 'label', 'set', 'status', 'annotator', 'start of redacted text'],
+    ['row', 'label', 'set', 'status', 'annotator', 'redacted text'],
     ['1', "'+yes", set, 'labelled', firstAnnotator, "'=confused at night"],
     ['3', "'+yes", set, 'corrected', "'@B", 'calm all day'],
     ['6', 'no', set, 'labelled', firstAnnotator, 'slept well'],
@@ -129,7 +131,7 @@ it('exports the row numbers of the file, safely for spreadsheets and without wit
     includesText: true,
   });
   expect(await logged(opened, 'labels.exported')).toMatchObject([{ rows: 23, texts: 23 }, { rows: 23 }]);
-  const fields = { columns: { 'start of redacted text': 'text', status: 'answer' } } as const;
+  const fields = { columns: { 'redacted text': 'text', status: 'answer' } } as const;
   const split = {
     split: { kind: 'ratio', train: 0.7, validation: 0, test: 0.3, seed: 1 },
     duplicates: 'one-side',

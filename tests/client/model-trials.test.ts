@@ -54,8 +54,8 @@ it('tries what a study has learned', async () => {
   expect(words?.texts.map((ofText) => ofText.map(({ text }) => text).join(' '))).toEqual([typed.text]);
 
   expect(await handlers.rest(tried)).toBeNull();
-  await expect(handlers.predictRest({ ...tried, folder: home, format: 'csv', language: 'en' })).rejects.toMatchObject({
-    code: 'data-empty',
+  await expect(handlers.predictRest({ ...tried, dataset: 'letters' })).rejects.toMatchObject({
+    code: 'option-invalid',
   });
 
   const path = join(home, 'cases.csv');

@@ -10,6 +10,8 @@ import { noLabelFilter } from '../../src-enclave/protocol/datasets/label-review.
 import { makeBackup, restoreBackup } from '../../src-enclave/registry/backup.ts';
 import { GivenLabels } from '../../src-enclave/registry/given-labels.ts';
 import { openHospitalData } from '../../src-enclave/registry/hospital-data.ts';
+import { TableView } from '../../src-enclave/client/data/table-view.ts';
+import { DatasetTable } from '../../src-enclave/registry/table/dataset-table.ts';
 import { LabelList } from '../../src-enclave/registry/label-list.ts';
 import { datasetAgreement, SecondLabels } from '../../src-enclave/registry/second-labels.ts';
 import { noKeystore } from '../../src-enclave/storage/keystore.ts';
@@ -204,7 +206,11 @@ it('reviews the labels in a data folder of a released version', async () => {
   const data = await openHospitalData(home, await openVault(home, unlock), nowMs);
   onTestFinished(() => data.close());
   const list = await LabelList.open(data, 'pairs', nowMs());
-  expect(list.page({ ...noLabelFilter, part: 'test' }, 0).matches).toBe(14);
+  const { matches, rows } = await new TableView(new DatasetTable(data, 'pairs', nowMs)).page(
+    { ...noLabelFilter, part: 'test' },
+    0,
+  );
+  expect([matches, rows[0]]).toMatchObject([14, { id: null, status: 'imported' }]);
   await list.decide({ row: 0, labels: list.get(0).labels, by, resolves: false }, nowMs());
   expect([list.reviewed()(list.get(0)), datasetAgreement(data.vault, list.card)]).toEqual([true, null]);
 });

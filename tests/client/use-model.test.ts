@@ -9,7 +9,8 @@ import { adapterOfStudy } from '../../src-enclave/client/models/office-adapter.t
 import { rememberOffice } from '../../src-enclave/host/known-offices.ts';
 import { trialStudy } from '../../src-enclave/protocol/results/trial.ts';
 import { datasetAccess } from '../../src-enclave/registry/dataset-access.ts';
-import { unlabelledRows } from '../../src-enclave/registry/unlabelled-rows.ts';
+import { DatasetTable } from '../../src-enclave/registry/table/dataset-table.ts';
+import { datasetView } from '../../src-enclave/registry/dataset-view.ts';
 import { withdraw } from '../../src-enclave/registry/withdrawal.ts';
 import { keepTestRun, permittedStudy } from '../../src-enclave/runs/provenance/keep-test-run.ts';
 import { readLineage } from '../../src-enclave/runs/provenance/read-lineage.ts';
@@ -39,20 +40,20 @@ async function labelled() {
 
 it('yields the unlabelled rows with their numbers in the file, and never those of a withdrawn patient', async () => {
   const { data, withdrawPatient } = await labelled();
-  const before = await unlabelledRows(data, dataset, nowMs);
-  expect(before).toMatchObject({ count: 6, hasFileRows: true });
+  const open = () => new DatasetTable(data, 'letters', nowMs);
+  const before = open();
+  expect((await datasetView('letters', data)).rowsStored).toBe(30);
   await withdrawPatient(13);
   await withdrawPatient(0);
-  await expect(Readable.from(before?.read() ?? []).toArray()).rejects.toMatchObject({ code: 'not-permitted' });
-  const rest = await unlabelledRows(data, dataset, nowMs);
-  expect(rest?.count).toBe(4);
-  expect(await Readable.from(rest?.read() ?? []).toArray()).toMatchObject(
+  expect(() => before.expectCurrent()).toThrow('withdrawn');
+  expect((await datasetView('letters', data)).rowsStored).toBe(26);
+  expect((await Readable.from(open().rows()).toArray()).filter(({ human }) => human === null)).toMatchObject(
     [26, 27, 30, 31].map((sourceRow) => ({ sourceRow })),
   );
 
   data.records.add(lettersConsent, nowMs());
   data.records.withdrawConsent(lettersConsent.id, nowMs());
-  await expect(unlabelledRows(data, dataset, nowMs)).rejects.toMatchObject({ code: 'not-permitted' });
+  expect(open).toThrow(expect.objectContaining({ code: 'not-permitted' }));
 });
 
 it('keeps a test run only with a permission, and only if nobody has been withdrawn since', async () => {

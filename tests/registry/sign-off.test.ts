@@ -25,9 +25,8 @@ import {
 } from '../support/steward.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 import { labellingAnswers, patientKey, writeUnlabelledLetters } from '../support/unlabelled-letters.ts';
-import { unlabelledRows } from '../../src-enclave/registry/unlabelled-rows.ts';
-import { tableFor } from '../../src-enclave/runs/predict/table-lines.ts';
-import { restSource } from '../../src-enclave/client/models/rest-source.ts';
+import { DatasetTable } from '../../src-enclave/registry/table/dataset-table.ts';
+import { exportTable } from '../../src-enclave/runs/table/export-table.ts';
 
 const dataset = 'letters';
 const atMs = Date.now();
@@ -204,14 +203,17 @@ it('stops the use of an unsigned dataset after 90 days, deletes nothing, and res
   expect(new GivenLabels(data.vault, cardToLabel(data, dataset, dueMs)).all().size).toBe(40);
 });
 
-it('exports predictions without passages until the dataset is signed', async () => {
+it('exports the table without texts until the dataset is signed', async () => {
   const { data, labelled } = await hospital();
-  const card = await labelled();
-  const heads = async () => {
-    const rest = await unlabelledRows(data, dataset, () => atMs);
-    return rest && tableFor({ ...card, maxTokens: 128 }, { ...restSource(rest, card.task), language: 'en' }).heads;
-  };
-  expect(await heads()).toEqual(['row', 'label', 'p(no)', 'p(yes)', 'note']);
+  await labelled();
+  const table = new DatasetTable(data, dataset, () => atMs);
+  const exported = async (includesText: boolean) =>
+    readFileSync(
+      (await exportTable(table, { format: 'csv', language: 'en', includesText }, temporaryFolder())).file,
+      'utf8',
+    );
+  expect(await exported(false)).not.toContain('Admitted');
+  await expect(exported(true)).rejects.toMatchObject({ code: 'not-permitted' });
   await signOff(data, { ...declaration, sample: { read: 0, left: [] } }, atMs);
-  expect(await heads()).toContain('passage');
+  expect(await exported(true)).toContain('Admitted');
 });

@@ -6,6 +6,7 @@ import {
   type DatasetEntry,
   type Handlers,
   type ListedLabel,
+  type TableRow,
 } from '../../src-main/contract/index.ts';
 import { cohensKappa } from '../../src-enclave/protocol/results/kappa.ts';
 
@@ -39,6 +40,17 @@ export function labelsDouble(data: { readonly registered: readonly DatasetEntry[
       correctedFrom: row === 2 ? first : null,
     };
   };
+  const inTable = (row: number): TableRow => {
+    const own = listed(row);
+    const value = labelsOf(row)
+      .map((label) => names()[label])
+      .join('; ');
+    const common = { ...own, id: `N-${2041 + row}`, excerpt: text.first, human: null, predicted: null };
+    if (isImported()) return { ...common, human: [value], status: 'imported' };
+    if (row < 3) return { ...common, human: [value], status: row === 2 ? 'corrected' : 'labelled' };
+    const predicted = [{ value, confidence: null, isReliable: false }];
+    return { ...common, labels: [], by: null, predicted, status: own.isSkipped ? 'skipped' : 'review' };
+  };
   const disputed = [9, 20, 33];
   const pairs = () =>
     Array.from(
@@ -52,11 +64,19 @@ export function labelsDouble(data: { readonly registered: readonly DatasetEntry[
       question: 'Did the patient have a delirium?',
       names: names(),
       annotators: [second, first],
-      rows: 215,
-      hasSourceRows: true,
       by: first,
     }),
-    page: ({ page }) => ({ rows: Array.from({ length: 25 }, (_, at) => listed(25 * page + at)), page, matches: 215 }),
+    page: ({ page }) => ({
+      rows: Array.from({ length: 25 }, (_, at) => inTable(25 * page + at)),
+      page,
+      matches: 300,
+      total: 300,
+      toReview: isImported() ? 0 : 88,
+      version: 1,
+      model: isImported()
+        ? null
+        : { id: 'run', from: 'run', isTestRun: true, tested: 53, right: 44, hasReliable: false },
+    }),
     text: () => text,
     decide: () => undefined,
     mistakes: () => ({
@@ -89,7 +109,7 @@ export function labelsDouble(data: { readonly registered: readonly DatasetEntry[
     finishSample: () => undefined,
     export: ({ dataset, format }) => ({
       folderName: 'Documents',
-      fileName: `${dataset}-labels.${format}`,
+      fileName: `${dataset}-table.${format}`,
       checkedAccuracy: null,
     }),
     close: () => undefined,

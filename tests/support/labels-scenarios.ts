@@ -1,4 +1,4 @@
-// The states of the labels page.
+// The states of a dataset's table page.
 
 import type { DatasetCard } from '../../src-main/contract/index.ts';
 import type { Scenario } from './app-double.ts';
@@ -17,7 +17,8 @@ const labelled = {
 const scenario = (name: string, card: Partial<DatasetCard>, press?: string): Scenario => ({
   name,
   place: `#/labels/${datasetEntry().card.dataset}`,
-  state: () => withData({ registered: [datasetEntry({ card: { ...datasetEntry().card, ...card } })] }),
+  state: () =>
+    withData({ registered: [datasetEntry({ card: { ...datasetEntry().card, recordId: 'note_id', ...card } })] }),
   ...(press === undefined ? {} : { press }),
 });
 

@@ -63,9 +63,7 @@ export const triedModels: Pick<
   predict: () => true,
   predictOn: () => {},
   rest: ({ id }) =>
-    id === labelledRun
-      ? { title: 'Discharge letters', rows: 49_940, hasFileRows: true, isActivelySampled: true }
-      : null,
+    id === labelledRun ? { dataset: 'discharge-letters', title: 'Discharge letters', isActivelySampled: true } : null,
   predictRest: () => {},
   keepTestRun: () => ({ kind: 'refused', reason: 'consent-missing', record: null, untilMs: null }),
 };

@@ -1,4 +1,4 @@
-// Manages one review of a dataset's labels: it shows texts on request, runs the check for likely mistakes, and leads a second annotator
+// Manages one review of a dataset's labels: it runs the check for likely mistakes, and leads a second annotator
 // through a random sample without revealing the first labels.
 
 import { Failure } from '../../base/failure.ts';
@@ -32,7 +32,7 @@ export class LabelReview {
   }
 
   /** Returns a row's redacted text. The audit log counts each row once per review. @throws Failure option-invalid, disk-full. */
-  async text(row: number): Promise<LabelText> {
+  async #text(row: number): Promise<LabelText> {
     const { first, second } = this.list.get(row);
     const { dataset, version } = this.list.card;
     if (!this.#shown.has(row))
@@ -87,7 +87,7 @@ export class LabelReview {
     const { rows, progress } = this.#unfinished();
     if (progress === null) throw new Failure('option-invalid', 'No sample is being labelled. Reopen the page.');
     const open = rows.find(({ state }) => state === 'open');
-    const shown = open === undefined ? null : { row: open.row, labels: open.labels, ...(await this.text(open.row)) };
+    const shown = open === undefined ? null : { row: open.row, labels: open.labels, ...(await this.#text(open.row)) };
     return { ...progress, canUndo: progress.done > 0, shown };
   }
 

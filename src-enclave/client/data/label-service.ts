@@ -1,12 +1,18 @@
-// Handles the app's calls for reviewing labels, one at a time. Every call checks the dataset's permission and withdrawals, and opens the
-// review again if they have changed or the process has restarted.
+// Handles the app's calls for a dataset's table and for reviewing its labels, one at a time. Every call checks the dataset's permission and
+// withdrawals, and reads the rows again if they have changed or the process has restarted.
 
+import { constants, copyFile, mkdtemp, rm } from 'node:fs/promises';
+import { join } from 'node:path';
 import { createSerialQueue } from '../../base/serial-queue.ts';
+import { savingFailure, underFreeName } from '../../host/save-place.ts';
+import type { LabelExport } from '../../protocol/contracts/label-calls.ts';
 import type { Handlers } from '../../protocol/contracts/contract.ts';
 import type { EnclaveContract } from '../../protocol/contracts/enclave-contract.ts';
 import { LabelList } from '../../registry/label-list.ts';
+import { DatasetTable } from '../../registry/table/dataset-table.ts';
+import { exportTable } from '../../runs/table/export-table.ts';
 import type { DataVault } from './data-vault.ts';
-import { exportLabels } from './label-export.ts';
+import { TableView } from './table-view.ts';
 import { LabelReview, type ReviewOptions } from './label-review.ts';
 
 type LabelServiceOptions = ReviewOptions & {
@@ -16,14 +22,51 @@ type LabelServiceOptions = ReviewOptions & {
   readonly onChanged: () => void;
 };
 
+/** @throws Failure disk-full, no-permission, and those of `exportTable`. */
+async function saveTable(table: DatasetTable, { folder, ...request }: LabelExport & { readonly folder: string }) {
+  const { dataset, format } = request;
+  let working: string | null = null;
+  try {
+    working = await mkdtemp(join(folder, '.table-'));
+    const { file } = await exportTable(table, request, working);
+    const name = [
+      `${dataset}-${format === 'redcap' ? 'redcap' : 'table'}`,
+      format === 'xlsx' ? '.xlsx' : '.csv',
+    ] as const;
+    return await underFreeName(folder, name, async (path) => await copyFile(file, path, constants.COPYFILE_EXCL));
+  } catch (error) {
+    throw savingFailure(error);
+  } finally {
+    if (working !== null) await rm(working, { recursive: true, force: true });
+  }
+}
+
 export function createLabelService({ vault, endLabelling, onChanged, ...options }: LabelServiceOptions) {
   const inTurn = createSerialQueue();
   let review: LabelReview | null = null;
-  const end = async (): Promise<void> => {
+  let view: TableView | null = null;
+  const endReview = async (): Promise<void> => {
     const ending = review;
     review = null;
     await ending?.end();
   };
+  const end = async (): Promise<void> => {
+    view = null;
+    await endReview();
+  };
+  const viewOf = async (dataset: string): Promise<TableView> => {
+    await vault.state();
+    try {
+      if (view?.table.card.dataset !== dataset || !view.table.isCurrent())
+        view = new TableView(new DatasetTable(vault.expectOpen(), dataset, options.nowMs));
+      return view;
+    } catch (error) {
+      await end();
+      throw error;
+    }
+  };
+  const viewing = async <Result>(dataset: string, act: (current: TableView) => Result | Promise<Result>) =>
+    await inTurn(async () => await act(await viewOf(dataset)));
   const reviewOf = async (dataset: string): Promise<LabelReview> => {
     await vault.state();
     try {
@@ -33,7 +76,7 @@ export function createLabelService({ vault, endLabelling, onChanged, ...options 
       await end();
       throw error;
     }
-    await end();
+    await endReview();
     const data = vault.expectOpen();
     review = new LabelReview(data, await LabelList.open(data, dataset, options.nowMs()), options);
     // Check again, because somebody may have been withdrawn while the rows were loading.
@@ -47,13 +90,18 @@ export function createLabelService({ vault, endLabelling, onChanged, ...options 
       return await current.showSample();
     });
   const handlers: Handlers<EnclaveContract>['labels'] = {
-    summary: ({ dataset }) => reviewing(dataset, ({ list }) => list.summary()),
-    page: ({ dataset, filter, page }) => reviewing(dataset, ({ list }) => list.page(filter, page)),
-    text: ({ dataset, row }) => reviewing(dataset, (current) => current.text(row)),
+    summary: ({ dataset }) => viewing(dataset, ({ table }) => table.summary()),
+    page: ({ dataset, filter, page }) => viewing(dataset, (current) => current.page(filter, page)),
+    text: ({ dataset, row }) => viewing(dataset, (current) => current.text(row)),
     decide: ({ dataset, ...decision }) =>
       inTurn(async () => {
         await endLabelling();
-        await (await reviewOf(dataset)).list.decide(decision, options.nowMs());
+        const { list } = await reviewOf(dataset);
+        if (list.has(decision.row) || decision.resolves) return await list.decide(decision, options.nowMs());
+        list.expectEditable();
+        await (
+          await viewOf(dataset)
+        ).label({ ...decision, labels: list.validLabels(decision.labels) }, options.nowMs());
       }),
     mistakes: ({ dataset, batch }) => reviewing(dataset, (current) => current.mistakes(batch)),
     agreement: ({ dataset }) => reviewing(dataset, (current) => current.agreement()),
@@ -62,7 +110,7 @@ export function createLabelService({ vault, endLabelling, onChanged, ...options 
     answerSample: ({ dataset, ...answer }) => sampleAfter(dataset, (current) => current.answerSample(answer)),
     undoSample: ({ dataset }) => sampleAfter(dataset, (current) => current.undoSample()),
     finishSample: ({ dataset }) => reviewing(dataset, (current) => current.finishSample()),
-    export: (request) => reviewing(request.dataset, ({ list }) => exportLabels(vault.expectOpen(), list, request)),
+    export: (request) => viewing(request.dataset, ({ table }) => saveTable(table, request)),
     close: async () => {
       await inTurn(end);
       // Listing the datasets hashes all their labels, so corrections are announced once here rather than one by one.

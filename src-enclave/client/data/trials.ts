@@ -177,6 +177,7 @@ function answersOf(
         [choice.answer]: 'answer',
         ...Object.fromEntries(beside),
       },
+      ...(!chosen.has(suggested.fields?.recordId ?? '') && { recordId: suggested.fields?.recordId }),
     },
     minimise: importAnswerSchemas.minimise.parse(suggested.minimise ?? {}),
   };

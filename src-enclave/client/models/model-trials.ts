@@ -8,22 +8,24 @@ import type { AuditLog } from '../../ledger/audit-log.ts';
 import type { Emit, Handlers } from '../../protocol/contracts/contract.ts';
 import type { EnclaveContract } from '../../protocol/contracts/enclave-contract.ts';
 import type { formReviewCalls } from '../../protocol/contracts/form-review-calls.ts';
-import { isActivelySampled } from '../../protocol/datasets/dataset.ts';
+import { importedVersionOf, isActivelySampled } from '../../protocol/datasets/dataset.ts';
 import type { PredictionProgress, PredictionSummary } from '../../protocol/results/predictions.ts';
 import type { TriedModel, tryingCalls } from '../../protocol/results/tried-models.ts';
-import type { OpenDatasets } from '../../registry/dataset-access.ts';
+import { hasTarget } from '../../protocol/tasks/index.ts';
+import { findDataset, type OpenDatasets } from '../../registry/dataset-access.ts';
 import type { HospitalData } from '../../registry/hospital-data.ts';
-import { unlabelledRows } from '../../registry/unlabelled-rows.ts';
+import { DatasetTable } from '../../registry/table/dataset-table.ts';
 import { moveThreshold } from '../../runs/evaluation/move-threshold.ts';
 import { planPrediction, predictFile } from '../../runs/predict/predict-file.ts';
 import type { Predictor } from '../../runs/predict/predictor.ts';
+import { predictTable } from '../../runs/table/predict-table.ts';
+import { rowPredictor } from '../../runs/table/row-predictor.ts';
 import { keepTestRun, permittedStudy } from '../../runs/provenance/keep-test-run.ts';
 import { underFreeName } from '../../host/save-place.ts';
 import { fileColumns } from './file-columns.ts';
 import { formHandlers } from './form-handlers.ts';
 import { mistakesOf, testRowsOfRun } from './mistakes.ts';
 import { openedModels, type OpenedModelsOptions } from './opened-models.ts';
-import { restSource } from './rest-source.ts';
 import { tryCase, wordsOfCase } from './try-it.ts';
 import type { TestRows } from '../studies/study-rows.ts';
 
@@ -47,13 +49,6 @@ type ModelTrialsOptions = OpenedModelsOptions & {
   readonly emit: Emit<EnclaveContract>;
 };
 
-/** A table to write: its file name without the extension, the model, and the rows with the table's format. */
-type Table = {
-  readonly name: string;
-  readonly model: Predictor;
-  readonly request: Parameters<typeof planPrediction>[1];
-};
-
 export function createModelTrials(options: ModelTrialsOptions): ModelTrials {
   const { files, runs, studyAdapter, openDataset, studyRows, studyDataset, storedData, nowMs, log, emit } = options;
   const models = openedModels(options);
@@ -70,24 +65,21 @@ export function createModelTrials(options: ModelTrialsOptions): ModelTrials {
   const onProgress = (progress: PredictionProgress): void => emit('models.predicting', progress);
   const restOf = async ({ id, from }: TriedModel) => {
     const dataset = from === 'run' ? runs().expectIdle(id).dataset : await studyDataset(id);
-    return dataset === null ? null : await unlabelledRows(await storedData(), dataset, nowMs);
+    if (dataset === null) return null;
+    const data = await storedData();
+    const trained = findDataset(data, dataset);
+    // Another import has another split, so its test set may hold rows that the model was trained on.
+    const isSameImport = importedVersionOf(findDataset(data, trained.dataset)) === importedVersionOf(trained);
+    return isSameImport && hasTarget(trained.task) ? { data, trained } : null;
   };
-  const predicting = async (
-    { id, from, folder }: TriedModel & { readonly folder: string },
-    prepare: (model: Predictor) => Promise<Table>,
+  const predicting = async <T>(
+    { id, from }: TriedModel,
+    work: (model: Predictor, isTestRun: boolean, signal: AbortSignal) => Promise<T>,
   ) =>
-    await use({ id, from }, async (opened, signal) => {
+    await use({ id, from }, async (model, signal) => {
       isPredicting = true;
       try {
-        const { name, model, request } = await prepare(opened);
-        const isTestRun = from === 'run' && runs().summary(id).trial !== null;
-        const job = await planPrediction(model, { ...request, isTestRun }, { signal });
-        let summary: PredictionSummary | undefined;
-        // Uses the first free file name, or resumes a file that the same job left unfinished.
-        const saved = await underFreeName(folder, [name, `.${job.format}`], async (out) => {
-          summary = await predictFile(job, { path: out, resumes: true, overwrites: false }, { signal, onProgress });
-        });
-        return { summary: expectDefined(summary, 'summary'), saved };
+        return await work(model, from === 'run' && runs().summary(id).trial !== null, signal);
       } finally {
         isPredicting = false;
       }
@@ -118,42 +110,35 @@ export function createModelTrials(options: ModelTrialsOptions): ModelTrials {
       stopTrying: () => models.stop(),
       fileColumns: async ({ path, reading, ...tried }) =>
         await use(tried, async (model) => await fileColumns(path, reading, model)),
-      predict: async ({ path, request, ...asked }) =>
-        await predicting(asked, async (model) => ({
-          name: `answers-${parse(path).name}`,
-          model,
-          request: { ...request, path },
-        })),
-      rest: async (tried) => {
-        const rest = await restOf(tried);
-        return (
-          rest && {
-            title: rest.source.title,
-            rows: rest.count,
-            hasFileRows: rest.hasFileRows,
-            isActivelySampled: isActivelySampled(rest.labelled),
-          }
-        );
-      },
-      predictRest: async ({ format, language, ...asked }) =>
-        await predicting(asked, async (model) => {
-          const rest = await restOf(asked);
-          if (rest === null || rest.count === 0)
-            throw new Failure('data-empty', 'This model’s dataset has no unlabelled rows. Choose a file instead.');
-          const { dataset, version, contentSha256 } = rest.source;
-          // The entry is written first, because lines become readable long before the table is complete.
-          await log.append({
-            action: 'predictions.exported',
-            role: 'researcher',
-            outcome: 'done',
-            object: { kind: asked.from, id: asked.id },
-            ids: { dataset, format },
-            counts: { version, rows: rest.count },
-            hashes: { content: contentSha256 },
+      predict: async ({ path, request, folder, ...tried }) =>
+        await predicting(tried, async (model, isTestRun, signal) => {
+          const job = await planPrediction(model, { ...request, path, isTestRun }, { signal });
+          let summary: PredictionSummary | undefined;
+          // Uses the first free file name, or resumes a file that the same job left unfinished.
+          const saved = await underFreeName(folder, [`answers-${parse(path).name}`, `.${job.format}`], async (out) => {
+            summary = await predictFile(job, { path: out, resumes: true, overwrites: false }, { signal, onProgress });
           });
-          const request = { ...restSource(rest, model.task), format, language };
-          // Stored rows are already redacted.
-          return { name: `predictions-${dataset}`, model: { ...model, masking: null }, request };
+          return { summary: expectDefined(summary, 'summary'), saved };
+        }),
+      rest: async (tried) => {
+        const card = (await restOf(tried))?.trained;
+        return card ? { dataset: card.dataset, title: card.title, isActivelySampled: isActivelySampled(card) } : null;
+      },
+      predictRest: async ({ dataset, ...tried }) =>
+        await predicting(tried, async (model, isTestRun, signal) => {
+          const rest = await restOf(tried);
+          if (rest?.trained.dataset !== dataset)
+            throw new Failure(
+              'option-invalid',
+              'This model was not trained on the current texts of this dataset. Train it again, or predict for a file.',
+            );
+          const table = new DatasetTable(rest.data, dataset, nowMs);
+          await predictTable(
+            table,
+            rowPredictor(model, table.card.form),
+            { ...tried, isTestRun },
+            { signal, onProgress },
+          );
         }),
       keepTestRun: async ({ id }) => {
         const { trial, state } = runs().summary(id);

@@ -11,7 +11,7 @@ import type { ContentStore } from '../../storage/content-store.ts';
 import type { Sealed } from '../../storage/sealed-stream.ts';
 import { readSplit } from '../split.ts';
 import { throwIfCancelled } from '../../base/failure.ts';
-import { specOf, supports, type Task } from '../../protocol/tasks/index.ts';
+import { specOf, type Task } from '../../protocol/tasks/index.ts';
 import { arrangeRows, leftOut, parts, type Arrangement } from './arrange-rows.ts';
 import type { FindingDecisions } from './finding-decisions.ts';
 import { RowIndex } from './row-index.ts';
@@ -125,25 +125,43 @@ type WriteOptions = {
   readonly signal?: AbortSignal | undefined;
 };
 
-/** Writes the rows into the content store. @throws Failure disk-full, cancelled, dataset-damaged. */
-export async function writeContent(options: WriteOptions): Promise<WrittenContent> {
+/** A value that belongs to the row at a position, with the keyed hashes by which a withdrawal finds it. */
+export type RowValue = readonly [row: number, value: string, person: string | null, stored: string | null];
+
+const idsPerBatch = 5000;
+
+/**
+ * Writes the rows into the content store. The record IDs are not part of the content: they are returned as JSON arrays of `RowValue`, in
+ * buffers, so that they do not fill the heap.
+ * @throws Failure disk-full, cancelled, dataset-damaged.
+ */
+export async function writeContent(
+  options: WriteOptions,
+): Promise<WrittenContent & { readonly recordIds: readonly Buffer[] }> {
   const { staged, arrangement, content, decisions, task, reading, signal } = options;
   // Exported labels and predictions refer to the rows of the user's file. If no row was left out, a row's position is its number.
   const { withoutText, withoutLabel, outsideWindow, rowErrors, lengths } = reading;
   const hasGaps = withoutText + withoutLabel + outsideWindow + rowErrors > 0 || arrangement.place.includes(leftOut);
-  const isNumbered = hasGaps && supports(task, 'labelling');
   const writer = await ContentWriter.create(content, task);
-  return await writer.whole(async () => {
-    let index = -1;
+  const recordIds: Buffer[] = [];
+  const ids: RowValue[] = [];
+  const packIds = (): number => recordIds.push(Buffer.from(JSON.stringify(ids.splice(0))));
+  const written = await writer.whole(async () => {
+    let [index, position] = [-1, 0];
     for await (const staging of readStaging(staged.path, staged.key)) {
       throwIfCancelled(signal);
       index++;
       const part = parts[arrangement.place[index] ?? leftOut];
       if (part === undefined) continue;
-      await writer.add({ part, ...decisions.masked(staging, task), ...(isNumbered && { sourceRow: staging.row + 1 }) });
+      await writer.add({ part, ...decisions.masked(staging, task), ...(hasGaps && { sourceRow: staging.row + 1 }) });
+      const { id, person, stored = null } = staging;
+      if (id !== undefined && ids.push([position, id, person, stored]) === idsPerBatch) packIds();
+      position++;
     }
     return { people: arrangement.people?.all ?? 0, lengths };
   });
+  packIds();
+  return { ...written, recordIds };
 }
 
 /** Writes the rows of a dataset version to the content store and collects the statistics for its dataset card. */

@@ -6,6 +6,7 @@ import { franc } from 'franc-min';
 import { readersVersion, type ColumnUse } from '../../protocol/datasets/dataset.ts';
 import type { ReadingFacts } from '../../protocol/datasets/import-facts.ts';
 import type { ImportAnswer } from '../../protocol/datasets/import-steps.ts';
+import { canBeRecordId, maxRecordIdLength } from '../../protocol/datasets/id-column.ts';
 import { shortHash, personHash } from '../../storage/person-key.ts';
 import { findIdentifiers } from '../identifiers/find-identifiers.ts';
 import {
@@ -58,6 +59,12 @@ const maxLabels = 1000;
 const maxGroupLength = 60;
 const sampledLanguages = 300;
 
+const unfitId = (column: string | null, why: string): Failure =>
+  new Failure(
+    'option-invalid',
+    `The column "${column}" cannot be the record ID, because ${why}. Choose another column, or none.`,
+  );
+
 export function readOptionsOf(source: ImportAnswer<'source'>): ReadOptions {
   const { kind, encoding, delimiter, sheet, hiddenRows, hasHeader, onRowError } = source;
   return {
@@ -104,8 +111,11 @@ async function readInto(lines: SealedLines, options: ReadSourceOptions): Promise
     person: columnOf('person'),
     date: columnOf('date'),
     group: columnOf('group'),
+    id: options.fields.recordId ?? null,
   };
-  const wanted = Object.values(columns).filter((name) => name !== null);
+  if (columns.id !== null && !canBeRecordId(options.fields.columns[columns.id]))
+    throw unfitId(columns.id, 'it has another use');
+  const wanted = [...new Set(Object.values(columns))].filter((name) => name !== null);
   const byRules = identifierCheck(options.sitePatterns);
   const { secondDetector: second } = options;
   const check = async (text: string): Promise<readonly Finding[]> => {
@@ -176,8 +186,12 @@ async function readInto(lines: SealedLines, options: ReadSourceOptions): Promise
       ];
       const person = personHash(personSecret, field(columns.person) ?? '');
       const number = personHash(personSecret, stored?.get(columns.person ?? '') ?? '');
+      const id = field(columns.id)?.trim() ?? '';
+      if (id.length > maxRecordIdLength)
+        throw unfitId(columns.id, `it has more than ${maxRecordIdLength} characters in row ${row + 1}`);
       const staged: StagedRow = {
         row,
+        ...(id !== '' && { id }),
         first,
         second: pair,
         outcome,

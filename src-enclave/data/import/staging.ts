@@ -16,6 +16,8 @@ const findingsSchema = z.array(findingSchema);
 const stagedRowSchema = z.strictObject({
   /** The row's number in the source, counted from 0. */
   row: z.int().nonnegative(),
+  /** The user's own record ID, as it is written in the source. */
+  id: z.string().optional(),
   first: z.string(),
   second: z.string().nullable(),
   outcome: z.string(),

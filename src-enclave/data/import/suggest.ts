@@ -5,6 +5,7 @@
 import { identifierClasses } from '../identifiers/identifier-class.ts';
 import { isLineColumn } from '../readers/column-names.ts';
 import type { ColumnUse } from '../../protocol/datasets/dataset.ts';
+import { canBeRecordId, suggestRecordId } from '../../protocol/datasets/id-column.ts';
 import type { SourceFacts } from '../../protocol/datasets/import-facts.ts';
 import type { ImportAnswers } from '../../protocol/datasets/import-steps.ts';
 import type { Task } from '../../protocol/results/run-events.ts';
@@ -153,6 +154,7 @@ const usualDecisions = Object.fromEntries(
 
 export function suggestAnswers(source: SourceFacts, fileName: string): ImportAnswers {
   const { task, columns } = suggestFields(source);
+  const recordId = suggestRecordId(source);
   const stem = fileName.replace(/\.(gz|zst)$/i, '').replace(/\.[A-Za-z0-9]{1,8}$/, '');
   const slug = stem
     .toLowerCase()
@@ -169,7 +171,10 @@ export function suggestAnswers(source: SourceFacts, fileName: string): ImportAns
       description: '',
       licence: '',
     },
-    fields: { columns: { ...columns } },
+    fields: {
+      columns: { ...columns },
+      ...(recordId !== undefined && canBeRecordId(columns[recordId]) && { recordId }),
+    },
     minimise: { mostRows: null, years: null, longestText: null },
     identifiers: {
       sitePatterns: [],

@@ -249,7 +249,7 @@ export const enclaveContract = {
     fileColumns: invoke(triedModelSchema.extend({ path, reading: trialReadingSchema }), fileColumnsSchema),
     /** Writes a table of predictions into `folder`, or resumes a table that the same call left unfinished there. */
     predict: invoke(triedModelSchema.extend({ path, folder: path, request: predictionRequestSchema }), predictedSchema),
-    predictRest: invoke(restRequestSchema.extend({ folder: path }), predictedSchema),
+    predictRest: invoke(restRequestSchema, z.void()),
     predicting: notify(predictionProgressSchema),
     job: notify(jobSchema),
   },

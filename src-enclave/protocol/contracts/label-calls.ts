@@ -1,5 +1,5 @@
-// The calls for reviewing labels, which the app contract and the enclave contract share. Every change is on disk before its call returns.
-// Only `text` and the calls on the second annotator's sample return redacted text, and the audit log counts each text before it is sent.
+// The calls for a dataset's table and its labels, shared by the app and enclave contracts. Every change is on disk before its call returns.
+// Only `page`, `text` and the calls on the second sample return redacted text, and the audit log counts each text before it is sent.
 
 import { z } from 'zod';
 import { datasetIdSchema } from '../datasets/dataset.ts';
@@ -7,7 +7,6 @@ import {
   agreementViewSchema,
   labelDecisionSchema,
   labelFilterSchema,
-  labelPageSchema,
   reviewSummarySchema,
   labelTextSchema,
   likelyMistakesSchema,
@@ -15,7 +14,7 @@ import {
   secondSampleSchema,
 } from '../datasets/label-review.ts';
 import { labelAnswerSchema, labellerSchema } from '../datasets/labelling.ts';
-import { tableFormats } from '../results/predictions.ts';
+import { tableExportFormats, tablePageSchema } from '../datasets/dataset-table.ts';
 import { resultLanguages } from '../words/result-numbers.ts';
 import { savedSchema } from './app-records.ts';
 import { invoke } from './contract.ts';
@@ -24,7 +23,7 @@ const dataset = z.strictObject({ dataset: datasetIdSchema });
 const count = z.int().nonnegative();
 
 const labelExportSchema = dataset.extend({
-  format: z.enum(tableFormats),
+  format: z.enum(tableExportFormats),
   language: z.enum(resultLanguages),
   includesText: z.boolean(),
 });
@@ -32,9 +31,9 @@ export type LabelExport = z.infer<typeof labelExportSchema>;
 
 export const labelCalls = {
   summary: invoke(dataset, reviewSummarySchema),
-  page: invoke(dataset.extend({ filter: labelFilterSchema, page: count }), labelPageSchema),
+  page: invoke(dataset.extend({ filter: labelFilterSchema, page: count }), tablePageSchema),
   text: invoke(dataset.extend({ row: count }), labelTextSchema),
-  /** Corrects or confirms a row's labels. The row is then no longer listed as a likely mistake. */
+  /** Gives, corrects or confirms a row's labels. The row is then no longer listed as a likely mistake. */
   decide: invoke(dataset.extend(labelDecisionSchema.shape), z.void()),
   /** Starts checking a batch of training rows in the background, and returns the progress or the result. Call it again to poll. */
   mistakes: invoke(dataset.extend({ batch: count }), likelyMistakesSchema),
@@ -46,7 +45,7 @@ export const labelCalls = {
   undoSample: invoke(dataset, secondSampleSchema),
   /** Makes the sample's labels final and drops its unanswered rows. */
   finishSample: invoke(dataset, z.void()),
-  /** Saves all labels as a table. Returns null if the user cancels. */
+  /** Saves the whole table. Returns null if the user cancels. */
   export: invoke(labelExportSchema, savedSchema.nullable()),
   /** Ends the review and releases its texts and its model. */
   close: invoke(z.void(), z.void()),

@@ -182,6 +182,8 @@ export const datasetCardSchema = z.strictObject({
     readers: z.int().positive().optional(),
   }),
   columns: z.array(z.strictObject({ name: z.string(), use: columnUseSchema })),
+  /** The column whose values are kept as record IDs, apart from the rows (registry/row-values.ts). */
+  recordId: z.string().optional(),
   rows: z.strictObject({ train: count, validation: count, test: count }),
   leftOut: z.strictObject({
     withoutText: count,
@@ -319,6 +321,8 @@ export const datasetViewSchema = z.object({
   withdrawn: count,
   /** The card's row counts, minus the rows of withdrawn people. */
   rowsLeft: datasetCardSchema.shape.rows,
+  /** Present if this version holds only the labelled rows. It counts the unlabelled ones too, without those of withdrawn people. */
+  rowsStored: count.optional(),
   /** Present in the app if some of `rowsLeft` have an unfilled form. `rows` and `trainingPeople` count only the others, which runs use. */
   filled: z.object({ rows: datasetCardSchema.shape.rows, trainingPeople: count, unfilled: count }).optional(),
   uses: z.array(datasetUseSchema),

@@ -46,8 +46,9 @@ const taskAnswers = z.strictObject({
 });
 
 const fieldsAnswers = z.strictObject({
-  /** The role of each column. Columns that are not listed are left out. */
+  /** The role of each column. Columns that are not listed are left out, except the one that `recordId` names (see id-column.ts). */
   columns: z.record(z.string().max(300), columnUseSchema),
+  recordId: z.string().min(1).max(300).optional(),
   /** A second table with several labels per row, as with --label-table, --label and --join. Only the terminal offers it. */
   labelTable: z.strictObject({ path: z.string().min(1), label: line, join: line }).optional(),
   /** What the values of coded label columns mean, as with --label-values. */
@@ -199,13 +200,11 @@ export function hasHiddenRows({ source, reading }: ImportFacts): boolean {
 function fieldsRules({ answers, facts }: ImportState): readonly ImportProblem[] {
   const { found, block } = problems('fields');
   const columns = Object.entries(answers.fields?.columns ?? {});
-  const known = new Set(facts.source?.columns.map(({ name }) => name));
-  for (const [name] of columns)
-    if (facts.source !== null && !known.has(name)) block('unknown-column', { column: name });
+  for (const name of [...columns.map(([own]) => own), answers.fields?.recordId ?? []].flat())
+    if (facts.source?.columns.every((known) => known.name !== name)) block('unknown-column', { column: name });
   const namesOf = (use: string): string[] => columns.filter(([, value]) => value === use).map(([name]) => name);
   const task = answers.task?.task ?? 'classification';
-  if (namesOf('text').length === 0) block('no-text');
-  if (namesOf('text').length > 1) block('two-texts');
+  if (namesOf('text').length !== 1) block(namesOf('text').length === 0 ? 'no-text' : 'two-texts');
   if (hasPair(task) && namesOf('pair').length === 0) block('no-pair');
   if (!hasPair(task) && namesOf('pair').length > 0) block('pair-not-used');
   const hasLists = facts.source?.columns.some(

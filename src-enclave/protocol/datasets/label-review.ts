@@ -11,8 +11,6 @@ const labels = z.array(count).max(1000);
 const { part } = datasetRowSchema.shape;
 
 export const labelsPerPage = 25;
-/** The number of characters of each redacted text that an export can include. */
-export const exportedCharacters = 200;
 export const maxSecondSample = 1000;
 
 /** A null field matches every row. */
@@ -20,13 +18,14 @@ export const labelFilterSchema = z.strictObject({
   label: z.union([count, z.literal('skipped')]).nullable(),
   by: labellerSchema.nullable(),
   part: part.nullable(),
-  /** A phrase that the redacted text must contain, ignoring case and line breaks. */
+  /** A phrase that the redacted text or the record ID must contain, ignoring case and line breaks. */
   search: z.string().max(300),
+  isToReview: z.boolean(),
 });
 export type LabelFilter = z.infer<typeof labelFilterSchema>;
-export const noLabelFilter: LabelFilter = { label: null, by: null, part: null, search: '' };
+export const noLabelFilter: LabelFilter = { label: null, by: null, part: null, search: '', isToReview: false };
 
-const listedLabelSchema = z.object({
+export const listedLabelSchema = z.object({
   row: count,
   /** The row's number in the imported file, counted from 1. Null if the import did not record it. */
   sourceRow: count.nullable(),
@@ -45,17 +44,10 @@ export const reviewSummarySchema = z.object({
   question: z.string(),
   names: z.array(z.string()),
   annotators: z.array(z.string()),
-  /** The number of labelled and skipped rows. */
-  rows: count,
-  hasSourceRows: z.boolean(),
   /** The default name for corrections: the most recent annotator, or else the person who signed the import. */
   by: z.string(),
 });
 export type ReviewSummary = z.infer<typeof reviewSummarySchema>;
-
-/** `page` counts from 0. It is the last page if the requested one no longer exists. */
-export const labelPageSchema = z.object({ rows: z.array(listedLabelSchema), page: count, matches: count });
-export type LabelPage = z.infer<typeof labelPageSchema>;
 
 export const labelTextSchema = z.object({ first: z.string(), second: z.string().nullable() });
 export type LabelText = z.infer<typeof labelTextSchema>;

@@ -59,10 +59,8 @@ export const predictionRequestSchema = z.object({
 });
 export type PredictionRequest = z.infer<typeof predictionRequestSchema>;
 
-/** Requests predictions for the unlabelled rows of the model's dataset. */
-export const restRequestSchema = triedModelSchema.extend(
-  predictionRequestSchema.pick({ format: true, language: true }).shape,
-);
+/** Requests predictions for the table of the dataset that the model was trained on. */
+export const restRequestSchema = triedModelSchema.extend({ dataset: z.string().max(100) });
 export type RestRequest = z.infer<typeof restRequestSchema>;
 
 /** The columns of a file, with a suggested mapping to the model's inputs. */

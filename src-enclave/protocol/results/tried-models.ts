@@ -101,16 +101,13 @@ export type PageRequest = z.infer<typeof pageRequestSchema>;
 /** Requests the report. The language defaults to English. */
 export const reportRequestSchema = pageRequestSchema.pick({ language: true }).partial();
 
-/** The rows without a label in the dataset that a model was trained on, if that dataset was labelled in the app. */
+/** The registered dataset that a model was trained on. */
 const restSchema = z.object({
+  dataset: z.string(),
   title: z.string(),
-  rows: count,
-  /** False if the rows' numbers in the imported file are unknown. */
-  hasFileRows: z.boolean(),
   /** True if a model chose rows for labelling, so that the labelled rows are not a random sample. */
   isActivelySampled: z.boolean(),
 });
-export type Rest = z.infer<typeof restSchema>;
 
 /** The calls that the app contract and the enclave contract share unchanged. */
 export const tryingCalls = {
@@ -127,7 +124,7 @@ export const tryingCalls = {
     triedModelSchema.extend({ find: targetSensitivitySchema.nullable(), threshold: z.number().optional() }),
     z.object({ threshold: z.number() }),
   ),
-  /** Returns null unless the model's dataset was labelled in the app. */
+  /** Returns null unless the model can fill its dataset's table with predictions. */
   rest: invoke(triedModelSchema, restSchema.nullable()),
   /** Turns a finished test run into a permanent model if a study may use its dataset. Returns that permission, or the refusal. */
   keepTestRun: invoke(z.object({ id: runIdSchema }), permissionSchema),

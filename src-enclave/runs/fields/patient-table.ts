@@ -122,7 +122,7 @@ async function patientsIn(lines: string, rules: readonly Rule[]) {
 }
 
 /** Returns a value as REDCap's Data Import Tool expects it: an option's code, 1 or 0 for yes or no, and a date as YYYY-MM-DD. */
-function redcapCell(field: Field, value: FieldValue): string {
+export function redcapCell(field: Field, value: FieldValue): string {
   if (field.type === 'number' && typeof value === 'number') {
     const written = value.toFixed(field.decimals);
     return field.hasDecimalComma ? `"${written.replace('.', ',')}"` : written;
@@ -131,7 +131,7 @@ function redcapCell(field: Field, value: FieldValue): string {
   return csvCell(code ?? (typeof value === 'boolean' ? Number(value) : (value ?? '')));
 }
 
-const csvCell = (cell: Cell): string => tableWriter('csv', 'en').line([cell]).trimEnd();
+export const csvCell = (cell: Cell): string => tableWriter('csv', 'en').line([cell]).trimEnd();
 
 /** Returns a writer that takes the lines of `letterLine` and merges them into the final file. */
 export function patientWriter(

@@ -20,20 +20,12 @@ import { multiLabel } from '../../protocol/tasks/multi-label/index.ts';
 import { classInCell } from '../../protocol/tasks/multi-label/label-lists.ts';
 import { readLabelSets } from '../../data/label-sets.ts';
 
-type FileSource = Pick<PredictionRequest, 'reading' | 'columns'> & {
+export type NewSource = Pick<PredictionRequest, 'reading' | 'columns'> & {
   readonly path: string;
   readonly reading: { readonly hiddenRows?: HiddenRows | null };
 };
 
-/** Rows that do not come from a file, such as those of a registered dataset. `rows` must yield the same rows each time. */
-type GivenSource = Pick<PredictionRequest, 'columns'> & {
-  readonly name: string;
-  readonly rows: (signal?: AbortSignal) => AsyncIterable<NewRow>;
-};
-
-export type NewSource = FileSource | GivenSource;
-
-export const nameOf = (source: NewSource): string => ('path' in source ? basename(source.path) : source.name);
+export const nameOf = ({ path }: NewSource): string => basename(path);
 
 export type NewRow = Case & {
   /** The row number, counted from 1 below the header. Unreadable rows are counted too. */
@@ -55,7 +47,7 @@ export function newRows(
   controls: ReadControls,
   notes: DataNote[] = [],
 ): AsyncIterable<NewRow> {
-  const rows = 'path' in source ? fileRows(source, model, controls) : source.rows(controls.signal);
+  const rows = fileRows(source, model, controls);
   const hasCodes = hasLabelSets(model.task) && source.columns.label !== null;
   return hasCodes ? withModelCodes(rows, nameOf(source), model.labels, notes) : rows;
 }
@@ -82,7 +74,7 @@ async function* withModelCodes(
 }
 
 async function* fileRows(
-  { path, reading, columns }: FileSource,
+  { path, reading, columns }: NewSource,
   { task, labels }: Pick<ModelFacts, 'task' | 'labels'>,
   controls: ReadControls,
 ): AsyncGenerator<NewRow, void, void> {

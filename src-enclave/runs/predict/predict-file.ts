@@ -19,16 +19,8 @@ import { readingOf } from '../../protocol/options/reading.ts';
 import { defaultBatchSize } from '../../protocol/options/default-hyperparameters.ts';
 import { formatCount } from '../../report/format.ts';
 import { hasOffsets, writes } from '../../protocol/tasks/index.ts';
-import {
-  charactersOf,
-  labelIn,
-  nameOf,
-  newRows,
-  surveyRows,
-  type NewRow,
-  type NewSource,
-  type Survey,
-} from './new-rows.ts';
+import { charactersOf, labelIn, nameOf, newRows, surveyRows, type NewSource, type Survey } from './new-rows.ts';
+import type { Case } from '../../tasks/task-kind.ts';
 import { answerCases, readCases, type Prediction } from './predict-texts.ts';
 import { expectTexts, type Predictor } from './predictor.ts';
 import { containsLines } from './saved-lines.ts';
@@ -89,15 +81,8 @@ export async function planPrediction(
   return { ...request, model, survey };
 }
 
-function fingerprintOf({
-  model,
-  survey,
-  format,
-  language,
-  isTestRun = false,
-  hidesPassages,
-  patients,
-}: PredictionJob): string {
+/** Returns everything about a model that determines its predictions. */
+export function identityOf(model: Predictor): readonly unknown[] {
   const { task, labels, masking, decision, checkpoint, parameters, session } = model;
   const { words } = session.definition;
   const ofWords = words ? [...wordTensors(words).values()].map(({ values }) => values) : [];
@@ -106,23 +91,30 @@ function fingerprintOf({
   );
   const base = [checkpoint.sha256(), checkpoint.weightFormat];
   const reading = [task, labels, readingOf(model), masking, decision];
+  return [base, adapter, reading];
+}
+
+function fingerprintOf({ model, survey, format, language, isTestRun = false, patients }: PredictionJob): string {
   return sha256OfJson([
     tableRevision,
-    base,
-    adapter,
-    reading,
+    ...identityOf(model),
     survey.sha256,
     format,
     language,
     ...(isTestRun ? ['test run'] : []),
-    ...(hidesPassages === true ? ['no passages'] : []),
     ...(patients ? [patients] : []),
     ...(model.extractor ? [model.form] : []),
   ]);
 }
 
-async function* piecesOf(rows: AsyncIterable<NewRow>, most: number): AsyncGenerator<NewRow[], void, void> {
-  let [piece, characters]: [NewRow[], number] = [[], 0];
+export const chunkRowsOf = ({ task, extractor }: Predictor): number =>
+  writes(task) ? defaultBatchSize(task) : extractor ? generationBatchSize : maxChunkRows;
+
+export async function* piecesOf<Row extends Case>(
+  rows: AsyncIterable<Row>,
+  most: number,
+): AsyncGenerator<Row[], void, void> {
+  let [piece, characters]: [Row[], number] = [[], 0];
   for await (const row of rows) {
     characters += charactersOf(row);
     if (piece.push(row) < most && characters < maxChunkCharacters) continue;
@@ -135,9 +127,8 @@ async function* piecesOf(rows: AsyncIterable<NewRow>, most: number): AsyncGenera
 /** Yields each chunk with its encoded texts. `read` is null for chunks within the first `done` rows, which were predicted earlier. */
 async function* readPieces(job: PredictionJob, done: number, signal: AbortSignal) {
   const { model } = job;
-  const most = writes(model.task) ? defaultBatchSize(model.task) : model.extractor ? generationBatchSize : maxChunkRows;
   let rows = 0;
-  for await (const piece of piecesOf(newRows(job, model, { signal }), most)) {
+  for await (const piece of piecesOf(newRows(job, model, { signal }), chunkRowsOf(model))) {
     rows += piece.length;
     yield { piece, read: rows <= done ? null : await readCases(model, piece) };
   }
@@ -234,7 +225,7 @@ function count({ tally, sums }: Counted, prediction: Prediction, truth: number |
  * Returns a function that estimates the remaining seconds from the speed since this start. It skips the first chunk, which also compiles
  * programs.
  */
-function createPace({ rows, characters }: Survey): (work: number) => number | null {
+export function createPace({ rows, characters }: Pick<Survey, 'rows' | 'characters'>): (work: number) => number | null {
   let first: { readonly work: number; readonly atMs: number } | null = null;
   return (work) => {
     first ??= { work, atMs: performance.now() };
@@ -243,7 +234,7 @@ function createPace({ rows, characters }: Survey): (work: number) => number | nu
   };
 }
 
-type Watching = { readonly signal: AbortSignal; readonly onProgress: (progress: PredictionProgress) => void };
+export type Watching = { readonly signal: AbortSignal; readonly onProgress: (progress: PredictionProgress) => void };
 
 async function writeTable(job: PredictionJob, place: TablePlace, { signal, onProgress }: Watching): Promise<Counted> {
   const { model, survey } = job;

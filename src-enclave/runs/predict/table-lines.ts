@@ -34,13 +34,8 @@ function noteOn(said: Prediction, language: ResultLanguage): string {
   return [...first, ...(unlikeTraining ? [say.unlike[unlikeTraining]] : [])].join(' / ');
 }
 
-function predictionTable(
-  model: ModelFacts,
-  given: PredictedColumns,
-  language: ResultLanguage,
-  hidesPassages: boolean,
-): Table {
-  const columns = tableColumns(model, given, language, hidesPassages);
+function predictionTable(model: ModelFacts, given: PredictedColumns, language: ResultLanguage): Table {
+  const columns = tableColumns(model, given, language);
   const cellsOf = (some: readonly Column[], row: NewRow, said: Prediction) => some.map(([, cell]) => cell(row, said));
   const headsOf = (some: readonly Column[]) => some.map(([head]) => head);
   const [first, last] = [columns.slice(0, given.id === null ? 1 : 2), columns.slice(-1)];
@@ -77,25 +72,17 @@ export type TableOptions = {
   readonly language: ResultLanguage;
   /** True to say what a test run's predictions may be used for. This is on every line, so that it survives filtering. */
   readonly isTestRun?: boolean;
-  /** False if the row numbers are positions in a stored dataset, which differ from those in the user's file. */
-  readonly hasFileRows?: boolean;
-  /** True to leave out the column of passages, because the texts may not be exported. */
-  readonly hidesPassages?: boolean;
   /** Set to merge the forms of each patient's texts into one row. */
   readonly patients?: PatientOptions | null;
 };
 
-export function tableFor(
-  model: ModelFacts,
-  { columns, language, isTestRun = false, hasFileRows = true, hidesPassages = false, patients }: TableOptions,
-): Table {
+export function tableFor(model: ModelFacts, { columns, language, isTestRun = false, patients }: TableOptions): Table {
   if (patients) return { heads: [], linesOf: (row, said) => [letterLine(row, valuesOf(said))] };
   const say = words[language];
-  const { heads, linesOf } = predictionTable(model, columns, language, hidesPassages);
-  const named = hasFileRows ? heads : heads.with(0, say.datasetRow);
-  if (!isTestRun) return { heads: named, linesOf };
+  const { heads, linesOf } = predictionTable(model, columns, language);
+  if (!isTestRun) return { heads, linesOf };
   return {
-    heads: [...named, say.use],
+    heads: [...heads, say.use],
     linesOf: (row, said) => linesOf(row, said).map((cells) => [...cells, say.testRun]),
   };
 }
@@ -104,7 +91,6 @@ function tableColumns(
   { task, labels }: ModelFacts,
   { id, label }: PredictedColumns,
   language: ResultLanguage,
-  hidesPassages: boolean,
 ): readonly Column[] {
   const say = words[language];
   const given: Column[1] = (_, said) =>
@@ -124,7 +110,7 @@ function tableColumns(
   const answers: readonly Column[] =
     labels.length === 0
       ? [[say.answer, (_, prediction) => (prediction.kind === 'written' ? prediction.answer : '')]]
-      : [[say.label, given], ...probabilities, ...(hasLabelSets(task) || hidesPassages ? [] : [passage])];
+      : [[say.label, given], ...probabilities, ...(hasLabelSets(task) ? [] : [passage])];
   const ids: readonly Column[] = id === null ? [] : [[say.id, (row) => row.id ?? '']];
   const truths: readonly Column[] =
     label === null

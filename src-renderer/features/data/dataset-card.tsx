@@ -36,6 +36,7 @@ export function FactsCard({ card, withdrawn }: FactsProps): ReactElement {
               names: format.list(used.map(({ name, use }) => `${name} (${t(`importing.fields.uses.${use}`)})`)),
             }),
           },
+          card.recordId !== undefined && { term: t('labels.columns.id'), value: card.recordId },
           {
             term: t('data.detail.split'),
             value: t(`data.card.split.${splitUnitOf(card.split)}`),

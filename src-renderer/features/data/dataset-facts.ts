@@ -19,9 +19,9 @@ export function sampleLabelOf(label: string): SampleLabel | null {
   return label === 'true' || label === 'yes' ? 'yes' : null;
 }
 
-/** Returns the dataset's number of rows, excluding those of people who were withdrawn. */
-export function rowsIn({ rowsLeft }: Pick<DatasetEntry, 'rowsLeft'>): number {
-  return rowsLeft.train + rowsLeft.validation + rowsLeft.test;
+/** Returns the dataset's number of rows, labelled or not, excluding those of people who were withdrawn. */
+export function rowsIn({ rowsLeft, rowsStored }: Pick<DatasetEntry, 'rowsLeft' | 'rowsStored'>): number {
+  return rowsStored ?? rowsLeft.train + rowsLeft.validation + rowsLeft.test;
 }
 
 export function usedColumnsOf({ columns }: Pick<DatasetCard, 'columns'>): DatasetCard['columns'] {

@@ -1,7 +1,7 @@
-// Shows where a dataset's labels come from, and leads to reviewing them and to labelling more rows.
+// Shows where a dataset's labels come from, and leads to its table and to labelling more rows.
 
 import type { ReactElement } from 'react';
-import { supports, type DatasetEntry } from '../../../src-main/contract/index.ts';
+import type { DatasetEntry } from '../../../src-main/contract/index.ts';
 import { Button } from '../../components/button.tsx';
 import { Card } from '../../components/card.tsx';
 import { go } from '../../app/places.ts';
@@ -10,11 +10,11 @@ import { ReviewLabelsButton } from '../labels/review-labels-button.tsx';
 
 export function LabelsCard({ entry }: { readonly entry: DatasetEntry }): ReactElement | null {
   const { t, format } = useTexts();
-  const { dataset, toLabel, labelled, task, source } = entry.card;
-  if (entry.state !== 'ready' || !supports(task, 'labelling')) return null;
+  const { dataset, toLabel, labelled, source } = entry.card;
+  if (entry.state !== 'ready') return null;
   const by = labelled?.by.map(({ name, rows }) => t('labelling.card.by', { name, rows: format.count(rows) })) ?? [];
   return (
-    <Card title={t('labelling.card.title')}>
+    <Card title={t('labels.title')}>
       <div className="row wrap between">
         <div>
           {(toLabel ?? labelled) ? null : <p>{t('labels.fromFile', { file: source.fileName })}</p>}
@@ -27,14 +27,14 @@ export function LabelsCard({ entry }: { readonly entry: DatasetEntry }): ReactEl
               })}
             </p>
           )}
-          {entry.hasNewLabels ? (
+          {entry.hasNewLabels && entry.card.form === undefined ? (
             <p>{t('labelling.card.unkept')}</p>
           ) : (
             toLabel && <p>{t('labelling.card.unlabelled')}</p>
           )}
         </div>
         <div className="row wrap">
-          {toLabel && !entry.hasNewLabels ? null : <ReviewLabelsButton dataset={dataset} />}
+          <ReviewLabelsButton dataset={dataset} />
           {labelled && <Button onPress={() => go({ kind: 'labelling', dataset })}>{t('labelling.more')}</Button>}
         </div>
       </div>

@@ -1,7 +1,12 @@
 // The import wizard's page for assigning a role to each column. Columns without a role are left out of the import.
 
 import { useState, type ReactElement } from 'react';
-import type { ColumnUse, ImportAnswer, SourceFacts } from '../../../src-main/contract/index.ts';
+import {
+  canBeRecordId,
+  type ColumnUse,
+  type ImportAnswer,
+  type SourceFacts,
+} from '../../../src-main/contract/index.ts';
 import { Button } from '../../components/button.tsx';
 import { Card } from '../../components/card.tsx';
 import { Checkbox } from '../../components/checkbox.tsx';
@@ -18,6 +23,7 @@ import { ImportFrame } from './import-frame.tsx';
 import { LabelNamesCard, LabelValuesCard } from './label-values-card.tsx';
 import { PreviewDialog } from './preview-dialog.tsx';
 import { useProblemWords } from './problem-words.ts';
+import { RecordIdSelect } from './record-id-select.tsx';
 import { SchemaCard } from './schema-card.tsx';
 import type { PageProps } from './page-props.ts';
 
@@ -31,16 +37,22 @@ export function FieldsPage({ view, forms, change, next, isSaving, whileSaving, f
   const { t, format } = useTexts();
   const words = useProblemWords();
   const [isPreviewing, setPreviewing] = useState(false);
-  const { columns } = forms.fields;
+  const { columns, recordId } = forms.fields;
   const all = view.facts.source?.columns ?? [];
-  const { used, kept, dropped } = columnCounts(all.length, columns);
+  const { used, kept, dropped } = columnCounts(all.length, columns, recordId);
   const problems = problemsOf('fields', view, forms).filter(({ isBlocking }) => isBlocking);
   const [first] = problems;
   /** True if the page offers to treat each file in a folder of letters as one person. Only the user can know whether that is so. */
   const isOneEach = view.facts.source?.kind === 'text-folder' && columns[fileColumn] === undefined;
   const text = Object.entries(columns).find(([, use]) => use === 'text')?.[0];
   const setUse = (name: string, use: ColumnUse): void =>
-    change({ fields: { ...forms.fields, columns: withUse(columns, name, use, forms.task.task) } });
+    change({
+      fields: {
+        ...forms.fields,
+        columns: withUse(columns, name, use, forms.task.task),
+        ...(name === recordId && !canBeRecordId(use) && { recordId: undefined }),
+      },
+    });
   return (
     <ImportFrame
       {...frame}
@@ -106,8 +118,17 @@ export function FieldsPage({ view, forms, change, next, isSaving, whileSaving, f
           columns={all}
           rowsSampled={view.facts.source?.rowsSampled ?? 0}
           uses={columns}
+          recordId={recordId}
           choices={usesFor(forms.task.task).filter((use) => use !== 'answer' || forms.fields.toLabel === undefined)}
           onUse={setUse}
+        />
+      </Card>
+      <Card label={t('labels.columns.id')}>
+        <RecordIdSelect
+          columns={all}
+          uses={columns}
+          value={recordId}
+          onChange={(column) => change({ fields: { ...forms.fields, recordId: column } })}
         />
       </Card>
       <LabelNamesCard view={view} forms={forms} change={change} />
@@ -122,11 +143,12 @@ type ColumnsTableProps = {
   readonly columns: readonly Column[];
   readonly rowsSampled: number;
   readonly uses: Columns;
+  readonly recordId: string | undefined;
   readonly choices: readonly ColumnUse[];
   readonly onUse: (name: string, use: ColumnUse) => void;
 };
 
-function ColumnsTable({ columns, rowsSampled, uses, choices, onUse }: ColumnsTableProps): ReactElement {
+function ColumnsTable({ columns, rowsSampled, uses, recordId, choices, onUse }: ColumnsTableProps): ReactElement {
   const { t } = useTexts();
   const holds = useHolds(rowsSampled);
   const useOf = ({ name }: Column): ColumnUse => uses[name] ?? 'leave-out';
@@ -172,6 +194,7 @@ function ColumnsTable({ columns, rowsSampled, uses, choices, onUse }: ColumnsTab
           priority: 4,
           cell: (column) => {
             const use = useOf(column);
+            if (column.name === recordId) return <Tag>{t('labels.id.kept')}</Tag>;
             if (use === 'leave-out') return <span className="t2">{t('importing.fields.effects.leave-out')}</span>;
             const reaches = use === 'text' || use === 'pair' || use === 'answer';
             return <Tag tone={reaches ? 'proved' : 'neutral'}>{t(`importing.fields.effects.${use}`)}</Tag>;

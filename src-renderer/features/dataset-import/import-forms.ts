@@ -166,7 +166,7 @@ export function withLabelling(
 ): Pick<ImportForms, 'fields' | 'split'> {
   if (labels === null)
     return {
-      fields: { columns: fields.columns },
+      fields: { columns: fields.columns, recordId: fields.recordId },
       split: { ...split, split: importAnswerSchemas.split.parse({}).split },
     };
   const columns = Object.fromEntries(Object.entries(fields.columns).filter(([, use]) => use !== 'answer'));
@@ -176,16 +176,18 @@ export function withLabelling(
     labels: typedLabels(typed['labels'] ?? labels),
     proposes: true,
   };
-  return { fields: { columns, toLabel }, split: { ...split, split: labellingSplit } };
+  return { fields: { columns, recordId: fields.recordId, toLabel }, split: { ...split, split: labellingSplit } };
 }
 
 /** Counts the columns that are used for training, kept as metadata and dropped. */
 export function columnCounts(
   all: number,
   columns: ImportAnswer<'fields'>['columns'],
+  recordId?: string,
 ): { readonly used: number; readonly kept: number; readonly dropped: number } {
   const uses = Object.values(columns);
   const used = uses.filter((use) => use === 'text' || use === 'pair' || use === 'answer').length;
-  const kept = uses.filter((use) => use === 'person' || use === 'date' || use === 'group').length;
+  const isOnlyId = recordId !== undefined && (columns[recordId] ?? 'leave-out') === 'leave-out';
+  const kept = Number(isOnlyId) + uses.filter((use) => use === 'person' || use === 'date' || use === 'group').length;
   return { used, kept, dropped: all - used - kept };
 }

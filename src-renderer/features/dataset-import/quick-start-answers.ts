@@ -17,12 +17,14 @@ export type QuickStart = {
   readonly text: string;
   /** The patient ID column, or null if every row counts as a different patient. */
   readonly person: string | null;
+  /** The column that is kept as the record ID, if any. */
+  readonly id?: string | null;
   readonly name: string;
 };
 
 /** @param taken The dataset names in use. Reusing one would replace that dataset with a new version. */
 export function quickStartAnswers(
-  { reading, description, labels, text, person, name }: QuickStart,
+  { reading, description, labels, text, person, id, name }: QuickStart,
   { suggestions }: Pick<ImportView, 'suggestions'>,
   taken: ReadonlySet<string>,
 ): ImportAnswers {
@@ -38,6 +40,7 @@ export function quickStartAnswers(
     task: numbered(copy),
     fields: {
       columns: { [text]: 'text', ...(person === null ? {} : { [person]: 'person' }) },
+      ...(id ? { recordId: id } : {}),
       toLabel: { question: '', description, labels: [...labels], proposes: true },
     },
     minimise: importAnswerSchemas.minimise.parse({}),

@@ -5,6 +5,7 @@ import { useState, type ReactElement, type ReactNode } from 'react';
 import {
   answerProblem,
   importerOf,
+  suggestRecordId,
   typedLabels,
   type FailureRecord,
   type TrialReading,
@@ -25,6 +26,7 @@ import { useVaultFields } from '../data/vault-forms.tsx';
 import { chooseForTrial } from '../trial/trial-store.ts';
 import { useNoteWords, useProblemWords } from './problem-words.ts';
 import { quickStartAnswers, type QuickStart } from './quick-start-answers.ts';
+import { RecordIdSelect } from './record-id-select.tsx';
 import { SourceRefused } from './source-choosing.tsx';
 import './import.css';
 
@@ -66,7 +68,7 @@ export function QuickStartForm({ view, ticket, reading, readingChoice }: QuickSt
   const [isAsked, setAsked] = useState(false);
   const [isPending, setPending] = useState(false);
   const [failure, setFailure] = useState<FailureRecord | null>(null);
-  const { text, person } = columnsOf(view, chosen);
+  const { text, person, id } = columnsOf(view, chosen);
   const name = typedName ?? knownName;
   const labels = typedLabels(labelLine);
   const wrongLabels = answerProblem('classification', false, { question: '', labels, proposes: true });
@@ -87,7 +89,7 @@ export function QuickStartForm({ view, ticket, reading, readingChoice }: QuickSt
     setPending(true);
     setFailure(null);
     try {
-      if (await vault.open()) await beginImport(ticket, { reading, description, labels, text, person, name });
+      if (await vault.open()) await beginImport(ticket, { reading, description, labels, text, person, id, name });
     } catch (error) {
       setFailure(failureOf(error));
     }
@@ -124,7 +126,7 @@ export function QuickStartForm({ view, ticket, reading, readingChoice }: QuickSt
         {readingChoice}
         <ColumnFields
           view={view}
-          columns={{ text, person }}
+          columns={{ text, person, id }}
           errors={shown}
           onChange={(changed) => setChosen({ ...chosen, ...changed })}
         />
@@ -151,16 +153,18 @@ export function useKnownName(): string {
   return latest === undefined ? '' : importerOf(latest);
 }
 
-export type Columns = Readonly<Record<'text' | 'person', string | null>>;
+export type Columns = Readonly<Record<'text' | 'person' | 'id', string | null>>;
 
 /** Returns the user's choice of columns where it exists in the sheet that is shown, and otherwise the suggestion. */
 export function columnsOf({ columns, source }: TrialView, chosen: Partial<Columns>): Columns {
   const columnFor = (use: keyof Columns): string | null => {
     const own = chosen[use];
     if (own === null || (own !== undefined && source.columns.some(({ name }) => name === own))) return own;
+    if (use === 'id') return suggestRecordId(source) ?? null;
     return Object.keys(columns).find((name) => columns[name] === use) ?? null;
   };
-  return { text: columnFor('text'), person: columnFor('person') };
+  const [text, id] = [columnFor('text'), columnFor('id')];
+  return { text, person: columnFor('person'), id: id === text ? null : id };
 }
 
 type ColumnFieldsProps = {
@@ -204,6 +208,12 @@ export function ColumnFields({ view: { source, rows }, columns, errors, onChange
               })
         }
         error={errors.person}
+      />
+      <RecordIdSelect
+        columns={source.columns}
+        uses={{ [columns.text ?? '']: 'text' }}
+        value={columns.id ?? undefined}
+        onChange={(id) => onChange({ id: id ?? null })}
       />
     </div>
   );

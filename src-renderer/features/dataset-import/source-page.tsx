@@ -39,7 +39,8 @@ export function SourcePage({ view, forms, change, save, next, isSaving, frame }:
     void save({ source: answer }).then((saved) => {
       // If a selected column no longer exists, for example in another sheet, the column roles are reset to the suggestions.
       const known = new Set(saved?.facts.source?.columns.map(({ name }) => name));
-      const isOther = saved !== undefined && Object.keys(forms.fields.columns).some((name) => !known.has(name));
+      const selected = [Object.keys(forms.fields.columns), forms.fields.recordId ?? []].flat();
+      const isOther = saved !== undefined && selected.some((name) => !known.has(name));
       if (isOther) change({ fields: saved.suggestions.fields ?? { columns: {} } });
     });
   };

@@ -1,11 +1,10 @@
-// A page of labelled rows. A row's redacted text is fetched only when the user asks for it, and is shown beside the table.
+// A page of labelled rows. A row's redacted text is fetched only when the user asks for it, and is shown in a dialog.
 
 import { useState, type ReactElement } from 'react';
 import { labelsPerPage, type ListedLabel } from '../../../src-main/contract/index.ts';
 import { Button } from '../../components/button.tsx';
 import { Card } from '../../components/card.tsx';
-import { classNames } from '../../components/class-names.ts';
-import { IconButton } from '../../components/icon-button.tsx';
+import { Dialog } from '../../components/dialog.tsx';
 import { SimpleTable } from '../../components/simple-table.tsx';
 import type { DataColumn } from '../../components/table-rows.ts';
 import { Pager } from '../../components/table-tools.tsx';
@@ -21,18 +20,16 @@ type LabelTableProps<Row> = {
   /** The columns between the row's number and the button that shows its text. */
   readonly columns: readonly DataColumn<Row>[];
   readonly rows: readonly Row[];
-  /** Set if `rows` is already one page. Otherwise the table divides them into pages itself. */
-  readonly paging?: { readonly page: number; readonly rows: number; readonly onPage: (page: number) => void };
 };
 
 export function LabelTable<Row extends ListedLabel>(props: LabelTableProps<Row>): ReactElement {
-  const { review, label, columns, paging } = props;
+  const { review, label, columns } = props;
   const { t, format } = useTexts();
   const [wanted, setWanted] = useState(0);
   const [opened, setOpened] = useState<number | null>(null);
-  const pageCount = Math.ceil((paging?.rows ?? props.rows.length) / labelsPerPage);
-  const page = paging?.page ?? Math.min(wanted, pageCount - 1);
-  const rows = paging ? props.rows : props.rows.slice(page * labelsPerPage, (page + 1) * labelsPerPage);
+  const pageCount = Math.ceil(props.rows.length / labelsPerPage);
+  const page = Math.min(wanted, pageCount - 1);
+  const rows = props.rows.slice(page * labelsPerPage, (page + 1) * labelsPerPage);
   const numberOf = ({ row, sourceRow }: ListedLabel): string => format.count(sourceRow ?? row + 1);
   const shown = rows.find(({ row }) => row === opened);
   const showText: DataColumn<Row> = {
@@ -47,7 +44,7 @@ export function LabelTable<Row extends ListedLabel>(props: LabelTableProps<Row>)
     ),
   };
   return (
-    <div className={classNames('labels-table', shown !== undefined && 'has-text')}>
+    <div className="labels-table">
       <Card label={label} padding="none">
         <SimpleTable
           label={label}
@@ -57,28 +54,23 @@ export function LabelTable<Row extends ListedLabel>(props: LabelTableProps<Row>)
           rowKey={({ row }) => String(row)}
           isRowMarked={(row) => row === shown}
         />
-        <Pager page={page} pageCount={pageCount} onPage={paging?.onPage ?? setWanted} />
+        <Pager page={page} pageCount={pageCount} onPage={setWanted} />
       </Card>
       {shown === undefined ? null : (
-        <Card
-          key={shown.row}
-          className="labels-text"
-          title={t('labels.textOf', { row: numberOf(shown) })}
-          end={<IconButton icon="x" size="sm" label={t('common.close')} onPress={() => setOpened(null)} />}
-        >
+        <Dialog size="lg" title={t('labels.rowTitle', { row: numberOf(shown) })} onClose={() => setOpened(null)}>
           <RowText dataset={review.card.dataset} row={shown.row} />
-        </Card>
+        </Dialog>
       )}
     </div>
   );
 }
 
-function RowText({ dataset, row }: { readonly dataset: string; readonly row: number }): ReactElement {
+export function RowText({ dataset, row }: { readonly dataset: string; readonly row: number }): ReactElement {
   const { t } = useTexts();
   const { answer, failure } = useCallResult(async () => await api.labels.text({ dataset, row }));
   if (failure !== null) return <FailureNote failure={failure} />;
   return (
-    <div className="stack" role="document" aria-label={t('labelling.text')} aria-live="polite" tabIndex={0}>
+    <div className="stack labels-text" role="document" aria-label={t('labelling.text')} aria-live="polite" tabIndex={0}>
       <p>{answer?.first}</p>
       {answer?.second ? <p>{answer.second}</p> : null}
     </div>

@@ -1,9 +1,8 @@
-// The page on which the user reviews a dataset's labels: the list, the likely mistakes and the agreement with a second annotator.
+// The page with a dataset's table. For labels, further tabs show the likely mistakes and the agreement with a second annotator.
 
 import { useEffect, useState, type ReactElement } from 'react';
 import { supports, type DatasetEntry } from '../../../src-main/contract/index.ts';
 import { Button } from '../../components/button.tsx';
-import { Note } from '../../components/note.tsx';
 import { PageHeader } from '../../components/page-header.tsx';
 import { Tabs } from '../../components/tabs.tsx';
 import { TextField } from '../../components/text-field.tsx';
@@ -16,8 +15,8 @@ import { useTexts } from '../../i18n/use-texts.ts';
 import { DatasetScreen } from '../data/dataset-screen.tsx';
 import { Unread } from '../frame/unread.tsx';
 import { AgreementTab } from './agreement-tab.tsx';
-import { ExportLabelsDialog } from './export-labels-dialog.tsx';
-import { ListTab } from './list-tab.tsx';
+import { ExportTableDialog } from './export-table-dialog.tsx';
+import { RowsTab } from './rows-tab.tsx';
 import { MistakesTab } from './mistakes-tab.tsx';
 import type { Review } from './review.ts';
 import { SecondLabelling } from './second-labelling.tsx';
@@ -28,21 +27,24 @@ type Tab = 'list' | 'mistakes' | 'agreement';
 export function LabelsScreen({ dataset }: { readonly dataset: string }): ReactElement {
   const entry = useApp(({ registered }) => registered?.find(({ card }) => card.dataset === dataset));
   // The dataset's page offers to unlock the vault, or explains what is missing.
-  if (entry?.state !== 'ready' || !supports(entry.card.task, 'labelling')) return <DatasetScreen name={dataset} />;
+  if (entry?.state !== 'ready') return <DatasetScreen name={dataset} />;
   return <Labels entry={entry} />;
 }
 
 function Labels({ entry: { card, withdrawn } }: { readonly entry: DatasetEntry }): ReactElement {
   const { t } = useTexts();
   const { dataset } = card;
+  const hasLabels = supports(card.task, 'labelling');
+  const isEditable = (card.toLabel ?? card.labelled) !== undefined;
   const [changes, setChanges] = useState(0);
   const [tab, setTab] = useState<Tab | null>(null);
   const [name, setName] = useState<string | null>(null);
   const [isExporting, setExporting] = useState(false);
   const [isSampling, setSampling] = useState(false);
-  const [revision, refresh] = [`${changes} ${withdrawn}`, () => setChanges((count) => count + 1)];
+  const [revision, refresh] = [`${changes} ${withdrawn} ${card.version}`, () => setChanges((count) => count + 1)];
   const { answer, failure } = useCallResult(
-    async () => await Promise.all([api.labels.summary({ dataset }), api.labels.agreement({ dataset })]),
+    async () =>
+      await Promise.all([api.labels.summary({ dataset }), isEditable ? api.labels.agreement({ dataset }) : null]),
     revision,
     true,
   );
@@ -59,13 +61,14 @@ function Labels({ entry: { card, withdrawn } }: { readonly entry: DatasetEntry }
       </div>
     );
   const [summary, agreement] = answer;
-  const isEditable = (card.toLabel ?? card.labelled) !== undefined;
   const by = name?.trim() || summary.by;
   const review: Review = {
     card,
     summary,
     isEditable,
     revision,
+    refresh,
+    by,
     decide: async (row, labels, resolves = false) => {
       const isSaved = await succeeds(api.labels.decide({ dataset, row, labels: [...labels], by, resolves }));
       refresh();
@@ -79,7 +82,7 @@ function Labels({ entry: { card, withdrawn } }: { readonly entry: DatasetEntry }
   };
   if (isSampling) return <SecondLabelling review={review} breadcrumb={breadcrumb} onLeave={sampling(false)} />;
   // A second annotator who comes back to an unfinished sample must not be shown the first labels.
-  const selected = tab ?? (agreement.unfinished === null ? 'list' : 'agreement');
+  const selected = tab ?? (agreement?.unfinished ? 'agreement' : 'list');
   const tabs = isEditable ? (['list', 'mistakes', 'agreement'] as const) : (['list', 'mistakes'] as const);
   return (
     <div className="page">
@@ -88,29 +91,35 @@ function Labels({ entry: { card, withdrawn } }: { readonly entry: DatasetEntry }
         breadcrumb={breadcrumb}
         actions={
           <div className="labels-fields">
-            <TextField label={t('labels.reviewer')} value={name ?? summary.by} maxLength={300} onChange={setName} />
+            {hasLabels || card.form ? (
+              <TextField label={t('labels.reviewer')} value={name ?? summary.by} maxLength={300} onChange={setName} />
+            ) : null}
             {isEditable ? (
               <Button onPress={() => go({ kind: 'labelling', dataset })}>{t('labelling.more')}</Button>
             ) : null}
-            <Button icon="download" onPress={() => setExporting(true)}>
+            <Button variant="primary" icon="download" onPress={() => setExporting(true)}>
               {t('labels.export.open')}
             </Button>
           </div>
         }
       />
-      {isEditable ? null : <Note tone="info">{t('labels.imported')}</Note>}
-      {summary.hasSourceRows ? null : <Note tone="caution">{t('labels.noSourceRows')}</Note>}
-      <Tabs
-        label={t('labels.title')}
-        tabs={tabs.map((id) => ({ id, label: t(`labels.tabs.${id}`) }))}
-        selected={selected}
-        onSelect={setTab}
-      >
-        {selected === 'list' ? <ListTab review={review} /> : null}
-        {selected === 'mistakes' ? <MistakesTab review={review} /> : null}
-        {selected === 'agreement' ? <AgreementTab review={review} view={agreement} onLabel={sampling(true)} /> : null}
-      </Tabs>
-      {isExporting ? <ExportLabelsDialog review={review} onClose={() => setExporting(false)} /> : null}
+      {hasLabels ? (
+        <Tabs
+          label={t('labels.title')}
+          tabs={tabs.map((id) => ({ id, label: t(`labels.tabs.${id}`) }))}
+          selected={selected}
+          onSelect={setTab}
+        >
+          {selected === 'list' ? <RowsTab review={review} /> : null}
+          {selected === 'mistakes' ? <MistakesTab review={review} /> : null}
+          {selected === 'agreement' && agreement ? (
+            <AgreementTab review={review} view={agreement} onLabel={sampling(true)} />
+          ) : null}
+        </Tabs>
+      ) : (
+        <RowsTab review={review} />
+      )}
+      {isExporting ? <ExportTableDialog review={review} onClose={() => setExporting(false)} /> : null}
     </div>
   );
 }

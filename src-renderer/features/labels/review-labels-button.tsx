@@ -1,4 +1,4 @@
-// The button that opens a dataset's labels page.
+// The button that opens a dataset's table.
 
 import type { ReactElement } from 'react';
 import { Button } from '../../components/button.tsx';

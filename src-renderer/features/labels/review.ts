@@ -1,6 +1,11 @@
-// The state that the parts of the labels page share.
+// The state that the parts of a dataset's table page share.
 
-import type { DatasetCard, ReviewSummary } from '../../../src-main/contract/index.ts';
+import {
+  formWords,
+  type DatasetCard,
+  type PredictedValue,
+  type ReviewSummary,
+} from '../../../src-main/contract/index.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 
 export type Review = {
@@ -10,6 +15,9 @@ export type Review = {
   readonly isEditable: boolean;
   /** Changes whenever the labels must be fetched again. */
   readonly revision: string;
+  readonly refresh: () => void;
+  /** The name under which changes are saved. */
+  readonly by: string;
   /** Corrects or confirms a row's labels. Resolves to false after showing an error. */
   readonly decide: (row: number, labels: readonly number[], resolves?: boolean) => Promise<boolean>;
 };
@@ -18,4 +26,15 @@ export type Review = {
 export function useLabelNames({ summary }: Review): (labels: readonly number[]) => string {
   const { t } = useTexts();
   return (labels) => labels.map((label) => summary.names[label]).join('; ') || t('labelling.none');
+}
+
+/** Returns a function that writes one value of a row. */
+export function useValueWords(): (value?: PredictedValue['value']) => string {
+  const { t, language } = useTexts();
+  const { yes, no, notStated } = formWords[language].values;
+  return (value = null) => {
+    if (typeof value === 'number')
+      return value.toLocaleString(language, { useGrouping: false, maximumFractionDigits: 6 });
+    return typeof value === 'boolean' ? (value ? yes : no) : (value ?? notStated) || t('labelling.none');
+  };
 }

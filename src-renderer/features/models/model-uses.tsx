@@ -6,7 +6,8 @@ import { Button } from '../../components/button.tsx';
 import { Card } from '../../components/card.tsx';
 import { Note } from '../../components/note.tsx';
 import { api } from '../../app/api.ts';
-import { attempt } from '../../app/attempt.ts';
+import { attempt, succeeds } from '../../app/attempt.ts';
+import { go } from '../../app/places.ts';
 import { showSavedToast } from '../../app/saved-toast.ts';
 import { useApp } from '../../app/use-app.ts';
 import { useCallResult } from '../../app/use-call-result.ts';
@@ -19,7 +20,6 @@ import { StudyOffer } from '../runs/study-offer.tsx';
 import { TrialNote } from '../trial/trial-note.tsx';
 import { FailureNote } from './failure-text.tsx';
 import { PredictFile } from './predict-file.tsx';
-import { PredictRest } from './predict-rest.tsx';
 import { ThresholdCard } from './threshold-card.tsx';
 import type { TriedChoice } from './tried-choice.ts';
 import { TryForm } from './try-form.tsx';
@@ -37,11 +37,10 @@ export function ModelUses({ choice, isTraining }: ModelUsesProps): ReactElement 
   const { tried, office } = choice;
   const run = useApp(({ runs }) => runs?.find(({ id }) => tried.from === 'run' && id === tried.id));
   const vaultState = useApp(({ vault }) => vault?.state ?? '');
-  const { answer, failure } = useCallResult(
+  const { answer: rest, failure } = useCallResult(
     async () => (office === undefined ? await api.models.rest(tried) : null),
     vaultState,
   );
-  const rest = answer?.rows === 0 ? null : answer;
   const isForm = choice.task !== null && hasFields(choice.task);
   const test = withLabelWords(choice.test, useLabelNames(choice));
   const [draft, setDraft] = useState<number | null>(null);
@@ -50,10 +49,12 @@ export function ModelUses({ choice, isTraining }: ModelUsesProps): ReactElement 
   const latest = usePrediction();
   const isWorking = latest?.state === 'working';
   const isOwn = latest?.tried.id === tried.id && latest.tried.from === tried.from;
-  const isOfRest = isOwn && rest !== null && latest.fileName === null;
   const busy = isTraining ? t('models.adapters.tryBusy') : isWorking ? t('results.cases.busy') : undefined;
   const unsaved = draft === null ? undefined : t('results.threshold.unsaved');
   const blockedReason = busy ?? unsaved;
+  const predictRest = async (dataset: string): Promise<void> => {
+    if (await succeeds(api.models.predictRest({ ...tried, dataset }))) go({ kind: 'labels', dataset });
+  };
   const exportModel = (): void => {
     if (office === undefined) return askHowToExport(tried.from === 'run' ? 'runs' : 'studies', tried.id);
     void attempt(api.office.save({ id: office, what: 'results' })).then((saved) =>
@@ -74,12 +75,21 @@ export function ModelUses({ choice, isTraining }: ModelUsesProps): ReactElement 
       )}
       {failure === null ? null : failure.code === 'vault-locked' ? <VaultUnlock /> : <FailureNote failure={failure} />}
       {rest === null ? null : (
-        <PredictRest tried={tried} rest={rest} prediction={isOfRest ? latest : null} blockedReason={blockedReason} />
+        <Card title={rest.title} help={t('labels.model.help')}>
+          <Button
+            variant="primary"
+            icon="play"
+            blockedReason={blockedReason}
+            onPress={() => void predictRest(rest.dataset)}
+          >
+            {t('labels.model.start')}
+          </Button>
+        </Card>
       )}
       {isForm ? <ReviewOffer blockedReason={busy} onReview={setReviewed} /> : null}
       <PredictFile
         choice={choice}
-        prediction={!isOfRest && (isOwn || isWorking) ? latest : null}
+        prediction={isWorking || (isOwn && latest.fileName !== null) ? latest : null}
         blockedReason={blockedReason}
       />
       {isForm ? null : (
@@ -89,7 +99,7 @@ export function ModelUses({ choice, isTraining }: ModelUsesProps): ReactElement 
           isAtOffice={office !== undefined}
           draft={draft}
           onDraft={setDraft}
-          isActivelySampled={answer?.isActivelySampled ?? false}
+          isActivelySampled={rest?.isActivelySampled ?? false}
           blockedReason={busy}
         />
       )}

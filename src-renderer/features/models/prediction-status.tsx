@@ -17,7 +17,7 @@ type PredictionStatusProps = { readonly prediction: PredictionState; readonly bl
 export function PredictionStatus({ prediction, blockedReason }: PredictionStatusProps): ReactElement {
   const { t, format } = useTexts();
   const { state, fileName, progress, failure, result } = prediction;
-  const file = fileName ?? t('results.rest.name');
+  const file = fileName ?? prediction.dataset ?? '';
   if (result !== null) return <Predicted {...result} />;
   const count =
     progress === null
@@ -39,9 +39,7 @@ export function PredictionStatus({ prediction, blockedReason }: PredictionStatus
       {failure === null ? null : <FailureNote failure={failure} />}
       <p role="status">
         <b className="med">{t('results.cases.stopped', { file })}</b>{' '}
-        {count === undefined
-          ? null
-          : t(fileName === null ? 'results.rest.kept' : 'results.cases.kept', { rows: count })}
+        {count === undefined || fileName === null ? null : t('results.cases.kept', { rows: count })}
       </p>
       <div className="row wrap">
         <Button

@@ -23,7 +23,7 @@ export function formsForStudy(
   const filled: ImportForms = {
     ...forms,
     task: { ...forms.task, task },
-    fields: { columns: Object.fromEntries(uses) },
+    fields: { columns: Object.fromEntries(uses), recordId: forms.fields.recordId },
     permission: { ...forms.permission, when: 'later' },
     typed,
   };

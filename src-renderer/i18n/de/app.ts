@@ -35,7 +35,7 @@ export const app: Texts<typeof english> = {
     import: 'Neuer Datensatz',
     dataset: 'Datensatz',
     labelling: 'Labels vergeben',
-    labels: 'Labels',
+    labels: 'Tabelle',
     'add-model': 'Modell hinzufügen',
     try: 'Dieses Modell verwenden',
   },

@@ -95,7 +95,7 @@ export const importing: Texts<typeof english> = {
     title: 'Spalten wählen',
     help: 'Wählen Sie nur, was das Projekt braucht. Ausgeschlossene Spalten gelangen nie ins Training.',
     reach: '{{used}} von {{all}} Spalten für das Training',
-    reachHelp: '{{kept}} für Aufteilung und Widerruf · {{dropped}} ausgeschlossen',
+    reachHelp: '{{kept}} für Aufteilung und IDs · {{dropped}} ausgeschlossen',
     table: 'Spalten der Datei',
     column: 'Spalte',
     holds: 'Inhalt',

@@ -41,17 +41,6 @@ export const results: Texts<typeof english> = {
     saveResults: 'Ergebnisse der Studie speichern …',
     study: 'Andere Krankenhäuser können dieses Modell mit Ihnen trainieren.',
   },
-  rest: {
-    title: 'Vorhersagen für den Rest dieses Datensatzes',
-    name: 'die Zeilen ohne Label',
-    start_one: '{{rows}} Zeile ohne Label vorhersagen',
-    start_other: '{{rows}} Zeilen ohne Label vorhersagen',
-    fileRows: 'Jede Zeile nennt ihre Nummer in der importierten Datei.',
-    noFileRows:
-      'Dieser Datensatz enthält die Zeilennummern Ihrer Datei nicht. Um die Vorhersagen dieser Datei zuzuordnen, wählen Sie sie stattdessen unten aus.',
-    help: 'Die Ausgabe zitiert geschwärzten Text, sobald der Datensatz unterschrieben ist. Schützen Sie sie wie die Originaldatei. Patienten mit Widerruf sind ausgeschlossen. Die Ausgabe enthält auch Testzeilen ohne Label; ziehen Sie sie daher beim weiteren Labeln nicht heran.',
-    kept: 'Der Fortschritt ist gespeichert ({{rows}}).',
-  },
   keep: {
     button: 'Dieses Modell behalten …',
     ofLabels:

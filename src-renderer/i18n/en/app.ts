@@ -34,7 +34,7 @@ export const app = defineTexts({
     import: 'New dataset',
     dataset: 'Dataset',
     labelling: 'Labelling',
-    labels: 'Labels',
+    labels: 'Table',
     'add-model': 'Add model',
     try: 'Use this model',
   },

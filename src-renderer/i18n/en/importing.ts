@@ -91,7 +91,7 @@ export const importing = defineTexts({
     title: 'Choose columns',
     help: 'Choose only what the project needs. Excluded columns never reach training.',
     reach: '{{used}} of {{all}} columns used for training',
-    reachHelp: '{{kept}} for splits and withdrawal · {{dropped}} excluded',
+    reachHelp: '{{kept}} for splits and IDs · {{dropped}} excluded',
     table: 'File columns',
     column: 'Column',
     holds: 'Contents',

@@ -38,17 +38,6 @@ export const results = defineTexts({
     saveResults: 'Save the study’s results…',
     study: 'Other hospitals can train this model with you.',
   },
-  rest: {
-    title: 'Predict the rest of this dataset',
-    name: 'the unlabelled rows',
-    start_one: 'Predict {{rows}} unlabelled row',
-    start_other: 'Predict {{rows}} unlabelled rows',
-    fileRows: 'Each line has the row’s number in the file that you imported.',
-    noFileRows:
-      'This dataset does not record the row numbers of your file. To join the predictions to that file, choose it below instead.',
-    help: 'The output quotes redacted text once a data steward has signed the dataset. Protect it like the original file. Withdrawn patients are excluded. The output includes unlabelled test rows, so do not consult it while you label more.',
-    kept: 'Progress is saved ({{rows}}).',
-  },
   keep: {
     button: 'Keep this model…',
     ofLabels:

@@ -5,7 +5,6 @@ import { mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Page } from '@playwright/test';
-import { parse } from 'csv-parse/sync';
 import { freePort } from '../../support/free-port.ts';
 import { inFloat32 } from '../../support/in-float32.ts';
 import {
@@ -21,6 +20,7 @@ import { expect as expectSoon, test, withApp, type RunningApp } from './app-fixt
 import { labelByKeys, tryLabels } from './labelling.ts';
 import { choose } from './permission-form.ts';
 import { quickStart, signOff } from './quick-start.ts';
+import { exportedTable, predictTable } from './table.ts';
 
 const expect = expectSoon.configure({ timeout: 60_000 });
 const title = 'Delirium in discharge letters';
@@ -150,13 +150,15 @@ async function makeStudy(app: RunningApp): Promise<void> {
   await see(page, 'The server runs on this computer');
 }
 
-/** Goes from a result to the predictions for the 240 letters without a label, and checks them. */
-async function predictRest({ page, home }: RunningApp, name = 'predictions-letters.csv'): Promise<void> {
-  await press(page, 'Use this model');
-  await press(page, 'Predict 240 unlabelled rows');
-  await expect.poll(async () => await readdir(join(home, 'exports')).catch(() => [])).toContain(name);
-  const file = await readFile(join(home, 'exports', name));
-  const lines = parse<{ row: string; label: string }>(file, { bom: true, columns: true });
+async function predictRest(app: RunningApp): Promise<void> {
+  await press(app.page, 'Use this model');
+  await predictTable(app);
+}
+
+/** Checks the exported predictions for the 240 letters without a label, and leaves the table. */
+async function checkRest(app: RunningApp): Promise<void> {
+  const lines = (await exportedTable(app)).filter((line) => line['annotator'] === '');
+  await app.page.goBack();
   expect(lines).toHaveLength(240);
   // Every third letter describes a delirium.
   const right = lines.filter(({ row, label }) => label === (Number(row) % 3 === 1 ? 'yes' : 'no'));
@@ -200,6 +202,7 @@ test(
         expect.soft(labelling).toEqual({ clicks: 1, fields: 0 });
         const predicting = await effortOf('predictions for the rest', page, async () => await predictRest(office));
         expect.soft(predicting).toEqual({ clicks: 2, fields: 0 });
+        await checkRest(office);
         await page.goBack();
         let sent = '';
         const making = await effortOf('make the study, save its files', page, async () => {
@@ -263,9 +266,10 @@ test(
         await page.goBack();
         await page.goBack();
         const using = await effortOf('predictions of the study’s model', page, async () => {
-          await predictRest(office, 'predictions-letters-2.csv');
+          await predictRest(office);
         });
         expect.soft(using).toEqual({ clicks: 2, fields: 0 });
+        await checkRest(office);
       },
       { prepare: inFloat32 },
     );

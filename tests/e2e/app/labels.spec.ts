@@ -1,30 +1,10 @@
 // Reviews labels against the real enclave: correcting, finding the mistake, a second annotator, resolving and exporting.
 
-import { mkdtemp, readFile, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { prepareLabelledLetters } from '../../support/labelled-letters.ts';
 import { passphrase } from '../../support/steward.ts';
 import { hasDelirium } from '../../support/unlabelled-letters.ts';
-import { expect, isElectron, test, withApp, type RunningApp } from './app-fixture.ts';
-
-async function exportedTable(app: RunningApp): Promise<string> {
-  const { page } = app;
-  await page.getByRole('button', { name: 'Export…' }).click();
-  const save = async (): Promise<void> => await page.getByRole('button', { name: 'Export', exact: true }).click();
-  if (!isElectron) {
-    const [download] = await Promise.all([page.waitForEvent('download'), save()]);
-    return await readFile(await download.path(), 'utf8');
-  }
-  const folder = await mkdtemp(join(tmpdir(), 'cloister-labels-'));
-  try {
-    await app.pick(folder, save);
-    await expect(page.getByText(/^Saved letters-labels\.csv/).first()).toBeVisible();
-    return await readFile(join(folder, 'letters-labels.csv'), 'utf8');
-  } finally {
-    await rm(folder, { recursive: true });
-  }
-}
+import { expect, test, withApp } from './app-fixture.ts';
+import { exportedTable } from './table.ts';
 
 test('labels are corrected, checked, labelled twice and exported', { tag: '@release' }, async () => {
   await withApp(
@@ -38,14 +18,16 @@ test('labels are corrected, checked, labelled twice and exported', { tag: '@rele
       };
       await app.api.vault.unlock({ passphrase });
       await page.evaluate(() => (window.location.hash = '#/data/letters'));
-      await press('Review labels');
-      await page.getByLabel('Search the texts').fill('confused');
+      await press('Open table');
+      await page.getByLabel('Search texts and IDs').fill('confused');
       await expect(page.getByText('Rows: 20 of 60')).toBeVisible();
-      await page.getByRole('button', { name: 'Show text' }).first().click();
+      await page.getByRole('button', { name: 'Open', exact: true }).first().click();
       await expect(page.getByRole('document', { name: 'Redacted text' })).toContainText('confused');
+      await page.keyboard.press('Escape');
+      await expect(page.getByRole('dialog')).toHaveCount(0);
       await page.getByLabel('Your name').fill('B. Reviewer');
       await choose(/Label of row 1$/, 'no');
-      await expect(page.getByText('B. Reviewer (corrected)')).toBeVisible();
+      await expect(page.getByText('Corrected', { exact: true })).toBeVisible();
 
       await page.getByRole('tab', { name: 'Likely mistakes' }).click();
       await expect(page.getByText(/^A model disagrees with \d+ of 4\d checked/)).toBeVisible({ timeout: 120_000 });
@@ -65,10 +47,10 @@ test('labels are corrected, checked, labelled twice and exported', { tag: '@rele
       await choose(/Label of row/, 'yes');
       await expect(page.getByText('Disagreements resolved: 1 of 1')).toBeVisible();
 
-      const lines = (await exportedTable(app)).trim().split('\r\n');
-      expect(lines).toHaveLength(61);
-      expect(lines[1]).toMatch(/^1,no,\w+,corrected,B\. Reviewer,/);
-      expect(lines.filter((line) => line.endsWith('J. Second'))).toHaveLength(4);
+      const lines = await exportedTable(app);
+      expect(lines).toHaveLength(60);
+      expect(lines[0]).toMatchObject({ row: '1', label: 'no', status: 'corrected', annotator: 'B. Reviewer' });
+      expect(lines.filter((line) => line['second annotator'] === 'J. Second')).toHaveLength(4);
     },
     { prepare: async (home) => await prepareLabelledLetters(home, 60) },
   );

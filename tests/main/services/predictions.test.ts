@@ -18,14 +18,13 @@ it('keeps a file that was stopped or has failed until its table is whole, and ta
   const asked: unknown[] = [];
   const predictions = new Predictions({
     tickets,
-    exportsFolder: folder,
     models: {
       predict: async (order) => {
         asked.push(order);
         const failure = failures.shift();
         return await (failure === undefined ? Promise.resolve(predicted) : Promise.reject(failure));
       },
-      predictRest: async () => await Promise.resolve(predicted),
+      predictRest: async () => {},
     },
     deliver: (place, saved) => ({ ...saved, download: join(place, saved.fileName) }),
     describe: (error) => describeFailure(error, []),
@@ -47,7 +46,8 @@ it('keeps a file that was stopped or has failed until its table is whole, and ta
   expect(asked).toEqual([1, 2, 3].map(() => ({ ...order, path })));
   expect(existsSync(path)).toBe(false);
 
-  predictions.startRest({ id: 'pilot-ash', from: 'study', format: 'csv', language: 'en' });
-  const saved = { download: join(folder, predicted.saved.fileName) };
-  await expect.poll(() => predictions.state).toMatchObject({ state: 'done', fileName: null, result: { saved } });
+  predictions.start({ id: 'pilot-ash', from: 'study', dataset: 'letters' });
+  await expect
+    .poll(() => predictions.state)
+    .toMatchObject({ state: 'done', fileName: null, dataset: 'letters', result: null });
 });

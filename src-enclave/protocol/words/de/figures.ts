@@ -115,7 +115,7 @@ export const predicted = {
   right: 'Richtig: {{right}} der {{known}} Zeilen mit bekanntem Label.',
   found: '{{right}} der {{known}} wahren Labels gefunden; insgesamt wurden {{given}} Labels vorhergesagt.',
   unknownLabels: 'Zeilen mit einem wahren Label, das das Modell nicht kennt: {{unknownLabels}}.',
-  unsure: 'Zu prüfende Vorhersagen (Konfidenz unter {{sure}}): {{unsure}}.',
+  unsure: 'Vorhersagen mit einer Konfidenz unter {{sure}}: {{unsure}}. Auch die übrigen können falsch sein.',
   masked: 'Identifikatoren wurden wie im Training geschwärzt.',
   withoutText: 'Zeilen ohne Text: {{withoutText}}. Sie sind in der Ausgabe markiert.',
   tooLong:
@@ -147,7 +147,6 @@ export const table = {
     longer: 'viel länger als die Trainingstexte',
     wording: 'anderer Wortschatz als in den Trainingstexten',
   },
-  datasetRow: 'Position im Datensatz',
   use: 'erlaubte Nutzung',
   testRun:
     'Testlauf: nur zur Prüfung des Modells in diesem Krankenhaus. Nicht für Behandlung, Weitergabe oder Veröffentlichung.',

@@ -1,4 +1,4 @@
-// The German column headers and values of an exported table of labels.
+// The German column headers and values of a dataset's exported table.
 
 export const labelTable = {
   row: 'Zeile',
@@ -15,5 +15,14 @@ export const labelTable = {
   firstLabel: 'erstes Label',
   secondLabel: 'zweites Label',
   secondAnnotator: 'zweites Label von',
-  text: 'Anfang des geschwärzten Texts',
+  imported: 'importiert',
+  generated: 'von einem Modell gelabelt',
+  predicted: 'vorhergesagt',
+  review: 'zu prüfen',
+  empty: 'ohne Wert',
+  value: 'Wert',
+  prediction: 'Vorhersage',
+  confidence: 'Konfidenz',
+  text: 'geschwärzter Text',
+  secondText: 'zweiter geschwärzter Text',
 };

@@ -115,7 +115,7 @@ export const predicted = {
   right: 'Correct: {{right}} of the {{known}} rows with a true label.',
   found: 'Found {{right}} of the {{known}} true labels, and predicted {{given}} labels in total.',
   unknownLabels: 'Rows with a true label that the model does not know: {{unknownLabels}}.',
-  unsure: 'Predictions to review (confidence below {{sure}}): {{unsure}}.',
+  unsure: 'Predictions with a confidence below {{sure}}: {{unsure}}. The others can be wrong too.',
   masked: 'Identifiers were redacted, as in training.',
   withoutText: 'Rows without text: {{withoutText}}. They are marked in the output.',
   tooLong:
@@ -148,7 +148,6 @@ export const table = {
     longer: 'much longer than the training texts',
     wording: 'worded unlike the training texts',
   },
-  datasetRow: 'position in the dataset',
   use: 'permitted use',
   testRun: 'Test run: only for checking the model in this hospital. Not for patient care, sharing or publication.',
 } as const;

@@ -1,4 +1,4 @@
-// The English column headers and values of an exported table of labels.
+// The English column headers and values of a dataset's exported table.
 
 export const labelTable = {
   row: 'row',
@@ -15,5 +15,14 @@ export const labelTable = {
   firstLabel: 'first label',
   secondLabel: 'second label',
   secondAnnotator: 'second annotator',
-  text: 'start of redacted text',
+  imported: 'imported',
+  generated: 'model-labelled',
+  predicted: 'predicted',
+  review: 'needs review',
+  empty: 'no value',
+  value: 'value',
+  prediction: 'prediction',
+  confidence: 'confidence',
+  text: 'redacted text',
+  secondText: 'second redacted text',
 } as const;

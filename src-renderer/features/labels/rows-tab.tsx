@@ -1,55 +1,67 @@
-// Lists a dataset's labels. The enclave does the filtering and paging, so the window holds one page at a time.
+// Shows a dataset's table with its filters. The enclave does the filtering and paging, so the window holds one page at a time.
 
 import { useState, type ReactElement } from 'react';
-import { noLabelFilter, type LabelFilter, type ListedLabel } from '../../../src-main/contract/index.ts';
+import { noLabelFilter, supports, type LabelFilter } from '../../../src-main/contract/index.ts';
+import { Note } from '../../components/note.tsx';
+import { SegmentedControl } from '../../components/segmented-control.tsx';
 import { Select } from '../../components/select.tsx';
-import type { DataColumn } from '../../components/table-rows.ts';
 import { TextField } from '../../components/text-field.tsx';
 import { api } from '../../app/api.ts';
 import { useCallResult } from '../../app/use-call-result.ts';
 import { useThrottled } from '../../app/use-throttled.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { FailureNote } from '../models/failure-text.tsx';
-import { LabelPicker } from './label-picker.tsx';
-import { LabelTable } from './label-table.tsx';
+import { usePrediction } from '../models/use-prediction.ts';
+import { RowsTable } from './rows-table.tsx';
+import { TablePredictions } from './table-predictions.tsx';
 import type { Review } from './review.ts';
 
 const parts = ['train', 'validation', 'test'] as const;
 const searchIntervalMs = 400;
 
-export function ListTab({ review }: { readonly review: Review }): ReactElement {
+export function RowsTab({ review }: { readonly review: Review }): ReactElement {
   const { t, format } = useTexts();
   const { card, summary, isEditable, revision } = review;
   const [{ page, ...chosen }, setChosen] = useState({ ...noLabelFilter, page: 0 });
   const change = (changed: Partial<LabelFilter>): void => setChosen({ ...chosen, ...changed, page: 0 });
   const filter = { ...chosen, search: useThrottled(chosen.search, searchIntervalMs, '') };
+  const prediction = usePrediction();
   const { answer, failure } = useCallResult(
     async () => await api.labels.page({ dataset: card.dataset, filter, page }),
-    JSON.stringify([filter, page, revision]),
+    JSON.stringify([filter, page, revision, prediction?.state]),
     true,
   );
-  const annotator: DataColumn<ListedLabel> = {
-    id: 'by',
-    header: t('labels.columns.by'),
-    isWrapping: true,
-    cell: ({ by, correctedFrom }) => (correctedFrom === null ? by : t('labels.corrected', { name: by ?? '' })),
-  };
   return (
     <div className="stack loose">
+      <TablePredictions dataset={card.dataset} model={answer?.model ?? null} prediction={prediction} />
       <div className="labels-fields">
+        <SegmentedControl
+          label={t('labels.columns.status')}
+          options={[
+            { id: 'all', label: t('labels.all') },
+            { id: 'review', label: t('labels.toReview', { rows: format.count(answer?.toReview ?? 0) }) },
+          ]}
+          value={chosen.isToReview ? 'review' : 'all'}
+          onChange={(id) => change({ isToReview: id === 'review' })}
+        />
         <TextField
           label={t('labels.search')}
           value={chosen.search}
           maxLength={300}
           onChange={(search) => change({ search })}
         />
-        <Filter<number | 'skipped'>
-          label={t('common.label')}
-          options={[...summary.names.entries(), ...(isEditable ? [['skipped', t('labelling.skipped')] as const] : [])]}
-          value={chosen.label}
-          onChange={(label) => change({ label })}
-        />
-        {isEditable ? (
+        {supports(card.task, 'labelling') ? (
+          <Filter<number | 'skipped'>
+            label={t('common.label')}
+            options={[
+              ...summary.names.entries(),
+              ...(isEditable ? [['skipped', t('labelling.skipped')] as const] : []),
+            ]}
+            value={chosen.label}
+            onChange={(label) => change({ label })}
+          />
+        ) : null}
+        {summary.annotators.length > 1 || chosen.by !== null ? (
           <Filter
             label={t('labels.columns.by')}
             options={[...new Set([...summary.annotators, chosen.by ?? []].flat())].map((name) => [name, name])}
@@ -64,22 +76,15 @@ export function ListTab({ review }: { readonly review: Review }): ReactElement {
           onChange={(part) => change({ part })}
         />
         <p className="t2 num" role="status">
-          {answer && t('labels.matches', { shown: format.count(answer.matches), total: format.count(summary.rows) })}
+          {answer && t('labels.matches', { shown: format.count(answer.matches), total: format.count(answer.total) })}
         </p>
       </div>
       {failure === null ? null : <FailureNote failure={failure} />}
-      {answer === null || answer.matches === 0 ? null : (
-        <LabelTable
-          review={review}
-          label={t('labels.tabs.list')}
-          rows={answer.rows}
-          paging={{ page: answer.page, rows: answer.matches, onPage: (next) => setChosen({ ...chosen, page: next }) }}
-          columns={[
-            { id: 'label', header: t('common.label'), cell: (row) => <LabelPicker review={review} row={row} /> },
-            ...(isEditable ? [annotator] : []),
-            { id: 'part', header: t('labels.columns.part'), cell: ({ part }) => t(`importing.split.${part}`) },
-          ]}
-        />
+      {answer?.rows[0]?.sourceRow === null && card.recordId === undefined ? (
+        <Note tone="caution">{t('labels.noSourceRows')}</Note>
+      ) : null}
+      {answer === null || failure !== null || answer.matches === 0 ? null : (
+        <RowsTable review={review} shown={answer} onPage={(next) => setChosen({ ...chosen, page: next })} />
       )}
     </div>
   );

@@ -1,0 +1,84 @@
+// Schemas and rules for a dataset's table, which shows each row with its record ID, its human value, its prediction and its status. A row
+// has one value for each field of a form, and a single value in other tasks. See docs/table.md.
+
+import { z } from 'zod';
+import { filledValueSchema } from '../results/filled-form.ts';
+import { hasTarget, hasOffsets, writes } from '../tasks/index.ts';
+import type { DatasetCard } from './dataset.ts';
+import { listedLabelSchema } from './label-review.ts';
+
+const count = z.int().nonnegative();
+const { value } = filledValueSchema.shape;
+
+export const tableExportFormats = ['csv', 'xlsx', 'redcap'] as const;
+export type TableExportFormat = (typeof tableExportFormats)[number];
+
+/** `labelled`, `corrected` and `imported` rows have a human value. `generated` values were imported, and declared to be a model's. */
+const statusSchema = z.enum([
+  'labelled',
+  'corrected',
+  'imported',
+  'generated',
+  'predicted',
+  'review',
+  'skipped',
+  'empty',
+]);
+export type RowStatus = z.infer<typeof statusSchema>;
+
+export const needsReview = (status: RowStatus): boolean =>
+  status === 'review' || status === 'skipped' || status === 'empty';
+
+export const predictedValueSchema = z.object({
+  value,
+  /** The probability of a single label. Null for other values, and if the model is not calibrated. */
+  confidence: z.number().nullable(),
+  /** True if such predictions were measured to be reliable on the test set (runs/table/predict-table.ts). */
+  isReliable: z.boolean(),
+});
+export type PredictedValue = z.infer<typeof predictedValueSchema>;
+
+const tableRowSchema = listedLabelSchema.extend({
+  id: z.string().nullable(),
+  /** The start of the redacted text. */
+  excerpt: z.string(),
+  human: z.array(value).nullable(),
+  predicted: z.array(predictedValueSchema).nullable(),
+  status: statusSchema,
+});
+export type TableRow = z.infer<typeof tableRowSchema>;
+
+/** The model whose predictions are in the table. */
+export const tableModelSchema = z.object({
+  id: z.string(),
+  from: z.enum(['run', 'study']),
+  isTestRun: z.boolean(),
+  /** The number of test rows that had a value when they were predicted, and the number of those that were predicted exactly. */
+  tested: count,
+  right: count,
+  /** False if no prediction can go without a review. */
+  hasReliable: z.boolean(),
+});
+export type TableModel = z.infer<typeof tableModelSchema>;
+
+export const tablePageSchema = z.object({
+  /** The version that the rows' positions refer to. */
+  version: z.int().positive(),
+  rows: z.array(tableRowSchema),
+  /** Counts from 0. It is the last page if the requested one no longer exists. */
+  page: count,
+  matches: count,
+  total: count,
+  toReview: count,
+  model: tableModelSchema.nullable(),
+});
+export type TablePage = z.infer<typeof tablePageSchema>;
+
+/** Returns a row's values in order. `name` is null unless the value is a form's field, and `isText` marks a value that quotes a text. */
+export function valueColumns({
+  form,
+  task,
+}: Pick<DatasetCard, 'form' | 'task'>): readonly { readonly name: string | null; readonly isText: boolean }[] {
+  if (form !== undefined) return form.fields.map(({ name, type }) => ({ name, isText: type === 'text' }));
+  return hasTarget(task) ? [{ name: null, isText: writes(task) || hasOffsets(task) }] : [];
+}

@@ -1,0 +1,24 @@
+// The rules for the column that holds the user's own record ID. Its values are shown and exported without redaction.
+
+import type { ColumnUse } from './dataset.ts';
+import type { SourceFacts } from './import-facts.ts';
+
+export const maxRecordIdLength = 200;
+
+/** A text or a date must not bypass its redaction as an ID. The patient ID can also be the record ID. */
+export const canBeRecordId = (use: ColumnUse = 'leave-out'): boolean => use === 'leave-out' || use === 'person';
+
+/** The names of ID columns, best first. A medical record number or a file's name is kept only if the user chooses it. */
+const idNames = [
+  /^(?:record|note|letter|document|doc|report|text|brief|dokument|befund)[_ .-]?(?:id|nr)$/i,
+  /^(?:(?:row|study|case)[_ .-]?)?id$/i,
+  /^(?:patient|subject|participant)[_ .-]?id$/i,
+];
+
+/** Suggests a column that is named like an ID and has a different value in every sampled row. */
+export function suggestRecordId({ columns }: Pick<SourceFacts, 'columns'>): string | undefined {
+  const unique = columns.filter(
+    ({ filled, distinct, averageCharacters }) => filled > 0 && distinct === filled && averageCharacters <= 64,
+  );
+  return idNames.flatMap((pattern) => unique.filter(({ name }) => pattern.test(name)))[0]?.name;
+}

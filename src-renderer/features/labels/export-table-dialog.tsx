@@ -1,0 +1,89 @@
+// Asks for the format of the table's export, and whether it includes the redacted texts.
+
+import { useState, type ReactElement } from 'react';
+import {
+  isSignedOff,
+  tableExportFormats,
+  valueColumns,
+  type FailureRecord,
+  type TableExportFormat,
+} from '../../../src-main/contract/index.ts';
+import { Button } from '../../components/button.tsx';
+import { Checkbox } from '../../components/checkbox.tsx';
+import { Dialog } from '../../components/dialog.tsx';
+import { Select } from '../../components/select.tsx';
+import { api } from '../../app/api.ts';
+import { failureOf } from '../../app/failures.ts';
+import { showSavedToast } from '../../app/saved-toast.ts';
+import { useTexts } from '../../i18n/use-texts.ts';
+import { FailureNote } from '../models/failure-text.tsx';
+import type { Review } from './review.ts';
+
+type ExportTableDialogProps = { readonly review: Review; readonly onClose: () => void };
+
+export function ExportTableDialog({ review: { card }, onClose }: ExportTableDialogProps): ReactElement {
+  const { t, language } = useTexts();
+  const [chosen, setChosen] = useState<TableExportFormat>('csv');
+  const [wantsText, setWantsText] = useState(false);
+  const [isSaving, setSaving] = useState(false);
+  const [failure, setFailure] = useState<FailureRecord | null>(null);
+  const includesText = wantsText && chosen !== 'redcap';
+  const isSigned = isSignedOff(card);
+  const save = async (): Promise<void> => {
+    setSaving(true);
+    try {
+      const saved = await api.labels.export({ dataset: card.dataset, format: chosen, language, includesText });
+      showSavedToast(saved, 'common.savedTo');
+      if (saved) onClose();
+    } catch (error) {
+      setFailure(failureOf(error));
+    }
+    setSaving(false);
+  };
+  return (
+    <Dialog
+      title={t('labels.export.title')}
+      onClose={onClose}
+      actions={
+        <>
+          <Button onPress={onClose}>{t('common.cancel')}</Button>
+          <Button variant="primary" isPending={isSaving} onPress={() => void save()}>
+            {t('labels.export.save')}
+          </Button>
+        </>
+      }
+    >
+      <div className="stack loose">
+        <Select
+          label={t('labels.export.format')}
+          options={tableExportFormats.map((id) => ({
+            id,
+            label: t(`labels.export.${id}`),
+            blockedReason: id === 'redcap' && card.recordId === undefined ? t('labels.export.noIds') : undefined,
+          }))}
+          help={t(chosen === 'redcap' ? 'labels.export.redcapHelp' : 'labels.export.help')}
+          value={chosen}
+          onChange={setChosen}
+        />
+        <Checkbox
+          isSelected={includesText}
+          isDisabled={!isSigned || chosen === 'redcap'}
+          help={
+            isSigned
+              ? undefined
+              : t(
+                  valueColumns(card).some(({ isText }) => isText)
+                    ? 'labels.export.unsignedValues'
+                    : 'labels.export.unsigned',
+                )
+          }
+          onChange={setWantsText}
+        >
+          {t('labels.export.text')}
+        </Checkbox>
+        <p className="t2">{t('labels.export.patientData')}</p>
+        {failure && <FailureNote failure={failure} />}
+      </div>
+    </Dialog>
+  );
+}
