@@ -53,7 +53,7 @@ export const labels: Texts<typeof english> = {
   openRow: 'Öffnen',
   predictedAs: 'Vorhersage: {{value}}',
   usePredictions: 'Vorhersagen eintragen',
-  search: 'Texte und IDs durchsuchen',
+  search: 'Text oder ID suchen',
   all: 'Alle',
   matches: 'Zeilen: {{shown}} von {{total}}',
   labelOf: 'Label von Zeile {{row}}',
